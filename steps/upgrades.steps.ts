@@ -35,34 +35,34 @@ When('the plan is rolled back', afterPlan, async function (this: SwitchlabWorld)
 });
 
 Then('every step of the plan succeeds', afterPlan, function (this: SwitchlabWorld) {
-  this.upgrade.everyStepHeld();
+  this.upgrade.assertEveryStepHeld();
 });
 
 Then('the rehearsal stops before the step that would lose data', afterPlan, function (this: SwitchlabWorld) {
-  this.upgrade.stoppedBeforeHarm();
+  this.upgrade.assertStoppedBeforeHarm();
 });
 
 Then('every group can fail over', afterPlan, async function (this: SwitchlabWorld) {
-  await this.upgrade.switches();
+  await this.upgrade.assertFailoverWorks();
 });
 
 Then('the cluster is as it was before', after('the plan is rolled back'), async function (this: SwitchlabWorld) {
-  await this.upgrade.isAsBefore();
+  await this.upgrade.assertRolledBack();
 });
 
 Then('every group accepts writes again within {int} ms', afterPlan, function (this: SwitchlabWorld, limitMs: number) {
-  this.upgrade.downAtMost(limitMs);
+  this.upgrade.assertDowntimeAtMost(limitMs);
 });
 
 Then('every acknowledged message is stored and was delivered', afterPlan, async function (this: SwitchlabWorld) {
-  await this.upgrade.keepsEverything();
+  await this.upgrade.assertNoLoss();
 });
 
 Then(
   'exactly the messages that the slave lacked are lost',
   after('the plan is run, with messages that only the old master has'),
   async function (this: SwitchlabWorld) {
-    await this.upgrade.losesWhatWasAtRisk();
+    await this.upgrade.assertOnlyAtRiskLost();
   },
 );
 

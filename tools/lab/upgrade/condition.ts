@@ -33,4 +33,4 @@ export const conditionMeanings = {
 
 export type Condition = keyof typeof conditionMeanings;
 
-export const condition = z.enum(Object.keys(conditionMeanings) as [Condition, ...Condition[]]);
+export const conditionSchema = z.enum(Object.keys(conditionMeanings) as [Condition, ...Condition[]]);

@@ -14,7 +14,7 @@ import type { Condition } from './condition.ts';
 import type { Load } from './load.ts';
 import { type ConditionContext, type CheckResult, resultWith } from './condition-context.ts';
 import { isRunning, processOf, type SiteMember } from './site.ts';
-import { copyingOffsets, logEnd, readFromSlaves, slavesOf } from './slave-conditions.ts';
+import { checkOffsetsCopied, memberLogEnd, checkSlavesServeReads, slavesOf } from './slave-conditions.ts';
 import { epochFiles, hasDledgerLog, namesInStore } from './stores.ts';
 
 /** The number of new acknowledgements that prove that a group accepts writes. */
@@ -87,8 +87,8 @@ const checks: Record<Condition, Check> = {
   aligned: async (context) => await alignment('aligned', context),
   'not aligned': async (context) => await alignment('not aligned', context),
   'caught up': caughtUp,
-  'offsets copied': copyingOffsets,
-  'read from slaves': readFromSlaves,
+  'offsets copied': checkOffsetsCopied,
+  'read from slaves': checkSlavesServeReads,
   elected: shared('elected'),
   'master elected': shared('master elected'),
   'in the SyncStateSet': shared('in the SyncStateSet'),
@@ -110,7 +110,7 @@ const checks: Record<Condition, Check> = {
     return all(members, (member) => lacking(member).length === 0, 'lacks some topics or consumer groups');
   },
   'log empty': async ({ site, members }) => {
-    const ends = await Promise.all(members.map((member) => logEnd(site, member)));
+    const ends = await Promise.all(members.map((member) => memberLogEnd(site, member)));
     return { holds: ends.every((end) => end === 0), seen: `the logs end at ${ends.join(', ')}` };
   },
   'data in DLedger form': ({ members }) => all(members, hasDledgerLog, 'has no DLedger log'),
@@ -168,10 +168,10 @@ async function caughtUp({ site, groups, memory }: ConditionContext): Promise<Che
   };
   const replicasOf = async (group: string) => {
     const master = await site.masterOf(group);
-    const first = memory.get(group) ?? { value: await logEnd(site, master), sinceMs: atMs };
+    const first = memory.get(group) ?? { value: await memberLogEnd(site, master), sinceMs: atMs };
     memory.set(group, first);
     const slaves = slavesOf(site, group).filter((slave) => slave !== master);
-    const ends = await Promise.all(slaves.map((slave) => logEnd(site, slave)));
+    const ends = await Promise.all(slaves.map((slave) => memberLogEnd(site, slave)));
     return [endingAt(master, first.value, MASTER_ID), ...slaves.map((slave, i) => endingAt(slave, ends[i]!, null))];
   };
   const replicated = groups.filter((group) => slavesOf(site, group).length > 0);
@@ -197,7 +197,7 @@ async function withLogEnds(
   { site, memory }: ConditionContext,
 ): Promise<Snapshot> {
   const read = async (member: SiteMember) => {
-    const [offset, previous] = [await logEnd(site, member), memory.get(member.name)];
+    const [offset, previous] = [await memberLogEnd(site, member), memory.get(member.name)];
     const sinceMs = previous?.value === offset ? previous.sinceMs : Date.now();
     memory.set(member.name, { value: offset, sinceMs });
     const end: LogEnd = { offset, sinceMs: Math.min(sinceMs, snapshot.atMs), atMs: snapshot.atMs };

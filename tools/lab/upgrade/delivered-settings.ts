@@ -2,11 +2,11 @@
 // platform that restarts a stopped server immediately, as Kubernetes does in a StatefulSet. On such platforms, the
 // edits are moved before the stop.
 
-import { distinct, type Instruction, type Part, prose } from './instruction.ts';
-import type { HandContext } from './hand.ts';
+import { distinct, type Instruction, type InstructionPart, textPart } from './instruction.ts';
+import type { InstructionContext } from './hand.ts';
 import type { SiteMember } from './site.ts';
 
-export type StepContexts = ReadonlyMap<SiteMember, HandContext>;
+export type StepContexts = ReadonlyMap<SiteMember, InstructionContext>;
 
 /** The instructions of a step. */
 interface Step {
@@ -17,7 +17,7 @@ interface Step {
 /** A step on one member. */
 interface Use {
   readonly index: number;
-  readonly context: HandContext;
+  readonly context: InstructionContext;
 }
 
 /**
@@ -48,15 +48,15 @@ export function withDeliveredSettings<S extends Step>(script: readonly S[], cont
   return steps;
 }
 
-const isVerb = (verb: HandContext['verb']) => (use: Use) => use.context.verb === verb;
-const isEdit = ({ verb, changes }: HandContext) => (verb === 'set' || verb === 'unset') && changes.length > 0;
+const isVerb = (verb: InstructionContext['verb']) => (use: Use) => use.context.verb === verb;
+const isEdit = ({ verb, changes }: InstructionContext) => (verb === 'set' || verb === 'unset') && changes.length > 0;
 
 /**
  * Moves the edits before the stop. Rolling back the start is also a stop, so the reverse edits are moved before that.
  */
 function editBeforeStop(steps: Step[], stop: number, between: readonly Use[], start: number): void {
   const edits = between.flatMap(({ index, context }) => (isEdit(context) ? [index] : []));
-  const why = prose('The server is restarted as soon as it stops, so change its configuration first.');
+  const why = textPart('The server is restarted as soon as it stops, so change its configuration first.');
   const first = (hands: readonly Instruction[]) =>
     hands.length === 0 ? [] : [why, ...hands.flatMap(({ parts }) => parts)];
   const forward = first(edits.flatMap((index) => steps[index]!.hand));
@@ -66,19 +66,21 @@ function editBeforeStop(steps: Step[], stop: number, between: readonly Use[], st
   steps[start] = withRollback(steps[start]!, (hand) => precededBy(back, hand));
   for (const index of edits) {
     const { host } = steps[index]!.hand[0]!;
-    const done = (text: string) => [{ host, parts: [prose(`Nothing to do: ${text} has changed the configuration.`)] }];
+    const done = (text: string) => [
+      { host, parts: [textPart(`Nothing to do: ${text} has changed the configuration.`)] },
+    ];
     steps[index] = { ...steps[index]!, hand: done(`step ${stop + 1}`) };
     if (hasRollback) steps[index] = withRollback(steps[index], () => done(`the rollback of step ${start + 1}`));
   }
   if (!hasRollback || between.length === 0) return;
-  const running = prose(
+  const running = textPart(
     `If your rollback begins here, roll back step ${start + 1} first: the server has been running since step ${stop + 1}.`,
   );
   for (const index of [stop, ...between.map((use) => use.index)])
     steps[index] = withRollback(steps[index]!, (hand) => precededBy([running], hand));
 }
 
-function precededBy(parts: readonly Part[], hand: readonly Instruction[]): Instruction[] {
+function precededBy(parts: readonly InstructionPart[], hand: readonly Instruction[]): Instruction[] {
   return hand.with(0, { host: hand[0]!.host, parts: [...parts, ...hand[0]!.parts] });
 }
 

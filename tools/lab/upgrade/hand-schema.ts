@@ -27,9 +27,11 @@ const handPart = z.union(
 );
 
 /** The operator's instruction for a step, with the placeholders of `valuesOf`. A single string is the legacy form. */
-export const hand = z.union([text, z.array(handPart).min(1)], { error: mustBeMessage('a string or a list') });
+export const instructionTemplateSchema = z.union([text, z.array(handPart).min(1)], {
+  error: mustBeMessage('a string or a list'),
+});
 
-export type HandPart = z.infer<typeof handPart> | { readonly shell: string };
+export type TemplatePart = z.infer<typeof handPart> | { readonly shell: string };
 
-export type Hand = z.infer<typeof hand>;
+export type InstructionTemplate = z.infer<typeof instructionTemplateSchema>;
 export type OperationName = z.infer<typeof operation>;

@@ -1,18 +1,18 @@
 import path from 'node:path';
-import { command, type Command, type Instruction, manual, type Part, prose } from './instruction.ts';
-import type { ConfPlace, HostPath, Operations, ServerState } from './operations.ts';
+import { command, type Command, type Instruction, manualWork, type InstructionPart, textPart } from './instruction.ts';
+import type { ConfPlace, HostPath, PlatformOperations, ServerState } from './operations.ts';
 import { type KeyChange, shownChanges } from './key-changes.ts';
-import { fill, type Values } from './placeholders.ts';
-import type { Verb } from './action.ts';
-import { fillCommandLine, handOfSentence } from './legacy-sentences.ts';
+import { fillPlaceholders, type PlaceholderValues } from './placeholders.ts';
+import type { PlanVerb } from './action.ts';
+import { fillCommandLine, parseLegacyTemplate } from './legacy-sentences.ts';
 import { switchlabArguments } from '../../base/text/own-command.ts';
-import { undone } from './undone.ts';
-import type { Hand, HandPart, OperationName } from './hand-schema.ts';
+import { reversedChanges } from './undone.ts';
+import type { InstructionTemplate, TemplatePart, OperationName } from './hand-schema.ts';
 
-export interface HandContext {
-  readonly verb: Verb;
-  readonly operations: Operations;
-  readonly values: Values;
+export interface InstructionContext {
+  readonly verb: PlanVerb;
+  readonly operations: PlatformOperations;
+  readonly values: PlaceholderValues;
   readonly state: ServerState;
   /** The plan upgrades this server at some step. */
   readonly isUpgraded: boolean;
@@ -21,12 +21,12 @@ export interface HandContext {
 }
 
 /** Expands a plan's instruction template into what an operator does for one server. */
-export function instructionOf(written: Hand, context: HandContext): Instruction {
-  const parts = typeof written === 'string' ? handOfSentence(written, context.verb) : written;
+export function instructionOf(written: InstructionTemplate, context: InstructionContext): Instruction {
+  const parts = typeof written === 'string' ? parseLegacyTemplate(written, context.verb) : written;
   return { host: context.operations.host, parts: parts.flatMap((part) => partsOf(part, context)) };
 }
 
-function partsOf(part: HandPart, context: HandContext): Part[] {
+function partsOf(part: TemplatePart, context: InstructionContext): InstructionPart[] {
   if (typeof part !== 'string' && 'use' in part) return operationParts(part.use, context);
   const { operations, values } = context;
   const paths = JSON.stringify(part).match(pathPlaceholders);
@@ -35,22 +35,22 @@ function partsOf(part: HandPart, context: HandContext): Part[] {
   if (typeof part !== 'string') return onHost(part, paths!, store, context);
   const outside = store.path === null ? '' : ` On the host, it is ${store.description}.`;
   const where = ` ${values.store} is a path in the container.${outside}`;
-  const text = fill(part, values);
+  const text = fillPlaceholders(part, values);
   // A text that ends with a colon introduces a command, which already shows the host path.
-  return [prose(paths!.includes('{store}') && !text.endsWith(':') ? text + where : text)];
+  return [textPart(paths!.includes('{store}') && !text.endsWith(':') ? text + where : text)];
 }
 
 const pathPlaceholders = /\{(?:master\.)?(?:store|conf)\}/g;
 
-type Written = Exclude<HandPart, { readonly use: OperationName }>;
+type Written = Exclude<TemplatePart, { readonly use: OperationName }>;
 
 /** A command on a container's files runs on the host. If a host path is unknown, the command becomes a manual step. */
 function onHost(
   part: Exclude<Written, string>,
   paths: readonly string[],
   store: HostPath,
-  context: HandContext,
-): Part[] {
+  context: InstructionContext,
+): InstructionPart[] {
   const { values } = context;
   // A shell line cannot specify its working folder.
   const isKnown = store.path !== null && (store.beside === undefined || !('shell' in part));
@@ -71,31 +71,46 @@ function onHost(
       : 'read' in part
         ? part.read
         : [...part.run, ...(part.output === undefined ? [] : ['>', part.output])];
-  const line = fill(words.join(' '), { ...values, ...gaps });
+  const line = fillPlaceholders(words.join(' '), { ...values, ...gaps });
   return [
-    manual('copy', `Fill in the paths as they are on the host (see "Open decisions"), and run: ${line}`, values.store),
+    manualWork(
+      'copy',
+      `Fill in the paths as they are on the host (see "Open decisions"), and run: ${line}`,
+      values.store,
+    ),
   ];
 }
 
-function filledParts(part: Written, context: HandContext): Part[] {
+function filledParts(part: Written, context: InstructionContext): InstructionPart[] {
   const { values } = context;
-  if (typeof part === 'string') return [prose(fill(part, values))];
+  if (typeof part === 'string') return [textPart(fillPlaceholders(part, values))];
   if ('shell' in part) return [{ kind: 'shell', line: fillCommandLine(part.shell, values) }];
   if ('read' in part) return [{ ...commandOf(part.read, context), readOnly: true }];
-  return [{ ...commandOf(part.run, context), ...(part.output !== undefined && { output: fill(part.output, values) }) }];
+  return [
+    {
+      ...commandOf(part.run, context),
+      ...(part.output !== undefined && { output: fillPlaceholders(part.output, values) }),
+    },
+  ];
 }
 
-function commandOf([program, ...rest]: readonly string[], { operations, values, isUpgraded }: HandContext): Command {
-  const args = rest.map((argument) => fill(argument, values));
+function commandOf(
+  [program, ...rest]: readonly string[],
+  { operations, values, isUpgraded }: InstructionContext,
+): Command {
+  const args = rest.map((argument) => fillPlaceholders(argument, values));
   if (program === 'mqadmin') return operations.mqadmin(args, isUpgraded);
   if (program === 'switchlab')
     return command(operations.host, [...switchlabArguments(args[0] ?? ''), ...args.slice(1)]);
-  return command(operations.host, [fill(program!, values), ...args]);
+  return command(operations.host, [fillPlaceholders(program!, values), ...args]);
 }
 
-function operationParts(name: OperationName, { operations, state, changes, values }: HandContext): Part[] {
+function operationParts(
+  name: OperationName,
+  { operations, state, changes, values }: InstructionContext,
+): InstructionPart[] {
   const conf = operations.conf(state.isSwitched);
-  const settings = (own: readonly KeyChange[]): Part[] => [
+  const settings = (own: readonly KeyChange[]): InstructionPart[] => [
     { kind: 'settings', ...conf, changes: shownChanges(own, values) },
     ...(own.length === 0 ? [] : (operations.publishConf ?? [])),
   ];
@@ -111,7 +126,7 @@ function operationParts(name: OperationName, { operations, state, changes, value
     case 'change':
       return settings(changes);
     case 'undo':
-      return settings(undone(changes));
+      return settings(reversedChanges(changes));
     default:
       return confCopy(name === 'restore conf', conf, operations.host);
   }
@@ -121,18 +136,22 @@ function operationParts(name: OperationName, { operations, state, changes, value
  * Backs up or restores a configuration file, which a broker rewrites after `updateBrokerConfig`. Not needed if the
  * configuration is part of another file, such as a ConfigMap.
  */
-function confCopy(isRestored: boolean, { file, within, pathOnHost }: ConfPlace, host: string | null): Part[] {
+function confCopy(
+  isRestored: boolean,
+  { file, within, pathOnHost }: ConfPlace,
+  host: string | null,
+): InstructionPart[] {
   if (within !== null) return [];
   const own = pathOnHost ?? `./${path.basename(file)}`;
   const copy = `${own}.before-upgrade`;
   const place = pathOnHost === null ? { beside: file } : {};
   return isRestored
     ? [
-        prose('Restore the configuration, which the broker may have rewritten:'),
+        textPart('Restore the configuration, which the broker may have rewritten:'),
         command(host, ['cp', '-p', copy, own], place),
       ]
     : [
-        prose('Back up the configuration. If the file is writable, updateBrokerConfig makes the broker rewrite it:'),
+        textPart('Back up the configuration. If the file is writable, updateBrokerConfig makes the broker rewrite it:'),
         command(host, ['cp', '-p', own, copy], place),
       ];
 }

@@ -61,7 +61,7 @@ const manualPart = z.strictObject({
   path: z.string().optional(),
 });
 
-export const part = z.discriminatedUnion('kind', [
+export const instructionPartSchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('text'), text: z.string() }),
   commandPart,
   editPart,
@@ -71,7 +71,7 @@ export const part = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('shell'), line: z.string() }),
 ]);
 
-export type Part = z.infer<typeof part>;
+export type InstructionPart = z.infer<typeof instructionPartSchema>;
 export type Command = z.infer<typeof commandPart>;
 export type FileEdit = z.infer<typeof editPart>;
 export type SettingsEdit = z.infer<typeof settingsPart>;
@@ -81,12 +81,12 @@ export type ManualWork = z.infer<typeof manualPart>;
 export interface Instruction {
   /** Null if all servers are managed from one place. */
   readonly host: string | null;
-  readonly parts: readonly Part[];
+  readonly parts: readonly InstructionPart[];
 }
 
-export const prose = (text: string): Part => ({ kind: 'text', text });
+export const textPart = (text: string): InstructionPart => ({ kind: 'text', text });
 
-export function manual(task: ManualWork['task'], text: string, path?: string): Part {
+export function manualWork(task: ManualWork['task'], text: string, path?: string): InstructionPart {
   return { kind: 'manual', task, text, ...(path !== undefined && { path }) };
 }
 

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Action } from './action.ts';
+import type { PlanAction } from './action.ts';
 import { changedSettings, type KeyChange, keyChanges, shownChanges } from './key-changes.ts';
 import { planNames, type PlanStep, readPlan } from './plan-file.ts';
-import { undone } from './undone.ts';
+import { reversedChanges } from './undone.ts';
 
 const keysText = (changes: readonly KeyChange[]) =>
   shownChanges(changes, {})
@@ -13,7 +13,7 @@ const keysText = (changes: readonly KeyChange[]) =>
 const before = { brokerId: '0', brokerRole: 'SYNC_MASTER', controllerAddr: 'old:9878' };
 
 test('a rollback restores each key that a step changed to its previous value', () => {
-  const steps: [Action, forward: string, back: string][] = [
+  const steps: [PlanAction, forward: string, back: string][] = [
     [
       { verb: 'set', of: { enableControllerMode: true, controllerAddr: '{controllers}' } },
       'enableControllerMode=true controllerAddr={controllers}',
@@ -29,9 +29,9 @@ test('a rollback restores each key that a step changed to its previous value', (
   for (const [action, forward, back] of steps) {
     const changes = keyChanges(action, before);
     assert.equal(keysText(changes), forward);
-    assert.equal(keysText(undone(changes)), back);
+    assert.equal(keysText(reversedChanges(changes)), back);
     const after = changedSettings(before, changes);
-    assert.deepEqual(changedSettings(after, undone(changes)), before);
+    assert.deepEqual(changedSettings(after, reversedChanges(changes)), before);
   }
 });
 
@@ -39,7 +39,7 @@ test('brokerPermission is written even if mqadmin has set it, because the broker
   const forbidden = changedSettings(before, keyChanges({ verb: 'forbid writes', of: null }, before));
   const changes = keyChanges({ verb: 'set', of: { brokerPermission: 4 } }, forbidden);
   assert.equal(keysText(changes), 'brokerPermission=4');
-  assert.equal(keysText(undone(changes)), 'brokerPermission=4');
+  assert.equal(keysText(reversedChanges(changes)), 'brokerPermission=4');
 });
 
 test('a boolean with a trailing space, which reads as false, is rewritten', () => {
@@ -54,7 +54,7 @@ test('secrets are masked in instructions', () => {
     { [key]: '{"accessKey":"a","secretKey":"geheim"}' },
   );
   assert.equal(keysText(changes), `${key}={"accessKey":"…","secretKey":"…"}`);
-  assert.equal(keysText(undone(changes)), `${key}={"accessKey":"***","secretKey":"***"}`);
+  assert.equal(keysText(reversedChanges(changes)), `${key}={"accessKey":"***","secretKey":"***"}`);
 });
 
 test('in every plan, a change and its rollback use matching operations', () => {

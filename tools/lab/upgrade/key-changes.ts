@@ -1,11 +1,11 @@
 import { maskedSettingValue } from '../../base/secrets.ts';
 import type { Settings } from '../../base/input/settings-file.ts';
-import type { Action } from './action.ts';
-import type { Replaced } from './undone.ts';
-import { fill, type Values } from './placeholders.ts';
+import type { PlanAction } from './action.ts';
+import type { ValueChange } from './undone.ts';
+import { fillPlaceholders, type PlaceholderValues } from './placeholders.ts';
 
 /** A change to one key of a configuration file. Null means that the key is absent. */
-export interface KeyChange extends Replaced {
+export interface KeyChange extends ValueChange {
   readonly key: string;
 }
 
@@ -13,13 +13,13 @@ export interface KeyChange extends Replaced {
  * The configuration changes of an action. This includes `brokerPermission`, which brokers save themselves if their file
  * is writable.
  */
-export function keyChanges(action: Action, before: Settings): KeyChange[] {
+export function keyChanges(action: PlanAction, before: Settings): KeyChange[] {
   return Object.entries(keysAfter(action))
     .filter(([key, to]) => textOf(before[key]) !== to || (action.verb === 'set' && key === 'brokerPermission'))
     .map(([key, to]) => ({ key, from: textOf(before[key])?.trim() ?? null, to }));
 }
 
-function keysAfter({ verb, of }: Action): Readonly<Record<string, string | null>> {
+function keysAfter({ verb, of }: PlanAction): Readonly<Record<string, string | null>> {
   if (verb === 'set') return Object.fromEntries(Object.entries(of).map(([key, value]) => [key, String(value)]));
   if (verb === 'unset') return Object.fromEntries(of.map((key) => [key, null]));
   if (verb === 'forbid writes') return { brokerPermission: '4' };
@@ -37,10 +37,10 @@ export function changedSettings(before: Settings, changes: readonly KeyChange[])
 }
 
 /** The changes as shown to an operator, with placeholders filled in and secrets masked. */
-export function shownChanges(changes: readonly KeyChange[], values: Values): KeyChange[] {
+export function shownChanges(changes: readonly KeyChange[], values: PlaceholderValues): KeyChange[] {
   const shown = (key: string, value: string | null) => {
     if (value === '{credentials}') return '{"accessKey":"…","secretKey":"…"}';
-    return value === null ? null : maskedSettingValue(key, fill(value, values));
+    return value === null ? null : maskedSettingValue(key, fillPlaceholders(value, values));
   };
   return changes.map(({ key, from, to }) => ({ key, from: shown(key, from), to: shown(key, to) }));
 }

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { fillCommandLine, handOfSentence, partsOfSentence } from './legacy-sentences.ts';
-import { prose } from './instruction.ts';
+import { fillCommandLine, parseLegacyTemplate, parseLegacyInstruction } from './legacy-sentences.ts';
+import { textPart } from './instruction.ts';
 
 test('a legacy instruction is split into text, operations and commands', () => {
   const sentence =
     "On {host}, start {name}: {start}. Go on when mqadmin clusterList -n '{namesrvs}' lists it. Then mv {store} {store}.old.";
-  assert.deepEqual(handOfSentence(sentence, 'start'), [
+  assert.deepEqual(parseLegacyTemplate(sentence, 'start'), [
     'Start {name}:',
     { use: 'start' },
     'Go on when',
@@ -17,11 +17,11 @@ test('a legacy instruction is split into text, operations and commands', () => {
 });
 
 test('the release is switched in the upgrade step, not in the stop step', () => {
-  assert.deepEqual(handOfSentence('{install}. Then stop it: sh bin/mqshutdown broker', 'stop'), [
+  assert.deepEqual(parseLegacyTemplate('{install}. Then stop it: sh bin/mqshutdown broker', 'stop'), [
     'Then stop it:',
     { use: 'stop' },
   ]);
-  assert.deepEqual(handOfSentence('On {host}, {install}.', 'upgrade'), [{ use: 'new release' }]);
+  assert.deepEqual(parseLegacyTemplate('On {host}, {install}.', 'upgrade'), [{ use: 'new release' }]);
 });
 
 test('each value in a legacy command line is quoted as one argument', () => {
@@ -35,7 +35,7 @@ test('each value in a legacy command line is quoted as one argument', () => {
 test('an instruction from a version 1 steps.json is split at its listed commands', () => {
   const start = 'nohup sh bin/mqbroker -c a.conf &';
   assert.deepEqual(
-    partsOfSentence(`On mq1, start a: ${start}. Go on when mqadmin clusterList lists it.`, [start], 'mq1'),
-    [prose('Start a:'), { kind: 'shell', line: start }, prose('Go on when mqadmin clusterList lists it.')],
+    parseLegacyInstruction(`On mq1, start a: ${start}. Go on when mqadmin clusterList lists it.`, [start], 'mq1'),
+    [textPart('Start a:'), { kind: 'shell', line: start }, textPart('Go on when mqadmin clusterList lists it.')],
   );
 });

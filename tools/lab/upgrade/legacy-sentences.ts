@@ -1,11 +1,11 @@
 // Parses legacy free-text instructions: a plan's `hand` that is a single string, and the instructions in version 1 of
 // steps.json.
 
-import { type Part, prose } from './instruction.ts';
-import type { Values } from './placeholders.ts';
-import type { Verb } from './action.ts';
+import { type InstructionPart, textPart } from './instruction.ts';
+import type { PlaceholderValues } from './placeholders.ts';
+import type { PlanVerb } from './action.ts';
 import { switchlabCommand, shellQuotedPath } from '../../base/text/own-command.ts';
-import type { HandPart } from './hand-schema.ts';
+import type { TemplatePart } from './hand-schema.ts';
 
 /** A quoted part of a word, as `quoted` writes it. */
 const inQuotes = String.raw`"\$\(printf '[^']*'\)"|'[^']*'`;
@@ -43,13 +43,13 @@ const operations = {
 } as const;
 
 /** Splits a plan's free-text instruction into parts. */
-export function handOfSentence(sentence: string, verb: Verb): HandPart[] {
+export function parseLegacyTemplate(sentence: string, verb: PlanVerb): TemplatePart[] {
   const pieces = sentence
     .replace(/^On \{host\}, /, '')
     .replaceAll(/\s+/g, ' ')
     .replaceAll('{convert}', 'switchlab convert')
     .split(/\{(stop|start|install|enter|leave|stay|change|undo)\}/);
-  return pieces.flatMap((text, i): HandPart[] => {
+  return pieces.flatMap((text, i): TemplatePart[] => {
     if (i % 2 === 0) return withCommands(text);
     // The preparation installs the release, and only the rollback of `upgrade` switches back.
     if (text === 'stay' || (text === 'install' && verb === 'stop')) return [];
@@ -57,8 +57,8 @@ export function handOfSentence(sentence: string, verb: Verb): HandPart[] {
   });
 }
 
-function withCommands(text: string): HandPart[] {
-  const parts: HandPart[] = [];
+function withCommands(text: string): TemplatePart[] {
+  const parts: TemplatePart[] = [];
   let at = 0;
   for (const { 0: line, index, groups } of text.matchAll(commandPattern)) {
     if (groups!.value !== undefined) continue;
@@ -69,7 +69,7 @@ function withCommands(text: string): HandPart[] {
 }
 
 /** Platform-dependent commands become operations. */
-function commandPart(line: string): HandPart {
+function commandPart(line: string): TemplatePart {
   if (line.startsWith('sh bin/mqshutdown ')) return { use: 'stop' };
   if (/^nohup sh bin\/mq\w+ -c \{conf\} &$/.test(line)) return { use: 'start' };
   if (!line.startsWith('mqadmin ')) return { shell: line };
@@ -89,7 +89,7 @@ function asSentence(text: string): string[] {
  * Fills the placeholders of a legacy command line. Each value is quoted, replacing any quotes that the plan put around
  * it.
  */
-export function fillCommandLine(line: string, values: Values): string {
+export function fillCommandLine(line: string, values: PlaceholderValues): string {
   const filled = line.replaceAll(/(['"]?)\{([\w.]+)\}\1/g, (whole, _, name: string) => {
     const value = values[name];
     if (value === undefined) return whole;
@@ -99,13 +99,17 @@ export function fillCommandLine(line: string, values: Values): string {
 }
 
 /** Splits an instruction from version 1 of steps.json, which also lists the commands that the sentence contains. */
-export function partsOfSentence(sentence: string, commands: readonly string[], host: string | null): Part[] {
-  const parts: Part[] = [];
+export function parseLegacyInstruction(
+  sentence: string,
+  commands: readonly string[],
+  host: string | null,
+): InstructionPart[] {
+  const parts: InstructionPart[] = [];
   let rest = host !== null && sentence.startsWith(`On ${host}, `) ? sentence.slice(`On ${host}, `.length) : sentence;
   for (const line of commands) {
     const at = rest.indexOf(line);
-    parts.push(...asSentence(rest.slice(0, Math.max(at, 0))).map(prose), { kind: 'shell', line });
+    parts.push(...asSentence(rest.slice(0, Math.max(at, 0))).map(textPart), { kind: 'shell', line });
     if (at !== -1) rest = rest.slice(at + line.length);
   }
-  return [...parts, ...asSentence(rest).map(prose)];
+  return [...parts, ...asSentence(rest).map(textPart)];
 }

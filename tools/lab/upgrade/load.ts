@@ -7,7 +7,7 @@ export interface LoadConsumer {
 }
 
 /** The message counts so far. */
-export interface LoadFigures {
+export interface LoadCounts {
   readonly sent: number;
   readonly acknowledged: number;
   readonly refused: number;
@@ -21,7 +21,7 @@ export interface Load {
   readonly topics: readonly string[];
   readonly consumers: readonly LoadConsumer[];
   readonly attempts: readonly SendAttempt[];
-  readonly figures: LoadFigures;
+  readonly figures: LoadCounts;
   /** Starts or restarts the producers. */
   on(): Promise<void>;
   /** Stops the producers and resolves when no send is in flight. Consumers keep running. */

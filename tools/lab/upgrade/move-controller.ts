@@ -5,7 +5,7 @@ import type { SiteMember } from './site.ts';
 const namesrvKeys = ['listenPort', 'kvConfigPath', 'enableControllerInNamesrv'];
 
 /** The standalone process that an embedded controller can become, with the same address and data. */
-export function apartFrom(namesrv: SiteMember, name: string): SiteMember {
+export function standaloneControllerOf(namesrv: SiteMember, name: string): SiteMember {
   const own = Object.entries(namesrv.prepared.config).filter(([key]) => !namesrvKeys.includes(key));
   const address = namesrv.controllerAddress!;
   const serves = [{ role: 'controller' as const, listens: listenAddress(address) }];
@@ -14,7 +14,10 @@ export function apartFrom(namesrv: SiteMember, name: string): SiteMember {
 }
 
 /** Adds a standalone controller's keys to a NameServer. They take effect only with enableControllerInNamesrv. */
-export function roomFor({ address, storeFolder, prepared }: SiteMember, namesrv: SiteMember): SiteMember {
+export function namesrvWithControllerKeys(
+  { address, storeFolder, prepared }: SiteMember,
+  namesrv: SiteMember,
+): SiteMember {
   namesrv.prepared.reconfigure({
     config: { ...prepared.config, ...namesrv.prepared.config },
     serves: [

@@ -1,4 +1,4 @@
-import { command, type Command, manual, type Part, prose, type SettingsEdit } from './instruction.ts';
+import { command, type Command, manualWork, type InstructionPart, textPart, type SettingsEdit } from './instruction.ts';
 import type { Role } from '../settings/role.ts';
 import { parseAddress } from '../../../reference-impl/base/address.ts';
 
@@ -23,20 +23,20 @@ export interface HostPath {
 }
 
 /** How an operator handles one server. Each platform implements it. */
-export interface Operations {
+export interface PlatformOperations {
   /** Null if all servers are managed from one place. */
   readonly host: string | null;
-  stop(state: ServerState): Part[];
-  start(state: ServerState): Part[];
+  stop(state: ServerState): InstructionPart[];
+  start(state: ServerState): InstructionPart[];
   /** Makes the next start use that release. */
-  switchTo(release: 'old' | 'new', state: ServerState): Part[];
+  switchTo(release: 'old' | 'new', state: ServerState): InstructionPart[];
   /** @param isUpgraded the plan upgrades this server, so the preparation installs the new release on its host */
   mqadmin(args: readonly string[], isUpgraded: boolean): Command;
   conf(isSwitched: boolean): ConfPlace;
   /** Runs after each configuration edit, on platforms where the server reads a copy of the file. */
-  readonly publishConf?: readonly Part[];
+  readonly publishConf?: readonly InstructionPart[];
   /** Applies configuration edits that no restart follows. */
-  readonly applyConf?: readonly Part[];
+  readonly applyConf?: readonly InstructionPart[];
   /** Whether the platform restarts the server as soon as `stop` has stopped it. */
   restartsAtOnce?(state: ServerState): boolean;
   /** Absent if the server runs directly on the host and uses host paths. */
@@ -57,14 +57,14 @@ export interface HostServer {
  * The operations for a server of which only the configuration is known. The operator is told to use the usual start
  * command, because a guess would drop options.
  */
-export function withoutStartFile(server: HostServer): Operations {
+export function withoutStartFile(server: HostServer): PlatformOperations {
   const { host, file } = server;
   return {
     host,
-    stop: () => shutdown(server, 'bin/mqshutdown'),
-    start: () => [manual('start', 'Use your usual start command, with all its options, as the usual user.', file)],
+    stop: () => shutdownParts(server, 'bin/mqshutdown'),
+    start: () => [manualWork('start', 'Use your usual start command, with all its options, as the usual user.', file)],
     switchTo: (release) => [
-      manual(
+      manualWork(
         `use ${release} release`,
         `Point your start command, and ROCKETMQ_HOME if it is set, to the folder of the ${release} release.`,
       ),
@@ -75,17 +75,20 @@ export function withoutStartFile(server: HostServer): Operations {
 }
 
 /** Stops one server. `mqshutdown` stops every server of a role on the host, so it is used only if there is just one. */
-export function shutdown({ host, role, address, file, neighbours }: HostServer, mqshutdown: string): Part[] {
+export function shutdownParts(
+  { host, role, address, file, neighbours }: HostServer,
+  mqshutdown: string,
+): InstructionPart[] {
   if (neighbours.length === 0)
     return [
-      prose(
+      textPart(
         `mqshutdown stops every ${role === 'namesrv' ? 'NameServer' : role} on this host. If the host runs more than one, use kill <PID> instead (without -9).`,
       ),
       command(host, ['sh', mqshutdown, role]),
     ];
   return [
     command(host, ['ss', '-ltnp', `sport = :${parseAddress(address).port}`], { readOnly: true }),
-    manual(
+    manualWork(
       'stop',
       `Run kill (without -9) on the PID that this command shows. Do not use mqshutdown: it would stop ${neighbours.join(', ')}, too.`,
       file,

@@ -5,7 +5,7 @@ import type { Site, SiteMember } from './site.ts';
 
 const placeholder = /\{([\w.]+)\}/g;
 
-export type Values = Readonly<Record<string, string>>;
+export type PlaceholderValues = Readonly<Record<string, string>>;
 
 /**
  * The placeholder values for one member:
@@ -15,7 +15,11 @@ export type Values = Readonly<Record<string, string>>;
  * - `{namesrvs} {controllers} {controller} {peers} {cluster}` of the site
  * - `{credentials}`, which contains a secret and is only for settings
  */
-export function valuesOf(site: Site, member: SiteMember, masters: ReadonlyMap<string, SiteMember>): Values {
+export function placeholderValuesOf(
+  site: Site,
+  member: SiteMember,
+  masters: ReadonlyMap<string, SiteMember>,
+): PlaceholderValues {
   const controllers = site.withControllerAddress.filter(isController);
   const master = masters.get(member.replaces ?? member.group ?? '');
   const ofMaster = Object.entries(master === undefined ? {} : ownValues(master));
@@ -33,18 +37,22 @@ export function valuesOf(site: Site, member: SiteMember, masters: ReadonlyMap<st
 }
 
 /** The values of `{replicas}` and `{majority}` for a group of this size. */
-export function replicaCounts(replicas: number): Values {
+export function replicaCounts(replicas: number): PlaceholderValues {
   return { replicas: String(replicas), majority: String(Math.floor(replicas / 2) + 1) };
 }
 
-/** The placeholder values for instructions: like `valuesOf`, but the user's labels take precedence. */
-export function labelsOf(site: Site, member: SiteMember, masters: ReadonlyMap<string, SiteMember>): Values {
+/** The placeholder values for instructions: like `placeholderValuesOf`, but the user's labels take precedence. */
+export function displayValuesOf(
+  site: Site,
+  member: SiteMember,
+  masters: ReadonlyMap<string, SiteMember>,
+): PlaceholderValues {
   const master = masters.get(member.replaces ?? member.group ?? '');
   const ofMaster = Object.entries(master?.labels ?? {}).map(([name, label]) => [`master.${name}`, label] as const);
-  return { ...valuesOf(site, member, masters), ...Object.fromEntries(ofMaster), ...member.labels };
+  return { ...placeholderValuesOf(site, member, masters), ...Object.fromEntries(ofMaster), ...member.labels };
 }
 
-function ownValues(member: SiteMember): Values {
+function ownValues(member: SiteMember): PlaceholderValues {
   return {
     name: member.name,
     host: parseAddress(member.address).host,
@@ -57,15 +65,15 @@ function ownValues(member: SiteMember): Values {
 }
 
 /** Replaces every known placeholder in a text. */
-export function fill(text: string, values: Values): string {
+export function fillPlaceholders(text: string, values: PlaceholderValues): string {
   return text.replaceAll(placeholder, (whole, name: string) => values[name] ?? whole);
 }
 
 /** Replaces the placeholders in the values of a configuration. */
-export function fillSettings(settings: Settings, values: Values): Settings {
+export function fillSettings(settings: Settings, values: PlaceholderValues): Settings {
   const filled = Object.entries(settings).map(([key, value]) => [
     key,
-    typeof value === 'string' ? fill(value, values) : value,
+    typeof value === 'string' ? fillPlaceholders(value, values) : value,
   ]);
   return Object.fromEntries(filled) as Settings;
 }

@@ -3,7 +3,7 @@ import type { Target } from '../targets/target.ts';
 import { isOn, type Settings } from '../../base/input/settings-file.ts';
 import type { Role } from '../settings/role.ts';
 import type { UpgradePlan } from './plan-file.ts';
-import { carriesController, rolesBy, type Site, type SiteMember } from './site.ts';
+import { hostsController, roleModeOf, type Site, type SiteMember } from './site.ts';
 
 /** The first release that ignores `aclEnable`, and the first with a different default folder for controller data. */
 const withoutAccounts = '5.3.3';
@@ -40,21 +40,26 @@ export interface BrokerFacts {
 
 /** Derives a broker's facts from its configuration. */
 export function brokerFacts(name: string, config: Settings): BrokerFacts {
-  return { name, roles: rolesBy(config), accounts: isOn(config.aclEnable), users: isOn(config.authenticationEnabled) };
+  return {
+    name,
+    roles: roleModeOf(config),
+    accounts: isOn(config.aclEnable),
+    users: isOn(config.authenticationEnabled),
+  };
 }
 
 /**
  * Whether a target's release is in a range such as `>=5.1.1 <5.2.0`. A target without a declared release is in every
  * range.
  */
-export function lies({ rocketmq }: Target, range: string): boolean {
+export function isInVersionRange({ rocketmq }: Target, range: string): boolean {
   return rocketmq === null || satisfies(rocketmq, range);
 }
 
 /** Whether a controller keeps its data in the default folder, and the new release has a different default. */
 export function isFolderRenamed(member: SiteMember, { from, to }: Site): boolean {
   const { controllerStorePath } = member.settings ?? member.prepared.config;
-  if (!carriesController(member) || controllerStorePath !== undefined) return false;
+  if (!hostsController(member) || controllerStorePath !== undefined) return false;
   return from.rocketmq !== null && lt(from.rocketmq, withOtherFolder) && isFrom(withOtherFolder, to);
 }
 
@@ -90,8 +95,10 @@ export function unmetRequirements(plan: UpgradePlan, facts: ClusterFacts): strin
   const { from, to, start } = plan;
   const { namesrvs, groups } = facts;
   return [
-    lies(facts.from, from) ? null : `it upgrades from ${from}, but ${facts.from.name} is ${facts.from.rocketmq}.`,
-    lies(facts.to, to) ? null : `it upgrades to ${to}, but ${facts.to.name} is ${facts.to.rocketmq}.`,
+    isInVersionRange(facts.from, from)
+      ? null
+      : `it upgrades from ${from}, but ${facts.from.name} is ${facts.from.rocketmq}.`,
+    isInVersionRange(facts.to, to) ? null : `it upgrades to ${to}, but ${facts.to.name} is ${facts.to.rocketmq}.`,
     namesrvs >= start.namesrvsLeast
       ? null
       : `it needs ${start.namesrvsLeast} NameServers, but the cluster has ${namesrvs}.`,

@@ -4,10 +4,10 @@ import type { FailureDetails } from '../../base/failure.ts';
 import type { Profile } from '../settings/profile.ts';
 import type { Settings } from '../../base/input/settings-file.ts';
 import type { Deadline } from '../../base/waiting/until.ts';
-import type { Action } from './action.ts';
+import type { PlanAction } from './action.ts';
 import type { Condition } from './condition.ts';
 import { runAction } from './run-action.ts';
-import { type Downtime, downtimes, type Load, type LoadFigures } from './load.ts';
+import { type Downtime, downtimes, type Load, type LoadCounts } from './load.ts';
 import { checkCondition } from './conditions.ts';
 import type { ConditionContext } from './condition-context.ts';
 import type { PlanHarm, UpgradePlan } from './plan-file.ts';
@@ -20,7 +20,7 @@ import { untilHolds } from './until-holds.ts';
 import type { Instruction } from './instruction.ts';
 
 /** A progress event of a running plan. `number` is the step number. */
-export type PlanEvent = { readonly atMs: number; readonly number: number; readonly load: LoadFigures } & (
+export type PlanEvent = { readonly atMs: number; readonly number: number; readonly load: LoadCounts } & (
   | {
       readonly kind: 'step started' | 'rollback started';
       readonly title: string;
@@ -212,7 +212,7 @@ export class PlanRunner {
     return verified;
   }
 
-  async #perform(step: ScriptStep, action: Action, after: readonly Condition[], seen: string[]): Promise<void> {
+  async #perform(step: ScriptStep, action: PlanAction, after: readonly Condition[], seen: string[]): Promise<void> {
     const { site, load, deadlines } = this.#options;
     const report = (text: string) => this.#report(step, seen, text);
     if (action.verb === 'load') await load[action.of]();
@@ -324,7 +324,7 @@ export class PlanRunner {
 type DistributiveOmit<T, K extends PropertyKey> = T extends unknown ? Omit<T, K> : never;
 
 /** For example, `stop`, `wait: aligned` or `set: enableControllerMode, controllerAddr`. */
-export function actionText({ verb, of }: Action): string {
+export function actionText({ verb, of }: PlanAction): string {
   if (of === null) return verb;
   if (typeof of === 'string') return `${verb}: ${of}`;
   return `${verb}: ${(Array.isArray(of) ? of : Object.keys(of)).join(', ')}`;

@@ -1,9 +1,9 @@
 import type { Settings } from '../../base/input/settings-file.ts';
 import type { Target } from '../targets/target.ts';
-import type { Action } from './action.ts';
+import type { PlanAction } from './action.ts';
 import { changedSettings, type KeyChange, keyChanges } from './key-changes.ts';
 import type { UpgradePlan } from './plan-file.ts';
-import { rolesBy, type Site, type SiteMember } from './site.ts';
+import { roleModeOf, type Site, type SiteMember } from './site.ts';
 import { replicasNeeded, synchronousSettings } from './synchronous-replication.ts';
 
 interface MemberState {
@@ -33,7 +33,7 @@ export class PlannedState {
   }
 
   /** Applies an action to a member, and returns the changes to its configuration. */
-  apply(action: Action, member: SiteMember): KeyChange[] {
+  apply(action: PlanAction, member: SiteMember): KeyChange[] {
     const { settings, target, runs, isSwitched } = this.#current.get(member)!;
     const changes = keyChanges(action, settings);
     this.#current.set(member, {
@@ -72,7 +72,7 @@ export class PlannedState {
     const running = replicas.filter(({ runs }) => runs);
     return running.some(
       ({ settings, target }) =>
-        rolesBy(settings) !== 'dledger' && replicasNeeded(settings, target, replicas.length) > running.length,
+        roleModeOf(settings) !== 'dledger' && replicasNeeded(settings, target, replicas.length) > running.length,
     );
   }
 }

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { SendAttempt } from '../check/ledger.ts';
-import type { Action } from './action.ts';
+import type { PlanAction } from './action.ts';
 import { refusedOnPurpose, type StepTime } from './planned-stops.ts';
 import type { ScriptStep } from './script.ts';
 import type { SiteMember } from './site.ts';
@@ -9,7 +9,7 @@ import type { SiteMember } from './site.ts';
 const [master, slave] = ['b0', 'b1'].map((name) => ({ name, group: 'a' }) as SiteMember);
 const masters = new Map([['a', master!]]);
 
-function time(fromMs: number, verb: Action['verb'], member: SiteMember, after: ScriptStep['after'] = []): StepTime {
+function time(fromMs: number, verb: PlanAction['verb'], member: SiteMember, after: ScriptStep['after'] = []): StepTime {
   const step = { action: { verb, of: null }, members: [member], groups: ['a'], after } as unknown as ScriptStep;
   return { step, fromMs, untilMs: fromMs + 100 };
 }

@@ -5,21 +5,21 @@ import { assert } from '../../../reference-impl/base/assert.ts';
 import { maskedSettingValue } from '../../base/secrets.ts';
 import type { Profile } from '../settings/profile.ts';
 import type { Settings } from '../../base/input/settings-file.ts';
-import type { Action } from './action.ts';
+import type { PlanAction } from './action.ts';
 import type { Load } from './load.ts';
 import { isRunning, processOf, type Site, type SiteMember } from './site.ts';
 import {
   clearStore,
   copyFiles,
   deleteFiles,
-  placeIn,
-  placeOf,
-  placeOfStopped,
-  type StorePlace,
+  storeAt,
+  storeOf,
+  storeOfStopped,
+  type StoreLocation,
 } from './store-files.ts';
 import { unconvertStore } from './store-conversion.ts';
 import type { Masters } from './script.ts';
-import { fillSettings, valuesOf } from './placeholders.ts';
+import { fillSettings, placeholderValuesOf } from './placeholders.ts';
 
 export interface ActionContext {
   readonly site: Site;
@@ -38,7 +38,7 @@ const permission = { forbid: 4, allow: 6 } as const;
  * Applies an action to one member and returns a description of what was done. The runner itself handles `wait`, `check`
  * and `convert`.
  */
-export async function runAction(action: Action, member: SiteMember, context: ActionContext): Promise<string> {
+export async function runAction(action: PlanAction, member: SiteMember, context: ActionContext): Promise<string> {
   const { site, originally, deadlines } = context;
   const { prepared, name } = member;
   const process = processOf(member);
@@ -55,7 +55,7 @@ export async function runAction(action: Action, member: SiteMember, context: Act
       prepared.reconfigure({ target: site[action.of] });
       return `${name} will run ${site[action.of].name} from its next start`;
     case 'set': {
-      const keys = fillSettings(action.of, valuesOf(site, member, context.masters));
+      const keys = fillSettings(action.of, placeholderValuesOf(site, member, context.masters));
       prepared.reconfigure({ config: { ...prepared.config, ...keys } });
       return `${name}: ${Object.entries(keys)
         .map(([key, value]) => `${key}=${maskedSettingValue(key, String(value))}`)
@@ -79,7 +79,7 @@ export async function runAction(action: Action, member: SiteMember, context: Act
     case 'copy':
       return `${name}: ${await copy(action.of, member, context)} files copied`;
     case 'keep':
-      return `${name}: ${await copyFiles(placeOfStopped(member), keptStore(member))} files backed up`;
+      return `${name}: ${await copyFiles(storeOfStopped(member), keptStore(member))} files backed up`;
     case 'unconvert':
       await unconvertStore(member);
       return `${name}: restored the old store`;
@@ -115,11 +115,11 @@ async function permit(member: SiteMember, brokerPermission: number, { site }: Ac
 }
 
 async function copy(
-  { from, only }: Extract<Action, { verb: 'copy' }>['of'],
+  { from, only }: Extract<PlanAction, { verb: 'copy' }>['of'],
   member: SiteMember,
   context: ActionContext,
 ): Promise<number> {
-  const to = placeOfStopped(member);
+  const to = storeOfStopped(member);
   if (from === 'kept') {
     // Remove the files that were written after the backup.
     if (only === undefined) await clearStore(member, []);
@@ -129,12 +129,12 @@ async function copy(
   const source = context.masters.get(group ?? '');
   assert(source !== undefined && source !== member, `${member.name} has no ${from} to copy from`);
   // Configuration files may be copied from a running broker, but a log may not.
-  const place = only?.every((pattern) => pattern.startsWith('config/')) ? placeOf(source) : placeOfStopped(source);
+  const place = only?.every((pattern) => pattern.startsWith('config/')) ? storeOf(source) : storeOfStopped(source);
   return await copyFiles(place, to, only);
 }
 
-function keptStore(member: SiteMember): StorePlace {
-  return placeIn(path.join(member.prepared.folder, 'kept-store'));
+function keptStore(member: SiteMember): StoreLocation {
+  return storeAt(path.join(member.prepared.folder, 'kept-store'));
 }
 
 function without(config: Settings, keys: readonly string[]): Settings {

@@ -2,7 +2,7 @@ import type { Delivery, ReplicaLog, Violation } from '../check/ledger.ts';
 import { acknowledgedInEverySyncReplica } from '../check/replicas.ts';
 
 /** The logs of the in-sync replicas, and the messages that they must contain. */
-export interface InSync {
+export interface InSyncLogs {
   /** The acknowledged messages that the masters return. */
   readonly confirmed: readonly Delivery[];
   /** The subset of `confirmed` that every replica must have, whatever the plan did. */
@@ -15,7 +15,7 @@ export interface InSync {
  * rejoins without truncating its longer log counts as in sync but lacks the new master's messages. These are returned
  * as `lacked`, not as violations.
  */
-export function secondLoss({ confirmed, owed, replicas }: InSync): {
+export function secondLoss({ confirmed, owed, replicas }: InSyncLogs): {
   readonly lacked: readonly Delivery[];
   readonly violations: readonly Violation[];
 } {

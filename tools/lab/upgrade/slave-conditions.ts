@@ -1,13 +1,13 @@
 import { errorText } from '../../../reference-impl/base/errors.ts';
 import { type ConditionContext, type CheckResult, resultWith } from './condition-context.ts';
-import { isConfiguredMaster, isRunning, rolesBy, type Site, type SiteMember } from './site.ts';
+import { isConfiguredMaster, isRunning, roleModeOf, type Site, type SiteMember } from './site.ts';
 import { logEndsOnDisk } from './stores.ts';
 
 /**
  * Whether every running slave has the consumer offsets that its master had at the first poll. Slaves copy topics and
  * groups the same way. Unlike log replication, this is subject to access control.
  */
-export async function copyingOffsets({ site, groups, load, memory }: ConditionContext): Promise<CheckResult> {
+export async function checkOffsetsCopied({ site, groups, load, memory }: ConditionContext): Promise<CheckResult> {
   const behind: string[] = [];
   for (const group of groups) {
     const master = await site.servingMaster(group);
@@ -27,7 +27,9 @@ export async function copyingOffsets({ site, groups, load, memory }: ConditionCo
  * (`BrokerController`, 5.3.3).
  */
 export function offsetsCopyPeriodMs(members: readonly SiteMember[]): number {
-  return members.some(({ role, prepared }) => role === 'broker' && rolesBy(prepared.config) === 'fixed') ? 60_000 : 0;
+  return members.some(({ role, prepared }) => role === 'broker' && roleModeOf(prepared.config) === 'fixed')
+    ? 60_000
+    : 0;
 }
 
 /** The sum of the load's consumer offsets on one broker. */
@@ -43,7 +45,7 @@ async function progressOn(
 }
 
 /** Whether every running slave serves messages of the load. */
-export async function readFromSlaves({ site, groups, load }: ConditionContext): Promise<CheckResult> {
+export async function checkSlavesServeReads({ site, groups, load }: ConditionContext): Promise<CheckResult> {
   const slaves = groups.flatMap((group) => slavesOf(site, group));
   const reasons = await Promise.all(slaves.map((slave) => whyUnread(site, slave, load.topics)));
   const problems = slaves.flatMap(({ name }, i) => (reasons[i] === null ? [] : [`${name}: ${reasons[i]}`]));
@@ -51,7 +53,7 @@ export async function readFromSlaves({ site, groups, load }: ConditionContext): 
 }
 
 /** The end offset of a member's commit log, from the broker if it is running and otherwise from its disk. */
-export async function logEnd(site: Site, member: SiteMember): Promise<number> {
+export async function memberLogEnd(site: Site, member: SiteMember): Promise<number> {
   if (!isRunning(member)) return logEndsOnDisk(member).maxOffset;
   return Number((await site.operator.brokerRuntimeInfo(member.address)).commitLogMaxOffset);
 }

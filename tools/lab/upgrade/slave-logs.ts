@@ -3,7 +3,7 @@ import type { Delivery, ReplicaLog } from '../check/ledger.ts';
 import { firstPhysicalOffset, caughtUpLogs } from '../assertions/member-logs.ts';
 import type { Deadline } from '../../base/waiting/until.ts';
 import { keysInCommitLog, segmentFiles } from '../traffic/commit-log.ts';
-import { isRunning, rolesBy, type Site } from './site.ts';
+import { isRunning, roleModeOf, type Site } from './site.ts';
 import { commitLogFolders } from './stores.ts';
 
 export interface SlaveLogsOptions {
@@ -27,7 +27,7 @@ export interface SlaveLogs {
  */
 export async function slaveLogs({ site, groups, topic, confirmed, deadline }: SlaveLogsOptions): Promise<SlaveLogs> {
   const elected = groups.filter((group) =>
-    site.replicas(group).every(({ prepared: { config } }) => rolesBy(config) === 'elected'),
+    site.replicas(group).every(({ prepared: { config } }) => roleModeOf(config) === 'elected'),
   );
   if (elected.length === 0) return { replicas: [], unread: '' };
   const logsOf = async (brokerName: string): Promise<ReplicaLog[]> => {

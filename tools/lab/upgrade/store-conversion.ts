@@ -6,7 +6,7 @@ import { processRegistry } from '../machine/process-registry.ts';
 import { ConditionFailure } from '../../base/errors.ts';
 import { moduleExtension, projectRoot } from '../../base/paths/project-root.ts';
 import type { SiteMember } from './site.ts';
-import { placeOfStopped } from './store-files.ts';
+import { storeOfStopped } from './store-files.ts';
 import { removeOwnedAsync } from '../machine/ownership.ts';
 
 const program = path.join(projectRoot, `tools/cli/convert${moduleExtension}`);
@@ -29,7 +29,7 @@ export interface ConversionSummary {
  */
 export async function convertStores(members: readonly SiteMember[]): Promise<ConversionSummary> {
   for (const member of members) await linkLog(member);
-  const stores = members.map((member) => placeOfStopped(member).root);
+  const stores = members.map((member) => storeOfStopped(member).root);
   const { configFile } = members[0]!.prepared;
   const args = [...stores, '--conf', configFile, '--members', String(members.length)];
   const registry = await processRegistry();
@@ -46,7 +46,7 @@ export async function convertStores(members: readonly SiteMember[]): Promise<Con
 
 /** Removes the new store, and puts the old one back as it was. */
 export async function unconvertStore(member: SiteMember): Promise<void> {
-  const { root } = placeOfStopped(member);
+  const { root } = storeOfStopped(member);
   const log = logApart(member);
   for (const folder of [root, ...(log === null ? [] : [log])]) await removeOwnedAsync(folder, 'private');
   await rename(root + oldMark, root);
@@ -54,7 +54,7 @@ export async function unconvertStore(member: SiteMember): Promise<void> {
 }
 
 async function takeNewStore(member: SiteMember): Promise<void> {
-  const { root } = placeOfStopped(member);
+  const { root } = storeOfStopped(member);
   await rename(root, root + oldMark);
   await rename(root + newMark, root);
   const log = logApart(member);
@@ -69,7 +69,7 @@ async function takeNewStore(member: SiteMember): Promise<void> {
  */
 async function linkLog(member: SiteMember): Promise<void> {
   const log = logApart(member);
-  const own = path.join(placeOfStopped(member).root, 'commitlog');
+  const own = path.join(storeOfStopped(member).root, 'commitlog');
   if (log !== null && existsSync(log) && !existsSync(own)) await symlink(log, own);
 }
 
@@ -78,6 +78,6 @@ async function linkLog(member: SiteMember): Promise<void> {
  * a broker searches them all.
  */
 function logApart(member: SiteMember): string | null {
-  const { root, logs } = placeOfStopped(member);
+  const { root, logs } = storeOfStopped(member);
   return logs[0] === path.join(root, 'commitlog') ? null : logs[0]!;
 }

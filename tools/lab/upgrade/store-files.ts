@@ -6,7 +6,7 @@ import { copyTree } from '../machine/sparse-copy.ts';
 import { isRunning, type SiteMember } from './site.ts';
 import { commitLogFolders } from './stores.ts';
 
-export interface StorePlace {
+export interface StoreLocation {
   readonly root: string;
   /** The commit log folders, inside or outside the root. */
   readonly logs: readonly string[];
@@ -22,7 +22,7 @@ const logName = 'commitlog';
 
 /** Removes every file of the store that does not match `except`, and then the empty folders. */
 export async function clearStore(member: SiteMember, except: readonly string[]): Promise<number> {
-  const place = placeOfStopped(member);
+  const place = storeOfStopped(member);
   const files = (await filesOf(place)).filter(({ name }) => !matchesAny(name, except));
   for (const { file } of files) await rm(file);
   for (const folder of [place.root, ...place.logs]) await removeEmptyFolders(folder);
@@ -31,36 +31,36 @@ export async function clearStore(member: SiteMember, except: readonly string[]):
 
 /** Removes the store's files that match `patterns`. */
 export async function deleteFiles(member: SiteMember, patterns: readonly string[]): Promise<number> {
-  const files = (await filesOf(placeOfStopped(member))).filter(({ name }) => matchesAny(name, patterns));
+  const files = (await filesOf(storeOfStopped(member))).filter(({ name }) => matchesAny(name, patterns));
   for (const { file } of files) await rm(file);
   return files.length;
 }
 
 /** Copies all files of a store, or those that match `only`, into another store. Existing files are overwritten. */
-export async function copyFiles(from: StorePlace, to: StorePlace, only?: readonly string[]): Promise<number> {
+export async function copyFiles(from: StoreLocation, to: StoreLocation, only?: readonly string[]): Promise<number> {
   const files = (await filesOf(from)).filter(({ name }) => only === undefined || matchesAny(name, only));
   await copyTree(files.map(({ name, file }) => [file, fileIn(to, name)]));
   return files.length;
 }
 
 /** A store whose commit log is inside its root folder. */
-export function placeIn(root: string): StorePlace {
+export function storeAt(root: string): StoreLocation {
   return { root, logs: [path.join(root, logName)] };
 }
 
 /** Throws `Inconclusive` if the member has no store. */
-export function placeOf(member: SiteMember): StorePlace {
+export function storeOf(member: SiteMember): StoreLocation {
   if (member.storeFolder === null) throw new Inconclusive(`${member.name} has no store.`);
   return { root: member.storeFolder, logs: commitLogFolders(member) };
 }
 
 /** The store of a stopped member. Throws if it is running, because it would overwrite changes to its files. */
-export function placeOfStopped(member: SiteMember): StorePlace {
+export function storeOfStopped(member: SiteMember): StoreLocation {
   if (isRunning(member)) throw new Inconclusive(`${member.name} is running, so its store cannot be changed.`);
-  return placeOf(member);
+  return storeOf(member);
 }
 
-async function filesOf({ root, logs }: StorePlace): Promise<StoreFile[]> {
+async function filesOf({ root, logs }: StoreLocation): Promise<StoreFile[]> {
   const found = await Promise.all([root, ...logs].map(filesBelow));
   return [...new Set(found.flat())].map((file) => {
     const log = logs.find((folder) => file.startsWith(`${folder}/`));
@@ -76,7 +76,7 @@ async function filesBelow(folder: string): Promise<string[]> {
   return entries.filter((entry) => entry.isFile()).map((entry) => path.join(entry.parentPath, entry.name));
 }
 
-function fileIn({ root, logs }: StorePlace, name: string): string {
+function fileIn({ root, logs }: StoreLocation, name: string): string {
   const inLog = name.startsWith(`${logName}/`);
   // A broker searches all of its log folders, so every segment can go into the first.
   return inLog ? path.join(logs[0]!, name.slice(logName.length)) : path.join(root, name);

@@ -7,7 +7,7 @@ import { satisfies } from 'semver';
 import { type KnownIssue, knownIssues } from '../../model/known-issues/known-issue.ts';
 import { isOn, type Settings } from '../../base/input/settings-file.ts';
 import type { Target } from '../targets/target.ts';
-import { rolesBy } from './site.ts';
+import { roleModeOf } from './site.ts';
 
 /** The configurations of the replicas of one broker group, and the release that they run. */
 interface GroupSettings {
@@ -17,13 +17,13 @@ interface GroupSettings {
 
 /** Whether every possible master of a group waits for another replica before it acknowledges a message. */
 export function isSynchronous({ replicas, target }: GroupSettings): boolean {
-  const masters = electable(replicas).filter((config) => rolesBy(config) !== 'fixed' || roleOf(config) !== 'SLAVE');
+  const masters = electable(replicas).filter((config) => roleModeOf(config) !== 'fixed' || roleOf(config) !== 'SLAVE');
   return replicas.length > 1 && masters.length > 0 && masters.every((config) => waitsForSlave(config, target));
 }
 
 export function waitsForSlave(config: Settings, target: Pick<Target, 'release'>): boolean {
   if (adaptsToSlaves(config, target) && Number(config.inSyncReplicas) > 1) return true;
-  if (rolesBy(config) !== 'elected') return replicasNeeded(config, target, 2) > 1;
+  if (roleModeOf(config) !== 'elected') return replicasNeeded(config, target, 2) > 1;
   return isOn(config.allAckInSyncStateSet) || Number(config.inSyncReplicas) > 1;
 }
 
@@ -33,7 +33,7 @@ export function waitsForSlave(config: Settings, target: Pick<Target, 'release'>)
  */
 export function replicasNeeded(config: Settings, { release }: Pick<Target, 'release'>, size: number): number {
   const count = (key: string) => Number(config[key]) || 1;
-  switch (rolesBy(config)) {
+  switch (roleModeOf(config)) {
     case 'dledger':
       return majorityOf(size);
     case 'elected':
@@ -51,7 +51,7 @@ export function replicasNeeded(config: Settings, { release }: Pick<Target, 'rele
  * (CommitLog#asyncPutMessage).
  */
 export function copiesGuaranteed(config: Settings, target: Pick<Target, 'release'>, size: number): number {
-  if (rolesBy(config) !== 'elected') return replicasNeeded(config, target, size);
+  if (roleModeOf(config) !== 'elected') return replicasNeeded(config, target, size);
   return Number(isOn(config.allAckInSyncStateSet) ? config.minInSyncReplicas : config.inSyncReplicas) || 1;
 }
 
@@ -63,7 +63,7 @@ export function copiesGuaranteed(config: Settings, target: Pick<Target, 'release
 export function synchronousSettings(before: GroupSettings, after: GroupSettings): Settings {
   const size = electable(after.replicas).length;
   if (!isSynchronous(before) || after.replicas.length < 2 || after.target.release === 'old') return {};
-  const [oldMode, newMode] = [before, after].map(({ replicas }) => rolesBy(replicas[0]!));
+  const [oldMode, newMode] = [before, after].map(({ replicas }) => roleModeOf(replicas[0]!));
   if (newMode === 'dledger') return {};
   if (newMode === 'fixed')
     return before.target.release === 'old' ? { inSyncReplicas: 2, totalReplicas: after.replicas.length } : {};
@@ -95,7 +95,7 @@ export function minimumInSync({ rocketmq }: Target): { readonly replicas: number
  * Whether a master waits only for its in-sync slaves, down to `minInSyncReplicas` brokers (CommitLog#calcNeedAckNums).
  */
 function adaptsToSlaves(config: Settings, { release }: Pick<Target, 'release'>): boolean {
-  const isSyncMaster = release === 'new' && rolesBy(config) === 'fixed' && roleOf(config) === 'SYNC_MASTER';
+  const isSyncMaster = release === 'new' && roleModeOf(config) === 'fixed' && roleOf(config) === 'SYNC_MASTER';
   return isSyncMaster && isOn(config.enableSlaveActingMaster) && isOn(config.enableAutoInSyncReplicas);
 }
 

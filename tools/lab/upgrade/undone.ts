@@ -1,10 +1,10 @@
 /** An old and a new value. Null means absent. */
-export interface Replaced {
+export interface ValueChange {
   readonly from: string | null;
   readonly to: string | null;
 }
 
 /** The changes that undo these changes in a rollback. */
-export function undone<R extends Replaced>(changes: readonly R[]): R[] {
+export function reversedChanges<R extends ValueChange>(changes: readonly R[]): R[] {
   return changes.map((change) => ({ ...change, from: change.to, to: change.from }));
 }

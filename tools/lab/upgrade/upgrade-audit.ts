@@ -4,9 +4,9 @@ import { type Violation, violationsOf } from '../check/ledger.ts';
 import { DiscardedLogDetector, type LogOwner } from '../audit/kept-logs.ts';
 import { KnownFindings } from '../audit/known-findings.ts';
 import { OperatorChanges } from '../audit/operator-changes.ts';
-import type { Action } from './action.ts';
+import type { PlanAction } from './action.ts';
 import type { UpgradePlan } from './plan-file.ts';
-import { isRunning, rolesBy, type Site } from './site.ts';
+import { isRunning, roleModeOf, type Site } from './site.ts';
 import { commitLogFolders } from './stores.ts';
 
 /**
@@ -66,7 +66,7 @@ export class UpgradeAudit {
   async #emptiedLogs(): Promise<Violation[]> {
     if (this.#plan.start.roles !== 'fixed') return [];
     const elected = this.#site.brokers.filter(
-      (member) => !member.joins && isRunning(member) && rolesBy(member.prepared.config) === 'elected',
+      (member) => !member.joins && isRunning(member) && roleModeOf(member.prepared.config) === 'elected',
     );
     const begins = await Promise.all(
       elected.map(async ({ name }) => {
@@ -90,7 +90,7 @@ export class UpgradeAudit {
 }
 
 /** Whether an action replaces a commit log. Copying selected files does not. */
-function exchangesStore({ verb, of }: Action): boolean {
+function exchangesStore({ verb, of }: PlanAction): boolean {
   if (verb === 'copy') return of.only === undefined;
   return verb === 'clear' || verb === 'convert' || verb === 'unconvert';
 }

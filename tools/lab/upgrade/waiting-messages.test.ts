@@ -5,7 +5,7 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from '../machine/folders.ts';
 import { groupBy } from '../check/ledger.ts';
-import { waitingIn, type WaitingKind } from './waiting-messages.ts';
+import { waitingMessagesIn, type WaitingKind } from './waiting-messages.ts';
 
 const golden = new URL('../../../golden/', import.meta.url);
 
@@ -26,11 +26,11 @@ for (const [archive, counts] of Object.entries(waiting)) {
     await using folder = await temporaryFolder();
     execFileSync('tar', ['-xzf', new URL(`${archive}.tar.gz`, golden).pathname, '-C', folder.path]);
     const root = path.join(folder.path, 'store');
-    const { messages, isAll } = waitingIn(root);
+    const { messages, isAll } = waitingMessagesIn(root);
     const found = groupBy(messages, ({ kind }) => kind);
     assert.deepEqual(Object.fromEntries([...found].map(([kind, { length }]) => [kind, length])), counts);
     assert.ok(isAll && messages.every(({ key, topics }) => key.length >= 32 && !topics[0]!.startsWith('RMQ_SYS')));
     rmSync(path.join(root, 'consumequeue'), { recursive: true });
-    assert.deepEqual(waitingIn(root).messages, [], 'without queues there is nothing to find');
+    assert.deepEqual(waitingMessagesIn(root).messages, [], 'without queues there is nothing to find');
   });
 }

@@ -30,7 +30,7 @@ export interface WaitingInStore {
 const recordsMax = 20_000;
 
 /** Finds all pending messages in a store. The files are only read, so a broker may have the store open. */
-export function waitingIn(root: string): WaitingInStore {
+export function waitingMessagesIn(root: string): WaitingInStore {
   using source = readPendingSource(root);
   const halves = openHalfMessages(source, recordsMax);
   const inTimer = waitingInTimer(source, recordsMax);

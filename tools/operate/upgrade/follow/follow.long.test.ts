@@ -16,7 +16,7 @@ import { type Machines, machinesWith, startAll } from '../testing/stand-ins/mach
 import { onDistributions } from '../testing/stand-ins/samples.fixture.ts';
 import { copySamples, deadlineMs, followed, onThisMachine } from './followed.fixture.ts';
 import { execute } from '../testing/stand-ins/operator.fixture.ts';
-import { manual } from '../../../lab/upgrade/instruction.ts';
+import { manualWork } from '../../../lab/upgrade/instruction.ts';
 
 const profile = readProfile('compressed');
 
@@ -41,7 +41,7 @@ async function running({ sample, plan, from }: Upgrade, scratch: string) {
 async function doStep(machines: Machines, { verb, hand }: StepsFile['steps'][number]): Promise<void> {
   if (verb === 'upgrade')
     await execute(
-      hand.map(({ host }) => ({ host, parts: [manual('install', '')] })),
+      hand.map(({ host }) => ({ host, parts: [manualWork('install', '')] })),
       machines,
     );
   await execute(hand, machines);

@@ -1,6 +1,6 @@
 // This is the only file of `follow` that looks inside the instructions of a step.
 import type { Step } from './expected-state.ts';
-import { type Instruction, type Part, prose } from '../../../lab/upgrade/instruction.ts';
+import { type Instruction, type InstructionPart, textPart } from '../../../lab/upgrade/instruction.ts';
 import { instructionLines } from '../runbook/instruction-text.ts';
 
 type Instructions = Step['hand'];
@@ -24,7 +24,7 @@ function linesOf(instruction: Instruction): string[] {
  * Returns the commands of an instruction that start a server. It omits `cp`, with which a rollback restores the
  * configuration: a plain restart must not do that.
  */
-export function startCommands({ parts }: Instruction): Part[] {
+export function startCommands({ parts }: Instruction): InstructionPart[] {
   return parts.filter(
     (part) => part.kind === 'shell' || (part.kind === 'command' && !part.readOnly && part.argv[0] !== 'cp'),
   );
@@ -36,7 +36,7 @@ export function startCommands({ parts }: Instruction): Part[] {
  */
 export function startBlock(name: string, instructions: Instructions): string {
   const own = (one: Instruction) =>
-    linesOf(one.host === null ? one : { host: one.host, parts: [prose(`Start ${name}:`), ...startCommands(one)] });
+    linesOf(one.host === null ? one : { host: one.host, parts: [textPart(`Start ${name}:`), ...startCommands(one)] });
   return instructions
     .flatMap(own)
     .map((line) => `\n${line}`)

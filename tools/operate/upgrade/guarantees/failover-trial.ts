@@ -2,10 +2,10 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { until } from '../../../base/waiting/until.ts';
 import type { Profile } from '../../../lab/settings/profile.ts';
 import { keysInCommitLog } from '../../../lab/traffic/commit-log.ts';
-import { holds } from '../../../lab/upgrade/hold.ts';
+import { awaitCondition } from '../../../lab/upgrade/hold.ts';
 import { topic } from '../../../lab/upgrade/load-topic.ts';
 import type { Load } from '../../../lab/upgrade/load.ts';
-import { isRunning, processOf, rolesBy, type Site, type SiteMember } from '../../../lab/upgrade/site.ts';
+import { isRunning, processOf, roleModeOf, type Site, type SiteMember } from '../../../lab/upgrade/site.ts';
 import { commitLogFolders, logEndsOnDisk } from '../../../lab/upgrade/stores.ts';
 import { isSynchronous } from '../../../lab/upgrade/synchronous-replication.ts';
 import { nextMaster } from '../../../lab/upgrade/upgrade-load.ts';
@@ -110,7 +110,7 @@ export async function runFailoverTrial(
   return { trial: { groups, skipped }, restart };
 }
 
-const modeOf = ({ prepared }: SiteMember) => rolesBy(prepared.config);
+const modeOf = ({ prepared }: SiteMember) => roleModeOf(prepared.config);
 
 /**
  * Returns the slaves that could become master. With fixed roles an operator can promote any slave; controllers elect
@@ -134,7 +134,7 @@ async function restartAll(site: Site, tested: readonly Replicas[], profile: Prof
   for (const wave of [tested.map(({ master }) => master), tested.flatMap(({ slaves }) => slaves)]) {
     await Promise.all(wave.map((member) => processOf(member).start()));
     await Promise.all(wave.map((member) => processOf(member).waitReady(profile.deadlines.ready)));
-    await holds('online', site, groups, profile);
+    await awaitCondition('online', site, groups, profile);
   }
-  await holds('aligned', site, groups, profile);
+  await awaitCondition('aligned', site, groups, profile);
 }

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { accessControlOf } from '../../../model/deployment/access-control.ts';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { portsOf } from '../../../model/deployment/ports.ts';
-import { isConfiguredMaster, rolesBy } from '../../../lab/upgrade/site.ts';
+import { isConfiguredMaster, roleModeOf } from '../../../lab/upgrade/site.ts';
 import { copiesGuaranteed, waitsForSlave } from '../../../lab/upgrade/synchronous-replication.ts';
 
 /**
@@ -59,7 +59,7 @@ export function guaranteesOf({ file, replicas, javaOptions }: Broker): Guarantee
   const config = Object.fromEntries(
     file.facts.pairs.filter(({ key }) => file.given(key) !== undefined).map(({ key, value }) => [key, value]),
   );
-  const isFixed = rolesBy(config) === 'fixed';
+  const isFixed = roleModeOf(config) === 'fixed';
   const canLead = isFixed ? isConfiguredMaster(config) : file.given('asyncLearner')?.value.trim() !== 'true';
   const canFollow = replicas > 1 && !isConfiguredMaster(config);
   const lastOption = (pattern: RegExp) => [...javaOptions!.matchAll(pattern)].at(-1)?.[1];
@@ -69,7 +69,7 @@ export function guaranteesOf({ file, replicas, javaOptions }: Broker): Guarantee
       copies: String(Math.min(replicas, copiesGuaranteed(config, file, replicas))),
     }),
     // DLedgerCommitLog flushes in the background, whatever flushDiskType says.
-    flush: rolesBy(config) === 'dledger' ? 'ASYNC_FLUSH' : file.text('flushDiskType'),
+    flush: roleModeOf(config) === 'dledger' ? 'ASYNC_FLUSH' : file.text('flushDiskType'),
     access: accessOf(file),
     data: dataOf(file),
     ports: portsOf(file)

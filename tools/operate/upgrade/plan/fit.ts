@@ -9,7 +9,7 @@ import {
   upgradedRoles,
 } from '../../../lab/upgrade/plan-requirements.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
-import { rolesBy } from '../../../lab/upgrade/site.ts';
+import { roleModeOf } from '../../../lab/upgrade/site.ts';
 import { joinsControllers, missingFiles, movingMisfit, unwantedFiles } from '../site/joining.ts';
 import type { Server } from '../site/server.ts';
 
@@ -53,7 +53,9 @@ export function fitOf(plan: UpgradePlan, { servers, from, to }: Upgrade): Fit {
  * roles, or keeps the release although an upgrade was requested.
  */
 export function nearestOf(fits: readonly Fit[], { servers, from, to }: Upgrade): Fit {
-  const roles = new Set(servers.filter(({ role }) => role === 'broker').map(({ file }) => rolesBy(settingsOf(file))));
+  const roles = new Set(
+    servers.filter(({ role }) => role === 'broker').map(({ file }) => roleModeOf(settingsOf(file))),
+  );
   const isOther = ({ start, stages }: UpgradePlan) =>
     !roles.has(start.roles) || (from.name !== to.name && upgradedRoles({ stages }).size === 0);
   const distance = ({ plan, reasons }: Fit) => reasons.length + (isOther(plan) ? fits.length : 0);

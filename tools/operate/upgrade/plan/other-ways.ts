@@ -4,7 +4,7 @@ import { isOn } from '../../../base/input/settings-file.ts';
 import { listedReleases } from '../../../model/known-issues/apache-releases.ts';
 import type { Target } from '../../../lab/targets/target.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
-import { rolesBy } from '../../../lab/upgrade/site.ts';
+import { roleModeOf } from '../../../lab/upgrade/site.ts';
 import { settingsOf, type Upgrade } from './fit.ts';
 import { wayBackOf } from './goal-text.ts';
 
@@ -20,7 +20,7 @@ export function otherWays(upgrade: Upgrade, planFor: PlanFor): string[] {
   const direct = planFor(upgrade);
   if (direct !== null) return [`These files fit the plan ${direct.name}: ${direct.title}.`];
   if (gt(from.rocketmq, to.rocketmq)) return wayBack(upgrade, planFor);
-  if (lt(from.rocketmq, controllersSince) && servers.some(({ file }) => rolesBy(settingsOf(file)) === 'elected'))
+  if (lt(from.rocketmq, controllersSince) && servers.some(({ file }) => roleModeOf(settingsOf(file)) === 'elected'))
     return [`Controller mode was added in ${controllersSince}. Specify your current release with --from.`];
   const way =
     byAnotherRelease(upgrade, planFor) ??

@@ -1,4 +1,4 @@
-import type { Verb } from '../../../lab/upgrade/action.ts';
+import type { PlanVerb } from '../../../lab/upgrade/action.ts';
 import type { PlanStep, UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import type { StageSelector, StepSelector } from '../../../lab/upgrade/selectors.ts';
 import type { PlatformContext } from '../platforms/platform.ts';
@@ -40,7 +40,7 @@ export function restartsOf(
   const together = stages
     .flatMap((stage) => (rolesOfStage[stage.for].length === 0 ? stage.steps : []))
     .filter(({ on }) => (rolesOfStep[on] ?? ['broker']).includes(role));
-  const has = (steps: readonly PlanStep[], ...verbs: Verb[]) => steps.some((step) => verbs.includes(step.do.verb));
+  const has = (steps: readonly PlanStep[], ...verbs: PlanVerb[]) => steps.some((step) => verbs.includes(step.do.verb));
   return {
     isOneByOne: has(oneByOne, 'upgrade'),
     isConfiguredOneByOne: has([...oneByOne, ...together], 'set', 'unset', 'keep synchronous') && has(oneByOne, 'stop'),

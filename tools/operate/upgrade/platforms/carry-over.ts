@@ -1,4 +1,4 @@
-import { command, manual, prose } from '../../../lab/upgrade/instruction.ts';
+import { command, manualWork, textPart } from '../../../lab/upgrade/instruction.ts';
 import type { Server } from '../site/server.ts';
 import { isBelow } from '../../../model/deployment/place-on-machine.ts';
 import { installationOf, launchOf } from './launch.ts';
@@ -25,40 +25,40 @@ export function carryOver(
   const heap = `If you changed ${startScript}, for example its heap size, make the same changes in the new release`;
   if (homes === null) {
     const accounts = hasAccessControl(server)
-      ? [manual('copy', `${samples}. Replace plain_acl.yml, acl/ and tools.yml in its conf folder with yours.`)]
+      ? [manualWork('copy', `${samples}. Replace plain_acl.yml, acl/ and tools.yml in its conf folder with yours.`)]
       : [];
     const files =
       'Copy every file that you added to conf or changed there, such as rmq-proxy.json and TLS files, over those of the new release';
-    return { kind: 'carry over', parts: [...accounts, manual('copy', `${files}. ${heap}. ${rest}`)] };
+    return { kind: 'carry over', parts: [...accounts, manualWork('copy', `${files}. ${heap}. ${rest}`)] };
   }
   const [old, next] = [`${homes.old}/conf`, `${homes.new}/conf`];
   const user = neighbours.find((other) => !other.joins && usesFolder(other, homes.new));
   const copy =
     user === undefined
       ? [
-          prose(
+          textPart(
             `${samples} and settings. Remove the accounts, and copy all your files over the samples, including rmq-proxy.json and TLS files. If your files change before the first step, repeat both commands. If a server already runs from ${homes.new}, copy by hand instead, and keep its files:`,
           ),
           run('rm', '-f', ...accountFiles.map((file) => `${next}/${file}`)),
           run('cp', '-a', `${old}/.`, `${next}/`),
         ]
       : [
-          prose(`${user.name} already uses ${homes.new}, so copy only the files that are missing there:`),
+          textPart(`${user.name} already uses ${homes.new}, so copy only the files that are missing there:`),
           run('cp', '-a', '-n', `${old}/.`, `${next}/`),
-          manual(
+          manualWork(
             'copy',
             `Of the files that differ, copy those that you changed for ${server.name}, such as rmq-proxy.json. ${samples}: replace ${accountFiles.join(', ')} with yours, or remove them.`,
           ),
         ];
   const parts = [
-    prose('List the files in which the two conf folders differ:'),
+    textPart('List the files in which the two conf folders differ:'),
     { ...run('diff', '-rq', old, next), readOnly: true },
     ...copy,
-    prose('Give the new release the owner of the old one:'),
+    textPart('Give the new release the owner of the old one:'),
     run('chown', '-R', `--reference=${homes.old}/bin`, homes.new),
-    manual('edit', `${heap}. To find them, compare both scripts; the other differences come from the release:`),
+    manualWork('edit', `${heap}. To find them, compare both scripts; the other differences come from the release:`),
     { ...run('diff', `${homes.old}/${startScript}`, `${homes.new}/${startScript}`), readOnly: true },
-    manual('copy', rest),
+    manualWork('copy', rest),
   ];
   return { kind: 'carry over', parts };
 }

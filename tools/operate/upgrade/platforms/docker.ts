@@ -1,6 +1,6 @@
 import path from 'node:path';
 import type { ComposeCall } from '../../../model/deployment/platforms/workload.ts';
-import { command, manual, type Part, prose } from '../../../lab/upgrade/instruction.ts';
+import { command, manualWork, type InstructionPart, textPart } from '../../../lab/upgrade/instruction.ts';
 import { confOf, type Platform, type PlatformContext, type Task } from './platform.ts';
 import type { Server } from '../site/server.ts';
 import { containerRelease, imageIn, runnableImage } from './release-edits.ts';
@@ -24,7 +24,7 @@ export function dockerPlatform(server: Server, context: PlatformContext): Platfo
   const commands = compose === undefined ? runCommands(server, context) : composeCommands(server, compose, context);
   const network = networkOf(server, context);
   const pull = [
-    prose('Pull the image now, so that no step waits for it:'),
+    textPart('Pull the image now, so that no step waits for it:'),
     command(host, ['docker', 'pull', image ?? '']),
   ];
   const platform: Platform = {
@@ -55,7 +55,7 @@ export function dockerPlatform(server: Server, context: PlatformContext): Platfo
             {
               kind: 'add',
               parts: [
-                manual(
+                manualWork(
                   'copy',
                   `Copy the folder ${path.dirname(workload.path)} to this host, unless it is already there.`,
                 ),
@@ -87,8 +87,8 @@ export function shutdownInside({ role }: Server): string[] | null {
 }
 
 interface Commands {
-  readonly stop: Part[];
-  readonly start: Part[];
+  readonly stop: InstructionPart[];
+  readonly start: InstructionPart[];
   readonly verify: readonly Task[];
   readonly questions: readonly string[];
 }
@@ -102,12 +102,12 @@ function composeCommands(server: Server, call: ComposeCall, { joins }: PlatformC
     const usual = `with the options and variables that ${script} passes to Compose`;
     return {
       stop: [
-        manual(
+        manualWork(
           'stop',
           `Stop the service ${service}, ${usual}.${inside === null ? '' : ` Run mqshutdown ${server.role} in its container first.`}`,
         ),
       ],
-      start: [manual('start', `Bring up only the service ${service}, without its dependencies, ${usual}.`)],
+      start: [manualWork('start', `Bring up only the service ${service}, without its dependencies, ${usual}.`)],
       verify: [],
       questions: [
         `How is Compose called in ${script}? That is known only when the script runs. Write the call with literal values, and rehearse again for exact commands.`,
@@ -120,7 +120,7 @@ function composeCommands(server: Server, call: ComposeCall, { joins }: PlatformC
     inherits.length === 0
       ? []
       : [
-          prose(
+          textPart(
             `The runbook does not repeat the value of ${inherits.join(', ')}. Set it in your shell as ${call.script!.path} does.`,
           ),
         ];
@@ -151,7 +151,7 @@ function composeCommands(server: Server, call: ComposeCall, { joins }: PlatformC
       : `The Compose call is taken from ${call.script.path}:${call.script.line}`;
   const verify = [
     ...exportFirst,
-    prose(
+    textPart(
       `${origin}. This must list the running containers. If it does not, rehearse again with the script that starts them:`,
     ),
     { ...compose(['ps']), readOnly: true },

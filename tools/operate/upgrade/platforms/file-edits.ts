@@ -1,4 +1,4 @@
-import { type FileEdit, type Part, prose } from '../../../lab/upgrade/instruction.ts';
+import { type FileEdit, type InstructionPart, textPart } from '../../../lab/upgrade/instruction.ts';
 import type { Platform } from './platform.ts';
 import type { Server } from '../site/server.ts';
 import { excerpt, omitted } from './excerpt.ts';
@@ -17,7 +17,7 @@ export function newFile(file: string, lines: readonly string[]): FileEdit {
 }
 
 /** Formats edits for the runbook: reversed if `release` is the old one, and with unrelated values omitted. */
-export function editsFor(release: 'old' | 'new', edits: readonly FileEdit[]): Part[] {
+export function editsFor(release: 'old' | 'new', edits: readonly FileEdit[]): InstructionPart[] {
   const shown = edits.map(({ kind, file, lines }) => ({
     kind,
     file,
@@ -27,7 +27,7 @@ export function editsFor(release: 'old' | 'new', edits: readonly FileEdit[]): Pa
     }),
   }));
   const isAbridged = shown.some(({ lines }) => lines.some(({ after }) => after.includes(omitted)));
-  const note = prose(
+  const note = textPart(
     `Change only the words that differ. ${omitted} stands for other text of the line, which stays as it is.`,
   );
   return [...shown, ...(isAbridged ? [note] : [])];
@@ -44,7 +44,7 @@ export function othersText(others: readonly Server[]): string {
  */
 export function withSharedRelease<P extends Platform>(platform: P, others: readonly Server[]): P {
   if (others.length === 0) return platform;
-  const shared = prose(
+  const shared = textPart(
     `These lines also apply to ${othersText(others)}, from their next start on. If you have already changed them, leave them as they are.`,
   );
   return {
@@ -54,7 +54,7 @@ export function withSharedRelease<P extends Platform>(platform: P, others: reado
       state.isSwitched
         ? platform.start(state)
         : [
-            prose(
+            textPart(
               'This server shares these lines with others. If you changed them for another server, change them back first.',
             ),
             ...platform.switchTo('old', state),

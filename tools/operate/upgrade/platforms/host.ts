@@ -1,5 +1,5 @@
 import { gte } from 'semver';
-import { command, type Command, manual, prose } from '../../../lab/upgrade/instruction.ts';
+import { command, type Command, manualWork, textPart } from '../../../lab/upgrade/instruction.ts';
 import { type HostServer, withoutStartFile } from '../../../lab/upgrade/operations.ts';
 import { isBelow } from '../../../model/deployment/place-on-machine.ts';
 import { type Installation, installationOf, type Launch, newHomeOf, relocated } from './launch.ts';
@@ -46,13 +46,13 @@ const machineOf = (host: string | null) => (host !== null && isLoopback(host) ? 
 export function unknownPlatform(server: Server, context: PlatformContext): Platform {
   const operations = withoutStartFile(hostServer(server, context));
   const { joins } = context;
-  const copy = manual('copy', `Copy ${server.file.path} to this host.`);
+  const copy = manualWork('copy', `Copy ${server.file.path} to this host.`);
   return {
     ...operations,
     ...(!server.hasFile && { conf: () => ({ file: 'its command line', within: null, pathOnHost: null }) }),
     ...(joins && {
       start: () => [
-        manual(
+        manualWork(
           'start',
           `Run bin/mq${server.role} of the new release the way you start your other servers, with -c and the path of this host's copy of ${server.file.path}.`,
           server.file.path,
@@ -98,20 +98,20 @@ export function hostPlatform(server: Server, launch: Launch, context: PlatformCo
     switchTo: (release) => [
       ...(edits === null
         ? [
-            manual(
+            manualWork(
               `use ${release} release`,
               `Point ${start.path}:${start.line}, and ROCKETMQ_HOME if it is set, to ${homes?.[release] ?? `the folder of the ${release} release`}.`,
             ),
           ]
         : editsFor(release, edits)),
       ...launch.missing.map((file) =>
-        manual(
+        manualWork(
           'edit',
           `If ${file} contains the path of a release, for example in ROCKETMQ_HOME, change it to the ${release} release.`,
         ),
       ),
       ...(confMoves && release === 'new'
-        ? [prose('Its configuration moves with the release:'), command(host, ['cp', '-p', old.conf, next.conf])]
+        ? [textPart('Its configuration moves with the release:'), command(host, ['cp', '-p', old.conf, next.conf])]
         : []),
     ],
     mqadmin: (args, isUpgraded) => mqadminIn(host, home(isUpgraded), /[$`]/.test(javaHome) ? null : javaHome, args),
@@ -123,7 +123,7 @@ export function hostPlatform(server: Server, launch: Launch, context: PlatformCo
         ? [
             {
               kind: 'add',
-              parts: [manual('copy', `Put ${files} and ${server.file.path} in place on this host.`)],
+              parts: [manualWork('copy', `Put ${files} and ${server.file.path} in place on this host.`)],
             } as const,
           ]
         : []),
@@ -192,19 +192,19 @@ export function install({ machine }: Server, home: string | null, { from, to }: 
   const release = rocketmq === null ? 'the new release' : `the ${rocketmq} binary release`;
   if (home === null) {
     const java = `${why} To keep using your current Java, remove the call to find_java_home from bin/runbroker.sh and bin/runserver.sh.`;
-    const unpack = manual('install', `Unpack ${release} into a separate folder.`);
-    return { kind: 'install', parts: [unpack, ...(changesJava ? [manual('edit', java)] : [])] };
+    const unpack = manualWork('install', `Unpack ${release} into a separate folder.`);
+    return { kind: 'install', parts: [unpack, ...(changesJava ? [manualWork('edit', java)] : [])] };
   }
   const scripts = ['runbroker.sh', 'runserver.sh'].map((name) => `${home}/bin/${name}`);
   const keepJava = [
-    prose(`${why} Make them use JAVA_HOME where it is set, as the old release does:`),
+    textPart(`${why} Make them use JAVA_HOME where it is set, as the old release does:`),
     command(machine, ['sed', '-i', 's/^find_java_home$/[ -n "$JAVA_HOME" ] || &/', ...scripts]),
   ];
   const check = command(machine, ['ls', `${home}/bin/mqbroker`], { readOnly: true });
   return {
     kind: 'install',
     parts: [
-      manual('install', `Unpack ${release} as ${home}. Check that it is in place:`, home),
+      manualWork('install', `Unpack ${release} as ${home}. Check that it is in place:`, home),
       check,
       ...(changesJava ? keepJava : []),
     ],

@@ -1,4 +1,11 @@
-import { command, type Command, type FileEdit, manual, type Part, prose } from '../../../lab/upgrade/instruction.ts';
+import {
+  command,
+  type Command,
+  type FileEdit,
+  manualWork,
+  type InstructionPart,
+  textPart,
+} from '../../../lab/upgrade/instruction.ts';
 import { confOf, type Platform, type PlatformContext, type Task } from './platform.ts';
 import type { Server } from '../site/server.ts';
 import type { ServerState } from '../../../lab/upgrade/operations.ts';
@@ -36,7 +43,7 @@ export function podBasics(server: Server, context: PlatformContext) {
     // For a new server, applying the manifest would start it too early.
     applyConf:
       isInConfigMap(server) && !context.joins
-        ? [prose('Update the ConfigMap. No pod restarts:'), withManifests(server, 'apply')]
+        ? [textPart('Update the ConfigMap. No pod restarts:'), withManifests(server, 'apply')]
         : [],
     stopLimit: { seconds: graceOf(server), setting: 'terminationGracePeriodSeconds' },
     keepsWorkingFolder: true,
@@ -60,7 +67,7 @@ function isInConfigMap(server: Server): boolean {
  * Returns the instruction to copy an edit into the pod's volume. A separate configuration file reaches the pod only
  * through a volume, which applying the manifests does not update.
  */
-function publishConf({ file, hasFile, container }: Server): Part[] {
+function publishConf({ file, hasFile, container }: Server): InstructionPart[] {
   if (!hasFile || file.facts.within != null) return [];
   const { command: started, mounts } = container!.workload;
   const conf = programOf(started?.words ?? [])?.conf;
@@ -72,7 +79,7 @@ function publishConf({ file, hasFile, container }: Server): Part[] {
         ? `${mounted.source} on its node`
         : `the ConfigMap or Secret ${mounted.mount.source}`;
   return [
-    manual(
+    manualWork(
       'edit',
       `The pod does not read that file, but its copy in ${copy}. Make the same change there before you continue, and in its manifest if it has one.`,
     ),
@@ -83,11 +90,11 @@ function publishConf({ file, hasFile, container }: Server): Part[] {
  * Returns the instruction to shut down the server in a terminating pod. If it were run before the pod terminates,
  * Kubernetes would restart the container.
  */
-export function shutdownPod(server: Server, pod: string, container: string | undefined): Part[] {
+export function shutdownPod(server: Server, pod: string, container: string | undefined): InstructionPart[] {
   const inside = shutdownInside(server);
   if (inside === null) return [];
   return [
-    prose(
+    textPart(
       `Run this immediately. Kubernetes kills the server ${graceOf(server)} s after the last command (terminationGracePeriodSeconds):`,
     ),
     kubectl(server, 'exec', pod, ...(container === undefined ? [] : ['-c', container]), '--', ...inside),
@@ -100,7 +107,7 @@ export function shutdownPod(server: Server, pod: string, container: string | und
  */
 export function podsOneByOne(server: Server, pods: readonly string[], container: string | undefined) {
   const ready = (pod: string) => [
-    prose(`Wait until Kubernetes has recreated ${pod}. If it is not found yet, repeat the command:`),
+    textPart(`Wait until Kubernetes has recreated ${pod}. If it is not found yet, repeat the command:`),
     kubectl(server, 'wait', '--for=condition=Ready', readyTimeout, `pod/${pod}`),
   ];
   const remove = (pod: string) => [
@@ -110,8 +117,8 @@ export function podsOneByOne(server: Server, pods: readonly string[], container:
   return {
     stop: pods.flatMap((pod, i) => [...(i === 0 ? [] : ready(pods[i - 1]!)), ...remove(pod)]),
     start: ready(pods.at(-1)!),
-    switchTo: (release: 'old' | 'new'): Part[] => [
-      prose(`Check that the recreated pod has the ${release} image:`),
+    switchTo: (release: 'old' | 'new'): InstructionPart[] => [
+      textPart(`Check that the recreated pod has the ${release} image:`),
       ...pods.map((pod) => ({ ...kubectl(server, 'describe', 'pod', pod), readOnly: true })),
     ],
   };
@@ -121,19 +128,22 @@ export function podsOneByOne(server: Server, pods: readonly string[], container:
  * Returns the tasks that keep Kubernetes from restarting all pods of a StatefulSet when its template changes.
  * @param setImage null if the image does not change
  */
-export function onDeleteTasks(server: Server, setImage: ((release: 'old' | 'new') => Part[]) | null): Task[] {
+export function onDeleteTasks(
+  server: Server,
+  setImage: ((release: 'old' | 'new') => InstructionPart[]) | null,
+): Task[] {
   const { owner } = server.container!.workload.pods!;
   const strategy = (updateStrategy: object) =>
     kubectl(server, 'patch', 'statefulset', owner, '-p', JSON.stringify({ spec: { updateStrategy } }));
   const isInManifest = /^\s*updateStrategy:/m.test(server.sources.get(server.container!.workload.path) ?? '');
   const inManifest = (text: string) =>
-    isInManifest ? [manual('edit', `If the manifest gives ${owner} an updateStrategy, ${text}`)] : [];
+    isInManifest ? [manualWork('edit', `If the manifest gives ${owner} an updateStrategy, ${text}`)] : [];
   const why = `Kubernetes restarts all pods of ${owner} when their image or command changes. With OnDelete, each takes the change only when a step deletes it:`;
   return [
     {
       kind: 'protect',
       parts: [
-        prose(why),
+        textPart(why),
         strategy({ type: 'OnDelete', rollingUpdate: null }),
         ...inManifest('set it to { type: OnDelete } there too. Otherwise applying the manifest undoes the patch.'),
         ...(setImage?.('new') ?? []),
@@ -141,11 +151,11 @@ export function onDeleteTasks(server: Server, setImage: ((release: 'old' | 'new'
     },
     ...(setImage === null
       ? []
-      : [{ kind: 'before rollback', parts: [prose(`Give ${owner} the old image:`), ...setImage('old')] } as const]),
+      : [{ kind: 'before rollback', parts: [textPart(`Give ${owner} the old image:`), ...setImage('old')] } as const]),
     {
       kind: 'cleanup',
       parts: [
-        prose(`Turn rolling updates of ${owner} back on:`),
+        textPart(`Turn rolling updates of ${owner} back on:`),
         strategy({ type: 'RollingUpdate' }),
         ...inManifest('restore its original value.'),
       ],
@@ -177,7 +187,7 @@ export function kubernetesPlatform(server: Server, context: PlatformContext): Pl
   const claims = scalesDown ? retainedClaims(server) : null;
   const isTemplateEdited = context.isConfiguredOneByOne && server.file.facts.within != null && !isInConfigMap(server);
   const diff = [
-    prose(
+    textPart(
       "This must show no difference. If it does, for example because Helm or Kustomize adds to these files, make the steps' edits in those sources, and deploy them as usual:",
     ),
     { ...withManifests(server, 'diff'), readOnly: true },
@@ -211,15 +221,15 @@ export function kubernetesPlatform(server: Server, context: PlatformContext): Pl
 }
 
 export function canPull(image: string): Task {
-  return { kind: 'install', parts: [manual('install', `Make sure that the nodes can pull ${image}.`)] };
+  return { kind: 'install', parts: [manualWork('install', `Make sure that the nodes can pull ${image}.`)] };
 }
 
-function resized({ container, sources }: Server, from: number, to: number): Part[] {
+function resized({ container, sources }: Server, from: number, to: number): InstructionPart[] {
   const { size, owner } = container!.workload.pods!;
   const line = sources.get(size.path)?.split('\n')[size.line - 1] ?? '';
   const number = /(?<=^\s*replicas:\s*)\d+/;
   if (!number.test(line))
-    return [manual('edit', `Set spec.replicas of ${owner} to ${to} in ${size.path}:${size.line}.`)];
+    return [manualWork('edit', `Set spec.replicas of ${owner} to ${to} in ${size.path}:${size.line}.`)];
   const [before, after] = [line.replace(number, String(from)), line.replace(number, String(to))];
   return editsFor('new', [{ kind: 'edit', file: size.path, lines: [{ line: size.line, before, after }] }]);
 }
@@ -238,12 +248,12 @@ function retainedClaims(server: Server): { task: Task; edits: FileEdit[] | null 
   const edits = editBetween(place.path, text, retained.join('\n'));
   const policy = 'jsonpath={.spec.persistentVolumeClaimRetentionPolicy.whenScaled}';
   const parts = [
-    prose(`The steps scale ${owner} down, which deletes its volume claims. Have it retain them; no pod restarts.`),
+    textPart(`The steps scale ${owner} down, which deletes its volume claims. Have it retain them; no pod restarts.`),
     ...(edits.length === 0
-      ? [manual('edit', `Set whenScaled to Retain in ${place.path}:${place.line}.`)]
+      ? [manualWork('edit', `Set whenScaled to Retain in ${place.path}:${place.line}.`)]
       : editsFor('new', edits)),
     withManifests(server, 'apply'),
-    prose('This must print Retain:'),
+    textPart('This must print Retain:'),
     { ...kubectl(server, 'get', 'statefulset', owner, '-o', policy), readOnly: true },
   ];
   return { task: { kind: 'keep claims', parts }, edits: edits.length === 0 ? null : edits };

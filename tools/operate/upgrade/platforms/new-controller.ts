@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { command, manual, type Part, prose } from '../../../lab/upgrade/instruction.ts';
+import { command, manualWork, type InstructionPart, textPart } from '../../../lab/upgrade/instruction.ts';
 import { confOf, type Platform, type PlatformContext } from './platform.ts';
 import type { Server } from '../site/server.ts';
 import { hostServer, install, mqadminIn } from './host.ts';
@@ -9,7 +9,7 @@ import { resolveUserPath } from '../../../base/paths/user-folder.ts';
 import { isPlainJavaOption } from './plain-values.ts';
 import { newFile } from './file-edits.ts';
 import { shellQuoted } from '../../../base/text/own-command.ts';
-import { shutdown, withoutStartFile } from '../../../lab/upgrade/operations.ts';
+import { shutdownParts, withoutStartFile } from '../../../lab/upgrade/operations.ts';
 
 /**
  * Returns the platform for a new controller that has only a configuration. It gets a unit or script modeled on that of
@@ -51,7 +51,7 @@ export function newControllerPlatform(server: Server, context: PlatformContext):
   const account = launch.unit?.text.match(/^(?:User|Group|LimitNOFILE)=.*/gm) ?? [];
   const user = /^User=(.*)/m.exec(account.join('\n'))?.[1];
   const inUnit = (text: string) => JSON.stringify(text.replaceAll('%', '%%'));
-  const files: Part[] =
+  const files: InstructionPart[] =
     launch.unit === null
       ? [
           newFile(script, [
@@ -59,7 +59,7 @@ export function newControllerPlatform(server: Server, context: PlatformContext):
             ...variables.map(([key, value]) => `export ${key}=${shellQuoted(value)}`),
             `nohup sh "$ROCKETMQ_HOME/bin/mqcontroller" -c ${shellQuoted(conf)} > ~/${name}.out 2>&1 &`,
           ]),
-          prose('Make it run at boot, like your other start scripts.'),
+          textPart('Make it run at boot, like your other start scripts.'),
         ]
       : [
           newFile(`/etc/systemd/system/${unit}.service`, [
@@ -72,13 +72,13 @@ export function newControllerPlatform(server: Server, context: PlatformContext):
           run('systemctl', 'daemon-reload'),
         ];
   const parts = [
-    prose(
+    textPart(
       `Create the folders of ${server.name}${store === undefined ? '' : `. It keeps its data in ${store} (controllerStorePath)`}:`,
     ),
     run('mkdir', '-p', ...new Set([folder, startFolder ?? folder, ...owned])),
     ...(owned.length === 0 || user === undefined ? [] : [run('chown', user, ...owned)]),
-    ...(isInPlace ? [] : [manual('copy', `Copy ${server.file.path} to ${conf} on this host.`)]),
-    prose(`The file below takes its Java settings from ${launch.start.path}. Check that they suit a controller.`),
+    ...(isInPlace ? [] : [manualWork('copy', `Copy ${server.file.path} to ${conf} on this host.`)]),
+    textPart(`The file below takes its Java settings from ${launch.start.path}. Check that they suit a controller.`),
     ...optionsByHand(
       options.filter((option) => !isPlainJavaOption(option)),
       launch.start.path,
@@ -89,7 +89,7 @@ export function newControllerPlatform(server: Server, context: PlatformContext):
     ...withoutStartFile(hostServer(server, context)),
     stop: () =>
       launch.unit === null
-        ? shutdown(hostServer(server, context), `${home}/bin/mqshutdown`)
+        ? shutdownParts(hostServer(server, context), `${home}/bin/mqshutdown`)
         : [run('systemctl', 'disable', '--now', unit)],
     start: () => [launch.unit === null ? run('sh', script) : run('systemctl', 'enable', '--now', unit)],
     mqadmin: (args) => mqadminIn(host, home, new Map(inherited).get('JAVA_HOME') ?? null, args),
@@ -102,12 +102,12 @@ export function newControllerPlatform(server: Server, context: PlatformContext):
 }
 
 /** Lists the names of the options that were not copied because they may contain secrets. */
-function optionsByHand(options: readonly string[], source: string): Part[] {
+function optionsByHand(options: readonly string[], source: string): InstructionPart[] {
   if (options.length === 0) return [];
   const names = options.flatMap((option) => /^-(?:D[\w.-]+(?==)|[\w-]+(?=:))/.exec(option) ?? []);
   const listed = names.length === 0 ? '' : `: ${[...new Set(names)].join(', ')}`;
   return [
-    manual(
+    manualWork(
       'edit',
       `The file lacks the options of ${source} that may hold secrets${listed}. Add those that a controller needs to its JAVA_OPT_EXT, with your values.`,
     ),

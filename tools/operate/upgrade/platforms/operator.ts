@@ -1,4 +1,4 @@
-import { manual, type Part, prose } from '../../../lab/upgrade/instruction.ts';
+import { manualWork, type InstructionPart, textPart } from '../../../lab/upgrade/instruction.ts';
 import type { Platform, PlatformContext, Task } from './platform.ts';
 import type { Server } from '../site/server.ts';
 import { canPull, kubectl, onDeleteTasks, podBasics, podsOneByOne, shutdownPod, withManifests } from './kubernetes.ts';
@@ -20,10 +20,12 @@ export function operatorPlatform(server: Server, context: PlatformContext): Plat
   const container = containerNames[role];
   const old = imageIn(server.container!.workload);
   const { image, questions } = containerRelease(server, context);
-  const setImage = (release: 'old' | 'new'): Part[] => {
+  const setImage = (release: 'old' | 'new'): InstructionPart[] => {
     const own = release === 'old' ? old : image;
     if (own === null)
-      return [manual('use new release', `Give the container ${container} of the StatefulSet ${set} the new image.`)];
+      return [
+        manualWork('use new release', `Give the container ${container} of the StatefulSet ${set} the new image.`),
+      ];
     return [kubectl(server, 'set', 'image', `statefulset/${set}`, `${container}=${own}`)];
   };
   const scale = (replicas: number) => kubectl(server, 'scale', `statefulset/${set}`, `--replicas=${replicas}`);
@@ -35,7 +37,7 @@ export function operatorPlatform(server: Server, context: PlatformContext): Plat
           switchTo: (release: 'old' | 'new') => [...setImage(release), ...setNamesrvs(server, set, context)],
         }
       : podsOneByOne(server, [pod], container);
-  const resources = manual(
+  const resources = manualWork(
     'edit',
     "Write the new images into the operator's resources. The operator uses them for pods that it adds.",
   );
@@ -72,7 +74,7 @@ function setAndPod({ role, container, file }: Server): [set: string, pod: string
  * Updates `NAMESRV_ADDR`, because the NameServers' addresses may have changed since the operator created the
  * StatefulSet.
  */
-function setNamesrvs(server: Server, set: string, { servers }: PlatformContext): Part[] {
+function setNamesrvs(server: Server, set: string, { servers }: PlatformContext): InstructionPart[] {
   if (server.file.text('namesrvAddr') !== '') return [];
   const addresses = servers.filter(({ role }) => role === 'namesrv').map(({ address }) => address);
   return [kubectl(server, 'set', 'env', `statefulset/${set}`, `NAMESRV_ADDR=${addresses.join(';')}`)];
@@ -86,7 +88,7 @@ function restartTasks({ servers }: PlatformContext): Task[] {
   const after = before.replace(/(?<=allowRestart:\s*)true/, 'false');
   const allow = (isAllowed: boolean) => [
     ...(after === before
-      ? [manual('edit', `Set allowRestart to ${isAllowed} in ${file}:${line}.`)]
+      ? [manualWork('edit', `Set allowRestart to ${isAllowed} in ${file}:${line}.`)]
       : editsFor(isAllowed ? 'old' : 'new', [{ kind: 'edit', file, lines: [{ line, before, after }] }])),
     withManifests(broker, 'apply'),
   ];
@@ -95,8 +97,8 @@ function restartTasks({ servers }: PlatformContext): Task[] {
   return [
     {
       kind: 'protect',
-      parts: [prose('The operator restarts all brokers when a NameServer stops. Turn that off:'), ...allow(false)],
+      parts: [textPart('The operator restarts all brokers when a NameServer stops. Turn that off:'), ...allow(false)],
     },
-    { kind: 'cleanup', parts: [prose('Let the operator restart brokers again:'), ...allow(true), prose(moved)] },
+    { kind: 'cleanup', parts: [textPart('Let the operator restart brokers again:'), ...allow(true), textPart(moved)] },
   ];
 }

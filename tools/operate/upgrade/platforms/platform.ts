@@ -1,5 +1,5 @@
-import type { ConfPlace, Operations } from '../../../lab/upgrade/operations.ts';
-import type { FileEdit, Instruction, Part } from '../../../lab/upgrade/instruction.ts';
+import type { ConfPlace, PlatformOperations } from '../../../lab/upgrade/operations.ts';
+import type { FileEdit, Instruction, InstructionPart } from '../../../lab/upgrade/instruction.ts';
 import type { Server } from '../site/server.ts';
 import type { SiteMember } from '../../../lab/upgrade/site.ts';
 import type { Target } from '../../../lab/targets/target.ts';
@@ -20,11 +20,11 @@ export const taskTitles = {
 
 export interface Task {
   readonly kind: keyof typeof taskTitles;
-  readonly parts: readonly Part[];
+  readonly parts: readonly InstructionPart[];
 }
 
 /** Describes how one of the user's servers is operated: with a script, systemd, Docker or Kubernetes. */
-export interface Platform extends Operations {
+export interface Platform extends PlatformOperations {
   /** @param isUpgraded whether the plan upgrades this server */
   tasks(isUpgraded: boolean): Task[];
   /** Questions that the files do not answer and the user must. */

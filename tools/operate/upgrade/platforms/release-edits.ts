@@ -1,4 +1,4 @@
-import { distinct, type FileEdit, manual, type Part } from '../../../lab/upgrade/instruction.ts';
+import { distinct, type FileEdit, manualWork, type InstructionPart } from '../../../lab/upgrade/instruction.ts';
 import type { Place, Workload } from '../../../model/deployment/platforms/workload.ts';
 import { hasAccessControl, type PlatformContext } from './platform.ts';
 import type { Server } from '../site/server.ts';
@@ -29,7 +29,7 @@ export interface ContainerRelease {
   /** Null if some changes cannot be expressed as line edits. */
   readonly edits: readonly FileEdit[] | null;
   readonly questions: readonly string[];
-  switchTo(release: 'old' | 'new'): Part[];
+  switchTo(release: 'old' | 'new'): InstructionPart[];
   /** Servers of other services or workloads whose image is set on the same line. */
   readonly sharing: readonly Server[];
 }
@@ -57,7 +57,7 @@ export function containerRelease(server: Server, { to, servers }: PlatformContex
           ? ` Its command, mounts or variables name ${paths}: if you adapt such a path to the new image, do so in all of them.`
           : ` Restore ${paths} wherever you changed it.`;
     const text = `In ${place.path}, set the image of ${workload.pods?.owner ?? workload.name} to ${own}.`;
-    return [manual(`use ${release} release`, maskSecrets(paths === '' ? text : text + ofPaths))];
+    return [manualWork(`use ${release} release`, maskSecrets(paths === '' ? text : text + ofPaths))];
   };
   const isAt = (other: Workload | undefined) =>
     other?.imageAt?.path === place.path && other.imageAt.line === place.line;

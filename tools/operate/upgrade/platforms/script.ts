@@ -1,12 +1,12 @@
 import path from 'node:path';
 import { installationOf, type Launch, startFolderOf } from './launch.ts';
-import { command, manual, type Part, prose } from '../../../lab/upgrade/instruction.ts';
+import { command, manualWork, type InstructionPart, textPart } from '../../../lab/upgrade/instruction.ts';
 import type { Place } from '../../../model/deployment/platforms/workload.ts';
 import type { Platform, PlatformContext } from './platform.ts';
 import type { Server } from '../site/server.ts';
 import { hostPlatform, hostServer } from './host.ts';
 import { isWindowsScript } from '../../../model/deployment/platforms/shell/script-text.ts';
-import { shutdown } from '../../../lab/upgrade/operations.ts';
+import { shutdownParts } from '../../../lab/upgrade/operations.ts';
 import { withSharedRelease } from './file-edits.ts';
 
 /** Returns the platform for a server started by a shell script. */
@@ -22,7 +22,7 @@ export function scriptPlatform(server: Server, launch: Launch, context: Platform
   const platform: Platform = {
     ...base,
     stop: ({ isSwitched }) =>
-      shutdown(hostServer(server, context), path.posix.join(base.home(isSwitched) ?? '', 'bin/mqshutdown')),
+      shutdownParts(hostServer(server, context), path.posix.join(base.home(isSwitched) ?? '', 'bin/mqshutdown')),
     start: ({ isSwitched }) => run(isSwitched).parts,
     questions: [...base.questions, ...run(false).questions],
   };
@@ -39,13 +39,13 @@ export function runScript(
   start: Place,
   env: Record<string, string>,
   folder: string | null = null,
-): { parts: Part[]; questions: string[] } {
+): { parts: InstructionPart[]; questions: string[] } {
   const text = server.sources.get(start.path) ?? '';
   const others = isWindowsScript(start.path) ? 'it is not a POSIX shell script' : otherStarts(text, start.line);
   if (typeof others === 'string')
     return {
       parts: [
-        manual(
+        manualWork(
           'start',
           `Run the command at ${start.path}:${start.line} as you usually do, without starting any other server.`,
           server.file.path,
@@ -65,7 +65,7 @@ export function runScript(
   const copy = `./start-only-${server.name.replaceAll(/[^\w.-]+/g, '-')}.sh`;
   const blanking = others.flatMap(({ first, last }) => ['-e', `${first === last ? first : `${first},${last}`}s/.*/:/`]);
   const parts = [
-    prose(`${path.basename(start.path)} starts other servers too, so run a copy without their lines.`),
+    textPart(`${path.basename(start.path)} starts other servers too, so run a copy without their lines.`),
     command(server.machine, ['sed', ...blanking, own], { ...place, output: copy }),
     run(copy),
   ];

@@ -1,4 +1,4 @@
-import { prose } from '../../../lab/upgrade/instruction.ts';
+import { textPart } from '../../../lab/upgrade/instruction.ts';
 import type { Server } from '../site/server.ts';
 import { isGenerated, sharingConf } from '../site/shared-conf.ts';
 import { othersText } from './file-edits.ts';
@@ -15,13 +15,13 @@ export function withSharedConf(platform: Platform, server: Server, servers: read
     return {
       ...platform,
       conf: () => ({ file, within: 'the file generated from the template', pathOnHost: null }),
-      publishConf: [prose('Do not change the template yet: other hosts may need other settings.')],
+      publishConf: [textPart('Do not change the template yet: other hosts may need other settings.')],
       questions: [...platform.questions, question],
     };
   }
   const others = sharingConf(server, servers);
   if (others.length === 0) return platform;
-  const shared = prose(
+  const shared = textPart(
     `This configuration also applies to ${othersText(others)}, from their next start on. If you have already made this change, leave it as it is.`,
   );
   return { ...platform, publishConf: [shared, ...(platform.publishConf ?? [])] };

@@ -2,7 +2,7 @@ import path from 'node:path';
 import { type Launch, launchOf } from './launch.ts';
 import type { Platform, PlatformContext } from './platform.ts';
 import type { Server } from '../site/server.ts';
-import { command, manual, prose } from '../../../lab/upgrade/instruction.ts';
+import { command, manualWork, textPart } from '../../../lab/upgrade/instruction.ts';
 import { editBetween, editsFor, withSharedRelease } from './file-edits.ts';
 import { hostPlatform, hostServer } from './host.ts';
 import { stopSecondsOf, withRaisedStopLimit } from './unit-stop-limit.ts';
@@ -32,18 +32,20 @@ export function systemdPlatform(server: Server, given: Launch, context: Platform
   const reload = systemctl('daemon-reload');
   const query = (...args: string[]) => ({ ...systemctl(...args), readOnly: true });
   const locate = [
-    prose('Edit the installed files, not the copies that you gave to the rehearsal. This shows the path of the unit:'),
+    textPart(
+      'Edit the installed files, not the copies that you gave to the rehearsal. This shows the path of the unit:',
+    ),
     query('cat', unit.name.replace(/@.*/, '@.service')),
   ];
   const running = (home: string | null) =>
     home === null
       ? []
       : [
-          prose(`The java process in this output must have ${home}/ in its class path:`),
+          textPart(`The java process in this output must have ${home}/ in its class path:`),
           query('status', '--no-pager', '-l', unit.name),
         ];
   const raise = [
-    prose(
+    textPart(
       'systemd kills a broker that has not flushed its store within the stop timeout. Raise it; no restart is needed.',
     ),
     ...locate,
@@ -52,24 +54,24 @@ export function systemdPlatform(server: Server, given: Launch, context: Platform
   ];
   const isAlone = base.sharing.every((other) => launchOf(other)?.unit?.name !== unit.name);
   const byHand = (task: 'start' | 'stop') =>
-    manual(
+    manualWork(
       task,
       `The unit ${unit.name} runs several servers, so systemctl cannot ${task} just this one. Do it by hand.`,
       server.file.path,
     );
   const protect = [
-    prose(
+    textPart(
       `ExecStop of ${path.basename(unit.path)} runs mqshutdown, which stops every ${server.role} on this host. Without it, systemd sends SIGTERM to the one server.`,
     ),
     ...locate,
     ...editsFor('new', unstopped),
     ...(/^\s*KillMode\s*=\s*(?!control-group)/m.test(text)
-      ? [manual('edit', 'Also remove KillMode: the signal has to reach the java process.')]
+      ? [manualWork('edit', 'Also remove KillMode: the signal has to reach the java process.')]
       : []),
     reload,
   ];
   const verify = [
-    prose(`This must show ${unit.path}, without drop-ins that change how it starts:`),
+    textPart(`This must show ${unit.path}, without drop-ins that change how it starts:`),
     query('cat', unit.name),
   ];
   const platform: Platform = {

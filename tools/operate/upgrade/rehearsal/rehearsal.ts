@@ -5,8 +5,8 @@ import { readProfile } from '../../../lab/settings/profile.ts';
 import { ConditionFailure, NotYet, SetupError } from '../../../base/errors.ts';
 import { errorText } from '../../../../reference-impl/base/errors.ts';
 import type { Target } from '../../../lab/targets/target.ts';
-import { holds } from '../../../lab/upgrade/hold.ts';
-import { createTopic, topic } from '../../../lab/upgrade/load-topic.ts';
+import { awaitCondition } from '../../../lab/upgrade/hold.ts';
+import { createLoadTopic, topic } from '../../../lab/upgrade/load-topic.ts';
 import { type PlanEvent, PlanRunner, type PlanResult } from '../../../lab/upgrade/plan-runner.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import { type Masters, type ScriptStep, scriptOf } from '../../../lab/upgrade/script.ts';
@@ -177,14 +177,14 @@ export class Rehearsal implements AsyncDisposable {
     const groups = site.groups(false);
     await this.#comesUp(async () => {
       await this.#startAll();
-      await holds('online', site, groups, readProfile(profile));
-      for (const group of groups) await createTopic(site, group, readProfile(profile));
+      await awaitCondition('online', site, groups, readProfile(profile));
+      for (const group of groups) await createLoadTopic(site, group, readProfile(profile));
     });
     if (showTheLoss) {
       // A slave with a fixed role copies topics only every 10 s, and without the topic it would accept no messages as
       // master.
       onProgress("waiting until the slaves have the rehearsal's topic");
-      await holds('topics known', site, groups, readProfile(profile));
+      await awaitCondition('topics known', site, groups, readProfile(profile));
     }
     const deadline = { deadlineMs: deadlines.online };
     await using load = await UpgradeLoad.start({
@@ -196,7 +196,7 @@ export class Rehearsal implements AsyncDisposable {
       deadline,
     });
     onProgress('sending and consuming');
-    await this.#comesUp(() => load.flows(groups, seedMessages));
+    await this.#comesUp(() => load.awaitFlow(groups, seedMessages));
     const synchronous = synchronousGroups(site);
     const audit = new UpgradeAudit(site, plan);
     await audit.begin();
@@ -255,12 +255,12 @@ export class Rehearsal implements AsyncDisposable {
       return { ms: 0, failure, messageCheck: null };
     }
     onProgress('rolling back every step, in reverse order');
-    await load.flows(groups, seedMessages);
+    await load.awaitFlow(groups, seedMessages);
     const startedMs = performance.now();
     const ms = () => performance.now() - startedMs;
     try {
       await runner.rollBack();
-      await load.flows(groups, seedMessages);
+      await load.awaitFlow(groups, seedMessages);
     } catch (thrown) {
       if (!(thrown instanceof ConditionFailure || thrown instanceof NotYet)) throw thrown;
       return { ms: ms(), failure: withUserPaths(thrown.message), messageCheck: null };

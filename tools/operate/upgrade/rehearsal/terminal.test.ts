@@ -4,14 +4,14 @@ import type { PlanEvent } from '../../../lab/upgrade/plan-runner.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script.ts';
 import type { Server } from '../site/server.ts';
 import { changesSummary, changesText, eventText, stepsText } from './terminal.ts';
-import { prose } from '../../../lab/upgrade/instruction.ts';
+import { textPart } from '../../../lab/upgrade/instruction.ts';
 
 const step = (number: number, stage: string, group: string | null, hand: readonly string[]) =>
   ({
     number,
     stage,
     members: [{ group }],
-    hand: hand.map((text) => ({ host: null, parts: [prose(text)] })),
+    hand: hand.map((text) => ({ host: null, parts: [textPart(text)] })),
   }) as unknown as ScriptStep;
 
 test('steps are printed under their stage title, with one line per host', () => {

@@ -1,6 +1,6 @@
 import type { PlannedFiles } from '../plan/new-files.ts';
-import { type Instruction, prose } from '../../../lab/upgrade/instruction.ts';
-import { rolesBy } from '../../../lab/upgrade/site.ts';
+import { type Instruction, textPart } from '../../../lab/upgrade/instruction.ts';
+import { roleModeOf } from '../../../lab/upgrade/site.ts';
 
 const stoppedSlave =
   'While a slave is stopped, its SYNC_MASTER stores messages but returns SLAVE_NOT_AVAILABLE or FLUSH_SLAVE_TIMEOUT. If applications retry those sends, consumers receive duplicates.';
@@ -14,7 +14,7 @@ export function applicationsNeed({ members, script }: PlannedFiles): Instruction
   const list = namesrvs.includes(';') ? [`Applications must list all NameServers: ${namesrvs}.`] : [];
   const isStopped = script.some(({ action, members: own }) => action.verb === 'stop' && own.some(isBroker));
   const waitsForStoppedSlave =
-    members.some(({ prepared: { config } }) => rolesBy(config) === 'fixed' && config.brokerRole === 'SYNC_MASTER') &&
+    members.some(({ prepared: { config } }) => roleModeOf(config) === 'fixed' && config.brokerRole === 'SYNC_MASTER') &&
     !script.some(({ action }) => action.verb === 'forbid writes');
   const again = [
     'You do not need to upgrade client libraries. Applications must retry failed sends, because a client can take 30 s to refresh its routes after a master starts.',
@@ -22,7 +22,7 @@ export function applicationsNeed({ members, script }: PlannedFiles): Instruction
     "This rehearsal did not test Apache's clients. Switchlab has separate failover tests for the clients Java 4.9.7, Java 5.3.3 and Go 2.1.2.",
   ];
   const said = [...list, ...(isStopped ? again : [])].join(' ');
-  return said === '' ? [] : [{ host: null, parts: [prose(said)] }];
+  return said === '' ? [] : [{ host: null, parts: [textPart(said)] }];
 }
 
 const isBroker = ({ role }: PlannedFiles['members'][number]) => role === 'broker';

@@ -1,5 +1,5 @@
 import { type BackWarning, backWarningsOf } from './way-back.ts';
-import { distinct, type Instruction, prose } from '../../../lab/upgrade/instruction.ts';
+import { distinct, type Instruction, textPart } from '../../../lab/upgrade/instruction.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
 import { type Chore, platformIn, type Task, taskTitles } from '../platforms/platform.ts';
 import type { Upgrade } from '../plan/fit.ts';
@@ -96,7 +96,7 @@ function adminCheck({ script }: PlannedFiles): Instruction[] {
   return [
     {
       host: list.host,
-      parts: [prose('Check that mqadmin works. This must list every broker:'), { ...list, readOnly: true }],
+      parts: [textPart('Check that mqadmin works. This must list every broker:'), { ...list, readOnly: true }],
     },
   ];
 }

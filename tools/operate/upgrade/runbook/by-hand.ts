@@ -1,11 +1,11 @@
-import type { Verb } from '../../../lab/upgrade/action.ts';
+import type { PlanVerb } from '../../../lab/upgrade/action.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script.ts';
 
 /**
  * The minimum and maximum seconds that an operator needs for an action on one host, including typing and reading the
  * output.
  */
-const seconds: Readonly<Partial<Record<Verb, readonly [least: number, most: number]>>> = {
+const seconds: Readonly<Partial<Record<PlanVerb, readonly [least: number, most: number]>>> = {
   stop: [5, 30],
   start: [10, 30],
   upgrade: [15, 60],

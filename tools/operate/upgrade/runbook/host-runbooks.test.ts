@@ -3,10 +3,10 @@ import { test } from 'node:test';
 import { hostRunbooks, hostsIn } from './host-runbooks.ts';
 import type { Runbook, RunbookStep } from './runbook.ts';
 import { instructionText } from './instruction-text.ts';
-import { prose } from '../../../lab/upgrade/instruction.ts';
+import { textPart } from '../../../lab/upgrade/instruction.ts';
 
 const step = (number: number, ...hosts: readonly (string | null)[]): RunbookStep => {
-  const hand = hosts.map((host) => ({ host, parts: [prose(`Do ${number}.`)] }));
+  const hand = hosts.map((host) => ({ host, parts: [textPart(`Do ${number}.`)] }));
   const nothing = {
     before: [],
     after: [],
@@ -38,7 +38,9 @@ const runbook = (...steps: readonly RunbookStep[]): Runbook => ({
   beforeRollback: [],
   cleanup: [],
   backWarnings: [],
-  preparation: [{ title: 'Back up', hand: [null, 'mq1', 'mq2'].map((host) => ({ host, parts: [prose('Copy it.')] })) }],
+  preparation: [
+    { title: 'Back up', hand: [null, 'mq1', 'mq2'].map((host) => ({ host, parts: [textPart('Copy it.')] })) },
+  ],
   steps,
 });
 

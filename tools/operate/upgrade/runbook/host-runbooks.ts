@@ -1,4 +1,4 @@
-import { type Instruction, prose } from '../../../lab/upgrade/instruction.ts';
+import { type Instruction, textPart } from '../../../lab/upgrade/instruction.ts';
 import type { Runbook, RunbookStep } from './runbook.ts';
 import type { Chore } from '../platforms/platform.ts';
 
@@ -72,7 +72,7 @@ function byHost(hand: readonly Instruction[]): (host: string) => Instruction[] {
   const grouped = Map.groupBy(hand, ({ host }) => host);
   const forAll = (grouped.get(null) ?? []).map(({ parts }) => ({
     host: null,
-    parts: parts.map((part) => (part.kind === 'text' ? prose(shortened(part.text)) : part)),
+    parts: parts.map((part) => (part.kind === 'text' ? textPart(shortened(part.text)) : part)),
   }));
   return (host) => [...(grouped.get(host) ?? []), ...forAll];
 }

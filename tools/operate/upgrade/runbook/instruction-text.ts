@@ -1,13 +1,13 @@
 // Instructions are converted to text only in this file. All results are printable, and commands are quoted here and
 // nowhere else.
 
-import type { FileEdit, Instruction, Part, SettingsEdit } from '../../../lab/upgrade/instruction.ts';
+import type { FileEdit, Instruction, InstructionPart, SettingsEdit } from '../../../lab/upgrade/instruction.ts';
 import { displayed } from './displayed.ts';
 import { printable } from '../../../base/text/printable.ts';
 import { shellQuoted, shellQuotedPath } from '../../../base/text/own-command.ts';
 import { wrapLines } from '../../../base/text/wrap.ts';
 
-type Runnable = Extract<Part, { kind: 'command' | 'shell' }>;
+type Runnable = Extract<InstructionPart, { kind: 'command' | 'shell' }>;
 
 /** A command as one line for a POSIX shell. */
 export function commandLine(part: Runnable): string {
@@ -96,7 +96,7 @@ export function instructionText({ host, parts }: Instruction): string {
   return host === null ? text : onHost(host, text);
 }
 
-function partText(part: Part): string {
+function partText(part: InstructionPart): string {
   if (part.kind === 'text' || part.kind === 'manual') return displayed(part.text);
   if (part.kind === 'command' || part.kind === 'shell') return commandLine(part);
   if (part.kind === 'edit') {

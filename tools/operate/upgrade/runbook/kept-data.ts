@@ -4,7 +4,7 @@ import { isConfiguredMaster, operationsOf } from '../../../lab/upgrade/site.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
 import type { Server } from '../site/server.ts';
 import { isUpgraded, stepsOn } from '../plan/steps-on.ts';
-import { command, type Instruction, manual, prose } from '../../../lab/upgrade/instruction.ts';
+import { command, type Instruction, manualWork, textPart } from '../../../lab/upgrade/instruction.ts';
 import { hostPathOf } from '../platforms/host-paths.ts';
 import { dataFolders, foldersIn, keepersIn, logFolders } from './keepers.ts';
 import { deletedByStartFiles } from './deleted-stores.ts';
@@ -101,7 +101,7 @@ export function copiesFirst(files: PlannedFiles): Instruction[] {
       return [
         {
           host,
-          parts: [manual('copy', `Copy ${all}: ${folders.map((folder) => placeOf(folder, server)).join(', ')}`)],
+          parts: [manualWork('copy', `Copy ${all}: ${folders.map((folder) => placeOf(folder, server)).join(', ')}`)],
         },
       ];
     }
@@ -110,8 +110,8 @@ export function copiesFirst(files: PlannedFiles): Instruction[] {
     const text = `As a precaution, back up the topics and consumer offsets of ${group}:`;
     const parts =
       server.container === null && store.startsWith('/')
-        ? [prose(text), command(host, ['cp', '-aT', config, `${config}.before-upgrade`])]
-        : [manual('copy', `${text} ${placeOf(config, server)}`)];
+        ? [textPart(text), command(host, ['cp', '-aT', config, `${config}.before-upgrade`])]
+        : [manualWork('copy', `${text} ${placeOf(config, server)}`)];
     return [{ host, parts }];
   });
 }

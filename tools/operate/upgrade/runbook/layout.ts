@@ -1,7 +1,7 @@
 // The order and wording of a runbook, shared by its HTML and Markdown formats.
 
 import { type Check, waitMs } from './checks.ts';
-import { distinct, type Instruction, type Part } from '../../../lab/upgrade/instruction.ts';
+import { distinct, type Instruction, type InstructionPart } from '../../../lab/upgrade/instruction.ts';
 import type { Runbook } from './runbook.ts';
 import { commandLine, diffLines, editCaption, folderHint, isNewFile } from './instruction-text.ts';
 import { counted } from '../../../base/text/units.ts';
@@ -105,7 +105,7 @@ function tasks(id: string, hand: readonly Instruction[]): Block[] {
   }));
 }
 
-function partBlocks(parts: readonly Part[]): Block[] {
+function partBlocks(parts: readonly InstructionPart[]): Block[] {
   let hint: string | null = null;
   return parts.flatMap((part): Block[] => {
     if (part.kind === 'text') return [paragraph(part.text)];

@@ -2,7 +2,7 @@ import { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { portsOf } from '../../../model/deployment/ports.ts';
 import type { Upgrade } from '../plan/fit.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
-import { type Instruction, prose } from '../../../lab/upgrade/instruction.ts';
+import { type Instruction, textPart } from '../../../lab/upgrade/instruction.ts';
 import { operationsOf } from '../../../lab/upgrade/site.ts';
 
 /**
@@ -21,6 +21,6 @@ export function openPorts({ members, serverOf, to }: PlannedFiles & Pick<Upgrade
   if (byHost.size < 2) return [];
   const hosts = [...byHost].map(([host, ports]) => `${host} ${[...ports].toSorted((a, b) => a - b).join(', ')}`);
   return [
-    { host: null, parts: [prose(`Check that the hosts can reach each other on these ports: ${hosts.join('; ')}`)] },
+    { host: null, parts: [textPart(`Check that the hosts can reach each other on these ports: ${hosts.join('; ')}`)] },
   ];
 }

@@ -4,8 +4,8 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { adminCommands } from '../../../../reference-impl/admin/commands.ts';
 import { checkerFor, hasCheck } from './checks.ts';
-import { command, prose } from '../../../lab/upgrade/instruction.ts';
-import { condition } from '../../../lab/upgrade/condition.ts';
+import { command, textPart } from '../../../lab/upgrade/instruction.ts';
+import { conditionSchema } from '../../../lab/upgrade/condition.ts';
 import { instructionLines } from './instruction-text.ts';
 import { planNames, readPlan } from '../../../lab/upgrade/plan-file.ts';
 import { projectRoot } from '../../../base/paths/project-root.ts';
@@ -112,7 +112,7 @@ test('in a terminal, prose is wrapped and each command is unbroken on its own li
     env: { A: '1 2' },
     followedBy: [['ls']],
   });
-  assert.deepEqual(instructionLines({ host: 'mq1', parts: [prose('Remove the old store:'), own] }, 20), [
+  assert.deepEqual(instructionLines({ host: 'mq1', parts: [textPart('Remove the old store:'), own] }, 20), [
     'On mq1, remove the',
     'old store:',
     "    cd '/srv/my mq' && { A='1 2' rm ~/'my store' 'a;b'; A='1 2' ls; }",
@@ -150,7 +150,7 @@ test('every mqadmin command in a plan or check exists and is given valid options
     typeof part === 'string' || 'use' in part ? [] : 'run' in part ? part.run : part.read,
   );
   const { files } = await runbookFor(aligned);
-  const checks = checkerFor(files)(files.script[0]!, condition.options);
+  const checks = checkerFor(files)(files.script[0]!, conditionSchema.options);
   const ofChecks = checks.flatMap(({ commands }) => commands.map(({ argv }) => ['mqadmin', ...argv.slice(2)]));
   // Switchlab's mqadmin lacks brokerConsumeStats. checks.apache.test.ts runs it with Apache's.
   const calls = [...ofPlans, ...ofChecks].filter(

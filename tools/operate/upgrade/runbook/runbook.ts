@@ -1,4 +1,4 @@
-import type { Action, Verb } from '../../../lab/upgrade/action.ts';
+import type { PlanAction, PlanVerb } from '../../../lab/upgrade/action.ts';
 import type { Assessment } from '../rehearsal/assessment.ts';
 import { type Check, type Checker, checkerFor } from './checks.ts';
 import type { Instruction } from '../../../lab/upgrade/instruction.ts';
@@ -89,7 +89,7 @@ export function stageTitle({ stage, members }: ScriptStep): string {
   return groups.size === 1 && group ? `${stage} (${displayed(group)})` : stage;
 }
 
-const verbTitles: Readonly<Partial<Record<Verb, string>>> = {
+const verbTitles: Readonly<Partial<Record<PlanVerb, string>>> = {
   upgrade: 'Switch the release of',
   set: 'Configure',
   unset: 'Configure',
@@ -110,10 +110,10 @@ const outcomes = { held: 'done in', failed: 'failed after', refused: 'not done, 
 function stepOf(step: ScriptStep, checks: Checker, result: PlanResult['steps'][number] | undefined): RunbookStep {
   const { number, action, members, hand, rollback, noReturn, harm } = step;
   const names = members.map(({ labels, name }) => labels.name ?? name).join(', ');
-  const titleOf = ({ verb }: Action) =>
+  const titleOf = ({ verb }: PlanAction) =>
     `${verbTitles[verb] ?? verb.replace(/^./, (letter) => letter.toUpperCase())} ${names}`;
   // Omit the commands, because the instruction of a wait step already contains them.
-  const awaited = (own: Action) =>
+  const awaited = (own: PlanAction) =>
     own.verb === 'wait'
       ? checks(step, [own.of]).map(({ expected, remedy, isCauseUnknown }) => ({
           expected,

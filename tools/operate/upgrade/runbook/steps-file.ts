@@ -3,7 +3,7 @@ import path from 'node:path';
 import { z } from 'zod';
 import { roles } from '../../../lab/settings/role.ts';
 import type { Target } from '../../../lab/targets/target.ts';
-import { condition } from '../../../lab/upgrade/condition.ts';
+import { conditionSchema } from '../../../lab/upgrade/condition.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script.ts';
 import type { SiteMember } from '../../../lab/upgrade/site.ts';
@@ -11,10 +11,10 @@ import type { RehearsalResult } from '../rehearsal/rehearsal.ts';
 import { guarantee } from '../guarantees/guarantees.ts';
 import { stageTitle } from './runbook.ts';
 import type { AroundSteps } from './around-steps.ts';
-import { type Instruction, part } from '../../../lab/upgrade/instruction.ts';
+import { type Instruction, instructionPartSchema } from '../../../lab/upgrade/instruction.ts';
 import { commandLine, instructionText } from './instruction-text.ts';
 import { displayed } from './displayed.ts';
-import { partsOfSentence } from '../../../lab/upgrade/legacy-sentences.ts';
+import { parseLegacyInstruction } from '../../../lab/upgrade/legacy-sentences.ts';
 
 /** The name of the steps file in the runbook folder. */
 export const stepsFileName = 'steps.json';
@@ -25,7 +25,7 @@ const instructions = z.array(
   z.strictObject({
     /** The host on which to run the instruction; null for the operator's own terminal. */
     host: z.string().nullable(),
-    parts: z.array(part),
+    parts: z.array(instructionPartSchema),
     /** Derived from `parts`: `text` is the instruction on one line, and `commands` are those that change something. */
     text: z.string(),
     commands: z.array(z.string()),
@@ -59,20 +59,20 @@ const content = z.strictObject({
       /** A plan verb, such as `stop`, `start` or `upgrade`. */
       verb: z.string(),
       /** The condition of a `wait` or `check` step. */
-      condition: condition.nullable(),
+      condition: conditionSchema.nullable(),
       /** The release that the step's servers run from their next start; null if unchanged. */
       release,
       /** The names of the servers and groups that the step affects. */
       servers: z.array(z.string()),
       groups: z.array(z.string()),
       hand: instructions,
-      before: z.array(condition),
-      after: z.array(condition),
+      before: z.array(conditionSchema),
+      after: z.array(conditionSchema),
       /** The step's duration in the rehearsal; null if it was not rehearsed. */
       ms: z.number().nullable(),
       /** Why no rollback is possible from this step on; null if it is possible. */
       noReturn: z.string().nullable(),
-      back: z.strictObject({ hand: instructions, after: z.array(condition) }).nullable(),
+      back: z.strictObject({ hand: instructions, after: z.array(conditionSchema) }).nullable(),
       /** How a rollback can lose data once this step has begun. Several steps can have the same warning. */
       backWarnings: z.array(z.string()).optional(),
     }),
@@ -101,7 +101,7 @@ function withParts(file: unknown): unknown {
   if (!z.object({ version: z.literal(1) }).safeParse(file).success) return file;
   return JSON.parse(JSON.stringify(file), (_, value: unknown) => {
     const { data } = sentence.safeParse(value);
-    return data === undefined ? value : { ...data, parts: partsOfSentence(data.text, data.commands, data.host) };
+    return data === undefined ? value : { ...data, parts: parseLegacyInstruction(data.text, data.commands, data.host) };
   });
 }
 

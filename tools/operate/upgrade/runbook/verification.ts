@@ -1,4 +1,4 @@
-import { command, type Instruction, prose } from '../../../lab/upgrade/instruction.ts';
+import { command, type Instruction, textPart } from '../../../lab/upgrade/instruction.ts';
 import { linesAfter, type PlannedFiles } from '../plan/new-files.ts';
 import { isConfiguredMaster, operationsOf, type SiteMember } from '../../../lab/upgrade/site.ts';
 import { hasInternalName } from '../platforms/containers.ts';
@@ -15,7 +15,7 @@ export function verificationOf(files: PlannedFiles): Chore[] {
     ? 'These names resolve only in the network of the containers. From a container there that has Node.js and Switchlab'
     : 'From a host that has Switchlab and can reach the servers';
   const doctor = [
-    prose(`${where}, run this command. If it reports errors, check whether the upgrade caused them:`),
+    textPart(`${where}, run this command. If it reports errors, check whether the upgrade caused them:`),
     command(null, [...switchlabArguments('doctor'), '--live', namesrvs], { readOnly: true }),
   ];
   return [
@@ -43,7 +43,7 @@ function writtenBack({ members, script }: PlannedFiles): Instruction[] {
     const operations = operationsOf(member);
     const conf = operations.conf(isUpgraded(script, member));
     if (changes.length === 0 || conf.within !== null) return [];
-    const why = prose(
+    const why = textPart(
       `Step ${steps[rewrite]!.number} can make the broker rewrite its file. Remove these keys again if they are there; no restart is needed.`,
     );
     return [{ host: operations.host, parts: [why, { kind: 'settings', ...conf, changes }] }];
@@ -74,17 +74,17 @@ function trialFailover({ members, script, serverOf }: PlannedFiles): Instruction
     readOnly: true,
   };
   const parts = [
-    prose(
+    textPart(
       `Writes to ${master.group} pause for up to 30 s. Continue only if this shows ${address} as MasterAddr, and every replica as InSyncReplica:`,
     ),
     ask,
-    prose(`Stop ${name}:`),
+    textPart(`Stop ${name}:`),
     ...operations.stop(state),
-    prose(
+    textPart(
       "Within 30 s this must show another MasterAddr, and producers must recover. If not, read the controller leader's log:",
     ),
     ask,
-    prose(`In either case, start ${name} again, and wait until it is an InSyncReplica:`),
+    textPart(`In either case, start ${name} again, and wait until it is an InSyncReplica:`),
     ...operations.start(state),
     ask,
   ];

@@ -1,10 +1,10 @@
 import { satisfies } from 'semver';
 import { knownIssues } from '../../../model/known-issues/known-issue.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script.ts';
-import { isConfiguredMaster, operationsOf, rolesBy, type SiteMember } from '../../../lab/upgrade/site.ts';
+import { isConfiguredMaster, operationsOf, roleModeOf, type SiteMember } from '../../../lab/upgrade/site.ts';
 import type { Upgrade } from '../plan/fit.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
-import { type Instruction, prose } from '../../../lab/upgrade/instruction.ts';
+import { type Instruction, textPart } from '../../../lab/upgrade/instruction.ts';
 import { isUpgraded, stepsOn } from '../plan/steps-on.ts';
 
 /** How a rollback can lose data, and what prevents it. */
@@ -38,11 +38,11 @@ function oldMasters({ members, script }: PlannedFiles): BackWarning[] {
       isUpgraded(script, master),
     );
     const parts = [
-      prose(
+      textPart(
         `The rollback makes ${labels.name} the master of ${group} again. Messages that it has not copied from a later master are lost. If a failover has happened, stop the writes just before you roll this group back:`,
       ),
       wipe,
-      prose('Continue when commitLogMaxOffset has been equal on its replicas, and unchanged, for a minute.'),
+      textPart('Continue when commitLogMaxOffset has been equal on its replicas, and unchanged, for a minute.'),
     ];
     return { instruction: { host: wipe.host, parts }, steps: own.slice(start).map(({ number }) => number) };
   });
@@ -60,7 +60,7 @@ function unreadByOld({ script, from, to }: PlannedFiles & Pick<Upgrade, 'from' |
   return issues.map(({ title, avoid }) => ({
     instruction: {
       host: null,
-      parts: [prose(`This risk applies once step ${first} has started. ${title} ${avoid?.text ?? ''}`.trim())],
+      parts: [textPart(`This risk applies once step ${first} has started. ${title} ${avoid?.text ?? ''}`.trim())],
     },
     steps,
   }));
@@ -80,5 +80,5 @@ function firstOwnMessages(script: readonly ScriptStep[]): number | null {
 }
 
 function mayBeMaster({ role, prepared: { config } }: SiteMember): boolean {
-  return role === 'broker' && (rolesBy(config) !== 'fixed' || isConfiguredMaster(config));
+  return role === 'broker' && (roleModeOf(config) !== 'fixed' || isConfiguredMaster(config));
 }

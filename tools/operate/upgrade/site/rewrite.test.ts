@@ -7,7 +7,7 @@ import { parseProperties } from '../../../../reference-impl/config/properties.ts
 import { propertiesText } from '../../../base/text/properties-text.ts';
 import type { Settings } from '../../../base/input/settings-file.ts';
 import { SetupError } from '../../../base/errors.ts';
-import { rolesBy } from '../../../lab/upgrade/site.ts';
+import { roleModeOf } from '../../../lab/upgrade/site.ts';
 import { labAddresses } from './lab-addresses.ts';
 import { rewrite } from './rewrite.ts';
 import { sampleServers } from '../testing/samples.fixture.ts';
@@ -233,6 +233,6 @@ test('a space in an address list is kept, since it may break the broker, but one
 });
 
 test('a boolean setting is case-insensitive, but a trailing space makes it false', () => {
-  assert.equal(rolesBy({ enableControllerMode: 'TRUE' }), 'elected');
-  assert.equal(rolesBy({ enableControllerMode: 'true ' }), 'fixed');
+  assert.equal(roleModeOf({ enableControllerMode: 'TRUE' }), 'elected');
+  assert.equal(roleModeOf({ enableControllerMode: 'true ' }), 'fixed');
 });

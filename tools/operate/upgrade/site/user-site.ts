@@ -10,7 +10,7 @@ import type { Settings } from '../../../base/input/settings-file.ts';
 import type { Target } from '../../../lab/targets/target.ts';
 import { createTimeline } from '../../../lab/run/timeline.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
-import { apartFrom, roomFor } from '../../../lab/upgrade/move-controller.ts';
+import { standaloneControllerOf, namesrvWithControllerKeys } from '../../../lab/upgrade/move-controller.ts';
 import { SetupError } from '../../../base/errors.ts';
 import { Site, type SiteMember } from '../../../lab/upgrade/site.ts';
 import { openToAll, type SiteAccess } from './access/site-access.ts';
@@ -193,7 +193,7 @@ function sharedFolder({ file }: Server, storeFolder: string | null): Change[] {
  */
 function secondPlaces(byServer: Map<Server, SiteMember>): SiteMember[] {
   for (const [controller, namesrv] of homesOfControllers([...byServer.keys()]))
-    byServer.set(namesrv, roomFor(byServer.get(controller)!, byServer.get(namesrv)!));
+    byServer.set(namesrv, namesrvWithControllerKeys(byServer.get(controller)!, byServer.get(namesrv)!));
   const leaving = [...byServer].filter(
     ([{ role, controllerAddress }]) => role === 'namesrv' && controllerAddress !== null,
   );
@@ -208,7 +208,7 @@ function secondPlaces(byServer: Map<Server, SiteMember>): SiteMember[] {
       file: conf,
       neighbours: [],
     });
-    return Object.assign(apartFrom(member, name), {
+    return Object.assign(standaloneControllerOf(member, name), {
       operations,
       labels: Object.assign({}, member.labels, { name, address, conf }),
     });

@@ -2,7 +2,7 @@ import { ConditionFailure } from '../../../base/errors.ts';
 import { type Deadline, until } from '../../../base/waiting/until.ts';
 import { arrivalsIn, givenUpIn } from '../../../lab/upgrade/arrivals.ts';
 import { isRunning, type Site } from '../../../lab/upgrade/site.ts';
-import { waitingIn, type WaitingMessage } from '../../../lab/upgrade/waiting-messages.ts';
+import { waitingMessagesIn, type WaitingMessage } from '../../../lab/upgrade/waiting-messages.ts';
 import type { GroupPending } from './pending.ts';
 
 /** What became of the messages that were pending in a group's store. */
@@ -61,7 +61,7 @@ function isSettled({ overdue, lost, isRetired }: PendingKept): boolean {
 export function compareWith(root: string, pending: GroupPending, nowMs: number): Omit<PendingKept, 'isRetired'> {
   const { group, messages } = pending;
   const came = arrivalsIn(root, messages, pending.queueEnds);
-  const waits = new Set(waitingIn(root).messages.map(nameOf));
+  const waits = new Set(waitingMessagesIn(root).messages.map(nameOf));
   const timesOf = (message: WaitingMessage) =>
     message.topics.reduce((sum, topic) => sum + (came.get(`${topic} ${message.key}`) ?? 0), 0);
   const undelivered = messages.filter((message) => timesOf(message) === 0);

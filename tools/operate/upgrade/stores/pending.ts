@@ -1,5 +1,5 @@
 import { readPendingSource } from '../../../lab/upgrade/closed-store.ts';
-import { waitingIn, type WaitingInStore, type WaitingKind } from '../../../lab/upgrade/waiting-messages.ts';
+import { waitingMessagesIn, type WaitingInStore, type WaitingKind } from '../../../lab/upgrade/waiting-messages.ts';
 
 /** A store folder that the user gave for a broker. `of` is the broker's configuration file. */
 export interface BrokerStoreFolder {
@@ -29,7 +29,7 @@ export function pendingOf({ of, group, folder }: BrokerStoreFolder): GroupPendin
   const ends = [...store.queues()].map(
     ({ topic, queueId }) => [`${topic}/${queueId}`, store.maxOffsetInQueue(topic, queueId)] as const,
   );
-  return { group, of, queueEnds: new Map(ends), ...waitingIn(folder) };
+  return { group, of, queueEnds: new Map(ends), ...waitingMessagesIn(folder) };
 }
 
 /** Formats counts such as `5 half messages of transactions and 6 timer messages`; null if nothing is pending. */

@@ -1,7 +1,7 @@
 import { groupBy } from '../../../lab/check/ledger.ts';
 import { closedLogEnd } from '../../../lab/upgrade/closed-store.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script.ts';
-import { isConfiguredMaster, rolesBy, type SiteMember } from '../../../lab/upgrade/site.ts';
+import { isConfiguredMaster, roleModeOf, type SiteMember } from '../../../lab/upgrade/site.ts';
 import { commitLogFolders, hasDledgerLog } from '../../../lab/upgrade/stores.ts';
 import { SetupError } from '../../../base/errors.ts';
 import { readBrokerStore } from '../../../model/deployment/store/store-facts.ts';
@@ -127,7 +127,7 @@ function givenStoreOf(member: SiteMember, { file }: Server, folder: string): Giv
   return {
     of: file.path,
     group: member.group!,
-    roles: rolesBy(config),
+    roles: roleModeOf(config),
     isMaster: isConfiguredMaster(config),
     store: readBrokerStore(folder, places),
   };

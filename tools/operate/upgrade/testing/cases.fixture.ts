@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { type Files, plannedFor } from './planned.fixture.ts';
-import type { Part } from '../../../lab/upgrade/instruction.ts';
-import type { Verb } from '../../../lab/upgrade/action.ts';
+import type { InstructionPart } from '../../../lab/upgrade/instruction.ts';
+import type { PlanVerb } from '../../../lab/upgrade/action.ts';
 import { aroundSteps } from '../runbook/around-steps.ts';
 import { commandLine } from '../runbook/instruction-text.ts';
 import { readPlan } from '../../../lab/upgrade/plan-file.ts';
@@ -38,11 +38,11 @@ export async function runbookFor({
   const files = await plannedFor(sampleServers(paths, { base }), name, release(to), release(from));
   const assessment = { ...aroundSteps(files), advice: null, ownServer: null, fixFirst: [], notes: [] };
   const input = { plan: readPlan(name), files, masters: files.masters, assessment, rehearsed: null };
-  const stepOf = (verb: Verb, server: string) =>
+  const stepOf = (verb: PlanVerb, server: string) =>
     files.script.find(
       ({ action, members }) => action.verb === verb && members.some((member) => member.name === server),
     )!;
-  const handOf = (verb: Verb, server: string, isRollback = false) => {
+  const handOf = (verb: PlanVerb, server: string, isRollback = false) => {
     const step = stepOf(verb, server);
     const hand = isRollback ? step.rollback!.hand : step.hand;
     return hand[
@@ -56,8 +56,8 @@ export async function runbookFor({
     files,
     input,
     runbook: runbookOf(input),
-    partsOf: (verb: Verb, server: string) => handOf(verb, server),
-    rollbackOf: (verb: Verb, server: string) => handOf(verb, server, true),
+    partsOf: (verb: PlanVerb, server: string) => handOf(verb, server),
+    rollbackOf: (verb: PlanVerb, server: string) => handOf(verb, server, true),
     preparation: assessment.preparation.flatMap(({ hand }) => hand.flatMap(({ parts }) => parts)),
   };
 }
@@ -73,12 +73,12 @@ export async function runbookForFiles(
 }
 
 /** Returns the command lines among the parts. */
-export function commandsAmong(parts: readonly Part[]): string[] {
+export function commandsAmong(parts: readonly InstructionPart[]): string[] {
   return parts.flatMap((part) => (part.kind === 'command' ? [commandLine(part)] : []));
 }
 
 /** Returns each edited line as `file:line new text`. */
-export function editsAmong(parts: readonly Part[]): string[] {
+export function editsAmong(parts: readonly InstructionPart[]): string[] {
   return parts.flatMap((part) =>
     part.kind === 'edit' ? part.lines.map(({ line, after }) => `${part.file}:${line} ${after.trim()}`) : [],
   );

@@ -7,7 +7,7 @@ import { diagnose } from '../../doctor/diagnose.ts';
 import { doctorNotes } from '../rehearsal/doctor-notes.ts';
 import { instructionText } from '../runbook/instruction-text.ts';
 import { parseOneTarget } from '../../../lab/targets/targets.ts';
-import { prose } from '../../../lab/upgrade/instruction.ts';
+import { textPart } from '../../../lab/upgrade/instruction.ts';
 import { readDeployment } from '../../../model/deployment/read/read-deployment.ts';
 import { renderMarkdown } from '../runbook/runbook-markdown.ts';
 import { sampleServers } from './samples.fixture.ts';
@@ -55,7 +55,7 @@ test('a start script is edited and run, so that its options and home folder are 
   ]);
   assert.deepEqual(
     partsOf('upgrade', 'mq1-broker').at(-1),
-    prose('Do not change the store folder of mq1-broker, /data/home/store.'),
+    textPart('Do not change the store folder of mq1-broker, /data/home/store.'),
   );
   assert.deepEqual(commandsAmong(partsOf('start', 'mq1-broker')), ['sh ./start.sh']);
 });

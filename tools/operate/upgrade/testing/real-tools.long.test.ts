@@ -5,7 +5,7 @@ import { execa } from 'execa';
 import path from 'node:path';
 import { test } from 'node:test';
 import type { Files } from './planned.fixture.ts';
-import type { Part } from '../../../lab/upgrade/instruction.ts';
+import type { InstructionPart } from '../../../lab/upgrade/instruction.ts';
 import { casesFolder, commandsAmong, runbookFor } from './cases.fixture.ts';
 import { diffLines, isNewFile } from '../runbook/instruction-text.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
@@ -21,7 +21,7 @@ const hasCompose = hasPlugin || (await succeeds('docker-compose', 'version'));
 const withoutCompose = !hasCompose && 'install Docker Compose (Debian: docker-compose); no engine is needed';
 const withoutPatch = await skipWithout('patch');
 
-async function applyDiffs(parts: readonly Part[], cwd: string): Promise<void> {
+async function applyDiffs(parts: readonly InstructionPart[], cwd: string): Promise<void> {
   for (const part of parts)
     if (part.kind === 'edit')
       await execa('patch', ['-p0', '--forward', '--batch'], { cwd, input: `${diffLines(part).join('\n')}\n` });

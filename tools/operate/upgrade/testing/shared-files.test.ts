@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Part } from '../../../lab/upgrade/instruction.ts';
+import type { InstructionPart } from '../../../lab/upgrade/instruction.ts';
 import { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { proxyLines } from '../../../model/deployment/read/proxy-file.ts';
 import { aroundSteps } from '../runbook/around-steps.ts';
@@ -16,7 +16,7 @@ const oneSet = {
 const upgrade = { plan: 'elected-roles', from: '5.3.3', to: '5.5.0' };
 
 /** Lists the settings changes and commands of the parts, in order. */
-const actionsIn = (parts: readonly Part[]) =>
+const actionsIn = (parts: readonly InstructionPart[]) =>
   parts.flatMap((part) => {
     if (part.kind === 'settings') return part.changes.map(({ key, to }) => `${key}=${to}`);
     return part.kind === 'command' ? [commandLine(part).split(' ').slice(0, 2).join(' ')] : [];

@@ -9,8 +9,8 @@ import { type Command, command, distinct, type Instruction } from '../../../../l
 import { planNames, readPlan, type UpgradePlan } from '../../../../lab/upgrade/plan-file.ts';
 import { upgradedRoles } from '../../../../lab/upgrade/plan-requirements.ts';
 import { type ScriptStep, scriptOf } from '../../../../lab/upgrade/script.ts';
-import { operationsOf, rolesBy, type SiteMember } from '../../../../lab/upgrade/site.ts';
-import type { Action } from '../../../../lab/upgrade/action.ts';
+import { operationsOf, roleModeOf, type SiteMember } from '../../../../lab/upgrade/site.ts';
+import type { PlanAction } from '../../../../lab/upgrade/action.ts';
 import { stepsOn } from '../../plan/steps-on.ts';
 import { checkerFor } from '../checks.ts';
 
@@ -93,11 +93,11 @@ async function checksOf(plan: UpgradePlan, from: string, to: string): Promise<Pr
   const stateOf = (member: SiteMember, done: number) => {
     const own = stepsOn(script, member).filter(({ number }) => number <= done);
     const effective = own.slice(0, own.findLastIndex(({ action }) => action.verb === 'start') + 1);
-    const has = (matches: (action: Action) => boolean) => effective.some(({ action }) => matches(action));
+    const has = (matches: (action: PlanAction) => boolean) => effective.some(({ action }) => matches(action));
     const leftDledger = has((action) => action.verb === 'unset' && action.of.includes('enableDLegerCommitLog'));
     return {
       release: has(({ verb }) => verb === 'upgrade') ? to : installed(member),
-      isDledger: rolesBy(member.prepared.config) === 'dledger' && !leftDledger,
+      isDledger: roleModeOf(member.prepared.config) === 'dledger' && !leftDledger,
     };
   };
 

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { readProfile } from '../../../../lab/settings/profile.ts';
 import { until } from '../../../../base/waiting/until.ts';
-import { holds } from '../../../../lab/upgrade/hold.ts';
+import { awaitCondition } from '../../../../lab/upgrade/hold.ts';
 import { composeToControllerMode } from './samples.fixture.ts';
 import { executeUpgrade } from './execution.fixture.ts';
 import type { StepsFile } from '../../runbook/steps-file.ts';
@@ -26,13 +26,13 @@ test("the runbook's rollback works after a failover, without message loss", asyn
       await standIn.run(
         command('mq1', ['docker', 'compose', 'up', '-d', '--no-deps', 'broker'], { beside: 'mq1/docker-compose.yml' }),
       );
-      await holds('in the SyncStateSet', site, [group], profile);
+      await awaitCondition('in the SyncStateSet', site, [group], profile);
       const wipe = /docker run .*? wipeWritePerm -n '[^']*' -b broker-a/.exec(
         steps.at(-1)!.backWarnings!.join('\n'),
       )![0];
       await standIn.run(command('mq1', wipe.replaceAll("'", '').split(' ')));
       for (const condition of ['writes forbidden', 'not written', 'aligned'] as const)
-        await holds(condition, site, [group], profile);
+        await awaitCondition(condition, site, [group], profile);
       await operator.back(steps);
     },
   });

@@ -5,12 +5,12 @@ import { execa } from 'execa';
 import { temporaryFolder } from '../../../../lab/machine/folders.ts';
 import { projectRoot } from '../../../../base/paths/project-root.ts';
 import { readProfile } from '../../../../lab/settings/profile.ts';
-import { createTopic, topic } from '../../../../lab/upgrade/load-topic.ts';
+import { createLoadTopic, topic } from '../../../../lab/upgrade/load-topic.ts';
 import { type MessageCheck, UpgradeLoad } from '../../../../lab/upgrade/upgrade-load.ts';
 import { type Machines, machinesWith, startAll } from './machines.fixture.ts';
 import { Operator } from './operator.fixture.ts';
 import type { SetUp } from './stand-in.fixture.ts';
-import type { Part } from '../../../../lab/upgrade/instruction.ts';
+import type { InstructionPart } from '../../../../lab/upgrade/instruction.ts';
 import { stepsFile, stepsFileName } from '../../runbook/steps-file.ts';
 
 const profile = readProfile('compressed');
@@ -26,7 +26,7 @@ export interface UpgradeToExecute {
   /** The releases before and after the upgrade. Default: those of Switchlab's own server. */
   readonly releases?: readonly [from: string, to: string];
   /** Alters parts of the instructions before they are executed, to simulate a faulty runbook. */
-  readonly misprint?: (part: Part) => Part[];
+  readonly misprint?: (part: InstructionPart) => InstructionPart[];
   /** The test body, which runs while messages are sent and consumed. `printed` is the folder that `rehearse` wrote. */
   readonly work: (operator: Operator, machines: Machines, printed: string) => Promise<void>;
 }
@@ -41,15 +41,16 @@ export async function executeUpgrade(upgrade: UpgradeToExecute): Promise<Message
   const [folder, scratch] = [path.join(temporary.path, 'user'), path.join(temporary.path, 'lab')];
   cpSync(files, folder, { recursive: true });
   const printed = await printRunbook(folder, scratch, upgrade);
-  const misprinted = (key: string, value: unknown) => (key === 'parts' ? (value as Part[]).flatMap(misprint) : value);
+  const misprinted = (key: string, value: unknown) =>
+    key === 'parts' ? (value as InstructionPart[]).flatMap(misprint) : value;
   const runbook = stepsFile.parse(JSON.parse(readFileSync(path.join(printed, stepsFileName), 'utf8'), misprinted));
   await using machines = await machinesWith({ folder, setUp, profile, scratch });
   const { site } = machines;
   await startAll(machines, profile);
   const groups = site.groups(false);
-  for (const group of groups) await createTopic(site, group, profile);
+  for (const group of groups) await createLoadTopic(site, group, profile);
   await using load = await UpgradeLoad.start({ site, topic, seed: 1, evidenceFolder: scratch, rate: 50, deadline });
-  await load.flows(groups, messagesBefore);
+  await load.awaitFlow(groups, messagesBefore);
   await work(new Operator(runbook, machines, load, deadline), machines, printed);
   return await load.checkMessages();
 }

@@ -6,7 +6,7 @@ import { projectRoot } from '../../../../base/paths/project-root.ts';
 import { createTimeline } from '../../../../lab/run/timeline.ts';
 import type { Profile } from '../../../../lab/settings/profile.ts';
 import { referenceTarget } from '../../../../lab/targets/reference.ts';
-import { holds } from '../../../../lab/upgrade/hold.ts';
+import { awaitCondition } from '../../../../lab/upgrade/hold.ts';
 import { isConfiguredMaster, Site, type SiteMember } from '../../../../lab/upgrade/site.ts';
 import { Addresses } from './addresses.fixture.ts';
 import type { SetUp, StandIn } from './stand-in.fixture.ts';
@@ -66,9 +66,9 @@ export async function startAll({ site }: Machines, profile: Profile): Promise<vo
   await start(site.namesrvs);
   await start(site.controllers.filter(({ joins }) => !joins));
   await start(masters);
-  await holds('online', site, groups, profile);
+  await awaitCondition('online', site, groups, profile);
   await start(site.brokers.filter((broker) => !masters.includes(broker)));
-  await holds('online', site, groups, profile);
+  await awaitCondition('online', site, groups, profile);
 }
 
 async function runMqadmin(version: string, words: readonly string[], addresses: Addresses): Promise<string> {

@@ -2,13 +2,13 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { withCompose, withDistributions, withKubernetes, withOperator, withSystemd } from './samples.fixture.ts';
 import { executeAndRollBack, executeUpgrade } from './execution.fixture.ts';
-import type { Part } from '../../../../lab/upgrade/instruction.ts';
+import type { InstructionPart } from '../../../../lab/upgrade/instruction.ts';
 
 /** Returns a runbook mutation that removes the commands containing `argument`. */
-const without = (argument: string) => (part: Part) =>
+const without = (argument: string) => (part: InstructionPart) =>
   part.kind === 'command' && part.argv.includes(argument) ? [] : [part];
 /** Returns a runbook mutation that removes the edited lines matching `pattern`. */
-const withoutLines = (pattern: RegExp) => (part: Part) => [
+const withoutLines = (pattern: RegExp) => (part: InstructionPart) => [
   part.kind === 'edit' ? { ...part, lines: part.lines.filter(({ after }) => !pattern.test(after)) } : part,
 ];
 
@@ -33,7 +33,7 @@ const omissions = [
   [
     'the start command is not switched',
     withDistributions,
-    (part: Part) => (part.kind === 'manual' && part.task === 'use new release' ? [] : [part]),
+    (part: InstructionPart) => (part.kind === 'manual' && part.task === 'use new release' ? [] : [part]),
     'namesrv-1',
   ],
   ['systemd does not reload its unit', withSystemd, without('daemon-reload'), '10.0.0.11-rocketmq-namesrv'],
@@ -47,7 +47,7 @@ for (const [what, sample, misprint, name] of omissions)
   });
 
 test('a kubectl command that omits the namespace is detected', async () => {
-  const misprint = (part: Part) => [
+  const misprint = (part: InstructionPart) => [
     part.kind === 'command' && part.argv.includes('delete') ? { ...part, argv: part.argv.toSpliced(1, 2) } : part,
   ];
   const executed = executeAndRollBack({ ...withKubernetes, misprint }, { steps: 1, processes: [] });
