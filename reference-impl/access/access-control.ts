@@ -38,7 +38,7 @@ export interface AccessDependencies {
  * Combines the guards into one that returns the first refusal. A request that makes a guard throw is refused too.
  * Returns null if there are no guards.
  */
-export function guardOf(controls: readonly AccessControl[]): Guard | null {
+export function combineGuards(controls: readonly AccessControl[]): Guard | null {
   const guards = controls.flatMap(({ guard }) => guard ?? []);
   if (guards.length === 0) return null;
   return (request, connection) => {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { homeWith } from '../access/accounts/home.fixture.ts';
+import { temporaryHome } from '../access/accounts/home.fixture.ts';
 import { runAdmin } from '../admin/run.ts';
 import { HeldClock } from '../base/held-clock.fixture.ts';
 import { type Log, silentLog } from '../base/log.ts';
@@ -41,7 +41,7 @@ function stable(text: string): string {
 
 test('mqadmin signs requests and changes accounts with the same output as 4.9.7', async (t) => {
   const indented = account.replaceAll(/^/gm, '  ').trim();
-  using home = homeWith({
+  using home = temporaryHome({
     'conf/plain_acl.yml': `accounts:\n- ${indented}\n  admin: true\n`,
     'conf/tools.yml': account,
   });
@@ -70,7 +70,7 @@ test('mqadmin signs requests and changes accounts with the same output as 4.9.7'
 test('a slave copies topics from a master with ACL only if it signs its requests', repeated, async () => {
   const credentials = { accessKey: 'brokers', secretKey: 'secret-of-brokers' };
   const text = `accounts:\n- accessKey: brokers\n  secretKey: secret-of-brokers\n  admin: true\n`;
-  using home = homeWith({ 'conf/plain_acl.yml': text });
+  using home = temporaryHome({ 'conf/plain_acl.yml': text });
   await using namesrv = await namesrvLab('new');
   const shared = { namesrvAddr: namesrv.address, timerWheelEnable: false };
   await using master = await brokerLab('new', { ...shared, aclEnable: true, rocketmqHome: home.path });

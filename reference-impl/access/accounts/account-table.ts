@@ -1,13 +1,13 @@
 import { Account } from './account.ts';
 import type { AccountsFile } from './accounts-file.ts';
-import { type HostTest, whiteAddress } from './white-address.ts';
+import { type HostMatcher, compileAddressPattern } from './white-address.ts';
 
 /** The accounts and allow-listed addresses of all ACL files, merged. */
 export class AccountTable {
   /** Access keys that appear in more than one file. */
   readonly repeated: readonly string[];
   readonly #accounts = new Map<string, { readonly account: Account; readonly path: string }>();
-  readonly #white: readonly HostTest[];
+  readonly #white: readonly HostMatcher[];
 
   /** @param files keyed by path. For a duplicate access key, the first file wins, and within it the last entry. */
   constructor(files: ReadonlyMap<string, AccountsFile>) {
@@ -21,7 +21,7 @@ export class AccountTable {
     }
     this.repeated = repeated;
     const patterns = [...files.values()].flatMap((file) => file.globalWhiteRemoteAddresses);
-    this.#white = patterns.map((pattern) => whiteAddress(pattern) ?? (() => false));
+    this.#white = patterns.map((pattern) => compileAddressPattern(pattern) ?? (() => false));
   }
 
   get accessKeys(): Iterable<string> {

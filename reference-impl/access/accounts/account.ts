@@ -1,7 +1,7 @@
-import type { Asked } from '../required-permissions.ts';
+import type { RequiredPermission } from '../required-permissions.ts';
 import type { AccountEntry } from './accounts-file.ts';
 import { type Permission, permissionOf, permissionPair } from './permission.ts';
-import { type HostTest, whiteAddress } from './white-address.ts';
+import { type HostMatcher, compileAddressPattern } from './white-address.ts';
 
 /** An account, parsed for permission checks. */
 export class Account {
@@ -9,7 +9,7 @@ export class Account {
   readonly secretKey: string;
   readonly admin: boolean;
   /** Matches the hosts from which this account needs neither a signature nor permissions. */
-  readonly isWhite: HostTest;
+  readonly isWhite: HostMatcher;
   /** Keyed by topic. A group is keyed by its retry topic, so it may also be listed under `topicPerms`. */
   readonly #permissions: ReadonlyMap<string, Permission>;
   readonly #defaults: { readonly Topic: Permission; readonly Group: Permission };
@@ -18,7 +18,7 @@ export class Account {
     this.accessKey = entry.accessKey;
     this.secretKey = entry.secretKey;
     this.admin = entry.admin;
-    this.isWhite = whiteAddress(entry.whiteRemoteAddress ?? '') ?? (() => false);
+    this.isWhite = compileAddressPattern(entry.whiteRemoteAddress ?? '') ?? (() => false);
     const groups = permissionsOf(entry.groupPerms).map(([name, permission]) => [retryTopic(name), permission] as const);
     this.#permissions = new Map([...groups, ...permissionsOf(entry.topicPerms)]);
     this.#defaults = { Topic: permissionOf(entry.defaultTopicPerm), Group: permissionOf(entry.defaultGroupPerm) };
@@ -29,12 +29,12 @@ export class Account {
     return this.#permissions.size > 0;
   }
 
-  hasEntry({ type, name }: Asked): boolean {
+  hasEntry({ type, name }: RequiredPermission): boolean {
     return this.#permissions.has(type === 'Group' ? retryTopic(name) : name);
   }
 
   /** ACL 1.0 grants only Pub and Sub; all other actions are denied. */
-  allows({ type, name, actions }: Asked): boolean {
+  allows({ type, name, actions }: RequiredPermission): boolean {
     if (type === 'Cluster') return false;
     const permission = this.#permissions.get(type === 'Group' ? retryTopic(name) : name) ?? this.#defaults[type];
     return actions.some((action) => (action === 'Pub' || action === 'Sub') && permission[action]);

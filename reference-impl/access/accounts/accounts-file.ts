@@ -5,7 +5,7 @@ import { SwitchlabError } from '../../base/errors.ts';
 import type { Release } from '../../base/release.ts';
 import { readYaml } from '../../base/yaml.ts';
 import { permissionPair } from './permission.ts';
-import { whiteAddress } from './white-address.ts';
+import { compileAddressPattern } from './white-address.ts';
 
 /** An account as written in an ACL file. */
 export interface AccountEntry {
@@ -84,12 +84,12 @@ function readAccount(value: unknown, i: number, path: string, release: Release):
     topicPerms: permissions('topicPerms'),
     groupPerms: permissions('groupPerms'),
   };
-  requireLegal(account, where);
+  requireValidAccount(account, where);
   return account;
 }
 
 /** Throws CONFIG_FILE_UNREADABLE if the account is invalid. */
-export function requireLegal(account: AccountEntry, where: string): void {
+export function requireValidAccount(account: AccountEntry, where: string): void {
   for (const name of ['accessKey', 'secretKey'] as const) {
     if (account[name].length > keyLengthTooShort) continue;
     throw illegal(`${where}: ${name} must have more than ${keyLengthTooShort} characters`);
@@ -102,7 +102,8 @@ export function requireLegal(account: AccountEntry, where: string): void {
 
 /** Throws CONFIG_FILE_UNREADABLE. */
 export function requirePattern(pattern: string, where: string): void {
-  if (whiteAddress(pattern) === null) throw illegal(`${where}: "${pattern}" is neither an address nor a pattern`);
+  if (compileAddressPattern(pattern) === null)
+    throw illegal(`${where}: "${pattern}" is neither an address nor a pattern`);
 }
 
 function readSwitch(text: string, where: string): boolean {

@@ -9,8 +9,8 @@ import type { Release } from '../../base/release.ts';
 import { brokerConfig } from '../../config/broker.ts';
 import { signed } from '../../remoting/signing.ts';
 import type { Connection, ExtFields, RemotingCommand, ResponseInit } from '../../remoting/types.ts';
-import { guardOf } from '../access-control.ts';
-import { homeWith } from './home.fixture.ts';
+import { combineGuards } from '../access-control.ts';
+import { temporaryHome } from './home.fixture.ts';
 import { openAccounts } from './open.ts';
 
 const plain = 'conf/plain_acl.yml';
@@ -29,7 +29,7 @@ interface Asking {
 
 /** Opens access control on the given files. `ask` returns its response, or null if the request passes through. */
 function control(files: Readonly<Record<string, string>>, release: Release = 'new', log: Log = silentLog) {
-  const home = homeWith(files);
+  const home = temporaryHome(files);
   const clock = new HeldClock(1_700_000_000_000);
   const config = brokerConfig(release, { rocketmqHome: home.path, brokerIP1: '127.0.0.1', brokerClusterName: 'C' });
   const parts = { release, log, clock, brokerAddress: '127.0.0.1:10911', config: () => config };
@@ -38,7 +38,7 @@ function control(files: Readonly<Record<string, string>>, release: Release = 'ne
     () => openAccounts({ ...parts, disk: null as never, topicAt: () => null }),
   );
   opened.start();
-  const guard = guardOf([opened])!;
+  const guard = combineGuards([opened])!;
   const ask = (
     code: number,
     fields: ExtFields = {},

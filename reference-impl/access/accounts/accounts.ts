@@ -6,7 +6,7 @@ import type { Log } from '../../base/log.ts';
 import type { Release } from '../../base/release.ts';
 import { AccountTable } from './account-table.ts';
 import { type AccountsFile, readAccountsFile } from './accounts-file.ts';
-import { edited, type Edit } from './edit.ts';
+import { applyYamlEdit, type YamlEdit } from './edit.ts';
 import { accountFilesOf, plainFileOf } from './files.ts';
 
 interface KnownFile {
@@ -64,11 +64,11 @@ export class Accounts {
   }
 
   /** Edits one file and applies the change immediately. Throws CONFIG_FILE_UNREADABLE and I/O errors. */
-  change(file: string, edit: (content: AccountsFile) => Edit, nowMs: number): void {
+  change(file: string, edit: (content: AccountsFile) => YamlEdit, nowMs: number): void {
     if (file === this.plainFile && !existsSync(file)) this.#makePlainFile();
     const before = readFileSync(file, 'utf8');
     const content = readAccountsFile(file, before, this.#release);
-    const text = edited(before, edit(content), (content.dataVersion?.counter ?? 0) + 1, nowMs);
+    const text = applyYamlEdit(before, edit(content), (content.dataVersion?.counter ?? 0) + 1, nowMs);
     readAccountsFile(file, text, this.#release);
     replaceDurably(systemDisk, file, text, { isSecret: true });
     this.#take(new Map([...this.#files, [file, this.#read(file)]]));

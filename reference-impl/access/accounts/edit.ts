@@ -2,10 +2,10 @@ import { type Document, isMap, isSeq, parseDocument, Scalar, YAMLMap, YAMLSeq } 
 import type { AccountEntry } from './accounts-file.ts';
 
 /** An edit of a YAML document. Everything else in the file is preserved, including comments. */
-export type Edit = (document: Document) => unknown;
+export type YamlEdit = (document: Document) => unknown;
 
 /** Applies `edit` and sets `dataVersion` to `counter` and `nowMs` (ms since the epoch). */
-export function edited(text: string, edit: Edit, counter: number, nowMs: number): string {
+export function applyYamlEdit(text: string, edit: YamlEdit, counter: number, nowMs: number): string {
   const document = parseDocument(text, { schema: 'failsafe', merge: true });
   edit(document);
   const version = mapOf([
@@ -17,7 +17,7 @@ export function edited(text: string, edit: Edit, counter: number, nowMs: number)
 }
 
 /** @param place index of the account to replace, or null to append */
-export function putAccount(account: AccountEntry, place: number | null): Edit {
+export function putAccount(account: AccountEntry, place: number | null): YamlEdit {
   return (document) => {
     const accounts = accountsOf(document);
     const known = place === null ? null : accounts.items[place];
@@ -32,13 +32,13 @@ export function putAccount(account: AccountEntry, place: number | null): Edit {
   };
 }
 
-export function removeAccounts(places: readonly number[]): Edit {
+export function removeAccounts(places: readonly number[]): YamlEdit {
   return (document) => {
     for (const place of places.toReversed()) accountsOf(document).delete(place);
   };
 }
 
-export function putWhiteAddresses(patterns: readonly string[]): Edit {
+export function putWhiteAddresses(patterns: readonly string[]): YamlEdit {
   return (document) => document.set('globalWhiteRemoteAddresses', listOf(patterns.map(quoted)));
 }
 

@@ -1,7 +1,7 @@
 import type { Release } from '../../base/release.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import type { RemotingCommand } from '../../remoting/types.ts';
-import { type Asked, groupAsked, trafficAsked } from '../required-permissions.ts';
+import { type RequiredPermission, groupPermission, trafficPermissions } from '../required-permissions.ts';
 import type { Account } from './account.ts';
 
 const adminCodes: ReadonlySet<number> = new Set([
@@ -24,7 +24,7 @@ const replyCodes: ReadonlySet<number> = new Set([RequestCode.SEND_REPLY_MESSAGE,
  * Returns why an account may not make a request, or null if it may. Every account may send to the trace topic and reply
  * to the cluster's reply topic. Throws BODY_MALFORMED.
  */
-export function missingRight(
+export function missingPermission(
   account: Account,
   request: RemotingCommand,
   release: Release,
@@ -48,10 +48,10 @@ function isAdminCode(code: number, release: Release): boolean {
 }
 
 /** In release 4.9, a send to a retry topic also requires permission for the sender's group. */
-function askedOf(request: RemotingCommand, release: Release): readonly Asked[] {
-  const asked = trafficAsked(request) ?? [];
+function askedOf(request: RemotingCommand, release: Release): readonly RequiredPermission[] {
+  const asked = trafficPermissions(request) ?? [];
   const { code, extFields } = request;
   const sender = extFields?.a;
   const isRetry = code === RequestCode.SEND_MESSAGE_V2 && asked[0]?.type === 'Group';
-  return release === 'old' && isRetry && sender !== undefined ? [...asked, groupAsked(sender, ['Sub'])] : asked;
+  return release === 'old' && isRetry && sender !== undefined ? [...asked, groupPermission(sender, ['Sub'])] : asked;
 }

@@ -5,7 +5,7 @@ import type { Connection, RemotingCommand } from '../../remoting/types.ts';
 import type { AccessControl, AccessDependencies } from '../access-control.ts';
 import { isSignedWith } from '../signature-check.ts';
 import { Accounts } from './accounts.ts';
-import { missingRight } from './judge.ts';
+import { missingPermission } from './judge.ts';
 import { accountRequests } from './requests.ts';
 
 /** Interval at which the ACL files are polled for changes. */
@@ -42,7 +42,7 @@ export function openAccounts(dependencies: AccessDependencies): AccessControl {
         : `No acl config for ${accessKey}`;
     if (account.isWhite(host)) return null;
     if (!isSignedWith(account.secretKey, request, release)) return `Check signature failed for accessKey=${accessKey}`;
-    return missingRight(account, request, release, config().brokerClusterName);
+    return missingPermission(account, request, release, config().brokerClusterName);
   };
   return {
     guard(request, connection) {

@@ -11,7 +11,7 @@ import { decodeHeader } from '../../remoting/header.ts';
 import type { ExtFields, RemotingCommand, RequestHandler, ResponseInit } from '../../remoting/types.ts';
 import type { AccessDependencies } from '../access-control.ts';
 import type { Accounts } from './accounts.ts';
-import { type AccountEntry, keyLengthTooShort, requireLegal, requirePattern } from './accounts-file.ts';
+import { type AccountEntry, keyLengthTooShort, requireValidAccount, requirePattern } from './accounts-file.ts';
 import { putAccount, putWhiteAddresses, removeAccounts } from './edit.ts';
 import { knownPermission, permissionPair } from './permission.ts';
 
@@ -110,7 +110,7 @@ function accountRefusal(account: AccountEntry): string | null {
     if (knownPermission(permission) === null)
       return `Parse resource permission error for ${pair}.\nThe expected permissions are 'SUB' or 'PUB' or 'SUB|PUB' or 'PUB|SUB'.`;
   }
-  requireLegal(account, accessKey);
+  requireValidAccount(account, accessKey);
   return null;
 }
 

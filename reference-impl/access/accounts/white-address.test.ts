@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { whiteAddress } from './white-address.ts';
+import { compileAddressPattern } from './white-address.ts';
 
 interface Recorded {
   readonly pattern: string;
@@ -18,7 +18,7 @@ const hosts = recorded.find(({ pattern }) => pattern === '*')!.matches!;
 test('address patterns match the same hosts as in Apache RocketMQ, and those that throw there are rejected', () => {
   assert.equal(recorded.length, 38);
   for (const { pattern, matches, error, throws } of recorded) {
-    const named = whiteAddress(pattern);
+    const named = compileAddressPattern(pattern);
     if (error !== undefined || throws !== undefined) assert.equal(named, null, pattern);
     else assert.deepEqual(hosts.filter(named!), matches, pattern);
   }
@@ -35,5 +35,5 @@ test('malformed address patterns are rejected', () => {
     '10.0.0x.*',
     '-',
   ])
-    assert.equal(whiteAddress(pattern), null, pattern);
+    assert.equal(compileAddressPattern(pattern), null, pattern);
 });

@@ -6,30 +6,30 @@ import { isIP } from 'node:net';
 const isRange = (part: string) => /[*-]/.test(part);
 
 /** Tests whether an IP address matches a pattern. */
-export type HostTest = (host: string) => boolean;
+export type HostMatcher = (host: string) => boolean;
 
 /** Compiles an address pattern. A blank one matches nothing. Returns null if the pattern is invalid. */
-export function whiteAddress(pattern: string): HostTest | null {
+export function compileAddressPattern(pattern: string): HostMatcher | null {
   if (pattern.trim() === '') return () => false;
-  if (isForEverybody(pattern)) return () => true;
+  if (matchesAllHosts(pattern)) return () => true;
   const last = /^(.+[.:])\{([^{}]+)\}$/.exec(pattern);
   if (last !== null) return oneOf(last[2]!.split(',').map((end) => last[1]! + end));
   if (pattern.includes(',')) return oneOf(pattern.split(','));
   return isRange(pattern) ? rangeOfHosts(pattern) : oneOf([pattern]);
 }
 
-export function isForEverybody(pattern: string): boolean {
+export function matchesAllHosts(pattern: string): boolean {
   return /^(\*|\*\.\*\.\*\.\*|\*(:\*){7})$/.test(pattern);
 }
 
-function oneOf(hosts: readonly string[]): HostTest | null {
+function oneOf(hosts: readonly string[]): HostMatcher | null {
   if (!hosts.every((host) => isIP(host) > 0)) return null;
   const known = new Set(hosts.map(canonical));
   return (host) => known.has(canonical(host));
 }
 
 /** Matches up to and including the first part that is a range, and ignores later parts. */
-function rangeOfHosts(pattern: string): HostTest | null {
+function rangeOfHosts(pattern: string): HostMatcher | null {
   const parts = partsOf(pattern);
   const first = parts.findIndex(isRange);
   const [isV4, isV6] = [parts.length === 4, parts.length === 8];

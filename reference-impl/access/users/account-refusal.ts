@@ -7,7 +7,9 @@ export class AccountRefusal extends Error {}
 export const success: ResponseInit = { code: ResponseCode.SUCCESS };
 
 /** Wraps a handler so that a thrown `AccountRefusal` becomes a NO_PERMISSION response. */
-export function refusing(handler: (extFields: ExtFields, request: RemotingCommand) => ResponseInit): RequestHandler {
+export function catchingRefusals(
+  handler: (extFields: ExtFields, request: RemotingCommand) => ResponseInit,
+): RequestHandler {
   return (request) => {
     try {
       return handler(request.extFields ?? {}, request);

@@ -7,10 +7,10 @@ import { RequestCode } from '../../remoting/codes.ts';
 import { writeFastjson } from '../../base/fastjson-writer.ts';
 import type { ExtFields, RemotingCommand, RequestHandler, ResponseInit } from '../../remoting/types.ts';
 import { aclInfo, readPolicies } from './account-bodies.ts';
-import { AccountRefusal, refusing, success } from './account-refusal.ts';
+import { AccountRefusal, catchingRefusals, success } from './account-refusal.ts';
 import type { AccountTables } from './account-tables.ts';
-import { type Acl, listOf, merged, without } from './acl.ts';
-import { nameLike, policyTypes } from './names.ts';
+import { type Acl, objectListOf, mergePolicies, withoutAclEntry } from './acl.ts';
+import { findNameIgnoringCase, policyTypes } from './names.ts';
 import { parseResource, resourceText } from './resource.ts';
 
 export function aclRequests(tables: AccountTables): Readonly<Record<number, RequestHandler>> {
@@ -22,13 +22,13 @@ export function aclRequests(tables: AccountTables): Readonly<Record<number, Requ
 
   const put = (extFields: ExtFields, { body }: RemotingCommand): ResponseInit => {
     const info = parseFields(body, 'AclInfo');
-    const given = listOf(info.policies);
+    const given = objectListOf(info.policies);
     if (given.length === 0) throw new SwitchlabError('BODY_MALFORMED', 'The body of acl is null');
     const username = userIn(textField(info, 'subject')) ?? requiredUser(extFields);
     const policies = readPolicies(given);
     if (tables.user(username) === undefined) throw new AccountRefusal(`The subject of User:${username} is not exist.`);
     const former = tables.acl(username);
-    tables.putAcl(former === undefined ? { username, policies } : merged(former, policies));
+    tables.putAcl(former === undefined ? { username, policies } : mergePolicies(former, policies));
     return success;
   };
 
@@ -59,11 +59,11 @@ export function aclRequests(tables: AccountTables): Readonly<Record<number, Requ
   };
 
   return {
-    [RequestCode.AUTH_CREATE_ACL]: refusing(put),
-    [RequestCode.AUTH_UPDATE_ACL]: refusing(put),
-    [RequestCode.AUTH_DELETE_ACL]: refusing(remove),
-    [RequestCode.AUTH_GET_ACL]: refusing(get),
-    [RequestCode.AUTH_LIST_ACL]: refusing(list),
+    [RequestCode.AUTH_CREATE_ACL]: catchingRefusals(put),
+    [RequestCode.AUTH_UPDATE_ACL]: catchingRefusals(put),
+    [RequestCode.AUTH_DELETE_ACL]: catchingRefusals(remove),
+    [RequestCode.AUTH_GET_ACL]: catchingRefusals(get),
+    [RequestCode.AUTH_LIST_ACL]: catchingRefusals(list),
   };
 }
 
@@ -84,7 +84,7 @@ function withoutEntry(acl: Acl, { policyType = '', resource: text = '' }: ExtFie
   if (text.trim() === '') return { ...acl, policies: [] };
   const resource = parseResource(text);
   if (resource === null) throw new AccountRefusal('The resource is null.');
-  return without(acl, nameLike(policyTypes, policyType) ?? 'Custom', resource);
+  return withoutAclEntry(acl, findNameIgnoringCase(policyTypes, policyType) ?? 'Custom', resource);
 }
 
 function withResource(acl: Acl, filter: string): Acl {

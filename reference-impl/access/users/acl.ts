@@ -7,23 +7,23 @@ import { writeFastjson } from '../../base/fastjson-writer.ts';
 import {
   type ActionName,
   actionNames,
-  type Decision,
+  type AclDecision,
   decisions,
-  nameAt,
-  numberOf,
+  enumName,
+  enumNumber,
   type PolicyType,
   policyTypes,
   resourcePatterns,
   resourceTypes,
 } from './names.ts';
-import { isSame, type Resource } from './resource.ts';
+import { isSameResource, type Resource } from './resource.ts';
 
 export interface PolicyEntry {
   readonly resource: Resource;
   readonly actions: readonly ActionName[];
   /** Addresses and networks to which the entry applies. Empty means all. */
   readonly sourceIps: readonly string[];
-  readonly decision: Decision;
+  readonly decision: AclDecision;
 }
 
 export interface Policy {
@@ -41,7 +41,7 @@ export interface Acl {
  * Merges `policies` into `acl`, replacing entries for the same resource. An ACL created by a single request can repeat
  * a policy type or a resource; then the first occurrence is replaced.
  */
-export function merged(acl: Acl, policies: readonly Policy[]): Acl {
+export function mergePolicies(acl: Acl, policies: readonly Policy[]): Acl {
   const all = [...acl.policies];
   for (const policy of policies) {
     const place = all.findIndex(({ policyType }) => policyType === policy.policyType);
@@ -54,16 +54,16 @@ export function merged(acl: Acl, policies: readonly Policy[]): Acl {
 function withEntries(former: readonly PolicyEntry[], given: readonly PolicyEntry[]): PolicyEntry[] {
   const entries = [...former];
   for (const entry of given) {
-    const place = entries.findIndex(({ resource }) => isSame(resource, entry.resource));
+    const place = entries.findIndex(({ resource }) => isSameResource(resource, entry.resource));
     entries[place < 0 ? entries.length : place] = entry;
   }
   return entries;
 }
 
 /** Removes one resource's entry from `acl`, and its policy if that becomes empty. */
-export function without(acl: Acl, policyType: PolicyType, resource: Resource): Acl {
+export function withoutAclEntry(acl: Acl, policyType: PolicyType, resource: Resource): Acl {
   const policy = acl.policies.find((candidate) => candidate.policyType === policyType);
-  const entry = policy?.entries.find((candidate) => isSame(candidate.resource, resource));
+  const entry = policy?.entries.find((candidate) => isSameResource(candidate.resource, resource));
   if (policy === undefined || entry === undefined) return acl;
   const rest = { ...policy, entries: policy.entries.filter((other) => other !== entry) };
   const policies = acl.policies.map((other) => (other === policy ? rest : other));
@@ -74,7 +74,7 @@ export function storedAcl({ username, policies }: Acl): string {
   return writeFastjson({
     policies: policies.map(({ policyType, entries }) => ({
       entries: entries.map(storedEntry),
-      policyType: numberOf(policyTypes, policyType),
+      policyType: enumNumber(policyTypes, policyType),
     })),
     subject: { subjectType: 1, username },
   });
@@ -82,21 +82,21 @@ export function storedAcl({ username, policies }: Acl): string {
 
 function storedEntry({ actions, decision, sourceIps, resource }: PolicyEntry) {
   return {
-    actions: actions.map((action) => numberOf(actionNames, action)),
-    decision: numberOf(decisions, decision),
+    actions: actions.map((action) => enumNumber(actionNames, action)),
+    decision: enumNumber(decisions, decision),
     environment: sourceIps.length === 0 ? {} : { sourceIps },
     resource: {
       resourceName: resource.resourceName,
-      resourcePattern: numberOf(resourcePatterns, resource.resourcePattern),
-      resourceType: numberOf(resourceTypes, resource.resourceType),
+      resourcePattern: enumNumber(resourcePatterns, resource.resourcePattern),
+      resourceType: enumNumber(resourceTypes, resource.resourceType),
     },
   };
 }
 
 export function readStoredAcl(username: string, fields: Fields): Acl {
-  const policies = listOf(fields.policies).map((policy) => ({
-    policyType: nameAt(policyTypes, policy.policyType),
-    entries: listOf(policy.entries).map(readEntry),
+  const policies = objectListOf(fields.policies).map((policy) => ({
+    policyType: enumName(policyTypes, policy.policyType),
+    entries: objectListOf(policy.entries).map(readEntry),
   }));
   return { username, policies };
 }
@@ -104,18 +104,18 @@ export function readStoredAcl(username: string, fields: Fields): Acl {
 function readEntry(fields: Fields): PolicyEntry {
   const resource = fieldsOf(fields.resource, 'resource');
   return {
-    actions: textList(fields.actions, 'actions').map((action) => nameAt(actionNames, action)),
-    decision: nameAt(decisions, fields.decision),
+    actions: textList(fields.actions, 'actions').map((action) => enumName(actionNames, action)),
+    decision: enumName(decisions, fields.decision),
     sourceIps: textList(fieldsOf(fields.environment, 'environment').sourceIps, 'sourceIps'),
     resource: {
       resourceName: textField(resource, 'resourceName'),
-      resourcePattern: nameAt(resourcePatterns, resource.resourcePattern),
-      resourceType: nameAt(resourceTypes, resource.resourceType),
+      resourcePattern: enumName(resourcePatterns, resource.resourcePattern),
+      resourceType: enumName(resourceTypes, resource.resourceType),
     },
   };
 }
 
 /** Reads a JSON array of objects. A missing array is empty. */
-export function listOf(value: unknown): Fields[] {
+export function objectListOf(value: unknown): Fields[] {
   return Array.isArray(value) ? value.map((member) => fieldsOf(member, 'a member')) : [];
 }

@@ -2,35 +2,41 @@
 import { fieldsOf, parseFields, textField } from '../../remoting/bodies/fields.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import type { ExtFields, RemotingCommand } from '../../remoting/types.ts';
-import { type Action, type Asked, groupAsked, topicAsked, trafficAsked } from '../required-permissions.ts';
-import { listOf } from './acl.ts';
+import {
+  type AclAction,
+  type RequiredPermission,
+  groupPermission,
+  topicPermission,
+  trafficPermissions,
+} from '../required-permissions.ts';
+import { objectListOf } from './acl.ts';
 
 /** Derives required permissions from one request field. A missing field requires none. */
-type Name = (fields: ExtFields, actions: readonly Action[]) => readonly Asked[];
+type Name = (fields: ExtFields, actions: readonly AclAction[]) => readonly RequiredPermission[];
 
 const topic =
   (field = 'topic'): Name =>
   (fields, actions) =>
-    fields[field] ? [topicAsked(fields[field], actions)] : [];
+    fields[field] ? [topicPermission(fields[field], actions)] : [];
 const group =
   (field: string): Name =>
   (fields, actions) =>
-    fields[field] ? [groupAsked(fields[field], actions)] : [];
+    fields[field] ? [groupPermission(fields[field], actions)] : [];
 const each =
-  (separator: string, field: string, asked: typeof topicAsked): Name =>
+  (separator: string, field: string, asked: typeof topicPermission): Name =>
   (fields, actions) =>
     (fields[field] ?? '')
       .split(separator)
       .filter((name) => name !== '')
       .map((name) => asked(name, actions));
 
-const get: readonly Action[] = ['Get'];
-const sub: readonly Action[] = ['Sub'];
-const pub: readonly Action[] = ['Pub'];
-const update: readonly Action[] = ['Update'];
+const get: readonly AclAction[] = ['Get'];
+const sub: readonly AclAction[] = ['Sub'];
+const pub: readonly AclAction[] = ['Pub'];
+const update: readonly AclAction[] = ['Update'];
 
 /** By request code: the actions (any one suffices), and the fields that name topics and groups, in checking order. */
-const named: Readonly<Record<number, readonly [actions: readonly Action[], ...names: readonly Name[]]>> = {
+const named: Readonly<Record<number, readonly [actions: readonly AclAction[], ...names: readonly Name[]]>> = {
   [RequestCode.QUERY_CONSUMER_OFFSET]: [['Sub', 'Get'], topic(), group('consumerGroup')],
   [RequestCode.UPDATE_AND_CREATE_TOPIC]: [['Create'], topic()],
   [RequestCode.SEARCH_OFFSET_BY_TIMESTAMP]: [get, topic()],
@@ -42,14 +48,19 @@ const named: Readonly<Record<number, readonly [actions: readonly Action[], ...na
   [RequestCode.GET_TOPIC_STATS_INFO]: [get, topic()],
   [RequestCode.GET_CONSUMER_CONNECTION_LIST]: [get, group('consumerGroup')],
   [RequestCode.DELETE_SUBSCRIPTIONGROUP]: [['Delete'], group('groupName')],
-  [RequestCode.GET_CONSUME_STATS]: [get, group('consumerGroup'), topic(), each(';', 'topicList', topicAsked)],
+  [RequestCode.GET_CONSUME_STATS]: [get, group('consumerGroup'), topic(), each(';', 'topicList', topicPermission)],
   [RequestCode.DELETE_TOPIC_IN_BROKER]: [['Delete'], topic()],
   [RequestCode.INVOKE_BROKER_TO_RESET_OFFSET]: [update, group('group'), topic()],
   [RequestCode.INVOKE_BROKER_TO_GET_CONSUMER_STATUS]: [get, topic(), group('group')],
   [RequestCode.QUERY_TOPIC_CONSUME_BY_WHO]: [get, topic()],
   [RequestCode.QUERY_CONSUME_TIME_SPAN]: [get, topic(), group('group')],
   [RequestCode.GET_CONSUMER_RUNNING_INFO]: [get, group('consumerGroup')],
-  [RequestCode.QUERY_CORRECTION_OFFSET]: [get, each(',', 'filterGroups', groupAsked), group('compareGroup'), topic()],
+  [RequestCode.QUERY_CORRECTION_OFFSET]: [
+    get,
+    each(',', 'filterGroups', groupPermission),
+    group('compareGroup'),
+    topic(),
+  ],
   [RequestCode.CONSUME_MESSAGE_DIRECTLY]: [sub, group('consumerGroup'), topic()],
   [RequestCode.CLONE_GROUP_OFFSET]: [update, group('destGroup'), topic()],
   [RequestCode.QUERY_CONSUME_QUEUE]: [get, topic(), group('consumerGroup')],
@@ -99,39 +110,46 @@ const looks: ReadonlySet<number> = new Set([
 ]);
 
 /** Requests that address a message by commit log offset: the offset's field, and the required actions. */
-const placed: Readonly<Record<number, readonly [field: string, actions: readonly Action[]]>> = {
+const placed: Readonly<Record<number, readonly [field: string, actions: readonly AclAction[]]>> = {
   [RequestCode.VIEW_MESSAGE_BY_ID]: ['offset', get],
   [RequestCode.CONSUMER_SEND_MSG_BACK]: ['offset', sub],
   [RequestCode.END_TRANSACTION]: ['commitLogOffset', pub],
 };
 
 /** Broker state that is needed to derive a request's permissions. */
-export interface Surroundings {
+export interface PermissionContext {
   readonly clusterName: string;
   readonly topicAt: (offset: number) => string | null;
 }
 
 /** Returns all permissions that a request requires. Throws BODY_MALFORMED. */
-export function askedOf(request: RemotingCommand, { clusterName, topicAt }: Surroundings): readonly Asked[] {
+export function requiredPermissionsOf(
+  request: RemotingCommand,
+  { clusterName, topicAt }: PermissionContext,
+): readonly RequiredPermission[] {
   if (!known.has(request.code)) return [];
   const [field, actions] = placed[request.code] ?? [];
   if (field === undefined) return askedByName(request, clusterName);
   // Check the stored message's topic too: it may differ from the topic that the request names.
   const place = Number(request.extFields?.[field]);
   const topic = Number.isSafeInteger(place) ? topicAt(place) : null;
-  const asked = topic === null ? [] : [topicAsked(topic, actions!)];
+  const asked = topic === null ? [] : [topicPermission(topic, actions!)];
   return [...askedByName(request, clusterName), ...asked];
 }
 
-function askedByName(request: RemotingCommand, clusterName: string): readonly Asked[] {
-  const traffic = trafficAsked(request) ?? consumerAsked(request);
+function askedByName(request: RemotingCommand, clusterName: string): readonly RequiredPermission[] {
+  const traffic = trafficPermissions(request) ?? consumerAsked(request);
   if (traffic !== null) return traffic;
   const { code, body } = request;
   const fields = request.extFields ?? {};
-  const cluster = (actions: readonly Action[]): Asked => ({ type: 'Cluster', name: clusterName, actions });
+  const cluster = (actions: readonly AclAction[]): RequiredPermission => ({
+    type: 'Cluster',
+    name: clusterName,
+    actions,
+  });
   if (code === RequestCode.UPDATE_AND_CREATE_TOPIC_LIST) {
-    const topics = listOf(parseFields(body, 'CreateTopicListRequestBody').topicConfigList);
-    return [cluster(get), ...topics.map((topic) => topicAsked(textField(topic, 'topicName'), ['Create']))];
+    const topics = objectListOf(parseFields(body, 'CreateTopicListRequestBody').topicConfigList);
+    return [cluster(get), ...topics.map((topic) => topicPermission(textField(topic, 'topicName'), ['Create']))];
   }
   const [actions, ...names] = named[code] ?? [looks.has(code) ? get : update];
   const asked = names.flatMap((name) => name(fields, actions));
@@ -140,29 +158,32 @@ function askedByName(request: RemotingCommand, clusterName: string): readonly As
 }
 
 /** Permissions for client requests that only ACL 2.0 checks by topic and group. Null for other requests. */
-function consumerAsked({ code, extFields, body }: RemotingCommand): readonly Asked[] | null {
+function consumerAsked({ code, extFields, body }: RemotingCommand): readonly RequiredPermission[] | null {
   switch (code) {
     case RequestCode.END_TRANSACTION:
-      return extFields?.topic ? [topicAsked(extFields.topic, pub)] : []; // Old clients omit the topic.
+      return extFields?.topic ? [topicPermission(extFields.topic, pub)] : []; // Old clients omit the topic.
     case RequestCode.LOCK_BATCH_MQ:
     case RequestCode.UNLOCK_BATCH_MQ: {
       const fields = parseFields(body, 'LockBatchRequestBody');
-      const topics = listOf(fields.mqSet).map((queue) => topicAsked(textField(queue, 'topic'), sub));
-      return [groupAsked(textField(fields, 'consumerGroup'), sub), ...topics];
+      const topics = objectListOf(fields.mqSet).map((queue) => topicPermission(textField(queue, 'topic'), sub));
+      return [groupPermission(textField(fields, 'consumerGroup'), sub), ...topics];
     }
     case RequestCode.CHECK_CLIENT_CONFIG: {
       const fields = parseFields(body, 'CheckClientRequestBody');
       const subscription = fieldsOf(fields.subscriptionData, 'subscriptionData');
-      return [groupAsked(textField(fields, 'group'), sub), topicAsked(textField(subscription, 'topic'), sub)];
+      return [groupPermission(textField(fields, 'group'), sub), topicPermission(textField(subscription, 'topic'), sub)];
     }
     case RequestCode.QUERY_ASSIGNMENT: {
       const fields = parseFields(body, 'QueryAssignmentRequestBody');
-      return [groupAsked(textField(fields, 'consumerGroup'), sub), topicAsked(textField(fields, 'topic'), sub)];
+      return [
+        groupPermission(textField(fields, 'consumerGroup'), sub),
+        topicPermission(textField(fields, 'topic'), sub),
+      ];
     }
     case RequestCode.BATCH_ACK_MESSAGE:
-      return listOf(parseFields(body, 'BatchAckMessageRequestBody').acks).flatMap((acks) => [
-        groupAsked(textField(acks, 'c'), sub),
-        topicAsked(textField(acks, 't'), sub),
+      return objectListOf(parseFields(body, 'BatchAckMessageRequestBody').acks).flatMap((acks) => [
+        groupPermission(textField(acks, 'c'), sub),
+        topicPermission(textField(acks, 't'), sub),
       ]);
     default:
       return null;

@@ -4,8 +4,8 @@ import type { Connection, RemotingCommand } from '../../remoting/types.ts';
 import type { AccessDependencies } from '../access-control.ts';
 import { isSignedWith } from '../signature-check.ts';
 import type { AccountTables } from './account-tables.ts';
-import { Remembered } from './expiring-cache.ts';
-import { classIn } from './settings.ts';
+import { ExpiringCache } from './expiring-cache.ts';
+import { configuredClass } from './settings.ts';
 import type { User } from './user.ts';
 
 /** A cached authentication result, with the user record for which it was computed. */
@@ -20,16 +20,16 @@ export class Authentication {
   readonly #clock: Clock;
   readonly #tables: AccountTables;
   /** Caches the result per connection and user. Null if every request is verified. */
-  readonly #remembered: Remembered<Outcome> | null = null;
+  readonly #remembered: ExpiringCache<Outcome> | null = null;
 
   constructor({ release, clock, config: settings }: AccessDependencies, tables: AccountTables) {
     const config = settings();
     this.#release = release;
     this.#clock = clock;
     this.#tables = tables;
-    if (classIn(config, 'authenticationStrategy') === 'StatefulAuthenticationStrategy') {
+    if (configuredClass(config, 'authenticationStrategy') === 'StatefulAuthenticationStrategy') {
       const { statefulAuthenticationCacheExpiredSecond: seconds, statefulAuthenticationCacheMaxNum: max } = config;
-      this.#remembered = new Remembered(seconds * 1000, max);
+      this.#remembered = new ExpiringCache(seconds * 1000, max);
     }
   }
 

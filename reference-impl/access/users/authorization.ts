@@ -2,31 +2,31 @@ import type { Clock } from '../../base/clock.ts';
 import { SwitchlabError } from '../../base/errors.ts';
 import type { Connection, RemotingCommand } from '../../remoting/types.ts';
 import type { AccessDependencies } from '../access-control.ts';
-import type { Asked } from '../required-permissions.ts';
+import type { RequiredPermission } from '../required-permissions.ts';
 import type { AccountTables } from './account-tables.ts';
 import { decidingEntry } from './decide.ts';
-import { Remembered } from './expiring-cache.ts';
-import { classIn } from './settings.ts';
-import { addressOf } from './source-addresses.ts';
-import { askedOf, type Surroundings } from './admin-permissions.ts';
+import { ExpiringCache } from './expiring-cache.ts';
+import { configuredClass } from './settings.ts';
+import { remoteIpOf } from './source-addresses.ts';
+import { requiredPermissionsOf, type PermissionContext } from './admin-permissions.ts';
 import type { User } from './user.ts';
 
 /** Checks a request's required permissions against the user's ACL. */
 export class Authorization {
   readonly #clock: Clock;
   readonly #tables: AccountTables;
-  readonly #surroundings: Surroundings;
+  readonly #surroundings: PermissionContext;
   /** Caches refusals per connection until they expire, even if the ACL changes. Null if every request is checked. */
-  readonly #remembered: Remembered<string> | null = null;
+  readonly #remembered: ExpiringCache<string> | null = null;
 
   constructor({ clock, config: settings, topicAt }: AccessDependencies, tables: AccountTables) {
     const config = settings();
     this.#clock = clock;
     this.#tables = tables;
     this.#surroundings = { clusterName: config.brokerClusterName, topicAt };
-    if (classIn(config, 'authorizationStrategy') === 'StatefulAuthorizationStrategy') {
+    if (configuredClass(config, 'authorizationStrategy') === 'StatefulAuthorizationStrategy') {
       const { statefulAuthorizationCacheExpiredSecond: seconds, statefulAuthorizationCacheMaxNum: max } = config;
-      this.#remembered = new Remembered(seconds * 1000, max);
+      this.#remembered = new ExpiringCache(seconds * 1000, max);
     }
   }
 
@@ -52,21 +52,21 @@ export class Authorization {
     return null;
   }
 
-  #asked(request: RemotingCommand): readonly Asked[] | null {
+  #asked(request: RemotingCommand): readonly RequiredPermission[] | null {
     try {
-      return askedOf(request, this.#surroundings);
+      return requiredPermissionsOf(request, this.#surroundings);
     } catch (thrown) {
       if (thrown instanceof SwitchlabError) return null;
       throw thrown;
     }
   }
 
-  #refusalOf(username: string, asked: Asked, connection: Connection): string | null {
+  #refusalOf(username: string, asked: RequiredPermission, connection: Connection): string | null {
     const resource = `${asked.type}:${asked.name}`;
     const key = `${connection.id}#${username}#${resource}#${asked.actions.join()}`;
     const former = this.#remembered?.get(key, this.#clock.nowMs());
     if (former !== undefined) return former;
-    const address = addressOf(connection.remoteAddress);
+    const address = remoteIpOf(connection.remoteAddress);
     const entry = decidingEntry(this.#tables.acl(username), asked, {
       address,
       isForwarded: connection.isForwarded === true,
@@ -82,7 +82,7 @@ export class Authorization {
 const unauthorized = 'Authorization failed. Please verify your access rights and try again.';
 
 /** Whether a request is read-only and has no fields, such as a health check. */
-function onlyLooks({ extFields }: RemotingCommand, asked: readonly Asked[]): boolean {
+function onlyLooks({ extFields }: RemotingCommand, asked: readonly RequiredPermission[]): boolean {
   const namesNothing = Object.keys(extFields ?? {}).length === 0;
   return namesNothing && asked.every(({ actions }) => actions.includes('Get'));
 }

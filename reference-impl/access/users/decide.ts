@@ -1,17 +1,21 @@
-import type { Asked } from '../required-permissions.ts';
+import type { RequiredPermission } from '../required-permissions.ts';
 import type { Acl, PolicyEntry } from './acl.ts';
-import { covers } from './resource.ts';
-import { isAmong } from './source-addresses.ts';
+import { resourceCovers } from './resource.ts';
+import { matchesSourceAddress } from './source-addresses.ts';
 
 /** The origin of a request. */
-export interface Source {
+export interface RequestSource {
   readonly address: string;
   /** The address comes from a `PROXY` header, which any client can forge. */
   readonly isForwarded: boolean;
 }
 
 /** Returns the ACL entry that decides a required permission, or undefined if none matches. */
-export function decidingEntry(acl: Acl | undefined, asked: Asked, source: Source): PolicyEntry | undefined {
+export function decidingEntry(
+  acl: Acl | undefined,
+  asked: RequiredPermission,
+  source: RequestSource,
+): PolicyEntry | undefined {
   // If several policies have the same type, only the first can allow, but any of them can deny.
   const fitting = (policyType: string) =>
     (acl?.policies ?? [])
@@ -22,11 +26,16 @@ export function decidingEntry(acl: Acl | undefined, asked: Asked, source: Source
   return (custom.length > 0 ? custom : fitting('Default')).sort(comparePlaces)[0];
 }
 
-function fits({ resource, actions, sourceIps, decision }: PolicyEntry, asked: Asked, source: Source): boolean {
+function fits(
+  { resource, actions, sourceIps, decision }: PolicyEntry,
+  asked: RequiredPermission,
+  source: RequestSource,
+): boolean {
   return (
-    covers(resource, asked) &&
+    resourceCovers(resource, asked) &&
     (actions.includes('All') || asked.actions.some((action) => actions.includes(action))) &&
-    (sourceIps.length === 0 || (isAmong(sourceIps, source.address) && !(source.isForwarded && decision === 'Allow')))
+    (sourceIps.length === 0 ||
+      (matchesSourceAddress(sourceIps, source.address) && !(source.isForwarded && decision === 'Allow')))
   );
 }
 

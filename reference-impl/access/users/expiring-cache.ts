@@ -1,5 +1,5 @@
 /** A cache whose entries expire `forMs` after they are set. Keeps at most the newest `sizeMax` entries. */
-export class Remembered<Value> {
+export class ExpiringCache<Value> {
   readonly #values = new Map<string, { readonly value: Value; readonly untilMs: number }>();
   readonly #forMs: number;
   readonly #sizeMax: number;

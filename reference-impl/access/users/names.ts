@@ -11,23 +11,26 @@ export const actionNames = ['All', 'Any', 'Pub', 'Sub', 'Create', 'Update', 'Del
 export type UserType = (typeof userTypes)[number];
 export type UserStatus = (typeof userStatuses)[number];
 export type PolicyType = (typeof policyTypes)[number];
-export type Decision = (typeof decisions)[number];
+export type AclDecision = (typeof decisions)[number];
 export type ResourceType = (typeof resourceTypes)[number];
 export type ResourcePattern = (typeof resourcePatterns)[number];
 export type ActionName = (typeof actionNames)[number];
 
-export function numberOf<Name extends string>(names: readonly Name[], name: Name): number {
+export function enumNumber<Name extends string>(names: readonly Name[], name: Name): number {
   return names.indexOf(name) + 1;
 }
 
 /** Returns the name for a 1-based number. Throws for an unknown number, since a misread rule could grant access. */
-export function nameAt<Name extends string>(names: readonly Name[], number: unknown): Name {
+export function enumName<Name extends string>(names: readonly Name[], number: unknown): Name {
   const name = names[Number(number) - 1];
   if (name === undefined) throw new RangeError(`${String(number)} is none of 1 to ${names.length}`);
   return name;
 }
 
 /** Finds `text` among `names`, ignoring case. */
-export function nameLike<Name extends string>(names: readonly Name[], text: string | null): Name | undefined {
+export function findNameIgnoringCase<Name extends string>(
+  names: readonly Name[],
+  text: string | null,
+): Name | undefined {
   return names.find((name) => name.toLowerCase() === text?.toLowerCase());
 }

@@ -1,5 +1,5 @@
-import type { Asked } from '../required-permissions.ts';
-import { nameLike, type ResourcePattern, type ResourceType, resourceTypes } from './names.ts';
+import type { RequiredPermission } from '../required-permissions.ts';
+import { findNameIgnoringCase, type ResourcePattern, type ResourceType, resourceTypes } from './names.ts';
 
 /** The target of an ACL entry: `*`, `Topic:*`, `Topic:orders` or `Topic:or*`. */
 export interface Resource {
@@ -13,7 +13,7 @@ export interface Resource {
 export function parseResource(text: string | null): Resource | null {
   if (text === '*') return { resourceType: 'Any', resourcePattern: 'any', resourceName: null };
   const [, type = '', name = ''] = /^([^:]*):?(.*)$/s.exec(text ?? '') ?? [];
-  const resourceType = nameLike(resourceTypes, type);
+  const resourceType = findNameIgnoringCase(resourceTypes, type);
   if (resourceType === undefined) return null;
   if (name === '*') return { resourceType, resourcePattern: 'any', resourceName: null };
   if (!name.endsWith('*')) return { resourceType, resourcePattern: 'literal', resourceName: name };
@@ -26,13 +26,16 @@ export function resourceText({ resourceType, resourcePattern, resourceName }: Re
   return `${resourceType}:${resourceName}${resourcePattern === 'prefixed' ? '*' : ''}`;
 }
 
-export function isSame(a: Resource, b: Resource): boolean {
+export function isSameResource(a: Resource, b: Resource): boolean {
   return (
     a.resourceType === b.resourceType && a.resourcePattern === b.resourcePattern && a.resourceName === b.resourceName
   );
 }
 
-export function covers({ resourceType, resourcePattern, resourceName }: Resource, { type, name }: Asked): boolean {
+export function resourceCovers(
+  { resourceType, resourcePattern, resourceName }: Resource,
+  { type, name }: RequiredPermission,
+): boolean {
   if (resourceType === 'Any') return true;
   if (resourceType !== type) return false;
   if (resourcePattern === 'any') return true;

@@ -16,7 +16,7 @@ const classes = {
 } as const;
 
 /** Returns the simple class name in a setting, or '' if it is unset. Throws NOT_BUILT for an unimplemented class. */
-export function classIn(config: BrokerConfig, key: keyof typeof classes): string {
+export function configuredClass(config: BrokerConfig, key: keyof typeof classes): string {
   const value = config[key].trim();
   const name = value.slice(value.lastIndexOf('.') + 1);
   if (value === '' || classes[key].some((known) => known === name)) return name;
@@ -24,13 +24,13 @@ export function classIn(config: BrokerConfig, key: keyof typeof classes): string
 }
 
 /** Parses a list of request codes such as `28, 305`. */
-export function codesIn(list: string): ReadonlySet<number> {
+export function parseRequestCodes(list: string): ReadonlySet<number> {
   const codes = list.split(',').filter((code) => code.trim() !== '');
   return new Set(codes.map(Number));
 }
 
 /** The users that a broker creates when it starts, from `initAuthenticationUser` and `innerClientAuthenticationCredentials`. */
-export function firstUsers(config: BrokerConfig): User[] {
+export function initialUsers(config: BrokerConfig): User[] {
   return [
     userIn('initAuthenticationUser', config.initAuthenticationUser, 'username', 'password'),
     innerUsers(config),

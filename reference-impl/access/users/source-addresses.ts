@@ -11,7 +11,7 @@ export function isSourceAddress(text: string): boolean {
 const lists = new WeakMap<readonly string[], BlockList>();
 
 /** Whether `address` is one of `sources` or in one of their networks. */
-export function isAmong(sources: readonly string[], address: string): boolean {
+export function matchesSourceAddress(sources: readonly string[], address: string): boolean {
   let list = lists.get(sources);
   if (list === undefined) lists.set(sources, (list = blockList(sources)));
   return list.check(address, familyOf(address));
@@ -32,7 +32,7 @@ function familyOf(address: string): 'ipv4' | 'ipv6' {
 }
 
 /** Extracts the IP address from `ip:port`, unwrapping IPv4-mapped IPv6 addresses. */
-export function addressOf(remoteAddress: string): string {
+export function remoteIpOf(remoteAddress: string): string {
   return remoteAddress
     .slice(0, remoteAddress.lastIndexOf(':'))
     .replace(/^\[(.*)\]$/, '$1')

@@ -9,7 +9,7 @@ import { aclRequests } from './acl-requests.ts';
 import { Authentication } from './authentication.ts';
 import { Authorization } from './authorization.ts';
 import { migrateAccounts } from './migrate.ts';
-import { classIn, codesIn, firstUsers } from './settings.ts';
+import { configuredClass, parseRequestCodes, initialUsers } from './settings.ts';
 import { userRequests } from './user-requests.ts';
 
 const notConfigured = 'The authenticationMetadataProvider is not configured';
@@ -21,8 +21,8 @@ const notConfigured = 'The authenticationMetadataProvider is not configured';
 export function openUserAccess(dependencies: AccessDependencies): AccessControl {
   const { disk, log } = dependencies;
   const config = dependencies.config();
-  const users = firstUsers(config);
-  if (classIn(config, 'authenticationMetadataProvider') === '') {
+  const users = initialUsers(config);
+  if (configuredClass(config, 'authenticationMetadataProvider') === '') {
     if (isOn(config) && users.length > 0) throw new SwitchlabError('CONFIG_FILE_UNREADABLE', `${notConfigured}.`);
     if (isOn(config)) log.error({}, `${notConfigured}: every request is refused`);
     return withoutUsers(config);
@@ -69,8 +69,8 @@ class UserAccess implements AccessControl {
     this.#config = config;
     this.#authentication = new Authentication(dependencies, tables);
     this.#authorization = new Authorization(dependencies, tables);
-    this.#unsigned = codesIn(config.authenticationWhitelist);
-    this.#unjudged = codesIn(config.authorizationWhitelist);
+    this.#unsigned = parseRequestCodes(config.authenticationWhitelist);
+    this.#unjudged = parseRequestCodes(config.authorizationWhitelist);
     this.guard = (request, connection) => {
       const remark = this.#refusal(request, connection);
       return remark === null ? null : { code: ResponseCode.NO_PERMISSION, remark };

@@ -5,7 +5,7 @@ import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
 import { writeFastjson } from '../../base/fastjson-writer.ts';
 import type { ExtFields, RemotingCommand, RequestHandler, ResponseInit } from '../../remoting/types.ts';
 import { readUserInfo, userInfo } from './account-bodies.ts';
-import { AccountRefusal, refusing, success } from './account-refusal.ts';
+import { AccountRefusal, catchingRefusals, success } from './account-refusal.ts';
 import type { AccountTables } from './account-tables.ts';
 import type { User } from './user.ts';
 
@@ -59,11 +59,11 @@ export function userRequests(
   };
 
   return {
-    [RequestCode.AUTH_CREATE_USER]: refusing(create),
-    [RequestCode.AUTH_UPDATE_USER]: refusing(update),
-    [RequestCode.AUTH_DELETE_USER]: refusing(remove),
-    [RequestCode.AUTH_GET_USER]: refusing(get),
-    [RequestCode.AUTH_LIST_USER]: refusing(list),
+    [RequestCode.AUTH_CREATE_USER]: catchingRefusals(create),
+    [RequestCode.AUTH_UPDATE_USER]: catchingRefusals(update),
+    [RequestCode.AUTH_DELETE_USER]: catchingRefusals(remove),
+    [RequestCode.AUTH_GET_USER]: catchingRefusals(get),
+    [RequestCode.AUTH_LIST_USER]: catchingRefusals(list),
   };
 }
 

@@ -2,7 +2,7 @@
 //   {"password","subjectType":1,"userStatus":1 enable 2 disable,"userType":1 Super 2 Normal,"username"}
 import { type Fields, textField } from '../../remoting/bodies/fields.ts';
 import { writeFastjson } from '../../base/fastjson-writer.ts';
-import { nameAt, numberOf, type UserStatus, type UserType, userStatuses, userTypes } from './names.ts';
+import { enumName, enumNumber, type UserStatus, type UserType, userStatuses, userTypes } from './names.ts';
 
 export interface User {
   readonly username: string;
@@ -16,8 +16,8 @@ export function storedUser({ username, password, userStatus, userType }: User): 
   return writeFastjson({
     password,
     subjectType: 1,
-    userStatus: numberOf(userStatuses, userStatus),
-    userType: numberOf(userTypes, userType),
+    userStatus: enumNumber(userStatuses, userStatus),
+    userType: enumNumber(userTypes, userType),
     username,
   });
 }
@@ -26,7 +26,7 @@ export function readStoredUser(username: string, fields: Fields): User {
   return {
     username,
     password: textField(fields, 'password') ?? '',
-    userType: nameAt(userTypes, fields.userType ?? 2),
-    userStatus: nameAt(userStatuses, fields.userStatus ?? 1),
+    userType: enumName(userTypes, fields.userType ?? 2),
+    userStatus: enumName(userStatuses, fields.userStatus ?? 1),
   };
 }

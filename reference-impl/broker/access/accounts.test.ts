@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { homeWith } from '../../access/accounts/home.fixture.ts';
+import { temporaryHome } from '../../access/accounts/home.fixture.ts';
 import { HeldClock } from '../../base/held-clock.fixture.ts';
 import { silentLog } from '../../base/log.ts';
 import { variants } from '../../base/repeated.fixture.ts';
@@ -28,7 +28,7 @@ const releases = [
 
 for (const [release, version] of variants(releases)) {
   test(`${release}: ACL 1.0 accounts are enforced and updated as in Apache RocketMQ ${version}`, async (t) => {
-    using home = homeWith(files);
+    using home = temporaryHome(files);
     const clock = new HeldClock(Date.now());
     // Advance the clock so that suspended pulls time out.
     const ticking = setInterval(() => clock.pass(1000), 5);

@@ -56,6 +56,6 @@ export function varint(value: number): Buffer {
 }
 
 /** Prefixes bytes with their length as a varint. */
-export function sized(bytes: Buffer): Buffer {
+export function lengthPrefixed(bytes: Buffer): Buffer {
   return Buffer.concat([varint(bytes.length), bytes]);
 }

@@ -1,5 +1,5 @@
 /** One version of a key. The highest sequence number wins; a null value is a tombstone. */
-export interface Entry {
+export interface RocksDbEntry {
   readonly key: string;
   readonly sequence: number;
   readonly value: string | null;

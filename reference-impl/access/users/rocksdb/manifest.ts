@@ -3,7 +3,7 @@
 //   6 deleted table: level, number
 //   103 new table: level, number, size, smallest and largest key and sequence, custom fields until tag 1
 //   200 the edit's column family | 201 add column family: name | 202 drop column family
-import { ByteReader, sized, varint } from './byte-reader.ts';
+import { ByteReader, lengthPrefixed, varint } from './byte-reader.ts';
 import { logRecord, readLog } from './log-records.ts';
 
 const Tag = {
@@ -43,7 +43,7 @@ export function readManifest(bytes: Buffer): Manifest {
 /** Encodes a MANIFEST without SST files, for a database whose entries are all in the log. */
 export function newManifest(logNumber: number, nextFileNumber: number, lastSequence: number): Buffer {
   const fields = [
-    [Tag.COMPARATOR, sized(Buffer.from('leveldb.BytewiseComparator'))],
+    [Tag.COMPARATOR, lengthPrefixed(Buffer.from('leveldb.BytewiseComparator'))],
     [Tag.LOG_NUMBER, varint(logNumber)],
     [Tag.PREVIOUS_LOG_NUMBER, varint(0)],
     [Tag.NEXT_FILE_NUMBER, varint(nextFileNumber)],

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import type { Disk } from '../../../base/disk.ts';
 import { errorText, SwitchlabError } from '../../../base/errors.ts';
-import type { Entry } from './entry.ts';
+import type { RocksDbEntry } from './entry.ts';
 import { readLog } from './log-records.ts';
 import { readManifest } from './manifest.ts';
 import { readTable } from './table.ts';
@@ -15,7 +15,7 @@ export interface FolderContent {
 
 /** Reads a database left by a stopped or killed broker. A missing one is empty. Throws STORE_CORRUPT. */
 export function readFolder(disk: Disk, folder: string): FolderContent {
-  const newest = new Map<string, Entry>();
+  const newest = new Map<string, RocksDbEntry>();
   if (!disk.exists(join(folder, 'CURRENT'))) return { values: new Map(), sequence: 0 };
   const parse = <T>(file: string, parser: (bytes: Buffer) => T) => parseFile(disk, join(folder, file), parser);
   const manifest = parse(disk.readText(join(folder, 'CURRENT')).trim(), readManifest);

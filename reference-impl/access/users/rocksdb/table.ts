@@ -5,7 +5,7 @@
 //   entry: shared key length varint | unshared key length varint | value size varint | unshared key bytes | value
 //   An index entry's value is a block handle, with no value size. Data keys end in type u8 and a 56-bit sequence.
 import { ByteReader } from './byte-reader.ts';
-import { type Entry, EntryType } from './entry.ts';
+import { type RocksDbEntry, EntryType } from './entry.ts';
 
 const footerSize = 53;
 const magic = 0x88e241b785f4cff7n;
@@ -18,7 +18,7 @@ interface Place {
 }
 
 /** Reads all entries of an uncompressed SST file. Throws if it is corrupt or in another format. */
-export function readTable(table: Buffer): Entry[] {
+export function readTable(table: Buffer): RocksDbEntry[] {
   const footer = table.subarray(-footerSize);
   if (footer.length < footerSize || footer.readBigUInt64LE(45) !== magic) throw new Error('not a table');
   const version = footer.readUInt32LE(41);
@@ -51,9 +51,9 @@ function blocksOf(table: Buffer, index: Place): Place[] {
   return places;
 }
 
-function dataEntries(bytes: Buffer): Entry[] {
+function dataEntries(bytes: Buffer): RocksDbEntry[] {
   const reader = new ByteReader(bytes);
-  const entries: Entry[] = [];
+  const entries: RocksDbEntry[] = [];
   let key: Buffer = Buffer.alloc(0);
   while (!reader.atEnd) {
     const shared = reader.varint();
@@ -65,7 +65,7 @@ function dataEntries(bytes: Buffer): Entry[] {
   return entries;
 }
 
-function entry(internalKey: Buffer, value: Buffer): Entry {
+function entry(internalKey: Buffer, value: Buffer): RocksDbEntry {
   const end = internalKey.length - 8;
   const type = internalKey.readUInt8(end);
   const sequence = internalKey.readUIntLE(end + 1, 3) + internalKey.readUInt32LE(end + 4) * 2 ** 24;

@@ -1,7 +1,7 @@
 // One record of the write-ahead log, little-endian:  0 sequence of its first entry i64 | 8 entries i32 | 12 entries
 //   type u8 [column family varint] key [value], each after its length
-import { ByteReader, sized } from './byte-reader.ts';
-import { type Entry, EntryType } from './entry.ts';
+import { ByteReader, lengthPrefixed } from './byte-reader.ts';
+import { type RocksDbEntry, EntryType } from './entry.ts';
 
 /** Entry types for non-default column families. The family's id follows the type. */
 const inFamily = { DELETION: 4, VALUE: 5, SINGLE_DELETION: 8 } as const;
@@ -9,9 +9,9 @@ const LOG_DATA = 3;
 const NOOP = 13;
 
 /** The entries of one batch that belong to the default column family. */
-export function readWriteBatch(batch: Buffer): Entry[] {
+export function readWriteBatch(batch: Buffer): RocksDbEntry[] {
   const reader = new ByteReader(batch);
-  const entries: Entry[] = [];
+  const entries: RocksDbEntry[] = [];
   let sequence = reader.uint64();
   reader.uint32();
   while (!reader.atEnd) {
@@ -42,8 +42,8 @@ export function writeBatch(sequence: number, changes: ReadonlyMap<string, string
   head.writeUInt32LE(changes.size, 8);
   const entries = [...changes].map(([key, value]) =>
     value === null
-      ? [Buffer.of(EntryType.DELETION), sized(Buffer.from(key))]
-      : [Buffer.of(EntryType.VALUE), sized(Buffer.from(key)), sized(Buffer.from(value))],
+      ? [Buffer.of(EntryType.DELETION), lengthPrefixed(Buffer.from(key))]
+      : [Buffer.of(EntryType.VALUE), lengthPrefixed(Buffer.from(key)), lengthPrefixed(Buffer.from(value))],
   );
   return Buffer.concat([head, ...entries.flat()]);
 }

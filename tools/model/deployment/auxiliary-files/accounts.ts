@@ -1,6 +1,6 @@
 // plain_acl.yml:  globalWhiteRemoteAddresses: [..]
 //                 accounts: [{accessKey, secretKey, whiteRemoteAddress, admin, defaultTopicPerm, topicPerms, ..}]
-import { whiteAddress } from '../../../../reference-impl/access/accounts/white-address.ts';
+import { compileAddressPattern } from '../../../../reference-impl/access/accounts/white-address.ts';
 import { decodeText } from '../../../base/input/decoded.ts';
 import { damageOfAccounts, damageOfText, keyOf, strictDamageOf } from './accounts-damage.ts';
 import type { Account, AccountsFile, Damage, Word } from './auxiliary-file.ts';
@@ -106,7 +106,7 @@ function shortKeys({ accessKey, secretKey, line }: Account): AccountsFile['illeg
 function badAddresses(entries: readonly Word[], read: readonly Account[]): AccountsFile['illegal'] {
   const all = [...entries, ...read.flatMap(({ whiteRemoteAddress }) => whiteRemoteAddress ?? [])];
   return all
-    .filter(({ text }) => whiteAddress(text) === null)
+    .filter(({ text }) => compileAddressPattern(text) === null)
     .map(({ text, line }) => ({ kind: 'bad-address', line, why: `${text} is not an address that RocketMQ accepts` }));
 }
 

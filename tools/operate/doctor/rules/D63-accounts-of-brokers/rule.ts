@@ -1,5 +1,5 @@
 import { type AccessControl, accessControlOf, signerOf, signs } from '../../../../model/deployment/access-control.ts';
-import { whiteAddress } from '../../../../../reference-impl/access/accounts/white-address.ts';
+import { compileAddressPattern } from '../../../../../reference-impl/access/accounts/white-address.ts';
 import { accountsOf } from '../../../../model/deployment/auxiliary-lookup.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { type BrokerGroup, type Deployment, inControllerMode } from '../../../../model/deployment/deployment.ts';
@@ -53,7 +53,7 @@ function isWhite(slave: ConfFile, files: readonly AccountsFile[]): boolean {
   const entries = files.flatMap(({ white }) => white.entries);
   const address = addressOf(slave);
   if (address === null) return entries.length > 0;
-  return entries.some(({ text }) => whiteAddress(text)?.(address) === true);
+  return entries.some(({ text }) => compileAddressPattern(text)?.(address) === true);
 }
 
 function addressOf(broker: ConfFile): string | null {

@@ -1,6 +1,6 @@
 import { gte, lt } from 'semver';
 import { accessControlOf, isOtherValue } from '../../../../model/deployment/access-control.ts';
-import { isForEverybody } from '../../../../../reference-impl/access/accounts/white-address.ts';
+import { matchesAllHosts } from '../../../../../reference-impl/access/accounts/white-address.ts';
 import { accountsOf } from '../../../../model/deployment/auxiliary-lookup.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
@@ -18,7 +18,7 @@ function findProblems(file: AccountsFile, readers: readonly ConfFile[]): Diagnos
   const damage = file.damage ?? (isStrict ? file.strictDamage : null);
   if (damage !== null) return [diagnostic('damaged', damage.line, damage.why)];
   const keys = file.accounts.flatMap(({ accessKey, secretKey }) => Object.entries({ accessKey, secretKey }));
-  const open = file.white.entries.find(({ text }) => isForEverybody(text));
+  const open = file.white.entries.find(({ text }) => matchesAllHosts(text));
   const isOld = readers.some(({ version }) => lt(version, strictSince));
   return [
     ...file.illegal.map(({ kind, line, why }) => diagnostic(kind, line, why)),

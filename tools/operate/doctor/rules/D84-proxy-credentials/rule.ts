@@ -6,7 +6,7 @@ import {
   signerOf,
   withUsers,
 } from '../../../../model/deployment/access-control.ts';
-import { isForEverybody, whiteAddress } from '../../../../../reference-impl/access/accounts/white-address.ts';
+import { matchesAllHosts, compileAddressPattern } from '../../../../../reference-impl/access/accounts/white-address.ts';
 import { accountsOf, toolsOf } from '../../../../model/deployment/auxiliary-lookup.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
@@ -49,9 +49,9 @@ function isWhite(proxy: ConfFile, broker: ConfFile, deployment: Deployment): boo
   const beside = deployment.hostOf(broker) ?? '';
   const entries = accountsOf(broker, deployment).flatMap(({ white }) => white.entries);
   return entries.some(({ text }) => {
-    if (isForEverybody(text)) return true;
+    if (matchesAllHosts(text)) return true;
     // A proxy with an unknown host is assumed to be in the broker's subnet.
-    return whiteAddress(text)?.(host ?? beside) === true && (host !== null || text.includes('*'));
+    return compileAddressPattern(text)?.(host ?? beside) === true && (host !== null || text.includes('*'));
   });
 }
 

@@ -1,5 +1,5 @@
 import { accessControlOf } from '../../../../model/deployment/access-control.ts';
-import { whiteAddress } from '../../../../../reference-impl/access/accounts/white-address.ts';
+import { compileAddressPattern } from '../../../../../reference-impl/access/accounts/white-address.ts';
 import { accountsOf } from '../../../../model/deployment/auxiliary-lookup.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { controllerList } from '../../analysis/controller-list.ts';
@@ -34,7 +34,7 @@ function byAddress(broker: ConfFile, deployment: Deployment): Diagnostic[] {
   const files = accountsOf(broker, deployment);
   const [file] = files;
   if (file === undefined || files.some(({ damage }) => damage !== null)) return [];
-  const white = files.flatMap((one) => one.white.entries).map(({ text }) => whiteAddress(text));
+  const white = files.flatMap((one) => one.white.entries).map(({ text }) => compileAddressPattern(text));
   const { items, wanted } = controllerList(broker, deployment);
   const hosts = [...items, ...wanted].map((address) => endpoint(address.trim())?.host ?? '');
   const out = [...new Set(hosts)].filter((host) => isIpAddress(host) && !white.some((lets) => lets?.(host)));

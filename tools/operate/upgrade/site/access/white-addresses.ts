@@ -1,5 +1,5 @@
 import { isIpAddress } from '../../../../model/deployment/host.ts';
-import { isForEverybody, whiteAddress } from '../../../../../reference-impl/access/accounts/white-address.ts';
+import { matchesAllHosts, compileAddressPattern } from '../../../../../reference-impl/access/accounts/white-address.ts';
 import type { Word } from '../../../../model/deployment/auxiliary-files/auxiliary-file.ts';
 
 /** The source address of every server in a rehearsal. */
@@ -19,8 +19,8 @@ interface Replaced {
  */
 export function replaceWhite(given: readonly Word[], hosts: readonly string[]): Replaced {
   const replaced = given.map(({ line, text: from }) => {
-    const lets = whiteAddress(from);
-    if (lets === null || isForEverybody(from)) return { line, from, to: from };
+    const lets = compileAddressPattern(from);
+    if (lets === null || matchesAllHosts(from)) return { line, from, to: from };
     // A host name is assumed to match, because only the user's machines can resolve it.
     const isForServer = hosts.some((host) => !isIpAddress(host) || lets(host));
     return { line, from, to: isForServer ? serverAddress : null };
@@ -36,7 +36,7 @@ export function replaceWhite(given: readonly Word[], hosts: readonly string[]): 
  * there.
  */
 export function leftOutOf(entries: readonly string[], hosts: readonly string[]): string[] {
-  const isLetIn = (host: string) => !isIpAddress(host) || entries.some((entry) => whiteAddress(entry)?.(host));
+  const isLetIn = (host: string) => !isIpAddress(host) || entries.some((entry) => compileAddressPattern(entry)?.(host));
   const outside = hosts.filter((host) => !isLetIn(host));
   return outside.length === hosts.length ? [] : outside;
 }
