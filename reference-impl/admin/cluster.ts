@@ -27,14 +27,14 @@ export async function clusterBrokers({ operator }: AdminContext, clusterName: st
 /**
  * Lists a cluster's brokers. If there are none, prints an error without a newline and continues, like Apache's mqadmin.
  */
-export async function namedCluster(context: AdminContext, clusterName: string): Promise<ClusterBroker[]> {
+export async function brokersOfNamedCluster(context: AdminContext, clusterName: string): Promise<ClusterBroker[]> {
   const brokers = await clusterBrokers(context, clusterName);
   if (brokers.length === 0) context.print(`[error] ${unknownClusterText}`);
   return brokers;
 }
 
 /** Lists a cluster's broker group names. Throws if there are none, like Apache's mqadmin. */
-export async function clusterSets(context: AdminContext, clusterName: string): Promise<string[]> {
+export async function clusterBrokerNames(context: AdminContext, clusterName: string): Promise<string[]> {
   const brokers = await clusterBrokers(context, clusterName);
   if (brokers.length === 0) throw new Error(`java.lang.Exception: ${unknownClusterText}`);
   return [...new Set(brokers.map(({ brokerName }) => brokerName))];
@@ -43,13 +43,13 @@ export async function clusterSets(context: AdminContext, clusterName: string): P
 const unknownClusterText = 'Make sure the specified clusterName exists or the name server connected to is correct.';
 
 export async function clusterMasters(context: AdminContext, clusterName: string): Promise<string[]> {
-  const brokers = await namedCluster(context, clusterName);
+  const brokers = await brokersOfNamedCluster(context, clusterName);
   return brokers.filter(({ brokerId }) => brokerId === 0).map(({ address }) => address);
 }
 
 /** Addresses of all brokers of a cluster, in the Java hash order in which Apache's mqadmin visits them. */
 export async function clusterAddresses(context: AdminContext, clusterName: string): Promise<string[]> {
-  const brokers = await namedCluster(context, clusterName);
+  const brokers = await brokersOfNamedCluster(context, clusterName);
   return hashOrder(brokers.map(({ address }) => address));
 }
 

@@ -1,5 +1,5 @@
 /** Pads a value like Java's `%22s`: a positive width aligns right, a negative width left. */
-export function cell(value: string | number, width: number): string {
+export function padCell(value: string | number, width: number): string {
   const text = String(value);
   return width < 0 ? text.padEnd(-width) : text.padStart(width);
 }

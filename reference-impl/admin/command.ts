@@ -34,18 +34,18 @@ export interface AdminCommand {
 }
 
 /** The value of a required option. */
-export function given({ options }: AdminContext, short: string): string {
+export function requiredValue({ options }: AdminContext, short: string): string {
   return options.get(short)!.trim();
 }
 
 /** The value of an option, or null if it is absent. */
-export function optional({ options }: AdminContext, short: string): string | null {
+export function optionalValue({ options }: AdminContext, short: string): string | null {
   return options.get(short)?.trim() ?? null;
 }
 
 /** The integer value of an option, or `fallback` if it is absent. Throws COMMAND_LINE_INVALID. */
-export function integer(context: AdminContext, short: string, fallback?: number): number {
-  const text = optional(context, short) ?? String(fallback);
+export function integerValue(context: AdminContext, short: string, fallback?: number): number {
+  const text = optionalValue(context, short) ?? String(fallback);
   if (!/^[+-]?\d{1,19}$/.test(text))
     throw new SwitchlabError('COMMAND_LINE_INVALID', `-${short} ${text}: a whole number is wanted.`);
   return Math.max(-Number.MAX_SAFE_INTEGER, Math.min(Number(text), Number.MAX_SAFE_INTEGER));

@@ -1,14 +1,14 @@
 import type { ConfigOwner } from '../client/config-calls.ts';
 import { RefusedError } from '../client/refused.ts';
-import { cell } from './columns.ts';
-import { type AdminContext, given } from './command.ts';
+import { padCell } from './columns.ts';
+import { type AdminContext, requiredValue } from './command.ts';
 
 /**
  * Formats one server's config for the get…Config commands. Keys are in response order, whereas Apache's mqadmin prints
  * them in the hash order of its JVM.
  */
 export function configText(heading: string, config: ReadonlyMap<string, string>): string {
-  const rows = [...config].map(([key, value]) => `${cell(key, -50)}=  ${value}\n`);
+  const rows = [...config].map(([key, value]) => `${padCell(key, -50)}=  ${value}\n`);
   return `============${heading}============\n${rows.join('')}`;
 }
 
@@ -21,7 +21,7 @@ export async function updateConfigs(
   let refused: RefusedError | null = null;
   for (const address of addresses) {
     try {
-      await context.operator.updateConfig(owner, address, given(context, 'k'), given(context, 'v'));
+      await context.operator.updateConfig(owner, address, requiredValue(context, 'k'), requiredValue(context, 'v'));
     } catch (thrown) {
       if (!(thrown instanceof RefusedError)) throw thrown;
       refused ??= thrown;
@@ -32,5 +32,5 @@ export async function updateConfigs(
 
 /** Formats the addresses as `[a, b]`, followed by the key and value that were set. */
 export function configUpdateText(context: AdminContext, addresses: readonly string[]): string {
-  return `[${addresses.join(', ')}]\n${given(context, 'k')} : ${given(context, 'v')}\n`;
+  return `[${addresses.join(', ')}]\n${requiredValue(context, 'k')} : ${requiredValue(context, 'v')}\n`;
 }

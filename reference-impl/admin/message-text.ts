@@ -5,7 +5,7 @@ import { hostText } from '../message/host.ts';
 import { offsetMsgId, hostHex } from '../message/ids.ts';
 import { decodeProperties, PropertyName } from '../message/properties.ts';
 import type { StoredMessage } from '../message/types.ts';
-import { cell, timeText } from './columns.ts';
+import { padCell, timeText } from './columns.ts';
 import type { AdminContext } from './command.ts';
 import { hashOrder } from '../base/java-order.ts';
 import { messageTracks } from './message-track.ts';
@@ -47,7 +47,7 @@ export async function printMessage(
     ['Properties:', `{${names.map((name) => `${name}=${shown.get(name)}`).join(', ')}}`],
     ['Message Body Path:', writeBody(message)],
   ];
-  for (const [name, value] of lines) context.print(`${cell(name, -20)} ${value}\n`);
+  for (const [name, value] of lines) context.print(`${padCell(name, -20)} ${value}\n`);
   const tracks = await messageTracks(context, message);
   // Release 4.9 prints no newline between the tracks.
   const end = context.release === 'new' ? '\n' : '';

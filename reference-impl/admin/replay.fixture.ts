@@ -32,7 +32,7 @@ export interface RecordedCommand {
   readonly answers: readonly RecordedAnswer[];
 }
 
-export function readRecorded(version: string): RecordedCommand[] {
+export function readRecordedCommands(version: string): RecordedCommand[] {
   const file = new URL(`../../golden/client/mqadmin-${version}.json`, import.meta.url);
   return JSON.parse(readFileSync(file, 'utf8')) as RecordedCommand[];
 }

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { systemClock } from '../base/clock.ts';
-import { readRecorded, startReplay } from './replay.fixture.ts';
+import { readRecordedCommands, startReplay } from './replay.fixture.ts';
 import { runAdmin } from './run.ts';
 
 // golden/client/mqadmin-*.json holds the output of Apache's mqadmin and the responses it got, recorded in UTC.
@@ -11,7 +11,7 @@ for (const [version, release] of [
   ['4.9.7', 'old'],
   ['5.3.3', 'new'],
 ] as const) {
-  for (const recorded of readRecorded(version)) {
+  for (const recorded of readRecordedCommands(version)) {
     test(`${version}: mqadmin ${recorded.args.join(' ')}`, async () => {
       await using replay = await startReplay(release, recorded);
       let text = '';
@@ -66,7 +66,9 @@ test('a non-numeric value for a numeric option is rejected before any request is
 
 test('an unknown cluster name is reported as such', async () => {
   for (const name of ['getSyncStateSet', 'getBrokerEpoch']) {
-    const recorded = readRecorded('5.3.3').find(({ args }) => args[0] === name && args.includes('DefaultCluster'))!;
+    const recorded = readRecordedCommands('5.3.3').find(
+      ({ args }) => args[0] === name && args.includes('DefaultCluster'),
+    )!;
     await using replay = await startReplay('new', recorded);
     const args = recorded.args.map((arg) => (arg === 'DefaultCluster' ? 'nope' : arg));
     let text = '';

@@ -1,8 +1,8 @@
 // Commands for ACL 1.0 accounts (`aclEnable`). Release 5.3.3 removed them.
 import { javaHashCode } from '../../base/bytes.ts';
 import { clusterAddresses, clusterMasters } from '../cluster.ts';
-import { cell, timeText } from '../columns.ts';
-import { type AdminCommand, type AdminContext, given, optional } from '../command.ts';
+import { padCell, timeText } from '../columns.ts';
+import { type AdminCommand, type AdminContext, requiredValue, optionalValue } from '../command.ts';
 import { option, type OptionSpec, requiredOption } from '../options.ts';
 
 const places = (broker: string, cluster: string): OptionSpec[] => [
@@ -12,8 +12,8 @@ const places = (broker: string, cluster: string): OptionSpec[] => [
 
 /** The broker given by -b, or the brokers of the cluster given by -c. */
 async function addressesOf(context: AdminContext, ofCluster: typeof clusterAddresses): Promise<readonly string[]> {
-  const address = optional(context, 'b');
-  return address === null ? await ofCluster(context, given(context, 'c')) : [address];
+  const address = optionalValue(context, 'b');
+  return address === null ? await ofCluster(context, requiredValue(context, 'c')) : [address];
 }
 
 /** Sends request 50 to one broker, or to all brokers of a cluster, including slaves. */
@@ -35,16 +35,16 @@ export const updateAclConfig: AdminCommand = {
   ],
   async run(context) {
     const { operator, print } = context;
-    const accessKey = given(context, 'a');
+    const accessKey = requiredValue(context, 'a');
     const account = {
       accessKey,
-      secretKey: given(context, 's'),
-      whiteRemoteAddress: optional(context, 'w'),
-      defaultTopicPerm: optional(context, 'i'),
-      defaultGroupPerm: optional(context, 'u'),
-      topicPerms: optional(context, 't'),
-      groupPerms: optional(context, 'g'),
-      admin: optional(context, 'm')?.toLowerCase() === 'true',
+      secretKey: requiredValue(context, 's'),
+      whiteRemoteAddress: optionalValue(context, 'w'),
+      defaultTopicPerm: optionalValue(context, 'i'),
+      defaultGroupPerm: optionalValue(context, 'u'),
+      topicPerms: optionalValue(context, 't'),
+      groupPerms: optionalValue(context, 'g'),
+      admin: optionalValue(context, 'm')?.toLowerCase() === 'true',
     };
     for (const address of await addressesOf(context, clusterAddresses)) {
       await operator.putAccount(address, account);
@@ -68,7 +68,7 @@ export const deleteAclConfig: AdminCommand = {
   ],
   async run(context) {
     const { operator, print } = context;
-    const accessKey = given(context, 'a');
+    const accessKey = requiredValue(context, 'a');
     for (const address of await addressesOf(context, clusterAddresses)) {
       await operator.deleteAccount(address, accessKey);
       print(`delete plain access config account from ${address} success.\n`);
@@ -91,14 +91,14 @@ export const updateGlobalWhiteAddr: AdminCommand = {
   async run(context) {
     const { operator, print } = context;
     for (const address of await addressesOf(context, clusterAddresses)) {
-      await operator.putWhiteAddresses(address, given(context, 'g'), optional(context, 'p'));
+      await operator.putWhiteAddresses(address, requiredValue(context, 'g'), optionalValue(context, 'p'));
       print(`update global white remote addresses to ${address} success.\n`);
     }
   },
 };
 
 const versionRow = (...cells: readonly string[]) =>
-  `${cells.map((text, i) => cell(text, [-16, -22, -22, -20, -22, -22][i]!)).join('  ')}\n`;
+  `${cells.map((text, i) => padCell(text, [-16, -22, -22, -20, -22, -22][i]!)).join('  ')}\n`;
 
 /** Sends request 52 to one broker, or to all masters of a cluster. */
 export const clusterAclConfigVersion: AdminCommand = {
@@ -109,7 +109,7 @@ export const clusterAclConfigVersion: AdminCommand = {
   options: () => places('query acl config version for which broker', 'query acl config version for specified cluster'),
   async run(context) {
     const { operator, print } = context;
-    const isOne = optional(context, 'b') !== null;
+    const isOne = optionalValue(context, 'b') !== null;
     const addresses = await addressesOf(context, clusterMasters);
     if (!isOne)
       print(
@@ -155,7 +155,7 @@ export const getAclConfig: AdminCommand = {
       const { globalWhiteAddrs, plainAccessConfigs } = await operator.accounts(address);
       print(`\nglobalWhiteRemoteAddresses: ${listText(globalWhiteAddrs)}\n\naccounts:\n`);
       for (const account of plainAccessConfigs) {
-        for (const name of accountFields) print(`  ${cell(name, -18)}: ${listText(account[name] ?? '')}\n`);
+        for (const name of accountFields) print(`  ${padCell(name, -18)}: ${listText(account[name] ?? '')}\n`);
         print('\n');
       }
     }

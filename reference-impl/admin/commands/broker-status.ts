@@ -1,6 +1,6 @@
 import { clusterAddresses } from '../cluster.ts';
-import { cell } from '../columns.ts';
-import { type AdminCommand, type AdminContext, optional } from '../command.ts';
+import { padCell } from '../columns.ts';
+import { type AdminCommand, type AdminContext, optionalValue } from '../command.ts';
 import { option, type OptionSpec } from '../options.ts';
 
 /** Sends request 28 to one broker, or to all brokers of a cluster. */
@@ -17,8 +17,8 @@ export const brokerStatus: AdminCommand = {
     return release === 'new' ? where.map((spec) => Object.assign(spec, { group: 'where' })) : where;
   },
   async run(context) {
-    const address = optional(context, 'b');
-    const clusterName = optional(context, 'c');
+    const address = optionalValue(context, 'b');
+    const clusterName = optionalValue(context, 'c');
     if (address !== null) return printStatus(context, address, false);
     if (clusterName === null) return;
     for (const each of await clusterAddresses(context, clusterName)) {
@@ -29,6 +29,6 @@ export const brokerStatus: AdminCommand = {
 
 async function printStatus({ operator, print }: AdminContext, address: string, withAddress: boolean): Promise<void> {
   const table = await operator.brokerRuntimeInfo(address);
-  const prefix = withAddress ? `${cell(address, -24)} ` : '';
-  for (const key of Object.keys(table).sort()) print(`${prefix}${cell(key, -32)}: ${table[key]}\n`);
+  const prefix = withAddress ? `${padCell(address, -24)} ` : '';
+  for (const key of Object.keys(table).sort()) print(`${prefix}${padCell(key, -32)}: ${table[key]}\n`);
 }

@@ -1,4 +1,4 @@
-import { type AdminCommand, given, optional } from '../command.ts';
+import { type AdminCommand, requiredValue, optionalValue } from '../command.ts';
 import { IllegalArgument } from '../failure.ts';
 import { option, requiredOption, switchOption } from '../options.ts';
 
@@ -20,17 +20,17 @@ export const cleanBrokerMetadata: AdminCommand = {
     switchOption('l', 'cleanLivingBroker', 'Whether clean up living brokers,default value is false'),
   ],
   async run(context) {
-    const brokerName = given(context, 'bn');
-    const clusterName = optional(context, 'c');
+    const brokerName = requiredValue(context, 'bn');
+    const clusterName = optionalValue(context, 'c');
     const cleanLivingBroker = context.options.has('l');
     if (!cleanLivingBroker && clusterName === null) {
       throw new IllegalArgument('cleanLivingBroker option is false, clusterName option can not be empty.');
     }
     await context.operator.cleanBrokers({
-      controllerAddress: given(context, 'a').split(';')[0]!,
+      controllerAddress: requiredValue(context, 'a').split(';')[0]!,
       clusterName,
       brokerName,
-      brokerControllerIdsToClean: optional(context, 'b'),
+      brokerControllerIdsToClean: optionalValue(context, 'b'),
       cleanLivingBroker,
     });
     context.print(`clear broker ${brokerName} metadata from controller success! \n`);

@@ -1,7 +1,7 @@
 import type { Release } from '../../base/release.ts';
 import { type ClusterBroker, clusterBrokers } from '../cluster.ts';
-import { cell } from '../columns.ts';
-import { type AdminCommand, type AdminContext, optional } from '../command.ts';
+import { padCell } from '../columns.ts';
+import { type AdminCommand, type AdminContext, optionalValue } from '../command.ts';
 import { option, switchOption } from '../options.ts';
 
 type RuntimeInfo = Readonly<Record<string, string>>;
@@ -20,7 +20,7 @@ export const clusterList: AdminCommand = {
   ],
   async run(context) {
     const more = context.options.has('m');
-    const brokers = await clusterBrokers(context, optional(context, 'c'));
+    const brokers = await clusterBrokers(context, optionalValue(context, 'c'));
     context.print(more ? moreHeading : heading[context.release]);
     for (const broker of brokers) {
       const info = await runtimeInfo(context, broker.address);
@@ -61,58 +61,58 @@ function moreRow({ clusterName, brokerName }: ClusterBroker, info: RuntimeInfo):
 }
 
 function moreColumns(cluster: string, broker: string, ...totals: (string | number)[]): string {
-  const cells = totals.map((total) => cell(total, 14)).join(' ');
-  return `${cell(cluster, -16)}  ${cell(broker, -32)} ${cells}\n`;
+  const cells = totals.map((total) => padCell(total, 14)).join(' ');
+  return `${padCell(cluster, -16)}  ${padCell(broker, -32)} ${cells}\n`;
 }
 
 const heading: Record<Release, string> = {
   new: `${newStart('#Cluster Name', '#Broker Name', '#BID', '#Addr', '#Version')}  ${[
-    cell('#InTPS(LOAD)', 16),
-    cell('#OutTPS(LOAD)', 30),
-    cell('#Timer(Progress)', -22),
-    cell('#PCWait(ms)', -11),
-    cell('#Hour', -12),
-    cell('#SPACE', -8),
-    cell('#ACTIVATED', -10),
+    padCell('#InTPS(LOAD)', 16),
+    padCell('#OutTPS(LOAD)', 30),
+    padCell('#Timer(Progress)', -22),
+    padCell('#PCWait(ms)', -11),
+    padCell('#Hour', -12),
+    padCell('#SPACE', -8),
+    padCell('#ACTIVATED', -10),
   ].join('  ')}\n`,
   old: `${oldStart('#Cluster Name', '#Broker Name', '#BID', '#Addr', '#Version')} ${[
-    cell('#InTPS(LOAD)', 19),
-    cell('#OutTPS(LOAD)', 19),
-    cell('#PCWait(ms)', 10),
-    cell('#Hour', 5),
-    cell('#SPACE', 6),
+    padCell('#InTPS(LOAD)', 19),
+    padCell('#OutTPS(LOAD)', 19),
+    padCell('#PCWait(ms)', 10),
+    padCell('#Hour', 5),
+    padCell('#SPACE', 6),
   ].join(' ')}\n`,
 };
 
 const row: Record<Release, (broker: ClusterBroker, info: RuntimeInfo, nowMs: number) => string> = {
   new({ clusterName, brokerName, brokerId, address }, info, nowMs) {
     return `${newStart(clusterName, brokerName, brokerId, address, info.brokerVersionDesc ?? '')}  ${[
-      cell(inText(info), 16),
-      cell(`${tps(info.getTransferredTps)}(${waits(info, 'pull')}|${waits(info, 'ack')})`, 30),
-      cell(timerText(info), -22),
-      cell(info.pageCacheLockTimeMills ?? '', 11),
-      cell(hours(info, nowMs), -12),
-      cell(space(info), -8),
-      cell(info.brokerActive ?? 'false', 10),
+      padCell(inText(info), 16),
+      padCell(`${tps(info.getTransferredTps)}(${waits(info, 'pull')}|${waits(info, 'ack')})`, 30),
+      padCell(timerText(info), -22),
+      padCell(info.pageCacheLockTimeMills ?? '', 11),
+      padCell(hours(info, nowMs), -12),
+      padCell(space(info), -8),
+      padCell(info.brokerActive ?? 'false', 10),
     ].join('  ')}\n`;
   },
   old({ clusterName, brokerName, brokerId, address }, info, nowMs) {
     return `${oldStart(clusterName, brokerName, brokerId, address, info.brokerVersionDesc ?? '')} ${[
-      cell(inText(info), 19),
-      cell(`${tps(info.getTransferedTps)}(${waits(info, 'pull')})`, 19),
-      cell(info.pageCacheLockTimeMills ?? '', 10),
-      cell(hours(info, nowMs), 5),
-      cell(space(info), 6),
+      padCell(inText(info), 19),
+      padCell(`${tps(info.getTransferedTps)}(${waits(info, 'pull')})`, 19),
+      padCell(info.pageCacheLockTimeMills ?? '', 10),
+      padCell(hours(info, nowMs), 5),
+      padCell(space(info), 6),
     ].join(' ')}\n`;
   },
 };
 
 function newStart(cluster: string, broker: string, id: string | number, address: string, version: string): string {
-  return `${cell(cluster, -22)}  ${cell(broker, -22)}  ${cell(id, -4)}  ${cell(address, -22)} ${cell(version, -16)}`;
+  return `${padCell(cluster, -22)}  ${padCell(broker, -22)}  ${padCell(id, -4)}  ${padCell(address, -22)} ${padCell(version, -16)}`;
 }
 
 function oldStart(cluster: string, broker: string, id: string | number, address: string, version: string): string {
-  return `${cell(cluster, -16)}  ${cell(broker, -22)}  ${cell(id, -4)}  ${cell(address, -22)} ${cell(version, -16)}`;
+  return `${padCell(cluster, -16)}  ${padCell(broker, -22)}  ${padCell(id, -4)}  ${padCell(address, -22)} ${padCell(version, -16)}`;
 }
 
 function inText(info: RuntimeInfo): string {

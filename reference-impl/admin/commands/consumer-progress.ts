@@ -2,8 +2,8 @@ import { RefusedError } from '../../client/refused.ts';
 import type { Release } from '../../base/release.ts';
 import type { ConsumerConnection, QueueProgress } from '../../client/group-calls.ts';
 import { versionText } from '../version-text.ts';
-import { cell, timeText } from '../columns.ts';
-import { type AdminCommand, type AdminContext, optional } from '../command.ts';
+import { padCell, timeText } from '../columns.ts';
+import { type AdminCommand, type AdminContext, optionalValue } from '../command.ts';
 import { topicMasters } from '../masters.ts';
 import { option } from '../options.ts';
 
@@ -27,14 +27,14 @@ export const consumerProgress: AdminCommand = {
   ],
   notBuilt: ['s', 'c'],
   async run(context) {
-    const group = optional(context, 'g');
+    const group = optionalValue(context, 'g');
     await (group === null ? printGroups(context) : printGroup(context, group));
   },
 };
 
 async function printGroup(context: AdminContext, group: string): Promise<void> {
   const { release, print } = context;
-  const { queues, consumeTps } = await groupStats(context, group, optional(context, 't'));
+  const { queues, consumeTps } = await groupStats(context, group, optionalValue(context, 't'));
   print(groupHeading[release]);
   let diffTotal = 0;
   let inflightTotal = 0;
@@ -111,14 +111,14 @@ function modelText(connection: ConsumerConnection | null): string {
 }
 
 const groupHeading: Record<Release, string> = {
-  new: `${groupColumns('#Topic', '#Broker Name', '#QID', '#Broker Offset', '#Consumer Offset')}  ${cell('#Diff', -20)} ${cell('#Inflight', -20)}#LastTime\n`,
-  old: `${groupColumns('#Topic', '#Broker Name', '#QID', '#Broker Offset', '#Consumer Offset')}  ${cell('#Diff', -20)}  #LastTime\n`,
+  new: `${groupColumns('#Topic', '#Broker Name', '#QID', '#Broker Offset', '#Consumer Offset')}  ${padCell('#Diff', -20)} ${padCell('#Inflight', -20)}#LastTime\n`,
+  old: `${groupColumns('#Topic', '#Broker Name', '#QID', '#Broker Offset', '#Consumer Offset')}  ${padCell('#Diff', -20)}  #LastTime\n`,
 };
 
 function groupRow(row: QueueProgress, diff: number, inflight: number | null): string {
   const { queue, brokerOffset, consumerOffset, lastTimestamp } = row;
   const lastTime = lastTimestamp === 0 ? 'N/A' : timeText(lastTimestamp).slice(0, 19);
-  const end = inflight === null ? `${cell(diff, -20)}  ` : `${cell(diff, -20)} ${cell(inflight, -20)} `;
+  const end = inflight === null ? `${padCell(diff, -20)}  ` : `${padCell(diff, -20)} ${padCell(inflight, -20)} `;
   return `${groupColumns(queue.topic, queue.brokerName, queue.queueId, brokerOffset, consumerOffset)}  ${end}${lastTime}\n`;
 }
 
@@ -129,8 +129,8 @@ function groupColumns(
   brokerOffset: string | number,
   consumerOffset: string | number,
 ): string {
-  const where = `${cell(topic.slice(0, 64), -64)}  ${cell(broker.slice(0, 32), -32)}  ${cell(queueId, -4)}`;
-  return `${where}  ${cell(brokerOffset, -20)}  ${cell(consumerOffset, -20)}`;
+  const where = `${padCell(topic.slice(0, 64), -64)}  ${padCell(broker.slice(0, 32), -32)}  ${padCell(queueId, -4)}`;
+  return `${where}  ${padCell(brokerOffset, -20)}  ${padCell(consumerOffset, -20)}`;
 }
 
 function listRow(
@@ -142,8 +142,8 @@ function listRow(
   tps: string | number,
   diff: string | number,
 ): string {
-  const start = `${cell(group.slice(0, 64), -64)}  ${cell(count, -6)}  ${cell(version, -24)}`;
-  return `${start} ${cell(type, -5)}  ${cell(model, -14)}  ${cell(tps, -7)}  ${diff}\n`;
+  const start = `${padCell(group.slice(0, 64), -64)}  ${padCell(count, -6)}  ${padCell(version, -24)}`;
+  return `${start} ${padCell(type, -5)}  ${padCell(model, -14)}  ${padCell(tps, -7)}  ${diff}\n`;
 }
 
 function byQueue({ queue: a }: QueueProgress, { queue: b }: QueueProgress): number {

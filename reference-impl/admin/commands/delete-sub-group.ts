@@ -1,5 +1,5 @@
 import { clusterMasters } from '../cluster.ts';
-import { type AdminCommand, given, optional } from '../command.ts';
+import { type AdminCommand, requiredValue, optionalValue } from '../command.ts';
 import { option, requiredOption } from '../options.ts';
 import { deleteTopicOfCluster, eraseTopic } from '../topic-deletion.ts';
 
@@ -18,14 +18,14 @@ export const deleteSubGroup: AdminCommand = {
   ],
   async run(context) {
     const { operator, release, print, warn } = context;
-    const group = given(context, 'g');
-    const withOffsets = optional(context, 'r')?.toLowerCase() === 'true';
-    const address = optional(context, 'b');
+    const group = requiredValue(context, 'g');
+    const withOffsets = optionalValue(context, 'r')?.toLowerCase() === 'true';
+    const address = optionalValue(context, 'b');
     if (address !== null) {
       await operator.deleteSubscriptionGroup(address, group, withOffsets);
       return print(`delete subscription group [${group}] from broker [${address}] success.\n`);
     }
-    const clusterName = given(context, 'c');
+    const clusterName = requiredValue(context, 'c');
     for (const master of await clusterMasters(context, clusterName)) {
       await operator.deleteSubscriptionGroup(master, group, withOffsets);
       print(`delete subscription group [${group}] from broker [${master}] in cluster [${clusterName}] success.\n`);

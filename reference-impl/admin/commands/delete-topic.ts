@@ -1,4 +1,4 @@
-import { type AdminCommand, given } from '../command.ts';
+import { type AdminCommand, requiredValue } from '../command.ts';
 import { requiredOption } from '../options.ts';
 import { deleteTopicOfCluster } from '../topic-deletion.ts';
 
@@ -12,5 +12,5 @@ export const deleteTopic: AdminCommand = {
     requiredOption('t', 'topic', 'topic name'),
     requiredOption('c', 'clusterName', 'delete topic from which cluster'),
   ],
-  run: (context) => deleteTopicOfCluster(context, given(context, 't'), given(context, 'c')),
+  run: (context) => deleteTopicOfCluster(context, requiredValue(context, 't'), requiredValue(context, 'c')),
 };

@@ -1,4 +1,4 @@
-import { type AdminCommand, given, integer } from '../command.ts';
+import { type AdminCommand, requiredValue, integerValue } from '../command.ts';
 import { requiredOption } from '../options.ts';
 
 /** Finds the controller leader (request 1005) and sends it request 1002 with `designateElect`. */
@@ -14,13 +14,13 @@ export const electMaster: AdminCommand = {
     requiredOption('c', 'clusterName', 'the clusterName of broker'),
   ],
   async run(context) {
-    const clusterName = given(context, 'c');
-    const brokerName = given(context, 'bn');
+    const clusterName = requiredValue(context, 'c');
+    const brokerName = requiredValue(context, 'bn');
     const elected = await context.operator.electMaster({
-      controllerAddress: given(context, 'a').split(';')[0]!,
+      controllerAddress: requiredValue(context, 'a').split(';')[0]!,
       clusterName,
       brokerName,
-      brokerId: integer(context, 'b'),
+      brokerId: integerValue(context, 'b'),
     });
     // The source of 5.3.3 has a line for each broker of the group, but never prints it.
     context.print(`\n#ClusterName\t${clusterName}`);

@@ -1,6 +1,6 @@
 import type { ClusterBroker } from '../cluster.ts';
-import { namedCluster } from '../cluster.ts';
-import { type AdminCommand, type AdminContext, optional } from '../command.ts';
+import { brokersOfNamedCluster } from '../cluster.ts';
+import { type AdminCommand, type AdminContext, optionalValue } from '../command.ts';
 import { configText } from '../config-text.ts';
 import { option } from '../options.ts';
 
@@ -12,11 +12,11 @@ export const getBrokerConfig: AdminCommand = {
   releases: ['old', 'new'],
   options: () => [option('b', 'brokerAddr', 'get which broker'), option('c', 'clusterName', 'get which cluster')],
   async run(context) {
-    const address = optional(context, 'b');
-    const clusterName = optional(context, 'c');
+    const address = optionalValue(context, 'b');
+    const clusterName = optionalValue(context, 'c');
     if (address !== null) return printConfig(context, address, address);
     if (clusterName === null) return;
-    const brokers = await namedCluster(context, clusterName);
+    const brokers = await brokersOfNamedCluster(context, clusterName);
     for (const broker of brokers) await printConfig(context, broker.address, headingOf(broker, brokers));
   },
 };

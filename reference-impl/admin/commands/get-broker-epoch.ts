@@ -1,6 +1,6 @@
 import type { BrokerEpochs } from '../../client/broker-calls.ts';
 import { clusterAddresses, clusterBrokers } from '../cluster.ts';
-import { type AdminCommand, type AdminContext, given, optional } from '../command.ts';
+import { type AdminCommand, type AdminContext, requiredValue, optionalValue } from '../command.ts';
 import { hashOrder } from '../../base/java-order.ts';
 import { option } from '../options.ts';
 
@@ -18,9 +18,9 @@ export const getBrokerEpoch: AdminCommand = {
     option('i', 'interval', 'the interval(second) of get info'),
   ],
   async run(context) {
-    const brokerName = optional(context, 'b');
+    const brokerName = optionalValue(context, 'b');
     const addresses =
-      brokerName === null ? clusterAddresses(context, given(context, 'c')) : setAddresses(context, brokerName);
+      brokerName === null ? clusterAddresses(context, requiredValue(context, 'c')) : setAddresses(context, brokerName);
     for (const address of await addresses) {
       context.print(epochText(address, await context.operator.brokerEpoch(address)));
     }

@@ -1,5 +1,5 @@
 import { splitAddresses } from '../../base/address.ts';
-import { type AdminCommand, given } from '../command.ts';
+import { type AdminCommand, requiredValue } from '../command.ts';
 import { configText } from '../config-text.ts';
 import { requiredOption } from '../options.ts';
 
@@ -13,7 +13,7 @@ export const getControllerConfig: AdminCommand = {
     requiredOption('a', 'controllerAddress', 'Controller address list, eg: 192.168.0.1:9878;192.168.0.2:9878'),
   ],
   async run(context) {
-    for (const address of splitAddresses(given(context, 'a'))) {
+    for (const address of splitAddresses(requiredValue(context, 'a'))) {
       context.print(configText(address, await context.operator.config('controller', address)));
     }
   },

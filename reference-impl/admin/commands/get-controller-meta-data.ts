@@ -1,4 +1,4 @@
-import { type AdminCommand, given } from '../command.ts';
+import { type AdminCommand, requiredValue } from '../command.ts';
 import { requiredOption } from '../options.ts';
 
 /** Sends request 1005 to the first controller given by -a. */
@@ -9,7 +9,7 @@ export const getControllerMetaData: AdminCommand = {
   releases: ['new'],
   options: () => [requiredOption('a', 'controllerAddress', 'the address of controller')],
   async run(context) {
-    const controller = given(context, 'a').split(';')[0]!;
+    const controller = requiredValue(context, 'a').split(';')[0]!;
     const metadata = await context.operator.controllerMetadata(controller);
     context.print(`\n#ControllerGroup\t${metadata.group}`);
     context.print(`\n#ControllerLeaderId\t${metadata.controllerLeaderId}`);

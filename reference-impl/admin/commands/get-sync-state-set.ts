@@ -1,6 +1,6 @@
 import type { ReplicaIdentity, ReplicasInfo } from '../../client/controller-calls.ts';
-import { clusterSets } from '../cluster.ts';
-import { type AdminCommand, given, optional } from '../command.ts';
+import { clusterBrokerNames } from '../cluster.ts';
+import { type AdminCommand, requiredValue, optionalValue } from '../command.ts';
 import { option, requiredOption } from '../options.ts';
 
 /** Finds the controller leader (request 1005) and sends it request 1006 for one group or all groups of a cluster. */
@@ -18,9 +18,9 @@ export const getSyncStateSet: AdminCommand = {
     option('i', 'interval', 'the interval(second) of get info'),
   ],
   async run(context) {
-    const brokerName = optional(context, 'b');
-    const names = brokerName === null ? await clusterSets(context, given(context, 'c')) : [brokerName];
-    const controller = given(context, 'a').split(';')[0]!;
+    const brokerName = optionalValue(context, 'b');
+    const names = brokerName === null ? await clusterBrokerNames(context, requiredValue(context, 'c')) : [brokerName];
+    const controller = requiredValue(context, 'a').split(';')[0]!;
     const sets = await context.operator.syncStateSet(controller, names);
     for (const [name, info] of sets) context.print(setText(name, info));
   },

@@ -1,7 +1,7 @@
 import type { HaStatus } from '../../client/broker-calls.ts';
 import { clusterMasters } from '../cluster.ts';
-import { cell, timeText } from '../columns.ts';
-import { type AdminCommand, optional } from '../command.ts';
+import { padCell, timeText } from '../columns.ts';
+import { type AdminCommand, optionalValue } from '../command.ts';
 import { option } from '../options.ts';
 
 /** Sends request 907 to one broker, or to all masters of a cluster. */
@@ -18,8 +18,8 @@ export const haStatus: AdminCommand = {
     option('i', 'interval', 'the interval(second) of get info'),
   ],
   async run(context) {
-    const address = optional(context, 'b');
-    const clusterName = optional(context, 'c');
+    const address = optionalValue(context, 'b');
+    const clusterName = optionalValue(context, 'c');
     const addresses = address === null ? await clusterMasters(context, clusterName!) : [address];
     for (const each of addresses) context.print(statusText(each, await context.operator.haStatus(each)));
   },
@@ -70,8 +70,8 @@ function slaveRow(
   status: string,
   transferFrom: string | number,
 ): string {
-  const start = `${cell(addr, -32)}  ${cell(ackOffset, -16)}`;
-  return `${start} ${cell(diff, 16)} ${cell(speed, 16)} ${cell(status, 16)} ${cell(transferFrom, 16)}\n`;
+  const start = `${padCell(addr, -32)}  ${padCell(ackOffset, -16)}`;
+  return `${start} ${padCell(diff, 16)} ${padCell(speed, 16)} ${padCell(status, 16)} ${padCell(transferFrom, 16)}\n`;
 }
 
 function kilobytes(bytesPerSecond: number): string {

@@ -1,4 +1,4 @@
-import { type AdminCommand, given } from '../command.ts';
+import { type AdminCommand, requiredValue } from '../command.ts';
 import { printMessage } from '../message-text.ts';
 import { option, requiredOption } from '../options.ts';
 
@@ -24,7 +24,7 @@ export const queryMsgById: AdminCommand = {
   ],
   notBuilt: ['g', 'd', 's', 'u', 'f', 'c'],
   async run(context) {
-    for (const id of given(context, 'i').split(',')) {
+    for (const id of requiredValue(context, 'i').split(',')) {
       await printMessage(context, await context.operator.viewMessage(id.trim()));
     }
   },

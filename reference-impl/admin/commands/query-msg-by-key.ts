@@ -2,8 +2,8 @@ import { decodeProperties, PropertyName } from '../../message/properties.ts';
 import type { StoredMessage } from '../../message/types.ts';
 import { refusalCode } from '../../client/refused.ts';
 import { ResponseCode } from '../../remoting/codes.ts';
-import { cell } from '../columns.ts';
-import { type AdminCommand, type AdminContext, given, integer } from '../command.ts';
+import { padCell } from '../columns.ts';
+import { type AdminCommand, type AdminContext, requiredValue, integerValue } from '../command.ts';
 import { ToolFailure } from '../failure.ts';
 import { topicMasters } from '../masters.ts';
 import { shownMsgId } from '../message-text.ts';
@@ -29,8 +29,8 @@ export const queryMsgByKey: AdminCommand = {
   ],
   notBuilt: ['c'],
   async run(context) {
-    const topic = given(context, 't');
-    const key = given(context, 'k');
+    const topic = requiredValue(context, 't');
+    const key = requiredValue(context, 'k');
     const found: StoredMessage[] = [];
     for (const address of await topicMasters(context, topic))
       found.push(...(await query(context, address, topic, key)));
@@ -44,14 +44,14 @@ export const queryMsgByKey: AdminCommand = {
 
 async function query(context: AdminContext, address: string, topic: string, key: string): Promise<StoredMessage[]> {
   const range = {
-    beginTimestamp: integer(context, 'b', 0),
-    endTimestamp: integer(context, 'e', Number.MAX_SAFE_INTEGER),
+    beginTimestamp: integerValue(context, 'b', 0),
+    endTimestamp: integerValue(context, 'e', Number.MAX_SAFE_INTEGER),
   };
   try {
     const messages = await context.operator.queryMessage(address, {
       topic,
       key,
-      maxNum: integer(context, 'm', 64),
+      maxNum: integerValue(context, 'm', 64),
       ...range,
     });
     return messages.filter((message) => keysOf(message).includes(key));
@@ -67,5 +67,5 @@ function keysOf(message: StoredMessage): string[] {
 }
 
 function keyRow(id: string, queueId: string | number, offset: string | number): string {
-  return `${cell(id, -50)} ${cell(queueId, 4)} ${cell(offset, 40)}\n`;
+  return `${padCell(id, -50)} ${padCell(queueId, 4)} ${padCell(offset, 40)}\n`;
 }

@@ -1,7 +1,7 @@
 import { SwitchlabError } from '../../base/errors.ts';
 import { TOOLS_CONSUMER } from '../../client/pull.ts';
 import { brokerAddress } from '../../client/queues.ts';
-import { type AdminCommand, given, integer } from '../command.ts';
+import { type AdminCommand, requiredValue, integerValue } from '../command.ts';
 import { printMessage } from '../message-text.ts';
 import { option, requiredOption } from '../options.ts';
 
@@ -20,15 +20,15 @@ export const queryMsgByOffset: AdminCommand = {
   ],
   notBuilt: ['f'],
   async run(context) {
-    const topic = given(context, 't');
-    const brokerName = given(context, 'b');
+    const topic = requiredValue(context, 't');
+    const brokerName = requiredValue(context, 'b');
     const address = brokerAddress(await context.operator.topicRoute(topic), brokerName, 0);
     if (address === null) throw new SwitchlabError('CONSUMER_NO_BROKER', `The broker[${brokerName}] not exist`);
     const { messages, minOffset, maxOffset } = await context.operator.pull(address, {
       consumerGroup: TOOLS_CONSUMER,
       topic,
-      queueId: integer(context, 'i'),
-      queueOffset: integer(context, 'o'),
+      queueId: integerValue(context, 'i'),
+      queueOffset: integerValue(context, 'o'),
       maxMsgNums: 1,
       suspendTimeoutMillis: 0,
     });

@@ -1,6 +1,6 @@
 import type { ResetOffset } from '../../client/offset-calls.ts';
-import { cell } from '../columns.ts';
-import { type AdminCommand, type AdminContext, given, integer, optional } from '../command.ts';
+import { padCell } from '../columns.ts';
+import { type AdminCommand, type AdminContext, requiredValue, integerValue, optionalValue } from '../command.ts';
 import { option, requiredOption, switchOption } from '../options.ts';
 import { topicMasters } from '../masters.ts';
 import { resetTimestamp } from '../reset-timestamp.ts';
@@ -35,9 +35,9 @@ export const resetOffsetByTime: AdminCommand = {
       : [switchOption('c', 'cplus', 'reset c++ client offset')]),
   ],
   async run(context) {
-    const timestamp = resetTimestamp(given(context, 's'), context.release, context.nowMs);
-    const broker = optional(context, 'b');
-    const queueId = integer(context, 'q', -1);
+    const timestamp = resetTimestamp(requiredValue(context, 's'), context.release, context.nowMs);
+    const broker = optionalValue(context, 'b');
+    const queueId = integerValue(context, 'q', -1);
     await (broker !== null && queueId >= 0
       ? resetQueue(context, broker, queueId, timestamp)
       : resetAll(context, timestamp));
@@ -46,12 +46,12 @@ export const resetOffsetByTime: AdminCommand = {
 
 async function resetQueue(context: AdminContext, broker: string, queueId: number, timestamp: number): Promise<void> {
   const { operator, print } = context;
-  const group = given(context, 'g');
-  const topic = given(context, 't');
+  const group = requiredValue(context, 'g');
+  const topic = requiredValue(context, 't');
   const where = `group[${group}], topic[${topic}], queueId[${queueId}], broker[${broker}]`;
   print(`start reset consumer offset by specified, ${where}, ${timestampText(context, timestamp)}\n`);
-  const isGiven = optional(context, 'o') !== null;
-  const offset = isGiven ? integer(context, 'o') : await operator.searchOffset(broker, topic, queueId, timestamp);
+  const isGiven = optionalValue(context, 'o') !== null;
+  const offset = isGiven ? integerValue(context, 'o') : await operator.searchOffset(broker, topic, queueId, timestamp);
   print(`reset consumer offset to ${offset}\n`);
   // Like Apache's mqadmin, treat offset 0 as "not found" and reset nothing.
   if (offset <= 0) return;
@@ -61,9 +61,9 @@ async function resetQueue(context: AdminContext, broker: string, queueId: number
 
 async function resetAll(context: AdminContext, timestamp: number): Promise<void> {
   const { operator, release, print } = context;
-  const group = given(context, 'g');
-  const topic = given(context, 't');
-  const isForce = (optional(context, 'f') ?? 'true').toLowerCase() === 'true';
+  const group = requiredValue(context, 'g');
+  const topic = requiredValue(context, 't');
+  const isForce = (optionalValue(context, 'f') ?? 'true').toLowerCase() === 'true';
   const everyQueue = release === 'new' ? { queueId: -1, offset: -1 } : {};
   const set: ResetOffset[] = [];
   for (const address of await topicMasters(context, topic))
@@ -76,9 +76,9 @@ async function resetAll(context: AdminContext, timestamp: number): Promise<void>
 }
 
 function timestampText(context: AdminContext, timestamp: number): string {
-  return `timestamp(string)[${given(context, 's')}], timestamp(long)[${timestamp}]`;
+  return `timestamp(string)[${requiredValue(context, 's')}], timestamp(long)[${timestamp}]`;
 }
 
 function offsetRow(brokerName: string, queueId: string | number, offset: string | number): string {
-  return `${cell(brokerName, -40)}  ${cell(queueId, -40)}  ${cell(offset, -40)}\n`;
+  return `${padCell(brokerName, -40)}  ${padCell(queueId, -40)}  ${padCell(offset, -40)}\n`;
 }

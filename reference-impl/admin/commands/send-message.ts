@@ -3,8 +3,8 @@ import { brokerAddress, type MessageQueue, publishQueues } from '../../client/qu
 import { refusalCode } from '../../client/refused.ts';
 import { ResponseCode } from '../../remoting/codes.ts';
 import type { TopicRouteData } from '../../remoting/commands/get-routeinfo-by-topic.ts';
-import { cell } from '../columns.ts';
-import { type AdminCommand, type AdminContext, given, integer, optional } from '../command.ts';
+import { padCell } from '../columns.ts';
+import { type AdminCommand, type AdminContext, requiredValue, integerValue, optionalValue } from '../command.ts';
 import { ToolFailure } from '../failure.ts';
 import { option, requiredOption } from '../options.ts';
 
@@ -32,15 +32,15 @@ export const sendMessage: AdminCommand = {
     if (context.options.has('i') && !context.options.has('b')) {
       return print('Broker name must be set if the queue is chosen!');
     }
-    const topic = given(context, 't');
+    const topic = requiredValue(context, 't');
     const route = await routeFor(context, topic);
     const queue = chosenQueue(context, topic) ?? anyQueue(topic, route);
     const address = brokerAddress(route, queue.brokerName, 0);
     if (address === null) throw new SwitchlabError('CONSUMER_NO_BROKER', `The broker[${queue.brokerName}] not exist`);
     const message = {
-      body: Buffer.from(given(context, 'p')),
-      keys: optional(context, 'k') ?? undefined,
-      tags: optional(context, 'c') ?? undefined,
+      body: Buffer.from(requiredValue(context, 'p')),
+      keys: optionalValue(context, 'k') ?? undefined,
+      tags: optionalValue(context, 'c') ?? undefined,
     };
     // Like Apache's mqadmin, use the current time as the producer group.
     const { outcome, msgId } = await operator.send(address, String(nowMs), queue, message);
@@ -63,9 +63,9 @@ async function routeFor({ operator }: AdminContext, topic: string): Promise<Topi
 }
 
 function chosenQueue(context: AdminContext, topic: string): MessageQueue | null {
-  const brokerName = optional(context, 'b');
-  const isGiven = brokerName !== null && optional(context, 'i') !== null;
-  return isGiven ? { topic, brokerName, queueId: integer(context, 'i') } : null;
+  const brokerName = optionalValue(context, 'b');
+  const isGiven = brokerName !== null && optionalValue(context, 'i') !== null;
+  return isGiven ? { topic, brokerName, queueId: integerValue(context, 'i') } : null;
 }
 
 function anyQueue(topic: string, route: TopicRouteData): MessageQueue {
@@ -76,5 +76,5 @@ function anyQueue(topic: string, route: TopicRouteData): MessageQueue {
 }
 
 function sendRow(brokerName: string, queueId: string | number, result: string, msgId: string): string {
-  return `${cell(brokerName, -32)}  ${cell(queueId, -4)}  ${cell(result, -20)}    ${msgId}\n`;
+  return `${padCell(brokerName, -32)}  ${padCell(queueId, -4)}  ${padCell(result, -20)}    ${msgId}\n`;
 }

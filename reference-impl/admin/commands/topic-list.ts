@@ -1,6 +1,6 @@
 import { RefusedError } from '../../client/refused.ts';
 import { clusterBrokers } from '../cluster.ts';
-import { cell } from '../columns.ts';
+import { padCell } from '../columns.ts';
 import type { AdminCommand, AdminContext } from '../command.ts';
 import { switchOption } from '../options.ts';
 
@@ -23,12 +23,12 @@ async function listWithGroups(context: AdminContext): Promise<void> {
   const clusterOf = new Map(
     (await clusterBrokers(context, null)).map((broker) => [broker.brokerName, broker.clusterName]),
   );
-  print(`${cell('#Cluster Name', -20)}  ${cell('#Topic', -48)}  ${cell('#Consumer Group', -48)}\n`);
+  print(`${padCell('#Cluster Name', -20)}  ${padCell('#Topic', -48)}  ${padCell('#Consumer Group', -48)}\n`);
   for (const topic of await operator.topicList()) {
     if (topic.startsWith('%RETRY%') || topic.startsWith('%DLQ%')) continue;
     const { cluster, groups } = await whereAndWho(context, topic, clusterOf);
     for (const group of groups.length === 0 ? [''] : groups) {
-      print(`${cell(cluster, -20)}  ${cell(topic, -64)}  ${cell(group, -64)}\n`);
+      print(`${padCell(cluster, -20)}  ${padCell(topic, -64)}  ${padCell(group, -64)}\n`);
     }
   }
 }

@@ -1,7 +1,7 @@
 import type { Release } from '../../base/release.ts';
 import type { TopicRouteData } from '../../remoting/commands/get-routeinfo-by-topic.ts';
-import { cell } from '../columns.ts';
-import { type AdminCommand, given } from '../command.ts';
+import { padCell } from '../columns.ts';
+import { type AdminCommand, requiredValue } from '../command.ts';
 import { requiredOption, switchOption } from '../options.ts';
 
 /** Sends request 105, and prints the route like fastjson's pretty printer, or with -l as a table. */
@@ -15,7 +15,7 @@ export const topicRoute: AdminCommand = {
     switchOption('l', 'list', 'Use list format to print data'),
   ],
   async run(context) {
-    const route = await context.operator.topicRoute(given(context, 't'));
+    const route = await context.operator.topicRoute(requiredValue(context, 't'));
     context.print(context.options.has('l') ? listText(route) : `${prettyText(route, context.release)}\n`);
   },
 };
@@ -70,6 +70,6 @@ function listRow(
   write: string | number,
   perm: string | number,
 ): string {
-  const names = `${cell(cluster, -45)} ${cell(broker, -32)} ${cell(addresses, -50)}`;
-  return `${names} ${cell(read, -10)} ${cell(write, -11)} ${cell(perm, -5)}\n`;
+  const names = `${padCell(cluster, -45)} ${padCell(broker, -32)} ${padCell(addresses, -50)}`;
+  return `${names} ${padCell(read, -10)} ${padCell(write, -11)} ${padCell(perm, -5)}\n`;
 }

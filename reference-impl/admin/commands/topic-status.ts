@@ -1,6 +1,6 @@
 import type { TopicOffset } from '../../client/broker-calls.ts';
-import { cell, doubleText, timeText } from '../columns.ts';
-import { type AdminCommand, given } from '../command.ts';
+import { padCell, doubleText, timeText } from '../columns.ts';
+import { type AdminCommand, requiredValue } from '../command.ts';
 import { topicMasters } from '../masters.ts';
 import { option, requiredOption } from '../options.ts';
 
@@ -18,7 +18,7 @@ export const topicStatus: AdminCommand = {
   ],
   async run(context) {
     const { operator, release, print } = context;
-    const topic = given(context, 't');
+    const topic = requiredValue(context, 't');
     const rows: TopicOffset[] = [];
     let putTps = 0;
     for (const address of await topicMasters(context, topic)) {
@@ -41,8 +41,8 @@ function statusRow(
   maxOffset: string | number,
   updated: string,
 ): string {
-  const offsets = `${cell(minOffset, -20)}  ${cell(maxOffset, -20)}`;
-  return `${cell(broker, -32)}  ${cell(queueId, -4)}  ${offsets}    ${updated}\n`;
+  const offsets = `${padCell(minOffset, -20)}  ${padCell(maxOffset, -20)}`;
+  return `${padCell(broker, -32)}  ${padCell(queueId, -4)}  ${offsets}    ${updated}\n`;
 }
 
 function byQueue({ queue: a }: TopicOffset, { queue: b }: TopicOffset): number {

@@ -1,5 +1,5 @@
 import { clusterAddresses, clusterMasters } from '../cluster.ts';
-import { type AdminCommand, given, optional } from '../command.ts';
+import { type AdminCommand, requiredValue, optionalValue } from '../command.ts';
 import { option, requiredOption } from '../options.ts';
 
 /** Sends request 25 to one broker, or to all masters of a cluster. With -a, includes the slaves. */
@@ -19,12 +19,12 @@ export const updateBrokerConfig: AdminCommand = {
   async run(context) {
     const { operator, options, print, warn } = context;
     const update = async (address: string) => {
-      await operator.updateConfig('broker', address, given(context, 'k'), given(context, 'v'));
+      await operator.updateConfig('broker', address, requiredValue(context, 'k'), requiredValue(context, 'v'));
       print(`update broker config success, ${address}\n`);
     };
-    const address = optional(context, 'b');
+    const address = optionalValue(context, 'b');
     if (address !== null) return update(address);
     const addresses = options.has('a') ? clusterAddresses : clusterMasters;
-    for (const each of await addresses(context, given(context, 'c'))) await update(each).catch(warn);
+    for (const each of await addresses(context, requiredValue(context, 'c'))) await update(each).catch(warn);
   },
 };

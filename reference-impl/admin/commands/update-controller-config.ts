@@ -1,5 +1,5 @@
 import { splitAddresses } from '../../base/address.ts';
-import { type AdminCommand, given } from '../command.ts';
+import { type AdminCommand, requiredValue } from '../command.ts';
 import { configUpdateText, updateConfigs } from '../config-text.ts';
 import { requiredOption } from '../options.ts';
 
@@ -15,7 +15,7 @@ export const updateControllerConfig: AdminCommand = {
     requiredOption('v', 'value', 'config value'),
   ],
   async run(context) {
-    const controllers = splitAddresses(given(context, 'a'));
+    const controllers = splitAddresses(requiredValue(context, 'a'));
     await updateConfigs(context, 'controller', controllers);
     context.print(`update controller config success!${configUpdateText(context, controllers)}`);
   },

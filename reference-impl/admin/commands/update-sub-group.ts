@@ -1,6 +1,6 @@
 import type { SubscriptionGroup } from '../../client/subscription-group.ts';
 import { clusterMasters } from '../cluster.ts';
-import { type AdminCommand, type AdminContext, given, integer, optional } from '../command.ts';
+import { type AdminCommand, type AdminContext, requiredValue, integerValue, optionalValue } from '../command.ts';
 import { longOption, option, type OptionSpec, requiredOption } from '../options.ts';
 import { readRetryPolicy, subscriptionGroupText } from '../subscription-group-text.ts';
 
@@ -38,9 +38,10 @@ export const updateSubGroup: AdminCommand = {
       await operator.createSubscriptionGroup(address, group);
       print(`create subscription group to ${address} success.\n`);
     };
-    const address = optional(context, 'b');
+    const address = optionalValue(context, 'b');
     if (address !== null) await create(address);
-    else for (const master of await clusterMasters(context, given(context, 'c'))) await create(master).catch(warn);
+    else
+      for (const master of await clusterMasters(context, requiredValue(context, 'c'))) await create(master).catch(warn);
     print(subscriptionGroupText(group, release));
   },
 };
@@ -53,10 +54,10 @@ const newOptions: readonly OptionSpec[] = [
 
 /** `consumeFromMinEnable` and `consumeBroadcastEnable` default to false here, unlike for an auto-created group. */
 function groupOf(context: AdminContext): SubscriptionGroup {
-  const flag = (short: string, fallback: boolean) => (optional(context, short) ?? String(fallback)) === 'true';
-  const number = (short: string, fallback: number) => integer(context, short, fallback);
+  const flag = (short: string, fallback: boolean) => (optionalValue(context, short) ?? String(fallback)) === 'true';
+  const number = (short: string, fallback: number) => integerValue(context, short, fallback);
   const shared = {
-    groupName: given(context, 'g'),
+    groupName: requiredValue(context, 'g'),
     consumeEnable: flag('s', true),
     consumeFromMinEnable: flag('m', false),
     consumeBroadcastEnable: flag('d', false),
@@ -69,7 +70,7 @@ function groupOf(context: AdminContext): SubscriptionGroup {
   if (context.release === 'old') return shared;
   const added = {
     consumeMessageOrderly: flag('o', false),
-    groupRetryPolicy: readRetryPolicy(optional(context, 'p')),
+    groupRetryPolicy: readRetryPolicy(optionalValue(context, 'p')),
     groupSysFlag: 0,
     consumeTimeoutMinute: 15,
     attributes: {},

@@ -2,7 +2,7 @@ import type { TopicConfig } from '../../client/broker-calls.ts';
 import { SwitchlabError } from '../../base/errors.ts';
 import type { Release } from '../../base/release.ts';
 import { clusterBrokers, clusterMasters } from '../cluster.ts';
-import { type AdminCommand, type AdminContext, given, integer, optional } from '../command.ts';
+import { type AdminCommand, type AdminContext, requiredValue, integerValue, optionalValue } from '../command.ts';
 import { option, requiredOption } from '../options.ts';
 
 /**
@@ -28,10 +28,10 @@ export const updateTopic: AdminCommand = {
   async run(context) {
     const { operator, release, print } = context;
     const topic = topicOf(context);
-    const address = optional(context, 'b');
+    const address = optionalValue(context, 'b');
     if (topic.order && address !== null)
       throw new SwitchlabError('NOT_BUILT', 'mqadmin updateTopic takes no -o true with -b here: name a cluster by -c.');
-    const masters = address === null ? await clusterMasters(context, given(context, 'c')) : [address];
+    const masters = address === null ? await clusterMasters(context, requiredValue(context, 'c')) : [address];
     for (const master of masters) {
       await operator.createTopic(master, topic);
       print(`create topic to ${master} success.\n`);
@@ -44,23 +44,25 @@ export const updateTopic: AdminCommand = {
 /** Stores an ordered topic's queue count per broker in every NameServer's KV config. */
 async function setOrder(context: AdminContext, { topicName, writeQueueNums, order }: TopicConfig): Promise<void> {
   const { operator, namesrvAddrs, print } = context;
-  const names = new Set((await clusterBrokers(context, given(context, 'c'))).map(({ brokerName }) => brokerName));
+  const names = new Set(
+    (await clusterBrokers(context, requiredValue(context, 'c'))).map(({ brokerName }) => brokerName),
+  );
   const orderConf = Array.from(names, (name) => `${name}:${writeQueueNums}`).join(';');
   for (const namesrv of namesrvAddrs) await operator.putKvConfig(namesrv, 'ORDER_TOPIC_CONFIG', topicName, orderConf);
   print(`set cluster orderConf. isOrder=${order}, orderConf=[${orderConf}]\n`);
 }
 
 function topicOf(context: AdminContext): TopicConfig {
-  const flag = (short: string) => optional(context, short)?.toLowerCase() === 'true';
-  const readQueueNums = integer(context, 'r', 8);
+  const flag = (short: string) => optionalValue(context, short)?.toLowerCase() === 'true';
+  const readQueueNums = integerValue(context, 'r', 8);
   return {
-    topicName: given(context, 't'),
+    topicName: requiredValue(context, 't'),
     readQueueNums,
-    writeQueueNums: integer(context, 'w', 8),
-    perm: integer(context, 'p', 6),
+    writeQueueNums: integerValue(context, 'w', 8),
+    perm: integerValue(context, 'p', 6),
     order: flag('o'),
     topicSysFlag: (flag('u') ? 1 : 0) | (flag('s') ? 2 : 0),
-    attributes: context.release === 'new' ? (optional(context, 'a') ?? '') : undefined,
+    attributes: context.release === 'new' ? (optionalValue(context, 'a') ?? '') : undefined,
   };
 }
 

@@ -1,5 +1,5 @@
 import type { AdminContext, AdminCommand } from '../command.ts';
-import { given } from '../command.ts';
+import { requiredValue } from '../command.ts';
 import { requiredOption } from '../options.ts';
 
 const options = () => [requiredOption('b', 'brokerName', 'broker name')];
@@ -30,7 +30,7 @@ async function everyNamesrv(
   verb: 'wipe' | 'add',
   change: (address: string, brokerName: string) => Promise<number>,
 ): Promise<void> {
-  const brokerName = given(context, 'b');
+  const brokerName = requiredValue(context, 'b');
   for (const address of context.namesrvAddrs) {
     const text = `${verb} write perm of broker[${brokerName}] in name server[${address}]`;
     try {

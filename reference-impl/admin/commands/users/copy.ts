@@ -1,6 +1,6 @@
-import { type AdminCommand, given, optional } from '../../command.ts';
+import { type AdminCommand, requiredValue, optionalValue } from '../../command.ts';
 import { option, requiredOption } from '../../options.ts';
-import { listed } from './where.ts';
+import { splitCommaList } from './where.ts';
 
 /** Reads users from one broker (request 3004 or 3005), and creates or updates them on another (3001 or 3002). */
 export const copyUser: AdminCommand = {
@@ -15,8 +15,8 @@ export const copyUser: AdminCommand = {
   ],
   async run(context) {
     const { operator, print } = context;
-    const [from, to] = [given(context, 'f'), given(context, 't')];
-    const names = listed(optional(context, 'u') ?? '');
+    const [from, to] = [requiredValue(context, 'f'), requiredValue(context, 't')];
+    const names = splitCommaList(optionalValue(context, 'u') ?? '');
     const users = await (names.length === 0
       ? operator.users(from)
       : Promise.all(names.map((name) => operator.user(from, name))));
@@ -45,8 +45,8 @@ export const copyAcl: AdminCommand = {
   ],
   async run(context) {
     const { operator, print } = context;
-    const [from, to] = [given(context, 'f'), given(context, 't')];
-    const subjects = listed(optional(context, 's') ?? '');
+    const [from, to] = [requiredValue(context, 'f'), requiredValue(context, 't')];
+    const subjects = splitCommaList(optionalValue(context, 's') ?? '');
     const acls = await (subjects.length === 0
       ? operator.acls(from)
       : Promise.all(subjects.map((subject) => operator.acl(from, subject))));

@@ -1,6 +1,6 @@
-import { type AdminCommand, given, optional } from '../../command.ts';
+import { type AdminCommand, requiredValue, optionalValue } from '../../command.ts';
 import { option, requiredOption } from '../../options.ts';
-import { changeEverywhere, whereOptions } from './where.ts';
+import { changeOnSelectedBrokers, clusterOrBrokerOptions } from './where.ts';
 
 /** Sends request 3008 to one broker, or to all brokers of a cluster. Without -r, deletes the subject's whole ACL. */
 export const deleteAcl: AdminCommand = {
@@ -9,12 +9,14 @@ export const deleteAcl: AdminCommand = {
   javaClass: 'DeleteAclSubCommand',
   releases: ['new'],
   options: () => [
-    ...whereOptions('delete acl from which cluster', 'delete acl from which broker'),
+    ...clusterOrBrokerOptions('delete acl from which cluster', 'delete acl from which broker'),
     requiredOption('s', 'subject', 'the subject of acl to delete.'),
     option('r', 'resources', 'the resources of acl to delete'),
   ],
   run(context) {
-    const [subject, resource] = [given(context, 's'), optional(context, 'r')];
-    return changeEverywhere(context, 'delete acl', (address) => context.operator.deleteAcl(address, subject, resource));
+    const [subject, resource] = [requiredValue(context, 's'), optionalValue(context, 'r')];
+    return changeOnSelectedBrokers(context, 'delete acl', (address) =>
+      context.operator.deleteAcl(address, subject, resource),
+    );
   },
 };

@@ -1,6 +1,6 @@
-import { type AdminCommand, given } from '../../command.ts';
+import { type AdminCommand, requiredValue } from '../../command.ts';
 import { requiredOption } from '../../options.ts';
-import { changeEverywhere, whereOptions } from './where.ts';
+import { changeOnSelectedBrokers, clusterOrBrokerOptions } from './where.ts';
 
 /** Sends request 3003 to one broker, or to all brokers of a cluster. The user's ACL is deleted too. */
 export const deleteUser: AdminCommand = {
@@ -9,11 +9,11 @@ export const deleteUser: AdminCommand = {
   javaClass: 'DeleteUserSubCommand',
   releases: ['new'],
   options: () => [
-    ...whereOptions('delete acl from which cluster', 'delete user from which broker'),
+    ...clusterOrBrokerOptions('delete acl from which cluster', 'delete user from which broker'),
     requiredOption('u', 'username', 'the username of user to delete.'),
   ],
   run(context) {
-    const username = given(context, 'u');
-    return changeEverywhere(context, 'delete user', (address) => context.operator.deleteUser(address, username));
+    const username = requiredValue(context, 'u');
+    return changeOnSelectedBrokers(context, 'delete user', (address) => context.operator.deleteUser(address, username));
   },
 };

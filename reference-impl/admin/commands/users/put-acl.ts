@@ -1,7 +1,7 @@
 import type { AclInfo } from '../../../client/user-calls.ts';
-import { type AdminCommand, type AdminContext, given, optional } from '../../command.ts';
+import { type AdminCommand, type AdminContext, requiredValue, optionalValue } from '../../command.ts';
 import { option, requiredOption } from '../../options.ts';
-import { changeEverywhere, listed, whereOptions } from './where.ts';
+import { changeOnSelectedBrokers, splitCommaList, clusterOrBrokerOptions } from './where.ts';
 
 /** Sends request 3006 to one broker, or to all brokers of a cluster. */
 export const createAcl: AdminCommand = {
@@ -12,7 +12,7 @@ export const createAcl: AdminCommand = {
   options: () => aclOptions('create'),
   run(context) {
     const acl = aclOf(context);
-    return changeEverywhere(context, 'create acl', (address) => context.operator.createAcl(address, acl));
+    return changeOnSelectedBrokers(context, 'create acl', (address) => context.operator.createAcl(address, acl));
   },
 };
 
@@ -25,13 +25,13 @@ export const updateAcl: AdminCommand = {
   options: () => aclOptions('update'),
   run(context) {
     const acl = aclOf(context);
-    return changeEverywhere(context, 'update acl', (address) => context.operator.updateAcl(address, acl));
+    return changeOnSelectedBrokers(context, 'update acl', (address) => context.operator.updateAcl(address, acl));
   },
 };
 
 function aclOptions(verb: 'create' | 'update') {
   return [
-    ...whereOptions(`${verb} acl to which cluster`, `${verb} acl to which broker`),
+    ...clusterOrBrokerOptions(`${verb} acl to which cluster`, `${verb} acl to which broker`),
     requiredOption('s', 'subject', `the subject of acl to ${verb}.`),
     requiredOption('r', 'resources', `the resources of acl to ${verb}`),
     requiredOption('a', 'actions', `the actions of acl to ${verb}`),
@@ -42,12 +42,12 @@ function aclOptions(verb: 'create' | 'update') {
 
 /** One entry for each resource, with the same actions, addresses and decision. */
 function aclOf(context: AdminContext): AclInfo {
-  const sources = optional(context, 'i');
-  const entries = listed(given(context, 'r')).map((resource) => ({
+  const sources = optionalValue(context, 'i');
+  const entries = splitCommaList(requiredValue(context, 'r')).map((resource) => ({
     resource,
-    actions: listed(given(context, 'a')),
-    sourceIps: sources === null ? null : listed(sources),
-    decision: given(context, 'd'),
+    actions: splitCommaList(requiredValue(context, 'a')),
+    sourceIps: sources === null ? null : splitCommaList(sources),
+    decision: requiredValue(context, 'd'),
   }));
-  return { subject: given(context, 's'), policies: [{ entries }] };
+  return { subject: requiredValue(context, 's'), policies: [{ entries }] };
 }

@@ -1,7 +1,7 @@
 import type { UserInfo } from '../../../client/user-calls.ts';
-import { type AdminCommand, type AdminContext, given, optional } from '../../command.ts';
+import { type AdminCommand, type AdminContext, requiredValue, optionalValue } from '../../command.ts';
 import { option, requiredOption } from '../../options.ts';
-import { changeEverywhere, whereOptions } from './where.ts';
+import { changeOnSelectedBrokers, clusterOrBrokerOptions } from './where.ts';
 
 /** Sends request 3001 to one broker, or to all brokers of a cluster. */
 export const createUser: AdminCommand = {
@@ -10,14 +10,14 @@ export const createUser: AdminCommand = {
   javaClass: 'CreateUserSubCommand',
   releases: ['new'],
   options: () => [
-    ...whereOptions('create user to which cluster', 'create user to which broker'),
+    ...clusterOrBrokerOptions('create user to which cluster', 'create user to which broker'),
     requiredOption('u', 'username', 'the username of user to create.'),
     requiredOption('p', 'password', 'the password of user to create'),
     option('t', 'userType', 'the userType of user to create'),
   ],
   run(context) {
     const user = userOf(context);
-    return changeEverywhere(context, 'create user', (address) => context.operator.createUser(address, user));
+    return changeOnSelectedBrokers(context, 'create user', (address) => context.operator.createUser(address, user));
   },
 };
 
@@ -28,7 +28,7 @@ export const updateUser: AdminCommand = {
   javaClass: 'UpdateUserSubCommand',
   releases: ['new'],
   options: () => [
-    ...whereOptions('update user to which cluster', 'update user to which broker'),
+    ...clusterOrBrokerOptions('update user to which cluster', 'update user to which broker'),
     requiredOption('u', 'username', 'the username of user to update.'),
     { ...option('p', 'password', 'the password of user to update'), group: 'what' },
     { ...option('t', 'userType', 'the userType of user to update'), group: 'what' },
@@ -36,15 +36,15 @@ export const updateUser: AdminCommand = {
   ],
   run(context) {
     const user = userOf(context);
-    return changeEverywhere(context, 'update user', (address) => context.operator.updateUser(address, user));
+    return changeOnSelectedBrokers(context, 'update user', (address) => context.operator.updateUser(address, user));
   },
 };
 
 function userOf(context: AdminContext): UserInfo {
   return {
-    username: given(context, 'u'),
-    password: optional(context, 'p'),
-    userType: optional(context, 't'),
-    userStatus: optional(context, 's'),
+    username: requiredValue(context, 'u'),
+    password: optionalValue(context, 'p'),
+    userType: optionalValue(context, 't'),
+    userStatus: optionalValue(context, 's'),
   };
 }

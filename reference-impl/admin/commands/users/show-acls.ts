@@ -1,7 +1,7 @@
-import { type AdminCommand, optional } from '../../command.ts';
+import { type AdminCommand, optionalValue } from '../../command.ts';
 import { option } from '../../options.ts';
 import { aclsText } from './tables.ts';
-import { askedBrokers, whereOptions } from './where.ts';
+import { brokersToQuery, clusterOrBrokerOptions } from './where.ts';
 
 /** Sends request 3009 to one broker, or to all masters of a cluster. */
 export const getAcl: AdminCommand = {
@@ -10,12 +10,12 @@ export const getAcl: AdminCommand = {
   javaClass: 'GetAclSubCommand',
   releases: ['new'],
   options: () => [
-    ...whereOptions('get acl for specified cluster', 'get acl for which broker'),
+    ...clusterOrBrokerOptions('get acl for specified cluster', 'get acl for which broker'),
     option('s', 'subject', 'the subject of acl to get'),
   ],
   async run(context) {
-    for (const address of await askedBrokers(context)) {
-      const acl = await context.operator.acl(address, optional(context, 's') ?? '');
+    for (const address of await brokersToQuery(context)) {
+      const acl = await context.operator.acl(address, optionalValue(context, 's') ?? '');
       if (acl !== null) context.print(aclsText([acl]));
     }
   },
@@ -28,13 +28,13 @@ export const listAcl: AdminCommand = {
   javaClass: 'ListAclSubCommand',
   releases: ['new'],
   options: () => [
-    ...whereOptions('list acl for specified cluster.', 'list acl for which broker.'),
+    ...clusterOrBrokerOptions('list acl for specified cluster.', 'list acl for which broker.'),
     option('s', 'subject', 'the subject of acl to filter.'),
     option('r', 'resource', 'the resource of acl to filter.'),
   ],
   async run(context) {
-    for (const address of await askedBrokers(context)) {
-      const acls = await context.operator.acls(address, optional(context, 's'), optional(context, 'r'));
+    for (const address of await brokersToQuery(context)) {
+      const acls = await context.operator.acls(address, optionalValue(context, 's'), optionalValue(context, 'r'));
       if (acls.length > 0) context.print(aclsText(acls));
     }
   },

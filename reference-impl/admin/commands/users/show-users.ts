@@ -1,7 +1,7 @@
-import { type AdminCommand, optional } from '../../command.ts';
+import { type AdminCommand, optionalValue } from '../../command.ts';
 import { option } from '../../options.ts';
 import { usersText } from './tables.ts';
-import { askedBrokers, whereOptions } from './where.ts';
+import { brokersToQuery, clusterOrBrokerOptions } from './where.ts';
 
 /** Sends request 3004 to one broker, or to a cluster's masters until one has the user. */
 export const getUser: AdminCommand = {
@@ -10,12 +10,12 @@ export const getUser: AdminCommand = {
   javaClass: 'GetUserSubCommand',
   releases: ['new'],
   options: () => [
-    ...whereOptions('get user for specified cluster', 'get user for which broker'),
+    ...clusterOrBrokerOptions('get user for specified cluster', 'get user for which broker'),
     option('u', 'username', 'the username of user to get'),
   ],
   async run(context) {
-    for (const address of await askedBrokers(context)) {
-      const user = await context.operator.user(address, optional(context, 'u') ?? '');
+    for (const address of await brokersToQuery(context)) {
+      const user = await context.operator.user(address, optionalValue(context, 'u') ?? '');
       if (user !== null) return context.print(usersText([user]));
     }
   },
@@ -28,15 +28,15 @@ export const listUser: AdminCommand = {
   javaClass: 'ListUserSubCommand',
   releases: ['new'],
   options: () => [
-    ...whereOptions('list user for specified cluster', 'list user for which broker'),
+    ...clusterOrBrokerOptions('list user for specified cluster', 'list user for which broker'),
     option('f', 'filter', 'the filter to list users'),
   ],
   async run(context) {
-    for (const address of await askedBrokers(context)) {
-      const users = await context.operator.users(address, optional(context, 'f'));
+    for (const address of await brokersToQuery(context)) {
+      const users = await context.operator.users(address, optionalValue(context, 'f'));
       if (users.length === 0) continue;
       context.print(usersText(users));
-      if (optional(context, 'c') !== null) context.print(`get user from ${address} success.\n`);
+      if (optionalValue(context, 'c') !== null) context.print(`get user from ${address} success.\n`);
       return;
     }
   },

@@ -1,11 +1,11 @@
 import type { AclInfo, UserInfo } from '../../../client/user-calls.ts';
-import { cell } from '../../columns.ts';
+import { padCell } from '../../columns.ts';
 
 type Value = string | readonly string[] | null | undefined;
 
 /** Formats a row with two spaces between cells. Missing values print as `null`, as in Java. */
 function row(widths: readonly number[], values: readonly Value[]): string {
-  return `${values.map((value, i) => cell(text(value ?? null), -widths[i]!)).join('  ')}\n`;
+  return `${values.map((value, i) => padCell(text(value ?? null), -widths[i]!)).join('  ')}\n`;
 }
 
 function text(value: Value): string {

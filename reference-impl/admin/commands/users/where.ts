@@ -1,9 +1,9 @@
 import { clusterAddresses, clusterMasters } from '../../cluster.ts';
-import { type AdminContext, given, optional } from '../../command.ts';
+import { type AdminContext, requiredValue, optionalValue } from '../../command.ts';
 import { option, type OptionSpec } from '../../options.ts';
 
 /** The options `-c` and `-b`, of which exactly one is required. */
-export function whereOptions(cluster: string, broker: string): OptionSpec[] {
+export function clusterOrBrokerOptions(cluster: string, broker: string): OptionSpec[] {
   return [
     { ...option('c', 'clusterName', cluster), group: 'where' },
     { ...option('b', 'brokerAddr', broker), group: 'where' },
@@ -11,13 +11,13 @@ export function whereOptions(cluster: string, broker: string): OptionSpec[] {
 }
 
 /** Users and ACLs are not replicated, so a change also goes to the slaves, which may become masters. */
-export async function changeEverywhere(
+export async function changeOnSelectedBrokers(
   context: AdminContext,
   what: string,
   change: (address: string) => Promise<void>,
 ): Promise<void> {
-  const broker = optional(context, 'b');
-  const addresses = broker === null ? await clusterAddresses(context, given(context, 'c')) : [broker];
+  const broker = optionalValue(context, 'b');
+  const addresses = broker === null ? await clusterAddresses(context, requiredValue(context, 'c')) : [broker];
   for (const address of addresses) {
     await change(address);
     context.print(`${what} to ${address} success.\n`);
@@ -25,16 +25,16 @@ export async function changeEverywhere(
 }
 
 /** The broker given by -b, or the masters of the cluster given by -c. */
-export async function askedBrokers(context: AdminContext): Promise<string[]> {
-  const broker = optional(context, 'b');
+export async function brokersToQuery(context: AdminContext): Promise<string[]> {
+  const broker = optionalValue(context, 'b');
   if (broker !== null) return [broker];
-  const masters = await clusterMasters(context, given(context, 'c'));
+  const masters = await clusterMasters(context, requiredValue(context, 'c'));
   if (masters.length === 0) throw new Error('There is no broker in the cluster.');
   return masters;
 }
 
 /** Splits a comma-separated list such as `Pub,Sub`. */
-export function listed(text: string): string[] {
+export function splitCommaList(text: string): string[] {
   return text
     .split(',')
     .map((part) => part.trim())
