@@ -1,5 +1,5 @@
 import type { AdminContext } from './command.ts';
-import { hashOrder } from '../base/java-order.ts';
+import { javaHashOrder } from '../base/java-order.ts';
 
 export interface ClusterBroker {
   readonly clusterName: string;
@@ -50,7 +50,7 @@ export async function clusterMasters(context: AdminContext, clusterName: string)
 /** Addresses of all brokers of a cluster, in the Java hash order in which Apache's mqadmin visits them. */
 export async function clusterAddresses(context: AdminContext, clusterName: string): Promise<string[]> {
   const brokers = await brokersOfNamedCluster(context, clusterName);
-  return hashOrder(brokers.map(({ address }) => address));
+  return javaHashOrder(brokers.map(({ address }) => address));
 }
 
 function byKey([a]: readonly [string, unknown], [b]: readonly [string, unknown]): number {

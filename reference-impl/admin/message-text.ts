@@ -7,7 +7,7 @@ import { decodeProperties, PropertyName } from '../message/properties.ts';
 import type { StoredMessage } from '../message/types.ts';
 import { padCell, timeText } from './columns.ts';
 import type { AdminContext } from './command.ts';
-import { hashOrder } from '../base/java-order.ts';
+import { javaHashOrder } from '../base/java-order.ts';
 import { messageTracks } from './message-track.ts';
 
 /** The id that mqadmin shows for a message: its UNIQ_KEY, or else its offset-based id. */
@@ -29,7 +29,7 @@ export async function printMessage(
     ...properties,
     ...Object.entries(received).map(([name, value]) => [name, String(value)] as const),
   ]);
-  const names = hashOrder(shown.keys(), context.release === 'new' ? 128 : 16);
+  const names = javaHashOrder(shown.keys(), context.release === 'new' ? 128 : 16);
   const lines: readonly (readonly [string, string | number])[] = [
     ['OffsetID:', placeId(message)],
     ['Topic:', message.topic],

@@ -1,19 +1,19 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { addressBook, directDial, isReadableAddress, listedAddresses, splitAddresses } from './address.ts';
+import { addressBook, directDial, isParsableAddress, splitAddressesUntrimmed, splitAddresses } from './address.ts';
 
 test('servers keep spaces in an address list, and drop only trailing empty items', () => {
-  assert.deepEqual(listedAddresses('a:1; b:2 ;c:3;;'), ['a:1', ' b:2 ', 'c:3']);
-  assert.deepEqual(listedAddresses(';a:1'), ['', 'a:1']);
-  assert.deepEqual(listedAddresses(''), []);
+  assert.deepEqual(splitAddressesUntrimmed('a:1; b:2 ;c:3;;'), ['a:1', ' b:2 ', 'c:3']);
+  assert.deepEqual(splitAddressesUntrimmed(';a:1'), ['', 'a:1']);
+  assert.deepEqual(splitAddressesUntrimmed(''), []);
   assert.deepEqual(splitAddresses(' a:1; b:2 ;;'), ['a:1', 'b:2']);
 });
 
 test('as in Java, an address may have any host, but its port must be plain digits', () => {
   for (const address of ['a:1', ' a:1', ':9876', 'a b:65535', '::1:9876'])
-    assert.ok(isReadableAddress(address), address);
+    assert.ok(isParsableAddress(address), address);
   for (const address of ['', 'a', 'a:', 'a:1 ', 'a: 1', 'a:x', 'a:65536', 'a:-1'])
-    assert.ok(!isReadableAddress(address), address);
+    assert.ok(!isParsableAddress(address), address);
 });
 
 test('an address with a space or separator is never dialled, even with an address book', () => {

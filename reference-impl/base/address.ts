@@ -32,13 +32,13 @@ export function splitAddresses(list: string): string[] {
 }
 
 /** Splits a `host:port;host:port` list like Apache's servers, which keep spaces and so cannot reach such an address. */
-export function listedAddresses(list: string): string[] {
+export function splitAddressesUntrimmed(list: string): string[] {
   const trimmed = list.replace(/;+$/, '');
   return trimmed === '' ? [] : trimmed.split(';');
 }
 
 /** Whether Java would parse this as an address. The host may be any text. */
-export function isReadableAddress(address: string): boolean {
+export function isParsableAddress(address: string): boolean {
   const port = address.slice(address.lastIndexOf(':') + 1);
   return address.includes(':') && /^\+?\d+$/.test(port) && Number(port) <= 65535;
 }

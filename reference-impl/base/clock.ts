@@ -14,7 +14,12 @@ export interface Clock {
 }
 
 /** Like `clock.every`, but rereads the period after each run, so that a changed setting takes effect. */
-export function everySetting(clock: Clock, periodMs: () => number, callback: () => void, firstMs = periodMs()): Timer {
+export function everyConfiguredPeriod(
+  clock: Clock,
+  periodMs: () => number,
+  callback: () => void,
+  firstMs = periodMs(),
+): Timer {
   const run = () => {
     next = clock.after(periodMs(), run);
     callback();

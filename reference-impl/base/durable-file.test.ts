@@ -4,14 +4,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { replaceDurably } from './durable-file.ts';
-import { HeldDisk } from './held-disk.fixture.ts';
+import { StallableDisk } from './held-disk.fixture.ts';
 import { throughPowerFailures } from '../simulation/power-failure.fixture.ts';
 
 test('replaceDurably syncs the new file, renames it, and then syncs the directory', (t) => {
   const folder = mkdtempSync(join(tmpdir(), 'durable-'));
   t.after(() => rmSync(folder, { recursive: true }));
   const path = join(folder, 'file');
-  const { disk, done } = new HeldDisk();
+  const { disk, done } = new StallableDisk();
   replaceDurably(disk, path, 'one');
   replaceDurably(disk, path, 'two');
   assert.equal(readFileSync(path, 'utf8'), 'two');

@@ -16,7 +16,7 @@ export function replaceDurably(
 ): void {
   const bytes = Buffer.from(text);
   if (isSecret) disk.createSecret(`${path}.tmp`, path);
-  else makeFolder(disk, dirname(path));
+  else makeFolderDurably(disk, dirname(path));
   const file = disk.open(`${path}.tmp`, 'w');
   try {
     writeFully(file, bytes, 0, bytes.length, 0);
@@ -30,10 +30,10 @@ export function replaceDurably(
 }
 
 /** Creates a folder and its parents, syncing each new directory entry so that it survives a power failure. */
-export function makeFolder(disk: Disk, path: string): void {
+export function makeFolderDurably(disk: Disk, path: string): void {
   if (disk.exists(path)) return;
   const parent = dirname(path);
-  makeFolder(disk, parent);
+  makeFolderDurably(disk, parent);
   disk.makeDirectory(path);
   disk.syncDirectory(parent);
 }

@@ -1,5 +1,5 @@
 /** Levenshtein distance: an insertion or deletion costs 1, and a substitution costs `price`. */
-export function edits<T>(a: ArrayLike<T>, b: ArrayLike<T>, price: (one: T, other: T) => number): number {
+export function editDistance<T>(a: ArrayLike<T>, b: ArrayLike<T>, price: (one: T, other: T) => number): number {
   let row = Array.from({ length: b.length + 1 }, (_, j) => j);
   for (let i = 0; i < a.length; i++) {
     const next = [i + 1];
@@ -12,6 +12,6 @@ export function edits<T>(a: ArrayLike<T>, b: ArrayLike<T>, price: (one: T, other
 }
 
 /** The Levenshtein distance between two strings. */
-export function mistypedLetters(a: string, b: string): number {
-  return edits(a, b, (one, other) => (one === other ? 0 : 1));
+export function stringEditDistance(a: string, b: string): number {
+  return editDistance(a, b, (one, other) => (one === other ? 0 : 1));
 }

@@ -3,7 +3,7 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { readNumber, standStill } from './lab-faults.ts';
+import { readNumberFile, sleepSync } from './lab-faults.ts';
 
 const pollMs = 10;
 
@@ -16,7 +16,7 @@ export function enableFailpoints(folder: string | null): void {
 /** Does nothing unless failpoints are enabled. A hold or delay blocks the whole process. */
 export function failpoint(name: string): void {
   if (ordersFolder === null) return;
-  for (const ms of waits(path.join(ordersFolder, name))) standStill(ms);
+  for (const ms of waits(path.join(ordersFolder, name))) sleepSync(ms);
 }
 
 /** Like `failpoint`, but a hold or delay blocks only the caller. Waits in real time, not on the injected clock. */
@@ -32,6 +32,6 @@ function* waits(point: string): Generator<number> {
   if (order === undefined) return;
   writeFileSync(`${point}.reached`, '');
   if (order === 'fail') throw new Error(`failpoint ${path.basename(point)}`);
-  yield readNumber(path.join(point, 'delay'));
+  yield readNumberFile(path.join(point, 'delay'));
   while (has('hold')) yield pollMs;
 }

@@ -13,7 +13,7 @@ export class JavaDouble {
 }
 
 /** Already serialized JSON, which is written verbatim. */
-export class WrittenJson {
+export class RawJson {
   readonly text: string;
 
   constructor(text: string) {
@@ -31,7 +31,7 @@ export function writeFastjson(value: unknown): string {
   if (typeof value === 'string') return quoteFastjson(value);
   if (typeof value === 'number' || typeof value === 'bigint' || typeof value === 'boolean') return String(value);
   if (value instanceof JavaDouble) return Number.isFinite(value.value) ? javaDoubleText(value.value) : 'null';
-  if (value instanceof WrittenJson) return value.text;
+  if (value instanceof RawJson) return value.text;
   if (Array.isArray(value)) return `[${value.map(writeFastjson).join(',')}]`;
   assert(typeof value === 'object', `a ${typeof value} cannot be written`);
   const entries: Iterable<[unknown, unknown]> = value instanceof Map ? value : Object.entries(value);

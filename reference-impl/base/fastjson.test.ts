@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { fc } from './fast-check.fixture.ts';
-import { objectKeyEntries, parseFastjson, readTolerant } from './fastjson.ts';
+import { objectKeyEntries, parseFastjson, parseTolerantJson } from './fastjson.ts';
 import { JavaDouble, intKeyMap, quoteFastjson, writeFastjson } from './fastjson-writer.ts';
 import { readGolden } from '../remoting/golden.ts';
 
@@ -56,13 +56,13 @@ test('malformed JSON is rejected with its position', () => {
 });
 
 test('a key named __proto__ changes no prototype', () => {
-  const object = readTolerant('{__proto__:{polluted:1}}') as object;
+  const object = parseTolerantJson('{__proto__:{polluted:1}}') as object;
   assert.equal(Object.getPrototypeOf(object), Object.prototype);
   assert.deepEqual(Object.keys(object), ['__proto__']);
 });
 
 test('the tolerant reader agrees with JSON.parse on JSON', () => {
-  fc.assert(fc.property(fc.json(), (text) => assert.deepEqual(readTolerant(text, Number), JSON.parse(text))));
+  fc.assert(fc.property(fc.json(), (text) => assert.deepEqual(parseTolerantJson(text, Number), JSON.parse(text))));
 });
 
 const escaped = fc.string({ unit: fc.integer({ min: 0, max: 0x2fff }).map((unit) => String.fromCharCode(unit)) });

@@ -16,7 +16,7 @@ export function parseFastjson(text: string): unknown {
       // Not strict JSON. Fall back to the tolerant reader, which also reports the position of an error.
     }
   }
-  return readTolerant(text);
+  return parseTolerantJson(text);
 }
 
 /** The entries of a map whose keys are objects, with each key parsed. */
@@ -28,7 +28,7 @@ export function objectKeyEntries<V>(map: Readonly<Record<string, V>>): [key: unk
  * Like `parseFastjson`, but without the JSON.parse fast path.
  * @param toNumber converts the text of a number
  */
-export function readTolerant(text: string, toNumber: (digits: string) => unknown = numberOf): unknown {
+export function parseTolerantJson(text: string, toNumber: (digits: string) => unknown = numberOf): unknown {
   const reader = new TolerantReader(text, toNumber);
   const value = reader.value(0);
   reader.finish();

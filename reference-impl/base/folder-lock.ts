@@ -46,7 +46,7 @@ export async function lockFolder(folder: string): Promise<FolderLock> {
 }
 
 /** Describes the process that holds the folder's lock, or returns null if it is unlocked. Writes nothing. */
-export async function folderHolder(folder: string): Promise<string | null> {
+export async function folderLockHolder(folder: string): Promise<string | null> {
   const path = join(folder, 'lock');
   if (!existsSync(path)) return null;
   const { dev, ino } = statSync(path);

@@ -8,7 +8,7 @@ interface Due {
 }
 
 /** A fake clock that advances only when a test calls `pass`. */
-export class HeldClock implements Clock {
+export class ManualClock implements Clock {
   #nowMs: number;
   readonly #due = new Set<Due>();
 
@@ -32,7 +32,7 @@ export class HeldClock implements Clock {
    * Advances the clock in one jump, as if the process had been paused. Each due timer fires once, in order, however
    * many periods have elapsed. To get many ticks, call this many times.
    */
-  pass(ms: number): void {
+  advance(ms: number): void {
     this.#nowMs += ms;
     const due = [...this.#due].filter(({ atMs }) => atMs <= this.#nowMs).sort((a, b) => a.atMs - b.atMs);
     for (const one of due) {

@@ -1,7 +1,7 @@
 import { type Disk, systemDisk } from './disk.ts';
 
 /** Wraps the real disk so that a test can delay the completion of `datasync`, and observe syncs and renames. */
-export class HeldDisk {
+export class StallableDisk {
   held = false;
   /** The paths of synchronous syncs and renames, in order. */
   readonly done: string[] = [];

@@ -5,7 +5,7 @@ import { javaHashCode } from './bytes.ts';
  * this order, and scripts that read the first line rely on it.
  * @param capacity the initial capacity of the Java map
  */
-export function hashOrder(texts: Iterable<string>, capacity = 16): string[] {
+export function javaHashOrder(texts: Iterable<string>, capacity = 16): string[] {
   const all = [...new Set(texts)];
   if (all.length < 2) return all;
   let buckets = capacity;

@@ -5,14 +5,14 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { systemClock } from './clock.ts';
 import { systemDisk } from './disk.ts';
-import { obeyLab } from './lab-faults.ts';
+import { enableLabFaults } from './lab-faults.ts';
 
 test('slow-disk, full-disk and clock faults last as long as their control files exist', (t) => {
   const folder = mkdtempSync(join(tmpdir(), 'lab-faults-'));
   t.after(() => rmSync(folder, { recursive: true }));
   t.mock.timers.enable({ apis: ['setInterval', 'Date'], now: 1_000_000 });
   const [disk, clock] = [{ ...systemDisk }, { ...systemClock }];
-  obeyLab(folder, disk, clock);
+  enableLabFaults(folder, disk, clock);
   const file = disk.open(join(folder, 'log'), 'w');
   t.after(() => file.close());
   const look = () => {

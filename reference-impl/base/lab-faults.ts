@@ -13,8 +13,8 @@ import type { Disk, DiskFile } from './disk.ts';
 const noticeMs = 50;
 
 /** Patches `disk` and `clock` to apply the faults that the files in `folder` describe. */
-export function obeyLab(folder: string, disk: Disk, clock: Clock): void {
-  const numberIn = (name: string) => readNumber(path.join(folder, name));
+export function enableLabFaults(folder: string, disk: Disk, clock: Clock): void {
+  const numberIn = (name: string) => readNumberFile(path.join(folder, name));
   slowDown({ extraMs: () => numberIn('slow-disk'), stall: () => numberIn('stalled-disk') }, disk);
   // Ignore the real disk usage, so that it cannot affect a test.
   disk.usedPercent = () => numberIn('full-disk');
@@ -54,11 +54,11 @@ function slowFile(file: DiskFile, slowness: Slowness): DiskFile {
 }
 
 function block(slowness: Slowness): void {
-  while (slowness.stall() > 1) standStill(noticeMs);
-  standStill(slowness.extraMs());
+  while (slowness.stall() > 1) sleepSync(noticeMs);
+  sleepSync(slowness.extraMs());
 }
 
-export function standStill(ms: number): void {
+export function sleepSync(ms: number): void {
   if (ms > 0) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms);
 }
 
@@ -74,7 +74,7 @@ function moveBy(aheadMs: () => number, clock: Clock): void {
 }
 
 /** Reads a number from a file. A missing file gives 0. */
-export function readNumber(file: string): number {
+export function readNumberFile(file: string): number {
   if (!existsSync(file)) return 0;
   try {
     return Number(readFileSync(file, 'utf8'));

@@ -27,25 +27,25 @@ export class OpenFiles {
   /** Creates a sparse file of zeros. The handle is valid only until the next call. */
   create(path: string, size: number): DiskFile {
     this.close(path);
-    this.noteGrown(dirname(path));
+    this.markDirectoryUnsynced(dirname(path));
     return this.#remember(path, createSparse(this.disk, path, size));
   }
 
   /** Marks a directory as needing a sync, for example because a killed process may have created files in it. */
-  noteGrown(directory: string): void {
+  markDirectoryUnsynced(directory: string): void {
     this.#grown.add(directory);
   }
 
   /** Returns and clears the directories that need a sync. */
-  takeGrownDirectories(): string[] {
+  takeUnsyncedDirectories(): string[] {
     const directories = [...this.#grown];
     this.#grown.clear();
     return directories;
   }
 
   /** Syncs the directories in which files were created. */
-  syncNames(): void {
-    for (const directory of this.takeGrownDirectories()) this.disk.syncDirectory(directory);
+  syncDirectories(): void {
+    for (const directory of this.takeUnsyncedDirectories()) this.disk.syncDirectory(directory);
   }
 
   close(path: string): void {

@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { ownMilliseconds } from './own-settings.ts';
+import { millisecondsFromEnv } from './own-settings.ts';
 
 test('a SWITCHLAB_*_MS variable must be unset or a whole number of milliseconds', (t) => {
   const read = (text: string) => {
     process.env.SWITCHLAB_EXAMPLE_MS = text;
-    return ownMilliseconds('SWITCHLAB_EXAMPLE_MS', 50);
+    return millisecondsFromEnv('SWITCHLAB_EXAMPLE_MS', 50);
   };
   t.after(() => delete process.env.SWITCHLAB_EXAMPLE_MS);
-  assert.deepEqual([ownMilliseconds('SWITCHLAB_EXAMPLE_MS'), read(''), read('50')], [undefined, undefined, 50]);
+  assert.deepEqual([millisecondsFromEnv('SWITCHLAB_EXAMPLE_MS'), read(''), read('50')], [undefined, undefined, 50]);
   for (const text of ['49', '60.5', 'soon'])
     assert.throws(() => read(text), {
       code: 'COMMAND_LINE_INVALID',

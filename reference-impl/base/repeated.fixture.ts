@@ -4,9 +4,9 @@ const isAll = process.env.SWITCHLAB_TESTS === 'all';
 export const onlyInTestAll = 'only in npm run test:all';
 
 /** Returns all variants of a test in `npm run test:all`, and otherwise only the first `few`. */
-export function variants<T>(all: readonly T[], few = 1): readonly T[] {
+export function testVariants<T>(all: readonly T[], few = 1): readonly T[] {
   return isAll ? all : all.slice(0, few);
 }
 
 /** Test options that skip a redundant test outside `npm run test:all`. */
-export const repeated = isAll ? {} : { skip: onlyInTestAll };
+export const onlyInFullRun = isAll ? {} : { skip: onlyInTestAll };

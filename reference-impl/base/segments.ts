@@ -115,7 +115,7 @@ export class Segments {
     this.#deleteFrom(this.#all.findLastIndex(({ startOffset }) => startOffset <= position) + 1);
     const { last } = this;
     if (last === undefined || last.endOffset <= position) return false;
-    if (last.startOffset === position) this.#files.noteGrown(dirname(last.path));
+    if (last.startOffset === position) this.#files.markDirectoryUnsynced(dirname(last.path));
     const isCut = zeroLeftovers(last.file, position - last.startOffset, this.segmentSize, this.#zerosEnough);
     if (isCut) this.#unsynced.add(last);
     return isCut;
@@ -159,13 +159,13 @@ export class Segments {
       // Skip a segment that was deleted in the meantime.
       if (this.at(segment.startOffset) === segment) await datasync(segment.file);
     }
-    this.#files.syncNames();
+    this.#files.syncDirectories();
   }
 
   /** The synchronous version of `sync`. */
   syncNow(): void {
     for (const { file } of this.takeUnsynced()) file.sync();
-    this.#files.syncNames();
+    this.#files.syncDirectories();
   }
 
   /** Deletes newest first, so that a crash leaves no gap, and durably, so that the files cannot reappear. */

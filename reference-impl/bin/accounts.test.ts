@@ -3,9 +3,9 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { temporaryHome } from '../access/accounts/home.fixture.ts';
 import { runAdmin } from '../admin/run.ts';
-import { HeldClock } from '../base/held-clock.fixture.ts';
+import { ManualClock } from '../base/held-clock.fixture.ts';
 import { type Log, silentLog } from '../base/log.ts';
-import { repeated } from '../base/repeated.fixture.ts';
+import { onlyInFullRun } from '../base/repeated.fixture.ts';
 import { brokerLab } from '../broker/lab.ts';
 import type { BrokerConfig } from '../config/broker.ts';
 import { namesrvLab } from '../namesrv/lab.ts';
@@ -67,7 +67,7 @@ test('mqadmin signs requests and changes accounts with the same output as 4.9.7'
   }
 });
 
-test('a slave copies topics from a master with ACL only if it signs its requests', repeated, async () => {
+test('a slave copies topics from a master with ACL only if it signs its requests', onlyInFullRun, async () => {
   const credentials = { accessKey: 'brokers', secretKey: 'secret-of-brokers' };
   const text = `accounts:\n- accessKey: brokers\n  secretKey: secret-of-brokers\n  admin: true\n`;
   using home = temporaryHome({ 'conf/plain_acl.yml': text });
@@ -85,14 +85,14 @@ test('a slave copies topics from a master with ACL only if it signs its requests
   const { code, remark } = await master.ask(RequestCode.UPDATE_AND_CREATE_TOPIC, signed(created, null, credentials));
   assert.equal(code, ResponseCode.SUCCESS, remark ?? '');
   const copies = async (inner: Partial<BrokerConfig>) => {
-    const clock = new HeldClock(Date.now());
+    const clock = new ManualClock(Date.now());
     const failures: string[] = [];
     const log = { ...silentLog, warn: (_: object, text: string) => void failures.push(text) } as Log;
     const config = { ...shared, ...inner, brokerRole: 'SLAVE', brokerId: 1 } as const;
     await using slave = await brokerLab('new', config, undefined, log, clock);
     const deadline = Date.now() + 20_000;
     while (Date.now() < deadline && !failures.some((text) => text.includes('could not be copied'))) {
-      clock.pass(60_000);
+      clock.advance(60_000);
       const answer = await slave.ask(RequestCode.GET_TOPIC_CONFIG, { topic: 'orders' });
       if (answer.code === ResponseCode.SUCCESS) return true;
     }

@@ -11,7 +11,7 @@ import { decodeRecord } from '../message/record.ts';
 import { createRemotingClient } from '../remoting/client.ts';
 import { RequestCode, ResponseCode } from '../remoting/codes.ts';
 import type { RemotingClient, RemotingCommand } from '../remoting/types.ts';
-import { variants } from '../base/repeated.fixture.ts';
+import { testVariants } from '../base/repeated.fixture.ts';
 import { BrokerProcess, configFile } from './broker-process.fixture.ts';
 
 const killAfterAnswers = 400;
@@ -50,7 +50,7 @@ async function sendUntilKilled(
   return acknowledged;
 }
 
-for (const [release, flushDiskType] of variants([
+for (const [release, flushDiskType] of testVariants([
   ['new', 'ASYNC_FLUSH'],
   ['new', 'SYNC_FLUSH'],
   ['old', 'ASYNC_FLUSH'],
@@ -107,7 +107,7 @@ async function sendUntilRefused(client: RemotingClient, address: string): Promis
   return answers;
 }
 
-for (const flushDiskType of variants(['ASYNC_FLUSH', 'SYNC_FLUSH'] as const)) {
+for (const flushDiskType of testVariants(['ASYNC_FLUSH', 'SYNC_FLUSH'] as const)) {
   test(`${flushDiskType}: a broker whose store is deleted logs one error, rejects sends and exits cleanly`, async () => {
     const folder = mkdtempSync(join(tmpdir(), 'mqbroker-'));
     const client = createRemotingClient({ release: 'new', log: silentLog, addressBook: directDial });

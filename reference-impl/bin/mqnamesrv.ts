@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-import type { Running } from '../base/running.ts';
+import type { RunningServer } from '../base/running.ts';
 import { type ControllerConfig, controllerConfig, controllerFileKeys, controllerTables } from '../config/controller.ts';
 import { type NamesrvConfig, namesrvConfig, namesrvFileKeys, namesrvTables } from '../config/namesrv.ts';
 import { type RoleContext, runRole } from './run-role.ts';
@@ -37,7 +37,7 @@ void runRole<ProcessConfig, NamesrvConfig & ControllerConfig>({
   },
 });
 
-async function start({ config, ...context }: RoleContext<ProcessConfig>): Promise<Running> {
+async function start({ config, ...context }: RoleContext<ProcessConfig>): Promise<RunningServer> {
   const { startNamesrv } = await import('../namesrv/start.ts');
   const namesrv = await startNamesrv({ ...context, config: config.namesrv });
   if (config.controller === null) return namesrv;

@@ -5,11 +5,11 @@ import { systemClock } from '../base/clock.ts';
 import type { LabDefect } from '../base/defect.ts';
 import { systemDisk } from '../base/disk.ts';
 import { enableFailpoints } from '../base/failpoints.ts';
-import { obeyLab } from '../base/lab-faults.ts';
+import { enableLabFaults } from '../base/lab-faults.ts';
 import { type ErrorCode, SwitchlabError, errorText } from '../base/errors.ts';
 import { createLog, type Log } from '../base/log.ts';
 import type { Release } from '../base/release.ts';
-import type { Running } from '../base/running.ts';
+import type { RunningServer } from '../base/running.ts';
 import { applyProperties } from '../config/apply.ts';
 import { type KeyTable, knows } from '../config/key-table.ts';
 import { readProperties } from '../config/properties.ts';
@@ -52,9 +52,9 @@ export interface RoleProgram<C extends object, F extends object = C> {
   /** Warnings about settings that are valid but leave the server unusable. */
   warnings?(config: Readonly<C>): readonly SwitchlabError[];
   /** Starts the role. Import the server code dynamically here, so that -h, -p and config errors need not load it. */
-  start(context: RoleContext<C>): Promise<Running>;
+  start(context: RoleContext<C>): Promise<RunningServer>;
   /** The text that Apache RocketMQ prints on standard output after starting. */
-  bootText(context: RoleContext<C>, running: Running): string;
+  bootText(context: RoleContext<C>, running: RunningServer): string;
 }
 
 /** Exit codes of Apache RocketMQ's startup classes. All other failures exit with 255. */
@@ -118,7 +118,7 @@ async function startRole<C extends object, F extends object>(
     }),
   };
   const { SWITCHLAB_FAULTS: faults } = process.env;
-  if (faults !== undefined) obeyLab(faults, systemDisk, systemClock);
+  if (faults !== undefined) enableLabFaults(faults, systemDisk, systemClock);
   enableFailpoints(process.env.SWITCHLAB_FAILPOINTS ?? null);
   const starting = program.start(context);
   stopAtSignal(starting, log);
@@ -170,7 +170,7 @@ function configText<C extends object, F extends object>(
   return lines.join('\n');
 }
 
-function stopAtSignal(starting: Promise<Running>, log: Log): void {
+function stopAtSignal(starting: Promise<RunningServer>, log: Log): void {
   let stopping = false;
   const stop = (signal: string) => {
     if (stopping) return;

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { variants } from '../base/repeated.fixture.ts';
+import { testVariants } from '../base/repeated.fixture.ts';
 import { type Difference, differencesOf, played } from './differences.fixture.ts';
 import { brokerLab } from './lab.ts';
 
@@ -34,7 +34,7 @@ function isSame(given: unknown, recorded: Difference['answer']): boolean {
   }
 }
 
-for (const release of variants(['new', 'old'] as const)) {
+for (const release of testVariants(['new', 'old'] as const)) {
   for (const file of ['more-answers', 'tool-answers'] as const) {
     test(`${release}: request variants get Apache RocketMQ's responses: ${file}`, async () => {
       const config = { brokerName: 'A', brokerClusterName: 'C', maxMessageSize: 4096, timerWheelEnable: false };

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { closeSync, ftruncateSync, openSync, readFileSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import type { TestContext } from 'node:test';
-import { HeldClock } from '../base/held-clock.fixture.ts';
+import { ManualClock } from '../base/held-clock.fixture.ts';
 import type { Release } from '../base/release.ts';
 import type { BrokerConfig } from '../config/broker.ts';
 import { decodeProperties } from '../message/properties.ts';
@@ -83,7 +83,7 @@ export function unpackPending(t: TestContext, name: string, withWheel = true): s
 export interface PendingLab extends AsyncDisposable {
   readonly lab: BrokerLab;
   /** A manual clock that starts at the snapshot time. */
-  readonly clock: HeldClock;
+  readonly clock: ManualClock;
   readonly expected: ExpectedStore;
   /** The messages that this broker added to a topic, unordered. Their KEYS property matches `key` in `expected`. */
   readonly added: (topic: string) => Promise<StoredMessage[]>;
@@ -95,11 +95,11 @@ export async function pendingLab(
   name: string,
   overrides: Partial<BrokerConfig> = {},
   root: string = unpackPending(t, name),
-  clock?: HeldClock,
+  clock?: ManualClock,
   release: Release = name.startsWith('old') ? 'old' : 'new',
 ): Promise<PendingLab> {
   const expected = expectedStore(name);
-  const held = clock ?? new HeldClock(expected.snapshotAtMs);
+  const held = clock ?? new ManualClock(expected.snapshotAtMs);
   const config = { ...pendingSizes, brokerClusterName: 'LabCluster', ...overrides };
   const lab = await brokerLab(release, config, root, undefined, held);
   const added = async (topic: string) => {

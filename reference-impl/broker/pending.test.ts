@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { HeldClock } from '../base/held-clock.fixture.ts';
+import { ManualClock } from '../base/held-clock.fixture.ts';
 import { type Log, silentLog } from '../base/log.ts';
 import { encodeProperties } from '../message/properties.ts';
 import { pendingText } from '../message/pending/pending.ts';
@@ -119,7 +119,7 @@ test('pendingText is null if nothing is pending, and otherwise lists the counts'
 
 test('a broker without a timer warns at startup about undelivered timer messages, and keeps them', async (t) => {
   const root = unpackPending(t, 'new-5.3.3');
-  const clock = new HeldClock(expectedStore('new-5.3.3').snapshotAtMs);
+  const clock = new ManualClock(expectedStore('new-5.3.3').snapshotAtMs);
   for (const [release, timerWheelEnable, told] of [
     ['new', false, 1],
     ['old', true, 1],

@@ -1,4 +1,4 @@
-import { everySetting, type Timer } from '../base/clock.ts';
+import { everyConfiguredPeriod, type Timer } from '../base/clock.ts';
 import { type Broker, type Handlers, isSlave } from './broker.ts';
 import { fastPortHandlers, mainPortHandlers } from './handlers.ts';
 import { PullPath } from './pull/pull-path.ts';
@@ -61,7 +61,7 @@ export class RunningBroker {
     return [
       clock.every(acknowledgementSweepMs, () => acknowledgements.sweep(clock.nowMs())),
       scanHeldPulls(held, clock, () => this.#broker.config),
-      everySetting(
+      everyConfiguredPeriod(
         clock,
         () => this.#broker.config.flushConsumerOffsetInterval,
         () => offsets.persist(),

@@ -1,4 +1,4 @@
-import { mistypedLetters } from '../base/edits.ts';
+import { stringEditDistance } from '../base/edits.ts';
 
 /**
  * Returns the candidate with the smallest case-insensitive edit distance from `word`, or undefined if none is close
@@ -15,7 +15,7 @@ export function nearest(
   for (const candidate of candidates) {
     // The length difference is a lower bound on the edit distance, so most candidates can be skipped.
     if (Math.abs(word.length - candidate.length) >= fewest) continue;
-    const count = mistypedLetters(word.toLowerCase(), candidate.toLowerCase());
+    const count = stringEditDistance(word.toLowerCase(), candidate.toLowerCase());
     if (count >= fewest) continue;
     fewest = count;
     best = candidate;

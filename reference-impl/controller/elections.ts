@@ -1,4 +1,4 @@
-import { type Clock, everySetting, type Timer } from '../base/clock.ts';
+import { type Clock, everyConfiguredPeriod, type Timer } from '../base/clock.ts';
 import type { Log } from '../base/log.ts';
 import { ResponseCode } from '../remoting/codes.ts';
 import type { ControllerConfig } from '../config/controller.ts';
@@ -49,8 +49,8 @@ export class Elections {
     const { clock, config } = this.#options;
     const expiryScanMs = () => config().scanNotActiveBrokerInterval;
     this.#timers.push(
-      everySetting(clock, expiryScanMs, () => this.#expire(), Math.min(firstExpiryScanMs, expiryScanMs())),
-      everySetting(
+      everyConfiguredPeriod(clock, expiryScanMs, () => this.#expire(), Math.min(firstExpiryScanMs, expiryScanMs())),
+      everyConfiguredPeriod(
         clock,
         () => config().scanInactiveMasterInterval,
         () => this.#scanInactiveMasters(),

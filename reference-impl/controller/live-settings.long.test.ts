@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { HeldClock } from '../base/held-clock.fixture.ts';
+import { ManualClock } from '../base/held-clock.fixture.ts';
 import { silentLog } from '../base/log.ts';
 import { seededRandom } from '../base/random.ts';
 import { controllerConfig, controllerMembers, controllerServerKeys } from '../config/controller.ts';
@@ -23,7 +23,7 @@ const set = { clusterName: 'c', brokerName: 'b' };
 
 /** A leader controller with no network and a manual clock. Brokers 1 and 2 are registered, and broker 1 is master. */
 class Leader implements AsyncDisposable {
-  readonly clock = new HeldClock(Date.now());
+  readonly clock = new ManualClock(Date.now());
   readonly replicas = new ReplicasInfo();
   /** Request codes that the controller sent to brokers. */
   readonly told: number[] = [];
@@ -99,7 +99,7 @@ class Leader implements AsyncDisposable {
   /** Advances the clock in small steps, because a leader steps down after a long pause. */
   async pass(ms: number): Promise<void> {
     for (let left = ms; left > 0; left -= 500) {
-      this.clock.pass(Math.min(left, 500));
+      this.clock.advance(Math.min(left, 500));
       for (let i = 0; i < 3; i++) await new Promise(setImmediate);
     }
   }

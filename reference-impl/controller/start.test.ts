@@ -8,7 +8,7 @@ import { freePort } from '../base/free-port.fixture.ts';
 import { directDial } from '../base/address.ts';
 import { systemClock } from '../base/clock.ts';
 import { silentLog } from '../base/log.ts';
-import type { Running } from '../base/running.ts';
+import type { RunningServer } from '../base/running.ts';
 import { type ControllerConfig, controllerConfig } from '../config/controller.ts';
 import { createRemotingClient } from '../remoting/client.ts';
 import type { RemotingClient, RemotingCommand } from '../remoting/types.ts';
@@ -19,7 +19,7 @@ process.env.SWITCHLAB_RAFT_HEARTBEAT_MS = '200';
 
 class Group {
   readonly addresses: string[] = [];
-  readonly running: (Running | null)[] = [];
+  readonly running: (RunningServer | null)[] = [];
   readonly client: RemotingClient = createRemotingClient({ release: 'new', log: silentLog, addressBook: directDial });
   readonly #folder = mkdtempSync(join(tmpdir(), 'controllers-'));
   #peers = '';

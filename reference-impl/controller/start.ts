@@ -3,12 +3,12 @@ import type { AddressBook } from '../base/address.ts';
 import { parseAddress } from '../base/address.ts';
 import { steadyClock } from '../base/clock.ts';
 import { systemDisk } from '../base/disk.ts';
-import { makeFolder } from '../base/durable-file.ts';
+import { makeFolderDurably } from '../base/durable-file.ts';
 import { SwitchlabError } from '../base/errors.ts';
 import { lockFolder } from '../base/folder-lock.ts';
 import type { Log } from '../base/log.ts';
 import { seededRandom } from '../base/random.ts';
-import type { Running } from '../base/running.ts';
+import type { RunningServer } from '../base/running.ts';
 import {
   type ControllerConfig,
   type ControllerMembers,
@@ -47,7 +47,7 @@ const firstServingMs = 5000;
  * running. Throws CONTROLLER_GROUP_MISSING, CONTROLLER_PEERS_ILLEGAL, CONTROLLER_SELF_ID_UNKNOWN, NOT_BUILT,
  * STORE_LOCKED, STORE_CORRUPT or PORT_IN_USE.
  */
-export async function startController(options: ControllerOptions): Promise<Running> {
+export async function startController(options: ControllerOptions): Promise<RunningServer> {
   const { config, log } = options;
   // Check this first, because a jRaft configuration has no DLedger peers to parse.
   requireBuilt(config);
@@ -62,7 +62,7 @@ export async function startController(options: ControllerOptions): Promise<Runni
       'Other machines do not reach it: bindAddress is loopback',
     );
   const folder = join(config.controllerStorePath, `dledger-${members.selfId}`);
-  makeFolder(systemDisk, folder);
+  makeFolderDurably(systemDisk, folder);
   const lock = await lockFolder(folder);
   try {
     const running = await startLocked({ ...options, members, timings, folder });
@@ -86,7 +86,7 @@ interface LockedOptions extends ControllerOptions {
   readonly folder: string;
 }
 
-async function startLocked(options: LockedOptions): Promise<Running> {
+async function startLocked(options: LockedOptions): Promise<RunningServer> {
   const { config, log, addressBook, configFile = '', tls, members, timings, folder } = options;
   const store = new DLedgerStore({
     disk: folderDisk(folder),

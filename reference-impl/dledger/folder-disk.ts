@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { type Disk, systemDisk } from '../base/disk.ts';
-import { makeFolder, replaceDurably } from '../base/durable-file.ts';
+import { makeFolderDurably, replaceDurably } from '../base/durable-file.ts';
 import { SwitchlabError } from '../base/errors.ts';
 import { OpenFiles } from '../base/open-files.ts';
 import { Segments } from '../base/segments.ts';
@@ -22,7 +22,7 @@ export function folderDisk(folder: string, disk: Disk = systemDisk): StoreDisk {
 }
 
 function openSegments(files: OpenFiles, folder: string, segmentSize: number): Segments {
-  makeFolder(files.disk, folder);
+  makeFolderDurably(files.disk, folder);
   const segments = new Segments({ files, folders: [folder], segmentSize, ignoresOthers: true });
   // A killed process may have left entries only in the page cache. Sync them before they are treated as durable.
   segments.last?.file.sync();

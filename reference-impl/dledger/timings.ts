@@ -1,4 +1,4 @@
-import { ownMilliseconds } from '../base/own-settings.ts';
+import { millisecondsFromEnv } from '../base/own-settings.ts';
 import { dledgerTimings, type RaftTimings } from '../raft/options.ts';
 
 /**
@@ -6,7 +6,7 @@ import { dledgerTimings, type RaftTimings } from '../raft/options.ts';
  * value.
  */
 export function ownHeartBeatMs(): number | undefined {
-  return ownMilliseconds('SWITCHLAB_RAFT_HEARTBEAT_MS', 50);
+  return millisecondsFromEnv('SWITCHLAB_RAFT_HEARTBEAT_MS', 50);
 }
 
 /** Returns DLedger's default timings, scaled in proportion to the given heartbeat interval in ms. */

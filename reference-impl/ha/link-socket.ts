@@ -1,4 +1,4 @@
-import { type Clock, everySetting, systemClock, type Timer } from '../base/clock.ts';
+import { type Clock, everyConfiguredPeriod, systemClock, type Timer } from '../base/clock.ts';
 import { errorText } from '../base/errors.ts';
 import { FlowMeter } from './flow-meter.ts';
 import type { HaSocket } from './network.ts';
@@ -56,7 +56,7 @@ export class LinkSocket {
     socket.on('close', () => this.close('closed by the peer'));
     const interval = () => Math.min(options.haSendHeartbeatInterval, options.haHousekeepingInterval);
     const periodMs = () => Math.max(1, interval() / checksPerInterval);
-    this.#timer = everySetting(this.#clock, periodMs, () => this.#check());
+    this.#timer = everyConfiguredPeriod(this.#clock, periodMs, () => this.#check());
   }
 
   get closed(): boolean {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
-import { HeldDisk } from '../base/held-disk.fixture.ts';
+import { StallableDisk } from '../base/held-disk.fixture.ts';
 import { Replica, Stage, until } from './replica.fixture.ts';
 import type { AutoSwitchHaService } from './types.ts';
 
@@ -8,8 +8,8 @@ import type { AutoSwitchHaService } from './types.ts';
 
 async function pair(t: TestContext) {
   const stage = new Stage(t);
-  const disks = { master: new HeldDisk(), slave: new HeldDisk() };
-  const flushed = (held: HeldDisk) => ({ flushDiskType: 'SYNC_FLUSH' as const, disk: held.disk });
+  const disks = { master: new StallableDisk(), slave: new StallableDisk() };
+  const flushed = (held: StallableDisk) => ({ flushDiskType: 'SYNC_FLUSH' as const, disk: held.disk });
   const master = await Replica.autoSwitch(stage, 1, {}, flushed(disks.master));
   const slave = await Replica.autoSwitch(stage, 2, {}, flushed(disks.slave));
   await master.ha.changeToMaster(1, 1, { members: new Set([1, 2]), epoch: 1 });

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { directDial } from '../base/address.ts';
 import { until } from '../broker/lab.ts';
-import { HeldClock } from '../base/held-clock.fixture.ts';
+import { ManualClock } from '../base/held-clock.fixture.ts';
 import { silentLog } from '../base/log.ts';
 import { knows } from '../config/key-table.ts';
 import { namesrvServerKeys } from '../config/namesrv.ts';
@@ -13,7 +13,7 @@ import { createRemotingServer } from '../remoting/server.ts';
 import type { ExtFields } from '../remoting/types.ts';
 import { namesrvLab, registration } from './lab.ts';
 
-const clock = new HeldClock(Date.now());
+const clock = new ManualClock(Date.now());
 const lab = await namesrvLab('new', {}, clock);
 const broker = createRemotingServer({ release: 'new', log: silentLog, bindAddress: '127.0.0.1', port: 0 });
 await broker.start();
@@ -65,7 +65,7 @@ const idsWithoutMaster: Look = async () => {
 /** Probe: whether a broker has expired after 150 s without a heartbeat, which is 30 s past its timeout. */
 const isGone: Look = async () => {
   // Let the scan that was scheduled with the previous interval run first.
-  clock.pass(600_000);
+  clock.advance(600_000);
   // Use a separate client, because the NameServer closes the connection of an expired broker.
   const silent = createRemotingClient({ release: 'new', log: silentLog, addressBook: directDial });
   const request = registration(
@@ -75,7 +75,7 @@ const isGone: Look = async () => {
   );
   const { code, remark } = await silent.invoke(lab.address, request, 5000);
   assert.equal(code, 0, remark ?? '');
-  clock.pass(150_000);
+  clock.advance(150_000);
   const isThere = (await lab.route('Silent')) !== null;
   await silent.close();
   return !isThere;

@@ -1,4 +1,4 @@
-import { hashOrder } from '../base/java-order.ts';
+import { javaHashOrder } from '../base/java-order.ts';
 import { type BrokerData, MASTER_ID } from '../remoting/bodies/broker-data.ts';
 import type { QueueData, TopicRouteData } from '../remoting/commands/get-routeinfo-by-topic.ts';
 import { type BrokerSet, liveKey, minBrokerId, Perm, type RouteTable } from './route-table.ts';
@@ -17,7 +17,7 @@ const syncBrokerMemberPrefix = 'rmq_sys_SYNC_BROKER_MEMBER_';
 export function pickRoute(table: RouteTable, topic: string, supportActingMaster: boolean): TopicRouteData | null {
   const queues = table.topicQueueTable.get(topic);
   if (queues === undefined) return null;
-  const names = hashOrder(queues.keys());
+  const names = javaHashOrder(queues.keys());
   const sets = names.map((name) => table.brokerAddrTable.get(name)).filter((set) => set !== undefined);
   if (sets.length === 0) return null;
   const acting = supportActingMaster && !topic.startsWith(syncBrokerMemberPrefix);

@@ -1,8 +1,8 @@
 import type { AddressBook } from '../base/address.ts';
-import { type Clock, everySetting, steadyClock } from '../base/clock.ts';
+import { type Clock, everyConfiguredPeriod, steadyClock } from '../base/clock.ts';
 import type { Log } from '../base/log.ts';
 import type { Release } from '../base/release.ts';
-import type { Running } from '../base/running.ts';
+import type { RunningServer } from '../base/running.ts';
 import { liveConfig } from '../config/live.ts';
 import { type NamesrvConfig, namesrvServerKeys } from '../config/namesrv.ts';
 import { createRemotingClient } from '../remoting/client.ts';
@@ -44,7 +44,7 @@ const tellTimeoutMs = 300;
  * Starts a NameServer and resolves when it is listening. Rejects with PORT_IN_USE or CONFIG_FILE_UNREADABLE. Source:
  * `NamesrvController` in 4.9.7 and 5.3.3.
  */
-export async function startNamesrv(options: NamesrvOptions): Promise<Running> {
+export async function startNamesrv(options: NamesrvOptions): Promise<RunningServer> {
   const { config, release, log, addressBook, clock = steadyClock, tls } = options;
   const client = createRemotingClient({ release, log, addressBook, tls: tls?.client });
   const server = createRemotingServer({
@@ -102,7 +102,7 @@ export async function startNamesrv(options: NamesrvOptions): Promise<Running> {
   const timer =
     release === 'old'
       ? clock.every(oldScan.periodMs, scan, oldScan.firstMs)
-      : everySetting(clock, () => live.current.scanNotActiveBrokerInterval, scan, newScanFirstMs);
+      : everyConfiguredPeriod(clock, () => live.current.scanNotActiveBrokerInterval, scan, newScanFirstMs);
   return {
     addresses: { remoting: `${config.bindAddress}:${server.port}` },
     async stop() {

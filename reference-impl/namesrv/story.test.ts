@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { HeldClock } from '../base/held-clock.fixture.ts';
+import { ManualClock } from '../base/held-clock.fixture.ts';
 import type { Release } from '../base/release.ts';
 import { RequestCode } from '../remoting/codes.ts';
 import { decodeClusterInfo } from '../remoting/commands/get-broker-cluster-info.ts';
@@ -202,14 +202,14 @@ test('new: a broker that exceeds its heartbeat timeout is removed and disconnect
 });
 
 test('new: a heartbeat that arrived while the NameServer was paused is processed before the expiry scan', async () => {
-  const clock = new HeldClock(Date.now());
+  const clock = new ManualClock(Date.now());
   await using lab = await namesrvLab('new', {}, clock);
   await lab.register({ brokerId: 0 });
   // Continue in the timers phase of the event loop, which runs before socket reads.
   await new Promise((resolve) => {
     setTimeout(resolve);
   });
-  clock.pass(150_000);
+  clock.advance(150_000);
   assert.equal((await lab.ask({ code: 904, extFields: { ...setFields, brokerAddr: first } })).code, 0);
   assert.notEqual(await lab.route('FT'), null);
 });

@@ -1,4 +1,4 @@
-import { hashOrder } from '../base/java-order.ts';
+import { javaHashOrder } from '../base/java-order.ts';
 import type { TopicList } from '../remoting/bodies/topic-list.ts';
 import type { QueueData } from '../remoting/commands/get-routeinfo-by-topic.ts';
 import { deleteQueueData, Perm, type RouteTable, setQueueData } from './route-table.ts';
@@ -35,7 +35,7 @@ export type UnitKind = 'unit' | 'unit-sub' | 'unit-sub but not unit';
 /** Lists the topics of the given kind, based on the flags of each topic's first broker in route order. */
 export function unitTopics(table: RouteTable, kind: UnitKind): TopicList {
   const topics = [...table.topicQueueTable].filter(([, queues]) => {
-    const [first = ''] = hashOrder(queues.keys());
+    const [first = ''] = javaHashOrder(queues.keys());
     const flag = queues.get(first)?.topicSysFlag ?? 0;
     if (kind === 'unit') return (flag & UNIT) !== 0;
     return (flag & UNIT_SUB) !== 0 && (kind === 'unit-sub' || (flag & UNIT) === 0);

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { seededRandom, type Random } from '../base/random.ts';
-import { repeated } from '../base/repeated.fixture.ts';
+import { onlyInFullRun } from '../base/repeated.fixture.ts';
 import { decodeJsonHeader } from './json-header.ts';
 import { PlainHeaderReader } from './plain-json-header.ts';
 import type { RemotingCommand } from './types.ts';
@@ -64,7 +64,9 @@ test('the fast reader leaves unusual headers to the general parser', () => {
 
 test('the fast reader agrees with the general parser on corrupted headers', () => agree(2_000, 1));
 
-test('the fast reader agrees with the general parser on 100,000 corrupted headers', repeated, () => agree(100_000, 2));
+test('the fast reader agrees with the general parser on 100,000 corrupted headers', onlyInFullRun, () =>
+  agree(100_000, 2),
+);
 
 function agree(times: number, seed: number): void {
   const random = seededRandom(seed);

@@ -54,7 +54,7 @@ export class CommitLog {
     this.framing = framing;
     this.#files = new OpenFiles(disk);
     this.#segments = new Segments({ files: this.#files, folders: all, segmentSize, zerosEnough });
-    for (const directory of writable) this.#files.noteGrown(directory);
+    for (const directory of writable) this.#files.markDirectoryUnsynced(directory);
     this.#maxOffset = this.#segments.last?.endOffset ?? 0;
     this.written = new WrittenLog(this.#segments, this.#arena, this.#maxOffset);
   }

@@ -5,7 +5,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { seededRandom } from '../base/random.ts';
-import { variants } from '../base/repeated.fixture.ts';
+import { testVariants } from '../base/repeated.fixture.ts';
 import { decodeRecord } from '../message/record.ts';
 import { openStore } from './open.ts';
 import { storeOptions, temporaryFolder } from './store.fixture.ts';
@@ -13,7 +13,7 @@ import type { MessageStore } from './types.ts';
 
 // SWITCHLAB_CRASHES sets how often the writer is killed (50 for a thorough run). SWITCHLAB_SEED seeds the timing of the
 // kills.
-const crashes = Number(process.env.SWITCHLAB_CRASHES ?? variants([2, 4]).at(-1));
+const crashes = Number(process.env.SWITCHLAB_CRASHES ?? testVariants([2, 4]).at(-1));
 const seed = Number(process.env.SWITCHLAB_SEED ?? 1);
 const writer = new URL('crash-writer.fixture.ts', import.meta.url).pathname;
 

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { variants } from '../base/repeated.fixture.ts';
+import { testVariants } from '../base/repeated.fixture.ts';
 import { systemClock } from '../base/clock.ts';
 import { silentLog } from '../base/log.ts';
 import { seededRandom } from '../base/random.ts';
@@ -138,7 +138,7 @@ async function fill(store: MessageStore, count: number): Promise<void> {
   );
 }
 
-for (const how of variants(['out of reach', 'stopped'])) {
+for (const how of testVariants(['out of reach', 'stopped'])) {
   test(`a DLedger member that is ${how} while retention deletes entries it lacks restarts from the leader's log`, async (t) => {
     const members = await group(t);
     const leaderId = await members.leader();

@@ -4,8 +4,8 @@ import { test } from 'node:test';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Clock } from '../base/clock.ts';
 import { type Disk, systemDisk } from '../base/disk.ts';
-import { HeldClock } from '../base/held-clock.fixture.ts';
-import { HeldDisk } from '../base/held-disk.fixture.ts';
+import { ManualClock } from '../base/held-clock.fixture.ts';
+import { StallableDisk } from '../base/held-disk.fixture.ts';
 import { CommitLog } from './commit-log.ts';
 import { Flusher } from './flusher.ts';
 import { logFolders } from './log-folders.ts';
@@ -20,7 +20,7 @@ test('data that a crashed process left in the page cache counts as flushed only 
   const end = first.writtenOffset;
   const killed = copyOf(t, root);
   await first.close();
-  const held = new HeldDisk();
+  const held = new StallableDisk();
   held.held = true;
   const options = storeOptions(killed, { flushDiskType: 'SYNC_FLUSH' });
   const store = await openStore({ ...options, disk: held.disk });
@@ -34,7 +34,7 @@ test('data that a crashed process left in the page cache counts as flushed only 
 
 test('a truncation is durable before anything new is written', async (t) => {
   const root = join(temporaryFolder(t), 'store');
-  const held = new HeldDisk();
+  const held = new StallableDisk();
   const store = await openStore({ ...storeOptions(root), disk: held.disk });
   const first = placed(store.append(message({ body: Buffer.alloc(8000) })));
   for (let i = 0; i < 10; i++) placed(store.append(message({ body: Buffer.alloc(8000) })));
@@ -50,7 +50,7 @@ test('a truncation is durable before anything new is written', async (t) => {
 });
 
 test('a flush that started before the log was reset does not count for the new data', async (t) => {
-  const held = new HeldDisk();
+  const held = new StallableDisk();
   const segmentSize = 4096;
   const log = new CommitLog(held.disk, logFolders(temporaryFolder(t), ''), segmentSize);
   log.appendRaw(3 * segmentSize, Buffer.alloc(100, 1));
@@ -72,7 +72,7 @@ test('a flush that started before the log was reset does not count for the new d
 
 test('safeOffset is the written offset with ASYNC_FLUSH and the flushed offset with SYNC_FLUSH', async (t) => {
   for (const flushDiskType of ['ASYNC_FLUSH', 'SYNC_FLUSH'] as const) {
-    const held = new HeldDisk();
+    const held = new StallableDisk();
     const options = storeOptions(join(temporaryFolder(t), 'store'), { flushDiskType });
     const store = await openStore({ ...options, disk: held.disk });
     held.held = true;
@@ -87,7 +87,7 @@ test('safeOffset is the written offset with ASYNC_FLUSH and the flushed offset w
 });
 
 test('the periodic flush still runs after the clock is set back', async (t) => {
-  const held = new HeldClock(1_800_000_000_000);
+  const held = new ManualClock(1_800_000_000_000);
   let aheadMs = 3_600_000;
   const clock: Clock = {
     nowMs: () => held.nowMs() + aheadMs,
@@ -98,7 +98,7 @@ test('the periodic flush still runs after the clock is set back', async (t) => {
   const { endOffset } = placed(store.append(message()));
   store.writeNow();
   aheadMs = 0;
-  held.pass(20_000);
+  held.advance(20_000);
   // Wait before closing, because `close` would flush too and hide the result.
   for (const deadline = Date.now() + 5_000; store.flushedOffset < endOffset; await pause(5))
     assert.ok(Date.now() < deadline, 'not flushed');
@@ -107,7 +107,7 @@ test('the periodic flush still runs after the clock is set back', async (t) => {
 
 test('a checkpoint syncs the directories of new queues', async (t) => {
   const root = join(temporaryFolder(t), 'store');
-  const held = new HeldDisk();
+  const held = new StallableDisk();
   const store = await openStore({ ...storeOptions(root), disk: held.disk });
   placed(store.append(message({ topic: 'TopicA', queueId: 1 })));
   await store.close();
@@ -135,7 +135,7 @@ test('directory syncs for many new queues are spread over several event loop tur
 
 test('a closing store accepts no writes after its final checkpoint has started', async (t) => {
   const root = join(temporaryFolder(t), 'store');
-  const held = new HeldDisk();
+  const held = new StallableDisk();
   const options = { ...storeOptions(root, { confirmOffsetLimitsDispatch: true }), disk: held.disk };
   const store = await openStore(options);
   for (const queueId of [0, 1]) for (let i = 0; i < 3; i++) placed(store.append(message({ queueId })));

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { systemClock } from '../base/clock.ts';
 import { type Disk, systemDisk } from '../base/disk.ts';
-import { makeFolder } from '../base/durable-file.ts';
+import { makeFolderDurably } from '../base/durable-file.ts';
 import { SwitchlabError } from '../base/errors.ts';
 import { OpenFiles } from '../base/open-files.ts';
 import { Segments } from '../base/segments.ts';
@@ -31,13 +31,13 @@ export async function openStore(options: StoreOptions): Promise<MessageStore> {
   const { readOnlyCommitLogStorePaths: readOnly = '' } = options;
   const plain = logFolders(options.storePathCommitLog, readOnly);
   const folders = dledger === null ? plain : logFolders(dledger.dataPath, readOnly);
-  makeFolder(disk, rootDir);
+  makeFolderDurably(disk, rootDir);
   if (options.release === 'old') refuseBatchQueues(disk, rootDir);
   if (dledger === null) refuseDLedgerStore(disk, rootDir, plain.all, options.mappedFileSizeCommitLog);
   else refusePlainStore(disk, rootDir, plain.all, options.mappedFileSizeCommitLog);
   const lock = await disk.lock(rootDir);
   try {
-    for (const directory of folders.writable) makeFolder(disk, directory);
+    for (const directory of folders.writable) makeFolderDurably(disk, directory);
     const aborted = wasAborted(disk, rootDir);
     const framing = dledger === null ? plainFraming : new DLedgerFraming();
     const parts = load(options, disk, folders, framing);

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { makeFolder } from '../base/durable-file.ts';
+import { makeFolderDurably } from '../base/durable-file.ts';
 import { type Life, throughPowerFailures } from '../simulation/power-failure.fixture.ts';
 import { CommitLog } from './commit-log.ts';
 import { logFolders } from './log-folders.ts';
@@ -71,7 +71,7 @@ test('after a log is reset to a later offset, no older segment survives on any d
   const folders = logFolders('/disk-a/commitlog,/disk-b/commitlog', '');
   await throughPowerFailures(
     async ({ disk }) => {
-      for (const folder of folders.all) makeFolder(disk, folder);
+      for (const folder of folders.all) makeFolderDurably(disk, folder);
       const log = new CommitLog(disk, folders, segmentSize);
       log.appendRaw(0, Buffer.alloc(3 * segmentSize, 1));
       log.write();

@@ -192,7 +192,7 @@ export class QueueTable {
    * Returns the directories that need a sync because they have new entries, along with their parents up to the root.
    */
   takeUnsyncedDirectories(): string[] {
-    const queues = this.#files.takeGrownDirectories();
+    const queues = this.#files.takeUnsyncedDirectories();
     if (queues.length === 0) return [];
     const topics = queues.map((directory) => dirname(directory));
     const types = topics.map((directory) => dirname(directory));

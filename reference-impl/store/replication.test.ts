@@ -4,14 +4,14 @@ import { basename, join } from 'node:path';
 import { test } from 'node:test';
 import { type Disk, systemDisk } from '../base/disk.ts';
 import { seededRandom, type Random } from '../base/random.ts';
-import { variants } from '../base/repeated.fixture.ts';
+import { testVariants } from '../base/repeated.fixture.ts';
 import { decodeRecord } from '../message/record.ts';
 import { openStore } from './open.ts';
 import { copyOf, freshStore, goldenStore, message, placed, storeOptions, temporaryFolder } from './store.fixture.ts';
 import type { MessageStore } from './types.ts';
 
 /** The step in bytes between the cut points that the tests try. */
-const cutStep = variants([8, 1]).at(-1)!;
+const cutStep = testVariants([8, 1]).at(-1)!;
 
 /** Copies the rest of the master's log to the slave, in random pieces of up to `bytesMax`. */
 function replicate(master: MessageStore, slave: MessageStore, bytesMax: number, random: Random): void {

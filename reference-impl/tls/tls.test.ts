@@ -4,7 +4,7 @@ import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { connect, type ConnectionOptions } from 'node:tls';
-import { HeldClock } from '../base/held-clock.fixture.ts';
+import { ManualClock } from '../base/held-clock.fixture.ts';
 import { javaProperties } from '../base/java-options.ts';
 import { silentLog } from '../base/log.ts';
 import type { Release } from '../base/release.ts';
@@ -104,12 +104,12 @@ test('settings with which no client could connect are rejected at startup', () =
 });
 
 test('a renewed certificate is used for new connections, and a corrupt one is ignored', () => {
-  const clock = new HeldClock(0);
+  const clock = new ManualClock(0);
   const files = { 'tls.server.keyPath': at('renewed.key'), 'tls.server.certPath': at('renewed.pem') };
   const copy = (name: string) => {
     copyFileSync(at(`${name}.key`), at('renewed.key'));
     copyFileSync(at(`${name}.pem`), at('renewed.pem'));
-    clock.pass(500);
+    clock.advance(500);
   };
   copy('server');
   const certificate = certificateFiles(tlsSettings({ ...own, ...files }), silentLog, clock);
@@ -118,7 +118,7 @@ test('a renewed certificate is used for new connections, and a corrupt one is ig
   copy('client');
   assert.equal(shown(), String(read('client.pem')));
   writeFileSync(at('renewed.pem'), 'damaged');
-  clock.pass(500);
+  clock.advance(500);
   assert.equal(shown(), String(read('client.pem')));
   copy('server');
   assert.equal(shown(), String(read('server.pem')));

@@ -7,7 +7,7 @@ import { test } from 'node:test';
 import { probe } from '../lab/machine/probe.ts';
 import { until } from '../base/waiting/until.ts';
 import { type Cluster, createClient, startCluster } from './index.ts';
-import { repeated } from '../../reference-impl/base/repeated.fixture.ts';
+import { onlyInFullRun } from '../../reference-impl/base/repeated.fixture.ts';
 
 const deadlineMs = 15_000;
 
@@ -78,7 +78,7 @@ test('a message survives a failover, its consumer group resumes at its offset, a
   await assert.rejects(cluster.master(), /has stopped/);
 });
 
-test('a master with the slow-disk fault responds slowly until mend() is called', repeated, async () => {
+test('a master with the slow-disk fault responds slowly until mend() is called', onlyInFullRun, async () => {
   await using cluster = await startCluster({ config: { broker: { flushDiskType: 'SYNC_FLUSH' } } });
   const slowestMs = async () => {
     let slowest = 0;
@@ -97,7 +97,7 @@ test('a master with the slow-disk fault responds slowly until mend() is called',
   await assert.rejects(cluster.hit('master', 'slow-disc'), /no fault "slow-disc"\. Did you mean slow-disk\?/);
 });
 
-test('survives() measures the outage of a failover, and start() restarts killed servers', repeated, async () => {
+test('survives() measures the outage of a failover, and start() restarts killed servers', onlyInFullRun, async () => {
   await using cluster = await startCluster({ config: { broker: { allAckInSyncStateSet: true } } });
   let killed = '';
   const lose = async () => (killed = await cluster.kill('master'));
@@ -117,7 +117,7 @@ test('survives() measures the outage of a failover, and start() restarts killed 
   assert.equal((await cluster.syncStateSet()).length, 2);
 });
 
-test('a cluster stops when the process that started it is killed', repeated, async () => {
+test('a cluster stops when the process that started it is killed', onlyInFullRun, async () => {
   const program = `
     const { startCluster } = await import(${JSON.stringify(path.join(import.meta.dirname, 'index.ts'))});
     const { servers } = await startCluster();

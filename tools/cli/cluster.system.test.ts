@@ -11,7 +11,7 @@ import { groupsOf, type ServerStatus } from '../lab/local-cluster/status.ts';
 import { until } from '../base/waiting/until.ts';
 import { projectRoot } from '../base/paths/project-root.ts';
 import { clusterDocument } from './cluster-document.ts';
-import { repeated } from '../../reference-impl/base/repeated.fixture.ts';
+import { onlyInFullRun } from '../../reference-impl/base/repeated.fixture.ts';
 
 interface Status {
   readonly servers: readonly ServerStatus[];
@@ -83,43 +83,47 @@ interface Document extends Status {
   readonly cluster: LocalCluster;
 }
 
-test('named clusters run concurrently, and their servers can be killed, frozen and restarted', repeated, async (t) => {
-  const { cluster, state } = await user(t);
-  const ups = await Promise.all(['one', 'one', 'two'].map((name) => cluster('up', '--json', '--name', name)));
-  const refused = ups.filter(({ exitCode }) => exitCode !== 0);
-  assert.deepEqual(
-    refused.map(({ exitCode }) => exitCode),
-    [3],
-  );
-  assert.match(refused[0]!.stderr, /named one is already running: .*down --name one/);
-  const [one, two] = ups.flatMap(({ exitCode, stdout }) => (exitCode === 0 ? [JSON.parse(stdout) as Document] : []));
-  assert.notEqual(one!.namesrvAddr, two!.namesrvAddr);
+test(
+  'named clusters run concurrently, and their servers can be killed, frozen and restarted',
+  onlyInFullRun,
+  async (t) => {
+    const { cluster, state } = await user(t);
+    const ups = await Promise.all(['one', 'one', 'two'].map((name) => cluster('up', '--json', '--name', name)));
+    const refused = ups.filter(({ exitCode }) => exitCode !== 0);
+    assert.deepEqual(
+      refused.map(({ exitCode }) => exitCode),
+      [3],
+    );
+    assert.match(refused[0]!.stderr, /named one is already running: .*down --name one/);
+    const [one, two] = ups.flatMap(({ exitCode, stdout }) => (exitCode === 0 ? [JSON.parse(stdout) as Document] : []));
+    assert.notEqual(one!.namesrvAddr, two!.namesrvAddr);
 
-  // Builds the output of `status --json` in-process, to avoid spawning a command for each poll.
-  const poll = () => clusterDocument('one', readLocalCluster('one'));
-  const statusOf = async (name: string) => (await poll()).servers.find((server) => server.name === name)!;
-  assert.equal((await cluster('kill', 'master', '--name', 'one')).stdout, 'broker-a-0: killed');
-  await until('the other is master', poll, ({ master }) => master === 'broker-a-1', { deadlineMs: 15_000 });
-  assert.equal((await cluster('start', 'broker-a-0', '--name', 'one')).exitCode, 0);
-  assert.equal((await statusOf('broker-a-0')).ready, true);
-  assert.equal((await cluster('freeze', 'broker-a-0', '--name', 'one')).exitCode, 0);
-  assert.deepEqual(
-    [await statusOf('broker-a-0')].map(({ alive, ready }) => [alive, ready]),
-    [[true, false]],
-  );
-  const wrong = await cluster('kill', 'broker-a-7', '--name', 'one');
-  assert.equal(wrong.exitCode, 3);
-  assert.match(wrong.stderr, /no server "broker-a-7".*Did you mean broker-a-0/);
+    // Builds the output of `status --json` in-process, to avoid spawning a command for each poll.
+    const poll = () => clusterDocument('one', readLocalCluster('one'));
+    const statusOf = async (name: string) => (await poll()).servers.find((server) => server.name === name)!;
+    assert.equal((await cluster('kill', 'master', '--name', 'one')).stdout, 'broker-a-0: killed');
+    await until('the other is master', poll, ({ master }) => master === 'broker-a-1', { deadlineMs: 15_000 });
+    assert.equal((await cluster('start', 'broker-a-0', '--name', 'one')).exitCode, 0);
+    assert.equal((await statusOf('broker-a-0')).ready, true);
+    assert.equal((await cluster('freeze', 'broker-a-0', '--name', 'one')).exitCode, 0);
+    assert.deepEqual(
+      [await statusOf('broker-a-0')].map(({ alive, ready }) => [alive, ready]),
+      [[true, false]],
+    );
+    const wrong = await cluster('kill', 'broker-a-7', '--name', 'one');
+    assert.equal(wrong.exitCode, 3);
+    assert.match(wrong.stderr, /no server "broker-a-7".*Did you mean broker-a-0/);
 
-  const { processes } = readLocalCluster('one')!;
-  writeFileSync(path.join(state, 'clusters', 'two', 'cluster.json'), '{"processes":');
-  assert.throws(() => readLocalCluster('two'), /cluster\.json is damaged: .*down --name two/);
-  assert.equal((await cluster('down', '--all')).exitCode, 0);
-  assert.deepEqual([...processes, ...two!.cluster.processes].filter(isAlive), []);
-  assert.deepEqual(readdirSync(path.join(state, 'clusters')), []);
-});
+    const { processes } = readLocalCluster('one')!;
+    writeFileSync(path.join(state, 'clusters', 'two', 'cluster.json'), '{"processes":');
+    assert.throws(() => readLocalCluster('two'), /cluster\.json is damaged: .*down --name two/);
+    assert.equal((await cluster('down', '--all')).exitCode, 0);
+    assert.deepEqual([...processes, ...two!.cluster.processes].filter(isAlive), []);
+    assert.deepEqual(readdirSync(path.join(state, 'clusters')), []);
+  },
+);
 
-test('a failed start keeps its logs', repeated, async (t) => {
+test('a failed start keeps its logs', onlyInFullRun, async (t) => {
   const { cluster, state } = await user(t);
   const topology = path.join(path.dirname(state), 'broken.yaml');
   const broker = '{ group: a, release: new, roles: elected, replicas: 1, config: { enableDLegerCommitLog: true } }';
@@ -130,7 +134,7 @@ test('a failed start keeps its logs', repeated, async (t) => {
   assert.match(readFileSync(path.join(state, 'failed-starts/x/a-0.log'), 'utf8'), /DLe/);
 });
 
-test('an interrupted start leaves no processes or state behind', repeated, async (t) => {
+test('an interrupted start leaves no processes or state behind', onlyInFullRun, async (t) => {
   const { cluster, state } = await user(t);
   const starting = cluster('up', 'production');
   const poll = () => readLocalCluster()?.processes ?? [];
@@ -144,7 +148,7 @@ test('an interrupted start leaves no processes or state behind', repeated, async
 
 test(
   'a cluster whose start was killed is reported as unhealthy, and the next start replaces it',
-  repeated,
+  onlyInFullRun,
   async (t) => {
     const { cluster } = await user(t);
     const starting = cluster('up', '--name', 'x');

@@ -8,7 +8,7 @@ import { holdRunFolder } from '../suite/conformance/finish.ts';
 import { temporaryFolder } from '../lab/machine/folders.ts';
 import { projectRoot } from '../base/paths/project-root.ts';
 import type { RunReport } from '../suite/report/types.ts';
-import { repeated } from '../../reference-impl/base/repeated.fixture.ts';
+import { onlyInFullRun } from '../../reference-impl/base/repeated.fixture.ts';
 
 /** Runs `conformance` against the reference server, with one scenario made of `steps`. */
 const conformance = (t: TestContext, name: string, ...steps: readonly string[]) =>
@@ -40,7 +40,7 @@ test('a misspelt step makes the run exit with 3 before any server starts', async
 
 test(
   'a step with an unmet precondition is reported as an error in the feature, not in the target',
-  repeated,
+  onlyInFullRun,
   async (t) => {
     const name = `test-mistake-${process.pid}`;
     const { exitCode, stdout } = await conformance(t, name, 'When the master is killed');
@@ -56,7 +56,7 @@ test(
 
 test(
   'an interrupted run reports the finished scenarios, and prints the command to run the rest',
-  repeated,
+  onlyInFullRun,
   async (t) => {
     const name = `test-rest-${process.pid}`;
     // Each of these scenarios finishes immediately, without starting a server.

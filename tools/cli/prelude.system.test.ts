@@ -8,7 +8,7 @@ import { execa } from 'execa';
 import { temporaryFolder } from '../lab/machine/folders.ts';
 import { projectRoot } from '../base/paths/project-root.ts';
 import { until } from '../base/waiting/until.ts';
-import { repeated } from '../../reference-impl/base/repeated.fixture.ts';
+import { onlyInFullRun } from '../../reference-impl/base/repeated.fixture.ts';
 
 const deadline = { deadlineMs: 30_000 };
 
@@ -97,7 +97,7 @@ test('a failed installation reports its cause', async (t) => {
 
 test(
   'when two commands start concurrently, one installs and the other reports that it is waiting',
-  repeated,
+  onlyInFullRun,
   async (t) => {
     const root = await project(t);
     const npm = await heldNpm(root);
@@ -120,7 +120,7 @@ test(
 );
 
 for (const signal of ['SIGTERM', 'SIGKILL'] as const)
-  test(`an installation killed by ${signal} does not block the next command`, repeated, async (t) => {
+  test(`an installation killed by ${signal} does not block the next command`, onlyInFullRun, async (t) => {
     const root = await project(t);
     const npm = await heldNpm(root);
     const first = start(root, npm.env);
@@ -144,7 +144,7 @@ for (const signal of ['SIGTERM', 'SIGKILL'] as const)
     assert.doesNotMatch(stderr, /waiting/);
   });
 
-test('packages with missing files in node_modules are reinstalled', repeated, async (t) => {
+test('packages with missing files in node_modules are reinstalled', onlyInFullRun, async (t) => {
   const root = await project(t);
   await start(root);
   const damages = ['words', 'words/package.json', 'words/index.js', 'node/bin/node', '.package-lock.json'];
@@ -157,7 +157,7 @@ test('packages with missing files in node_modules are reinstalled', repeated, as
   assert.equal((await start(root)).stderr, '');
 });
 
-test('help and dry runs install only what they need', repeated, async (t) => {
+test('help and dry runs install only what they need', onlyInFullRun, async (t) => {
   const root = await project(t);
   const lines = [
     'conformance --help',
@@ -181,17 +181,21 @@ test('help and dry runs install only what they need', repeated, async (t) => {
   assert.ok(existsSync(path.join(root, 'node_modules/node')));
 });
 
-test('an installation does not replace intact packages, which running commands may be using', repeated, async (t) => {
-  const root = await project(t);
-  const birth = (name: string) => statSync(path.join(root, 'node_modules', name)).birthtimeMs;
-  await start(root, {}, 'list');
-  const words = birth('words');
-  await start(root);
-  assert.equal(birth('words'), words);
-  const node = birth('node');
-  rmSync(path.join(root, 'node_modules/words/index.js'));
-  const { stderr } = await start(root, {}, 'list');
-  assert.match(stderr, /Installing what this command needs/);
-  assert.equal(birth('node'), node);
-  assert.equal(readlinkSync(path.join(root, 'node_modules/.bin/node')), '../node/bin/node');
-});
+test(
+  'an installation does not replace intact packages, which running commands may be using',
+  onlyInFullRun,
+  async (t) => {
+    const root = await project(t);
+    const birth = (name: string) => statSync(path.join(root, 'node_modules', name)).birthtimeMs;
+    await start(root, {}, 'list');
+    const words = birth('words');
+    await start(root);
+    assert.equal(birth('words'), words);
+    const node = birth('node');
+    rmSync(path.join(root, 'node_modules/words/index.js'));
+    const { stderr } = await start(root, {}, 'list');
+    assert.match(stderr, /Installing what this command needs/);
+    assert.equal(birth('node'), node);
+    assert.equal(readlinkSync(path.join(root, 'node_modules/.bin/node')), '../node/bin/node');
+  },
+);

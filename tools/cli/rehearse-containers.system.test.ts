@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { variants } from '../../reference-impl/base/repeated.fixture.ts';
+import { testVariants } from '../../reference-impl/base/repeated.fixture.ts';
 import { temporaryFolder } from '../lab/machine/folders.ts';
 import { composeFiles, kubernetesFiles, writeFiles } from '../operate/upgrade/testing/containers.fixture.ts';
 import { rehearse } from './rehearse.fixture.ts';
 
 const clusters = { 'a Compose file': composeFiles, 'Kubernetes manifests': kubernetesFiles };
 
-for (const [what, files] of variants(Object.entries(clusters)))
+for (const [what, files] of testVariants(Object.entries(clusters)))
   test(`a cluster defined by ${what} is upgraded without message loss`, async (t) => {
     await using folder = await temporaryFolder();
     writeFiles(folder.path, files);

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { temporaryFolder } from '../lab/machine/folders.ts';
 import { rehearse, stateOf, type UsersCluster, writeCluster } from './rehearse.fixture.ts';
-import { repeated } from '../../reference-impl/base/repeated.fixture.ts';
+import { onlyInFullRun } from '../../reference-impl/base/repeated.fixture.ts';
 
 const files = [
   ...[1, 2].map((n) => `production-4.9/namesrv-${n}.conf`),
@@ -78,7 +78,7 @@ test('a rehearsal stops before starting a lagging slave ahead of its master, and
   );
 });
 
-test('--show-the-loss starts a lagging slave first anyway, and counts the lost messages', repeated, async (t) => {
+test('--show-the-loss starts a lagging slave first anyway, and counts the lost messages', onlyInFullRun, async (t) => {
   await guarded(t, {
     plan: 'master-slave-slave-first',
     more: ['--show-the-loss'],
@@ -93,7 +93,7 @@ test('--show-the-loss starts a lagging slave first anyway, and counts the lost m
   });
 });
 
-test("a rehearsal stops before starting a learner as the group's first broker", repeated, async (t) => {
+test("a rehearsal stops before starting a learner as the group's first broker", onlyInFullRun, async (t) => {
   await guarded(t, {
     plan: 'master-slave-aligned',
     more: ['--set', 'asyncLearner=true'],
@@ -113,7 +113,7 @@ test('a rehearsal starts nothing if a non-DLedger broker has a DLedger store', a
 
 test(
   'a cluster that fails to start is reported with the tail of its log, and without a stack trace',
-  repeated,
+  onlyInFullRun,
   async (t) => {
     await using folder = await temporaryFolder();
     const cluster: UsersCluster = { plan: 'rolling-restart', files: elected, stores: {} };
@@ -138,7 +138,7 @@ test("--dry-run --json prints the plan's steps", async (t) => {
   assert.ok(steps.every(({ action, hand }) => action !== '' && hand.length > 0));
 });
 
-test('a dry run also checks the stores', repeated, async (t) => {
+test('a dry run also checks the stores', onlyInFullRun, async (t) => {
   await guarded(t, {
     plan: 'master-slave-aligned',
     stores: { ...pair, 'broker-a-0.conf': 'old-4.9.7-dledger' },

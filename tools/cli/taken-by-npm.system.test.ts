@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { execa } from 'execa';
 import { temporaryFolder } from '../lab/machine/folders.ts';
 import { projectRoot } from '../base/paths/project-root.ts';
-import { repeated, variants } from '../../reference-impl/base/repeated.fixture.ts';
+import { onlyInFullRun, testVariants } from '../../reference-impl/base/repeated.fixture.ts';
 
 /** Runs `npm run <line>`, with `npmrc` as the contents of the user's .npmrc. */
 async function npmRun(line: string, npmrc = ''): Promise<{ exitCode?: number; stdout: string; stderr: string }> {
@@ -34,7 +34,7 @@ const refused: readonly (readonly [line: string, right: string])[] = [
   ['mqbroker -c none.conf', 'mqbroker -- …'],
 ];
 
-for (const [line, right] of variants(refused))
+for (const [line, right] of testVariants(refused))
   test(`"npm run ${line}" starts nothing and prints the corrected command`, async () => {
     const { exitCode, stdout, stderr } = await npmRun(line);
     assert.deepEqual([exitCode, stdout], [3, ''], stderr);
@@ -42,7 +42,7 @@ for (const [line, right] of variants(refused))
     assert.ok(stderr.endsWith(`: npm run ${right}`), stderr);
   });
 
-test('options that npm shares with Switchlab, such as --dry-run, work without --', repeated, async () => {
+test('options that npm shares with Switchlab, such as --dry-run, work without --', onlyInFullRun, async () => {
   const steps = await npmRun('rehearse configs/samples/production-4.9 --dry-run');
   assert.equal(steps.exitCode, 0, steps.stderr);
   assert.match(steps.stdout, /^\[1\/\d+\] On mq-ns-1\.example\.com, stop the NameServer/m);
@@ -54,14 +54,14 @@ test('options that npm shares with Switchlab, such as --dry-run, work without --
   assert.deepEqual([drill.exitCode, drill.stderr], [3, "error: unknown option '--dry-run'"]);
 });
 
-test('settings in .npmrc are not mistaken for command-line options', repeated, async () => {
+test('settings in .npmrc are not mistaken for command-line options', onlyInFullRun, async () => {
   const npmrc = 'host=example.com\nhosts-by-folder = true\nstrict\njson=true\noffline=true\n';
   const { exitCode, stdout, stderr } = await npmRun('doctor configs/samples/production', npmrc);
   assert.deepEqual([exitCode, stderr], [0, '']);
   assert.doesNotMatch(stdout, /^\{/);
 });
 
-test('an option after -- overrides an npm_config environment variable', repeated, async () => {
+test('an option after -- overrides an npm_config environment variable', onlyInFullRun, async () => {
   const env = { npm_config_from: '18.0.0', INIT_CWD: projectRoot };
   const args = ['run', '-s', 'releases', '--', 'configs/samples/production', '--from', '5.3.3'];
   const { exitCode, stderr } = await execa('npm', args, { cwd: projectRoot, env, reject: false });

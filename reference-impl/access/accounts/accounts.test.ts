@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { chmodSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
-import { HeldClock } from '../../base/held-clock.fixture.ts';
+import { ManualClock } from '../../base/held-clock.fixture.ts';
 import type { Log } from '../../base/log.ts';
 import { silentLog } from '../../base/log.ts';
 import type { Release } from '../../base/release.ts';
@@ -30,7 +30,7 @@ interface Asking {
 /** Opens access control on the given files. `ask` returns its response, or null if the request passes through. */
 function control(files: Readonly<Record<string, string>>, release: Release = 'new', log: Log = silentLog) {
   const home = temporaryHome(files);
-  const clock = new HeldClock(1_700_000_000_000);
+  const clock = new ManualClock(1_700_000_000_000);
   const config = brokerConfig(release, { rocketmqHome: home.path, brokerIP1: '127.0.0.1', brokerClusterName: 'C' });
   const parts = { release, log, clock, brokerAddress: '127.0.0.1:10911', config: () => config };
   const opened = openedOr(
@@ -122,7 +122,7 @@ test('changed ACL files take effect within 5 s, and an invalid file only once it
   assert.equal(ask(), 'No default permission for topic:orders');
   const change = (text: string) => {
     broker.write(team, text);
-    broker.clock.pass(5000);
+    broker.clock.advance(5000);
     return ask();
   };
   assert.equal(change(`accounts:\n${workerText('  defaultTopicPerm: PUB\n')}`), 'served');
@@ -141,11 +141,11 @@ test('addresses removed from the allow list lose their access', () => {
   const unsigned = 'No accessKey is configured';
   assert.equal(ask(), unsigned);
   broker.write(plain, 'globalWhiteRemoteAddresses: [10.0.0.1, "::1"]\n');
-  broker.clock.pass(5000);
+  broker.clock.advance(5000);
   assert.deepEqual([ask(), ask({ from: '::ffff:10.0.0.1:5' }), ask({ from: '::1:5' })], ['served', 'served', 'served']);
   assert.deepEqual([ask({ from: '10.0.0.2:5' }), ask({ isForwarded: true })], [unsigned, unsigned]);
   broker.write(plain, 'globalWhiteRemoteAddresses: []\n');
-  broker.clock.pass(5000);
+  broker.clock.advance(5000);
   assert.equal(ask(), unsigned);
 });
 
@@ -177,7 +177,7 @@ test("an admin's account update takes effect at once, is saved, and changes only
     const other = { accessKey: '0123456', secretKey: '0123456701' };
     assert.equal(asks(50, { ...other, defaultTopicPerm: 'PUB' })?.code, 0);
     assert.equal(send(other), 'served');
-    broker.clock.pass(5000);
+    broker.clock.advance(5000);
     assert.equal(send(other), 'served');
     assert.match(broker.text(plain), /# who runs it[^]*'0123456701'/);
     assert.equal(asks(51, { accessKey: other.accessKey })?.code, 0);

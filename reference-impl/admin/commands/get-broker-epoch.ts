@@ -1,7 +1,7 @@
 import type { BrokerEpochs } from '../../client/broker-calls.ts';
 import { clusterAddresses, clusterBrokers } from '../cluster.ts';
 import { type AdminCommand, type AdminContext, requiredValue, optionalValue } from '../command.ts';
-import { hashOrder } from '../../base/java-order.ts';
+import { javaHashOrder } from '../../base/java-order.ts';
 import { option } from '../options.ts';
 
 /** Sends request 1007 to every broker of a group or cluster. */
@@ -29,7 +29,7 @@ export const getBrokerEpoch: AdminCommand = {
 
 async function setAddresses(context: AdminContext, brokerName: string): Promise<string[]> {
   const brokers = await clusterBrokers(context, null);
-  return hashOrder(brokers.filter((broker) => broker.brokerName === brokerName).map(({ address }) => address));
+  return javaHashOrder(brokers.filter((broker) => broker.brokerName === brokerName).map(({ address }) => address));
 }
 
 /** The current epoch has no end yet, so it is shown as ending at the log's max offset. */

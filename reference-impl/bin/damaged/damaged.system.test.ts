@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { repeated } from '../../base/repeated.fixture.ts';
+import { onlyInFullRun } from '../../base/repeated.fixture.ts';
 import { sendDamaged } from './run.fixture.ts';
 import type { Role } from './server.fixture.ts';
 
@@ -16,4 +16,4 @@ async function survive(damaged: readonly Role[], count: number, seed: number): P
 test('malformed requests neither crash a server nor affect other clients', () => survive(roles, 400, 1));
 
 for (const role of roles)
-  test(`${role} survives 100,000 malformed requests`, repeated, () => survive([role], 100_000, 2));
+  test(`${role} survives 100,000 malformed requests`, onlyInFullRun, () => survive([role], 100_000, 2));

@@ -4,7 +4,7 @@ import { createServer } from 'node:net';
 import { join } from 'node:path';
 import type { AddressBook } from '../../base/address.ts';
 import { createLog } from '../../base/log.ts';
-import type { Running } from '../../base/running.ts';
+import type { RunningServer } from '../../base/running.ts';
 import { labSettings } from '../../broker/lab.ts';
 import { startBroker } from '../../broker/start.ts';
 import { brokerConfig } from '../../config/broker.ts';
@@ -64,7 +64,7 @@ const start = {
 };
 
 const addresses: Record<string, string> = {};
-const all: Running[] = [];
+const all: RunningServer[] = [];
 for (const role of roles) {
   const running = await start[role]();
   all.push(running);

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { temporaryHome } from '../../access/accounts/home.fixture.ts';
-import { HeldClock } from '../../base/held-clock.fixture.ts';
+import { ManualClock } from '../../base/held-clock.fixture.ts';
 import { silentLog } from '../../base/log.ts';
-import { variants } from '../../base/repeated.fixture.ts';
+import { testVariants } from '../../base/repeated.fixture.ts';
 import { brokerLab } from '../lab.ts';
 import { type Recorded, recordedAccess, replayer } from './recorded.fixture.ts';
 
@@ -26,12 +26,12 @@ const releases = [
   ['new', '5.3.2'],
 ] as const;
 
-for (const [release, version] of variants(releases)) {
+for (const [release, version] of testVariants(releases)) {
   test(`${release}: ACL 1.0 accounts are enforced and updated as in Apache RocketMQ ${version}`, async (t) => {
     using home = temporaryHome(files);
-    const clock = new HeldClock(Date.now());
+    const clock = new ManualClock(Date.now());
     // Advance the clock so that suspended pulls time out.
-    const ticking = setInterval(() => clock.pass(1000), 5);
+    const ticking = setInterval(() => clock.advance(1000), 5);
     t.after(() => clearInterval(ticking));
     const config = { aclEnable: true, rocketmqHome: home.path, brokerClusterName: 'LabCluster' };
     await using broker = await brokerLab(release, config, undefined, silentLog, clock);
@@ -42,7 +42,7 @@ for (const [release, version] of variants(releases)) {
       const { name, edit, answer } = recorded;
       if (edit !== undefined) {
         home.write(edit.file, edit.content);
-        clock.pass(5000);
+        clock.advance(5000);
       }
       assert.deepEqual(withoutSecret(await play(recorded)), withoutSecret(answer), name);
     }

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { variants } from '../../base/repeated.fixture.ts';
+import { testVariants } from '../../base/repeated.fixture.ts';
 import { namesrvLab } from '../../namesrv/lab.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import { brokerLab, until } from '../lab.ts';
 
-for (const compatibleWithOldNameSrv of variants([true, false])) {
+for (const compatibleWithOldNameSrv of testVariants([true, false])) {
   test(`consumers continue on the acting slave, and the returning master takes over their offsets${compatibleWithOldNameSrv ? '' : ' (901)'}`, async () => {
     await using namesrv = await namesrvLab('new', { supportActingMaster: true });
     const settings = {

@@ -1,5 +1,5 @@
-import { listedAddresses } from '../../base/address.ts';
-import { type Clock, everySetting, type Timer } from '../../base/clock.ts';
+import { splitAddressesUntrimmed } from '../../base/address.ts';
+import { type Clock, everyConfiguredPeriod, type Timer } from '../../base/clock.ts';
 import type { Release } from '../../base/release.ts';
 import type { BrokerConfig } from '../../config/broker.ts';
 import { ResponseCode } from '../../remoting/codes.ts';
@@ -45,7 +45,7 @@ export class ActingMaster {
   start(): void {
     const { clock, config } = this.#options;
     if (!this.isPossible) return;
-    this.#timer = everySetting(
+    this.#timer = everyConfiguredPeriod(
       clock,
       () => config().syncBrokerMemberGroupPeriod,
       () => void this.#look(),
@@ -65,7 +65,7 @@ export class ActingMaster {
 
   /** The group's addresses by broker id, from the first NameServer that responds. Null if none does. */
   async members(): Promise<ReadonlyMap<number, string> | null> {
-    for (const address of listedAddresses(this.#options.config().namesrvAddr)) {
+    for (const address of splitAddressesUntrimmed(this.#options.config().namesrvAddr)) {
       const members = await this.#membersAt(address).catch(() => null);
       if (members !== null) return members;
     }

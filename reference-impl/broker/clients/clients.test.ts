@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { connect } from 'node:net';
 import { test } from 'node:test';
 import { parseFastjson } from '../../base/fastjson.ts';
-import { HeldClock } from '../../base/held-clock.fixture.ts';
+import { ManualClock } from '../../base/held-clock.fixture.ts';
 import type { TopicConfig } from '../../remoting/bodies/topic-config.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import type { Connection } from '../../remoting/types.ts';
@@ -191,7 +191,7 @@ const settings = {
 };
 
 test('new: with realTimeNotifyConsumerChange=false, consumers get one batched notification every 15 s', () => {
-  const clock = new HeldClock(0);
+  const clock = new ManualClock(0);
   const config = { ...settings, realTimeNotifyConsumerChange: false };
   const clients = new Clients(
     'new',
@@ -213,9 +213,9 @@ test('new: with realTimeNotifyConsumerChange=false, consumers get one batched no
   online('a');
   online('b');
   assert.deepEqual(told, []);
-  clock.pass(15_000);
+  clock.advance(15_000);
   assert.deepEqual(told.splice(0), ['a', 'b']);
-  clock.pass(15_000);
+  clock.advance(15_000);
   assert.deepEqual(told, []);
   config.realTimeNotifyConsumerChange = true;
   online('c');
@@ -224,7 +224,7 @@ test('new: with realTimeNotifyConsumerChange=false, consumers get one batched no
 });
 
 test('a silent client expires after the current value of channelExpiredTimeout', () => {
-  const clock = new HeldClock(0);
+  const clock = new ManualClock(0);
   const config = { ...settings };
   const clients = new Clients(
     'new',
@@ -239,12 +239,12 @@ test('a silent client expires after the current value of channelExpiredTimeout',
   };
   clients.start();
   online('first');
-  clock.pass(60_000);
+  clock.advance(60_000);
   online('second');
-  clock.pass(10_000);
+  clock.advance(10_000);
   assert.deepEqual(closed, []);
   config.channelExpiredTimeout = 30_000;
-  clock.pass(10_000);
+  clock.advance(10_000);
   assert.deepEqual(closed, ['first']);
   clients.stop();
 });

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { HeldClock } from '../../base/held-clock.fixture.ts';
+import { ManualClock } from '../../base/held-clock.fixture.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import { brokerLab } from '../lab.ts';
 
 for (const release of ['old', 'new'] as const) {
   test(`${release}: disableConsumeIfConsumerReadSlowly disables a group that lags too far behind`, async () => {
-    const clock = new HeldClock(Date.now());
+    const clock = new ManualClock(Date.now());
     await using lab = await brokerLab(release, {}, undefined, undefined, clock);
     for (let i = 0; i < 10; i++) await lab.send('T', '', { body: 'x'.repeat(100) });
     const pull = async (consumerGroup: string, offset: number) => {
@@ -19,11 +19,11 @@ for (const release of ['old', 'new'] as const) {
     ] as const) {
       assert.equal(await pull(group, offset), 0);
     }
-    clock.pass(180_000);
+    clock.advance(180_000);
     assert.deepEqual([await pull('Slow', 2), await pull('Fast', 8)], [0, 0]);
     const settings = 'disableConsumeIfConsumerReadSlowly=true\nconsumerFallbehindThreshold=1000';
     assert.equal((await lab.ask(RequestCode.UPDATE_BROKER_CONFIG, null, settings)).remark, null);
-    clock.pass(180_000);
+    clock.advance(180_000);
     assert.deepEqual([await pull('Slow', 2), await pull('Fast', 8)], [16, 0]);
   });
 }

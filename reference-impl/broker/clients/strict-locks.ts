@@ -1,4 +1,4 @@
-import { listedAddresses } from '../../base/address.ts';
+import { splitAddressesUntrimmed } from '../../base/address.ts';
 import { errorText } from '../../base/errors.ts';
 import type { Log } from '../../base/log.ts';
 import type { BrokerConfig } from '../../config/broker.ts';
@@ -75,7 +75,7 @@ export class StrictLocks {
     const { config, brokerAddress, remotingClient } = this.#options;
     const { brokerClusterName: clusterName, brokerName, namesrvAddr } = config();
     const extFields = encodeHeader(getBrokerMemberGroup.request, { clusterName, brokerName });
-    const asked = listedAddresses(namesrvAddr).map(async (address) => {
+    const asked = splitAddressesUntrimmed(namesrvAddr).map(async (address) => {
       const answer = await remotingClient.invoke(
         address,
         { code: getBrokerMemberGroup.code, extFields },

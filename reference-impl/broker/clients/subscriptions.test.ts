@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { parseFastjson } from '../../base/fastjson.ts';
-import { HeldClock } from '../../base/held-clock.fixture.ts';
+import { ManualClock } from '../../base/held-clock.fixture.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import { brokerLab, pullFields } from '../lab.ts';
 import { consumer, heartbeat } from './consumer.fixture.ts';
@@ -94,7 +94,7 @@ test('new: V2 heartbeats may omit subscriptions while the broker knows them', as
 });
 
 test('new: a topic that a group pulls without a heartbeat counts as subscribed for subscriptionExpiredTimeout', async () => {
-  const clock = new HeldClock(Date.now());
+  const clock = new ManualClock(Date.now());
   await using lab = await brokerLab('new', {}, undefined, undefined, clock);
   for (const topic of ['T', 'Other']) await lab.send(topic);
   const member = consumer(lab, 'new');
@@ -109,9 +109,9 @@ test('new: a topic that a group pulls without a heartbeat counts as subscribed f
   assert.equal((await lab.pull('T', 0, 0, { consumerGroup: 'G' })).code, 0);
   assert.equal(await told(), 4);
   await lab.ask(RequestCode.UPDATE_BROKER_CONFIG, null, 'subscriptionExpiredTimeout=50000');
-  clock.pass(40_000);
+  clock.advance(40_000);
   assert.equal(await told(), 4);
-  clock.pass(20_000);
+  clock.advance(20_000);
   assert.equal(await told(), 0);
   await member.client.close();
 });

@@ -18,7 +18,7 @@ import { TopicTable } from '../topics/topic-table.ts';
 import { ConfigFile } from '../../base/config-file.ts';
 import { type FileValue, writePretty } from './pretty.ts';
 import { ConfigFolder } from './config-folder.ts';
-import { HeldDisk } from '../../base/held-disk.fixture.ts';
+import { StallableDisk } from '../../base/held-disk.fixture.ts';
 import { until } from '../lab.ts';
 
 function inFolder(use: (root: string) => void): void {
@@ -148,7 +148,7 @@ test('a backup is never replaced by a corrupt or not yet durable file', async (t
   const bak = `${path}.bak`;
   writeFileSync(path, '');
   writeFileSync(bak, '{"a":1}');
-  const held = new HeldDisk();
+  const held = new StallableDisk();
   const file = new ConfigFile(path, silentLog, held.disk);
   assert.deepEqual(file.load(), { a: 1 });
   held.held = true;

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { samplesOf } from '../../metrics/samples.fixture.ts';
-import { HeldClock } from '../../base/held-clock.fixture.ts';
+import { ManualClock } from '../../base/held-clock.fixture.ts';
 import { silentLog } from '../../base/log.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import { brokerLab, until } from '../lab.ts';
@@ -66,7 +66,7 @@ test('no metrics endpoint is opened by default, or in release 4.9 with any setti
 });
 
 test('metrics count revived POP messages, timer messages by due time, and unknown request codes', async () => {
-  const clock = new HeldClock(Date.now());
+  const clock = new ManualClock(Date.now());
   await using lab = await brokerLab('new', exported, undefined, silentLog, clock);
   await lab.send('T');
   await lab.send('T', 'TIMER_DELAY_SEC\u0001200\u0002');
@@ -81,7 +81,7 @@ test('metrics count revived POP messages, timer messages by due time, and unknow
   const pop = () => lab.ask(RequestCode.POP_MESSAGE, { ...terms, pollTime: '0', bornTime: '0' });
   assert.equal((await pop()).code, 0);
   const again = async () => {
-    clock.pass(1000);
+    clock.advance(1000);
     return (await pop()).code === 0;
   };
   await until(again, () => 'the message does not come back', 20_000);

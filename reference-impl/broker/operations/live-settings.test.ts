@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
-import { repeated } from '../../base/repeated.fixture.ts';
+import { onlyInFullRun } from '../../base/repeated.fixture.ts';
 import { listed } from '../../config/key-use.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import { decodeWhole, readGolden } from '../../remoting/golden.ts';
@@ -49,7 +49,7 @@ async function linesNow(lab: BrokerLab, keys: readonly string[]): Promise<string
 
 for (const { at = 'new', given = '', set, look, before, now } of rows) {
   // The retention cases are the slowest, so they run only in the full test run.
-  const options = at === 'small' ? repeated : {};
+  const options = at === 'small' ? onlyInFullRun : {};
   test(`${at}: ${set.replaceAll('\n', ', ')} takes effect without a restart`, options, async () => {
     const lab = await sharedLab(at);
     const earlier = await linesNow(lab, [...keysOf(given), ...keysOf(set)]);

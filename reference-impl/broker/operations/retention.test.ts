@@ -4,7 +4,7 @@ import { freePort } from '../../base/free-port.fixture.ts';
 import { directDial } from '../../base/address.ts';
 import { type Clock, systemClock } from '../../base/clock.ts';
 import { systemDisk } from '../../base/disk.ts';
-import { HeldClock } from '../../base/held-clock.fixture.ts';
+import { ManualClock } from '../../base/held-clock.fixture.ts';
 import { silentLog } from '../../base/log.ts';
 import { type BrokerConfig, brokerConfig } from '../../config/broker.ts';
 import { RequestCode } from '../../remoting/codes.ts';
@@ -19,7 +19,7 @@ const sizes = { mappedFileSizeCommitLog: 65_536, mappedFileSizeConsumeQueue: 200
 
 for (const release of ['old', 'new'] as const) {
   test(`${release}: deleteExpiredCommitLog deletes old messages, and pulls below the minimum are redirected`, async () => {
-    const clock = new HeldClock(Date.now());
+    const clock = new ManualClock(Date.now());
     const config = { ...sizes, fileReservedTime: 0 };
     await using lab = await brokerLab(release, config, undefined, silentLog, clock);
     await lab.send('U');
@@ -28,8 +28,8 @@ for (const release of ['old', 'new'] as const) {
     const queue = { topic: 'T', queueId: '0' };
     const offsetOf = { consumerGroup: 'G', ...queue };
     const pass = () => {
-      clock.pass(60_000);
-      for (let step = 0; step < 50; step++) clock.pass(100);
+      clock.advance(60_000);
+      for (let step = 0; step < 50; step++) clock.advance(100);
     };
     pass();
     assert.equal((await lab.ask(RequestCode.GET_MIN_OFFSET, queue)).extFields?.offset, '0');
@@ -65,28 +65,28 @@ for (const release of ['old', 'new'] as const) {
   test(`${release}: a full disk refuses sends and holds back delayed messages until space is freed`, async (t) => {
     let usedPercent = 20;
     t.mock.method(systemDisk, 'usedPercent', () => usedPercent);
-    const clock = new HeldClock(Date.now());
+    const clock = new ManualClock(Date.now());
     await using lab = await brokerLab(release, sizes, undefined, silentLog, clock);
     await lab.send('T', 'DELAY\u00016\u0002');
     usedPercent = 91;
-    clock.pass(60_000);
+    clock.advance(60_000);
     const refused = await lab.send('T');
     assert.equal(refused.code, 14);
     assert.match(refused.remark!, /the broker's disk is full \[CL:  0\.91 CQ:  0\.91 INDEX:  0\.91\], messages are/);
     // Let the two-minute delay expire.
-    clock.pass(61_000);
-    for (let step = 0; step < 20; step++) clock.pass(100);
+    clock.advance(61_000);
+    for (let step = 0; step < 20; step++) clock.advance(100);
     assert.equal((await lab.pull('T', 0, 0)).code, 19);
     usedPercent = 85;
-    clock.pass(10_000);
-    for (let step = 0; step < 20; step++) clock.pass(100);
+    clock.advance(10_000);
+    for (let step = 0; step < 20; step++) clock.advance(100);
     assert.equal((await lab.pull('T', 0, 0)).code, 0);
     assert.equal((await lab.send('T')).extFields?.queueOffset, '1');
   });
 }
 
 test('a DLedger broker also deletes expired messages, but an hour later', async () => {
-  const clock = new HeldClock(Date.now());
+  const clock = new ManualClock(Date.now());
   const member = { enableDLegerCommitLog: true, dLegerGroup: 'broker-a', dLegerSelfId: 'n0' };
   const config = { ...sizes, ...member, dLegerPeers: `n0-127.0.0.1:${await freePort()}`, fileReservedTime: 0 };
   await using lab = await brokerLab('new', config, undefined, silentLog, clock);
@@ -101,12 +101,12 @@ test('a DLedger broker also deletes expired messages, but an hour later', async 
     Number((await lab.ask(RequestCode.GET_MIN_OFFSET, { topic: 'T', queueId: '0' })).extFields?.offset);
   const pass = async () => {
     assert.equal((await lab.ask(RequestCode.DELETE_EXPIRED_COMMITLOG)).code, 0);
-    clock.pass(60_000);
-    for (let step = 0; step < 50; step++) clock.pass(100);
+    clock.advance(60_000);
+    for (let step = 0; step < 50; step++) clock.advance(100);
   };
   await pass();
   assert.equal(await minOffset(), 0);
-  clock.pass(3_600_000);
+  clock.advance(3_600_000);
   await until(
     async () => {
       await pass();
@@ -150,7 +150,7 @@ test('cleanUnusedTopic deletes the queues of unknown topics, and cleanExpiredCQ 
 });
 
 test('segments that a connected slave still needs are kept until the disk is nearly full', async (t) => {
-  const clock = new HeldClock(Date.now());
+  const clock = new ManualClock(Date.now());
   let usedPercent = 20;
   t.mock.method(systemDisk, 'usedPercent', () => usedPercent);
   const deleteWhen = Array.from({ length: 24 }, (_, hour) => hour).join(';');
@@ -171,8 +171,8 @@ test('segments that a connected slave still needs are kept until the disk is nea
   service.start();
   t.after(() => service.stop());
   const pass = () => {
-    clock.pass(60_000);
-    for (let step = 0; step < 50; step++) clock.pass(100);
+    clock.advance(60_000);
+    for (let step = 0; step < 50; step++) clock.advance(100);
   };
   pass();
   await until(

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { HeldClock } from '../../base/held-clock.fixture.ts';
+import { ManualClock } from '../../base/held-clock.fixture.ts';
 import { ConfirmedReplies } from './confirmed-replies.ts';
 
 test('a response waits for replication, and becomes the fallback response on timeout or close', () => {
-  const clock = new HeldClock(1000);
+  const clock = new ManualClock(1000);
   let safeOffset = 10;
   const replies = new ConfirmedReplies(() => safeOffset, clock);
   const given: number[] = [];
@@ -14,10 +14,10 @@ test('a response waits for replication, and becomes the fallback response on tim
   wait(20);
   replies.release();
   assert.deepEqual([given, replies.isLate], [[0], false]);
-  clock.pass(1000);
+  clock.advance(1000);
   assert.ok(replies.isLate);
   wait(30);
-  clock.pass(2000);
+  clock.advance(2000);
   replies.release();
   assert.deepEqual(given, [0, 20]);
   safeOffset = 30;

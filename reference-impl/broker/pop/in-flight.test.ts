@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { HeldClock } from '../../base/held-clock.fixture.ts';
+import { ManualClock } from '../../base/held-clock.fixture.ts';
 import { decodeRecords } from '../../message/record.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import { brokerLab } from '../lab.ts';
 
 test('with enablePopMessageThreshold, a queue delivers nothing while the group has too many messages in flight', async () => {
-  const clock = new HeldClock(Date.now());
+  const clock = new ManualClock(Date.now());
   await using lab = await brokerLab('new', {}, undefined, undefined, clock);
   for (const body of ['m0', 'm1', 'm2', 'm3', 'm4', 'm5', 'm6']) await lab.send('T', '', { body });
   const pop = async (maxMsgNums: number, more = {}) => {
@@ -34,7 +34,7 @@ test('with enablePopMessageThreshold, a queue delivers nothing while the group h
   const late = pop(1, { pollTime: '15000' });
   // Once this POP returns, the earlier one on the same connection is suspended.
   await pop(1);
-  for (let i = 0; i < 101; i++) clock.pass(100);
+  for (let i = 0; i < 101; i++) clock.advance(100);
   assert.deepEqual(await late, ['m4']);
   await lab.ask(RequestCode.UPDATE_BROKER_CONFIG, null, 'enablePopMessageThreshold=false');
   assert.deepEqual([await pop(1), await pop(1)], [['m5'], ['m6']]);

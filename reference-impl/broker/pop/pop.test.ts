@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { cpSync } from 'node:fs';
 import { type TestContext, test } from 'node:test';
-import { HeldClock } from '../../base/held-clock.fixture.ts';
-import { repeated } from '../../base/repeated.fixture.ts';
+import { ManualClock } from '../../base/held-clock.fixture.ts';
+import { onlyInFullRun } from '../../base/repeated.fixture.ts';
 import { decodeProperties } from '../../message/properties.ts';
 import { decodeRecords } from '../../message/record.ts';
 import { decodeWhole, type GoldenEntry, readGolden } from '../../remoting/golden.ts';
@@ -67,14 +67,14 @@ test('recorded POP requests get the same responses as from 5.3.3', async () => {
   assert.deepEqual(failed, []);
 });
 
-test('a new group that asks for the latest offset reads a recent queue from the start', repeated, async () => {
+test('a new group that asks for the latest offset reads a recent queue from the start', onlyInFullRun, async () => {
   await using replay = await Replay.start(1797786249000);
   await replay.createTopic('Pop86244', 2);
   await sendAll(replay, 'Pop86244', 'm', 6, 2);
   await replay.ask(readGolden('pop/exchanges-5.3.3.json').at(-1)!);
 });
 
-test('an Apache push consumer in POP mode gets the same responses as from 5.3.3', repeated, async () => {
+test('an Apache push consumer in POP mode gets the same responses as from 5.3.3', onlyInFullRun, async () => {
   const entries = popEntries('pop/client-exchanges-5.3.3.json');
   await using replay = await Replay.start(1797785100000);
   await replay.createTopic('PopT', 2);
@@ -89,7 +89,7 @@ test('an Apache push consumer in POP mode gets the same responses as from 5.3.3'
   }
 });
 
-test('the POP consumer in client/exchanges-5.3.3.json gets its recorded responses', repeated, async () => {
+test('the POP consumer in client/exchanges-5.3.3.json gets its recorded responses', onlyInFullRun, async () => {
   const entries = popEntries('client/exchanges-5.3.3.json');
   await using replay = await Replay.start(1795465460000, 'DefaultCluster');
   await replay.createTopic('TopicPop', 2);
@@ -100,7 +100,7 @@ test('the POP consumer in client/exchanges-5.3.3.json gets its recorded response
   }
 });
 
-test("the Proxy's POP requests get the same responses as from 5.3.3", repeated, async () => {
+test("the Proxy's POP requests get the same responses as from 5.3.3", onlyInFullRun, async () => {
   const entries = popEntries('pop/proxy-exchanges-5.3.3.json').filter(
     ({ description }) => !description.includes('dlq'),
   );
@@ -137,24 +137,24 @@ async function pop(lab: BrokerLab, more: ExtFields = {}): Promise<string[]> {
 }
 
 /** Starts a broker on a copy of a running broker's files, which simulates a kill with unsaved tables. */
-function killed(t: TestContext, lab: BrokerLab, clock: HeldClock): Promise<BrokerLab> {
+function killed(t: TestContext, lab: BrokerLab, clock: ManualClock): Promise<BrokerLab> {
   const root = temporaryFolder(t);
   cpSync(lab.storePathRootDir, root, { recursive: true });
   return brokerLab('new', {}, root, undefined, clock);
 }
 
 /** POPs repeatedly for ten seconds, and returns all bodies sorted. */
-async function popAll(lab: BrokerLab, clock: HeldClock): Promise<string[]> {
+async function popAll(lab: BrokerLab, clock: ManualClock): Promise<string[]> {
   const all: string[] = [];
   for (let i = 0; i < 20; i++) {
-    clock.pass(500);
+    clock.advance(500);
     all.push(...(await pop(lab, { invisibleTime: '60000' })));
   }
   return all.toSorted();
 }
 
 test('after a kill, popped messages stay invisible, and unacknowledged ones are redelivered once', async (t) => {
-  const clock = new HeldClock(Date.now());
+  const clock = new ManualClock(Date.now());
   await using lab = await brokerLab('new', {}, undefined, undefined, clock);
   for (const body of ['m0', 'm1', 'm2']) await lab.send('T', '', { body });
   assert.deepEqual(await pop(lab), ['m0', 'm1', 'm2']);
@@ -168,12 +168,12 @@ test('after a kill, popped messages stay invisible, and unacknowledged ones are 
   await using second = await killed(t, lab, clock);
   await until(
     async () => {
-      clock.pass(100);
+      clock.advance(100);
       return (await pop(second, { invisibleTime: '60000' })).join() === 'm3';
     },
     () => 'm3 did not come alone',
   );
-  clock.pass(12_000);
+  clock.advance(12_000);
   const back = await popAll(second, clock);
   assert.deepEqual(back, ['m0', 'm2']);
   await using third = await killed(t, second, clock);
@@ -181,25 +181,25 @@ test('after a kill, popped messages stay invisible, and unacknowledged ones are 
 });
 
 test('a rolled timer message does not block POP redelivery', async () => {
-  const clock = new HeldClock(Date.now());
+  const clock = new ManualClock(Date.now());
   await using lab = await brokerLab('new', { timerRollWindowSlot: 12 }, undefined, undefined, clock);
   await lab.send('Later', `TIMER_DELIVER_MS\u0001${clock.nowMs() + 50_000}`);
-  clock.pass(1000);
+  clock.advance(1000);
   await lab.send('T', '', { body: 'm0' });
   assert.deepEqual(await pop(lab, { invisibleTime: '15000' }), ['m0']);
-  clock.pass(15_000);
+  clock.advance(15_000);
   assert.deepEqual(await popAll(lab, clock), ['m0']);
 });
 
 test('a message is redelivered even if its invisible time was changed in the millisecond of its POP', async () => {
-  const clock = new HeldClock(Date.now());
+  const clock = new ManualClock(Date.now());
   await using lab = await brokerLab('new', {}, undefined, undefined, clock);
   await lab.send('T', '', { body: 'm0' });
   assert.deepEqual(await pop(lab), ['m0']);
   const place = { consumerGroup: 'G', topic: 'T', queueId: '0', offset: '0' };
   const extraInfo = `0 ${clock.nowMs()} 10000 0 0 broker-a 0 0`;
   assert.equal((await lab.ask(200053, { ...place, extraInfo, invisibleTime: '11000' })).code, 0);
-  clock.pass(10_000);
+  clock.advance(10_000);
   assert.deepEqual(await popAll(lab, clock), ['m0']);
 });
 
@@ -217,7 +217,7 @@ test('an offset reset releases in-flight messages', async () => {
   assert.deepEqual([await pop(lab), await pop(lab, other)], [['m1'], ['m1']]);
 });
 
-test('a long-polling POP finds a match after thousands of filtered messages', repeated, async () => {
+test('a long-polling POP finds a match after thousands of filtered messages', onlyInFullRun, async () => {
   await using lab = await brokerLab('new');
   for (let i = 0; i < 25; i++) {
     await Promise.all(Array.from({ length: 100 }, () => lab.send('T', 'TAGS\u0001Other\u0002')));

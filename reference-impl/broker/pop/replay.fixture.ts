@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { HeldClock } from '../../base/held-clock.fixture.ts';
+import { ManualClock } from '../../base/held-clock.fixture.ts';
 import { decodeProperties, encodeProperties } from '../../message/properties.ts';
 import { decodeRecords } from '../../message/record.ts';
 import { parseFastjson } from '../../base/fastjson.ts';
@@ -23,17 +23,17 @@ interface RecordedMessage {
 
 export class Replay implements AsyncDisposable {
   readonly lab: BrokerLab;
-  readonly clock: HeldClock;
+  readonly clock: ManualClock;
   /** This broker's revive queue by `popTime`, to replace the one in a recorded receipt handle. */
   readonly #reviveQids = new Map<string, string>();
 
-  private constructor(lab: BrokerLab, clock: HeldClock) {
+  private constructor(lab: BrokerLab, clock: ManualClock) {
     this.lab = lab;
     this.clock = clock;
   }
 
   static async start(startMs: number, brokerClusterName = 'LabCluster'): Promise<Replay> {
-    const clock = new HeldClock(startMs);
+    const clock = new ManualClock(startMs);
     const config = { brokerClusterName, enablePropertyFilter: true };
     return new Replay(await brokerLab('new', config, undefined, undefined, clock), clock);
   }
@@ -79,7 +79,7 @@ export class Replay implements AsyncDisposable {
   }
 
   passUntil(ms: number): void {
-    while (this.clock.nowMs() < ms) this.clock.pass(Math.min(100, ms - this.clock.nowMs()));
+    while (this.clock.nowMs() < ms) this.clock.advance(Math.min(100, ms - this.clock.nowMs()));
   }
 
   /** Sends a request, advancing the clock while the broker keeps it suspended. */
@@ -90,7 +90,7 @@ export class Replay implements AsyncDisposable {
       const soon = new Promise<null>((resolve) => setTimeout(resolve, 1, null));
       const answered = await Promise.race([answer, soon]);
       if (answered !== null) return answered;
-      this.clock.pass(100);
+      this.clock.advance(100);
     }
   }
 

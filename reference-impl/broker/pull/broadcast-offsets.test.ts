@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { HeldClock } from '../../base/held-clock.fixture.ts';
+import { ManualClock } from '../../base/held-clock.fixture.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import { type BrokerLab, brokerLab } from '../lab.ts';
 
 /** Starts a broker with ten messages in `T`, and returns helpers for pulls of the broadcasting group `G`. */
 async function broadcastLab(enableBroadcastOffsetStore = true) {
-  const clock = new HeldClock(Date.now());
+  const clock = new ManualClock(Date.now());
   const lab = await brokerLab('new', { enableBroadcastOffsetStore }, undefined, undefined, clock);
   for (let i = 0; i < 10; i++) await lab.send('T');
   /** Returns the offset if the pull succeeds, or `to <offset>` if it is redirected. */
@@ -43,12 +43,12 @@ test("a new broadcasting consumer behind a Proxy starts at the offset of its gro
   assert.equal(await pull(-1, byProxy('a')), 'to 0', 'the topic is young');
   assert.equal(await pull(7, byProxy('a')), 7);
   assert.equal(await pull(5, byProxy('b')), 5);
-  clock.pass(5000);
+  clock.advance(5000);
   assert.equal(await pull(-1, byProxy('c')), 'to 5');
   await lab.ask(RequestCode.UPDATE_BROKER_CONFIG, null, 'accessMessageInMemoryMaxRatio=0');
   assert.equal(await pull(-1, { ...byProxy('a'), consumerGroup: 'Other' }), 'to 10', 'old messages are passed over');
   await lab.ask(RequestCode.UPDATE_BROKER_CONFIG, null, 'broadcastOffsetExpireSecond=10');
-  clock.pass(11_000);
+  clock.advance(11_000);
   assert.equal(await pull(-1, byProxy('a')), 'to 5', 'after its time a consumer is a new one');
 });
 

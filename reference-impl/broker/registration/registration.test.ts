@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { namesrvLab } from '../../namesrv/lab.ts';
 import { decodeClusterInfo, getBrokerClusterInfo } from '../../remoting/commands/get-broker-cluster-info.ts';
-import { HeldClock } from '../../base/held-clock.fixture.ts';
+import { ManualClock } from '../../base/held-clock.fixture.ts';
 import { silentLog } from '../../base/log.ts';
 import type { TopicConfig } from '../../remoting/bodies/topic-config.ts';
 import { RequestCode } from '../../remoting/codes.ts';
@@ -180,7 +180,7 @@ test('new: with enableSplitRegistration, all topics and their changes are regist
 
 for (const release of ['old', 'new'] as const) {
   test(`${release}: with forceRegister=false, a broker registers again only if the NameServer's version is outdated`, async (t) => {
-    const clock = new HeldClock(Date.now());
+    const clock = new ManualClock(Date.now());
     const heard: string[] = [];
     let changed = false;
     const server = createRemotingServer({ release, log: silentLog, bindAddress: '127.0.0.1', port: 0 });
@@ -198,7 +198,7 @@ for (const release of ['old', 'new'] as const) {
     await using broker = await brokerLab(release, settings, undefined, silentLog, clock);
     const afterPeriod = async (expected: readonly string[]) => {
       heard.length = 0;
-      clock.pass(30_000);
+      clock.advance(30_000);
       await until(
         () => heard.length >= expected.length,
         () => String(heard),

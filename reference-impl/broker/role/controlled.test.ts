@@ -7,7 +7,7 @@ import { freePort } from '../../base/free-port.fixture.ts';
 import { directDial } from '../../base/address.ts';
 import type { LabDefect } from '../../base/defect.ts';
 import { silentLog } from '../../base/log.ts';
-import type { Running } from '../../base/running.ts';
+import type { RunningServer } from '../../base/running.ts';
 import { type BrokerConfig, brokerConfig } from '../../config/broker.ts';
 import { controllerConfig } from '../../config/controller.ts';
 import { startController } from '../../controller/start.ts';
@@ -31,10 +31,10 @@ interface Group {
 class Cluster {
   readonly client: RemotingClient = createRemotingClient({ release: 'new', log: silentLog, addressBook: directDial });
   readonly #folder = mkdtempSync(join(tmpdir(), 'controlled-'));
-  readonly #brokers = new Map<string, Running>();
+  readonly #brokers = new Map<string, RunningServer>();
   readonly #namesrv: NamesrvLab;
   readonly #controller: string;
-  #controllerRunning: Running | null = null;
+  #controllerRunning: RunningServer | null = null;
 
   private constructor(namesrv: NamesrvLab, controller: string) {
     this.#namesrv = namesrv;

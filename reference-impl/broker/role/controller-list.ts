@@ -1,5 +1,5 @@
 import { promises as dns } from 'node:dns';
-import { directDial, listedAddresses } from '../../base/address.ts';
+import { directDial, splitAddressesUntrimmed } from '../../base/address.ts';
 import type { Clock } from '../../base/clock.ts';
 import { errorText } from '../../base/errors.ts';
 import { failpointAsync } from '../../base/failpoints.ts';
@@ -98,7 +98,7 @@ export class ControllerList {
   async #read(): Promise<readonly string[]> {
     const { controllerAddr, fetchControllerAddrByDnsLookup } = this.#config();
     if (this.#clock.nowMs() - this.#readMs >= addressesMs(this.#config()) || this.#addresses.length === 0) {
-      if (!fetchControllerAddrByDnsLookup) this.#keep(listedAddresses(controllerAddr));
+      if (!fetchControllerAddrByDnsLookup) this.#keep(splitAddressesUntrimmed(controllerAddr));
       else this.#reading ??= this.#lookUp(controllerAddr).finally(() => (this.#reading = null));
     }
     if (this.#addresses.length === 0) await this.#reading;

@@ -1,4 +1,4 @@
-import { parseAddress, listedAddresses } from '../../base/address.ts';
+import { parseAddress, splitAddressesUntrimmed } from '../../base/address.ts';
 import { steadyClock } from '../../base/clock.ts';
 import { seededRandom } from '../../base/random.ts';
 import { brokerMembers } from '../../config/broker.ts';
@@ -55,7 +55,7 @@ export class DLedgerMember {
       applied: (index) => store.setConfirmOffset(log.endOf(index)),
       schedule: setImmediate,
       sendTransfer: sendTransferTo(client, members.peers, 2 * timings.requestTimeoutMs, partLog),
-      preferredLeaderIds: listedAddresses(config().preferredLeaderId),
+      preferredLeaderIds: splitAddressesUntrimmed(config().preferredLeaderId),
     });
     log.appendedBy(this.#driver);
     this.#server = createRemotingServer({

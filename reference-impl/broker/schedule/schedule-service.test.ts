@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { HeldClock } from '../../base/held-clock.fixture.ts';
+import { ManualClock } from '../../base/held-clock.fixture.ts';
 import { silentLog } from '../../base/log.ts';
 import { openStore } from '../../store/open.ts';
 import {
@@ -20,7 +20,7 @@ const properties = 'DELAY\u00011\u0002REAL_TOPIC\u0001TopicA\u0002REAL_QID\u0001
 
 /** Starts a service on its own store. `put` adds a delayed message that is due at the next `tick`. */
 async function scheduled(t: TestContext, overrides: Partial<StoreOptions> = {}, root = temporaryFolder(t)) {
-  const clock = new HeldClock(Date.now());
+  const clock = new ManualClock(Date.now());
   const store = await openStore(storeOptions(root, { clock, ...overrides }));
   const service = new ScheduleService({
     release: 'new',
@@ -38,7 +38,7 @@ async function scheduled(t: TestContext, overrides: Partial<StoreOptions> = {}, 
     store.writeNow();
     return placed(result);
   };
-  return { root, store, service, put, tick: () => clock.pass(1000) };
+  return { root, store, service, put, tick: () => clock.advance(1000) };
 }
 
 test('a delivery whose write fails does not advance the progress', {

@@ -6,7 +6,7 @@ import { type TestContext, test } from 'node:test';
 import { freePort } from '../../base/free-port.fixture.ts';
 import { directDial } from '../../base/address.ts';
 import { type Clock, systemClock } from '../../base/clock.ts';
-import { HeldClock } from '../../base/held-clock.fixture.ts';
+import { ManualClock } from '../../base/held-clock.fixture.ts';
 import { silentLog } from '../../base/log.ts';
 import { type BrokerConfig, brokerConfig } from '../../config/broker.ts';
 import { controllerConfig } from '../../config/controller.ts';
@@ -295,7 +295,7 @@ test('a slave deletes no topics or groups based on a master that has not yet tak
 });
 
 test('a slave polls an Apache master for its topics once a second', async (t) => {
-  const clock = new HeldClock(Date.now());
+  const clock = new ManualClock(Date.now());
   const asked: string[] = [];
   const tables = {
     [RequestCode.GET_ALL_TOPIC_CONFIG]: () => {
@@ -310,7 +310,7 @@ test('a slave polls an Apache master for its topics once a second', async (t) =>
   await slaveOf(t, tables, clock);
   await until(
     () => {
-      clock.pass(1000);
+      clock.advance(1000);
       return asked.length >= 6;
     },
     () => `asked for ${asked.join()}`,

@@ -1,4 +1,4 @@
-import { listedAddresses } from '../../base/address.ts';
+import { splitAddressesUntrimmed } from '../../base/address.ts';
 import { SwitchlabError } from '../../base/errors.ts';
 import type { BrokerConfig } from '../../config/broker.ts';
 import { MASTER_ID } from '../../remoting/bodies/broker-data.ts';
@@ -41,7 +41,7 @@ export class OtherBrokers {
   /** Returns the address from the first NameServer that knows the broker. */
   async #find(brokerName: string, topic: string): Promise<string | undefined> {
     const extFields = encodeHeader(getRouteinfoByTopic.request, { topic });
-    const asked = listedAddresses(this.#config().namesrvAddr).map(async (address) => {
+    const asked = splitAddressesUntrimmed(this.#config().namesrvAddr).map(async (address) => {
       const answer = await this.#client.invoke(address, { code: getRouteinfoByTopic.code, extFields }, routeTimeoutMs);
       const found = decodeTopicRoute(answer.body).brokerDatas.find((data) => data.brokerName === brokerName);
       const known = found?.brokerAddrs.get(MASTER_ID) ?? found?.brokerAddrs.values().next().value;

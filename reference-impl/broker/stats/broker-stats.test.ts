@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { HeldClock } from '../../base/held-clock.fixture.ts';
+import { ManualClock } from '../../base/held-clock.fixture.ts';
 import { silentLog } from '../../base/log.ts';
 import { decodeRecords } from '../../message/record.ts';
 import { RequestCode } from '../../remoting/codes.ts';
@@ -8,12 +8,12 @@ import { brokerLab } from '../lab.ts';
 
 for (const release of ['old', 'new'] as const) {
   test(`${release}: a delayed message is counted for its real topic, and a send-back for its original topic`, async () => {
-    const clock = new HeldClock(Date.now());
+    const clock = new ManualClock(Date.now());
     await using lab = await brokerLab(release, { messageDelayLevel: '1s' }, undefined, silentLog, clock);
     const isCounted = async (statsName: string, statsKey: string) =>
       (await lab.ask(RequestCode.VIEW_BROKER_STATS_DATA, { statsName, statsKey })).code === 0;
     const later = async (topic: string, offset: number) => {
-      clock.pass(5000);
+      clock.advance(5000);
       const [message] = decodeRecords((await lab.pull(topic, 0, offset)).body!);
       return String(message!.physicalOffset);
     };
@@ -34,12 +34,12 @@ for (const release of ['old', 'new'] as const) {
 }
 
 test('a timer message is counted for its real topic when it is due', async () => {
-  const clock = new HeldClock(Date.now());
+  const clock = new ManualClock(Date.now());
   await using lab = await brokerLab('new', {}, undefined, silentLog, clock);
   const countOf = async () =>
     (await lab.ask(RequestCode.VIEW_BROKER_STATS_DATA, { statsName: 'TOPIC_PUT_NUMS', statsKey: 'T' })).code;
   assert.equal((await lab.send('T', 'TIMER_DELAY_SEC\u00012\u0002')).code, 0);
   assert.equal(await countOf(), 1);
-  for (let i = 0; i < 10; i++) clock.pass(1000);
+  for (let i = 0; i < 10; i++) clock.advance(1000);
   assert.deepEqual([(await lab.pull('T', 0, 0)).code, await countOf()], [0, 0]);
 });

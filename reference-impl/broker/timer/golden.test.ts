@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { decodeProperties } from '../../message/properties.ts';
-import { variants } from '../../base/repeated.fixture.ts';
+import { testVariants } from '../../base/repeated.fixture.ts';
 import { until } from '../lab.ts';
 import { countKeys, pendingLab, unpackPending } from '../pending.fixture.ts';
 
 /** A slot is delivered one second after its time, and the timer ticks every 100 ms. */
 const lateMaxMs = 1200;
 
-for (const [name, withWheel] of variants([
+for (const [name, withWheel] of testVariants([
   ['new-5.3.3-running', true],
   ['new-5.3.3', true],
   ['new-5.3.3', false],
@@ -22,10 +22,10 @@ for (const [name, withWheel] of variants([
     const dueMs = new Map(waiting.map(({ key, expect }) => [key, expect.dueMs!]));
     const inOrder = [...dueMs.values()].toSorted((a, b) => a - b);
     for (const [i, atMs] of inOrder.entries()) {
-      if (atMs > clock.nowMs()) clock.pass(atMs - clock.nowMs());
+      if (atMs > clock.nowMs()) clock.advance(atMs - clock.nowMs());
       await until(
         async () => {
-          for (let tick = 0; tick < 12; tick++) clock.pass(100);
+          for (let tick = 0; tick < 12; tick++) clock.advance(100);
           return (await added(topic)).length > i;
         },
         () => `${i} messages came until ${atMs}`,
@@ -46,15 +46,15 @@ test('a store opened months later still delivers the messages that Apache Rocket
   await using pending = await pendingLab(t, 'new-5.3.3');
   const { clock, expected, added } = pending;
   const waiting = expected.messages.filter(({ kind, expect }) => kind !== 'half' && expect.added > 0);
-  clock.pass(100 * 86_400_000);
+  clock.advance(100 * 86_400_000);
   await until(
     async () => {
-      for (let tick = 0; tick < 12; tick++) clock.pass(100);
+      for (let tick = 0; tick < 12; tick++) clock.advance(100);
       return (await added(expected.topics.timer!)).length >= waiting.length;
     },
     () => 'not all messages came',
   );
-  clock.pass(5000);
+  clock.advance(5000);
   const came = countKeys(await added(expected.topics.timer!));
   assert.deepEqual(came, new Map([...came.keys()].map((key) => [key, 1])));
   assert.deepEqual([...came.keys()].toSorted(), waiting.map(({ key }) => key).toSorted());

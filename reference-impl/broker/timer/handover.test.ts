@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { directDial } from '../../base/address.ts';
-import { HeldClock } from '../../base/held-clock.fixture.ts';
+import { ManualClock } from '../../base/held-clock.fixture.ts';
 import { silentLog } from '../../base/log.ts';
 import { createRemotingClient } from '../../remoting/client.ts';
 import { RequestCode } from '../../remoting/codes.ts';
@@ -9,7 +9,7 @@ import { brokerLab, until } from '../lab.ts';
 import { decodeTimerCheck } from './files/timer-check.ts';
 
 test('a graceful shutdown waits until an Apache slave has the final timer checkpoint', async () => {
-  const clock = new HeldClock(Date.now());
+  const clock = new ManualClock(Date.now());
   await using lab = await brokerLab('new', {}, undefined, undefined, clock);
   const slave = createRemotingClient({ release: 'new', log: silentLog, addressBook: directDial });
   const ask = async () => {
@@ -18,7 +18,7 @@ test('a graceful shutdown waits until an Apache slave has the final timer checkp
   };
   await lab.send('T', 'TIMER_DELAY_MS\u00011500\u0002');
   await ask();
-  for (let i = 0; i < 35; i++) clock.pass(100);
+  for (let i = 0; i < 35; i++) clock.advance(100);
   let stopped = false;
   const stopping = lab.stop().then(() => (stopped = true));
   const marks = await ask();
@@ -34,9 +34,9 @@ test('a graceful shutdown waits until an Apache slave has the final timer checkp
 });
 
 test('a graceful shutdown does not wait for a slave that has stopped polling', async () => {
-  const clock = new HeldClock(Date.now());
+  const clock = new ManualClock(Date.now());
   await using lab = await brokerLab('new', {}, undefined, undefined, clock);
   await lab.ask(RequestCode.GET_TIMER_CHECK_POINT);
-  clock.pass(5000);
+  clock.advance(5000);
   await lab.stop();
 });

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { repeated } from '../../base/repeated.fixture.ts';
+import { onlyInFullRun } from '../../base/repeated.fixture.ts';
 import { TimerLab } from './timer.fixture.ts';
 
 /** This process's CPU time, which other load on the machine does not affect. */
@@ -11,7 +11,7 @@ function processorMs(): number {
 
 test(
   '200,000 pending messages use little memory, and delivering 20,000 takes under a second of CPU',
-  repeated,
+  onlyInFullRun,
   async (t) => {
     const store = {
       mappedFileSizeCommitLog: 1 << 28,
@@ -22,15 +22,15 @@ test(
     const waiting = 200_000;
     lab.putAll(waiting, (i) => 60_000 + 1000 * (i % 172_000));
     const before = process.memoryUsage().arrayBuffers;
-    while (lab.timer.check().lastTimerQueueOffset < waiting) lab.clock.pass(1);
+    while (lab.timer.check().lastTimerQueueOffset < waiting) lab.clock.advance(1);
     const bytes = process.memoryUsage().arrayBuffers - before;
     assert.ok(bytes < 20 * 1024 * 1024, `${waiting} messages take ${bytes} bytes`);
 
     lab.putAll(20_000, () => 5000);
-    while (lab.timer.check().lastTimerQueueOffset < waiting + 20_000) lab.clock.pass(1);
+    while (lab.timer.check().lastTimerQueueOffset < waiting + 20_000) lab.clock.advance(1);
     const sinceMs = processorMs();
-    lab.clock.pass(7000);
-    while (lab.store.maxOffsetInQueue('TopicA', 0) < 20_000) lab.clock.pass(1);
+    lab.clock.advance(7000);
+    while (lab.store.maxOffsetInQueue('TopicA', 0) < 20_000) lab.clock.advance(1);
     const tookMs = processorMs() - sinceMs;
     assert.ok(tookMs < 1000, `they took ${tookMs} ms of the processor`);
   },

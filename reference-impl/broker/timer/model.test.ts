@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import { seededRandom } from '../../base/random.ts';
-import { variants } from '../../base/repeated.fixture.ts';
+import { testVariants } from '../../base/repeated.fixture.ts';
 import { TimerLab } from './timer.fixture.ts';
 
 interface Sent {
@@ -12,7 +12,7 @@ interface Sent {
   recalled: boolean;
 }
 
-const seeds = variants(Array.from({ length: 60 }, (_, i) => i));
+const seeds = testVariants(Array.from({ length: 60 }, (_, i) => i));
 
 test('a timer that is randomly restarted, killed, demoted and paused delivers every message exactly once', async (t) => {
   for (const seed of seeds) await play(t, seed);
@@ -38,13 +38,13 @@ async function play(t: TestContext, seed: number): Promise<void> {
       lab.put(message.key, message.dueMs - lab.clock.nowMs(), { TIMER_DEL_UNIQKEY: named });
       message.recalled = true;
     } else if (dice < 16) lab.pass(random.int(3000));
-    else if (dice < 17) lab.clock.pass(random.int(furthestMs));
+    else if (dice < 17) lab.clock.advance(random.int(furthestMs));
     else if (dice < 18) lab.isSlave = !lab.isSlave;
     else lab = dice < 19 ? await lab.killed() : await lab.restarted();
   }
   lab.isSlave = false;
   for (let passed = 0; passed < 4; passed++) {
-    lab.clock.pass(furthestMs);
+    lab.clock.advance(furthestMs);
     lab.pass(3000);
   }
   const expected = sent.flatMap(({ key, copies, recalled }) => (recalled ? [] : Array<string>(copies).fill(key)));

@@ -38,7 +38,7 @@ test('invalid timer messages get the same refusals as from 5.3.3', async (t) => 
     const send = () => lab.client.invoke(lab.address, request, 5000);
     if (description.includes('one message there')) {
       assert.equal((await send()).code, 0);
-      clock.pass(100);
+      clock.advance(100);
     }
     assert.deepEqual(essence(await send()), essence(decodeWhole(Buffer.from(responseHex!, 'hex'))), description);
   }
@@ -54,12 +54,12 @@ test('a recalled message is not delivered, but others in its slot are', async (t
   await send('after');
   const answer = await lab.ask(RequestCode.RECALL_MESSAGE, { topic: 'T', recallHandle: recallHandle! });
   assert.equal(answer.code, 0, answer.remark ?? '');
-  for (let i = 0; i < 70; i++) clock.pass(100);
+  for (let i = 0; i < 70; i++) clock.advance(100);
   await until(
     async () => (await added('T')).length >= 2,
     () => 'nothing came',
   );
-  clock.pass(5000);
+  clock.advance(5000);
   const came = await added('T');
   assert.deepEqual([...countKeys(came).keys()].toSorted(), ['after', 'before']);
   assert.equal(decodeProperties(came[0]!.properties).get('REAL_TOPIC'), 'T');

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import { seededRandom } from '../../base/random.ts';
-import { variants } from '../../base/repeated.fixture.ts';
+import { testVariants } from '../../base/repeated.fixture.ts';
 import { TimerLab } from './timer.fixture.ts';
 
 interface Sent {
@@ -11,7 +11,7 @@ interface Sent {
   acknowledged: boolean;
 }
 
-const seeds = variants(Array.from({ length: 60 }, (_, i) => i));
+const seeds = testVariants(Array.from({ length: 60 }, (_, i) => i));
 /** Only confirmed messages are dispatched. The rest may be lost with the master. */
 const store = { confirmOffsetLimitsDispatch: true };
 

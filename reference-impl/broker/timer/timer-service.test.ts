@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { variants } from '../../base/repeated.fixture.ts';
+import { testVariants } from '../../base/repeated.fixture.ts';
 import { TimerLab } from './timer.fixture.ts';
 
 test('messages are delivered in order of due time, at most one period and one tick late', async (t) => {
@@ -9,7 +9,7 @@ test('messages are delivered in order of due time, at most one period and one ti
   const dueMs = new Map(delaysMs.map((delayMs, i) => [`m${i}`, lab.clock.nowMs() + delayMs]));
   for (const [i, delayMs] of delaysMs.entries()) lab.put(`m${i}`, delayMs);
   for (const atMs of [...dueMs.values()].toSorted((a, b) => a - b)) {
-    lab.clock.pass(Math.max(0, atMs - lab.clock.nowMs()));
+    lab.clock.advance(Math.max(0, atMs - lab.clock.nowMs()));
     lab.pass(1200);
   }
   assert.deepEqual(lab.keys(), ['m2', 'm1', 'm5', 'm3', 'm0', 'm4', 'm6', 'm7', 'm8']);
@@ -39,7 +39,7 @@ test('a recall works with or without the topic in its key, and before or after i
   assert.deepEqual(lab.keys(), ['c', 'd']);
 });
 
-for (const end of variants(['killed', 'restarted'] as const)) {
+for (const end of testVariants(['killed', 'restarted'] as const)) {
   test(`${end}: no message is duplicated or lost, however long the downtime`, async (t) => {
     let lab = await TimerLab.open(t);
     for (let i = 0; i < 30; i++) lab.put(`m${i}`, 1000 + 500 * i);
@@ -48,10 +48,10 @@ for (const end of variants(['killed', 'restarted'] as const)) {
     assert.ok(before.length > 10 && before.length < 20, before.join());
     lab.put('not taken', 2000);
     lab = await lab[end]();
-    lab.clock.pass(100 * 86_400_000);
+    lab.clock.advance(100 * 86_400_000);
     lab = await lab.killed();
-    lab.clock.pass(1);
-    lab.clock.pass(100);
+    lab.clock.advance(1);
+    lab.clock.advance(100);
     lab = await lab.killed();
     lab.pass(2000);
     assert.deepEqual(lab.keys().toSorted(), [...Array.from({ length: 30 }, (_, i) => `m${i}`), 'not taken'].toSorted());

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import type { TestContext } from 'node:test';
 import { systemDisk } from '../../base/disk.ts';
-import { HeldClock } from '../../base/held-clock.fixture.ts';
+import { ManualClock } from '../../base/held-clock.fixture.ts';
 import { silentLog } from '../../base/log.ts';
 import { type BrokerConfig, brokerConfig } from '../../config/broker.ts';
 import { decodeProperties } from '../../message/properties.ts';
@@ -19,7 +19,7 @@ export const startMs = 1_800_000_000_000;
 export interface TimerLabOptions {
   /** Defaults to a new empty folder. */
   readonly root?: string;
-  readonly clock?: HeldClock;
+  readonly clock?: ManualClock;
   readonly config?: Partial<BrokerConfig>;
   readonly store?: Partial<StoreOptions>;
   readonly isSlave?: boolean;
@@ -28,7 +28,7 @@ export interface TimerLabOptions {
 /** A timer service with its own store, without a broker. */
 export class TimerLab {
   readonly root: string;
-  readonly clock: HeldClock;
+  readonly clock: ManualClock;
   readonly store: MessageStore;
   readonly timer: TimerService;
   readonly config: Partial<BrokerConfig>;
@@ -36,7 +36,7 @@ export class TimerLab {
   readonly #t: TestContext;
   #closed = false;
 
-  private constructor(t: TestContext, root: string, store: MessageStore, clock: HeldClock, options: TimerLabOptions) {
+  private constructor(t: TestContext, root: string, store: MessageStore, clock: ManualClock, options: TimerLabOptions) {
     this.#t = t;
     this.root = root;
     this.clock = clock;
@@ -58,7 +58,7 @@ export class TimerLab {
 
   static async open(t: TestContext, options: TimerLabOptions = {}): Promise<TimerLab> {
     const root = options.root ?? temporaryFolder(t);
-    const clock = options.clock ?? new HeldClock(startMs);
+    const clock = options.clock ?? new ManualClock(startMs);
     const sizes = { mappedFileSizeCommitLog: 1048576, ...options.store };
     const store = await openStore(storeOptions(root, { clock, ...sizes }));
     const lab = new TimerLab(t, root, store, clock, options);
@@ -99,7 +99,7 @@ export class TimerLab {
 
   /** Advances the clock in steps, so that the timer ticks along the way. */
   pass(ms: number, stepMs = 100): void {
-    for (let left = ms; left > 0; left -= stepMs) this.clock.pass(Math.min(stepMs, left));
+    for (let left = ms; left > 0; left -= stepMs) this.clock.advance(Math.min(stepMs, left));
   }
 
   /** The keys and store times of the delivered messages, in order. */

@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { statSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { variants } from '../../base/repeated.fixture.ts';
+import { testVariants } from '../../base/repeated.fixture.ts';
 import { temporaryFolder } from '../../store/store.fixture.ts';
 import { unitBytes } from './files/timer-unit.ts';
 import { TimerLab } from './timer.fixture.ts';
@@ -16,14 +16,14 @@ test('a message with a torn timer log entry is still delivered exactly once', as
   lab.pass(500);
   await lab.stop();
   const lengths = [39, 37, ...Array.from({ length: unitBytes - 1 }, (_, i) => i + 1)];
-  for (const length of variants(lengths)) {
+  for (const length of testVariants(lengths)) {
     const root = join(temporaryFolder(t), 'store');
     execFileSync('cp', ['-r', '--sparse=always', lab.root, root]);
     const log = join(root, 'timerlog', '0'.repeat(20));
     truncateSync(log, 2 * unitBytes + length);
     truncateSync(log, segmentSize);
     const next = await TimerLab.open(t, { root, clock: lab.clock });
-    next.clock.pass(1);
+    next.clock.advance(1);
     next.pass(6000);
     assert.deepEqual(next.keys().toSorted(), ['a', 'b', 'c'], `${length} bytes were written`);
     await next.stop();

@@ -3,7 +3,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
 import { systemDisk } from '../../base/disk.ts';
-import { HeldClock } from '../../base/held-clock.fixture.ts';
+import { ManualClock } from '../../base/held-clock.fixture.ts';
 import { silentLog } from '../../base/log.ts';
 import { temporaryFolder } from '../../store/store.fixture.ts';
 import { ConfigFolder } from '../config-files/config-folder.ts';
@@ -15,7 +15,7 @@ const size = 1200;
 /** Creates and saves a large table, and then adds, replaces and deletes one topic each. */
 function changedTable(t: TestContext) {
   const folder = temporaryFolder(t);
-  const clock = new HeldClock(1_000_000);
+  const clock = new ManualClock(1_000_000);
   const open = () => new TopicTable(new ConfigFolder(folder, silentLog, systemDisk, clock), 'new');
   const file = join(folder, 'config', 'topics.json');
   const table = open();
@@ -30,13 +30,13 @@ function changedTable(t: TestContext) {
 test('changes to a large table are batched into one write', (t) => {
   const { table, clock, file, written, changes } = changedTable(t);
   assert.equal(readFileSync(file, 'utf8'), written);
-  clock.pass(size);
+  clock.advance(size);
   const text = readFileSync(file, 'utf8');
   assert.match(text, /"More"/);
   assert.doesNotMatch(text, /"Topic-2"/);
   assert.ok(!existsSync(changes));
   table.put(topicConfig('Later', 4));
-  clock.pass(size);
+  clock.advance(size);
   assert.match(readFileSync(file, 'utf8'), /"Later"/);
 });
 
@@ -48,7 +48,7 @@ test('journalled changes survive a kill, even if the table was rewritten in the 
   assert.deepEqual(open().fields(), table.fields());
   after.put(topicConfig('Next', 4));
   const lines = readFileSync(changes);
-  clock.pass(size);
+  clock.advance(size);
   writeFileSync(changes, lines);
   assert.deepEqual(open().fields(), after.fields());
 });

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { HeldClock } from '../../base/held-clock.fixture.ts';
+import { ManualClock } from '../../base/held-clock.fixture.ts';
 import { silentLog } from '../../base/log.ts';
-import { repeated } from '../../base/repeated.fixture.ts';
+import { onlyInFullRun } from '../../base/repeated.fixture.ts';
 import { decodeProperties, encodeProperties } from '../../message/properties.ts';
 import { decodeRecord } from '../../message/record.ts';
 import { GIVEN_UP_TOPIC, HALF_TOPIC } from '../../message/transaction-topics.ts';
@@ -19,7 +19,7 @@ const limits = { transactionTimeOut: 6000, transactionCheckMax: 3, fileReservedT
 const intervalMs = 30_000;
 
 /** Creates a master's `Transactions` without a broker. `state.online` controls whether a producer is connected. */
-function master(store: MessageStore, clock: HeldClock, offsets = new Map<string, number>()) {
+function master(store: MessageStore, clock: ManualClock, offsets = new Map<string, number>()) {
   const state = { online: true, mayCheck: true, asked: [] as string[], counts: new Map<string, number>() };
   const add = (topic: string, count: number) => void state.counts.set(topic, (state.counts.get(topic) ?? 0) + count);
   const transactions = new Transactions({
@@ -44,7 +44,7 @@ function master(store: MessageStore, clock: HeldClock, offsets = new Map<string,
   transactions.start();
   const round = () => {
     store.writeNow();
-    clock.pass(intervalMs);
+    clock.advance(intervalMs);
     store.writeNow();
   };
   return { transactions, state, offsets, round };
@@ -65,7 +65,7 @@ function checkTimes({ properties }: StoredMessage): string | undefined {
 }
 
 test('transaction checks count only while a producer is online, and stop at transactionCheckMax', async (t) => {
-  const clock = new HeldClock(startMs);
+  const clock = new ManualClock(startMs);
   const store = await freshStore(t, { clock });
   const { transactions, state, round } = master(store, clock);
   transactions.place(half('a', startMs));
@@ -83,7 +83,7 @@ test('transaction checks count only while a producer is online, and stop at tran
 });
 
 test('a new master with stale offsets checks each open message once, and none that the log shows as decided', async (t) => {
-  const clock = new HeldClock(startMs);
+  const clock = new ManualClock(startMs);
   const store = await freshStore(t, { clock });
   const first = master(store, clock);
   for (const key of ['open', 'rolled back', 'committed', 'committed without a word']) {
@@ -117,7 +117,7 @@ test('a new master with stale offsets checks each open message once, and none th
 });
 
 test('an offset that is ahead of the log loses no half message, and revives none that was given up', async (t) => {
-  const clock = new HeldClock(startMs);
+  const clock = new ManualClock(startMs);
   const store = await freshStore(t, { clock });
   const first = master(store, clock);
   first.transactions.place(half('its copy is lost', startMs));
@@ -133,7 +133,7 @@ test('an offset that is ahead of the log loses no half message, and revives none
 });
 
 test('sending the same message twice creates two half messages', async (t) => {
-  const clock = new HeldClock(startMs);
+  const clock = new ManualClock(startMs);
   const store = await freshStore(t, { clock });
   const { transactions } = master(store, clock);
   transactions.place(half('a', startMs));
@@ -153,8 +153,8 @@ test("whether to wait, check or give up depends on a half message's age and chec
   assert.deepEqual([after(0, { checkTimes: 3 }), after(72 * 3_600_000 + 1)], ['GIVE_UP', 'GIVE_UP']);
 });
 
-test('20,000 half messages of a former master are read in seconds', repeated, async (t) => {
-  const clock = new HeldClock(startMs);
+test('20,000 half messages of a former master are read in seconds', onlyInFullRun, async (t) => {
+  const clock = new ManualClock(startMs);
   const store = await freshStore(t, { clock, mappedFileSizeCommitLog: 2 ** 27, maxHashSlotNum: 1e6, maxIndexNum: 1e6 });
   const first = master(store, clock);
   const count = 20_000;
@@ -166,7 +166,7 @@ test('20,000 half messages of a former master are read in seconds', repeated, as
   first.transactions.stop();
   const beforeMs = performance.now();
   const second = master(store, clock);
-  while (second.transactions.openCount === 0) clock.pass(5);
+  while (second.transactions.openCount === 0) clock.advance(5);
   const tookMs = performance.now() - beforeMs;
   t.diagnostic(`${Math.round(tookMs)} ms`);
   assert.equal(second.transactions.openCount, count);

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { HeldClock } from '../../base/held-clock.fixture.ts';
+import { ManualClock } from '../../base/held-clock.fixture.ts';
 import { HALF_TOPIC } from '../../message/transaction-topics.ts';
 import { hostHex, offsetMsgId } from '../../message/ids.ts';
-import { variants } from '../../base/repeated.fixture.ts';
+import { testVariants } from '../../base/repeated.fixture.ts';
 import { decodeProperties } from '../../message/properties.ts';
 import { decodeRecord, decodeRecords } from '../../message/record.ts';
 import type { StoredMessage } from '../../message/types.ts';
@@ -71,9 +71,9 @@ for (const [release, version] of releases) {
   });
 }
 
-for (const [release, version] of variants(releases)) {
+for (const [release, version] of testVariants(releases)) {
   test(`${release}: late decisions and resumed messages get the same responses as from ${version}`, async () => {
-    const clock = new HeldClock(Date.now());
+    const clock = new ManualClock(Date.now());
     await using lab = await brokerLab(release, { transactionCheckMax: 1 }, undefined, undefined, clock);
     const producer = new TransactionProducer(lab, 'PG', () => 'unknown');
     const answerTo = (code: number, text: string) => {
@@ -83,26 +83,26 @@ for (const [release, version] of variants(releases)) {
     await producer.beat();
     const immune = await producer.send('T', 'immune', 'CHECK_IMMUNITY_TIME_IN_SECONDS\u00017\u0002');
     const first = await producer.send('T', 'first');
-    clock.pass(8500);
+    clock.advance(8500);
     assert.deepEqual(essence(await producer.end(immune, 'commit')), answerTo(37, 'CHECK_IMMUNITY'));
     await producer.beat();
-    clock.pass(60_000);
+    clock.advance(60_000);
     await producer.asked('first');
     assert.deepEqual(essence(await producer.end(first, 'commit')), answerTo(37, 'first half record'));
 
     const lost = await producer.send('T', 'lost');
     await producer.beat();
-    clock.pass(60_000);
+    clock.advance(60_000);
     await producer.asked('lost');
     await producer.beat();
-    clock.pass(60_000);
+    clock.advance(60_000);
     const givenUp = await last(lab, 'TRANS_CHECK_MAX_TIME_TOPIC', 'body of lost');
     const msgId = offsetMsgId(hostHex(givenUp.storeHost), givenUp.physicalOffset);
     const resume = RequestCode.RESUME_CHECK_HALF_MESSAGE;
     assert.deepEqual(essence(await lab.ask(resume, { msgId })), answerTo(resume, 'a record of'));
     assert.deepEqual(essence(await lab.ask(resume, { msgId: 'abc' })), answerTo(resume, 'no message id'));
     await producer.beat();
-    clock.pass(60_000);
+    clock.advance(60_000);
     await producer.asked('lost', 2);
     assert.equal((await producer.end(lost, 'commit')).code, 0);
   });

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { variants } from '../../base/repeated.fixture.ts';
+import { testVariants } from '../../base/repeated.fixture.ts';
 import { until } from '../lab.ts';
 import { countKeys, pendingLab } from '../pending.fixture.ts';
 import { TransactionProducer } from './producer.fixture.ts';
@@ -17,7 +17,7 @@ const stores = [
 /** This message is committed without an op record, so an Apache broker checks it again and stores it twice. */
 const knownFromLog = 'tx-late-commit';
 
-for (const [name, release] of variants(stores)) {
+for (const [name, release] of testVariants(stores)) {
   test(`${name}, opened by ${release}: every half message is resolved once, as its producer decides`, async (t) => {
     await using pending = await pendingLab(t, name, {}, undefined, undefined, release);
     const { lab, clock, expected, added } = pending;
@@ -29,14 +29,14 @@ for (const [name, release] of variants(stores)) {
     const givenUp = halves.filter(({ expect }) => expect.movedTo !== undefined).map(({ key }) => key);
     const topic = expected.topics.transactions;
     const isDone = async () => {
-      clock.pass(1000);
+      clock.advance(1000);
       await producer.beat();
       return producer.questions.length >= asked.length && (await added(topic)).length >= committed.length;
     };
     await until(isDone, () => `asked about ${producer.questions.map(({ key }) => key).join()}`);
     // Two more rounds must change nothing.
     for (let i = 0; i < 2; i++) {
-      clock.pass(60_000);
+      clock.advance(60_000);
       await producer.beat();
     }
     const came = await added(topic);

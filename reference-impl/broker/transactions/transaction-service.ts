@@ -1,4 +1,4 @@
-import { everySetting, type Timer } from '../../base/clock.ts';
+import { everyConfiguredPeriod, type Timer } from '../../base/clock.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import type { Broker } from '../broker.ts';
 import type { SendPath } from '../send/send-path.ts';
@@ -20,7 +20,7 @@ export function transactionService(broker: Broker, sendPath: SendPath): BrokerSe
     start() {
       transactions.start();
       role.onChange(() => transactions.roleChanged());
-      timer = everySetting(clock, () => broker.config.transactionMetricFlushInterval, persist);
+      timer = everyConfiguredPeriod(clock, () => broker.config.transactionMetricFlushInterval, persist);
     },
     stop() {
       timer?.cancel();

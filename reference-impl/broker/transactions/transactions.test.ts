@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { HeldClock } from '../../base/held-clock.fixture.ts';
-import { variants } from '../../base/repeated.fixture.ts';
+import { ManualClock } from '../../base/held-clock.fixture.ts';
+import { testVariants } from '../../base/repeated.fixture.ts';
 import { decodeProperties } from '../../message/properties.ts';
 import { decodeRecords } from '../../message/record.ts';
 import type { StoredMessage } from '../../message/types.ts';
@@ -14,7 +14,7 @@ async function messages(lab: BrokerLab, topic: string, queueId = 0): Promise<Sto
   return body === null ? [] : decodeRecords(body);
 }
 
-for (const release of variants(['new', 'old'] as const)) {
+for (const release of testVariants(['new', 'old'] as const)) {
   test(`${release}: a half message becomes visible exactly once, when it is committed`, async () => {
     await using lab = await brokerLab(release);
     const producer = new TransactionProducer(lab, 'PG', () => 'unknown');
@@ -54,7 +54,7 @@ for (const release of variants(['new', 'old'] as const)) {
   });
 
   test(`${release}: a producer gets transaction checks until it decides`, async () => {
-    const clock = new HeldClock(Date.now());
+    const clock = new ManualClock(Date.now());
     await using lab = await brokerLab(release, {}, undefined, undefined, clock);
     const producer = new TransactionProducer(lab, 'PG', (key) => {
       const times = producer.questions.filter((question) => question.key === key).length;
@@ -65,7 +65,7 @@ for (const release of variants(['new', 'old'] as const)) {
     await producer.send('T', 'b');
     for (const times of [1, 2, 3]) {
       assert.deepEqual(await messages(lab, 'T'), []);
-      clock.pass(60_000);
+      clock.advance(60_000);
       await producer.asked('b', times);
       await producer.beat();
     }
@@ -73,7 +73,7 @@ for (const release of variants(['new', 'old'] as const)) {
       async () => (await messages(lab, 'T')).length > 0,
       () => 'the message is not there',
     );
-    clock.pass(60_000);
+    clock.advance(60_000);
     const [message, ...more] = await messages(lab, 'T');
     assert.deepEqual(more, []);
     assert.equal(message!.flag, 7, 'RocketMQ forgets it after the first check');

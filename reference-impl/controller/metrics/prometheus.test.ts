@@ -8,7 +8,7 @@ import { test, type TestContext } from 'node:test';
 import { freePort } from '../../base/free-port.fixture.ts';
 import { directDial } from '../../base/address.ts';
 import { silentLog } from '../../base/log.ts';
-import type { Running } from '../../base/running.ts';
+import type { RunningServer } from '../../base/running.ts';
 import { type ControllerConfig, controllerConfig } from '../../config/controller.ts';
 import { samplesOf } from '../../metrics/samples.fixture.ts';
 import { startController } from '../start.ts';
@@ -16,9 +16,9 @@ import { talkToController } from './conversation.fixture.ts';
 
 const recorded = readFileSync(new URL('../../../golden/controller/metrics-5.3.3.txt', import.meta.url), 'utf8');
 
-async function start(t: TestContext, more: Partial<ControllerConfig>): Promise<Running> {
+async function start(t: TestContext, more: Partial<ControllerConfig>): Promise<RunningServer> {
   const folder = mkdtempSync(join(tmpdir(), 'metrics-'));
-  let running: Running | null = null;
+  let running: RunningServer | null = null;
   t.after(async () => {
     await running?.stop();
     rmSync(folder, { recursive: true });

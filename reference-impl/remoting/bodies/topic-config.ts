@@ -6,7 +6,7 @@
 import { SwitchlabError } from '../../base/errors.ts';
 import type { Release } from '../../base/release.ts';
 import { parseFastjson } from '../../base/fastjson.ts';
-import { quoteFastjson, writeFastjson, WrittenJson } from '../../base/fastjson-writer.ts';
+import { quoteFastjson, writeFastjson, RawJson } from '../../base/fastjson-writer.ts';
 import { booleanField, fieldsOf, numberField, record, textField, textKeyed } from './fields.ts';
 
 export interface TopicConfig {
@@ -50,9 +50,9 @@ export function topicConfigFields(topic: TopicConfig, release: Release): object 
 /**
  * Serializes a topic table several times faster than via `topicConfigFields`, because it can have thousands of topics.
  */
-export function topicTableJson(topics: Iterable<readonly [string, TopicConfig]>, release: Release): WrittenJson {
+export function topicTableJson(topics: Iterable<readonly [string, TopicConfig]>, release: Release): RawJson {
   const members = Array.from(topics, ([name, topic]) => `${quoteFastjson(name)}:${topicConfigJson(topic, release)}`);
-  return new WrittenJson(`{${members.join(',')}}`);
+  return new RawJson(`{${members.join(',')}}`);
 }
 
 function topicConfigJson({ attributes, ...topic }: TopicConfig, release: Release): string {

@@ -14,7 +14,7 @@ import { type Fields, fieldsOf, parseFields, record, textKeyed, textList } from 
 import { readTopicConfig, type TopicConfig, topicTableJson } from '../bodies/topic-config.ts';
 import { readMappingInfo, type TopicQueueMappingInfo } from '../bodies/topic-queue-mapping-info.ts';
 import { RequestCode } from '../codes.ts';
-import { writeFastjson, WrittenJson } from '../../base/fastjson-writer.ts';
+import { writeFastjson, RawJson } from '../../base/fastjson-writer.ts';
 import { defineCommand } from '../header.ts';
 
 export const registerBroker = defineCommand({
@@ -71,11 +71,11 @@ export function encodeRegisterBroker(body: RegisterBrokerBody, release: Release)
 let last = {
   table: new Map<string, TopicConfig>() as ReadonlyMap<string, TopicConfig>,
   release: 'new',
-  json: new WrittenJson('{}'),
+  json: new RawJson('{}'),
 };
 
 /** Returns the JSON of a topic table. `TopicConfig` objects are immutable, so identical objects mean identical JSON. */
-function written(table: ReadonlyMap<string, TopicConfig>, release: Release): WrittenJson {
+function written(table: ReadonlyMap<string, TopicConfig>, release: Release): RawJson {
   if (last.release !== release || !isSame(last.table, table)) {
     last = { table, release, json: topicTableJson(table, release) };
   }

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { type CountName, noCounts } from './counts.ts';
 import { runSchedule } from './simulation.ts';
-import { variants } from '../../base/repeated.fixture.ts';
+import { testVariants } from '../../base/repeated.fixture.ts';
 
-const schedules = variants([10, 25]).at(-1)!;
+const schedules = testVariants([10, 25]).at(-1)!;
 
 /**
  * Minimum average count of each event per schedule. With fewer, the faults stalled the group or had no effect, and a

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { runSchedule } from './simulation.ts';
-import { variants } from '../../base/repeated.fixture.ts';
+import { testVariants } from '../../base/repeated.fixture.ts';
 
 const firstSeed = 57;
-const schedules = variants([5, 25]).at(-1)!;
+const schedules = testVariants([5, 25]).at(-1)!;
 
 test(`${schedules} schedules of failovers, crashes and partitions lose no message, and all replicas converge`, async () => {
   const counts = {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { seededRandom } from '../../base/random.ts';
-import { variants } from '../../base/repeated.fixture.ts';
+import { testVariants } from '../../base/repeated.fixture.ts';
 import { decodeProperties } from '../../message/properties.ts';
 import { decodeRecord } from '../../message/record.ts';
 import { openStore } from '../open.ts';
@@ -37,7 +37,7 @@ function assertSame(store: MessageStore, expected: readonly Expected[], seed: nu
   assert.deepEqual(found, expected, `seed ${seed}`);
 }
 
-for (const seed of variants([...Array.from({ length: 10 }).keys()])) {
+for (const seed of testVariants([...Array.from({ length: 10 }).keys()])) {
   test(`seed ${seed}: a batch queue matches the model through random appends, truncations, restarts and crashes`, async (t) => {
     const random = seededRandom(seed);
     const open = (root: string) => openStore(storeOptions(root, { queueTypeOf: () => 'BatchCQ' }));

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { type Random, seededRandom } from '../../base/random.ts';
-import { variants } from '../../base/repeated.fixture.ts';
+import { testVariants } from '../../base/repeated.fixture.ts';
 import { SimulatedDisk } from '../../simulation/disk.ts';
 import { type SimulatedProcess, VirtualTime } from '../../simulation/virtual-time.ts';
 import { decodeRecord } from '../../message/record.ts';
@@ -18,7 +18,7 @@ interface Stored {
   readonly key: string;
 }
 
-const schedules = variants([2, 100]).at(-1)!;
+const schedules = testVariants([2, 100]).at(-1)!;
 
 /** A store that crashes or loses power at random points, including during retention. */
 class Mortal {

@@ -1,4 +1,4 @@
-import { type Clock, everySetting, type Timer } from '../../base/clock.ts';
+import { type Clock, everyConfiguredPeriod, type Timer } from '../../base/clock.ts';
 import { errorText } from '../../base/errors.ts';
 import type { Log } from '../../base/log.ts';
 import type { Release } from '../../base/release.ts';
@@ -77,7 +77,7 @@ export class RetentionService {
       log.warn({ deleteWhen }, 'names no hour, such as 04: old messages are deleted only when the disk is filling up');
     }
     this.#timers = [
-      everySetting(
+      everyConfiguredPeriod(
         clock,
         () => config().cleanResourceInterval,
         () => this.#pass(),

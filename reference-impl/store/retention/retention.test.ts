@@ -3,7 +3,7 @@ import { readdirSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { systemDisk } from '../../base/disk.ts';
-import { HeldClock } from '../../base/held-clock.fixture.ts';
+import { ManualClock } from '../../base/held-clock.fixture.ts';
 import { silentLog } from '../../base/log.ts';
 import type { Release } from '../../base/release.ts';
 import { until } from '../../broker/lab.ts';
@@ -30,7 +30,7 @@ const defaults: RetentionConfig = {
 
 /** A store with its retention service, on a disk whose usage the test controls. */
 class Retained {
-  readonly clock = new HeldClock(startMs);
+  readonly clock = new ManualClock(startMs);
   readonly root: string;
   usedPercent = 20;
   totalBytes = Infinity;
@@ -74,7 +74,7 @@ class Retained {
     for (const name of this.segments) utimesSync(join(this.root, 'commitlog', name), startMs / 1000, startMs / 1000);
     // A segment can be deleted only after a checkpoint covers it.
     assert.equal(this.store.oldFiles.firstSegment(), null);
-    this.clock.pass(60_000);
+    this.clock.advance(60_000);
     await until(
       () => this.store.oldFiles.firstSegment() !== null,
       () => 'no checkpoint',
@@ -91,8 +91,8 @@ class Retained {
 
   /** Advances the clock through one complete retention pass. */
   pass(): void {
-    this.clock.pass(60_000);
-    for (let step = 0; step < 100; step++) this.clock.pass(100);
+    this.clock.advance(60_000);
+    for (let step = 0; step < 100; step++) this.clock.advance(100);
   }
 }
 
@@ -107,11 +107,11 @@ test('by default, all but the last segment are deleted at 04:00 once they are 72
   await lab.fill(60);
   assert.equal(lab.segments.length, 9);
   lab.pass();
-  lab.clock.pass(71 * 3_600_000);
+  lab.clock.advance(71 * 3_600_000);
   lab.pass();
   assert.equal(lab.segments.length, 9);
   // 04:30 on the fourth day.
-  lab.clock.pass(new Date(2026, 4, 14, 4, 30).getTime() - lab.clock.nowMs());
+  lab.clock.advance(new Date(2026, 4, 14, 4, 30).getTime() - lab.clock.nowMs());
   lab.pass();
   assert.deepEqual(lab.segments, [String(8 * 32768).padStart(20, '0')]);
 });
@@ -163,10 +163,10 @@ test('a pass deletes at most deleteFileBatchMax segments, one at a time, and kee
   await lab.fill(60);
   lab.config = { ...defaults, fileReservedTime: 0, deleteFileBatchMax: 2 };
   lab.service.ask();
-  lab.clock.pass(60_000);
+  lab.clock.advance(60_000);
   assert.equal(lab.segments.length, 8);
-  lab.clock.pass(100);
-  lab.clock.pass(100);
+  lab.clock.advance(100);
+  lab.clock.advance(100);
   assert.equal(lab.segments.length, 7);
   lab.neededFrom = 3 * 32768 + 5;
   lab.pass();
@@ -182,7 +182,7 @@ for (const release of ['old', 'new'] as const) {
     const lab = await retained(t, release);
     await lab.fill(60);
     lab.usedPercent = 91;
-    lab.clock.pass(10_000);
+    lab.clock.advance(10_000);
     assert.equal(lab.store.append(message()), 'SERVICE_NOT_AVAILABLE');
     assert.equal(lab.store.appendBatch([message()]), 'SERVICE_NOT_AVAILABLE');
     // Replication can still write.
@@ -190,10 +190,10 @@ for (const release of ['old', 'new'] as const) {
     lab.pass();
     assert.equal(lab.segments.length, 1);
     lab.usedPercent = 88;
-    lab.clock.pass(10_000);
+    lab.clock.advance(10_000);
     assert.equal(typeof lab.store.append(message()), release === 'old' ? 'object' : 'string');
     lab.usedPercent = 85;
-    lab.clock.pass(10_000);
+    lab.clock.advance(10_000);
     placed(lab.store.append(message()));
   });
 }
@@ -208,9 +208,9 @@ test('a disk that fills up between passes is detected at the next segment', asyn
   assert.ok(count < 10, `${count} messages were taken`);
   assert.ok(lab.store.minPhyOffset > 0);
   // Sends also resume without waiting for the next regular pass.
-  for (let step = 0; step < 20; step++) lab.clock.pass(100);
+  for (let step = 0; step < 20; step++) lab.clock.advance(100);
   lab.usedPercent = 80;
-  lab.clock.pass(1000);
+  lab.clock.advance(1000);
   assert.ok(appended());
 });
 

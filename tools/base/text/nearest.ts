@@ -1,4 +1,4 @@
-import { mistypedLetters } from '../../../reference-impl/base/edits.ts';
+import { stringEditDistance } from '../../../reference-impl/base/edits.ts';
 
 /** A name is close if it differs by at most this fraction. */
 const differenceMax = 1 / 2;
@@ -43,5 +43,5 @@ function partOff(a: string, b: string): number {
 
 /** The edit distance, as a fraction of the longer word's length. */
 export function editDistanceRatio(a: string, b: string): number {
-  return a === b ? 0 : mistypedLetters(a, b) / Math.max(a.length, b.length);
+  return a === b ? 0 : stringEditDistance(a, b) / Math.max(a.length, b.length);
 }

@@ -1,7 +1,7 @@
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import { SwitchlabError } from '../../../reference-impl/base/errors.ts';
-import { folderHolder, lockFolder } from '../../../reference-impl/base/folder-lock.ts';
+import { folderLockHolder, lockFolder } from '../../../reference-impl/base/folder-lock.ts';
 import { killMarked } from '../machine/marked-processes.ts';
 import { emptyOwned } from '../machine/ownership.ts';
 import { SetupError } from '../../base/errors.ts';
@@ -54,7 +54,7 @@ export async function claimClusterFolder(name: ClusterName, say: (line: string) 
 export async function unfinishedStart(name: ClusterName, cluster: LocalCluster): Promise<UnfinishedStart | null> {
   if (cluster.starting === undefined) return null;
   const missing = cluster.starting.filter((planned) => !cluster.processes.some((one) => one.name === planned));
-  return { inProgress: (await folderHolder(clusterFolder(name))) !== null, missing };
+  return { inProgress: (await folderLockHolder(clusterFolder(name))) !== null, missing };
 }
 
 /** Kills a cluster's servers, including any that its state file does not list, and returns their number. */

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { SwitchlabError } from '../../../reference-impl/base/errors.ts';
-import { folderHolder, type FolderLock, lockFolder } from '../../../reference-impl/base/folder-lock.ts';
+import { folderLockHolder, type FolderLock, lockFolder } from '../../../reference-impl/base/folder-lock.ts';
 import { SetupError } from '../../base/errors.ts';
 import { displayPath } from '../../base/paths/user-folder.ts';
 import { assertOwned, emptyOwned } from './ownership.ts';
@@ -35,7 +35,7 @@ export async function holdResults(folder: string, inputs: readonly string[] = []
     if (holder !== null) throw inUse(folder, holder);
   };
   // Check the lock first, because the files of a run in progress keep changing.
-  await refuseIfUsed(folderHolder);
+  await refuseIfUsed(folderLockHolder);
   assertOwned(real, { results: folder, inputs }, otherName);
   await refuseIfUsed(processUsing);
   const lock = await lockMarked(folder);
@@ -77,7 +77,7 @@ export async function holdCampaign(folder: string): Promise<AsyncDisposable> {
 /** The process that uses a result folder or a run below it, null when there is none. */
 export async function processUsing(folder: string): Promise<string | null> {
   for (const lock of filesBelow(folder).filter((name) => path.basename(name) === lockFile)) {
-    const holder = await folderHolder(path.join(folder, path.dirname(lock)));
+    const holder = await folderLockHolder(path.join(folder, path.dirname(lock)));
     if (holder !== null) return holder;
   }
   return null;

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { test, type TestContext } from 'node:test';
 import { execa } from 'execa';
 import { temporaryFolder } from '../machine/folders.ts';
-import { repeated } from '../../../reference-impl/base/repeated.fixture.ts';
+import { onlyInFullRun } from '../../../reference-impl/base/repeated.fixture.ts';
 
 // A fake `mvn`. It serves the repository described by `repository.json` in its folder, and imitates Maven's output.
 const mvn = `#!${process.execPath}
@@ -139,7 +139,7 @@ test('missing artifacts are cached per repository, and the cache holds no URL or
   assert.doesNotMatch(readFileSync(answers, 'utf8'), /example|secret/);
 });
 
-test('a cached list of missing artifacts expires after a day', repeated, async (context) => {
+test('a cached list of missing artifacts expires after a day', onlyInFullRun, async (context) => {
   const here = await machine(context);
   const everything = ['namesrv', 'broker', 'controller', 'tools', 'client'];
   here.has({ refused: everything.map((part) => `rocketmq-${part}-5.6.0`) });
@@ -162,7 +162,7 @@ test('other Maven failures are reported without credentials, and are not cached'
   assert.deepEqual(globSync('rocketmq-switchlab/registries/*.json', { cwd: here.cache }), []);
 });
 
-test('in offline mode, targets resolve from the cache without running Maven', repeated, async (context) => {
+test('in offline mode, targets resolve from the cache without running Maven', onlyInFullRun, async (context) => {
   const here = await machine(context);
   here.has({ releases: ['5.5.0'] });
   const offline = { SWITCHLAB_OFFLINE: '1' };
@@ -178,7 +178,7 @@ test('in offline mode, targets resolve from the cache without running Maven', re
   assert.deepEqual(here.calls(), []);
 });
 
-test('a release unknown to Switchlab is accepted only if the repository lists it', repeated, async (context) => {
+test('a release unknown to Switchlab is accepted only if the repository lists it', onlyInFullRun, async (context) => {
   const here = await machine(context);
   here.has({ releases: ['5.5.0', '6.0.0'] });
   assert.match(
@@ -188,19 +188,23 @@ test('a release unknown to Switchlab is accepted only if the repository lists it
   assert.equal((await here.settle('apache:6.0.0')).stdout, 'apache:6.0.0');
 });
 
-test('a missing or outdated Java or Maven is reported in one line, before any download', repeated, async (context) => {
-  const old = await machine(context, '1.7.0_392');
-  old.has({});
-  assert.match((await old.settle('apache:5.5.0')).stdout, /^SetupError: .*`java` 8 or later.*1\.7\.0_392\.$/);
-  const here = await machine(context);
-  here.has({ version: '3.0.5' });
-  assert.match((await here.settle('apache:5.5.0')).stdout, /^SetupError: .*`mvn` 3\.2\.3 or later.*3\.0\.5\.$/);
-  assert.deepEqual([...old.calls(), ...here.calls()], []);
-  const bare = { PATH: '/nowhere' };
-  assert.match(
-    (await here.settle('apache:5.5.0', bare)).stdout,
-    /^SetupError: .*`java` 8 or later.*none on the PATH\.$/,
-  );
-  // The reference target needs neither Java nor Maven.
-  assert.equal((await here.settle('reference', bare)).stdout, 'reference');
-});
+test(
+  'a missing or outdated Java or Maven is reported in one line, before any download',
+  onlyInFullRun,
+  async (context) => {
+    const old = await machine(context, '1.7.0_392');
+    old.has({});
+    assert.match((await old.settle('apache:5.5.0')).stdout, /^SetupError: .*`java` 8 or later.*1\.7\.0_392\.$/);
+    const here = await machine(context);
+    here.has({ version: '3.0.5' });
+    assert.match((await here.settle('apache:5.5.0')).stdout, /^SetupError: .*`mvn` 3\.2\.3 or later.*3\.0\.5\.$/);
+    assert.deepEqual([...old.calls(), ...here.calls()], []);
+    const bare = { PATH: '/nowhere' };
+    assert.match(
+      (await here.settle('apache:5.5.0', bare)).stdout,
+      /^SetupError: .*`java` 8 or later.*none on the PATH\.$/,
+    );
+    // The reference target needs neither Java nor Maven.
+    assert.equal((await here.settle('reference', bare)).stdout, 'reference');
+  },
+);

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { directDial, parseAddress } from '../../../reference-impl/base/address.ts';
-import { HeldClock } from '../../../reference-impl/base/held-clock.fixture.ts';
+import { ManualClock } from '../../../reference-impl/base/held-clock.fixture.ts';
 import { silentLog } from '../../../reference-impl/base/log.ts';
 import { brokerLab } from '../../../reference-impl/broker/lab.ts';
 import { createOperator } from '../../../reference-impl/client/operator.ts';
@@ -9,7 +9,7 @@ import { until } from '../../base/waiting/until.ts';
 import { QueueLocks } from './held-queues.ts';
 
 test('a locked queue is granted to another consumer only after the lock expires', async () => {
-  const clock = new HeldClock(Date.now());
+  const clock = new ManualClock(Date.now());
   await using broker = await brokerLab('new', {}, undefined, undefined, clock);
   const client = { namesrvAddrs: [], release: 'new' as const, log: silentLog, addressBook: directDial };
   await using operator = createOperator(client);
@@ -17,12 +17,12 @@ test('a locked queue is granted to another consumer only after the lock expires'
   const queues = new QueueLocks('T');
   assert.deepEqual([...(await queues.lockOn(master, [0, 1]))], [0, 1]);
   for (const passedMs of [0, 30_000]) {
-    clock.pass(passedMs);
+    clock.advance(passedMs);
     assert.deepEqual([...(await queues.lockOn(master, [0, 1]))], [0, 1]);
     assert.deepEqual(queues.stolen, []);
   }
   // A minute has passed on the broker's clock, but almost none on the consumer's.
-  clock.pass(31_000);
+  clock.advance(31_000);
   await queues.lockOn(master, [0, 1]);
   assert.deepEqual(
     queues.stolen.map(({ queueId }) => queueId),
@@ -34,13 +34,13 @@ test('a restarted master forgets its locks, which does not count as a stolen que
   const client = { namesrvAddrs: [], release: 'new' as const, log: silentLog, addressBook: directDial };
   await using operator = createOperator(client);
   const queues = new QueueLocks('T');
-  const clock = new HeldClock(Date.now());
+  const clock = new ManualClock(Date.now());
   const first = await brokerLab('new', {}, undefined, undefined, clock);
   const { address } = first;
   const master = { operator, brokerName: 'broker-a', brokerId: 0, address };
   await queues.lockOn(master, [0, 1]);
   await first[Symbol.asyncDispose]();
-  clock.pass(1_000);
+  clock.advance(1_000);
   await using _second = await brokerLab('new', { listenPort: parseAddress(address).port }, undefined, undefined, clock);
   // The client may not have noticed yet that its connection to the first broker is closed.
   const ask = () => operator.topicConfigs(address);

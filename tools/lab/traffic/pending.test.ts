@@ -3,7 +3,7 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { directDial } from '../../../reference-impl/base/address.ts';
 import { silentLog } from '../../../reference-impl/base/log.ts';
-import { repeated } from '../../../reference-impl/base/repeated.fixture.ts';
+import { onlyInFullRun } from '../../../reference-impl/base/repeated.fixture.ts';
 import { brokerLab } from '../../../reference-impl/broker/lab.ts';
 import { createOperator } from '../../../reference-impl/client/operator.ts';
 import { namesrvLab } from '../../../reference-impl/namesrv/lab.ts';
@@ -21,7 +21,7 @@ const deadline = { deadlineMs: 20_000 };
 // The features in features/pending run the same traffic with broker faults.
 test(
   'transactions, timer messages, POP and retries run concurrently and complete without violations',
-  repeated,
+  onlyInFullRun,
   async () => {
     await using folder = await temporaryFolder();
     await using namesrv = await namesrvLab('new');

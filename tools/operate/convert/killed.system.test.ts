@@ -5,12 +5,12 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { seededRandom } from '../../../reference-impl/base/random.ts';
-import { variants } from '../../../reference-impl/base/repeated.fixture.ts';
+import { testVariants } from '../../../reference-impl/base/repeated.fixture.ts';
 import { contents, newConf, temporaryFolder, unpack } from './convert.fixture.ts';
 import type { ConvertOptions } from './convert.ts';
 
 const program = fileURLToPath(new URL('killed-program.fixture.ts', import.meta.url));
-const moments = Number(process.env.CONVERT_KILLS ?? variants([1, 3]).at(-1));
+const moments = Number(process.env.CONVERT_KILLS ?? testVariants([1, 3]).at(-1));
 const group = process.env.CONVERT_GROUP ?? '5.5.0-killed';
 
 function run(options: ConvertOptions, killAt: number): { readonly changes: number; readonly isKilled: boolean } {
@@ -33,7 +33,7 @@ function losePower(folder: string): void {
   }
 }
 
-for (const inPlace of variants([true, false])) {
+for (const inPlace of testVariants([true, false])) {
   test(`a conversion killed at ${moments} random points${inPlace ? ' in place' : ''} resumes and produces identical files`, (t) => {
     const folder = temporaryFolder(t);
     const originals = unpack(group, path.join(folder));

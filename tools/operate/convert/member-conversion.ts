@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync, renameSync, statSync } from 'nod
 import { uptime } from 'node:os';
 import path from 'node:path';
 import { systemDisk } from '../../../reference-impl/base/disk.ts';
-import { makeFolder, replaceDurably } from '../../../reference-impl/base/durable-file.ts';
+import { makeFolderDurably, replaceDurably } from '../../../reference-impl/base/durable-file.ts';
 import { writeEpochFile } from '../../../reference-impl/ha/epoch-file.ts';
 import type { Carried } from './carried.ts';
 import { LogConversion, type LogProgress, type LogTask } from './log-conversion.ts';
@@ -108,7 +108,7 @@ export class MemberConversion {
     // output.
     if (this.#kept !== null) this.#keep({ ...this.#kept, log: null, phase: 'converting' });
     this.forget();
-    makeFolder(systemDisk, path.join(this.workFolder, 'store'));
+    makeFolderDurably(systemDisk, path.join(this.workFolder, 'store'));
     this.#keep({ plan, log: null, phase: 'converting', queues: [] });
     for (const folder of guardedFolders(this.folder, plan)) {
       const text = `A conversion is unfinished: see ${this.workFolder}. Run the same command again to finish it.\n`;
@@ -162,7 +162,7 @@ export class MemberConversion {
     // After a reboot, start over unless in place: the old store is intact, and the output is synced only at the end.
     if (isAfterRestart && !plan.inPlace) this.#keep({ ...this.#kept!, log: null });
     if (this.log === null) this.#remove(folder);
-    for (const name of ['commitlog', 'consumequeue', 'index']) makeFolder(systemDisk, path.join(folder, name));
+    for (const name of ['commitlog', 'consumequeue', 'index']) makeFolderDurably(systemDisk, path.join(folder, name));
     const conversion = new LogConversion({ ...plan, folder, placesFile, stepBytes, freed, isAfterRestart }, this.log);
     const store = conversion.run((log) => {
       this.#keep({ ...this.#kept!, log });

@@ -5,7 +5,7 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { javaCrc32, readInt64, viewOf } from '../../../reference-impl/base/bytes.ts';
 import { seededRandom } from '../../../reference-impl/base/random.ts';
-import { variants } from '../../../reference-impl/base/repeated.fixture.ts';
+import { testVariants } from '../../../reference-impl/base/repeated.fixture.ts';
 import { decodeRecord, propertiesLengthPosition } from '../../../reference-impl/message/record.ts';
 import { openStore } from '../../../reference-impl/store/open.ts';
 import { storeOptions } from '../../../reference-impl/store/store.fixture.ts';
@@ -13,7 +13,7 @@ import { converted } from './convert.fixture.ts';
 import { writeRandomStore, type WrittenRecord } from './random-store.fixture.ts';
 import { hasChecksum, preparedPlacePosition, setPlace } from './record-changes.ts';
 
-const seeds = Number(process.env.CONVERT_SEEDS ?? variants([30, 100]).at(-1));
+const seeds = Number(process.env.CONVERT_SEEDS ?? testVariants([30, 100]).at(-1));
 const firstSeed = Number(process.env.CONVERT_FIRST_SEED ?? 1);
 /** A RAM disk if available, because fsync would dominate the run time for such small stores. */
 const memory = existsSync('/dev/shm') ? '/dev/shm' : tmpdir();

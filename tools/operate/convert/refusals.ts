@@ -2,13 +2,13 @@ import { statSync } from 'node:fs';
 import path from 'node:path';
 import { systemDisk } from '../../../reference-impl/base/disk.ts';
 import { SwitchlabError } from '../../../reference-impl/base/errors.ts';
-import { folderHolder } from '../../../reference-impl/base/folder-lock.ts';
+import { folderLockHolder } from '../../../reference-impl/base/folder-lock.ts';
 import { SetupError } from '../../base/errors.ts';
 import { systemErrorText } from '../../base/system-errors.ts';
 
 /** Throws `SetupError` if a store is in use, or holds data that a conversion would lose. */
 export async function refuseStore(root: string): Promise<void> {
-  const holder = await folderHolder(root);
+  const holder = await folderLockHolder(root);
   if (holder !== null) throw new SetupError(`${root} is in use by ${holder}: stop this broker first.`);
   const [batch] = subfolders(path.join(root, 'batchconsumequeue'));
   if (batch !== undefined) {

@@ -5,7 +5,7 @@ import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
 import { test, type TestContext } from 'node:test';
-import { variants } from '../../../reference-impl/base/repeated.fixture.ts';
+import { testVariants } from '../../../reference-impl/base/repeated.fixture.ts';
 import { createClient } from '../../api/index.ts';
 import { reserveBrokerPort, reservePort } from '../../lab/machine/ports.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
@@ -48,7 +48,7 @@ function settings(folder: string, name: string, pairs: Readonly<Record<string, s
   return file;
 }
 
-for (const group of variants(['4.9.7-killed', '5.3.3-clean'])) {
+for (const group of testVariants(['4.9.7-killed', '5.3.3-clean'])) {
   test(`${group}: the converted stores serve every acknowledged message in controller mode, also after a failover`, async (t) => {
     const folder = temporaryFolder(t);
     const [namesrv, controller] = [await reservePort(), await reservePort()];

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { type Disk, systemDisk } from '../../../base/disk.ts';
-import { repeated } from '../../../base/repeated.fixture.ts';
+import { onlyInFullRun } from '../../../base/repeated.fixture.ts';
 import { KeyValueFolder } from './key-value-folder.ts';
 
 function temporaryFolder(t: TestContext): string {
@@ -52,7 +52,7 @@ test('written entries survive reopening, in bytewise key order', (t) => {
   assert.deepEqual(entriesOf(path), expected);
 });
 
-test('a log of overwritten values is compacted', repeated, (t) => {
+test('a log of overwritten values is compacted', onlyInFullRun, (t) => {
   const path = temporaryFolder(t);
   const folder = new KeyValueFolder(path, systemDisk);
   for (let i = 0; i < 30; i++) folder.write(new Map([['key', `${i}`.padEnd(100_000)]]));
@@ -112,7 +112,7 @@ function dyingDisk(last: number): Disk {
   };
 }
 
-test('completed writes survive a crash at any disk operation', repeated, (t) => {
+test('completed writes survive a crash at any disk operation', onlyInFullRun, (t) => {
   const path = temporaryFolder(t);
   const expected = new Map<string, string>();
   let deaths = 0;

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import type { Disk, DiskFile } from '../../../base/disk.ts';
-import { makeFolder, replaceDurably } from '../../../base/durable-file.ts';
+import { makeFolderDurably, replaceDurably } from '../../../base/durable-file.ts';
 import { logRecord } from './log-records.ts';
 import { newManifest } from './manifest.ts';
 import { fileNumber, readFolder } from './read-folder.ts';
@@ -27,7 +27,7 @@ export class KeyValueFolder {
   constructor(path: string, disk: Disk) {
     this.#path = path;
     this.#disk = disk;
-    makeFolder(disk, path);
+    makeFolderDurably(disk, path);
     const { values, sequence } = readFolder(disk, path);
     this.#values = new Map(values);
     this.#sequence = sequence;

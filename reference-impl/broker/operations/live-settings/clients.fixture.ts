@@ -15,7 +15,7 @@ const members =
     const consumerGroup = fresh('Members');
     await using consumer = heartbeat(lab, consumerGroup, [], consumeType);
     await consumer.beat();
-    lab.clock.pass(laterMs);
+    lab.clock.advance(laterMs);
     return (await lab.ask(RequestCode.GET_CONSUMER_LIST_BY_GROUP, { consumerGroup })).code;
   };
 
@@ -54,7 +54,7 @@ const subscribed: Look = async (lab) => {
   const offset = { consumerGroup, topic: 'Ten', queueId: '0', commitOffset: '0' };
   await lab.ask(RequestCode.UPDATE_CONSUMER_OFFSET, offset);
   await lab.pull('Ten', 0, 0, { consumerGroup });
-  lab.clock.pass(60_000);
+  lab.clock.advance(60_000);
   const { body } = await lab.ask(RequestCode.GET_CONSUME_STATS, { consumerGroup, topic: 'Ten' });
   return Object.keys((parseFastjson(String(body)) as { offsetTable: object }).offsetTable).length;
 };
@@ -63,7 +63,7 @@ const subscribed: Look = async (lab) => {
 const slowPull: Look = async (lab) => {
   const slow = { consumerGroup: fresh('Slow'), sysFlag: '5', commitOffset: '2' };
   await lab.pull('Ten', 0, 2, slow);
-  lab.clock.pass(180_000);
+  lab.clock.advance(180_000);
   return (await lab.pull('Ten', 0, 2, slow)).code;
 };
 
@@ -78,8 +78,8 @@ const broadcastPlace =
     if (isOnline) await consumer.beat();
     await pullOf('client', 7);
     await pullOf('other', 5);
-    lab.clock.pass(5000);
-    lab.clock.pass(60_000);
+    lab.clock.advance(5000);
+    lab.clock.advance(60_000);
     return (await pullOf('client', -1)).extFields!.nextBeginOffset;
   };
 

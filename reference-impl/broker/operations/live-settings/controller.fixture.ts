@@ -23,7 +23,7 @@ const beat =
   (field: string): Look =>
   async (lab) => {
     const before = lab.outside.count(heartbeat);
-    lab.clock.pass(60_000);
+    lab.clock.advance(60_000);
     await until(
       () => lab.outside.count(heartbeat) > before,
       () => 'no heartbeat',
@@ -34,11 +34,11 @@ const beat =
 /** Probe: the seconds until the master proposes to remove a new SyncStateSet member that never connects. */
 const proposedAfter: Look = async (lab) => {
   // Run the timers that were scheduled under the previous settings.
-  lab.clock.pass(130_000);
+  lab.clock.advance(130_000);
   lab.outside.replaceMissing();
   const before = lab.outside.count(proposal);
   for (let seconds = 1; seconds < 20; seconds++) {
-    lab.clock.pass(1000);
+    lab.clock.advance(1000);
     await announce(lab);
     if (lab.outside.count(proposal) > before) return seconds;
   }
@@ -63,7 +63,7 @@ const isRead: Look = async (lab) => {
 const asked: Look = async (lab) => {
   const count = () => [lab.outside.count(whoLeads), elsewhere.count(whoLeads)] as const;
   const [here, there] = count();
-  lab.clock.pass(130_000);
+  lab.clock.advance(130_000);
   await until(
     () => count()[0] > here || count()[1] > there,
     () => 'nobody is asked',
@@ -73,13 +73,13 @@ const asked: Look = async (lab) => {
 
 /** Probe: the heartbeats in five periods to a controller that is configured by host name but reports its IP address. */
 const beatsByName: Look = async (lab) => {
-  lab.clock.pass(130_000);
+  lab.clock.advance(130_000);
   // Wait for pending DNS lookups, by making one more than can run concurrently.
   for (let i = 0; i < 5; i++) await lookup('localhost');
   await announce(lab);
   const before = elsewhere.count(heartbeat);
   for (let i = 0; i < 5; i++) {
-    lab.clock.pass(1000);
+    lab.clock.advance(1000);
     await announce(lab);
   }
   return elsewhere.count(heartbeat) - before;
@@ -89,10 +89,10 @@ const beatsByName: Look = async (lab) => {
 const waitsFor =
   (ms: number): Look =>
   async (lab) => {
-    lab.clock.pass(130_000);
+    lab.clock.advance(130_000);
     await announce(lab);
     const timers = mock.method(globalThis, 'setTimeout');
-    lab.clock.pass(60_000);
+    lab.clock.advance(60_000);
     await announce(lab);
     timers.mock.restore();
     return timers.mock.calls.some((call) => call.arguments[1] === ms);

@@ -34,12 +34,12 @@ export const heard =
   (steps: number, codes: readonly number[], stepMs = 1000): Look =>
   async (lab) => {
     // Run the timer that was scheduled under the previous setting.
-    lab.clock.pass(130_000);
+    lab.clock.advance(130_000);
     await announce(lab);
     const count = () => codes.map((code) => lab.outside.count(code));
     const before = count();
     for (let i = 0; i < steps; i++) {
-      lab.clock.pass(stepMs);
+      lab.clock.advance(stepMs);
       await lab.ask(RequestCode.GET_MAX_OFFSET, { topic: 'Ten', queueId: '0' });
     }
     const after = count();

@@ -13,16 +13,16 @@ const sendTimer: Look = async (lab) => (await lab.send('T', 'TIMER_DELAY_SEC\u00
 const delivered: Look = async (lab) => {
   const topic = fresh('Timer');
   await lab.send(topic, 'TIMER_DELAY_SEC\u00011\u0002');
-  for (let i = 0; i < 30; i++) lab.clock.pass(100);
+  for (let i = 0; i < 30; i++) lab.clock.advance(100);
   return (await lab.pull(topic, 0, 0)).code === 0;
 };
 
 /** Probe: the response code for the second of two messages with the same due time. */
 const secondOfSlot: Look = async (lab) => {
-  lab.clock.pass(5000);
+  lab.clock.advance(5000);
   const due = `TIMER_DELIVER_MS\u0001${lab.clock.nowMs() + 50_000}\u0002`;
   assert.equal((await lab.send('T', due)).code, 0);
-  for (let i = 0; i < 5; i++) lab.clock.pass(100);
+  for (let i = 0; i < 5; i++) lab.clock.advance(100);
   return (await lab.send('T', due)).code;
 };
 
@@ -45,13 +45,13 @@ const sendHalf = (lab: LiveLab, group: string, key: string) => {
 const asked: Look = async (lab) => {
   const group = fresh('Halves');
   // Run the check that was scheduled under the previous setting.
-  for (let i = 0; i < 4; i++) lab.clock.pass(30_000);
+  for (let i = 0; i < 4; i++) lab.clock.advance(30_000);
   await using producer = heartbeat(lab, group);
   await producer.beat();
   assert.equal((await sendHalf(lab, group, fresh('half'))).code, 0);
   for (let i = 0; i < 10; i++) {
-    lab.clock.pass(1000);
-    for (let step = 0; step < 5; step++) lab.clock.pass(1);
+    lab.clock.advance(1000);
+    for (let step = 0; step < 5; step++) lab.clock.advance(1);
   }
   // All checks arrive before this response, since they share the connection.
   await producer.beat();
@@ -80,9 +80,9 @@ const kept =
   (file: string, happen: (lab: LiveLab, name: string) => Promise<unknown>): Look =>
   async (lab) => {
     const name = fresh('Kept');
-    lab.clock.pass(60_000);
+    lab.clock.advance(60_000);
     await happen(lab, name);
-    lab.clock.pass(1000);
+    lab.clock.advance(1000);
     return fileOf(lab, file).includes(name);
   };
 const halfOf = (lab: LiveLab, topic: string) => lab.send(topic, 'TRAN_MSG\u0001true\u0002');
@@ -94,23 +94,23 @@ const committed = async (lab: LiveLab, consumerGroup: string) => {
 
 /** Probe: whether delayOffset.json is updated within two seconds of a delivery. */
 const delayKept: Look = async (lab) => {
-  lab.clock.pass(60_000);
+  lab.clock.advance(60_000);
   const before = fileOf(lab, 'delayOffset.json');
   const topic = fresh('Delayed');
   await lab.send(topic, 'DELAY\u00011\u0002');
-  for (let i = 0; i < 20; i++) lab.clock.pass(100);
+  for (let i = 0; i < 20; i++) lab.clock.advance(100);
   assert.equal(decodeRecords((await lab.pull(topic, 0, 0)).body!).length, 1);
-  lab.clock.pass(1000);
+  lab.clock.advance(1000);
   return fileOf(lab, 'delayOffset.json') !== before;
 };
 
 /** Probe: whether a timer message is flushed within three seconds. */
 const timerKept: Look = async (lab) => {
-  lab.clock.pass(60_000);
+  lab.clock.advance(60_000);
   await settled('timer');
   const { begun } = flushes.timer;
   await sendTimer(lab);
-  for (let i = 0; i < 30; i++) lab.clock.pass(100);
+  for (let i = 0; i < 30; i++) lab.clock.advance(100);
   return flushes.timer.begun > begun;
 };
 

@@ -66,10 +66,10 @@ const comesBack: Look = async (lab) => {
 const revived: Look = async (lab) => {
   const [group, topic] = [fresh('Revived'), fresh('Revived')];
   // Run the timer that was scheduled under the previous setting.
-  lab.clock.pass(60_000);
+  lab.clock.advance(60_000);
   await lab.send(topic);
   assert.equal((await pop(lab, group, topic)).length, 1);
-  for (let i = 0; i < 30; i++) lab.clock.pass(500);
+  for (let i = 0; i < 30; i++) lab.clock.advance(500);
   return (await pop(lab, group, topic)).length === 1;
 };
 

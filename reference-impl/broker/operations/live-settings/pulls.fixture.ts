@@ -16,7 +16,7 @@ const correctedOffset: Look = async (lab) => (await lab.pull('Ten', 0, 99)).extF
 /** Probe: whether an empty pull that may wait 15 seconds returns within two. */
 const comesBack: Look = (lab) => {
   // Let the next scan of suspended pulls be scheduled under the current setting.
-  lab.clock.pass(10_000);
+  lab.clock.advance(10_000);
   const waiting = { sysFlag: '6', suspendTimeoutMillis: '15000' };
   return answersWithin(lab, 2000, RequestCode.PULL_MESSAGE, pullFields('Ten', 0, 10, waiting));
 };
@@ -40,7 +40,7 @@ const keepsFilter: Look = async (lab) => {
   await using consumer = heartbeat(lab, consumerGroup, [sql('Ten', "KEYS = 'k'")]);
   await consumer.beat();
   await consumer.leave();
-  lab.clock.pass(30_000);
+  lab.clock.advance(30_000);
   return fileOf(lab, 'consumerFilter.json').includes(`"${consumerGroup}"`);
 };
 

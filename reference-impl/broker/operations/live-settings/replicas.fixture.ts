@@ -50,7 +50,7 @@ async function tenSeconds(lab: LiveLab) {
   let end = await logEnd();
   await until(() => has() === end, describe);
   const seen = frames.length;
-  for (let i = 0; i < 10; i++) lab.clock.pass(1000);
+  for (let i = 0; i < 10; i++) lab.clock.advance(1000);
   await lab.send('T');
   end = await logEnd();
   await until(() => socket.closed || has() === end, describe);
@@ -74,7 +74,7 @@ const send: Look = async (lab) => (await lab.send('T')).code;
 export const sendLate: Look = async (lab) => {
   const sent = lab.send('T');
   await lab.ask(RequestCode.GET_MAX_OFFSET, { topic: 'Ten', queueId: '0' });
-  lab.clock.pass(5000);
+  lab.clock.advance(5000);
   return (await sent).code;
 };
 const isSentInASecond: Look = (lab) =>

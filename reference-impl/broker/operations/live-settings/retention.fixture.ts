@@ -17,7 +17,7 @@ async function checkpoint(lab: LiveLab): Promise<void> {
   // Wait for two, since the first may have started earlier.
   for (let i = 0; i < 2; i++) {
     const before = flushes.checkpoint.ended;
-    lab.clock.pass(100_000);
+    lab.clock.advance(100_000);
     await until(
       () => flushes.checkpoint.ended > before,
       () => 'no checkpoint',
@@ -27,8 +27,8 @@ async function checkpoint(lab: LiveLab): Promise<void> {
 
 /** Advances the clock by `ms`, and then in small steps so that deletion can proceed. */
 const pass = (lab: LiveLab, ms: number) => {
-  lab.clock.pass(ms);
-  for (let i = 0; i < 20; i++) lab.clock.pass(100);
+  lab.clock.advance(ms);
+  for (let i = 0; i < 20; i++) lab.clock.advance(100);
 };
 
 /**

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { HeldClock } from '../../../base/held-clock.fixture.ts';
+import { ManualClock } from '../../../base/held-clock.fixture.ts';
 import { silentLog } from '../../../base/log.ts';
 import type { Release } from '../../../base/release.ts';
 import type { BrokerConfig } from '../../../config/broker.ts';
@@ -13,7 +13,7 @@ import { elsewhere, Outside } from './outside.fixture.ts';
 
 /** A running test broker with a manual clock. */
 export interface LiveLab extends BrokerLab {
-  readonly clock: HeldClock;
+  readonly clock: ManualClock;
   /** The broker's mock NameServer and controller. */
   readonly outside: Outside;
   /** The `reason` fields of the broker's logged warnings. */
@@ -70,7 +70,7 @@ export async function stopLabs(): Promise<void> {
 }
 
 async function start([release, settings]: LabSettings): Promise<LiveLab> {
-  const clock = new HeldClock(Date.now());
+  const clock = new ManualClock(Date.now());
   const outside = await Outside.start();
   const addresses = { namesrvAddr: outside.address, controllerAddr: outside.address };
   const reasons: string[] = [];
@@ -109,10 +109,10 @@ export async function answersWithin(
   const asked = lab.ask(code, extFields, body).then(() => true);
   const next = () => lab.ask(RequestCode.GET_MAX_OFFSET, { topic: 'Ten', queueId: '0' }).then(() => false);
   if (await Promise.race([asked, next()])) return true;
-  lab.clock.pass(ms);
+  lab.clock.advance(ms);
   const isAnswered = await Promise.race([asked, next()]);
   // Let the request time out, so that it cannot affect the next probe.
-  if (!isAnswered) lab.clock.pass(60_000);
+  if (!isAnswered) lab.clock.advance(60_000);
   await asked;
   return isAnswered;
 }

@@ -13,12 +13,12 @@ const isSent: Look = (lab) =>
 const flushed =
   (bytes: number): Look =>
   async (lab) => {
-    lab.clock.pass(60_000);
+    lab.clock.advance(60_000);
     await lab.send('T', '', { body: 'x'.repeat(bytes) });
     const before = flushes.commitlog.begun;
     for (let i = 0; i < 10; i++) {
       await lab.send('T', '', { body: 'x'.repeat(bytes) });
-      lab.clock.pass(1000);
+      lab.clock.advance(1000);
       // Wait for the flush, or it would be merged with the next one.
       await settled('commitlog');
     }
@@ -28,9 +28,9 @@ const flushed =
 /** Probe: whether a queue's file exists two seconds after its first message. */
 const queueWritten: Look = async (lab) => {
   const topic = fresh('Written');
-  lab.clock.pass(60_000);
+  lab.clock.advance(60_000);
   await lab.send(topic);
-  lab.clock.pass(2000);
+  lab.clock.advance(2000);
   return existsSync(join(lab.storePathRootDir, 'consumequeue', topic, '0', '0'.repeat(20)));
 };
 

@@ -4,7 +4,7 @@
 // SET_MESSAGE_REQUEST_MODE (401)  body {"topic","consumerGroup","mode","popShareQueueNum"}
 // GET_ALL_MESSAGE_REQUEST_MODE (402), slave -> master  ext withOrderInfo (ours alone)
 //   response body: see request-modes.ts; when asked for also "consumerOrderInfo", see order-table.ts
-import { listedAddresses } from '../../../base/address.ts';
+import { splitAddressesUntrimmed } from '../../../base/address.ts';
 import { SwitchlabError } from '../../../base/errors.ts';
 import { constantField, parseFields, textField } from '../../../remoting/bodies/fields.ts';
 import { RequestCode, ResponseCode } from '../../../remoting/codes.ts';
@@ -84,7 +84,7 @@ async function queuesOf({ config, remotingClient, topics }: Broker, topic: strin
   if (config.enableLmq && isLightQueue(topic)) return [{ topic, brokerName: config.brokerName, queueId: 0 }];
   // Fall back to the local config for a topic that is not registered yet.
   const own = known === undefined ? null : [{ ...known, brokerName: config.brokerName }];
-  const addresses = listedAddresses(config.namesrvAddr);
+  const addresses = splitAddressesUntrimmed(config.namesrvAddr);
   const extFields = encodeHeader(getRouteinfoByTopic.request, { topic });
   const asked = addresses.map(async (address) => {
     const answer = await remotingClient.invoke(address, { code: getRouteinfoByTopic.code, extFields }, routeTimeoutMs);

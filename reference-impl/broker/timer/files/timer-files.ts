@@ -1,6 +1,6 @@
 import { dirname, join } from 'node:path';
 import type { Disk, DiskFile } from '../../../base/disk.ts';
-import { makeFolder } from '../../../base/durable-file.ts';
+import { makeFolderDurably } from '../../../base/durable-file.ts';
 import { errorText } from '../../../base/errors.ts';
 import { datasync } from '../../../base/file-io.ts';
 import type { Log } from '../../../base/log.ts';
@@ -95,7 +95,7 @@ export class TimerFiles {
       const wheel = this.#closed ? null : this.wheel.write(check.lastReadTimeMs - lookBackMs);
       if (wheel !== null) await datasync(wheel);
       if (this.#closed) return;
-      makeFolder(disk, dirname(this.#checkPath));
+      makeFolderDurably(disk, dirname(this.#checkPath));
       const marks = writeTimerCheck(disk, this.#checkPath, { ...check, lastTimerLogFlushPos });
       await datasync(marks);
       if (this.#closed) marks.close();
@@ -118,7 +118,7 @@ export class TimerFiles {
         this.units.write();
         this.units.syncNow();
         this.wheel.write(check.lastReadTimeMs - lookBackMs)?.sync();
-        makeFolder(disk, dirname(this.#checkPath));
+        makeFolderDurably(disk, dirname(this.#checkPath));
         const marks = writeTimerCheck(disk, this.#checkPath, { ...check, lastTimerLogFlushPos: this.units.end });
         marks.sync();
         this.#place(marks);

@@ -1,6 +1,6 @@
 import { viewOf } from '../../../base/bytes.ts';
 import type { Disk } from '../../../base/disk.ts';
-import { makeFolder } from '../../../base/durable-file.ts';
+import { makeFolderDurably } from '../../../base/durable-file.ts';
 import { OpenFiles } from '../../../base/open-files.ts';
 import { Segments } from '../../../base/segments.ts';
 import { UnitLog } from '../../../store/unit-log.ts';
@@ -117,7 +117,7 @@ export class TimerLog {
 
   /** Writes the buffered units without syncing. On an I/O error, throws and keeps them for a retry. */
   write(): void {
-    if (this.#units.unwritten) makeFolder(this.#disk, this.#directory);
+    if (this.#units.unwritten) makeFolderDurably(this.#disk, this.#directory);
     this.#units.write();
   }
 

@@ -20,10 +20,10 @@ test('pending messages in a 5.3.3 store are counted as delivered when due, and t
   );
   assert.ok(dueSoon.length > 0 && dueSoon.length < 6);
   const poll = () => {
-    clock.pass(1_000);
+    clock.advance(1_000);
     return compareWith(root, pending, clock.nowMs());
   };
-  for (let seconds = 0; seconds < 240; seconds += 10) clock.pass(10_000);
+  for (let seconds = 0; seconds < 240; seconds += 10) clock.advance(10_000);
   const all = ({ delivered }: ReturnType<typeof poll>) => delivered === dueSoon.length;
   const kept = await until('what is due is delivered', poll, all, { deadlineMs: 20_000 });
   // One of the half messages has already had its last transaction check.
