@@ -40,7 +40,7 @@ export class BrokerProcess implements AsyncDisposable {
 }
 
 /** Writes the config file of a small broker with its store in `folder`, and returns the path. */
-export async function configFile(folder: string, more: Record<string, string> = {}): Promise<string> {
+export async function writeBrokerConfigFile(folder: string, more: Record<string, string> = {}): Promise<string> {
   const settings = { ...(await labSettings(join(folder, 'store'))), ...more };
   const file = join(folder, 'broker.conf');
   writeFileSync(

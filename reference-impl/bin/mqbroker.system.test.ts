@@ -12,7 +12,7 @@ import { createRemotingClient } from '../remoting/client.ts';
 import { RequestCode, ResponseCode } from '../remoting/codes.ts';
 import type { RemotingClient, RemotingCommand } from '../remoting/types.ts';
 import { testVariants } from '../base/repeated.fixture.ts';
-import { BrokerProcess, configFile } from './broker-process.fixture.ts';
+import { BrokerProcess, writeBrokerConfigFile } from './broker-process.fixture.ts';
 
 const killAfterAnswers = 400;
 const sends = 5000;
@@ -59,7 +59,7 @@ for (const [release, flushDiskType] of testVariants([
     const folder = mkdtempSync(join(tmpdir(), 'mqbroker-'));
     const client = createRemotingClient({ release, log: silentLog, addressBook: directDial });
     try {
-      const file = await configFile(folder, { flushDiskType });
+      const file = await writeBrokerConfigFile(folder, { flushDiskType });
       let acknowledged: Map<string, string>;
       {
         await using first = new BrokerProcess(release, file);
@@ -112,7 +112,7 @@ for (const flushDiskType of testVariants(['ASYNC_FLUSH', 'SYNC_FLUSH'] as const)
     const folder = mkdtempSync(join(tmpdir(), 'mqbroker-'));
     const client = createRemotingClient({ release: 'new', log: silentLog, addressBook: directDial });
     try {
-      await using broker = new BrokerProcess('new', await configFile(folder, { flushDiskType }));
+      await using broker = new BrokerProcess('new', await writeBrokerConfigFile(folder, { flushDiskType }));
       const { remoting } = await broker.ready();
       const send = { code: 310, extFields: sendFields('T', '', {}), body: Buffer.from('body') };
       assert.equal((await client.invoke(remoting!, send, 5000)).code, ResponseCode.SUCCESS);
@@ -140,7 +140,7 @@ for (const flushDiskType of testVariants(['ASYNC_FLUSH', 'SYNC_FLUSH'] as const)
 test("mqbroker prints Apache RocketMQ's boot message, and exits with 0 on SIGTERM", async () => {
   const folder = mkdtempSync(join(tmpdir(), 'mqbroker-'));
   try {
-    await using broker = new BrokerProcess('new', await configFile(folder, { namesrvAddr: '127.0.0.1:1' }));
+    await using broker = new BrokerProcess('new', await writeBrokerConfigFile(folder, { namesrvAddr: '127.0.0.1:1' }));
     const { remoting } = await broker.ready();
     const boot = `The broker[broker-a, ${remoting}] boot success. serializeType=JSON and name server is 127.0.0.1:1`;
     assert.equal(broker.lines[0], boot);

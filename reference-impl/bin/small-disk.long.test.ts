@@ -17,7 +17,7 @@ import { decodeRecords } from '../message/record.ts';
 import { createRemotingClient } from '../remoting/client.ts';
 import { RequestCode, ResponseCode } from '../remoting/codes.ts';
 import type { ExtFields, RemotingCommand } from '../remoting/types.ts';
-import { BrokerProcess, configFile } from './broker-process.fixture.ts';
+import { BrokerProcess, writeBrokerConfigFile } from './broker-process.fixture.ts';
 
 const mib = 1_048_576;
 const storedBytes = Number(process.env.SWITCHLAB_STORED_MIB ?? 512) * mib;
@@ -196,7 +196,7 @@ test(`a broker stores ${storedBytes / mib} MiB on a disk of ${diskBytes / mib} M
     deleteConsumeQueueFilesInterval: 5,
   };
   const texts = Object.entries(settings).map(([key, value]) => [key, String(value)]);
-  await using broker = new BrokerProcess('new', await configFile(folder, Object.fromEntries(texts)));
+  await using broker = new BrokerProcess('new', await writeBrokerConfigFile(folder, Object.fromEntries(texts)));
   const address = (await broker.ready()).remoting!;
   const traffic = new Traffic((code, extFields, body) =>
     client.invoke(address, { code, extFields, body: body ?? null }, 20_000),

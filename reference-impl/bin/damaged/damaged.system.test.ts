@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { onlyInFullRun } from '../../base/repeated.fixture.ts';
-import { sendDamaged } from './run.fixture.ts';
-import type { Role } from './server.fixture.ts';
+import { sendFuzzedRequests } from './run.fixture.ts';
+import type { FuzzedRole } from './server.fixture.ts';
 
-const roles: readonly Role[] = ['broker', 'namesrv', 'controller'];
+const roles: readonly FuzzedRole[] = ['broker', 'namesrv', 'controller'];
 
-async function survive(damaged: readonly Role[], count: number, seed: number): Promise<void> {
-  const { errors, exitCode, memoryMiB } = await sendDamaged(damaged, count, seed);
+async function survive(damaged: readonly FuzzedRole[], count: number, seed: number): Promise<void> {
+  const { errors, exitCode, memoryMiB } = await sendFuzzedRequests(damaged, count, seed);
   assert.deepEqual(errors.slice(0, 5), [], `${errors.length} errors, seed ${seed}`);
   assert.equal(exitCode, 0);
   assert.ok(memoryMiB.end < 2 * memoryMiB.half, `memory grows: ${JSON.stringify(memoryMiB)}`);

@@ -15,7 +15,7 @@ const nobodysCode = 9999;
 const probesFrom = 1_000_000;
 
 /** A raw connection for sending arbitrary bytes and probing whether the server still responds. */
-export class Line {
+export class RawConnection {
   readonly #socket: Socket;
   readonly #frames = new FrameSplitter();
   #opaque = probesFrom;
@@ -26,10 +26,10 @@ export class Line {
     socket.on('data', (chunk: Buffer) => this.#hear(chunk)).on('error', () => {});
   }
 
-  static async open(address: string, byTls: boolean): Promise<Line> {
+  static async open(address: string, byTls: boolean): Promise<RawConnection> {
     const socket = connect({ ...parseAddress(address), noDelay: true });
     await once(socket, 'connect');
-    return new Line(byTls ? await tls.secure(socket) : socket);
+    return new RawConnection(byTls ? await tls.secure(socket) : socket);
   }
 
   write(bytes: Buffer): void {

@@ -11,7 +11,7 @@ const flagResponse = 1;
 const flagOneway = 2;
 
 /** The Super user that signs half of the requests. */
-export const account: Account = { accessKey: 'tester1', secretKey: 'secret of tester1' };
+export const fuzzingAccount: Account = { accessKey: 'tester1', secretKey: 'secret of tester1' };
 
 /** All requests recorded from Apache clients, tools and servers, by request code. */
 export function recordedRequests(): ReadonlyMap<number, readonly RemotingCommand[]> {
@@ -79,7 +79,7 @@ const oddValues = [
   'x'.repeat(300),
 ];
 
-export class RequestDamager {
+export class RequestFuzzer {
   readonly #random: Random;
   readonly #requests: readonly (readonly RemotingCommand[])[];
 

@@ -6,12 +6,12 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { seededRandom } from '../../base/random.ts';
-import { Line } from './line.fixture.ts';
-import { account, recordedRequests, RequestDamager } from './requests.fixture.ts';
-import type { Role } from './server.fixture.ts';
+import { RawConnection } from './line.fixture.ts';
+import { fuzzingAccount, recordedRequests, RequestFuzzer } from './requests.fixture.ts';
+import type { FuzzedRole } from './server.fixture.ts';
 
 /** The result of sending fuzzed requests to the servers. */
-export interface DamagedRun {
+export interface FuzzResult {
   /** The servers' error log lines. */
   readonly errors: readonly string[];
   readonly exitCode: number | null;
@@ -29,7 +29,11 @@ const pauseMs = 50;
  * half of the requests are signed. A connection must respond or close after each batch, unless its framing was
  * corrupted. A separate well-behaved connection must always get responses.
  */
-export async function sendDamaged(roles: readonly Role[], count: number, seed: number): Promise<DamagedRun> {
+export async function sendFuzzedRequests(
+  roles: readonly FuzzedRole[],
+  count: number,
+  seed: number,
+): Promise<FuzzResult> {
   const folder = mkdtempSync(join(tmpdir(), 'damaged-'));
   const child = fork(program, [folder, ...roles], { stdio: ['ignore', 'inherit', 'pipe', 'ipc'] });
   let logged = '';
@@ -72,16 +76,16 @@ type Requests = ReturnType<typeof recordedRequests>;
 async function sendBatches(address: string, requests: Requests, seed: number, count: number): Promise<void> {
   const batches = Math.ceil(count / connections / batch);
   const lines = Array.from({ length: connections }, async (_, at) => {
-    const damager = new RequestDamager(seededRandom(seed + at), requests);
+    const damager = new RequestFuzzer(seededRandom(seed + at), requests);
     for (let i = 0; i < batches; i++) await sendBatch(address, damager, at % 2 === 0, (i + at) % 4 === 3);
   });
   await Promise.all(lines);
 }
 
-async function sendBatch(address: string, damager: RequestDamager, byTls: boolean, isBroken: boolean): Promise<void> {
-  const line = await Line.open(address, byTls);
+async function sendBatch(address: string, damager: RequestFuzzer, byTls: boolean, isBroken: boolean): Promise<void> {
+  const line = await RawConnection.open(address, byTls);
   for (let n = 0; n < batch; n++) {
-    const frame = damager.oddRequest(n, n % 2 === 0 ? account : null);
+    const frame = damager.oddRequest(n, n % 2 === 0 ? fuzzingAccount : null);
     line.write(isBroken && n === batch - 1 ? damager.brokenBytes(frame) : frame);
   }
   // Do not probe after corrupted framing: the server may be waiting for the rest of a frame.
@@ -94,7 +98,7 @@ function observe(address: string): { stop(): Promise<number> } {
   let slowestMs = 0;
   const over = new AbortController();
   const asking = (async () => {
-    const line = await Line.open(address, false);
+    const line = await RawConnection.open(address, false);
     while (!over.signal.aborted) {
       const from = performance.now();
       if (!(await line.probe())) throw new Error('a connection that did nothing wrong was closed');

@@ -13,9 +13,9 @@ import { namesrvConfig } from '../../config/namesrv.ts';
 import { startController } from '../../controller/start.ts';
 import { startNamesrv } from '../../namesrv/start.ts';
 import { processTls } from '../../tls/process-tls.ts';
-import { account } from './requests.fixture.ts';
+import { fuzzingAccount } from './requests.fixture.ts';
 
-const [folder, ...roles] = process.argv.slice(2) as [string, ...Role[]];
+const [folder, ...roles] = process.argv.slice(2) as [string, ...FuzzedRole[]];
 const log = createLog('damaged', 'error');
 
 /** The stub, which closes every connection. */
@@ -31,7 +31,7 @@ const tls = processTls(new Map([['tls.config.file', '/none']]), {
 });
 const context = { release: 'new', log, addressBook, tls } as const;
 
-export type Role = keyof typeof start;
+export type FuzzedRole = keyof typeof start;
 
 const start = {
   async broker() {
@@ -41,7 +41,10 @@ const start = {
       authenticationEnabled: true,
       authenticationMetadataProvider:
         'org.apache.rocketmq.auth.authentication.provider.LocalAuthenticationMetadataProvider',
-      initAuthenticationUser: JSON.stringify({ username: account.accessKey, password: account.secretKey }),
+      initAuthenticationUser: JSON.stringify({
+        username: fuzzingAccount.accessKey,
+        password: fuzzingAccount.secretKey,
+      }),
     });
     return startBroker({ ...context, config, defect: null });
   },
