@@ -6,7 +6,7 @@ import { runAdmin } from '../admin/run.ts';
 import { ManualClock } from '../base/held-clock.fixture.ts';
 import { type Log, silentLog } from '../base/log.ts';
 import { onlyInFullRun } from '../base/repeated.fixture.ts';
-import { brokerLab } from '../broker/lab.ts';
+import { startTestBroker } from '../broker/lab.ts';
 import type { BrokerConfig } from '../config/broker.ts';
 import { namesrvLab } from '../namesrv/lab.ts';
 import { RequestCode, ResponseCode } from '../remoting/codes.ts';
@@ -47,7 +47,7 @@ test('mqadmin signs requests and changes accounts with the same output as 4.9.7'
   });
   await using namesrv = await namesrvLab('old');
   const names = { brokerClusterName: 'LabCluster', namesrvAddr: namesrv.address };
-  await using broker = await brokerLab('old', { ...names, aclEnable: true, rocketmqHome: home.path });
+  await using broker = await startTestBroker('old', { ...names, aclEnable: true, rocketmqHome: home.path });
   const former = process.env.ROCKETMQ_HOME;
   t.after(() => {
     process.env.ROCKETMQ_HOME = former;
@@ -73,7 +73,7 @@ test('a slave copies topics from a master with ACL only if it signs its requests
   using home = temporaryHome({ 'conf/plain_acl.yml': text });
   await using namesrv = await namesrvLab('new');
   const shared = { namesrvAddr: namesrv.address, timerWheelEnable: false };
-  await using master = await brokerLab('new', { ...shared, aclEnable: true, rocketmqHome: home.path });
+  await using master = await startTestBroker('new', { ...shared, aclEnable: true, rocketmqHome: home.path });
   const created = {
     topic: 'orders',
     defaultTopic: 'TBW102',
@@ -89,7 +89,7 @@ test('a slave copies topics from a master with ACL only if it signs its requests
     const failures: string[] = [];
     const log = { ...silentLog, warn: (_: object, text: string) => void failures.push(text) } as Log;
     const config = { ...shared, ...inner, brokerRole: 'SLAVE', brokerId: 1 } as const;
-    await using slave = await brokerLab('new', config, undefined, log, clock);
+    await using slave = await startTestBroker('new', config, undefined, log, clock);
     const deadline = Date.now() + 20_000;
     while (Date.now() < deadline && !failures.some((text) => text.includes('could not be copied'))) {
       clock.advance(60_000);
@@ -108,7 +108,7 @@ test('a slave copies topics from a master with ACL only if it signs its requests
 
 test('mqadmin shows and changes users and ACLs with the same output as 5.3.3', async () => {
   await using namesrv = await namesrvLab('new');
-  await using broker = await brokerLab('new', {
+  await using broker = await startTestBroker('new', {
     namesrvAddr: namesrv.address,
     brokerClusterName: 'LabCluster',
     authenticationMetadataProvider: 'LocalAuthenticationMetadataProvider',

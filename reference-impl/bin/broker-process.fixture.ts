@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import type { Release } from '../base/release.ts';
-import { labSettings } from '../broker/lab.ts';
+import { testBrokerSettings } from '../broker/lab.ts';
 
 const bin = fileURLToPath(new URL('mqbroker.ts', import.meta.url));
 
@@ -41,7 +41,7 @@ export class BrokerProcess implements AsyncDisposable {
 
 /** Writes the config file of a small broker with its store in `folder`, and returns the path. */
 export async function writeBrokerConfigFile(folder: string, more: Record<string, string> = {}): Promise<string> {
-  const settings = { ...(await labSettings(join(folder, 'store'))), ...more };
+  const settings = { ...(await testBrokerSettings(join(folder, 'store'))), ...more };
   const file = join(folder, 'broker.conf');
   writeFileSync(
     file,

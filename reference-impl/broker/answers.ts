@@ -6,7 +6,7 @@ import { type Broker, isSlave } from './broker.ts';
 /** The remark of a successful response whose Apache handler sets only the code. */
 export const unsetRemark = 'not set any response code';
 
-export function jsonAnswer(value: unknown): ResponseInit {
+export function jsonResponse(value: unknown): ResponseInit {
   return { code: ResponseCode.SUCCESS, body: Buffer.from(writeFastjson(value)) };
 }
 

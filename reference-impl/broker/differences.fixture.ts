@@ -9,7 +9,7 @@ import type { Release } from '../base/release.ts';
 import { decodeRecords } from '../message/record.ts';
 import { parseFastjson } from '../base/fastjson.ts';
 import type { RemotingCommand } from '../remoting/types.ts';
-import type { BrokerLab } from './lab.ts';
+import type { TestBroker } from './lab.ts';
 
 interface Step {
   readonly sleep?: number;
@@ -19,7 +19,7 @@ interface Step {
   readonly hex?: string;
 }
 
-export interface Difference {
+export interface RecordedResponseCase {
   readonly id: string;
   readonly release: '4.9.7' | '5.3.3';
   readonly before?: readonly Step[];
@@ -28,19 +28,19 @@ export interface Difference {
   readonly answer: Readonly<Record<string, unknown>>;
 }
 
-export function differencesOf(
+export function readResponseCases(
   release: Release,
   file: 'differences' | 'odd-requests' | 'more-answers' | 'tool-answers' = 'differences',
-): Difference[] {
+): RecordedResponseCase[] {
   const text = readFileSync(new URL(`../../golden/client/${file}.json`, import.meta.url), 'utf8');
   const version = release === 'old' ? '4.9.7' : '5.3.3';
-  return (JSON.parse(text) as Difference[]).filter((entry) => entry.release === version);
+  return (JSON.parse(text) as RecordedResponseCase[]).filter((entry) => entry.release === version);
 }
 
 /** Replays an entry, and returns the broker's response in the recording's format. */
-export async function played(
-  lab: BrokerLab,
-  { before = [], request, after = [], answer }: Difference,
+export async function replayResponseCase(
+  lab: TestBroker,
+  { before = [], request, after = [], answer }: RecordedResponseCase,
 ): Promise<unknown> {
   for (const step of before) await ask(lab, step);
   const given = await ask(lab, request);
@@ -48,7 +48,7 @@ export async function played(
   return likeRecorded(given && described(given), answer);
 }
 
-async function ask(lab: BrokerLab, { sleep, code, ext = {}, body = '', hex }: Step): Promise<RemotingCommand | null> {
+async function ask(lab: TestBroker, { sleep, code, ext = {}, body = '', hex }: Step): Promise<RemotingCommand | null> {
   // No need to sleep: this broker dispatches and indexes a message before it acknowledges the send.
   if (sleep !== undefined) return null;
   const extFields = Object.fromEntries(Object.entries(ext).map(([name, value]) => [name, String(value)]));

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { testVariants } from '../base/repeated.fixture.ts';
-import { type Difference, differencesOf, played } from './differences.fixture.ts';
-import { brokerLab } from './lab.ts';
+import { type RecordedResponseCase, readResponseCases, replayResponseCase } from './differences.fixture.ts';
+import { startTestBroker } from './lab.ts';
 
 /** Responses that differ from Apache RocketMQ's, with the reason. An id may be prefixed with `old` or `new`. */
 const notAsRecorded: Readonly<Record<string, string>> = {
@@ -13,10 +13,10 @@ const notAsRecorded: Readonly<Record<string, string>> = {
 for (const release of ['old', 'new'] as const) {
   test(`${release}: requests on which implementations tend to differ get Apache RocketMQ's responses`, async () => {
     const config = { brokerName: 'A', brokerClusterName: 'C', maxMessageSize: 4096, timerWheelEnable: false };
-    await using lab = await brokerLab(release, config);
+    await using lab = await startTestBroker(release, config);
     const nowAsRecorded: string[] = [];
-    for (const entry of differencesOf(release)) {
-      const given = await played(lab, entry);
+    for (const entry of readResponseCases(release)) {
+      const given = await replayResponseCase(lab, entry);
       const reason = notAsRecorded[`${release} ${entry.id}`] ?? notAsRecorded[entry.id];
       if (reason === undefined) assert.deepEqual(given, entry.answer, entry.id);
       else if (isSame(given, entry.answer)) nowAsRecorded.push(entry.id);
@@ -25,7 +25,7 @@ for (const release of ['old', 'new'] as const) {
   });
 }
 
-function isSame(given: unknown, recorded: Difference['answer']): boolean {
+function isSame(given: unknown, recorded: RecordedResponseCase['answer']): boolean {
   try {
     assert.deepEqual(given, recorded);
     return true;
@@ -38,9 +38,9 @@ for (const release of testVariants(['new', 'old'] as const)) {
   for (const file of ['more-answers', 'tool-answers'] as const) {
     test(`${release}: request variants get Apache RocketMQ's responses: ${file}`, async () => {
       const config = { brokerName: 'A', brokerClusterName: 'C', maxMessageSize: 4096, timerWheelEnable: false };
-      await using lab = await brokerLab(release, config);
-      for (const entry of differencesOf(release, file)) {
-        assert.deepEqual(await played(lab, entry), entry.answer, entry.id);
+      await using lab = await startTestBroker(release, config);
+      for (const entry of readResponseCases(release, file)) {
+        assert.deepEqual(await replayResponseCase(lab, entry), entry.answer, entry.id);
       }
     });
   }

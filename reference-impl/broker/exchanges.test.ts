@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { parseFastjson } from '../base/fastjson.ts';
 import { decodeWhole, type GoldenEntry, readGolden } from '../remoting/golden.ts';
 import type { RemotingCommand } from '../remoting/types.ts';
-import { brokerLab } from './lab.ts';
+import { startTestBroker } from './lab.ts';
 
 // Replays golden/client/exchanges-*.json, recorded between Apache clients and brokers, in order on one connection. The
 // recordings omit some requests, so only the code, remark, field names and JSON shape are compared.
@@ -26,7 +26,7 @@ for (const [version, release] of [
   ['5.3.3', 'new'],
 ] as const) {
   test(`${release}: recorded ${version} client requests get the same responses as from Apache's broker`, async () => {
-    await using lab = await brokerLab(release, { enablePropertyFilter: true });
+    await using lab = await startTestBroker(release, { enablePropertyFilter: true });
     await lab.send('TopicReq');
     for (let i = 0; i < 12; i++) {
       await lab.send('TopicA', `TAGS\u0001Tag${'ABC'[i % 3]}\u0002`, { queueId: i % 4 });

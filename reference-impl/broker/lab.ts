@@ -14,7 +14,7 @@ import type { ExtFields, RemotingClient, RemotingCommand } from '../remoting/typ
 import { startBroker } from './start.ts';
 
 /** An in-process test broker with free ports, its own store, and a client. */
-export interface BrokerLab extends AsyncDisposable {
+export interface TestBroker extends AsyncDisposable {
   readonly address: string;
   /** The metrics endpoint, if the exporter is enabled. */
   readonly metricsAddress: string | undefined;
@@ -37,15 +37,15 @@ interface SendOptions {
 const askTimeoutMs = 10_000;
 
 /** @param store an existing store folder to reopen. By default a temporary one is created, and removed on dispose. */
-export async function brokerLab(
+export async function startTestBroker(
   release: Release,
   overrides: Partial<BrokerConfig> = {},
   store?: string,
   log: Log = silentLog,
   clock: Clock = systemClock,
-): Promise<BrokerLab> {
+): Promise<TestBroker> {
   const storePathRootDir = store ?? mkdtempSync(join(tmpdir(), 'broker-'));
-  const config = brokerConfig(release, { ...(await labSettings(storePathRootDir)), ...overrides });
+  const config = brokerConfig(release, { ...(await testBrokerSettings(storePathRootDir)), ...overrides });
   const remove = () => {
     if (store === undefined) rmSync(storePathRootDir, { recursive: true, force: true });
   };
@@ -57,7 +57,7 @@ export async function brokerLab(
   );
   const address = running.addresses.remoting!;
   const client = createRemotingClient({ release, log: silentLog, addressBook: directDial });
-  const ask: BrokerLab['ask'] = (code, extFields = null, body = '') => {
+  const ask: TestBroker['ask'] = (code, extFields = null, body = '') => {
     return client.invoke(address, { code, extFields, body: body === '' ? null : Buffer.from(body) }, askTimeoutMs);
   };
   const stop = async () => {
@@ -84,7 +84,7 @@ export async function brokerLab(
 }
 
 /** Settings for a small broker on free loopback ports. */
-export async function labSettings(storePathRootDir: string): Promise<Partial<BrokerConfig>> {
+export async function testBrokerSettings(storePathRootDir: string): Promise<Partial<BrokerConfig>> {
   return {
     listenPort: await freePort(),
     bindAddress: '127.0.0.1',

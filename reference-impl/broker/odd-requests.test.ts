@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { decodeWhole, readGolden } from '../remoting/golden.ts';
 import type { RemotingCommand } from '../remoting/types.ts';
-import { differencesOf, played } from './differences.fixture.ts';
-import { type BrokerLab, brokerLab } from './lab.ts';
+import { readResponseCases, replayResponseCase } from './differences.fixture.ts';
+import { type TestBroker, startTestBroker } from './lab.ts';
 
 // Replays golden/remoting/odd-requests-5.3.3.json: requests with missing, empty or invalid fields. Compares the
 // response code, the field names, and the remark unless it is a Java exception.
@@ -15,7 +15,7 @@ function essence({ code, remark, extFields }: RemotingCommand, isForeign: boolea
 }
 
 test('requests with missing or invalid fields get the same responses as from 5.3.3', async () => {
-  await using lab = await brokerLab('new', { enablePropertyFilter: true, recallMessageEnable: true });
+  await using lab = await startTestBroker('new', { enablePropertyFilter: true, recallMessageEnable: true });
   for (const topic of ['PN', 'TT', 'ST', 'GT', 'MP', 'BSimple']) await lab.send(topic, 'TAGS\u0001T\u0002');
   for (const { name, hex, responseHex } of readGolden('remoting/odd-requests-5.3.3.json')) {
     const recorded = decodeWhole(Buffer.from(responseHex!, 'hex'));
@@ -27,21 +27,25 @@ test('requests with missing or invalid fields get the same responses as from 5.3
 
 for (const release of ['old', 'new'] as const) {
   test(`${release}: admin requests and requests with unusual fields get the recorded responses`, async () => {
-    await using lab = await brokerLab(release, { brokerName: 'A', brokerClusterName: 'C', enablePropertyFilter: true });
-    for (const entry of differencesOf(release, 'odd-requests')) {
-      assert.deepEqual(await played(lab, entry), entry.answer, entry.id);
+    await using lab = await startTestBroker(release, {
+      brokerName: 'A',
+      brokerClusterName: 'C',
+      enablePropertyFilter: true,
+    });
+    for (const entry of readResponseCases(release, 'odd-requests')) {
+      assert.deepEqual(await replayResponseCase(lab, entry), entry.answer, entry.id);
     }
   });
 }
 
-function waitFor(lab: BrokerLab, code: number) {
+function waitFor(lab: TestBroker, code: number) {
   const place = { consumerGroup: 'G', topic: 'T', queueId: '-1', maxMsgNums: '8', initMode: '0' };
   const times = { invisibleTime: '60000', pollTime: '9000', bornTime: String(Date.now()) };
   return lab.ask(code, { ...place, ...times });
 }
 
 test('a waiting NOTIFICATION request is woken even if a POP takes the new message', async () => {
-  await using lab = await brokerLab('new');
+  await using lab = await startTestBroker('new');
   const topic = { topic: 'T', readQueueNums: '1', writeQueueNums: '1', perm: '6', topicFilterType: 'SINGLE_TAG' };
   await lab.ask(17, topic);
   const waiting = [waitFor(lab, 200050), waitFor(lab, 200054)];
@@ -53,7 +57,7 @@ test('a waiting NOTIFICATION request is woken even if a POP takes the new messag
 });
 
 test('NOTIFICATION and PEEK read the same retry topics as POP', async () => {
-  await using lab = await brokerLab('new', { enableRetryTopicV2: true });
+  await using lab = await startTestBroker('new', { enableRetryTopicV2: true });
   const topic = { topic: 'T', readQueueNums: '1', writeQueueNums: '1', perm: '6', topicFilterType: 'SINGLE_TAG' };
   await lab.ask(17, topic);
   await lab.send('%RETRY%G_T');
@@ -66,7 +70,7 @@ test('NOTIFICATION and PEEK read the same retry topics as POP', async () => {
 });
 
 test('the invisible time cannot exceed the longest timer delay', async () => {
-  await using lab = await brokerLab('new');
+  await using lab = await startTestBroker('new');
   await lab.send('T');
   const place = { consumerGroup: 'G', topic: 'T', queueId: '0' };
   const times = { invisibleTime: '60000', pollTime: '0', bornTime: '0', initMode: '0' };

@@ -9,7 +9,7 @@ import { decodeProperties } from '../message/properties.ts';
 import { decodeRecords } from '../message/record.ts';
 import type { StoredMessage } from '../message/types.ts';
 import { temporaryFolder } from '../store/store.fixture.ts';
-import { type BrokerLab, brokerLab } from './lab.ts';
+import { type TestBroker, startTestBroker } from './lab.ts';
 
 // Opens the stores in golden/pending, which Apache brokers left with undelivered messages, at their snapshot time.
 
@@ -49,7 +49,7 @@ export interface ExpectedStore {
 }
 
 /** The file sizes with which these stores were written. */
-export const pendingSizes = {
+export const pendingStoreSizes = {
   mappedFileSizeCommitLog: 262144,
   mappedFileSizeConsumeQueue: 6000,
   mappedFileSizeTimerLog: 5216,
@@ -66,7 +66,7 @@ export function expectedStore(name: string): ExpectedStore {
  * Unpacks a store and returns its root folder.
  * @param withWheel if false, omit `timerwheel`, so that the broker must rebuild it
  */
-export function unpackPending(t: TestContext, name: string, withWheel = true): string {
+export function unpackPendingStore(t: TestContext, name: string, withWheel = true): string {
   const folder = temporaryFolder(t);
   execFileSync('tar', ['-xzf', new URL(`${name}.tar.gz`, golden).pathname, '-C', folder]);
   const root = join(folder, 'store');
@@ -80,8 +80,8 @@ export function unpackPending(t: TestContext, name: string, withWheel = true): s
 }
 
 /** A test broker running on one of the golden stores with pending messages. */
-export interface PendingLab extends AsyncDisposable {
-  readonly lab: BrokerLab;
+export interface PendingStoreBroker extends AsyncDisposable {
+  readonly lab: TestBroker;
   /** A manual clock that starts at the snapshot time. */
   readonly clock: ManualClock;
   readonly expected: ExpectedStore;
@@ -89,19 +89,19 @@ export interface PendingLab extends AsyncDisposable {
   readonly added: (topic: string) => Promise<StoredMessage[]>;
 }
 
-/** @param root a folder from `unpackPending`, to reopen it. Defaults to a fresh copy. */
-export async function pendingLab(
+/** @param root a folder from `unpackPendingStore`, to reopen it. Defaults to a fresh copy. */
+export async function startPendingStoreBroker(
   t: TestContext,
   name: string,
   overrides: Partial<BrokerConfig> = {},
-  root: string = unpackPending(t, name),
+  root: string = unpackPendingStore(t, name),
   clock?: ManualClock,
   release: Release = name.startsWith('old') ? 'old' : 'new',
-): Promise<PendingLab> {
+): Promise<PendingStoreBroker> {
   const expected = expectedStore(name);
   const held = clock ?? new ManualClock(expected.snapshotAtMs);
-  const config = { ...pendingSizes, brokerClusterName: 'LabCluster', ...overrides };
-  const lab = await brokerLab(release, config, root, undefined, held);
+  const config = { ...pendingStoreSizes, brokerClusterName: 'LabCluster', ...overrides };
+  const lab = await startTestBroker(release, config, root, undefined, held);
   const added = async (topic: string) => {
     const messages: StoredMessage[] = [];
     for (let queueId = 0; queueId < 4; queueId++) {

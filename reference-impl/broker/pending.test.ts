@@ -10,10 +10,10 @@ import { pendingText } from '../message/pending/pending.ts';
 import { openStore } from '../store/open.ts';
 import { freshStore, message, storeOptions } from '../store/store.fixture.ts';
 import type { MessageStore } from '../store/types.ts';
-import { brokerLab } from './lab.ts';
+import { startTestBroker } from './lab.ts';
 import { OffsetTable } from './offsets/offset-table.ts';
-import { expectedStore, pendingSizes, unpackPending } from './pending.fixture.ts';
-import { pendingIn } from './pending.ts';
+import { expectedStore, pendingStoreSizes, unpackPendingStore } from './pending.fixture.ts';
+import { countPendingInStore } from './pending.ts';
 import { ConfigFolder } from './config-files/config-folder.ts';
 
 const golden = new URL('../../golden/', import.meta.url);
@@ -24,8 +24,8 @@ function readJson(name: string): unknown {
 
 /** Opens a store left by an Apache broker. */
 async function pendingStore(t: TestContext, name: string): Promise<{ store: MessageStore; root: string }> {
-  const root = unpackPending(t, name);
-  const store = await openStore(storeOptions(root, pendingSizes));
+  const root = unpackPendingStore(t, name);
+  const store = await openStore(storeOptions(root, pendingStoreSizes));
   t.after(() => store.close());
   return { store, root };
 }
@@ -40,7 +40,7 @@ for (const [name, timerMessages] of [
     const timed = expectedStore(name).messages.filter(({ kind, expect }) => kind === 'timer' && expect.added > 0);
     assert.equal(timed.length, timerMessages);
     const { store, root } = await pendingStore(t, name);
-    assert.deepEqual(pendingIn(store, new OffsetTable(new ConfigFolder(root, silentLog), 'new'), root), {
+    assert.deepEqual(countPendingInStore(store, new OffsetTable(new ConfigFolder(root, silentLog), 'new'), root), {
       timerMessages: exactly(timerMessages),
       popCheckPoints: exactly(0),
     });
@@ -76,10 +76,10 @@ const noFolder = join(tmpdir(), 'no such store');
 test('POP checkpoints are pending until all their messages are acknowledged', async (t) => {
   const store = await storeOfPop(t, ({ topic }) => topic);
   const offsets = new OffsetTable(new ConfigFolder(noFolder, silentLog), 'new');
-  assert.deepEqual(pendingIn(store, offsets, noFolder).popCheckPoints, exactly(8));
+  assert.deepEqual(countPendingInStore(store, offsets, noFolder).popCheckPoints, exactly(8));
   for (const { topic, queueId } of store.queues())
     offsets.commit('CID_RMQ_SYS_REVIVE_GROUP', topic, queueId, store.maxOffsetInQueue(topic, queueId));
-  assert.deepEqual(pendingIn(store, offsets, noFolder).popCheckPoints, exactly(0));
+  assert.deepEqual(countPendingInStore(store, offsets, noFolder).popCheckPoints, exactly(0));
 });
 
 test('acknowledgements and checkpoints are counted while they are still in the timer topic', async (t) => {
@@ -87,7 +87,7 @@ test('acknowledgements and checkpoints are counted while they are still in the t
     const store = await storeOfPop(t, ({ topic, properties }) =>
       properties.TAGS === tag ? 'rmq_sys_wheel_timer' : topic,
     );
-    const pending = pendingIn(store, new OffsetTable(new ConfigFolder(noFolder, silentLog), 'new'), noFolder);
+    const pending = countPendingInStore(store, new OffsetTable(new ConfigFolder(noFolder, silentLog), 'new'), noFolder);
     assert.deepEqual(pending.popCheckPoints, exactly(8));
     assert.deepEqual(pending.timerMessages, exactly(0));
   }
@@ -96,13 +96,13 @@ test('acknowledgements and checkpoints are counted while they are still in the t
 test('a count that hit the scan limit is marked as inexact', async (t) => {
   const { store, root } = await pendingStore(t, 'new-5.3.3');
   const offsets = new OffsetTable(new ConfigFolder(root, silentLog), 'new');
-  const whole = pendingIn(store, offsets, root);
+  const whole = countPendingInStore(store, offsets, root);
   for (const recordsMax of [1, 2, 3, 5, 8]) {
-    const { timerMessages } = pendingIn(store, offsets, root, recordsMax);
+    const { timerMessages } = countPendingInStore(store, offsets, root, recordsMax);
     assert.ok(timerMessages.atLeast <= whole.timerMessages.atLeast, `of ${recordsMax}`);
     assert.ok(timerMessages.isExact ? timerMessages.atLeast === whole.timerMessages.atLeast : true);
   }
-  assert.equal(pendingIn(store, offsets, root, 3).timerMessages.isExact, false);
+  assert.equal(countPendingInStore(store, offsets, root, 3).timerMessages.isExact, false);
 });
 
 test('pendingText is null if nothing is pending, and otherwise lists the counts', () => {
@@ -118,7 +118,7 @@ test('pendingText is null if nothing is pending, and otherwise lists the counts'
 });
 
 test('a broker without a timer warns at startup about undelivered timer messages, and keeps them', async (t) => {
-  const root = unpackPending(t, 'new-5.3.3');
+  const root = unpackPendingStore(t, 'new-5.3.3');
   const clock = new ManualClock(expectedStore('new-5.3.3').snapshotAtMs);
   for (const [release, timerWheelEnable, told] of [
     ['new', false, 1],
@@ -127,8 +127,8 @@ test('a broker without a timer warns at startup about undelivered timer messages
   ] as const) {
     const warnings: string[] = [];
     const log: Log = { ...silentLog, warn: (_fields, text) => warnings.push(text), child: () => log };
-    const config = { ...pendingSizes, brokerClusterName: 'LabCluster', timerWheelEnable };
-    await using _broker = await brokerLab(release, config, root, log, clock);
+    const config = { ...pendingStoreSizes, brokerClusterName: 'LabCluster', timerWheelEnable };
+    await using _broker = await startTestBroker(release, config, root, log, clock);
     const texts = warnings.filter((text) => text.includes('6 timer messages, which this broker does not deliver'));
     assert.equal(texts.length, told, `${release}: ${warnings.join('\n')}`);
   }

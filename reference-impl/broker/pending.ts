@@ -7,7 +7,12 @@ import type { Broker } from './broker.ts';
 import type { OffsetTable } from './offsets/offset-table.ts';
 
 /** Counts the timer messages and POP checkpoints that are pending in an open store. */
-export function pendingIn(store: MessageStore, offsets: OffsetTable, root: string, recordsMax?: number): Pending {
+export function countPendingInStore(
+  store: MessageStore,
+  offsets: OffsetTable,
+  root: string,
+  recordsMax?: number,
+): Pending {
   const source: PendingSource = {
     store: {
       queues: () => store.queues(),
@@ -25,9 +30,9 @@ export function pendingIn(store: MessageStore, offsets: OffsetTable, root: strin
 }
 
 /** Logs a warning if the store has pending messages that this broker cannot deliver because it has no timer. */
-export function tellPending({ timer, store, offsets, config, log }: Broker): void {
+export function warnOfUndeliverable({ timer, store, offsets, config, log }: Broker): void {
   if (timer.isOn) return;
-  const pending = pendingIn(store, offsets, config.storePathRootDir);
+  const pending = countPendingInStore(store, offsets, config.storePathRootDir);
   const text = pendingText(pending);
   if (text === null) return;
   const remedy = 'They stay in the store until a broker of release 5 opens it with timerWheelEnable = true.';

@@ -4,7 +4,7 @@ import type { Release } from '../base/release.ts';
 import { RequestCode } from '../remoting/codes.ts';
 import { decodeWhole, type GoldenEntry, readGolden } from '../remoting/golden.ts';
 import type { ExtFields, RemotingCommand } from '../remoting/types.ts';
-import { type BrokerLab, brokerLab, sendFields } from './lab.ts';
+import { type TestBroker, startTestBroker, sendFields } from './lab.ts';
 
 // Replays requests recorded on Apache brokers: golden/remoting/probes.json (4.9.7), and `rows` below (both releases).
 // Compares the response code, the field names, and the remark unless it is specific to Java or the recording.
@@ -22,7 +22,7 @@ function brokerProbes(): GoldenEntry[] {
 }
 
 /** Recreates the recorded broker's data: topic T1, with keyed messages in four queues. */
-async function prepare(lab: BrokerLab): Promise<void> {
+async function prepare(lab: TestBroker): Promise<void> {
   for (let i = 0; i < 16; i++) {
     const properties = `KEYS\u0001key${1 + (i % 3)}\u0002TAGS\u0001TagA\u0002`;
     assert.equal((await lab.send('T1', properties, { queueId: i % 4 })).code, 0);
@@ -41,12 +41,12 @@ for (const probe of brokerProbes()) {
   });
 }
 
-const shared = new Map<Release, Promise<BrokerLab>>();
+const shared = new Map<Release, Promise<TestBroker>>();
 
-function sharedLab(release: Release): Promise<BrokerLab> {
+function sharedLab(release: Release): Promise<TestBroker> {
   const known = shared.get(release);
   if (known !== undefined) return known;
-  const starting = brokerLab(release, {
+  const starting = startTestBroker(release, {
     brokerName: 'ob',
     brokerClusterName: 'OldCluster',
     enablePropertyFilter: true,

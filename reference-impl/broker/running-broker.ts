@@ -6,11 +6,11 @@ import { scanHeldPulls } from './pull/scan-held-pulls.ts';
 import { SendPath } from './send/send-path.ts';
 import type { BrokerService } from './service.ts';
 import { brokerServices } from './services.ts';
-import { CopiedChanges } from './slave/copied-changes.ts';
+import { AdminChangeReplicator } from './slave/copied-changes.ts';
 import { MetadataCopy } from './slave/metadata-copy.ts';
 import { LogicalRequests } from './static-topics/logical-requests.ts';
 import { OtherBrokers } from './static-topics/other-brokers.ts';
-import { addTopicsOfLog } from './topics/topics-of-log.ts';
+import { restoreTopicsFromLog } from './topics/topics-of-log.ts';
 
 /** Interval of the check for timed-out sends. The shortest documented timeout is 3 s. */
 const acknowledgementSweepMs = 100;
@@ -37,7 +37,7 @@ export class RunningBroker {
     this.#pullPath = pullPath;
     this.#services = brokerServices({ broker, sendPath, pullPath });
     this.#copy = new MetadataCopy(broker);
-    const handlers = new CopiedChanges(broker).wrap(fastPortHandlers(broker, sendPath, this.#services));
+    const handlers = new AdminChangeReplicator(broker).wrap(fastPortHandlers(broker, sendPath, this.#services));
     const logical = new LogicalRequests(broker.mappings, new OtherBrokers(() => broker.config, broker.remotingClient));
     this.handlers = logical.wrap(handlers);
     this.mainPortHandlers = logical.wrap({ ...handlers, ...mainPortHandlers(pullPath, this.#services) });
@@ -84,7 +84,7 @@ export class RunningBroker {
       brokerAddress: broker.address,
       registerToNamesrv: () => registration.registerAll(),
       roleTaken: (masterEpoch) => {
-        if (!isSlave(broker)) addTopicsOfLog(broker);
+        if (!isSlave(broker)) restoreTopicsFromLog(broker);
         topics.bumpVersion(masterEpoch, isSlave(broker));
       },
     });

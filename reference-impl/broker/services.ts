@@ -1,6 +1,6 @@
 import type { Broker } from './broker.ts';
-import { slowGroups } from './clients/slow-groups.ts';
-import { retention } from './operations/retention.ts';
+import { slowGroupService } from './clients/slow-groups.ts';
+import { retentionBrokerService } from './operations/retention.ts';
 import { PopService } from './pop/pop-service.ts';
 import type { PullPath } from './pull/pull-path.ts';
 import { ReplyService } from './replies/reply-service.ts';
@@ -21,8 +21,8 @@ export function brokerServices({ broker, sendPath, pullPath }: ServiceDependenci
   const shared = [
     transactionService(broker, sendPath),
     new ReplyService(broker),
-    retention(broker),
-    slowGroups(broker),
+    retentionBrokerService(broker),
+    slowGroupService(broker),
     ...broker.access,
   ];
   return broker.release === 'new'

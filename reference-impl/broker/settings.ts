@@ -50,7 +50,7 @@ export class Settings {
 }
 
 /** Parses an UPDATE_BROKER_CONFIG body as Latin-1, like a properties file. Throws CONFIG_FILE_UNREADABLE. */
-export function readUpdate(body: Buffer | null): PropertyLine[] {
+export function parseConfigUpdate(body: Buffer | null): PropertyLine[] {
   return parseProperties(body?.toString('latin1') ?? '', 'UPDATE_BROKER_CONFIG');
 }
 

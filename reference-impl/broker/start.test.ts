@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { SwitchlabError } from '../base/errors.ts';
 import { namesrvLab } from '../namesrv/lab.ts';
-import { brokerLab } from './lab.ts';
+import { startTestBroker } from './lab.ts';
 
 function hasCode(code: string) {
   return (error: unknown) => error instanceof SwitchlabError && error.code === code;
@@ -12,28 +12,28 @@ function hasCode(code: string) {
 
 test("a second broker on the same store or port fails without affecting the first one's tables or routes", async () => {
   await using namesrv = await namesrvLab('new');
-  await using first = await brokerLab('new', { namesrvAddr: namesrv.address });
+  await using first = await startTestBroker('new', { namesrvAddr: namesrv.address });
   await first.send('Mine');
   const file = join(first.storePathRootDir, 'config', 'topics.json');
   const before = readFileSync(file, 'utf8');
   const other = { namesrvAddr: namesrv.address, brokerClusterName: 'Other' };
-  await assert.rejects(brokerLab('new', other, first.storePathRootDir), hasCode('STORE_LOCKED'));
+  await assert.rejects(startTestBroker('new', other, first.storePathRootDir), hasCode('STORE_LOCKED'));
   assert.equal(readFileSync(file, 'utf8'), before);
   const samePort = { ...other, listenPort: Number(first.address.split(':')[1]) };
-  await assert.rejects(brokerLab('new', samePort), hasCode('PORT_IN_USE'));
+  await assert.rejects(startTestBroker('new', samePort), hasCode('PORT_IN_USE'));
   assert.ok((await namesrv.route('Mine')) !== null, 'the route of the first broker is still there');
 });
 
 test('a broker with corrupt tables does not start, and leaves them unchanged', async () => {
-  const broken = await brokerLab('new');
+  const broken = await startTestBroker('new');
   await broken.send('T');
   await broken.stop();
   const file = join(broken.storePathRootDir, 'config', 'topics.json');
   for (const path of [file, `${file}.bak`]) writeFileSync(path, '{"topicConfigTable":');
-  await assert.rejects(brokerLab('new', {}, broken.storePathRootDir), hasCode('STORE_CORRUPT'));
+  await assert.rejects(startTestBroker('new', {}, broken.storePathRootDir), hasCode('STORE_CORRUPT'));
   assert.equal(readFileSync(file, 'utf8'), '{"topicConfigTable":');
   await assert.rejects(
-    brokerLab('new', {}, broken.storePathRootDir),
+    startTestBroker('new', {}, broken.storePathRootDir),
     hasCode('STORE_CORRUPT'),
     'the lock was given back',
   );
@@ -41,12 +41,12 @@ test('a broker with corrupt tables does not start, and leaves them unchanged', a
 
 for (const release of ['old', 'new'] as const) {
   test(`${release}: topics, groups, offsets and messages survive a restart`, async () => {
-    const first = await brokerLab(release);
+    const first = await startTestBroker(release);
     await first.send('T');
     await first.ask(200, null, '{"groupName":"G","retryMaxTimes":3}');
     await first.ask(15, { consumerGroup: 'G', topic: 'T', queueId: '0', commitOffset: '1' });
     await first.stop();
-    await using second = await brokerLab(release, {}, first.storePathRootDir);
+    await using second = await startTestBroker(release, {}, first.storePathRootDir);
     assert.equal((await second.pull('T', 0, 0)).code, 0);
     assert.equal((await second.ask(14, { consumerGroup: 'G', topic: 'T', queueId: '0' })).extFields!.offset, '1');
     const groups = JSON.parse((await second.ask(201)).body!.toString()).subscriptionGroupTable;
@@ -56,7 +56,7 @@ for (const release of ['old', 'new'] as const) {
 
 test('an IPv6 address is registered in brackets, as Java writes it', async () => {
   await using namesrv = await namesrvLab('new');
-  await using broker = await brokerLab('new', { namesrvAddr: namesrv.address, brokerIP1: '[::1]' });
+  await using broker = await startTestBroker('new', { namesrvAddr: namesrv.address, brokerIP1: '[::1]' });
   await broker.send('T');
   const route = await namesrv.route('T');
   assert.match([...route!.brokerDatas[0]!.brokerAddrs.values()].join(), /^\[::1\]:\d+$/);
@@ -64,9 +64,9 @@ test('an IPv6 address is registered in brackets, as Java writes it', async () =>
 
 test('a broker configured for an unsupported storage format does not start', async () => {
   for (const settings of [{ storeType: 'defaultRocksDB' }, { configManagerVersion: 'v2' }])
-    await assert.rejects(brokerLab('new', settings), hasCode('NOT_BUILT'));
+    await assert.rejects(startTestBroker('new', settings), hasCode('NOT_BUILT'));
 });
 
 test('a broker whose access control cannot be loaded does not start', async () => {
-  await assert.rejects(brokerLab('old', { aclEnable: true, rocketmqHome: '' }), hasCode('ROCKETMQ_HOME_MISSING'));
+  await assert.rejects(startTestBroker('old', { aclEnable: true, rocketmqHome: '' }), hasCode('ROCKETMQ_HOME_MISSING'));
 });

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { directDial } from '../base/address.ts';
 import { silentLog } from '../base/log.ts';
 import { releases, type Release } from '../base/release.ts';
-import { brokerLab } from '../broker/lab.ts';
+import { startTestBroker } from '../broker/lab.ts';
 import { namesrvLab } from '../namesrv/lab.ts';
 import { createConsumer } from './consumer.ts';
 import { createOperator } from './operator.ts';
@@ -18,7 +18,7 @@ const topic = 'T';
 async function cluster(release: Release) {
   const stack = new AsyncDisposableStack();
   const namesrv = stack.use(await namesrvLab(release));
-  const broker = stack.use(await brokerLab(release, { namesrvAddr: namesrv.address }));
+  const broker = stack.use(await startTestBroker(release, { namesrvAddr: namesrv.address }));
   // The first NameServer closes every connection, so each client must fail over to the second.
   const deaf = createServer((socket) => socket.destroy()).listen(0, '127.0.0.1');
   stack.defer(() => void deaf.close());

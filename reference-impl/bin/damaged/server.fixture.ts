@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type { AddressBook } from '../../base/address.ts';
 import { createLog } from '../../base/log.ts';
 import type { RunningServer } from '../../base/running.ts';
-import { labSettings } from '../../broker/lab.ts';
+import { testBrokerSettings } from '../../broker/lab.ts';
 import { startBroker } from '../../broker/start.ts';
 import { brokerConfig } from '../../config/broker.ts';
 import { controllerConfig } from '../../config/controller.ts';
@@ -36,7 +36,7 @@ export type FuzzedRole = keyof typeof start;
 const start = {
   async broker() {
     const config = brokerConfig('new', {
-      ...(await labSettings(join(folder, 'store'))),
+      ...(await testBrokerSettings(join(folder, 'store'))),
       enablePropertyFilter: true,
       authenticationEnabled: true,
       authenticationMetadataProvider:
@@ -53,7 +53,7 @@ const start = {
     return startNamesrv({ ...context, config: namesrvConfig('new', { listenPort: 0, ...files }) });
   },
   async controller() {
-    const { listenPort } = await labSettings(folder);
+    const { listenPort } = await testBrokerSettings(folder);
     const config = controllerConfig({
       controllerDLegerGroup: 'grp',
       controllerDLegerPeers: `n0-127.0.0.1:${listenPort}`,

@@ -5,11 +5,11 @@ import { temporaryHome } from '../../access/accounts/home.fixture.ts';
 import { ManualClock } from '../../base/held-clock.fixture.ts';
 import { silentLog } from '../../base/log.ts';
 import { testVariants } from '../../base/repeated.fixture.ts';
-import { brokerLab } from '../lab.ts';
-import { type Recorded, recordedAccess, replayer } from './recorded.fixture.ts';
+import { startTestBroker } from '../lab.ts';
+import { type RecordedAclExchange, readAclExchanges, replayer } from './recorded.fixture.ts';
 
 /** A recorded exchange, optionally preceded by a file edit that the broker has picked up. */
-interface AccountsRecorded extends Recorded {
+interface AccountsRecorded extends RecordedAclExchange {
   readonly edit?: { readonly file: string; readonly content: string };
 }
 
@@ -17,7 +17,7 @@ const conf = (name: string) => readFileSync(new URL(`../../../golden/acl/conf/${
 const files = { 'conf/plain_acl.yml': conf('plain_acl.yml'), 'conf/acl/team.yml': conf('acl/team.yml') };
 
 /** Masks the secret, which Apache RocketMQ echoes when it rejects one. */
-function withoutSecret({ code, remark, body }: Recorded['answer']): unknown {
+function withoutSecret({ code, remark, body }: RecordedAclExchange['answer']): unknown {
   return [code, remark?.replace(/(?<=secretKey=)\S+/, '***'), body === undefined ? undefined : JSON.parse(body)];
 }
 
@@ -34,9 +34,9 @@ for (const [release, version] of testVariants(releases)) {
     const ticking = setInterval(() => clock.advance(1000), 5);
     t.after(() => clearInterval(ticking));
     const config = { aclEnable: true, rocketmqHome: home.path, brokerClusterName: 'LabCluster' };
-    await using broker = await brokerLab(release, config, undefined, silentLog, clock);
+    await using broker = await startTestBroker(release, config, undefined, silentLog, clock);
     const play = replayer(t, broker.address);
-    const exchanges = recordedAccess(`acl1-${version}`) as AccountsRecorded[];
+    const exchanges = readAclExchanges(`acl1-${version}`) as AccountsRecorded[];
     assert.ok(exchanges.length > 90);
     for (const recorded of exchanges) {
       const { name, edit, answer } = recorded;

@@ -13,7 +13,7 @@ import { decodeFrame } from '../../remoting/frame.ts';
 import { FrameSplitter } from '../../remoting/frame-splitter.ts';
 import type { RemotingCommand } from '../../remoting/types.ts';
 
-export interface Recorded {
+export interface RecordedAclExchange {
   readonly name: string;
   readonly port?: 'fast';
   readonly source?: string;
@@ -23,12 +23,17 @@ export interface Recorded {
   readonly answer: { readonly code: number; readonly remark?: string; readonly body?: string };
 }
 
-export function recordedAccess(name: string): Recorded[] {
-  return JSON.parse(readFileSync(new URL(`../../../golden/acl/${name}.json`, import.meta.url), 'utf8')) as Recorded[];
+export function readAclExchanges(name: string): RecordedAclExchange[] {
+  return JSON.parse(
+    readFileSync(new URL(`../../../golden/acl/${name}.json`, import.meta.url), 'utf8'),
+  ) as RecordedAclExchange[];
 }
 
 /** Returns a function that sends a recorded frame to the broker and returns the response in the recording's format. */
-export function replayer(t: TestContext, address: string): (recorded: Recorded) => Promise<Recorded['answer']> {
+export function replayer(
+  t: TestContext,
+  address: string,
+): (recorded: RecordedAclExchange) => Promise<RecordedAclExchange['answer']> {
   const kept = new Map<number, Socket>();
   t.after(() => kept.forEach((socket) => socket.destroy()));
   const listenPort = Number(address.split(':')[1]);

@@ -8,7 +8,7 @@ import { directDial } from '../../base/address.ts';
 import { silentLog } from '../../base/log.ts';
 import { createRemotingClient } from '../../remoting/client.ts';
 import type { RemotingClient } from '../../remoting/types.ts';
-import { brokerLab } from '../lab.ts';
+import { startTestBroker } from '../lab.ts';
 
 interface Recorded {
   readonly as: string;
@@ -20,7 +20,7 @@ interface Recorded {
 
 test('user and ACL requests are accepted in exactly the spellings that 5.3.3 accepts', async (t) => {
   const file = new URL('../../../golden/acl/rules-5.3.3.json', import.meta.url);
-  await using lab = await brokerLab('new', {
+  await using lab = await startTestBroker('new', {
     authenticationEnabled: true,
     authenticationMetadataProvider: 'LocalAuthenticationMetadataProvider',
     authorizationEnabled: true,

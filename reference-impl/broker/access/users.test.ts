@@ -7,8 +7,8 @@ import type { BrokerConfig } from '../../config/broker.ts';
 import { createRemotingClient } from '../../remoting/client.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import type { ExtFields } from '../../remoting/types.ts';
-import { type BrokerLab, brokerLab, sendFields } from '../lab.ts';
-import { recordedAccess, replayer } from './recorded.fixture.ts';
+import { type TestBroker, startTestBroker, sendFields } from '../lab.ts';
+import { readAclExchanges, replayer } from './recorded.fixture.ts';
 
 const authentication = 'org.apache.rocketmq.auth.authentication';
 const authorization = 'org.apache.rocketmq.auth.authorization';
@@ -26,7 +26,7 @@ const initial: Partial<BrokerConfig> = {
 };
 
 /** Returns a function that sends requests signed by `username`, with the password `secret of <username>`. */
-function asUser(t: TestContext, lab: BrokerLab, username: string) {
+function asUser(t: TestContext, lab: TestBroker, username: string) {
   const account = { accessKey: username, secretKey: `secret of ${username}` };
   const client = createRemotingClient({ release: 'new', log: silentLog, addressBook: directDial, account });
   t.after(() => client.close());
@@ -49,13 +49,13 @@ async function addUser(
 }
 
 test('users and ACLs are stored and enforced as in Apache RocketMQ 5.3.3', async (t) => {
-  await using lab = await brokerLab('new', {
+  await using lab = await startTestBroker('new', {
     ...settings,
     initAuthenticationUser: '{"username":"rocketmq2","password":"12345678"}',
     innerClientAuthenticationCredentials: '{"accessKey":"rocketmq3","secretKey":"12345678"}',
   });
   const play = replayer(t, lab.address);
-  for (const recorded of recordedAccess('users-5.3.3')) {
+  for (const recorded of readAclExchanges('users-5.3.3')) {
     assert.deepEqual(await play(recorded), recorded.answer, recorded.name);
   }
 });
@@ -70,29 +70,29 @@ test('stateful strategies cache their results per connection', async (t) => {
     authenticationWhitelist: '28, 305',
     authorizationWhitelist: '30',
   };
-  await using lab = await brokerLab('new', { ...settings, ...stateful }, undefined, silentLog, clock);
+  await using lab = await startTestBroker('new', { ...settings, ...stateful }, undefined, silentLog, clock);
   const play = replayer(t, lab.address);
-  for (const recorded of recordedAccess('stateful-5.3.3')) {
+  for (const recorded of readAclExchanges('stateful-5.3.3')) {
     aheadMs += recorded.delayMs ?? 0;
     assert.deepEqual(await play(recorded), recorded.answer, recorded.name);
   }
 });
 
 test('ACL 1.0 accounts are migrated to users', async (t) => {
-  await using lab = await brokerLab('new', {
+  await using lab = await startTestBroker('new', {
     ...settings,
     initAuthenticationUser: '{"username":"super1","password":"12345678"}',
     migrateAuthFromV1Enabled: true,
     rocketmqHome: new URL('../../../golden/acl', import.meta.url).pathname,
   });
   const play = replayer(t, lab.address);
-  for (const recorded of recordedAccess('migrated-5.3.3')) {
+  for (const recorded of readAclExchanges('migrated-5.3.3')) {
     assert.deepEqual(await play(recorded), recorded.answer, recorded.name);
   }
 });
 
 test('a user without permissions is refused for every request', async (t) => {
-  await using lab = await brokerLab('new', initial);
+  await using lab = await startTestBroker('new', initial);
   await addUser(asUser(t, lab, 'super1'), 'nobody');
   const fields = {
     topic: 'T',
@@ -117,7 +117,7 @@ test('a user without permissions is refused for every request', async (t) => {
 });
 
 test('a user with Get on the cluster cannot change the broker or see passwords', async (t) => {
-  await using lab = await brokerLab('new', initial);
+  await using lab = await startTestBroker('new', initial);
   await addUser(asUser(t, lab, 'super1'), 'viewer', 'Cluster:LabCluster', 'Get');
   const ask = asUser(t, lab, 'viewer');
   const { code, body } = await ask(RequestCode.GET_BROKER_CONFIG);
@@ -129,7 +129,7 @@ test('a user with Get on the cluster cannot change the broker or see passwords',
 });
 
 test('a user with All on the cluster cannot create, change or become a Super user', async (t) => {
-  await using lab = await brokerLab('new', initial);
+  await using lab = await startTestBroker('new', initial);
   await addUser(asUser(t, lab, 'super1'), 'keeper', 'Cluster:LabCluster', 'All');
   const ask = asUser(t, lab, 'keeper');
   const superUser = { password: 'p', userType: 'Super' };
@@ -143,7 +143,7 @@ test('a user with All on the cluster cannot create, change or become a Super use
 });
 
 test("permission for one topic does not give access by offset to another topic's messages", async (t) => {
-  await using lab = await brokerLab('new', initial);
+  await using lab = await startTestBroker('new', initial);
   const admin = asUser(t, lab, 'super1');
   await addUser(admin, 'reader', 'Topic:own,Group:readers', 'Sub', 'Get');
   const ask = asUser(t, lab, 'reader');

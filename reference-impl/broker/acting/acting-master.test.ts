@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { testVariants } from '../../base/repeated.fixture.ts';
 import { namesrvLab } from '../../namesrv/lab.ts';
 import { RequestCode } from '../../remoting/codes.ts';
-import { brokerLab, until } from '../lab.ts';
+import { startTestBroker, until } from '../lab.ts';
 
 for (const compatibleWithOldNameSrv of testVariants([true, false])) {
   test(`consumers continue on the acting slave, and the returning master takes over their offsets${compatibleWithOldNameSrv ? '' : ' (901)'}`, async () => {
@@ -14,10 +14,10 @@ for (const compatibleWithOldNameSrv of testVariants([true, false])) {
       syncBrokerMemberGroupPeriod: 50,
       compatibleWithOldNameSrv,
     };
-    await using master = await brokerLab('new', settings);
+    await using master = await startTestBroker('new', settings);
     for (let i = 0; i < 3; i++) assert.equal((await master.send('TBW102')).code, 0);
     const ofSlave = { ...settings, brokerRole: 'SLAVE', brokerId: 1, slaveReadEnable: true } as const;
-    await using slave = await brokerLab('new', ofSlave);
+    await using slave = await startTestBroker('new', ofSlave);
     const atEnd = async () => (await slave.pull('TBW102', 0, 3, { sysFlag: '5', commitOffset: '3' })).code;
     await until(
       async () => (await slave.pull('TBW102', 0, 2)).code === 0,
@@ -32,7 +32,7 @@ for (const compatibleWithOldNameSrv of testVariants([true, false])) {
       20_000,
     );
     assert.equal((await namesrv.route('TBW102'))!.brokerDatas[0]!.brokerAddrs.get(0), slave.address);
-    await using again = await brokerLab('new', settings, master.storePathRootDir);
+    await using again = await startTestBroker('new', settings, master.storePathRootDir);
     const place = { consumerGroup: 'CG', topic: 'TBW102', queueId: '0' };
     assert.equal((await again.ask(RequestCode.QUERY_CONSUMER_OFFSET, place)).extFields?.offset, '3');
     await until(

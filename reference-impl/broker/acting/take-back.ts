@@ -9,7 +9,7 @@ const requestTimeoutMs = 3000;
  * Merges the consumer offsets of the slaves into a returning master. This must finish before the master serves, because
  * the slaves then copy its offsets.
  */
-export async function takeBackOffsets(broker: Broker): Promise<void> {
+export async function mergeOffsetsFromSlaves(broker: Broker): Promise<void> {
   const { acting, address, remotingClient, log } = broker;
   if (!acting.isPossible || isSlave(broker)) return;
   const members = [...((await acting.members())?.values() ?? [])].filter((member) => member !== address);

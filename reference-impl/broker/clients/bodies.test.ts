@@ -4,7 +4,7 @@ import { objectKeyEntries, parseFastjson } from '../../base/fastjson.ts';
 import { JavaDouble, writeFastjson } from '../../base/fastjson-writer.ts';
 import { readGolden } from '../../remoting/golden.ts';
 import { readHeartbeat } from './heartbeat.ts';
-import { subscriptionFields, subscriptionOf } from './subscription.ts';
+import { subscriptionFields, parseSubscription } from './subscription.ts';
 
 for (const { name, version, hex } of readGolden('client/heartbeat.json')) {
   test(`the recorded heartbeat ${name} of ${version} is parsed`, () => {
@@ -14,7 +14,7 @@ for (const { name, version, hex } of readGolden('client/heartbeat.json')) {
     const [consumer] = beat.consumers;
     assert.deepEqual([consumer!.groupName, consumer!.messageModel], ['CG_A', 'CLUSTERING']);
     const [subscription] = consumer!.subscriptions;
-    const { subString, codeSet, tagsSet } = subscriptionOf('TopicA', 'TagA || TagB', 'TAG')!;
+    const { subString, codeSet, tagsSet } = parseSubscription('TopicA', 'TagA || TagB', 'TAG')!;
     assert.deepEqual(
       [subscription!.subString, subscription!.codeSet, subscription!.tagsSet],
       [subString, codeSet, tagsSet],
@@ -25,7 +25,7 @@ for (const { name, version, hex } of readGolden('client/heartbeat.json')) {
 }
 
 test('a tag expression is parsed like FilterAPI does', () => {
-  const tagsOf = (expression: string, type: string | null = null) => subscriptionOf('T', expression, type)?.tagsSet;
+  const tagsOf = (expression: string, type: string | null = null) => parseSubscription('T', expression, type)?.tagsSet;
   for (const refused of ['||', '||||']) assert.equal(tagsOf(refused), undefined, refused);
   for (const [expression, ...tags] of [
     ['*'],

@@ -7,26 +7,26 @@ import { ManualClock } from '../../base/held-clock.fixture.ts';
 import type { TopicConfig } from '../../remoting/bodies/topic-config.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import type { Connection } from '../../remoting/types.ts';
-import { type BrokerLab, brokerLab, until } from '../lab.ts';
+import { type TestBroker, startTestBroker, until } from '../lab.ts';
 import { Clients } from './clients.ts';
-import { consumer, heartbeat } from './consumer.fixture.ts';
+import { testConsumer, heartbeatBody } from './consumer.fixture.ts';
 import { readHeartbeat } from './heartbeat.ts';
 
 for (const release of ['old', 'new'] as const) {
   test(`${release}: group members are notified when another member joins or leaves`, async () => {
-    await using lab = await brokerLab(release);
-    const [a, b] = [consumer(lab, release), consumer(lab, release)];
-    const answer = await a.beat(heartbeat('a', ['T'], 1));
+    await using lab = await startTestBroker(release);
+    const [a, b] = [testConsumer(lab, release), testConsumer(lab, release)];
+    const answer = await a.beat(heartbeatBody('a', ['T'], 1));
     assert.deepEqual(Object.keys(answer.extFields ?? {}).length, release === 'old' ? 0 : 2);
     assert.deepEqual(await members(lab), ['a']);
-    await b.beat(heartbeat('b', ['T'], 1));
+    await b.beat(heartbeatBody('b', ['T'], 1));
     assert.deepEqual((await members(lab)).toSorted(), ['a', 'b']);
     await until(
       () => a.seen.notified >= 2,
       () => `a heard ${a.seen.notified} times`,
     );
     const before = a.seen.notified;
-    await a.beat(heartbeat('a', ['T'], 1));
+    await a.beat(heartbeatBody('a', ['T'], 1));
     assert.equal(a.seen.notified, before, 'the same heartbeat again is no change');
     await b.client.close();
     await until(
@@ -47,8 +47,8 @@ for (const release of ['old', 'new'] as const) {
   });
 
   test(`${release}: consumers are notified of joins, unregistrations and changes to the group's topics`, async () => {
-    await using lab = await brokerLab(release);
-    const [a, b] = [consumer(lab, release), consumer(lab, release)];
+    await using lab = await startTestBroker(release);
+    const [a, b] = [testConsumer(lab, release), testConsumer(lab, release)];
     const heard = async (what: string, times: number, request: () => Promise<unknown>) => {
       a.seen.notified = 0;
       await request();
@@ -62,17 +62,17 @@ for (const release of ['old', 'new'] as const) {
         { code: RequestCode.UNREGISTER_CLIENT, extFields: { clientID: 'b', consumerGroup } },
         5000,
       );
-    await heard('it is there', 1, () => a.beat(heartbeat('a', ['T'], 1)));
+    await heard('it is there', 1, () => a.beat(heartbeatBody('a', ['T'], 1)));
     await heard('another expression', 0, () =>
-      a.beat(heartbeat('a', ['T'], 2).replace('"subString":"*"', '"subString":"x"')),
+      a.beat(heartbeatBody('a', ['T'], 2).replace('"subString":"*"', '"subString":"x"')),
     );
-    await heard('another clientID', 0, () => a.beat(heartbeat('c', ['T'], 2)));
-    await heard('another topic', 1, () => a.beat(heartbeat('a', ['T', 'U'], 3)));
+    await heard('another clientID', 0, () => a.beat(heartbeatBody('c', ['T'], 2)));
+    await heard('another topic', 1, () => a.beat(heartbeatBody('a', ['T', 'U'], 3)));
     await heard('good-bye of somebody else', 1, () => leave('G'));
     await heard('good-bye to another group', 0, () => leave('Other'));
     const quiet = '{"groupName":"G","notifyConsumerIdsChangedEnable":false}';
     await lab.ask(RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP, null, quiet);
-    await heard('the group wants to hear nothing', 0, () => b.beat(heartbeat('b', ['T', 'U'], 3)));
+    await heard('the group wants to hear nothing', 0, () => b.beat(heartbeatBody('b', ['T', 'U'], 3)));
     a.seen.notified = 0;
     await b.client.close();
     await until(
@@ -83,40 +83,40 @@ for (const release of ['old', 'new'] as const) {
   });
 
   test(`${release}: broadcasting consumers ${release === 'old' ? 'are' : 'are not'} notified of membership changes`, async () => {
-    await using lab = await brokerLab(release);
-    const member = consumer(lab, release);
-    await member.beat(heartbeat('a', ['T'], 1, 'BROADCASTING'));
-    await member.beat(heartbeat('a', ['T', 'U'], 2, 'BROADCASTING'));
-    await member.beat(heartbeat('a', ['T', 'U'], 2, 'BROADCASTING'));
-    const other = consumer(lab, release);
-    await other.beat(heartbeat('b', ['T', 'U'], 2, 'BROADCASTING'));
+    await using lab = await startTestBroker(release);
+    const member = testConsumer(lab, release);
+    await member.beat(heartbeatBody('a', ['T'], 1, 'BROADCASTING'));
+    await member.beat(heartbeatBody('a', ['T', 'U'], 2, 'BROADCASTING'));
+    await member.beat(heartbeatBody('a', ['T', 'U'], 2, 'BROADCASTING'));
+    const other = testConsumer(lab, release);
+    await other.beat(heartbeatBody('b', ['T', 'U'], 2, 'BROADCASTING'));
     await other.client.close();
     await until(
       async () => (await members(lab)).length === 1,
       () => 'b is still a member',
     );
-    await member.beat(heartbeat('a', ['T', 'U'], 2, 'BROADCASTING'));
+    await member.beat(heartbeatBody('a', ['T', 'U'], 2, 'BROADCASTING'));
     assert.equal(member.seen.notified > 0, release === 'old');
     await member.client.close();
   });
 
   test(`${release}: without auto-creation an unknown group ${release === 'old' ? 'registers' : 'is unknown'}, and may not pull`, async () => {
-    await using lab = await brokerLab(release, { autoCreateSubscriptionGroup: false });
+    await using lab = await startTestBroker(release, { autoCreateSubscriptionGroup: false });
     await lab.send('T');
-    const member = consumer(lab, release);
-    assert.equal((await member.beat(heartbeat('a', ['T'], 1))).code, 0);
+    const member = testConsumer(lab, release);
+    assert.equal((await member.beat(heartbeatBody('a', ['T'], 1))).code, 0);
     assert.equal((await lab.ask(38, { consumerGroup: 'G' })).code, release === 'old' ? 0 : 1);
     assert.equal((await lab.pull('T', 0, 0)).code, 26);
     await member.client.close();
   });
 
   test(`${release}: a group's retry topic follows its consumers' unit mode and ordering`, async () => {
-    await using lab = await brokerLab(release);
+    await using lab = await startTestBroker(release);
     const queues = { readQueueNums: '4', writeQueueNums: '4', perm: '6', topicFilterType: 'SINGLE_TAG' };
     const ordered = { topic: 'T', ...queues, order: 'true' };
     await lab.ask(RequestCode.UPDATE_AND_CREATE_TOPIC, ordered);
-    const member = consumer(lab, release);
-    await member.beat(heartbeat('a', ['T'], 1).replace('"unitMode":false', '"unitMode":true'));
+    const member = testConsumer(lab, release);
+    await member.beat(heartbeatBody('a', ['T'], 1).replace('"unitMode":false', '"unitMode":true'));
     const retryTopic = async () => {
       const { body } = await lab.ask(RequestCode.GET_ALL_TOPIC_CONFIG);
       const { topicConfigTable } = parseFastjson(body!.toString()) as { topicConfigTable: Record<string, TopicConfig> };
@@ -124,16 +124,16 @@ for (const release of ['old', 'new'] as const) {
     };
     const { topicSysFlag, order } = await retryTopic();
     assert.deepEqual([topicSysFlag, order], [2, release === 'new']);
-    await member.beat(heartbeat('a', ['Other'], 2));
+    await member.beat(heartbeatBody('a', ['Other'], 2));
     assert.equal((await retryTopic()).order, false);
     await member.client.close();
   });
 
   test(`${release}: the retry topic of a long group name ${release === 'old' ? 'stays' : 'can be deleted'}`, async () => {
-    await using lab = await brokerLab(release);
-    const member = consumer(lab, release);
+    await using lab = await startTestBroker(release);
+    const member = testConsumer(lab, release);
     const group = 'G'.repeat(125);
-    await member.beat(heartbeat('a', ['T'], 1).replace('"groupName":"G"', `"groupName":"${group}"`));
+    await member.beat(heartbeatBody('a', ['T'], 1).replace('"groupName":"G"', `"groupName":"${group}"`));
     const topic = `%RETRY%${group}`;
     assert.equal((await lab.ask(RequestCode.GET_TOPIC_STATS_INFO, { topic })).code, 0);
     assert.equal((await lab.ask(RequestCode.DELETE_TOPIC_IN_BROKER, { topic })).code, release === 'old' ? 1 : 0);
@@ -141,13 +141,13 @@ for (const release of ['old', 'new'] as const) {
   });
 }
 
-async function members(lab: BrokerLab): Promise<string[]> {
+async function members(lab: TestBroker): Promise<string[]> {
   const { body } = await lab.ask(RequestCode.GET_CONSUMER_LIST_BY_GROUP, { consumerGroup: 'G' });
   return (parseFastjson(body?.toString() ?? '{}') as { consumerIdList?: string[] }).consumerIdList ?? [];
 }
 
 /** Sends a group-wide offset reset with language CPP, and waits for the first bytes of the response. */
-async function resetFromCpp(lab: BrokerLab): Promise<void> {
+async function resetFromCpp(lab: TestBroker): Promise<void> {
   const extFields = { topic: 'T', group: 'G', timestamp: '0', isForce: 'true' };
   const code = RequestCode.INVOKE_BROKER_TO_RESET_OFFSET;
   const header = JSON.stringify({ code, flag: 0, language: 'CPP', opaque: 1, version: 0, extFields });
@@ -163,18 +163,18 @@ async function resetFromCpp(lab: BrokerLab): Promise<void> {
 }
 
 test('old: an offset reset from a C++ tool is pushed to clients as a list of queues', async () => {
-  await using lab = await brokerLab('old');
+  await using lab = await startTestBroker('old');
   await lab.send('T');
   const queues = { consumerGroup: 'G', topic: 'T', commitOffset: '1' };
   for (const queueId of ['0', '1', '2', '3']) await lab.ask(15, { ...queues, queueId });
-  const member = consumer(lab, 'old');
+  const member = testConsumer(lab, 'old');
   const pushed = new Promise<string>((resolve) => {
     member.client.handle(RequestCode.RESET_CONSUMER_CLIENT_OFFSET, ({ body }) => {
       resolve(String(body));
       return undefined;
     });
   });
-  await member.beat(heartbeat('a', ['T'], 1));
+  await member.beat(heartbeatBody('a', ['T'], 1));
   await resetFromCpp(lab);
   const { offsetTable } = JSON.parse(await pushed) as { offsetTable: readonly object[] };
   assert.deepEqual(offsetTable[0], { brokerName: 'broker-a', offset: 0, queueId: 0, topic: 'T' });
@@ -202,7 +202,7 @@ test('new: with realTimeNotifyConsumerChange=false, consumers get one batched no
   const told: string[] = [];
   const online = (clientId: string) => {
     const connection = { onClose() {}, oneway: () => told.push(clientId) } as unknown as Connection;
-    const [data] = readHeartbeat(Buffer.from(heartbeat(clientId, ['T'], 1))).consumers;
+    const [data] = readHeartbeat(Buffer.from(heartbeatBody(clientId, ['T'], 1))).consumers;
     clients.registerConsumer(
       data!,
       { connection, clientId, language: 0, version: 0 },

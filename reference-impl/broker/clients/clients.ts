@@ -75,7 +75,7 @@ export class Clients {
   }
 
   /** Whether `group` is online with subscriptions, none of which is for `topic`. */
-  isWithout(group: string, topic: string): boolean {
+  isUnsubscribed(group: string, topic: string): boolean {
     const count = this.consumers.get(group)?.subscriptions.size ?? 0;
     return count > 0 && this.subscriptionOf(group, topic) === undefined;
   }

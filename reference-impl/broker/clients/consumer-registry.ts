@@ -56,7 +56,7 @@ export class ConsumerRegistry {
 
   /** Connections with no heartbeat since `sinceMs`. */
   expired(sinceMs: number): Connection[] {
-    return expiredIn(this.#groups.values(), sinceMs);
+    return expiredConnections(this.#groups.values(), sinceMs);
   }
 
   #open(data: ConsumerData): ConsumerGroup {
@@ -77,7 +77,7 @@ export class ConsumerRegistry {
 }
 
 /** Connections of `groups` whose last heartbeat came before `sinceMs`. */
-export function expiredIn(
+export function expiredConnections(
   groups: Iterable<{ channels: Map<Connection, ClientChannel> }>,
   sinceMs: number,
 ): Connection[] {

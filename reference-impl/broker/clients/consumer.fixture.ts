@@ -4,18 +4,18 @@ import { silentLog } from '../../base/log.ts';
 import { createRemotingClient } from '../../remoting/client.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import type { RemotingClient } from '../../remoting/types.ts';
-import type { BrokerLab } from '../lab.ts';
-import { subscriptionFields, subscriptionOf } from './subscription.ts';
+import type { TestBroker } from '../lab.ts';
+import { subscriptionFields, parseSubscription } from './subscription.ts';
 
 /** Builds the heartbeat body of a consumer in group `G`. */
-export function heartbeat(
+export function heartbeatBody(
   clientID: string,
   topics: readonly string[],
   subVersion: number,
   messageModel = 'CLUSTERING',
 ): string {
   const subscriptionDataSet = topics.map((topic) => ({
-    ...subscriptionFields(subscriptionOf(topic, '*', 'TAG')!),
+    ...subscriptionFields(parseSubscription(topic, '*', 'TAG')!),
     subVersion,
   }));
   const consumer = {
@@ -29,7 +29,7 @@ export function heartbeat(
 }
 
 /** Creates a consumer with its own connection. `seen.notified` counts its change notifications. */
-export function consumer(lab: BrokerLab, release: Release) {
+export function testConsumer(lab: TestBroker, release: Release) {
   const client: RemotingClient = createRemotingClient({ release, log: silentLog, addressBook: directDial });
   const seen = { notified: 0 };
   client.handle(RequestCode.NOTIFY_CONSUMER_IDS_CHANGED, () => {

@@ -1,7 +1,7 @@
 import type { Release } from '../../base/release.ts';
 import type { Connection } from '../../remoting/types.ts';
 import type { ClientChannel, ClientIdentity } from './channel.ts';
-import { expiredIn } from './consumer-registry.ts';
+import { expiredConnections } from './consumer-registry.ts';
 
 interface ProducerGroup {
   readonly channels: Map<Connection, ClientChannel>;
@@ -68,6 +68,6 @@ export class ProducerRegistry {
   }
 
   expired(sinceMs: number): Connection[] {
-    return expiredIn(this.#groups.values(), sinceMs);
+    return expiredConnections(this.#groups.values(), sinceMs);
   }
 }

@@ -49,7 +49,7 @@ export class QueueLocks {
     }
     const held = locks;
     return mqSet.filter((queue) => {
-      const key = keyOf(queue);
+      const key = queueLockKey(queue);
       const owner = held.get(key);
       const free = owner === undefined || owner.clientId === clientId || nowMs - owner.renewedMs > lockMaxLiveMs;
       if (free) held.set(key, { clientId, renewedMs: nowMs });
@@ -60,7 +60,7 @@ export class QueueLocks {
   unlock({ consumerGroup, clientId, mqSet }: LockRequest): void {
     const locks = this.#groups.get(consumerGroup);
     for (const queue of mqSet) {
-      const key = keyOf(queue);
+      const key = queueLockKey(queue);
       if (locks?.get(key)?.clientId === clientId) locks.delete(key);
     }
     if (locks?.size === 0) this.#groups.delete(consumerGroup);
@@ -109,6 +109,6 @@ function readQueue(value: unknown): MessageQueue {
   };
 }
 
-export function keyOf({ brokerName, queueId, topic }: MessageQueue): string {
+export function queueLockKey({ brokerName, queueId, topic }: MessageQueue): string {
   return `${topic}@${queueId}@${brokerName}`;
 }

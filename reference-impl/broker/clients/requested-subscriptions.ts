@@ -1,4 +1,4 @@
-import { type SubscriptionData, subscriptionOf } from './subscription.ts';
+import { type SubscriptionData, parseSubscription } from './subscription.ts';
 
 interface Requested {
   readonly expression: string | null;
@@ -20,7 +20,7 @@ export class RequestedSubscriptions {
       known.atMs = nowMs;
       return;
     }
-    const data = subscriptionOf(topic, expression, expressionType);
+    const data = parseSubscription(topic, expression, expressionType);
     if (data === null) return;
     topics.set(topic, { expression, expressionType, data, atMs: nowMs });
     this.#groups.set(group, topics);

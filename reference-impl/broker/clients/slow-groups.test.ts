@@ -2,12 +2,12 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { ManualClock } from '../../base/held-clock.fixture.ts';
 import { RequestCode } from '../../remoting/codes.ts';
-import { brokerLab } from '../lab.ts';
+import { startTestBroker } from '../lab.ts';
 
 for (const release of ['old', 'new'] as const) {
   test(`${release}: disableConsumeIfConsumerReadSlowly disables a group that lags too far behind`, async () => {
     const clock = new ManualClock(Date.now());
-    await using lab = await brokerLab(release, {}, undefined, undefined, clock);
+    await using lab = await startTestBroker(release, {}, undefined, undefined, clock);
     for (let i = 0; i < 10; i++) await lab.send('T', '', { body: 'x'.repeat(100) });
     const pull = async (consumerGroup: string, offset: number) => {
       const fields = { consumerGroup, maxMsgNums: '1', sysFlag: '5', commitOffset: String(offset) };

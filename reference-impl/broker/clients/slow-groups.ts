@@ -10,7 +10,7 @@ const checkMs = 180_000;
  * With `disableConsumeIfConsumerReadSlowly`, disables groups that lag by more than `consumerFallbehindThreshold` bytes,
  * until an operator enables them again (`updateSubGroup -s true`).
  */
-export function slowGroups(broker: Broker): BrokerService {
+export function slowGroupService(broker: Broker): BrokerService {
   let timer: Timer | undefined;
   return {
     handlers: {},

@@ -7,7 +7,7 @@ import { decodeBrokerMemberGroup, getBrokerMemberGroup } from '../../remoting/co
 import { writeFastjson } from '../../base/fastjson-writer.ts';
 import { encodeHeader } from '../../remoting/header.ts';
 import type { RemotingClient } from '../../remoting/types.ts';
-import { keyOf, type LockRequest, type MessageQueue, type QueueLocks, readLockedQueues } from './queue-locks.ts';
+import { queueLockKey, type LockRequest, type MessageQueue, type QueueLocks, readLockedQueues } from './queue-locks.ts';
 
 const memberTimeoutMs = 1000;
 
@@ -41,7 +41,7 @@ export class StrictLocks {
     const body = bodyOf({ ...request, mqSet: own });
     const granted = await Promise.all((await this.#members()).map((address) => this.#lockAt(address, body)));
     return own.filter((queue) => {
-      const key = keyOf(queue);
+      const key = queueLockKey(queue);
       return 1 + granted.filter((keys) => keys.has(key)).length >= majority;
     });
   }
@@ -62,7 +62,7 @@ export class StrictLocks {
     const { remotingClient, log } = this.#options;
     try {
       const answer = await remotingClient.invoke(address, { code: RequestCode.LOCK_BATCH_MQ, body }, memberTimeoutMs);
-      if (answer.code === ResponseCode.SUCCESS) return new Set(readLockedQueues(answer.body).map(keyOf));
+      if (answer.code === ResponseCode.SUCCESS) return new Set(readLockedQueues(answer.body).map(queueLockKey));
       log.warn({ member: address, code: answer.code, remark: answer.remark }, 'member refused to lock queues');
     } catch (thrown) {
       log.warn({ member: address, reason: errorText(thrown) }, 'member did not lock queues');

@@ -26,7 +26,11 @@ export function isTagType(type: string): boolean {
  * Parses a request's expression like `FilterAPI`, or returns null if it is invalid. Tags are split on `||` and trimmed.
  * Only an empty expression or exactly `*` matches all messages; `* ` is a tag.
  */
-export function subscriptionOf(topic: string, expression: string | null, type: string | null): SubscriptionData | null {
+export function parseSubscription(
+  topic: string,
+  expression: string | null,
+  type: string | null,
+): SubscriptionData | null {
   const expressionType = type ?? TAG;
   const isOfTags = expressionType === TAG;
   const isAll = !expression || expression === '*';

@@ -5,7 +5,7 @@ import { describe, test } from 'node:test';
 import { decodeRecords } from '../../message/record.ts';
 import { parseFastjson } from '../../base/fastjson.ts';
 import { decodeWhole, readGolden } from '../../remoting/golden.ts';
-import { type BrokerLab, brokerLab } from '../lab.ts';
+import { type TestBroker, startTestBroker } from '../lab.ts';
 import { bloom } from './bloom.ts';
 
 const filterOn = { enablePropertyFilter: true };
@@ -25,7 +25,7 @@ interface BitPositions {
 }
 
 test('recorded SQL92 requests get the same responses as from 5.3.3', async () => {
-  await using lab = await brokerLab('new', { ...filterOn, brokerClusterName: 'LabCluster' });
+  await using lab = await startTestBroker('new', { ...filterOn, brokerClusterName: 'LabCluster' });
   const topic = 'Sql86456';
   for (let a = 0; a < 4; a++)
     await lab.send(topic, `UNIQ_KEY\u0001${topic}${a}\u0002a\u0001${a}\u0002`, { body: `m${a}` });
@@ -44,7 +44,7 @@ function bodies(records: Buffer | null): string[] {
   return decodeRecords(records ?? Buffer.alloc(0)).map(({ body }) => body.toString());
 }
 
-function heartbeat(lab: BrokerLab, subString: string, subVersion = 1, topics = ['T']) {
+function heartbeat(lab: TestBroker, subString: string, subVersion = 1, topics = ['T']) {
   const subscriptionDataSet = topics.map((topic) => ({ topic, subString, subVersion, expressionType: 'SQL92' }));
   const consumerDataSet = [{ groupName: 'CG', consumeType: 'CONSUME_PASSIVELY', subscriptionDataSet }];
   return lab.ask(34, null, JSON.stringify({ clientID: 'c', consumerDataSet, producerDataSet: [] }));
@@ -55,7 +55,7 @@ const registered = { sysFlag: '0', expressionType: 'SQL92', subVersion: '1' };
 describe('SQL92', { concurrency: true }, () => {
   for (const release of ['old', 'new'] as const) {
     test(`${release}: SQL92 requests are refused without enablePropertyFilter`, async () => {
-      await using lab = await brokerLab(release);
+      await using lab = await startTestBroker(release);
       await lab.send('T');
       await heartbeat(lab, 'a = 1');
       const remark = 'The broker does not support consumer to filter message by SQL92';
@@ -70,7 +70,7 @@ describe('SQL92', { concurrency: true }, () => {
   }
 
   test('a suspended pull waits for a message that matches the filter', async () => {
-    await using lab = await brokerLab('new', filterOn);
+    await using lab = await startTestBroker('new', filterOn);
     await lab.send('T');
     const suspend = { sysFlag: '6', suspendTimeoutMillis: '15000' };
     const answer = lab.pull('T', 0, 1, { ...suspend, expressionType: 'SQL92', subscription: 'a > 1' });
@@ -82,7 +82,7 @@ describe('SQL92', { concurrency: true }, () => {
   });
 
   test('filters survive a restart, and a heartbeat without the topic marks them dead', async () => {
-    await using first = await brokerLab('new', filterOn);
+    await using first = await startTestBroker('new', filterOn);
     await first.send('T', 'a\u00011\u0002', { body: 'one' });
     await heartbeat(first, 'a = 1');
     await heartbeat(first, '', 2, []);
@@ -100,7 +100,7 @@ describe('SQL92', { concurrency: true }, () => {
       expressionType: 'SQL92',
       topic: 'T',
     });
-    await using again = await brokerLab('new', filterOn, first.storePathRootDir);
+    await using again = await startTestBroker('new', filterOn, first.storePathRootDir);
     // The same version revives the stored filter, even though the expression differs.
     await heartbeat(again, 'a = 2');
     assert.deepEqual(bodies((await again.pull('T', 0, 0, registered)).body), ['one']);

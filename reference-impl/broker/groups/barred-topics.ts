@@ -3,7 +3,7 @@ import { fieldsOf, numberField } from '../../remoting/bodies/fields.ts';
 import { Perm } from '../topics/topic-config.ts';
 
 /** The topics that each group is forbidden to read. */
-export class BarredTopics {
+export class ForbiddenTopics {
   #groups = new Map<string, Map<string, number>>();
 
   /** Throws BODY_MALFORMED. */

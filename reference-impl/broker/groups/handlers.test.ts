@@ -4,11 +4,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { RequestCode } from '../../remoting/codes.ts';
-import { type BrokerLab, brokerLab } from '../lab.ts';
+import { type TestBroker, startTestBroker } from '../lab.ts';
 
 // The expected remarks are those of 5.3.3, without the exception's name and location.
 test('new: group attributes are rejected with the same remarks as in 5.3.3', async () => {
-  await using lab = await brokerLab('new');
+  await using lab = await startTestBroker('new');
   const answerTo = async (groupName: string, attributes?: object) => {
     const group = JSON.stringify({ groupName, attributes });
     const { code, remark } = await lab.ask(RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP, null, group);
@@ -24,9 +24,9 @@ test('new: group attributes are rejected with the same remarks as in 5.3.3', asy
 
 test('a group cannot pull a forbidden topic, even after a restart, until it is made readable again', async () => {
   const store = mkdtempSync(join(tmpdir(), 'barred-'));
-  const ask = (lab: BrokerLab, topic: string, readable?: string) =>
+  const ask = (lab: TestBroker, topic: string, readable?: string) =>
     lab.ask(RequestCode.UPDATE_AND_GET_GROUP_FORBIDDEN, { group: 'G', topic, ...(readable && { readable }) });
-  const pull = async (lab: BrokerLab, topic: string) => {
+  const pull = async (lab: TestBroker, topic: string) => {
     const subscriptionDataSet = ['T', 'U'].map((name) => ({ topic: name, subString: '*', subVersion: 1 }));
     const consumer = {
       groupName: 'G',
@@ -42,14 +42,14 @@ test('a group cannot pull a forbidden topic, even after a restart, until it is m
   const barred = (topic: string) => [16, `the consumer group[G] is forbidden for topic[${topic}]`, '5'];
   try {
     {
-      await using lab = await brokerLab('new', {}, store);
+      await using lab = await startTestBroker('new', {}, store);
       for (const topic of ['T', 'U']) {
         await lab.send(topic);
         await ask(lab, topic, 'false');
       }
       assert.deepEqual(await pull(lab, 'T'), barred('T'));
     }
-    await using lab = await brokerLab('new', {}, store);
+    await using lab = await startTestBroker('new', {}, store);
     assert.deepEqual(await pull(lab, 'T'), barred('T'));
     assert.equal((await ask(lab, 'T', 'true')).body!.toString(), '{"group":"G","readable":true,"topic":"T"}');
     assert.deepEqual([await pull(lab, 'T'), await pull(lab, 'U')], [0, barred('U')]);

@@ -6,7 +6,7 @@ import { getSubscriptionGroupConfig } from '../../remoting/commands/get-subscrip
 import { updateAndGetGroupForbidden } from '../../remoting/commands/update-and-get-group-forbidden.ts';
 import { decodeHeader, required } from '../../remoting/header.ts';
 import type { ExtFields, RemotingCommand, ResponseInit } from '../../remoting/types.ts';
-import { jsonAnswer, slaveRefusal } from '../answers.ts';
+import { jsonResponse, slaveRefusal } from '../answers.ts';
 import type { Broker, Handlers } from '../broker.ts';
 import { AttributeRefusal, alterAttributes, groupAttributes } from '../topics/attributes.ts';
 import { type GroupConfig, groupConfigFields, readGroupConfig } from './group-config.ts';
@@ -18,7 +18,7 @@ export function groupHandlers(broker: Broker): Handlers {
       return update(broker, [requiredFields(request.body, 'SubscriptionGroupConfig')]);
     },
     [RequestCode.DELETE_SUBSCRIPTIONGROUP]: ({ extFields }) => remove(broker, extFields),
-    [RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG]: () => jsonAnswer(broker.groups.fields()),
+    [RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG]: () => jsonResponse(broker.groups.fields()),
   };
   if (broker.release === 'old') return shared;
   return {
@@ -76,7 +76,7 @@ function oneGroup(broker: Broker, extFields: ExtFields | null): ResponseInit {
   const name = required(decodeHeader(getSubscriptionGroupConfig.request, extFields).group, 'group');
   // Apache RocketMQ auto-creates the group even for this read request.
   const group = broker.groups.findOrCreate(name);
-  if (group !== undefined) return jsonAnswer(groupConfigFields(group, 'new'));
+  if (group !== undefined) return jsonResponse(groupConfigFields(group, 'new'));
   return { code: ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, remark: 'No group in this broker' };
 }
 
@@ -86,5 +86,5 @@ function barFromTopic({ groups }: Broker, extFields: ExtFields | null): Response
   const group = required(header.group, 'group');
   const { topic, readable } = header;
   if (readable !== null) groups.setBarred(group, required(topic, 'topic'), !readable);
-  return { ...jsonAnswer({ group, readable: topic === null || !groups.isBarred(group, topic), topic }), remark: '' };
+  return { ...jsonResponse({ group, readable: topic === null || !groups.isBarred(group, topic), topic }), remark: '' };
 }

@@ -10,7 +10,7 @@ import { topicConfig } from '../topics/topic-config.ts';
 /**
  * Returns a mapping from a name to its statistics key. All light queues share one key unless `enableLmqStats` is set.
  */
-export function countedName({ enableLmq, enableLmqStats }: BrokerConfig): (name: string) => string {
+export function statsNameMapper({ enableLmq, enableLmqStats }: BrokerConfig): (name: string) => string {
   const isOne = enableLmq && !enableLmqStats;
   return (name) => (isOne && isLightQueue(name) ? LMQ_PREFIX : name);
 }

@@ -6,11 +6,11 @@ import { namesrvLab } from '../../namesrv/lab.ts';
 import { decodeRecords } from '../../message/record.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import { parseFastjson } from '../../base/fastjson.ts';
-import { type BrokerLab, brokerLab } from '../lab.ts';
+import { type TestBroker, startTestBroker } from '../lab.ts';
 
 const settings = { enableLmq: true, enableMultiDispatch: true } as const;
 
-async function pulled(lab: BrokerLab, queue: string, consumerGroup: string): Promise<string[]> {
+async function pulled(lab: TestBroker, queue: string, consumerGroup: string): Promise<string[]> {
   const { body } = await lab.pull(queue, 0, 0, { consumerGroup });
   return body === null ? [] : decodeRecords(body).map((message) => message.body.toString());
 }
@@ -18,7 +18,7 @@ async function pulled(lab: BrokerLab, queue: string, consumerGroup: string): Pro
 for (const release of ['old', 'new'] as const) {
   test(`${release}: light message queues deliver the messages addressed to them, and are not registered with NameServers`, async () => {
     await using namesrv = await namesrvLab(release);
-    await using lab = await brokerLab(release, { ...settings, namesrvAddr: namesrv.address });
+    await using lab = await startTestBroker(release, { ...settings, namesrvAddr: namesrv.address });
     const waiting = lab.pull('%LMQ%a', 0, 0, { consumerGroup: '%LMQ%g', sysFlag: '6', suspendTimeoutMillis: '15000' });
     const names = (queues: string) => `INNER_MULTI_DISPATCH\u0001${queues}\u0002`;
     assert.equal((await lab.send('Parent', names('%LMQ%a,%LMQ%b'), { body: 'm0', queueId: 1 })).code, 0);
@@ -42,7 +42,7 @@ for (const release of ['old', 'new'] as const) {
     const file = readFileSync(join(lab.storePathRootDir, 'config', 'lmqConsumerOffset.json'), 'utf8');
     const { lmqOffsetTable, offsetTable } = parseFastjson(file) as Record<string, Record<string, unknown>>;
     assert.deepEqual([lmqOffsetTable!['%LMQ%a@%LMQ%g'], offsetTable!['%LMQ%a@CG']], [2, { 0: 1 }]);
-    await using again = await brokerLab(release, settings, lab.storePathRootDir);
+    await using again = await startTestBroker(release, settings, lab.storePathRootDir);
     const place = { consumerGroup: '%LMQ%g', topic: '%LMQ%a', queueId: '0' };
     assert.equal((await again.ask(RequestCode.QUERY_CONSUMER_OFFSET, place)).extFields?.offset, '2');
     assert.deepEqual(await pulled(again, '%LMQ%a', 'CG'), ['m0', 'm1']);
@@ -50,12 +50,12 @@ for (const release of ['old', 'new'] as const) {
 }
 
 test('consumer offsets are kept when light queues are enabled', async () => {
-  await using lab = await brokerLab('new');
+  await using lab = await startTestBroker('new');
   const place = { consumerGroup: 'CG', topic: 'T', queueId: '0' };
   await lab.send('T');
   await pulled(lab, 'T', 'CG');
   await lab.ask(RequestCode.UPDATE_CONSUMER_OFFSET, { ...place, commitOffset: '1' });
   await lab.stop();
-  await using again = await brokerLab('new', settings, lab.storePathRootDir);
+  await using again = await startTestBroker('new', settings, lab.storePathRootDir);
   assert.equal((await again.ask(RequestCode.QUERY_CONSUMER_OFFSET, place)).extFields?.offset, '1');
 });

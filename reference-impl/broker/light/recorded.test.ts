@@ -9,7 +9,7 @@ import { parseFastjson } from '../../base/fastjson.ts';
 import type { ExtFields, RemotingCommand } from '../../remoting/types.ts';
 import { openStore } from '../../store/open.ts';
 import { goldenStore, storeOptions } from '../../store/store.fixture.ts';
-import { brokerLab } from '../lab.ts';
+import { startTestBroker } from '../lab.ts';
 
 interface Exchange {
   readonly name: string;
@@ -55,7 +55,7 @@ for (const [release, version] of [['new', '5.3.3']] as const) {
   test(`${release}: light message queue requests get the same responses as from ${version}`, async () => {
     const file = new URL(`light-queues-${version}.json`, golden);
     const settings = { enableLmq: true, enableMultiDispatch: true, brokerClusterName: 'C' };
-    await using lab = await brokerLab(release, settings);
+    await using lab = await startTestBroker(release, settings);
     for (const { name, request, answer } of JSON.parse(readFileSync(file, 'utf8')) as Exchange[]) {
       const { code, remark, extFields, body } = await lab.ask(request.code, request.extFields, request.body);
       const plain = (text: string | null) => text?.replace(/consumer:\[.*\]/, '') ?? null;
@@ -75,7 +75,7 @@ test('light queues in a 5.3.3 store keep their messages and offsets', async (t) 
   const ends = ['%LMQ%b', '%LMQ%c', '%LMQ%d', 'Parent'].map((queue) => store.maxOffsetInQueue(queue, 0));
   assert.deepEqual(ends, [2, 1, 1, 2]);
   await store.close();
-  await using lab = await brokerLab('new', { enableLmq: true, enableMultiDispatch: true, ...sizes }, root);
+  await using lab = await startTestBroker('new', { enableLmq: true, enableMultiDispatch: true, ...sizes }, root);
   await lab.send('Parent', 'INNER_MULTI_DISPATCH\u0001%LMQ%b\u0002', { body: 'next' });
   const { body } = await lab.pull('%LMQ%b', 0, 0, { consumerGroup: '%LMQ%g' });
   assert.deepEqual(

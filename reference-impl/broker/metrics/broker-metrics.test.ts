@@ -6,8 +6,8 @@ import { samplesOf } from '../../metrics/samples.fixture.ts';
 import { ManualClock } from '../../base/held-clock.fixture.ts';
 import { silentLog } from '../../base/log.ts';
 import { RequestCode } from '../../remoting/codes.ts';
-import { brokerLab, until } from '../lab.ts';
-import { talkToBroker } from './conversation.fixture.ts';
+import { startTestBroker, until } from '../lab.ts';
+import { runMetricsWorkload } from './conversation.fixture.ts';
 
 const recorded = readFileSync(new URL('../../../golden/broker/metrics-5.3.3.txt', import.meta.url), 'utf8');
 const exported = {
@@ -25,8 +25,8 @@ const differing =
   /(latency|time)_(milli)?seconds(_sum)? |_storage_|get_max_offset|timer_(message_snapshot|dequeue_lag)|pop_revive_lag/;
 
 test('exported samples, labels and counts match those of an Apache broker', async () => {
-  await using lab = await brokerLab('new', { ...exported, metricsLabel: 'zone:a,rack:7,useless' });
-  const ours = samplesOf(await talkToBroker(lab.address, () => pageOf(lab.metricsAddress)));
+  await using lab = await startTestBroker('new', { ...exported, metricsLabel: 'zone:a,rack:7,useless' });
+  const ours = samplesOf(await runMetricsWorkload(lab.address, () => pageOf(lab.metricsAddress)));
   const theirs = samplesOf(recorded);
   for (const sample of theirs.keys()) if (missing.test(sample)) theirs.delete(sample);
   assert.ok(theirs.size > 100, `${theirs.size} samples were recorded`);
@@ -35,16 +35,16 @@ test('exported samples, labels and counts match those of an Apache broker', asyn
 });
 
 test('a metrics port in use fails the start with PORT_IN_USE', async () => {
-  await using lab = await brokerLab('new', exported);
+  await using lab = await startTestBroker('new', exported);
   const metricsPromExporterPort = Number(lab.metricsAddress!.split(':')[1]);
-  await assert.rejects(brokerLab('new', { ...exported, metricsPromExporterPort }), {
+  await assert.rejects(startTestBroker('new', { ...exported, metricsPromExporterPort }), {
     code: 'PORT_IN_USE',
     message: new RegExp(`127.0.0.1:${metricsPromExporterPort} is in use: .*metricsPromExporterPort`),
   });
 });
 
 test('series beyond metricsOtelCardinalityLimit are merged into one overflow series', async () => {
-  await using lab = await brokerLab('new', { ...exported, metricsOtelCardinalityLimit: 3 });
+  await using lab = await startTestBroker('new', { ...exported, metricsOtelCardinalityLimit: 3 });
   for (const topic of ['A', 'B', 'C', 'D']) await lab.send(topic);
   const samples = samplesOf(await pageOf(lab.metricsAddress), ['cluster', 'node_id', 'node_type', 'otel_scope_name']);
   const counts = [...samples].filter(([sample]) => sample.startsWith('rocketmq_messages_in_total'));
@@ -60,14 +60,14 @@ test('series beyond metricsOtelCardinalityLimit are merged into one overflow ser
 });
 
 test('no metrics endpoint is opened by default, or in release 4.9 with any settings', async () => {
-  await using plain = await brokerLab('new');
-  await using old = await brokerLab('old', exported);
+  await using plain = await startTestBroker('new');
+  await using old = await startTestBroker('old', exported);
   assert.deepEqual([plain.metricsAddress, old.metricsAddress], [undefined, undefined]);
 });
 
 test('metrics count revived POP messages, timer messages by due time, and unknown request codes', async () => {
   const clock = new ManualClock(Date.now());
-  await using lab = await brokerLab('new', exported, undefined, silentLog, clock);
+  await using lab = await startTestBroker('new', exported, undefined, silentLog, clock);
   await lab.send('T');
   await lab.send('T', 'TIMER_DELAY_SEC\u0001200\u0002');
   const terms = {

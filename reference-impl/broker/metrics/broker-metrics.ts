@@ -22,11 +22,11 @@ import { countedStore } from './counted-store.ts';
 import { brokerGauges } from './gauges.ts';
 import { LogEvents } from './log-events.ts';
 import { DELAY, messageTypeOf } from './message-type.ts';
-import { Outcomes } from './outcomes.ts';
-import { Requests } from './requests.ts';
+import { OutcomeMetrics } from './outcomes.ts';
+import { RequestMetrics } from './requests.ts';
 import { storageLabels } from './storage-labels.ts';
 import { type SystemNames, systemNames } from './system-names.ts';
-import { isGroupTopic, Traffic } from './traffic.ts';
+import { isGroupTopic, TrafficMetrics } from './traffic.ts';
 import type { ExportedMetrics } from './types.ts';
 
 export interface MetricsSources {
@@ -48,15 +48,15 @@ export function brokerMetrics(release: Release, sources: MetricsSources): Broker
 }
 
 export class BrokerMetrics implements StatsListener, ExportedMetrics {
-  readonly requests: Requests;
+  readonly requests: RequestMetrics;
   /** Store wrappers that count the messages delivered by the schedule and timer services. */
   readonly scheduleStore: MessageStore;
   readonly timerStore: MessageStore;
   readonly #labels: Labels;
   readonly #seriesMax: number;
   readonly #system: SystemNames;
-  readonly #traffic: Traffic;
-  readonly #outcomes: Outcomes;
+  readonly #traffic: TrafficMetrics;
+  readonly #outcomes: OutcomeMetrics;
   readonly #events: LogEvents;
   readonly #delivered;
   #broker: Broker | null = null;
@@ -74,14 +74,14 @@ export class BrokerMetrics implements StatsListener, ExportedMetrics {
     };
     this.#seriesMax = seriesMax;
     const system = systemNames(config);
-    const traffic = new Traffic(system, seriesMax);
+    const traffic = new TrafficMetrics(system, seriesMax);
     this.#system = system;
     this.#traffic = traffic;
-    this.#outcomes = new Outcomes(store, system, seriesMax);
+    this.#outcomes = new OutcomeMetrics(store, system, seriesMax);
     this.#events = new LogEvents({ store, brokerName, isMaster, system, traffic, seriesMax });
     this.#delivered = countTable(['topic', ...storageLabels.names], seriesMax);
     const pulled = (_: RemotingCommand, response: ResponseInit) => this.#pulled(response);
-    this.requests = new Requests(
+    this.requests = new RequestMetrics(
       seriesMax,
       new Map([
         ...this.#outcomes.listeners,

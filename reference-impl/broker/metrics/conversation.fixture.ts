@@ -18,7 +18,7 @@ const invisibleTime = '60000';
  * Runs the mix of producer and consumer requests after which `golden/broker/metrics-5.3.3.txt` was recorded.
  * @param look scrapes the metrics while the client is still connected
  */
-export async function talkToBroker(address: string, look: () => Promise<string>): Promise<string> {
+export async function runMetricsWorkload(address: string, look: () => Promise<string>): Promise<string> {
   const client = createRemotingClient({ release: 'new', log: silentLog, addressBook: directDial });
   const ask = (code: number, extFields: ExtFields, body: string | Uint8Array | null = null) =>
     client.invoke(address, { code, extFields, body: body === null ? null : Buffer.from(body) }, timeoutMs);

@@ -13,7 +13,7 @@ import { DLQ_PREFIX, RETRY_PREFIX } from '../topics/topic-name.ts';
 import { InFlight } from './in-flight.ts';
 import { storageLabels } from './storage-labels.ts';
 import type { SystemNames } from './system-names.ts';
-import type { Traffic } from './traffic.ts';
+import type { TrafficMetrics } from './traffic.ts';
 
 const delaySeconds = [60, 600, 3600, 43_200, 86_400, 259_200];
 
@@ -23,7 +23,7 @@ export interface LogEventSources {
   /** A slave does not count most replicated messages, since its master has counted them. */
   readonly isMaster: () => boolean;
   readonly system: SystemNames;
-  readonly traffic: Traffic;
+  readonly traffic: TrafficMetrics;
   readonly seriesMax: number;
 }
 

@@ -1,6 +1,6 @@
 import type { RemotingCommand, ResponseInit } from '../../remoting/types.ts';
 import type { Connection } from '../../remoting/types.ts';
-import { AnsweringConnection } from '../static-topics/answering-connection.ts';
+import { RewritingConnection } from '../static-topics/answering-connection.ts';
 
 /** Bounds the table of pending requests, some of which never get a response. */
 const waitingMax = 65_536;
@@ -9,33 +9,38 @@ const waitingMax = 65_536;
  * Receives a request's response and latency.
  * @param wasHeld whether the request was suspended to wait for messages
  */
-export type Answered = (request: RemotingCommand, response: ResponseInit, elapsedMs: number, wasHeld: boolean) => void;
+export type ResponseListener = (
+  request: RemotingCommand,
+  response: ResponseInit,
+  elapsedMs: number,
+  wasHeld: boolean,
+) => void;
 
 /** A connection wrapper that measures request latency. */
-export class MeasuredConnection extends AnsweringConnection {
+export class MeasuredConnection extends RewritingConnection {
   readonly isForwarded: boolean;
-  readonly #answered: Answered;
+  readonly #answered: ResponseListener;
   /** Arrival time of each pending request, by opaque. Negated once the request is suspended. */
   readonly #waiting = new Map<number, number>();
 
-  constructor(inner: Connection, answered: Answered) {
+  constructor(inner: Connection, answered: ResponseListener) {
     super(inner, (response) => response);
     this.isForwarded = inner.isForwarded === true;
     this.#answered = answered;
   }
 
-  came({ opaque }: RemotingCommand): void {
+  recordArrival({ opaque }: RemotingCommand): void {
     if (this.#waiting.size >= waitingMax) this.#waiting.clear();
     this.#waiting.set(opaque, Date.now());
   }
 
-  held({ opaque }: RemotingCommand): void {
+  recordSuspension({ opaque }: RemotingCommand): void {
     const sinceMs = this.#waiting.get(opaque);
     if (sinceMs !== undefined) this.#waiting.set(opaque, -sinceMs);
   }
 
   /** Reports a request's latency, at most once. */
-  answers(request: RemotingCommand, response: ResponseInit): void {
+  recordResponse(request: RemotingCommand, response: ResponseInit): void {
     const sinceMs = this.#waiting.get(request.opaque);
     if (sinceMs === undefined) return;
     this.#waiting.delete(request.opaque);
@@ -43,7 +48,7 @@ export class MeasuredConnection extends AnsweringConnection {
   }
 
   override reply(request: RemotingCommand, response: ResponseInit): void {
-    this.answers(request, response);
+    this.recordResponse(request, response);
     super.reply(request, response);
   }
 }

@@ -5,7 +5,7 @@ import type { Family } from '../../metrics/families.ts';
 import { counted, countTable, histogramTable } from '../../metrics/series-table.ts';
 import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
 import type { MessageStore } from '../../store/types.ts';
-import type { Answered } from './measured-connection.ts';
+import type { ResponseListener } from './measured-connection.ts';
 import type { SystemNames } from './system-names.ts';
 
 const createdMs = [10, 100, 1000, 3000, 5000];
@@ -13,8 +13,8 @@ const finishedSeconds = [5, 60, 600, 3600, 43_200, 86_400];
 const realTopic = propertyPattern(PropertyName.REAL_TOPIC);
 
 /** Metrics for topic and group creation and for transaction outcomes, derived from responses. */
-export class Outcomes {
-  readonly listeners: readonly (readonly [code: number, listener: Answered])[];
+export class OutcomeMetrics {
+  readonly listeners: readonly (readonly [code: number, listener: ResponseListener])[];
   readonly #topics;
   readonly #groups;
   readonly #commits;
@@ -27,10 +27,10 @@ export class Outcomes {
     this.#commits = countTable(['topic'], seriesMax);
     this.#rollbacks = countTable(['topic'], seriesMax);
     this.#latency = histogramTable(finishedSeconds, ['topic'], seriesMax);
-    const topic: Answered = ({ extFields }, { code }, elapsedMs) => {
+    const topic: ResponseListener = ({ extFields }, { code }, elapsedMs) => {
       this.#topics.at(statusOf(code), String(system.topic(extFields?.topic ?? ''))).observe(elapsedMs);
     };
-    const group: Answered = (_, { code }, elapsedMs) => this.#groups.at(statusOf(code)).observe(elapsedMs);
+    const group: ResponseListener = (_, { code }, elapsedMs) => this.#groups.at(statusOf(code)).observe(elapsedMs);
     this.listeners = [
       [RequestCode.UPDATE_AND_CREATE_TOPIC, topic],
       [RequestCode.UPDATE_AND_CREATE_TOPIC_LIST, topic],

@@ -3,8 +3,8 @@ import type { Histogram } from '../../metrics/histogram.ts';
 import { histogramTable } from '../../metrics/series-table.ts';
 import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
 import type { Connection, Guard, RemotingCommand, RequestHandler, ResponseInit } from '../../remoting/types.ts';
-import { type Answered, MeasuredConnection } from './measured-connection.ts';
-import type { Handlers, ServedRequests } from './types.ts';
+import { type ResponseListener, MeasuredConnection } from './measured-connection.ts';
+import type { Handlers, RequestInstrumentation } from './types.ts';
 
 const boundsMs = [1, 3, 5, 7, 10, 100, 1000, 2000, 3000];
 const labels = ['protocol_type', 'is_long_polling', 'request_code', 'response_code', 'result'];
@@ -12,7 +12,7 @@ const flagOneway = 2;
 const failed: ResponseInit = { code: ResponseCode.SYSTEM_ERROR };
 
 /** Measures the latency of a broker's requests, and passes each response to the listener for its code. */
-export class Requests implements ServedRequests {
+export class RequestMetrics implements RequestInstrumentation {
   /** The request being handled. Null between requests, and while a suspended one is being completed. */
   current: RemotingCommand | null = null;
   /** Set if the current handler found no message. */
@@ -21,10 +21,10 @@ export class Requests implements ServedRequests {
   /** Histogram cache, keyed by request code, response code, and the oneway and long-polling flags. */
   readonly #known = new Map<number, Histogram>();
   readonly #connections = new WeakMap<Connection, MeasuredConnection>();
-  readonly #answered: Answered;
+  readonly #answered: ResponseListener;
 
   /** @param listeners keyed by request code */
-  constructor(seriesMax: number, listeners: ReadonlyMap<number, Answered>) {
+  constructor(seriesMax: number, listeners: ReadonlyMap<number, ResponseListener>) {
     this.#latency = histogramTable(boundsMs, labels, seriesMax);
     this.#answered = (request, response, elapsedMs, wasHeld) => {
       this.#histogram(request, response.code, wasHeld).observe(elapsedMs);
@@ -55,26 +55,26 @@ export class Requests implements ServedRequests {
   #measured(handler: RequestHandler): RequestHandler {
     return (request, connection) => {
       const measured = this.#connectionOf(connection);
-      measured.came(request);
+      measured.recordArrival(request);
       this.current = request;
       this.foundNothing = false;
       let response: ReturnType<RequestHandler>;
       try {
         response = handler(request, measured);
       } catch (thrown) {
-        measured.answers(request, failed);
+        measured.recordResponse(request, failed);
         throw thrown;
       } finally {
         this.current = null;
       }
       if (response === undefined) {
-        if (this.foundNothing || request.code === RequestCode.NOTIFICATION) measured.held(request);
+        if (this.foundNothing || request.code === RequestCode.NOTIFICATION) measured.recordSuspension(request);
       } else if (response instanceof Promise) {
         response.then(
-          (late) => measured.answers(request, late),
-          () => measured.answers(request, failed),
+          (late) => measured.recordResponse(request, late),
+          () => measured.recordResponse(request, failed),
         );
-      } else measured.answers(request, response);
+      } else measured.recordResponse(request, response);
       return response;
     };
   }

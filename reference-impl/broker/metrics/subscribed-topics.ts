@@ -1,7 +1,7 @@
 import type { Broker } from '../broker.ts';
 import type { GroupConfig } from '../groups/group-config.ts';
-import { type SubscriptionData, subscriptionOf } from '../clients/subscription.ts';
-import { retryTopicsRead } from '../pop/retry-topic.ts';
+import { type SubscriptionData, parseSubscription } from '../clients/subscription.ts';
+import { retryTopicsToRead } from '../pop/retry-topic.ts';
 import { Perm } from '../topics/topic-config.ts';
 import { RETRY_PREFIX } from '../topics/topic-name.ts';
 
@@ -35,7 +35,7 @@ function subscriptionsOf(broker: Broker, { groupName, subscriptionDataSet }: Gro
   if (config.useStaticSubscription) {
     const given = Array.isArray(subscriptionDataSet) ? (subscriptionDataSet as Readonly<Record<string, string>>[]) : [];
     return given.map(({ topic = '', expression = '*', expressionType = 'TAG' }) => {
-      return [topic, subscriptionOf(topic, expression, expressionType)];
+      return [topic, parseSubscription(topic, expression, expressionType)];
     });
   }
   const member = clients.consumers.get(groupName);
@@ -48,7 +48,7 @@ function subscriptionsOf(broker: Broker, { groupName, subscriptionDataSet }: Gro
 }
 
 function retryTopicOf(broker: Broker, group: string, topic: string): string | null {
-  return retryTopicsRead(broker.config, topic, group).find((name) => isOpen(broker, name)) ?? null;
+  return retryTopicsToRead(broker.config, topic, group).find((name) => isOpen(broker, name)) ?? null;
 }
 
 function isOpen({ topics, config }: Broker, name: string): boolean {

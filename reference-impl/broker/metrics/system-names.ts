@@ -1,5 +1,5 @@
 import type { BrokerConfig } from '../../config/broker.ts';
-import { userTopics } from '../topics/system-topics.ts';
+import { userTopicPredicate } from '../topics/system-topics.ts';
 
 /** Classifies topics and groups as internal, for the label `is_system`. */
 export interface SystemNames {
@@ -8,7 +8,7 @@ export interface SystemNames {
 }
 
 export function systemNames(config: BrokerConfig): SystemNames {
-  const isOfUsers = userTopics(config, 'new');
+  const isOfUsers = userTopicPredicate(config, 'new');
   return {
     topic: (topic) => !isOfUsers(topic),
     group: (group) => group.toLowerCase().startsWith('cid_rmq_sys_'),

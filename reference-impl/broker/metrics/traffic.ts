@@ -19,7 +19,7 @@ const outLabels = ['topic', 'consumer_group', 'is_system'];
 /**
  * Counters of incoming and outgoing messages. On the hot path, so an update costs only two lookups and a few additions.
  */
-export class Traffic {
+export class TrafficMetrics {
   readonly #system: SystemNames;
   readonly #messagesIn;
   readonly #bytesIn;

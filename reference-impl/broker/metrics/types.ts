@@ -3,7 +3,7 @@ import type { Guard, RequestHandler } from '../../remoting/types.ts';
 export type Handlers = Readonly<Record<number, RequestHandler>>;
 
 /** Wraps a port's handlers and guard so that their requests are counted and timed. */
-export interface ServedRequests {
+export interface RequestInstrumentation {
   handlers(handlers: Handlers): Handlers;
   /** Counts requests that the guard refuses or that have no handler. */
   guard(guard: Guard | null, handlers: Handlers): Guard;
@@ -11,7 +11,7 @@ export interface ServedRequests {
 
 /** The parts of the broker's metrics that its ports use. */
 export interface ExportedMetrics {
-  readonly requests: ServedRequests;
+  readonly requests: RequestInstrumentation;
   /**
    * Renders the Prometheus page.
    * @param waitingSends the number of sends that await their response

@@ -3,7 +3,7 @@ import { cloneGroupOffset } from '../../remoting/commands/clone-group-offset.ts'
 import { queryCorrectionOffset } from '../../remoting/commands/query-correction-offset.ts';
 import { decodeHeader, required } from '../../remoting/header.ts';
 import type { ExtFields, ResponseInit } from '../../remoting/types.ts';
-import { jsonAnswer } from '../answers.ts';
+import { jsonResponse } from '../answers.ts';
 import type { Broker, Handlers } from '../broker.ts';
 
 /** Handlers for the admin requests that compare and clone group offsets. */
@@ -34,7 +34,7 @@ function correctionOffsets({ offsets, store, release }: Broker, extFields: ExtFi
   // Release 4.9 swaps topic and group in this lookup, and so finds no offsets.
   const compared = release === 'new' && header.compareGroup ? offsets.queues(header.compareGroup, topic) : [];
   for (const [queueId, offset] of compared) if ((smallest.get(queueId) ?? 0) > offset) smallest.set(queueId, longMax);
-  return jsonAnswer({ correctionOffsets: smallest });
+  return jsonResponse({ correctionOffsets: smallest });
 }
 
 /** Copies a group's offsets. Unless `offline` is set, skips the topics that an online group does not subscribe to. */
@@ -45,7 +45,7 @@ function cloneOffsets({ offsets, topics, clients }: Broker, extFields: ExtFields
   if (header.topic?.trim() && header.offline !== true) required(from, 'srcGroup');
   if (from === null || to === null) return { code: ResponseCode.SUCCESS };
   for (const topic of header.topic?.trim() ? [header.topic] : offsets.topicsOf(from)) {
-    const isSubscribed = header.offline === true || !clients.isWithout(from, topic);
+    const isSubscribed = header.offline === true || !clients.isUnsubscribed(from, topic);
     if (topics.get(topic) === undefined || !isSubscribed) continue;
     for (const [queueId, offset] of offsets.queues(from, topic)) offsets.commit(to, topic, queueId, offset);
   }

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { parseFastjson } from '../../base/fastjson.ts';
-import { brokerLab } from '../lab.ts';
+import { startTestBroker } from '../lab.ts';
 
 test('cold data thresholds are reported until they are removed', async () => {
-  await using lab = await brokerLab('new');
+  await using lab = await startTestBroker('new');
   const shown = async () => {
     const { configTable } = parseFastjson((await lab.ask(2003)).body!.toString()) as { configTable: object };
     return configTable;
@@ -16,7 +16,7 @@ test('cold data thresholds are reported until they are removed', async () => {
 });
 
 test('the commit log read-ahead mode accepts only 0 and 1', async () => {
-  await using lab = await brokerLab('new');
+  await using lab = await startTestBroker('new');
   const set = async (mode: string) => {
     const { code, remark } = await lab.ask(2004, { READ_AHEAD_MODE: mode });
     return [code, remark];

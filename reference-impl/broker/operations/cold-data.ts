@@ -9,7 +9,7 @@ import { parseProperties } from '../../config/properties.ts';
 import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
 import { decodeHeader } from '../../remoting/header.ts';
 import type { ExtFields, ResponseInit } from '../../remoting/types.ts';
-import { jsonAnswer } from '../answers.ts';
+import { jsonResponse } from '../answers.ts';
 import type { Broker, Handlers } from '../broker.ts';
 import type { Settings } from '../settings.ts';
 
@@ -29,7 +29,7 @@ export function coldDataHandlers({ release, settings }: Broker): Handlers {
     [RequestCode.GET_COLD_DATA_FLOW_CTR_INFO]: () => {
       const { cgColdReadThreshold, globalColdReadThreshold } = settings.current;
       const limits = { cgColdReadThreshold, globalColdReadThreshold, globalAcc: 0 };
-      return jsonAnswer({ runtimeTable: {}, configTable: Object.fromEntries(thresholds), ...limits });
+      return jsonResponse({ runtimeTable: {}, configTable: Object.fromEntries(thresholds), ...limits });
     },
     [RequestCode.SET_COMMITLOG_READ_MODE]: ({ extFields }) => setReadMode(settings, extFields),
   };

@@ -5,7 +5,7 @@ import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
 import { writeFastjson } from '../../base/fastjson-writer.ts';
 import type { RemotingCommand, ResponseInit } from '../../remoting/types.ts';
 import { type Broker, type Handlers, isSlave } from '../broker.ts';
-import { blackListed, readUpdate } from '../settings.ts';
+import { blackListed, parseConfigUpdate } from '../settings.ts';
 import { updateRefusal } from './update-refusal.ts';
 
 export function configHandlers(broker: Broker): Handlers {
@@ -24,7 +24,7 @@ function update(broker: Broker, request: RemotingCommand): ResponseInit {
   const { settings, registration, topics, role, release } = broker;
   if (!request.body?.length) return { code: ResponseCode.SUCCESS };
   try {
-    const pairs = readUpdate(request.body);
+    const pairs = parseConfigUpdate(request.body);
     if (release === 'new' && blackListed(broker.config, pairs)) {
       return { code: ResponseCode.NO_PERMISSION, remark: 'Can not update config in black list.' };
     }

@@ -9,8 +9,8 @@ import type { ExtFields, RemotingCommand, ResponseInit } from '../../remoting/ty
 import type { Broker, Handlers } from '../broker.ts';
 import type { ClientChannel } from '../clients/channel.ts';
 import { subscriptionFields } from '../clients/subscription.ts';
-import { jsonAnswer } from '../answers.ts';
-import { withMessage } from './consume-directly.ts';
+import { jsonResponse } from '../answers.ts';
+import { withStoredMessage } from './consume-directly.ts';
 import { consumerStatus } from './consumer-status.ts';
 
 const forwardTimeoutMs = 10_000;
@@ -22,12 +22,12 @@ export function connectionHandlers(broker: Broker): Handlers {
     [RequestCode.GET_PRODUCER_CONNECTION_LIST]: ({ extFields }) => producers(broker, extFields),
     [RequestCode.INVOKE_BROKER_TO_GET_CONSUMER_STATUS]: ({ extFields }) => consumerStatus(broker, extFields),
     [RequestCode.GET_CONSUMER_RUNNING_INFO]: (request) => forward(broker, request),
-    [RequestCode.CONSUME_MESSAGE_DIRECTLY]: (request) => forward(broker, withMessage(broker, request)),
+    [RequestCode.CONSUME_MESSAGE_DIRECTLY]: (request) => forward(broker, withStoredMessage(broker, request)),
     [RequestCode.GET_ALL_PRODUCER_INFO]: () => {
       const data = broker.clients.producers
         .all()
         .map(([group, channels]) => [group, channels.map(producerInfo)] as const);
-      return jsonAnswer({ data: Object.fromEntries(data) });
+      return jsonResponse({ data: Object.fromEntries(data) });
     },
   };
   if (broker.release === 'old') return shared;
@@ -42,7 +42,7 @@ function subscription({ clients }: Broker, extFields: ExtFields | null): Respons
   const group = required(extFields?.group ?? null, 'group');
   const topic = required(extFields?.topic ?? null, 'topic');
   const data = clients.subscriptionOf(group, topic);
-  return jsonAnswer({ group, subscriptionData: data && subscriptionFields(data), topic });
+  return jsonResponse({ group, subscriptionData: data && subscriptionFields(data), topic });
 }
 
 function consumers(broker: Broker, extFields: ExtFields | null): ResponseInit {
@@ -53,7 +53,7 @@ function consumers(broker: Broker, extFields: ExtFields | null): ResponseInit {
   }
   const { consumeFromWhere, consumeType, messageModel } = group;
   const subscriptions = Array.from(group.subscriptions, ([topic, data]) => [topic, subscriptionFields(data)] as const);
-  return jsonAnswer({
+  return jsonResponse({
     connectionSet: [...group.channels.values()].map(connectionInfo),
     consumeFromWhere,
     consumeType,
@@ -65,7 +65,7 @@ function consumers(broker: Broker, extFields: ExtFields | null): ResponseInit {
 function producers(broker: Broker, extFields: ExtFields | null): ResponseInit {
   const group = required(decodeHeader(getProducerConnectionList.request, extFields).producerGroup, 'producerGroup');
   const channels = broker.clients.producers.get(group);
-  if (channels !== undefined) return jsonAnswer({ connectionSet: channels.map(connectionInfo) });
+  if (channels !== undefined) return jsonResponse({ connectionSet: channels.map(connectionInfo) });
   return { code: ResponseCode.SYSTEM_ERROR, remark: `the producer group[${group}] not exist` };
 }
 

@@ -4,11 +4,11 @@ import { directDial } from '../../base/address.ts';
 import { silentLog } from '../../base/log.ts';
 import { decodeRecord } from '../../message/record.ts';
 import { createRemotingClient } from '../../remoting/client.ts';
-import { brokerLab } from '../lab.ts';
+import { startTestBroker } from '../lab.ts';
 
 for (const release of ['old', 'new'] as const) {
   test(`${release}: CONSUME_MESSAGE_DIRECTLY forwards a stored message to the named consumer`, async () => {
-    await using lab = await brokerLab(release);
+    await using lab = await startTestBroker(release);
     const { extFields: sent } = await lab.send('T', '', { body: 'again' });
     const consumer = createRemotingClient({ release, log: silentLog, addressBook: directDial });
     consumer.handle(309, ({ extFields, body }) => {

@@ -6,7 +6,7 @@ import type { ExtFields, RemotingCommand } from '../../remoting/types.ts';
 import type { Broker } from '../broker.ts';
 
 /** Attaches the stored message to a CONSUME_MESSAGE_DIRECTLY request, for forwarding. Throws MESSAGE_ID_ILLEGAL. */
-export function withMessage(broker: Broker, request: RemotingCommand): RemotingCommand {
+export function withStoredMessage(broker: Broker, request: RemotingCommand): RemotingCommand {
   const { config, store, topics, groups, release } = broker;
   const header = decodeHeader(consumeMessageDirectly.request, request.extFields);
   const id = parseOffsetMsgId(header.msgId ?? '');

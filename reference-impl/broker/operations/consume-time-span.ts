@@ -3,7 +3,7 @@
 //   Each timestamp is repeated as text in a …Str field, and is -1 if there is no such message.
 import { required } from '../../remoting/header.ts';
 import type { ExtFields, ResponseInit } from '../../remoting/types.ts';
-import { jsonAnswer, topicNotExist } from '../answers.ts';
+import { jsonResponse, topicNotExist } from '../answers.ts';
 import type { Broker } from '../broker.ts';
 import { messageQueue } from './consume-stats.ts';
 
@@ -14,7 +14,7 @@ export function consumeTimeSpan(broker: Broker, extFields: ExtFields | null): Re
   if (topic === undefined) return topicNotExist(name);
   const group = extFields?.group ?? '';
   const spans = Array.from({ length: topic.writeQueueNums }, (_, queueId) => spanOf(broker, group, name, queueId));
-  return jsonAnswer({ consumeTimeSpanSet: spans });
+  return jsonResponse({ consumeTimeSpanSet: spans });
 }
 
 function spanOf(broker: Broker, group: string, topic: string, queueId: number): object {

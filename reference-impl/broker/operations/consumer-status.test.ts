@@ -4,12 +4,12 @@ import { directDial } from '../../base/address.ts';
 import { silentLog } from '../../base/log.ts';
 import { createRemotingClient } from '../../remoting/client.ts';
 import type { ExtFields } from '../../remoting/types.ts';
-import { brokerLab } from '../lab.ts';
+import { startTestBroker } from '../lab.ts';
 
 const queue = '{"brokerName":"broker-a","queueId":0,"topic":"T"}';
 
 test("consumer status collects each consumer's offsets, and omits one that refuses", async () => {
-  await using lab = await brokerLab('new');
+  await using lab = await startTestBroker('new');
   const told = [
     ['c1', { code: 0, body: Buffer.from(`{"messageQueueTable":{${queue}:7}}`) }],
     ['c2', { code: 1, body: null }],

@@ -8,7 +8,7 @@ import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
 import { objectKeyEntries } from '../../base/fastjson.ts';
 import { required } from '../../remoting/header.ts';
 import type { ExtFields, ResponseInit } from '../../remoting/types.ts';
-import { jsonAnswer, unsetRemark } from '../answers.ts';
+import { jsonResponse, unsetRemark } from '../answers.ts';
 import type { Broker } from '../broker.ts';
 import type { ClientChannel } from '../clients/channel.ts';
 
@@ -26,7 +26,7 @@ export async function consumerStatus(broker: Broker, extFields: ExtFields | null
   const request = { group, ...(extFields?.topic === undefined ? {} : { topic: extFields.topic }) };
   const told = await Promise.all(asked.map((member) => askOne(broker, member, request)));
   const consumerTable = Object.fromEntries(told.filter((entry) => entry !== null));
-  return { ...jsonAnswer({ consumerTable, messageQueueTable: {} }), remark: unsetRemark };
+  return { ...jsonResponse({ consumerTable, messageQueueTable: {} }), remark: unsetRemark };
 }
 
 async function askOne(

@@ -7,7 +7,7 @@ import { listed } from '../../config/key-use.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import { decodeWhole, readGolden } from '../../remoting/golden.ts';
 import { temporaryFolder } from '../../store/store.fixture.ts';
-import { type BrokerLab, brokerLab } from '../lab.ts';
+import { type TestBroker, startTestBroker } from '../lab.ts';
 import { clientRows } from './live-settings/clients.fixture.ts';
 import { controllerRows } from './live-settings/controller.fixture.ts';
 import { metricsRows } from './live-settings/metrics.fixture.ts';
@@ -18,13 +18,13 @@ import { pullRows } from './live-settings/pulls.fixture.ts';
 import { queryRows } from './live-settings/queries.fixture.ts';
 import { replicaRows } from './live-settings/replicas.fixture.ts';
 import { retentionRows } from './live-settings/retention.fixture.ts';
-import { type Row, sharedLab, stopLabs, update } from './live-settings/row.fixture.ts';
+import { type SettingCase, sharedBroker, stopSharedBrokers, updateSettings } from './live-settings/row.fixture.ts';
 import { sendRows } from './live-settings/sends.fixture.ts';
 import { storageRows } from './live-settings/storage.fixture.ts';
 
-after(stopLabs);
+after(stopSharedBrokers);
 
-const rows: readonly Row[] = [
+const rows: readonly SettingCase[] = [
   ...sendRows,
   ...pullRows,
   ...clientRows,
@@ -42,7 +42,7 @@ const rows: readonly Row[] = [
 const keysOf = (lines: string) => Array.from(lines.matchAll(/^\w+/gm), ([key]) => key);
 
 /** Returns `key=value` lines with the current values of these keys. */
-async function linesNow(lab: BrokerLab, keys: readonly string[]): Promise<string> {
+async function linesNow(lab: TestBroker, keys: readonly string[]): Promise<string> {
   const shown = (await lab.ask(RequestCode.GET_BROKER_CONFIG)).body!.toString();
   return keys.map((key) => new RegExp(`^${key}=.*$`, 'm').exec(shown)![0]).join('\n');
 }
@@ -51,10 +51,10 @@ for (const { at = 'new', given = '', set, look, before, now } of rows) {
   // The retention cases are the slowest, so they run only in the full test run.
   const options = at === 'small' ? onlyInFullRun : {};
   test(`${at}: ${set.replaceAll('\n', ', ')} takes effect without a restart`, options, async () => {
-    const lab = await sharedLab(at);
+    const lab = await sharedBroker(at);
     const earlier = await linesNow(lab, [...keysOf(given), ...keysOf(set)]);
     const change = async (lines: string) => {
-      const answer = await update(lab, lines);
+      const answer = await updateSettings(lab, lines);
       assert.equal(answer.code, 0, answer.remark ?? '');
     };
     try {
@@ -86,8 +86,8 @@ const refused: readonly (readonly [line: string, reason: RegExp])[] = [
 ];
 for (const [line, reason] of refused) {
   test(`an update with ${line} is refused with the key's name, and its other lines are not applied`, async () => {
-    const lab = await sharedLab('new');
-    const answer = await update(lab, `regionId=R9\n${line}`);
+    const lab = await sharedBroker('new');
+    const answer = await updateSettings(lab, `regionId=R9\n${line}`);
     assert.equal(answer.code, 1);
     assert.match(answer.remark!, reason);
     assert.equal((await lab.send('T')).extFields!.MSG_REGION, 'DefaultRegion');
@@ -95,13 +95,16 @@ for (const [line, reason] of refused) {
 }
 
 test('an update may contain keys that are ignored by design, and unchanged values of fixed keys', async () => {
-  const lab = await sharedLab('new');
-  const answer = await update(lab, 'sendMessageThreadPoolNums=9\nbrokerName=broker-a\ntransientStorePoolEnable=false');
+  const lab = await sharedBroker('new');
+  const answer = await updateSettings(
+    lab,
+    'sendMessageThreadPoolNums=9\nbrokerName=broker-a\ntransientStorePoolEnable=false',
+  );
   assert.equal(answer.code, 0, answer.remark ?? '');
 });
 
 const shownKeys = (lines: string) => Array.from(lines.matchAll(/^[^=\n]+(?==)/gm), String).sort();
-const shown = async (lab: BrokerLab) => String((await lab.ask(RequestCode.GET_BROKER_CONFIG)).body);
+const shown = async (lab: TestBroker) => String((await lab.ask(RequestCode.GET_BROKER_CONFIG)).body);
 
 for (const { release, version } of [
   { release: 'old', version: '4.9.7' },
@@ -111,7 +114,7 @@ for (const { release, version } of [
     const recorded = readGolden(`remoting/captured-${version}.json`).find(({ name }) => name.startsWith('26-'))!;
     const real = String(decodeWhole(Buffer.from(recorded.responseHex!, 'hex')).body);
     // Override any values from the environment.
-    await using lab = await brokerLab(release, { namesrvAddr: '', rocketmqHome: '' });
+    await using lab = await startTestBroker(release, { namesrvAddr: '', rocketmqHome: '' });
     // The recorded broker had these keys in its config file.
     const set = ['namesrvAddr', 'rocketmqHome', 'storePathCommitLog'];
     assert.deepEqual([...shownKeys(await shown(lab)), ...set].sort(), shownKeys(real));
@@ -122,7 +125,7 @@ for (const { release, version } of [
 test('keys from the config file are shown and saved, and unset keys are not', async (t) => {
   const file = join(temporaryFolder(t), 'broker.conf');
   writeFileSync(file, 'haMasterAddress=\nuserCacheMaxNum=7\nunheardOf=1\n');
-  await using lab = await brokerLab('new', { brokerConfigPath: file, userCacheMaxNum: 7 });
+  await using lab = await startTestBroker('new', { brokerConfigPath: file, userCacheMaxNum: 7 });
   assert.equal((await lab.ask(RequestCode.UPDATE_BROKER_CONFIG, null, 'regionId=R2')).code, 0);
   const written = readFileSync(file, 'latin1');
   for (const text of [await shown(lab), written]) {

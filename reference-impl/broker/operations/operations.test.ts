@@ -4,10 +4,10 @@ import { decodeRecords } from '../../message/record.ts';
 import { parseFastjson, objectKeyEntries } from '../../base/fastjson.ts';
 import { decodeWhole, readGolden } from '../../remoting/golden.ts';
 import type { RemotingCommand } from '../../remoting/types.ts';
-import { type BrokerLab, brokerLab, until } from '../lab.ts';
+import { type TestBroker, startTestBroker, until } from '../lab.ts';
 
 /** Creates the groups, topic and offsets that the recordings use. */
-async function prepare(lab: BrokerLab): Promise<void> {
+async function prepare(lab: TestBroker): Promise<void> {
   for (let i = 0; i < 8; i++) await lab.send('TopicA', 'TAGS\u0001TagA\u0002KEYS\u0001k\u0002', { queueId: i % 4 });
   for (const group of ['CG_PULL', 'CG_A', 'CG_LITE', 'CG_CLONE']) {
     await lab.ask(200, null, `{"groupName":"${group}"}`);
@@ -38,7 +38,7 @@ for (const [version, release] of [
   ['5.3.3', 'new'],
 ] as const) {
   test(`${release}: recorded ${version} admin requests get the same responses as from Apache's broker`, async () => {
-    await using lab = await brokerLab(release);
+    await using lab = await startTestBroker(release);
     await prepare(lab);
     let count = 0;
     for (const { name, description, hex, responseHex } of readGolden(`client/admin-exchanges-${version}.json`)) {
@@ -67,7 +67,7 @@ for (const [version, release] of [
     })!;
     const { output } = status.decoded as { output: string };
     const recorded = output.split('\n').flatMap((line) => /^(\S+)\s*:/.exec(line)?.[1]?.replace(/:$/, '') ?? []);
-    await using lab = await brokerLab(release);
+    await using lab = await startTestBroker(release);
     await lab.send('T');
     const table = bodyOf(await lab.ask(28)).table as Record<string, string>;
     const shared = (key: string) => !/^scheduleMessageOffset_|^commitLogDiskRatio_/.test(key);
@@ -79,7 +79,7 @@ for (const [version, release] of [
   });
 
   test(`${release}: settings can be updated at runtime, except those in configBlackList`, async () => {
-    await using lab = await brokerLab(release);
+    await using lab = await startTestBroker(release);
     assert.equal((await lab.ask(25, null, 'maxMessageSize=10\nnoSuchKey=1\n')).code, 0);
     const { extFields, body } = await lab.ask(26);
     assert.match(body!.toString(), /^maxMessageSize=10$/m);
@@ -89,7 +89,7 @@ for (const [version, release] of [
 }
 
 test('new: an offset reset redirects only the next pull, and commits before that pull are ignored', async () => {
-  await using lab = await brokerLab('new');
+  await using lab = await startTestBroker('new');
   await prepare(lab);
   const queue = { consumerGroup: 'CG_A', topic: 'TopicA', queueId: '0' };
   const reset = { topic: 'TopicA', group: 'CG_A', timestamp: '-1', isForce: 'true', queueId: '-1', offset: '-1' };
@@ -107,7 +107,7 @@ test('new: an offset reset redirects only the next pull, and commits before that
 });
 
 test('a message can be found by key and by commit log offset', async () => {
-  await using lab = await brokerLab('new');
+  await using lab = await startTestBroker('new');
   await prepare(lab);
   const query = { topic: 'TopicA', key: 'k', maxNum: '3', beginTimestamp: '0', endTimestamp: '9999999999999' };
   await until(
@@ -128,7 +128,7 @@ test('a message can be found by key and by commit log offset', async () => {
 });
 
 test('QUERY_CONSUME_QUEUE returns the requested number of entries, up to the end of the queue', async () => {
-  await using lab = await brokerLab('new');
+  await using lab = await startTestBroker('new');
   for (let i = 0; i < 40; i++) await lab.send('T');
   const shown = async (index: number, count: number) => {
     const fields = { topic: 'T', queueId: '0', index: String(index), count: String(count) };

@@ -8,7 +8,7 @@ import { ResponseCode } from '../../remoting/codes.ts';
 import { queryConsumeQueue } from '../../remoting/commands/query-consume-queue.ts';
 import { decodeHeader, required } from '../../remoting/header.ts';
 import type { ExtFields, ResponseInit } from '../../remoting/types.ts';
-import { jsonAnswer, unsetRemark } from '../answers.ts';
+import { jsonResponse, unsetRemark } from '../answers.ts';
 import type { Broker } from '../broker.ts';
 import { subscriptionFields } from '../clients/subscription.ts';
 
@@ -17,7 +17,7 @@ const queueUnitsMax = 1024;
 const messageBytesMax = 64 * 1024 * 1024;
 
 /** Responds with a consume queue's entries from an index onward. */
-export function queueUnits(broker: Broker, extFields: ExtFields | null): ResponseInit {
+export function queryQueueEntries(broker: Broker, extFields: ExtFields | null): ResponseInit {
   const { store } = broker;
   const header = decodeHeader(queryConsumeQueue.request, extFields);
   const topic = required(header.topic, 'topic');
@@ -35,7 +35,7 @@ export function queueUnits(broker: Broker, extFields: ExtFields | null): Respons
   }
   const queueData = unitsFrom(broker, topic, queueId, index, Math.min(count, queueUnitsMax));
   const { filterData, subscriptionData } = subscribed(broker, topic, header.consumerGroup);
-  const answer = jsonAnswer({ filterData, maxQueueIndex, minQueueIndex, queueData, subscriptionData });
+  const answer = jsonResponse({ filterData, maxQueueIndex, minQueueIndex, queueData, subscriptionData });
   return { ...answer, remark: unsetRemark };
 }
 

@@ -8,7 +8,7 @@ import { writeFastjson } from '../../base/fastjson-writer.ts';
 import { decodeHeader, encodeHeader, javaText, required } from '../../remoting/header.ts';
 import type { ExtFields, ResponseInit } from '../../remoting/types.ts';
 import { type Broker, type Handlers, isSlave } from '../broker.ts';
-import { jsonAnswer, topicNotExist, unsetRemark } from '../answers.ts';
+import { jsonResponse, topicNotExist, unsetRemark } from '../answers.ts';
 import { messageQueue } from './consume-stats.ts';
 
 /** `LanguageCode` of C++. */
@@ -75,7 +75,7 @@ function resetHere(broker: Broker, reset: Reset): ResponseInit {
   const offsetTable = new Map(
     Array.from(targets, ([id, target]) => [messageQueue(broker, topic, id), target] as const),
   );
-  return jsonAnswer({ offsetTable });
+  return jsonResponse({ offsetTable });
 }
 
 /** @param asList send a list, for C++ clients, which cannot parse objects as JSON keys */

@@ -12,8 +12,8 @@ import type { Connection, RemotingCommand } from '../../remoting/types.ts';
 import { message, temporaryFolder } from '../../store/store.fixture.ts';
 import type { Broker } from '../broker.ts';
 import { createBroker } from '../create.ts';
-import { brokerLab, labSettings, until } from '../lab.ts';
-import { retention } from './retention.ts';
+import { startTestBroker, testBrokerSettings, until } from '../lab.ts';
+import { retentionBrokerService } from './retention.ts';
 
 const sizes = { mappedFileSizeCommitLog: 65_536, mappedFileSizeConsumeQueue: 200, maxIndexNum: 20 };
 
@@ -21,7 +21,7 @@ for (const release of ['old', 'new'] as const) {
   test(`${release}: deleteExpiredCommitLog deletes old messages, and pulls below the minimum are redirected`, async () => {
     const clock = new ManualClock(Date.now());
     const config = { ...sizes, fileReservedTime: 0 };
-    await using lab = await brokerLab(release, config, undefined, silentLog, clock);
+    await using lab = await startTestBroker(release, config, undefined, silentLog, clock);
     await lab.send('U');
     const body = 'x'.repeat(8000);
     for (let i = 0; i < 60; i++) await lab.send('T', '', { body });
@@ -66,7 +66,7 @@ for (const release of ['old', 'new'] as const) {
     let usedPercent = 20;
     t.mock.method(systemDisk, 'usedPercent', () => usedPercent);
     const clock = new ManualClock(Date.now());
-    await using lab = await brokerLab(release, sizes, undefined, silentLog, clock);
+    await using lab = await startTestBroker(release, sizes, undefined, silentLog, clock);
     await lab.send('T', 'DELAY\u00016\u0002');
     usedPercent = 91;
     clock.advance(60_000);
@@ -89,7 +89,7 @@ test('a DLedger broker also deletes expired messages, but an hour later', async 
   const clock = new ManualClock(Date.now());
   const member = { enableDLegerCommitLog: true, dLegerGroup: 'broker-a', dLegerSelfId: 'n0' };
   const config = { ...sizes, ...member, dLegerPeers: `n0-127.0.0.1:${await freePort()}`, fileReservedTime: 0 };
-  await using lab = await brokerLab('new', config, undefined, silentLog, clock);
+  await using lab = await startTestBroker('new', config, undefined, silentLog, clock);
   const body = 'x'.repeat(8000);
   let sent = 0;
   await until(
@@ -121,7 +121,7 @@ test('a DLedger broker also deletes expired messages, but an hour later', async 
 
 /** Creates a broker without starting it. */
 async function openBroker(t: TestContext, clock: Clock, overrides: Partial<BrokerConfig>): Promise<Broker> {
-  const config = brokerConfig('new', { ...(await labSettings(temporaryFolder(t))), ...sizes, ...overrides });
+  const config = brokerConfig('new', { ...(await testBrokerSettings(temporaryFolder(t))), ...sizes, ...overrides });
   const parts = { config, clock, release: 'new', log: silentLog, addressBook: directDial, defect: null } as const;
   const broker = await createBroker(parts);
   t.after(() => broker.store.close());
@@ -131,7 +131,7 @@ async function openBroker(t: TestContext, clock: Clock, overrides: Partial<Broke
 test('cleanUnusedTopic deletes the queues of unknown topics, and cleanExpiredCQ deletes empty queues', async (t) => {
   const broker = await openBroker(t, systemClock, {});
   const { store } = broker;
-  const { handlers } = retention(broker);
+  const { handlers } = retentionBrokerService(broker);
   const ask = (code: number) => handlers[code]!({} as RemotingCommand, {} as Connection);
   const queues = () => Array.from(store.queues(), ({ topic }) => topic).toSorted();
   broker.topics.put({ ...broker.topics.get('BenchmarkTest')!, topicName: 'Quiet' });
@@ -167,7 +167,7 @@ test('segments that a connected slave still needs are kept until the disk is nea
   };
   const empty = { ...slave, ackOffset: 0 };
   const role = { ...broker.role, replicas: [slave, empty] };
-  const service = retention({ ...broker, role, config });
+  const service = retentionBrokerService({ ...broker, role, config });
   service.start();
   t.after(() => service.stop());
   const pass = () => {

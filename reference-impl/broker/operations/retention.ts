@@ -10,7 +10,7 @@ const topicLateMs = 600_000;
 const done = { code: ResponseCode.SUCCESS };
 
 /** Runs the deletion of expired messages, and handles the admin cleanup requests (306, 316, 329). */
-export function retention(broker: Broker): BrokerService {
+export function retentionBrokerService(broker: Broker): BrokerService {
   const { release, log, clock, store, role } = broker;
   const config = () => broker.config;
   const neededFrom = () => copiedBy(role.replicas);

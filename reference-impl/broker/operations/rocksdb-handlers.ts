@@ -1,7 +1,7 @@
 import { SwitchlabError } from '../../base/errors.ts';
 import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
 import type { ExtFields, ResponseInit } from '../../remoting/types.ts';
-import { jsonAnswer, unsetRemark } from '../answers.ts';
+import { jsonResponse, unsetRemark } from '../answers.ts';
 import type { Broker, Handlers } from '../broker.ts';
 
 const configTypes = ['topics', 'subscriptionGroups', 'consumerOffsets'].map((type) => type.toLowerCase());
@@ -17,7 +17,7 @@ export function rocksdbHandlers({ release, log }: Broker): Handlers {
   return {
     [RequestCode.CHECK_ROCKSDB_CQ_WRITE_PROGRESS]: () => {
       log.info({}, 'there are no queues in RocksDB that could be compared');
-      return { ...jsonAnswer({ checkStatus: inProgress }), remark: unsetRemark };
+      return { ...jsonResponse({ checkStatus: inProgress }), remark: unsetRemark };
     },
     [RequestCode.EXPORT_ROCKSDB_CONFIG_TO_JSON]: ({ extFields }) => exported(extFields),
   };

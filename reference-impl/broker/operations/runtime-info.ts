@@ -6,11 +6,13 @@ import { RequestCode } from '../../remoting/codes.ts';
 import { JavaDouble, writeFastjson } from '../../base/fastjson-writer.ts';
 import type { Broker, Handlers } from '../broker.ts';
 import type { Acknowledgements } from '../send/acknowledgements.ts';
-import type { Totals } from '../stats/rates.ts';
-import { jsonAnswer } from '../answers.ts';
+import type { MessageTotals } from '../stats/rates.ts';
+import { jsonResponse } from '../answers.ts';
 
 export function runtimeInfoHandlers(broker: Broker, acknowledgements: Acknowledgements): Handlers {
-  return { [RequestCode.GET_BROKER_RUNTIME_INFO]: () => jsonAnswer({ table: runtimeInfo(broker, acknowledgements) }) };
+  return {
+    [RequestCode.GET_BROKER_RUNTIME_INFO]: () => jsonResponse({ table: runtimeInfo(broker, acknowledgements) }),
+  };
 }
 
 /** The broker's runtime statistics, under the keys that mqadmin expects. */
@@ -38,7 +40,7 @@ function identity({ release, bootTimestamp, config, clock }: Broker) {
 function traffic({ stats, release }: Broker) {
   const { rates, putDays, getDays, putLatencies, getLatencies } = stats;
   // Always write both spaces, even with missing values, because tools split on them.
-  const tps = (amount: (totals: Totals) => number, missing = '') => {
+  const tps = (amount: (totals: MessageTotals) => number, missing = '') => {
     const [seconds = missing, minute = missing, tenMinutes = missing] = rates.of(amount).map(javaDouble);
     return `${seconds} ${minute} ${tenMinutes}`;
   };

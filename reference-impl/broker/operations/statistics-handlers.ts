@@ -10,7 +10,7 @@ import { decodeHeader, javaText, required } from '../../remoting/header.ts';
 import type { ExtFields, ResponseInit } from '../../remoting/types.ts';
 import type { Broker, Handlers } from '../broker.ts';
 import type { StatsWindow } from '../stats/stats-item.ts';
-import { jsonAnswer, topicNotExist } from '../answers.ts';
+import { jsonResponse, topicNotExist } from '../answers.ts';
 import { consumeStats, messageQueue } from './consume-stats.ts';
 import { consumeTimeSpan } from './consume-time-span.ts';
 
@@ -41,9 +41,9 @@ function topicStats(broker: Broker, extFields: ExtFields | null): ResponseInit {
     const lastUpdateTimestamp = maxOffset > 0 ? Math.max(0, store.storeTimestampAt(name, queueId, maxOffset - 1)) : 0;
     offsetTable.set(messageQueue(broker, name, queueId), { lastUpdateTimestamp, maxOffset, minOffset });
   }
-  if (release === 'old') return jsonAnswer({ offsetTable });
+  if (release === 'old') return jsonResponse({ offsetTable });
   const topicPutTps = new JavaDouble(stats.item('TOPIC_PUT_NUMS', name)?.snapshot('statsMinute').tps ?? 0);
-  return jsonAnswer({ offsetTable, topicPutTps });
+  return jsonResponse({ offsetTable, topicPutTps });
 }
 
 function groupStats(broker: Broker, extFields: ExtFields | null): ResponseInit {
@@ -53,9 +53,9 @@ function groupStats(broker: Broker, extFields: ExtFields | null): ResponseInit {
   const listed = release === 'new' && header.topicList ? header.topicList.split(';') : [];
   const asked = header.topic ? [header.topic] : offsets.topicsOf(group);
   // Omit the topics that an online group does not subscribe to, unless `topicList` names them.
-  const told = listed.length > 0 ? listed : asked.filter((topic) => !broker.clients.isWithout(group, topic));
+  const told = listed.length > 0 ? listed : asked.filter((topic) => !broker.clients.isUnsubscribed(group, topic));
   const known = told.filter((topic) => topics.get(topic) !== undefined);
-  return jsonAnswer(consumeStats(broker, group, known));
+  return jsonResponse(consumeStats(broker, group, known));
 }
 
 function brokerStats(broker: Broker, extFields: ExtFields | null): ResponseInit {
@@ -66,7 +66,8 @@ function brokerStats(broker: Broker, extFields: ExtFields | null): ResponseInit 
   const consumeStatsList = Array.from(groups.all(), ({ groupName }) => {
     const known = offsets.topicsOf(groupName).flatMap((topic) => topics.get(topic) ?? []);
     const wanted = known.filter(
-      ({ order, topicName }) => (header.isOrder !== true || order) && !broker.clients.isWithout(groupName, topicName),
+      ({ order, topicName }) =>
+        (header.isOrder !== true || order) && !broker.clients.isUnsubscribed(groupName, topicName),
     );
     const list = wanted.map((topic) => consumeStats(broker, groupName, [topic.topicName], true));
     for (const { offsetTable } of list) {
@@ -78,12 +79,12 @@ function brokerStats(broker: Broker, extFields: ExtFields | null): ResponseInit 
     return { [groupName]: list };
   });
   const shared = { brokerAddr: address, consumeStatsList, totalDiff };
-  return jsonAnswer(release === 'old' ? shared : { ...shared, totalInflightDiff });
+  return jsonResponse(release === 'old' ? shared : { ...shared, totalInflightDiff });
 }
 
 function topicsOf({ config, offsets }: Broker, extFields: ExtFields | null): ResponseInit {
   const group = required(decodeHeader(queryTopicsByConsumer.request, extFields).group, 'group');
-  return jsonAnswer({ brokerAddr: `${config.brokerIP1}:${config.listenPort}`, topicList: offsets.topicsOf(group) });
+  return jsonResponse({ brokerAddr: `${config.brokerIP1}:${config.listenPort}`, topicList: offsets.topicsOf(group) });
 }
 
 /**
@@ -94,7 +95,7 @@ function consumersOf(broker: Broker, extFields: ExtFields | null): ResponseInit 
   const topic = required(decodeHeader(queryTopicConsumeByWho.request, extFields).topic, 'topic');
   const subscribers = [...broker.clients.consumers.all()].filter((group) => group.subscriptions.has(topic));
   const online = subscribers.map((group) => group.groupName);
-  return jsonAnswer({ groupList: [...new Set([...online, ...broker.offsets.groupsOf(topic)])] });
+  return jsonResponse({ groupList: [...new Set([...online, ...broker.offsets.groupsOf(topic)])] });
 }
 
 function statsData(broker: Broker, extFields: ExtFields | null): ResponseInit {
@@ -109,7 +110,7 @@ function statsData(broker: Broker, extFields: ExtFields | null): ResponseInit {
     const { avgpt, sum, tps } = item.snapshot(which);
     return { avgpt: new JavaDouble(avgpt), sum, tps: new JavaDouble(tps) };
   };
-  return jsonAnswer({
+  return jsonResponse({
     statsDay: window('statsDay'),
     statsHour: window('statsHour'),
     statsMinute: window('statsMinute'),

@@ -7,17 +7,17 @@ import { ackMessage } from '../../remoting/commands/ack-message.ts';
 import { decodeHeader, required } from '../../remoting/header.ts';
 import type { Connection, RemotingCommand, ResponseInit } from '../../remoting/types.ts';
 import { storeRefusal } from '../send/refusals.ts';
-import type { Stored } from '../send/storing.ts';
+import type { StoreOutcome } from '../send/storing.ts';
 import type { Acknowledgement } from './check-point.ts';
 import { afterAck, nextOffset } from './order-info.ts';
 import { checkPopped } from './pop-checks.ts';
 import type { PopParts } from './pop-parts.ts';
 import { orderlyReviveQid, readReceiptHandle, type ReceiptHandle } from './receipt-handle.ts';
-import { originalTopic, placeOf } from './retry-topic.ts';
+import { originalTopic, topicForRetryKind } from './retry-topic.ts';
 
 const success: ResponseInit = { code: ResponseCode.SUCCESS };
 /** The response if an acknowledgement is not replicated in time, so that the message may be redelivered. */
-export const notReplicated: ResponseInit = {
+export const ackNotReplicated: ResponseInit = {
   code: ResponseCode.FLUSH_SLAVE_TIMEOUT,
   remark: 'the acknowledgement is not replicated: the message may come again',
 };
@@ -58,7 +58,7 @@ export class AckPath {
     if (refusal !== null) return refusal;
     const { config } = this.#parts.broker;
     const batches = acks.map((ack) => readBatch(ack, typeof brokerName === 'string' ? brokerName : config.brokerName));
-    const all: Stored[] = [];
+    const all: StoreOutcome[] = [];
     for (const { batch, handle } of batches) {
       const offsets = this.#existing(batch);
       if (offsets.length === 0) continue;
@@ -74,7 +74,7 @@ export class AckPath {
   }
 
   /** Stores an acknowledgement. Returns null if the handle is out of range, so that no checkpoint can match. */
-  put(acknowledgement: Acknowledgement, handle: ReceiptHandle, together: boolean): Stored | null {
+  put(acknowledgement: Acknowledgement, handle: ReceiptHandle, together: boolean): StoreOutcome | null {
     const { log, broker, clock, inHand, held } = this.#parts;
     const { reviveQueueNum, timerMaxDelaySec } = broker.config;
     const { reviveQid, popTime, invisibleTime } = handle;
@@ -89,14 +89,14 @@ export class AckPath {
   }
 
   /** Responds once all acknowledgements meet the same flush and replication requirements as a send. */
-  #answer(all: readonly Stored[], request: RemotingCommand, connection: Connection): ResponseInit | undefined {
+  #answer(all: readonly StoreOutcome[], request: RemotingCommand, connection: Connection): ResponseInit | undefined {
     let endOffset = 0;
     for (const stored of all) {
       if ('refusal' in stored) return stored.refusal;
       endOffset = Math.max(endOffset, stored.result.endOffset);
     }
     if (endOffset === 0) return success;
-    this.#parts.confirmed.wait(endOffset, success, notReplicated, (answer) => connection.reply(request, answer));
+    this.#parts.confirmed.wait(endOffset, success, ackNotReplicated, (answer) => connection.reply(request, answer));
     return undefined;
   }
 
@@ -135,7 +135,7 @@ function readBatch(value: unknown, brokerName: string): { batch: Acknowledgement
   const fields: Fields = fieldsOf(value, 'BatchAck');
   const group = textField(fields, 'c') ?? '';
   const kind = textField(fields, 'r') ?? '';
-  const topic = placeOf(textField(fields, 't') ?? '', group, kind);
+  const topic = topicForRetryKind(textField(fields, 't') ?? '', group, kind);
   if (topic === null)
     throw new SwitchlabError('BODY_MALFORMED', `"r" of a BatchAck is "${kind}": 0, 1 or 2 was expected.`);
   const startOffset = numberField(fields, 'so', 0);

@@ -5,19 +5,19 @@ import type { ResponseInit } from '../../remoting/types.ts';
 import type { GetMessageResult, GetMessageStatus, MessageFilter, MessageStore } from '../../store/types.ts';
 import type { OffsetTable } from '../offsets/offset-table.ts';
 import type { CheckPoint } from './check-point.ts';
-import type { HandedOut } from './pop-offsets.ts';
-import type { InHand } from './in-flight.ts';
+import type { PopOffsets } from './pop-offsets.ts';
+import type { InFlightLimiter } from './in-flight.ts';
 import { afterPop, orderCounts } from './order-info.ts';
 import type { OrderTable } from './order-table.ts';
-import { returnedRecord } from './returned-record.ts';
+import { retryRecordForClient } from './returned-record.ts';
 import { retryKindOf } from './retry-topic.ts';
 import type { ReviveLog } from './revive-log.ts';
 
-export interface HandOutSources {
+export interface PopCollectorSources {
   readonly store: Pick<MessageStore, 'getMessages' | 'minOffsetInQueue' | 'maxOffsetInQueue'>;
   readonly offsets: Pick<OffsetTable, 'commit' | 'takeReset'>;
-  readonly handedOut: HandedOut;
-  readonly inHand: InHand;
+  readonly handedOut: PopOffsets;
+  readonly inHand: InFlightLimiter;
   readonly orders: OrderTable;
   readonly log: Pick<ReviveLog, 'checkPoint'>;
   /** Whether a queue is so recent that a new group reads it from the start, even if it asks for the latest offset. */
@@ -25,7 +25,7 @@ export interface HandOutSources {
 }
 
 /** The parameters of one POP, which apply to each queue it reads. */
-export interface PopTerms {
+export interface PopParameters {
   readonly group: string;
   readonly topic: string;
   readonly maxMsgNums: number;
@@ -49,7 +49,7 @@ const isElsewhere: ReadonlySet<GetMessageStatus> = new Set([
 ]);
 
 /** Collects the messages for one POP response, queue by queue. */
-export class HandOut {
+export class PopCollector {
   readonly records: Buffer[] = [];
   /**
    * Response fields, per queue: `<retry> <queueId> <first offset>`, `<retry> <queueId> <offset>,…`, and `orderCounts`.
@@ -68,10 +68,10 @@ export class HandOut {
    * scanned.
    */
   againAtMs = Infinity;
-  readonly #sources: HandOutSources;
-  readonly #terms: PopTerms;
+  readonly #sources: PopCollectorSources;
+  readonly #terms: PopParameters;
 
-  constructor(sources: HandOutSources, terms: PopTerms) {
+  constructor(sources: PopCollectorSources, terms: PopParameters) {
     this.#sources = sources;
     this.#terms = terms;
   }
@@ -175,7 +175,7 @@ export class HandOut {
     if (retry === '0' || topic === original || keepsRetryTopic) this.records.push(...records);
     else {
       const handle = { startOffset, popTime, invisibleTime, reviveQid, brokerName };
-      this.records.push(...records.map((record) => returnedRecord(record, original, handle)));
+      this.records.push(...records.map((record) => retryRecordForClient(record, original, handle)));
     }
   }
 

@@ -3,11 +3,11 @@ import { test } from 'node:test';
 import { ManualClock } from '../../base/held-clock.fixture.ts';
 import { decodeRecords } from '../../message/record.ts';
 import { RequestCode } from '../../remoting/codes.ts';
-import { brokerLab } from '../lab.ts';
+import { startTestBroker } from '../lab.ts';
 
 test('with enablePopMessageThreshold, a queue delivers nothing while the group has too many messages in flight', async () => {
   const clock = new ManualClock(Date.now());
-  await using lab = await brokerLab('new', {}, undefined, undefined, clock);
+  await using lab = await startTestBroker('new', {}, undefined, undefined, clock);
   for (const body of ['m0', 'm1', 'm2', 'm3', 'm4', 'm5', 'm6']) await lab.send('T', '', { body });
   const pop = async (maxMsgNums: number, more = {}) => {
     const fields = { consumerGroup: 'G', topic: 'T', queueId: '0', invisibleTime: '10000', initMode: '0' };

@@ -20,7 +20,7 @@ interface Queue {
  * Enforces `enablePopMessageThreshold`: a queue delivers nothing to a group while more than
  * `popInflightMessageThreshold` of its messages are unacknowledged. Tracks nothing if the setting is off.
  */
-export class InHand {
+export class InFlightLimiter {
   readonly #clock: Clock;
   readonly #config: () => InHandConfig;
   readonly #queues = new Map<string, Queue>();

@@ -4,9 +4,9 @@ import { decodeHeader, encodeHeader, required } from '../../remoting/header.ts';
 import type { Connection, RemotingCommand, ResponseInit } from '../../remoting/types.ts';
 import { unsetRemark } from '../answers.ts';
 import { storeRefusal } from '../send/refusals.ts';
-import { type AckPath, notReplicated } from './ack-path.ts';
-import { afterChange } from './order-info.ts';
-import { checkPopped, type PoppedPlace } from './pop-checks.ts';
+import { type AckPath, ackNotReplicated } from './ack-path.ts';
+import { afterInvisibleTimeChange } from './order-info.ts';
+import { checkPopped, type PoppedMessageRef } from './pop-checks.ts';
 import type { PopParts } from './pop-parts.ts';
 import { orderlyReviveQid, readReceiptHandle, type ReceiptHandle } from './receipt-handle.ts';
 
@@ -28,7 +28,7 @@ export class InvisibleTimePath {
   change(request: RemotingCommand, connection: Connection): ResponseInit | undefined {
     const { broker, clock, log, confirmed, inHand } = this.#parts;
     const header = decodeHeader(changeMessageInvisibleTime.request, request.extFields);
-    const place: PoppedPlace = {
+    const place: PoppedMessageRef = {
       consumerGroup: required(header.consumerGroup, 'consumerGroup'),
       topic: required(header.topic, 'topic'),
       queueId: required(header.queueId, 'queueId'),
@@ -63,13 +63,13 @@ export class InvisibleTimePath {
     const former = isRefused ? null : acknowledged;
     const answer = answerOf(popTime, invisibleTime, reviveQueue);
     const { endOffset } = (former ?? stored).result;
-    confirmed.wait(endOffset, answer, { ...notReplicated, extFields: zeros }, (given) =>
+    confirmed.wait(endOffset, answer, { ...ackNotReplicated, extFields: zeros }, (given) =>
       connection.reply(request, given),
     );
     return undefined;
   }
 
-  #changeOrderly(place: PoppedPlace, { popTime }: ReceiptHandle, invisibleTime: number): ResponseInit {
+  #changeOrderly(place: PoppedMessageRef, { popTime }: ReceiptHandle, invisibleTime: number): ResponseInit {
     const { broker, orders, clock, held } = this.#parts;
     const { consumerGroup: group, topic, queueId, offset } = place;
     if (offset < broker.offsets.query(group, topic, queueId)) {
@@ -78,7 +78,7 @@ export class InvisibleTimePath {
     const visibleAtMs = clock.nowMs() + invisibleTime;
     const info = orders.get(group, topic, queueId);
     if (info !== undefined && info.popTime === popTime) {
-      orders.set(group, topic, queueId, afterChange(info, offset, visibleAtMs));
+      orders.set(group, topic, queueId, afterInvisibleTimeChange(info, offset, visibleAtMs));
       // Wake suspended requests so that they recompute when the queue becomes free.
       held.wake(group, topic);
     }

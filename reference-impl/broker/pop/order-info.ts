@@ -29,7 +29,7 @@ export interface OrderlyPop {
  * The time (ms since the epoch) until which unacknowledged messages block the queue, or 0 if there are none. The
  * attempt that holds the batch is never blocked, so it can retry.
  */
-export function freeAt(info: OrderInfo, attemptId: string | null): number {
+export function orderlyBlockedUntil(info: OrderInfo, attemptId: string | null): number {
   if (info.attemptId !== null && info.attemptId === attemptId) return 0;
   const open = info.offsets.filter((offset) => !info.acknowledged.has(offset));
   return Math.max(0, ...open.map((offset) => info.visibleAt.get(offset) ?? info.popTime + info.invisibleTime));
@@ -60,7 +60,7 @@ export function afterAck(info: OrderInfo, offset: number): OrderInfo | null {
   return { ...info, acknowledged: new Set([...info.acknowledged, offset]) };
 }
 
-export function afterChange(info: OrderInfo, offset: number, visibleAtMs: number): OrderInfo {
+export function afterInvisibleTimeChange(info: OrderInfo, offset: number, visibleAtMs: number): OrderInfo {
   return { ...info, visibleAt: new Map([...info.visibleAt, [offset, visibleAtMs]]) };
 }
 

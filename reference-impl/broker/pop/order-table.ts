@@ -3,7 +3,7 @@ import { fieldsOf } from '../../remoting/bodies/fields.ts';
 import { writeFastjson } from '../../base/fastjson-writer.ts';
 import type { ConfigFile } from '../../base/config-file.ts';
 import type { ConfigFolder } from '../config-files/config-folder.ts';
-import { freeAt, type OrderInfo, orderInfoFields, readOrderInfo } from './order-info.ts';
+import { orderlyBlockedUntil, type OrderInfo, orderInfoFields, readOrderInfo } from './order-info.ts';
 
 /** A queue's entry is dropped after this many ms without consumption. */
 const unusedMax = 24 * 3600 * 1000;
@@ -30,10 +30,10 @@ export class OrderTable {
     this.#queues.set(key, queues.set(queueId, info));
   }
 
-  /** See `freeAt`. Returns 0 for a queue without an in-flight batch. */
+  /** See `orderlyBlockedUntil`. Returns 0 for a queue without an in-flight batch. */
   freeAt(group: string, topic: string, queueId: number, attemptId: string | null): number {
     const info = this.get(group, topic, queueId);
-    return info === undefined ? 0 : freeAt(info, attemptId);
+    return info === undefined ? 0 : orderlyBlockedUntil(info, attemptId);
   }
 
   /** Drops a queue's in-flight batch, after an offset reset. */

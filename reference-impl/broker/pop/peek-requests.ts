@@ -7,16 +7,16 @@ import type { Connection, ExtFields, RemotingCommand, ResponseInit } from '../..
 import { unsetRemark } from '../answers.ts';
 import { joinRecords } from '../pull/pull-answer.ts';
 import { HeldRequests } from './held-requests.ts';
-import { checkPlace, type PopPlace, unreadable } from './pop-checks.ts';
+import { checkPopTarget, type PopTarget, readPermissionRefusal } from './pop-checks.ts';
 import type { PopParts } from './pop-parts.ts';
-import { retryTopicsRead } from './retry-topic.ts';
+import { retryTopicsToRead } from './retry-topic.ts';
 
 const noRecords = encodeHeader(peekMessage.response, { popTime: 0, invisibleTime: 0, reviveQid: 0, restNum: 0 });
 const noNews = encodeHeader(notification.response, { hasMsg: false, pollingFull: false });
 const noneHeld = encodeHeader(pollingInfo.response, { pollingNum: 0 });
 
 /** Handles the read-only POP requests: PEEK_MESSAGE (200052), NOTIFICATION (200054) and POLLING_INFO (200055). */
-export class Looking {
+export class PeekRequests {
   /** Suspended NOTIFICATION requests, which are counted separately from POP requests. */
   readonly held: HeldRequests;
   readonly #parts: PopParts;
@@ -94,16 +94,16 @@ export class Looking {
     };
   }
 
-  #refusal(place: PopPlace, connection: Connection, zeros: Record<string, string>): ResponseInit | null {
+  #refusal(place: PopTarget, connection: Connection, zeros: Record<string, string>): ResponseInit | null {
     const { broker } = this.#parts;
-    const forbidden = unreadable(broker, 'peeking', zeros);
+    const forbidden = readPermissionRefusal(broker, 'peeking', zeros);
     if (forbidden !== null) return forbidden;
-    const checked = checkPlace(broker, place, connection.remoteAddress, zeros);
+    const checked = checkPopTarget(broker, place, connection.remoteAddress, zeros);
     return 'refusal' in checked ? checked.refusal : null;
   }
 
   /** @param orderly set for an orderly consumer, for which queues blocked by another attempt count as empty */
-  #hasMessages(place: PopPlace, orderly: { readonly attemptId: string | null } | null): boolean {
+  #hasMessages(place: PopTarget, orderly: { readonly attemptId: string | null } | null): boolean {
     const { broker, orders, clock } = this.#parts;
     const { consumerGroup: group } = place;
     return this.#queues(place).some(([topic, queueId]) => {
@@ -113,12 +113,12 @@ export class Looking {
   }
 
   /** The queues that a POP reads. */
-  #queues({ consumerGroup, topic, queueId }: PopPlace): (readonly [topic: string, queueId: number])[] {
+  #queues({ consumerGroup, topic, queueId }: PopTarget): (readonly [topic: string, queueId: number])[] {
     const { broker } = this.#parts;
     const queuesOf = (name: string) =>
       Array.from({ length: broker.topics.get(name)?.readQueueNums ?? 0 }, (_, id) => [name, id] as const);
     const own = queueId >= 0 ? [[topic, queueId] as const] : queuesOf(topic);
-    return [...own, ...retryTopicsRead(broker.config, topic, consumerGroup).flatMap(queuesOf)];
+    return [...own, ...retryTopicsToRead(broker.config, topic, consumerGroup).flatMap(queuesOf)];
   }
 
   /** The next offset to deliver. For a group without an offset, this is the queue's first message. */
@@ -131,7 +131,7 @@ export class Looking {
 function placeOf(
   header: { consumerGroup: string | null; topic: string | null; queueId: number | null },
   extFields: ExtFields | null,
-): PopPlace {
+): PopTarget {
   return {
     consumerGroup: required(header.consumerGroup, 'consumerGroup'),
     topic: required(header.topic, 'topic'),

@@ -6,7 +6,7 @@ import { withFaq } from '../help-link.ts';
 import { Perm } from '../topics/topic-config.ts';
 
 /** The group, topic and queue of a POP request. */
-export interface PopPlace {
+export interface PopTarget {
   readonly consumerGroup: string;
   readonly topic: string;
   /** A negative id means any queue. */
@@ -19,7 +19,7 @@ type Checked = { readonly topic: TopicConfig } | { readonly refusal: ResponseIni
  * The checks shared by POP, PEEK, NOTIFICATION and POLLING_INFO, in Apache RocketMQ's order.
  * @param zeros the header fields of a refusal
  */
-export function checkPlace(broker: Broker, place: PopPlace, consumer: string, zeros: ExtFields): Checked {
+export function checkPopTarget(broker: Broker, place: PopTarget, consumer: string, zeros: ExtFields): Checked {
   const { release, groups, topics } = broker;
   const refuse = (code: ResponseCode, remark: string) => ({ refusal: { code, remark, extFields: zeros } });
   const topic = topics.get(place.topic);
@@ -45,14 +45,14 @@ export function checkPlace(broker: Broker, place: PopPlace, consumer: string, ze
  * Returns a refusal if the broker lacks read permission, or null.
  * @param what the operation to name in the remark
  */
-export function unreadable({ config }: Broker, what: string, zeros: ExtFields): ResponseInit | null {
+export function readPermissionRefusal({ config }: Broker, what: string, zeros: ExtFields): ResponseInit | null {
   if ((config.brokerPermission & Perm.READ) !== 0) return null;
   const remark = `the broker[${config.brokerIP1}] ${what} message is forbidden`;
   return { code: ResponseCode.NO_PERMISSION, remark, extFields: zeros };
 }
 
 /** A popped message, as identified by an acknowledgement or an invisible time change. */
-export interface PoppedPlace extends PopPlace {
+export interface PoppedMessageRef extends PopTarget {
   readonly offset: number;
 }
 
@@ -62,7 +62,7 @@ export interface PoppedPlace extends PopPlace {
  */
 export function checkPopped(
   broker: Broker,
-  place: PoppedPlace,
+  place: PoppedMessageRef,
   consumer: string,
   offsetEnd: 0 | 1,
 ): ResponseInit | null {
@@ -84,6 +84,6 @@ function unknownTopic({ release }: Broker, topic: string): string {
   return withFaq(`topic[${topic}] not exist, apply first please! `, release);
 }
 
-function illegalQueue({ queueId }: PopPlace, { topicName, readQueueNums }: TopicConfig, consumer: string): string {
+function illegalQueue({ queueId }: PopTarget, { topicName, readQueueNums }: TopicConfig, consumer: string): string {
   return `queueId[${queueId}] is illegal, topic:[${topicName}] topicConfig.readQueueNums:[${readQueueNums}] consumer:[/${consumer}]`;
 }

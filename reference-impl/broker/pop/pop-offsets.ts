@@ -49,7 +49,7 @@ interface Move {
  * Tracks how far each group has popped each queue. The consumer offset advances only once the checkpoint is confirmed:
  * slaves can copy offsets ahead of the log, and a message skipped without a checkpoint would be lost.
  */
-export class HandedOut {
+export class PopOffsets {
   readonly #options: HandedOutOptions;
   /** Pop positions that are ahead of the committed offsets. */
   readonly #ahead = new Map<string, Position>();

@@ -1,9 +1,9 @@
 import type { Clock } from '../../base/clock.ts';
 import type { Broker } from '../broker.ts';
 import type { ConfirmedReplies } from './confirmed-replies.ts';
-import type { HandedOut } from './pop-offsets.ts';
+import type { PopOffsets } from './pop-offsets.ts';
 import type { HeldRequests } from './held-requests.ts';
-import type { InHand } from './in-flight.ts';
+import type { InFlightLimiter } from './in-flight.ts';
 import type { OrderTable } from './order-table.ts';
 import type { ReviveLog } from './revive-log.ts';
 
@@ -11,10 +11,10 @@ import type { ReviveLog } from './revive-log.ts';
 export interface PopParts {
   readonly broker: Broker;
   readonly clock: Clock;
-  readonly handedOut: HandedOut;
+  readonly handedOut: PopOffsets;
   readonly orders: OrderTable;
   readonly log: ReviveLog;
   readonly held: HeldRequests;
-  readonly inHand: InHand;
+  readonly inHand: InFlightLimiter;
   readonly confirmed: ConfirmedReplies;
 }

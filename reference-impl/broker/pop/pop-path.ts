@@ -7,18 +7,18 @@ import { popMessage } from '../../remoting/commands/pop-message.ts';
 import { decodeHeader, encodeHeader, required } from '../../remoting/header.ts';
 import type { Connection, RemotingCommand, ResponseInit } from '../../remoting/types.ts';
 import type { MessageFilter } from '../../store/types.ts';
-import { isTagType, SQL92, subscriptionOf } from '../clients/subscription.ts';
+import { isTagType, SQL92, parseSubscription } from '../clients/subscription.ts';
 import { subscriptionFilter } from '../filters/subscription-filter.ts';
 import { inMemory, joinRecords } from '../pull/pull-answer.ts';
 import { storeRefusal } from '../send/refusals.ts';
-import { HandOut, type HandOutSources, type PopTerms } from './hand-out.ts';
-import { checkPlace, type PopPlace, unreadable } from './pop-checks.ts';
+import { PopCollector, type PopCollectorSources, type PopParameters } from './hand-out.ts';
+import { checkPopTarget, type PopTarget, readPermissionRefusal } from './pop-checks.ts';
 import type { PopParts } from './pop-parts.ts';
 import { orderlyReviveQid } from './receipt-handle.ts';
-import { retryTopic, retryTopicsRead } from './retry-topic.ts';
+import { retryTopic, retryTopicsToRead } from './retry-topic.ts';
 
 /** A decoded POP request. */
-interface PopRequest extends PopPlace {
+interface PopRequest extends PopTarget {
   readonly maxMsgNums: number;
   readonly invisibleTime: number;
   /** The response deadline, in ms since the epoch. */
@@ -43,7 +43,7 @@ const zeros = encodeHeader(popMessage.response, { popTime: 0, invisibleTime: 0, 
 /** Handles POP_MESSAGE (200050): delivers messages and hides them from the rest of the group for the invisible time. */
 export class PopPath {
   readonly #parts: PopParts;
-  readonly #sources: HandOutSources;
+  readonly #sources: PopCollectorSources;
   /** A request counter that rotates which queue, or retry topic, is read first, to prevent starvation. */
   #turn = 0;
 
@@ -75,7 +75,7 @@ export class PopPath {
     if (nowMs - untilMs > lateMax) {
       return refuse(ResponseCode.POLLING_TIMEOUT, `the broker[${config.brokerIP1}] pop message is timeout too much`);
     }
-    const forbidden = unreadable(broker, 'pop', zeros);
+    const forbidden = readPermissionRefusal(broker, 'pop', zeros);
     if (forbidden !== null) return forbidden;
     const maxMsgNums = header.maxMsgNums ?? 0;
     if (maxMsgNums < 0) throw new SwitchlabError('HEADER_FIELD_ILLEGAL', `maxMsgNums is ${maxMsgNums}.`);
@@ -103,7 +103,7 @@ export class PopPath {
       attemptId: header.attemptId,
       filter: filter === 'ILLEGAL' ? null : filter,
     };
-    const checked = checkPlace(broker, pop, connection.remoteAddress, zeros);
+    const checked = checkPopTarget(broker, pop, connection.remoteAddress, zeros);
     if ('refusal' in checked) return checked.refusal;
     if (filter === 'ILLEGAL') {
       return refuse(ResponseCode.SUBSCRIPTION_PARSE_FAILED, "parse the consumer's subscription failed");
@@ -113,7 +113,7 @@ export class PopPath {
   }
 
   /** Records the subscription for both the topic and its retry topic. */
-  #noteSubscription({ consumerGroup, topic }: PopPlace, exp: string, expType: string | null, nowMs: number): void {
+  #noteSubscription({ consumerGroup, topic }: PopTarget, exp: string, expType: string | null, nowMs: number): void {
     const { clients, config } = this.#parts.broker;
     clients.requested.note(consumerGroup, topic, exp, expType, nowMs);
     const returned = retryTopic(topic, consumerGroup, config.enableRetryTopicV2 ? '2' : '1');
@@ -126,7 +126,7 @@ export class PopPath {
     if (refusal !== null) return { ...refusal, extFields: zeros };
     const turn = this.#turn++;
     const terms = this.#termsOf(pop, turn);
-    const found = new HandOut(this.#sources, terms);
+    const found = new PopCollector(this.#sources, terms);
     if (confirmed.isLate) found.againAtMs = terms.popTime + lookAgainMs;
     else if (!held.isClosed && handedOut.takeOver()) this.#gather(pop, found, turn);
     handedOut.settle();
@@ -146,13 +146,13 @@ export class PopPath {
       ResponseCode.POLLING_TIMEOUT,
       'NO_MESSAGE_IN_QUEUE',
       terms,
-      new HandOut(this.#sources, terms),
+      new PopCollector(this.#sources, terms),
     );
     confirmed.wait(endOffset, answer, nothing, (given) => connection.reply(request, given));
     return undefined;
   }
 
-  #termsOf(pop: PopRequest, turn: number): PopTerms {
+  #termsOf(pop: PopRequest, turn: number): PopParameters {
     const { broker, clock } = this.#parts;
     const { brokerName, reviveQueueNum, popResponseReturnActualRetryTopic } = broker.config;
     return {
@@ -166,7 +166,7 @@ export class PopPath {
     };
   }
 
-  #gather(pop: PopRequest, found: HandOut, turn: number): void {
+  #gather(pop: PopRequest, found: PopCollector, turn: number): void {
     const { topic, queueId, order } = pop;
     const retryFirst = (spread * turn) % 100 < this.#parts.broker.config.popFromRetryProbability;
     if (retryFirst && !order) this.#gatherReturned(pop, found, turn);
@@ -175,20 +175,20 @@ export class PopPath {
     if (!retryFirst && !order && !found.isFull) this.#gatherReturned(pop, found, turn);
   }
 
-  #gatherReturned({ topic, consumerGroup }: PopRequest, found: HandOut, turn: number): void {
+  #gatherReturned({ topic, consumerGroup }: PopRequest, found: PopCollector, turn: number): void {
     const { config } = this.#parts.broker;
-    for (const name of retryTopicsRead(config, topic, consumerGroup)) this.#gatherAll(name, found, turn);
+    for (const name of retryTopicsToRead(config, topic, consumerGroup)) this.#gatherAll(name, found, turn);
   }
 
-  #gatherAll(topic: string, found: HandOut, turn: number): void {
+  #gatherAll(topic: string, found: PopCollector, turn: number): void {
     const queues = this.#parts.broker.topics.get(topic)?.readQueueNums ?? 0;
     for (let i = 0; i < queues; i++) found.takeFrom(topic, (turn + i) % queues);
   }
 
   #hold(
     pop: PopRequest,
-    terms: PopTerms,
-    found: HandOut,
+    terms: PopParameters,
+    found: PopCollector,
     request: RemotingCommand,
     connection: Connection,
   ): ResponseInit | undefined {
@@ -212,7 +212,7 @@ export class PopPath {
   /** Retries a suspended request, repeating the checks since permissions may have changed. */
   #again(pop: PopRequest, request: RemotingCommand, connection: Connection): void {
     try {
-      const checked = checkPlace(this.#parts.broker, pop, connection.remoteAddress, zeros);
+      const checked = checkPopTarget(this.#parts.broker, pop, connection.remoteAddress, zeros);
       const answer = 'refusal' in checked ? checked.refusal : this.#run(pop, request, connection);
       if (answer !== undefined) connection.reply(request, answer);
     } catch (thrown) {
@@ -233,7 +233,7 @@ export class PopPath {
 /** Builds a request's filter, or null if it matches everything. POP ignores `enablePropertyFilter`. */
 function filterOf(topic: string, exp: string | null, expType: string | null): MessageFilter | null | 'ILLEGAL' {
   if (exp === null || exp === '') return null;
-  const subscription = subscriptionOf(topic, exp, expType);
+  const subscription = parseSubscription(topic, exp, expType);
   if (subscription === null) return 'ILLEGAL';
   if (!isTagType(subscription.expressionType) && subscription.expressionType !== SQL92) return 'ILLEGAL';
   try {
@@ -244,7 +244,7 @@ function filterOf(topic: string, exp: string | null, expType: string | null): Me
   }
 }
 
-function answerOf(code: ResponseCode, remark: string, terms: PopTerms, found: HandOut): ResponseInit {
+function answerOf(code: ResponseCode, remark: string, terms: PopParameters, found: PopCollector): ResponseInit {
   const { popTime, invisibleTime, reviveQid, order } = terms;
   const extFields = encodeHeader(popMessage.response, {
     popTime,

@@ -6,18 +6,18 @@ import type { Broker, Handlers } from '../broker.ts';
 import { countedStore } from '../metrics/counted-store.ts';
 import { storeMessage } from '../send/storing.ts';
 import type { BrokerService } from '../service.ts';
-import { groupTopic } from '../topics/group-topic.ts';
+import { ensureInternalTopic } from '../topics/group-topic.ts';
 import { AckPath } from './ack-path.ts';
 import { assignmentHandlers } from './assignment/assignments.ts';
 import { ConfirmedReplies } from './confirmed-replies.ts';
-import { HandedOut } from './pop-offsets.ts';
+import { PopOffsets } from './pop-offsets.ts';
 import { HeldRequests } from './held-requests.ts';
-import { InHand } from './in-flight.ts';
+import { InFlightLimiter } from './in-flight.ts';
 import { InvisibleTimePath } from './invisible-time-path.ts';
-import { Looking } from './peek-requests.ts';
+import { PeekRequests } from './peek-requests.ts';
 import type { PopParts } from './pop-parts.ts';
 import { PopPath } from './pop-path.ts';
-import { Revival } from './revival.ts';
+import { PopReviveService } from './revival.ts';
 import { ReviveLog } from './revive-log.ts';
 
 const sweepMs = 100;
@@ -28,8 +28,8 @@ export class PopService implements BrokerService {
   readonly handlers: Handlers;
   readonly mainPortHandlers: Handlers;
   readonly #parts: PopParts;
-  readonly #revival: Revival;
-  readonly #looking: Looking;
+  readonly #revival: PopReviveService;
+  readonly #looking: PeekRequests;
   #timers: Timer[] = [];
   #stopped = false;
   #roleStamp: string;
@@ -41,15 +41,15 @@ export class PopService implements BrokerService {
     const parts: PopParts = {
       broker,
       clock,
-      handedOut: new HandedOut({ store, offsets }),
+      handedOut: new PopOffsets({ store, offsets }),
       orders: broker.orders,
       log: new ReviveLog({ release, clock, reviveTopic, storeHost, put: (message) => storeMessage(broker, message) }),
       held: new HeldRequests(clock, broker.store, () => broker.config),
-      inHand: new InHand(clock, () => broker.config),
+      inHand: new InFlightLimiter(clock, () => broker.config),
       confirmed: new ConfirmedReplies(() => Math.min(store.safeOffset, store.confirmOffset), clock),
     };
     this.#parts = parts;
-    this.#revival = new Revival({
+    this.#revival = new PopReviveService({
       reviveQueueNum: config.reviveQueueNum,
       brokerName: config.brokerName,
       get reviveInterval() {
@@ -68,12 +68,12 @@ export class PopService implements BrokerService {
       timerReadMs: () => timer.emptiedMs,
       mayDeliver: () => this.#isMaster,
       hasTopic: (topic) => topics.get(topic) !== undefined,
-      openRetryTopic: (topic) => groupTopic(broker, topic),
+      openRetryTopic: (topic) => ensureInternalTopic(broker, topic),
     });
     const pops = new PopPath(parts);
     const acks = new AckPath(parts);
     const times = new InvisibleTimePath(parts, acks);
-    const looking = new Looking(parts);
+    const looking = new PeekRequests(parts);
     this.#looking = looking;
     this.mainPortHandlers = {
       [RequestCode.POP_MESSAGE]: (request, connection) => pops.receive(request, connection),

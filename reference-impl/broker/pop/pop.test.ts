@@ -8,17 +8,17 @@ import { decodeRecords } from '../../message/record.ts';
 import { decodeWhole, type GoldenEntry, readGolden } from '../../remoting/golden.ts';
 import type { ExtFields } from '../../remoting/types.ts';
 import { temporaryFolder } from '../../store/store.fixture.ts';
-import { type BrokerLab, brokerLab, until } from '../lab.ts';
-import { Replay } from './replay.fixture.ts';
+import { type TestBroker, startTestBroker, until } from '../lab.ts';
+import { PopReplay } from './replay.fixture.ts';
 
-async function sendAll(replay: Replay, topic: string, letter: string, count: number, queues: number): Promise<void> {
+async function sendAll(replay: PopReplay, topic: string, letter: string, count: number, queues: number): Promise<void> {
   for (let i = 0; i < count; i++) {
     const properties = { UNIQ_KEY: `${topic}${letter}${i}`, TAGS: 'T', a: String(i) };
     await replay.send({ topic, queueId: i % queues, properties, body: `${letter}${i}` });
   }
 }
 
-async function heartbeat(replay: Replay, clientID: string, groupName: string): Promise<void> {
+async function heartbeat(replay: PopReplay, clientID: string, groupName: string): Promise<void> {
   const group = { groupName, consumeType: 'CONSUME_PASSIVELY', messageModel: 'CLUSTERING', subscriptionDataSet: [] };
   const body = JSON.stringify({ clientID, consumerDataSet: [group], producerDataSet: [] });
   assert.equal((await replay.lab.ask(34, {}, body)).code, 0);
@@ -32,7 +32,7 @@ function popEntries(file: string): GoldenEntry[] {
 }
 
 /** Sends each message that the recorded responses contain for a topic once, in queue order. */
-async function sendRecorded(replay: Replay, entries: readonly GoldenEntry[], topic: string): Promise<void> {
+async function sendRecorded(replay: PopReplay, entries: readonly GoldenEntry[], topic: string): Promise<void> {
   const messages = entries.flatMap(({ responseHex }) => {
     const { body } = decodeWhole(Buffer.from(responseHex!, 'hex'));
     return body === null || body[0] === 0x7b ? [] : decodeRecords(body);
@@ -49,7 +49,7 @@ async function sendRecorded(replay: Replay, entries: readonly GoldenEntry[], top
 test('recorded POP requests get the same responses as from 5.3.3', async () => {
   const entries = readGolden('pop/exchanges-5.3.3.json');
   const last = entries.at(-1)!;
-  await using replay = await Replay.start(1797785206250);
+  await using replay = await PopReplay.start(1797785206250);
   await replay.createTopic('Pop85205', 2);
   await replay.createTopic('Pop85205Ord', 1);
   /** Setup that happened before certain requests, but is not in the recording. */
@@ -68,7 +68,7 @@ test('recorded POP requests get the same responses as from 5.3.3', async () => {
 });
 
 test('a new group that asks for the latest offset reads a recent queue from the start', onlyInFullRun, async () => {
-  await using replay = await Replay.start(1797786249000);
+  await using replay = await PopReplay.start(1797786249000);
   await replay.createTopic('Pop86244', 2);
   await sendAll(replay, 'Pop86244', 'm', 6, 2);
   await replay.ask(readGolden('pop/exchanges-5.3.3.json').at(-1)!);
@@ -76,7 +76,7 @@ test('a new group that asks for the latest offset reads a recent queue from the 
 
 test('an Apache push consumer in POP mode gets the same responses as from 5.3.3', onlyInFullRun, async () => {
   const entries = popEntries('pop/client-exchanges-5.3.3.json');
-  await using replay = await Replay.start(1797785100000);
+  await using replay = await PopReplay.start(1797785100000);
   await replay.createTopic('PopT', 2);
   await sendRecorded(replay, entries, 'PopT');
   await heartbeat(replay, '192.0.2.2@32559#1690678978330', 'G_PopT');
@@ -91,7 +91,7 @@ test('an Apache push consumer in POP mode gets the same responses as from 5.3.3'
 
 test('the POP consumer in client/exchanges-5.3.3.json gets its recorded responses', onlyInFullRun, async () => {
   const entries = popEntries('client/exchanges-5.3.3.json');
-  await using replay = await Replay.start(1795465460000, 'DefaultCluster');
+  await using replay = await PopReplay.start(1795465460000, 'DefaultCluster');
   await replay.createTopic('TopicPop', 2);
   await heartbeat(replay, '192.0.2.2@pop', 'CG_POP');
   for (const entry of entries) {
@@ -104,7 +104,7 @@ test("the Proxy's POP requests get the same responses as from 5.3.3", onlyInFull
   const entries = popEntries('pop/proxy-exchanges-5.3.3.json').filter(
     ({ description }) => !description.includes('dlq'),
   );
-  await using replay = await Replay.start(1797785725000);
+  await using replay = await PopReplay.start(1797785725000);
   await replay.createTopic('V5Normal', 2);
   await replay.createTopic('V5Fifo', 1);
   await sendRecorded(replay, entries, 'V5Normal');
@@ -116,7 +116,7 @@ test("the Proxy's POP requests get the same responses as from 5.3.3", onlyInFull
 
 test('the Proxy gets a message again that was not acknowledged', async () => {
   const entries = popEntries('pop/proxy-exchanges-5.3.3.json').filter(({ description }) => description.includes('dlq'));
-  await using replay = await Replay.start(1797787104701);
+  await using replay = await PopReplay.start(1797787104701);
   await replay.createTopic('V5Normal', 2);
   const [record] = decodeRecords(decodeWhole(Buffer.from(entries[0]!.responseHex!, 'hex')).body!);
   const {
@@ -130,21 +130,21 @@ test('the Proxy gets a message again that was not acknowledged', async () => {
 });
 
 /** POPs without waiting, and returns the message bodies. */
-async function pop(lab: BrokerLab, more: ExtFields = {}): Promise<string[]> {
+async function pop(lab: TestBroker, more: ExtFields = {}): Promise<string[]> {
   const fields = { consumerGroup: 'G', topic: 'T', queueId: '-1', maxMsgNums: '32', invisibleTime: '10000' };
   const { body } = await lab.ask(200050, { ...fields, pollTime: '0', bornTime: '0', initMode: '0', ...more });
   return body === null ? [] : decodeRecords(body).map((message) => message.body.toString());
 }
 
 /** Starts a broker on a copy of a running broker's files, which simulates a kill with unsaved tables. */
-function killed(t: TestContext, lab: BrokerLab, clock: ManualClock): Promise<BrokerLab> {
+function killed(t: TestContext, lab: TestBroker, clock: ManualClock): Promise<TestBroker> {
   const root = temporaryFolder(t);
   cpSync(lab.storePathRootDir, root, { recursive: true });
-  return brokerLab('new', {}, root, undefined, clock);
+  return startTestBroker('new', {}, root, undefined, clock);
 }
 
 /** POPs repeatedly for ten seconds, and returns all bodies sorted. */
-async function popAll(lab: BrokerLab, clock: ManualClock): Promise<string[]> {
+async function popAll(lab: TestBroker, clock: ManualClock): Promise<string[]> {
   const all: string[] = [];
   for (let i = 0; i < 20; i++) {
     clock.advance(500);
@@ -155,7 +155,7 @@ async function popAll(lab: BrokerLab, clock: ManualClock): Promise<string[]> {
 
 test('after a kill, popped messages stay invisible, and unacknowledged ones are redelivered once', async (t) => {
   const clock = new ManualClock(Date.now());
-  await using lab = await brokerLab('new', {}, undefined, undefined, clock);
+  await using lab = await startTestBroker('new', {}, undefined, undefined, clock);
   for (const body of ['m0', 'm1', 'm2']) await lab.send('T', '', { body });
   assert.deepEqual(await pop(lab), ['m0', 'm1', 'm2']);
   const popTime = clock.nowMs();
@@ -182,7 +182,7 @@ test('after a kill, popped messages stay invisible, and unacknowledged ones are 
 
 test('a rolled timer message does not block POP redelivery', async () => {
   const clock = new ManualClock(Date.now());
-  await using lab = await brokerLab('new', { timerRollWindowSlot: 12 }, undefined, undefined, clock);
+  await using lab = await startTestBroker('new', { timerRollWindowSlot: 12 }, undefined, undefined, clock);
   await lab.send('Later', `TIMER_DELIVER_MS\u0001${clock.nowMs() + 50_000}`);
   clock.advance(1000);
   await lab.send('T', '', { body: 'm0' });
@@ -193,7 +193,7 @@ test('a rolled timer message does not block POP redelivery', async () => {
 
 test('a message is redelivered even if its invisible time was changed in the millisecond of its POP', async () => {
   const clock = new ManualClock(Date.now());
-  await using lab = await brokerLab('new', {}, undefined, undefined, clock);
+  await using lab = await startTestBroker('new', {}, undefined, undefined, clock);
   await lab.send('T', '', { body: 'm0' });
   assert.deepEqual(await pop(lab), ['m0']);
   const place = { consumerGroup: 'G', topic: 'T', queueId: '0', offset: '0' };
@@ -204,7 +204,7 @@ test('a message is redelivered even if its invisible time was changed in the mil
 });
 
 test('an offset reset releases in-flight messages', async () => {
-  await using lab = await brokerLab('new');
+  await using lab = await startTestBroker('new');
   for (const body of ['m0', 'm1']) await lab.send('T', '', { body });
   assert.deepEqual(await pop(lab), ['m0', 'm1']);
   assert.deepEqual(await pop(lab, { consumerGroup: 'Fifo', order: 'true', attemptId: 'one' }), ['m0', 'm1']);
@@ -218,7 +218,7 @@ test('an offset reset releases in-flight messages', async () => {
 });
 
 test('a long-polling POP finds a match after thousands of filtered messages', onlyInFullRun, async () => {
-  await using lab = await brokerLab('new');
+  await using lab = await startTestBroker('new');
   for (let i = 0; i < 25; i++) {
     await Promise.all(Array.from({ length: 100 }, () => lab.send('T', 'TAGS\u0001Other\u0002')));
   }
@@ -227,7 +227,7 @@ test('a long-polling POP finds a match after thousands of filtered messages', on
 });
 
 test('a long-polling POP is not woken by a message that its filter excludes', async () => {
-  await using lab = await brokerLab('new', { enablePropertyFilter: true });
+  await using lab = await startTestBroker('new', { enablePropertyFilter: true });
   const queues = { readQueueNums: '1', writeQueueNums: '1', perm: '6', topicFilterType: 'SINGLE_TAG' };
   await lab.ask(17, { topic: 'T', ...queues });
   const place = { consumerGroup: 'G', topic: 'T', queueId: '0' };

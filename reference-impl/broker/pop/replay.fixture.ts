@@ -5,7 +5,7 @@ import { decodeRecords } from '../../message/record.ts';
 import { parseFastjson } from '../../base/fastjson.ts';
 import { decodeWhole, type GoldenEntry } from '../../remoting/golden.ts';
 import type { ExtFields, RemotingCommand } from '../../remoting/types.ts';
-import { type BrokerLab, brokerLab } from '../lab.ts';
+import { type TestBroker, startTestBroker } from '../lab.ts';
 
 // Replays recorded POP requests at their recorded times, so that their receipt handles stay valid.
 
@@ -21,21 +21,21 @@ interface RecordedMessage {
   readonly body: string;
 }
 
-export class Replay implements AsyncDisposable {
-  readonly lab: BrokerLab;
+export class PopReplay implements AsyncDisposable {
+  readonly lab: TestBroker;
   readonly clock: ManualClock;
   /** This broker's revive queue by `popTime`, to replace the one in a recorded receipt handle. */
   readonly #reviveQids = new Map<string, string>();
 
-  private constructor(lab: BrokerLab, clock: ManualClock) {
+  private constructor(lab: TestBroker, clock: ManualClock) {
     this.lab = lab;
     this.clock = clock;
   }
 
-  static async start(startMs: number, brokerClusterName = 'LabCluster'): Promise<Replay> {
+  static async start(startMs: number, brokerClusterName = 'LabCluster'): Promise<PopReplay> {
     const clock = new ManualClock(startMs);
     const config = { brokerClusterName, enablePropertyFilter: true };
-    return new Replay(await brokerLab('new', config, undefined, undefined, clock), clock);
+    return new PopReplay(await startTestBroker('new', config, undefined, undefined, clock), clock);
   }
 
   async createTopic(topic: string, queues: number): Promise<void> {

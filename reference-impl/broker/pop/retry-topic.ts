@@ -15,7 +15,7 @@ export function retryTopic(topic: string, group: string, kind: Exclude<RetryKind
 type RetrySettings = Pick<BrokerConfig, 'enableRetryTopicV2' | 'retrieveMessageFromPopRetryTopicV1'>;
 
 /** The retry topics that a POP reads. With V2 names, optionally also the V1 topic, which may have older retries. */
-export function retryTopicsRead(settings: RetrySettings, topic: string, group: string): string[] {
+export function retryTopicsToRead(settings: RetrySettings, topic: string, group: string): string[] {
   const { enableRetryTopicV2, retrieveMessageFromPopRetryTopicV1 } = settings;
   const older = retryTopic(topic, group, '1');
   if (!enableRetryTopicV2) return [older];
@@ -28,7 +28,7 @@ export function retryKindOf(topic: string): RetryKind {
 }
 
 /** The topic that stores a message with this retry kind, or null if the kind is invalid. */
-export function placeOf(topic: string, group: string, kind: string): string | null {
+export function topicForRetryKind(topic: string, group: string, kind: string): string | null {
   if (kind === '0') return topic;
   return kind === '1' || kind === '2' ? retryTopic(topic, group, kind) : null;
 }

@@ -13,7 +13,7 @@ export function revivedFrom({ topic, queueId, popTime }: CheckPoint, offset: num
 }
 
 /** Builds the retry topic's copy of an unacknowledged message. */
-export function returnedMessage(
+export function popRetryMessage(
   message: StoredMessage,
   checkPoint: CheckPoint,
   retryTopic: string,

@@ -8,7 +8,7 @@ import { REVIVED_FROM } from './returned-message.ts';
 const topicSizeMaxV1 = 127;
 
 /** Rewrites a retry record for clients, with its original topic and its receipt handle in POP_CK. */
-export function returnedRecord(record: Buffer, topic: string, handle: ReceiptHandle): Buffer {
+export function retryRecordForClient(record: Buffer, topic: string, handle: ReceiptHandle): Buffer {
   const message = decodeRecord(record);
   const { queueId, queueOffset, physicalOffset, storeTimestamp } = message;
   const properties = decodeProperties(message.properties);

@@ -2,7 +2,7 @@ import type { Clock } from '../../base/clock.ts';
 import type { Release } from '../../base/release.ts';
 import { encodeProperties, PropertyName } from '../../message/properties.ts';
 import type { Host, MessageToStore } from '../../message/types.ts';
-import type { Stored } from '../send/storing.ts';
+import type { StoreOutcome } from '../send/storing.ts';
 import {
   type Acknowledgement,
   acknowledgementBody,
@@ -23,7 +23,7 @@ export interface ReviveLogOptions {
   readonly reviveTopic: string;
   readonly storeHost: Host;
   /** Stores a timer message. */
-  readonly put: (message: MessageToStore) => Stored;
+  readonly put: (message: MessageToStore) => StoreOutcome;
 }
 
 /** Writes POP checkpoints and acknowledgements as timer messages, due when their batch becomes visible again. */
@@ -34,7 +34,7 @@ export class ReviveLog {
     this.#options = options;
   }
 
-  checkPoint(checkPoint: CheckPoint, reviveQid: number): Stored {
+  checkPoint(checkPoint: CheckPoint, reviveQid: number): StoreOutcome {
     const { popTime, invisibleTime, startOffset } = checkPoint;
     const dueMs = Math.max(popTime + invisibleTime - ahead, this.#options.clock.nowMs() + dueInMin);
     const key = keyOf(checkPoint, startOffset, 'ck');
@@ -42,17 +42,17 @@ export class ReviveLog {
   }
 
   /** @param dueMs when the batch becomes visible again, according to the receipt handle */
-  acknowledge(acknowledgement: Acknowledgement, reviveQid: number, dueMs: number): Stored {
+  acknowledge(acknowledgement: Acknowledgement, reviveQid: number, dueMs: number): StoreOutcome {
     const key = keyOf(acknowledgement, acknowledgement.offsets[0]!, 'ack');
     return this.#put(reviveQid, CheckPointTag.ACK, key, dueMs, acknowledgementBody(acknowledgement, false));
   }
 
-  acknowledgeTogether(acknowledgement: Acknowledgement, reviveQid: number, dueMs: number): Stored {
+  acknowledgeTogether(acknowledgement: Acknowledgement, reviveQid: number, dueMs: number): StoreOutcome {
     const key = keyOf(acknowledgement, -1, 'ack');
     return this.#put(reviveQid, CheckPointTag.BATCH_ACK, key, dueMs, acknowledgementBody(acknowledgement, true));
   }
 
-  #put(queueId: number, tag: string, uniqKey: string, dueMs: number, body: string): Stored {
+  #put(queueId: number, tag: string, uniqKey: string, dueMs: number, body: string): StoreOutcome {
     const { release, clock, reviveTopic, storeHost, put } = this.#options;
     const properties = new Map([
       ['TIMER_DELIVER_MS', String(dueMs)],

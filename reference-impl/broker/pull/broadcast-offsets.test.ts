@@ -2,12 +2,12 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { ManualClock } from '../../base/held-clock.fixture.ts';
 import { RequestCode } from '../../remoting/codes.ts';
-import { type BrokerLab, brokerLab } from '../lab.ts';
+import { type TestBroker, startTestBroker } from '../lab.ts';
 
 /** Starts a broker with ten messages in `T`, and returns helpers for pulls of the broadcasting group `G`. */
 async function broadcastLab(enableBroadcastOffsetStore = true) {
   const clock = new ManualClock(Date.now());
-  const lab = await brokerLab('new', { enableBroadcastOffsetStore }, undefined, undefined, clock);
+  const lab = await startTestBroker('new', { enableBroadcastOffsetStore }, undefined, undefined, clock);
   for (let i = 0; i < 10; i++) await lab.send('T');
   /** Returns the offset if the pull succeeds, or `to <offset>` if it is redirected. */
   const pull = async (offset: number, more = {}) => {
@@ -19,7 +19,7 @@ async function broadcastLab(enableBroadcastOffsetStore = true) {
 }
 
 /** Registers the test client as a broadcasting consumer with this `clientID`. */
-async function beat(lab: BrokerLab, clientID: string): Promise<void> {
+async function beat(lab: TestBroker, clientID: string): Promise<void> {
   const subscription = { topic: 'T', subString: '*', expressionType: 'TAG', subVersion: 1, tagsSet: [], codeSet: [] };
   const group = { groupName: 'G', consumeType: 'CONSUME_PASSIVELY', messageModel: 'BROADCASTING' };
   const consumerDataSet = [{ ...group, subscriptionDataSet: [subscription] }];

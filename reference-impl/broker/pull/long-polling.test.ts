@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 import type { RemotingCommand } from '../../remoting/types.ts';
-import { type BrokerLab, brokerLab } from '../lab.ts';
+import { type TestBroker, startTestBroker } from '../lab.ts';
 
 const suspend = { sysFlag: '6', suspendTimeoutMillis: '15000' };
 
@@ -11,7 +11,7 @@ async function settles(answer: Promise<unknown>, ms: number): Promise<boolean> {
   return (await Promise.race([answer, late])) !== 'late';
 }
 
-async function heldPull(lab: BrokerLab, topic: string, offset: number, more = {}): Promise<Promise<RemotingCommand>> {
+async function heldPull(lab: TestBroker, topic: string, offset: number, more = {}): Promise<Promise<RemotingCommand>> {
   const answer = lab.pull(topic, 0, offset, { ...suspend, ...more });
   // Requests on one connection are handled in order, so the pull is suspended once this one returns.
   await lab.ask(30, { topic, queueId: '0' });
@@ -22,7 +22,7 @@ async function heldPull(lab: BrokerLab, topic: string, offset: number, more = {}
 describe('long polling', { concurrency: true }, () => {
   for (const release of ['old', 'new'] as const) {
     test(`${release}: a pull at the end of a queue waits for the message`, async () => {
-      await using lab = await brokerLab(release);
+      await using lab = await startTestBroker(release);
       await lab.send('T');
       const answer = heldPull(lab, 'T', 1);
       assert.equal(await settles(answer, 100), false);
@@ -34,7 +34,7 @@ describe('long polling', { concurrency: true }, () => {
     });
 
     test(`${release}: a suspended pull is checked for permission again when it wakes`, async () => {
-      await using lab = await brokerLab(release);
+      await using lab = await startTestBroker(release);
       await lab.send('T');
       const answer = heldPull(lab, 'T', 1);
       assert.equal(await settles(answer, 50), false);
@@ -44,7 +44,7 @@ describe('long polling', { concurrency: true }, () => {
     });
 
     test(`${release}: a message with another tag does not wake a pull, and the 5 s scan responds with code 20`, async () => {
-      await using lab = await brokerLab(release);
+      await using lab = await startTestBroker(release);
       await lab.send('T');
       const answer = heldPull(lab, 'T', 1, { subscription: 'A || B' });
       await lab.send('T', 'TAGS\u0001C\u0002');
@@ -54,7 +54,7 @@ describe('long polling', { concurrency: true }, () => {
     });
 
     test(`${release}: a matching tag wakes a pull at once, and only matching messages are returned`, async () => {
-      await using lab = await brokerLab(release);
+      await using lab = await startTestBroker(release);
       await lab.send('T');
       const answer = heldPull(lab, 'T', 1, { subscription: 'A || B' });
       await lab.send('T', 'TAGS\u0001C\u0002', { body: 'other' });
@@ -65,7 +65,7 @@ describe('long polling', { concurrency: true }, () => {
     });
 
     test(`${release}: a suspended pull times out with code 19, at most one scan late`, async () => {
-      await using lab = await brokerLab(release);
+      await using lab = await startTestBroker(release);
       await lab.send('T');
       const startMs = performance.now();
       const { code } = await lab.pull('T', 0, 1, { ...suspend, suspendTimeoutMillis: '1000' });
@@ -75,7 +75,7 @@ describe('long polling', { concurrency: true }, () => {
     });
 
     test(`${release}: without long polling, an empty pull returns after shortPollingTimeMills`, async () => {
-      await using lab = await brokerLab(release, { longPollingEnable: false, shortPollingTimeMills: 50 });
+      await using lab = await startTestBroker(release, { longPollingEnable: false, shortPollingTimeMills: 50 });
       await lab.send('T');
       const startMs = performance.now();
       for (let i = 0; i < 3; i++) assert.equal((await lab.pull('T', 0, 1, suspend)).code, 19);
@@ -84,7 +84,7 @@ describe('long polling', { concurrency: true }, () => {
     });
 
     test(`${release}: pulls beyond pullThreadPoolQueueCapacity return at once instead of being suspended`, async () => {
-      await using lab = await brokerLab(release, { pullThreadPoolQueueCapacity: 1 });
+      await using lab = await startTestBroker(release, { pullThreadPoolQueueCapacity: 1 });
       await lab.send('T');
       const held = heldPull(lab, 'T', 1);
       assert.equal((await lab.pull('T', 0, 1, suspend)).code, 19);

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { decodeRecord } from '../../message/record.ts';
-import { brokerLab } from '../lab.ts';
+import { startTestBroker } from '../lab.ts';
 
 // The expected record is what a 4.9.7 broker wrote for the same pull. 5.3.3 writes none.
 for (const release of ['old', 'new'] as const) {
   test(`${release}: a corrected offset is ${release === 'old' ? '' : 'not '}recorded in OFFSET_MOVED_EVENT`, async () => {
-    await using lab = await brokerLab(release);
+    await using lab = await startTestBroker(release);
     await lab.send('T');
     const moved = await lab.pull('T', 0, 50_000, { consumerGroup: 'G' });
     assert.deepEqual([moved.code, moved.extFields!.nextBeginOffset], [21, '1']);

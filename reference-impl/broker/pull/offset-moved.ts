@@ -5,7 +5,7 @@ import { OFFSET_MOVED_TOPIC } from '../topics/topic-name.ts';
 import type { PullRequest } from './pull-request.ts';
 
 /** Writes the OFFSET_MOVED_EVENT message with which release 4.9 records each corrected offset. */
-export function tellOffsetMoved(broker: Broker, pull: PullRequest, offsetNew: number): void {
+export function recordOffsetMoved(broker: Broker, pull: PullRequest, offsetNew: number): void {
   const { store, storeHost, config, release } = broker;
   if (!store.writeable) return;
   const { consumerGroup, topic, queueId, queueOffset: offsetRequest } = pull;

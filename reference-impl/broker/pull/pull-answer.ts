@@ -12,7 +12,7 @@ import type { PullRequest } from './pull-request.ts';
 export type PullResult = Omit<GetMessageResult, 'status'> & { readonly status: GetMessageStatus | 'OFFSET_RESET' };
 
 /** Builds a pull response. Its remark is the store's status. */
-export function pullAnswer(broker: Broker, pull: PullRequest, grant: PullGrant, result: PullResult): ResponseInit {
+export function pullResponse(broker: Broker, pull: PullRequest, grant: PullGrant, result: PullResult): ResponseInit {
   const release = broker.release;
   const slow = result.suggestPullingFromSlave && broker.config.slaveReadEnable;
   const suggestWhichBrokerId = slow ? grant.group.whichBrokerWhenConsumeSlowly : grant.group.brokerId;

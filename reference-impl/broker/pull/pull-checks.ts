@@ -5,12 +5,12 @@ import { required } from '../../remoting/header.ts';
 import type { ExtFields, ResponseInit } from '../../remoting/types.ts';
 import type { MessageFilter } from '../../store/types.ts';
 import type { Broker } from '../broker.ts';
-import { isTagType, subscriptionOf, TAG } from '../clients/subscription.ts';
+import { isTagType, parseSubscription, TAG } from '../clients/subscription.ts';
 import { withFaq } from '../help-link.ts';
 import { registeredFilter, requestedFilter } from '../filters/pull-filter.ts';
 import type { GroupConfig } from '../groups/group-config.ts';
 import { mayAlwaysPull } from '../groups/system-groups.ts';
-import { illegalRequest } from '../send/target-topic.ts';
+import { invalidParameterCode } from '../send/target-topic.ts';
 import { Perm } from '../topics/topic-config.ts';
 import { type PullRequest, PullSysFlag } from './pull-request.ts';
 
@@ -62,7 +62,7 @@ export function checkPull(
     const remark =
       `queueId[${queueId}] is illegal, topic:[${pull.topic}] ` +
       `topicConfig.readQueueNums:[${topic.readQueueNums}] consumer:[/${consumer}]`;
-    return refuse(illegalRequest(broker), remark);
+    return refuse(invalidParameterCode(broker), remark);
   }
   const filtered = checkSubscription(broker, pull, group);
   if (!('refusal' in filtered) && isRejectedPull(broker, consumerGroup, consumer)) {
@@ -87,7 +87,7 @@ function isRejectedPull({ release, config, clients }: Broker, group: string, con
 function checkSubscription(broker: Broker, pull: PullRequest, group: GroupConfig): ReturnType<typeof registeredFilter> {
   const { release } = broker;
   if ((pull.sysFlag & PullSysFlag.SUBSCRIPTION) !== 0) {
-    const subscription = subscriptionOf(pull.topic, pull.subscription, pull.expressionType);
+    const subscription = parseSubscription(pull.topic, pull.subscription, pull.expressionType);
     const isVersioned = pull.subVersion !== null || isTagType(subscription?.expressionType ?? TAG);
     if (subscription === null || !isVersioned) {
       return refuse(ResponseCode.SUBSCRIPTION_PARSE_FAILED, "parse the consumer's subscription failed");

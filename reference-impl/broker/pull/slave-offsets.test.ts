@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { brokerLab } from '../lab.ts';
+import { startTestBroker } from '../lab.ts';
 
 /** Pulls offset 8 from a slave whose queue ends at 1. Returns the response code and the next offset. */
-async function pulledBeyond(release: 'old' | 'new', overrides: Parameters<typeof brokerLab>[1]) {
-  await using master = await brokerLab(release);
+async function pulledBeyond(release: 'old' | 'new', overrides: Parameters<typeof startTestBroker>[1]) {
+  await using master = await startTestBroker(release);
   await master.send('T');
   await master.stop();
   const settings = { brokerRole: 'SLAVE', brokerId: 1, slaveReadEnable: true, ...overrides } as const;
-  await using slave = await brokerLab(release, settings, master.storePathRootDir);
+  await using slave = await startTestBroker(release, settings, master.storePathRootDir);
   const { code, extFields } = await slave.pull('T', 0, 8);
   return [code, extFields!.nextBeginOffset];
 }

@@ -10,14 +10,14 @@ import { decodeRegisterBroker } from '../../remoting/commands/register-broker.ts
 import { parseFastjson } from '../../base/fastjson.ts';
 import { createRemotingServer } from '../../remoting/server.ts';
 import type { ExtFields } from '../../remoting/types.ts';
-import { brokerLab, until } from '../lab.ts';
+import { startTestBroker, until } from '../lab.ts';
 
 for (const release of ['old', 'new'] as const) {
   test(`${release}: a broker registers with every NameServer before serving, and unregisters at shutdown`, async () => {
     await using first = await namesrvLab(release);
     await using second = await namesrvLab(release);
     const namesrvAddr = `${first.address};${second.address};127.0.0.1:1`;
-    const broker = await brokerLab(release, { namesrvAddr });
+    const broker = await startTestBroker(release, { namesrvAddr });
     for (const namesrv of [first, second]) {
       const route = await namesrv.route('TBW102');
       assert.equal(route?.brokerDatas[0]?.brokerAddrs.get(0), broker.address);
@@ -32,7 +32,7 @@ for (const release of ['old', 'new'] as const) {
 
   test(`${release}: a topic created by a send appears in the route${release === 'new' ? ' before the response' : ' soon after'}`, async () => {
     await using namesrv = await namesrvLab(release);
-    await using broker = await brokerLab(release, { namesrvAddr: namesrv.address });
+    await using broker = await startTestBroker(release, { namesrvAddr: namesrv.address });
     await broker.send('Fresh', '', { more: { d: '3' } });
     const route = () => namesrv.route('Fresh');
     if (release === 'old')
@@ -45,7 +45,7 @@ for (const release of ['old', 'new'] as const) {
 
   test(`${release}: a reduced brokerPermission appears in the route`, async () => {
     await using namesrv = await namesrvLab(release);
-    await using broker = await brokerLab(release, { namesrvAddr: namesrv.address });
+    await using broker = await startTestBroker(release, { namesrvAddr: namesrv.address });
     await broker.ask(25, null, 'brokerPermission=4');
     const perm = async () => (await namesrv.route('BenchmarkTest'))!.queueDatas[0]!.perm;
     await until(
@@ -58,7 +58,7 @@ for (const release of ['old', 'new'] as const) {
     await using namesrv = await namesrvLab(release);
     const order = { namespace: 'ORDER_TOPIC_CONFIG', key: 'BenchmarkTest', value: 'broker-a:4' };
     await namesrv.ask({ code: RequestCode.PUT_KV_CONFIG, extFields: order });
-    await using broker = await brokerLab(release, { namesrvAddr: namesrv.address });
+    await using broker = await startTestBroker(release, { namesrvAddr: namesrv.address });
     const { body } = await broker.ask(RequestCode.GET_ALL_TOPIC_CONFIG);
     const { topicConfigTable } = parseFastjson(body!.toString()) as { topicConfigTable: Record<string, TopicConfig> };
     assert.deepEqual([topicConfigTable.BenchmarkTest!.order, topicConfigTable.TBW102!.order], [true, false]);
@@ -69,7 +69,7 @@ for (const release of ['old', 'new'] as const) {
     const order = { namespace: 'ORDER_TOPIC_CONFIG', key: 'BenchmarkTest', value: 'broker-a:4' };
     await namesrv.ask({ code: RequestCode.PUT_KV_CONFIG, extFields: order });
     const settings = { namesrvAddr: namesrv.address };
-    await using broker = await brokerLab(release, settings);
+    await using broker = await startTestBroker(release, settings);
     await broker.ask(RequestCode.UPDATE_AND_CREATE_TOPIC, {
       topic: 'Ordered',
       defaultTopic: 'TBW102',
@@ -80,7 +80,7 @@ for (const release of ['old', 'new'] as const) {
       order: 'true',
     });
     await broker.stop();
-    await using again = await brokerLab(release, settings, broker.storePathRootDir);
+    await using again = await startTestBroker(release, settings, broker.storePathRootDir);
     const { body } = await again.ask(RequestCode.GET_ALL_TOPIC_CONFIG);
     const { topicConfigTable } = parseFastjson(body!.toString()) as { topicConfigTable: Record<string, TopicConfig> };
     assert.equal(topicConfigTable.Ordered!.order, release === 'new');
@@ -88,8 +88,12 @@ for (const release of ['old', 'new'] as const) {
 
   test(`${release}: a slave learns its master from the NameServer, and registers under its own id`, async () => {
     await using namesrv = await namesrvLab(release);
-    await using master = await brokerLab(release, { namesrvAddr: namesrv.address });
-    await using slave = await brokerLab(release, { namesrvAddr: namesrv.address, brokerRole: 'SLAVE', brokerId: 1 });
+    await using master = await startTestBroker(release, { namesrvAddr: namesrv.address });
+    await using slave = await startTestBroker(release, {
+      namesrvAddr: namesrv.address,
+      brokerRole: 'SLAVE',
+      brokerId: 1,
+    });
     const answer = await namesrv.ask({ code: getBrokerClusterInfo.code });
     const { brokerAddrs } = decodeClusterInfo(answer.body).brokerAddrTable.get('broker-a')!;
     assert.deepEqual(
@@ -118,7 +122,7 @@ for (const release of ['old', 'new'] as const) {
 
 test("new: with enableSingleTopicRegister, registering a new topic keeps the other topics' routes", async () => {
   await using namesrv = await namesrvLab('new', { deleteTopicWithBrokerRegistration: true });
-  await using broker = await brokerLab('new', { namesrvAddr: namesrv.address, enableSingleTopicRegister: true });
+  await using broker = await startTestBroker('new', { namesrvAddr: namesrv.address, enableSingleTopicRegister: true });
   await broker.send('Orders', '', { more: { d: '3' } });
   await broker.send('Other');
   assert.equal((await namesrv.route('Other'))?.queueDatas[0]?.brokerName, 'broker-a');
@@ -139,7 +143,7 @@ for (const { compatibleWithOldNameSrv, code } of [
     });
     await server.start();
     const settings = { enableSlaveActingMaster: true, brokerHeartbeatInterval: 50, compatibleWithOldNameSrv };
-    await using broker = await brokerLab('new', { namesrvAddr: `127.0.0.1:${server.port}`, ...settings });
+    await using broker = await startTestBroker('new', { namesrvAddr: `127.0.0.1:${server.port}`, ...settings });
     await until(
       () => heard.length >= 3,
       () => `heard ${heard.length} times`,
@@ -161,7 +165,7 @@ test('new: with enableSplitRegistration, all topics and their changes are regist
   t.after(() => server.stop());
   await using namesrv = await namesrvLab('new');
   const namesrvAddr = `${namesrv.address};127.0.0.1:${server.port}`;
-  await using broker = await brokerLab('new', { namesrvAddr });
+  await using broker = await startTestBroker('new', { namesrvAddr });
   const [total] = sizes.splice(0);
   const settings = 'enableSplitRegistration=true\nsplitRegistrationSize=4\nbrokerPermission=4';
   assert.equal((await broker.ask(RequestCode.UPDATE_BROKER_CONFIG, null, settings)).code, 0);
@@ -195,7 +199,7 @@ for (const release of ['old', 'new'] as const) {
     await server.start();
     t.after(() => server.stop());
     const settings = { namesrvAddr: `127.0.0.1:${server.port}` };
-    await using broker = await brokerLab(release, settings, undefined, silentLog, clock);
+    await using broker = await startTestBroker(release, settings, undefined, silentLog, clock);
     const afterPeriod = async (expected: readonly string[]) => {
       heard.length = 0;
       clock.advance(30_000);

@@ -41,14 +41,16 @@ function registrationRequest(
   const settings = config();
   const body: RegisterBrokerBody = {
     dataVersion,
-    topicConfigTable: new Map(topics.map((topic) => [topic.topicName, announced(topic, settings.brokerPermission)])),
+    topicConfigTable: new Map(
+      topics.map((topic) => [topic.topicName, withBrokerPermission(topic, settings.brokerPermission)]),
+    ),
     filterServerList: [],
     topicQueueMappingInfoMap: mappings.infos(topics.map((topic) => topic.topicName)),
   };
   const bytes = settings.compressedRegister
     ? encodeCompressedRegisterBroker(body, release)
     : encodeRegisterBroker(body, release);
-  const isActing = actsAsMaster(options);
+  const isActing = isActingMasterEnabled(options);
   const extFields = encodeHeader(registerBroker.request, {
     brokerName: settings.brokerName,
     brokerAddr: brokerAddress,
@@ -65,12 +67,12 @@ function registrationRequest(
 }
 
 /** Whether acting master mode is on, in which NameServers drop the broker after `brokerNotActiveTimeoutMillis`. */
-export function actsAsMaster({ release, config }: RegistrationOptions): boolean {
+export function isActingMasterEnabled({ release, config }: RegistrationOptions): boolean {
   return release === 'new' && config().enableSlaveActingMaster;
 }
 
 /** The topic config to register, with its permission limited by the broker's. */
-export function announced(topic: TopicConfig, brokerPermission: number): TopicConfig {
+export function withBrokerPermission(topic: TopicConfig, brokerPermission: number): TopicConfig {
   const readWrite = (brokerPermission & ReadWrite) === ReadWrite;
   return readWrite ? topic : { ...topic, perm: topic.perm & brokerPermission };
 }

@@ -8,14 +8,14 @@ import { createRemotingClient } from '../../remoting/client.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import { decodeWhole, type GoldenEntry, readGolden } from '../../remoting/golden.ts';
 import type { RemotingCommand, ResponseInit } from '../../remoting/types.ts';
-import { type BrokerLab, brokerLab, until } from '../lab.ts';
+import { type TestBroker, startTestBroker, until } from '../lab.ts';
 
 // golden/reply.json: the exchanges of a requester and a replier with a 5.3.3 broker.
 const golden = readGolden('reply.json').filter(({ hex }) => hex !== undefined);
 const replyTopic = 'LabCluster_REPLY_TOPIC';
 
 /** A client that responds to pushed replies with the code from `answers`, or not at all if that is undefined. */
-function requester(lab: BrokerLab, answers: () => number | undefined) {
+function requester(lab: TestBroker, answers: () => number | undefined) {
   const client = createRemotingClient({ release: 'new', log: silentLog, addressBook: directDial });
   const pushed: RemotingCommand[] = [];
   client.handle(326, (request): ResponseInit | undefined => {
@@ -37,7 +37,7 @@ function named(name: string): RemotingCommand {
 
 for (const release of ['old', 'new'] as const) {
   test(`${release}: replies are pushed, stored and acknowledged as in 5.3.3`, async () => {
-    await using lab = await brokerLab(release, { brokerClusterName: 'LabCluster', autoCreateTopicEnable: true });
+    await using lab = await startTestBroker(release, { brokerClusterName: 'LabCluster', autoCreateTopicEnable: true });
     let refuses = false;
     await using asker = requester(lab, () => (refuses ? 1 : 0));
     await asker.ask(named('heartbeat of the requester'));
@@ -79,7 +79,7 @@ for (const release of ['old', 'new'] as const) {
 const unregistered = { clientID: '192.0.2.2@asker', producerGroup: 'P_ask' };
 
 test("an unresponsive requester does not block the replier's other requests", async () => {
-  await using lab = await brokerLab('new', { brokerClusterName: 'LabCluster', storeReplyMessageEnable: false });
+  await using lab = await startTestBroker('new', { brokerClusterName: 'LabCluster', storeReplyMessageEnable: false });
   const asker = requester(lab, () => undefined);
   await asker.ask(named('heartbeat of the requester'));
   const reply = lab.client.invoke(lab.address, named('reply'), 15_000);

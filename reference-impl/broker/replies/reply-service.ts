@@ -6,7 +6,7 @@ import { decodeSendMessage, type SendMessageHeader } from '../../remoting/comman
 import { decodeHeader, required } from '../../remoting/header.ts';
 import type { Connection, ExtFields, RemotingCommand, ResponseInit } from '../../remoting/types.ts';
 import type { Broker, Handlers } from '../broker.ts';
-import { overloaded, storeRefusal } from '../send/refusals.ts';
+import { overloadResponse, storeRefusal } from '../send/refusals.ts';
 import { queueRefusal, targetTopic } from '../send/target-topic.ts';
 import type { BrokerService } from '../service.ts';
 import { pushReply } from './push-reply.ts';
@@ -41,7 +41,7 @@ export class ReplyService implements BrokerService {
 
   async #receive(request: RemotingCommand, connection: Connection): Promise<ResponseInit> {
     const { config } = this.#broker;
-    if (this.#waiting >= config.replyThreadPoolQueueCapacity) return overloaded;
+    if (this.#waiting >= config.replyThreadPoolQueueCapacity) return overloadResponse;
     this.#waiting++;
     try {
       const { extFields, ...answer } = await this.#answer(request, connection);

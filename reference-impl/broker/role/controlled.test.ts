@@ -17,7 +17,7 @@ import { createRemotingClient } from '../../remoting/client.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import { parseFastjson } from '../../base/fastjson.ts';
 import type { RemotingClient, RemotingCommand } from '../../remoting/types.ts';
-import { labSettings, sendFields, until } from '../lab.ts';
+import { testBrokerSettings, sendFields, until } from '../lab.ts';
 import { startBroker } from '../start.ts';
 
 interface Group {
@@ -78,7 +78,7 @@ class Cluster {
   /** @returns the broker's address */
   async startBroker(name: string, more: Partial<BrokerConfig> = {}, defect: LabDefect | null = null): Promise<string> {
     const config = brokerConfig('new', {
-      ...(await labSettings(join(this.#folder, name))),
+      ...(await testBrokerSettings(join(this.#folder, name))),
       namesrvAddr: this.#namesrv.address,
       enableControllerMode: true,
       controllerAddr: this.#controller,

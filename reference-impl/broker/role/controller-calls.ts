@@ -124,7 +124,7 @@ export class ControllerCalls {
   heartbeat(state: HeartbeatState, timeoutMs: number): Promise<void> {
     const { clusterName, brokerName, brokerAddress: brokerAddr } = this.#caller;
     const extFields = encodeHeader(brokerHeartbeat.request, { clusterName, brokerName, brokerAddr, ...state });
-    return this.#controllers.tellAll({ code: brokerHeartbeat.code, extFields }, timeoutMs);
+    return this.#controllers.broadcast({ code: brokerHeartbeat.code, extFields }, timeoutMs);
   }
 }
 

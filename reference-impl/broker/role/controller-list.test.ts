@@ -49,16 +49,16 @@ test('every address behind the DNS name is asked for the leader and gets heartbe
   const { asked, told, list } = bench();
   assert.equal(await list.findLeader(), '10.0.0.3:9878');
   assert.deepEqual(asked, all);
-  await list.tellAll(request, 1000);
+  await list.broadcast(request, 1000);
   assert.deepEqual(told.toSorted(), all);
 });
 
 test('a failed DNS lookup keeps the known controllers until a later one succeeds', async () => {
   const { world, told, list } = bench();
-  await list.tellAll(request, 1000);
+  await list.broadcast(request, 1000);
   const tell = async () => {
     told.length = 0;
-    await list.tellAll(request, 1000);
+    await list.broadcast(request, 1000);
     await lookedUp();
     return told.toSorted();
   };
@@ -72,11 +72,11 @@ test('a failed DNS lookup keeps the known controllers until a later one succeeds
 
 test('heartbeats continue while DNS hangs, and only one lookup is pending at a time', async () => {
   const { world, told, list } = bench();
-  await list.tellAll(request, 1000);
+  await list.broadcast(request, 1000);
   world.nowMs = 200_000;
   world.records = null;
   told.length = 0;
-  for (let i = 0; i < 3; i++) await list.tellAll(request, 1000);
+  for (let i = 0; i < 3; i++) await list.broadcast(request, 1000);
   assert.deepEqual(told.toSorted(), [...all, ...all, ...all].toSorted());
   assert.equal(world.lookups, 2);
 });

@@ -22,7 +22,7 @@ export class ControllerList {
   readonly #config: () => Readonly<BrokerConfig>;
   readonly #client: Pick<RemotingClient, 'invoke' | 'invokeOneway'>;
   readonly #clock: Clock;
-  readonly #lookup: Lookup;
+  readonly #lookup: DnsLookup;
   readonly #log: Log;
   readonly #timeoutMs: number;
   #addresses: readonly string[] = [];
@@ -36,7 +36,7 @@ export class ControllerList {
     clock: Clock,
     log: Log,
     timeoutMs: number,
-    lookup: Lookup = everyAddressOf,
+    lookup: DnsLookup = everyAddressOf,
   ) {
     this.#lookup = lookup;
     this.#config = config;
@@ -53,7 +53,7 @@ export class ControllerList {
   /** Asks all controllers for the leader. Returns null if there is none or none responds. */
   async findLeader(): Promise<string | null> {
     const addresses = await this.#read();
-    this.#leader = await mostNamed(addresses.map((address) => this.#askWhoLeads(address)));
+    this.#leader = await mostFrequentAnswer(addresses.map((address) => this.#askWhoLeads(address)));
     return this.#leader;
   }
 
@@ -76,7 +76,7 @@ export class ControllerList {
   }
 
   /** Sends a oneway request to every controller, ignoring failures. Resolves once the leader's is sent. */
-  async tellAll(request: RequestInit, timeoutMs: number): Promise<void> {
+  async broadcast(request: RequestInit, timeoutMs: number): Promise<void> {
     const tell = (address: string) => this.#client.invokeOneway(address, request, timeoutMs).catch(() => {});
     const addresses = new Set(await this.#read());
     const leader = this.#leader;
@@ -129,7 +129,7 @@ export class ControllerList {
 }
 
 /** Resolves a host name to all its IPv4 addresses. Rejects on failure. */
-export type Lookup = (host: string) => Promise<readonly string[]>;
+export type DnsLookup = (host: string) => Promise<readonly string[]>;
 
 async function everyAddressOf(host: string): Promise<string[]> {
   return (await dns.lookup(host, { all: true, family: 4 })).map(({ address }) => address);
@@ -139,7 +139,7 @@ async function everyAddressOf(host: string): Promise<string[]> {
  * Returns the most frequent answer. Resolves as soon as a majority agrees, so that an unresponsive controller causes no
  * delay. Otherwise waits for all answers, and even a single vote suffices.
  */
-export function mostNamed(answers: readonly Promise<string | null>[]): Promise<string | null> {
+export function mostFrequentAnswer(answers: readonly Promise<string | null>[]): Promise<string | null> {
   const votes = new Map<string, number>();
   let open = answers.length;
   return new Promise((done) => {

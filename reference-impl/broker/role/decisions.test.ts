@@ -4,7 +4,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
-import { mostNamed } from './controller-list.ts';
+import { mostFrequentAnswer } from './controller-list.ts';
 import {
   formatAppliedIdentity,
   formatIdentity,
@@ -13,7 +13,7 @@ import {
   parseIdentity,
 } from './identity.ts';
 import { acksNeeded, inSyncCount, slaveAvailable } from './replication-rules.ts';
-import { decideRole, mustAsk, newerGroup, type ReplicaGroup } from './role-decision.ts';
+import { decideRole, mustVerifyNotification, isNewerGroupState, type ReplicaGroup } from './role-decision.ts';
 
 const golden = new URL('../../../golden/controller/', import.meta.url);
 
@@ -78,8 +78,8 @@ test('a broker changes its role only for a higher master epoch', () => {
   assert.equal(decideRole(learner, group(null, 4)).take, 'NOTHING');
   assert.equal(decideRole(learner, group(2, 4)).take, 'DECLINE');
   assert.equal(decideRole(learner, group(1, 4)).take, 'SLAVE');
-  assert.ok(newerGroup(group(1, 4), group(2, 3, 9)));
-  assert.ok(newerGroup(group(1, 4, 6), group(1, 4, 5)));
+  assert.ok(isNewerGroupState(group(1, 4), group(2, 3, 9)));
+  assert.ok(isNewerGroupState(group(1, 4, 6), group(1, 4, 5)));
 });
 
 test('a slave follows its master to a new address within the same epoch', () => {
@@ -92,11 +92,11 @@ test('the leader is resolved as soon as a majority of controllers agrees', async
   const never = new Promise<string>(() => {});
   const failed = () => Promise.reject(new Error('refused'));
   const names = (...list: (string | null)[]) => list.map((name) => Promise.resolve(name));
-  assert.equal(await mostNamed([never, ...names('a:1', 'a:1')]), 'a:1');
-  assert.equal(await mostNamed([failed(), failed(), ...names('a:1')]), 'a:1');
-  assert.equal(await mostNamed(names('a:1', 'b:1', 'b:1', null)), 'b:1');
-  assert.equal(await mostNamed(names(null, null)), null);
-  assert.equal(await mostNamed([]), null);
+  assert.equal(await mostFrequentAnswer([never, ...names('a:1', 'a:1')]), 'a:1');
+  assert.equal(await mostFrequentAnswer([failed(), failed(), ...names('a:1')]), 'a:1');
+  assert.equal(await mostFrequentAnswer(names('a:1', 'b:1', 'b:1', null)), 'b:1');
+  assert.equal(await mostFrequentAnswer(names(null, null)), null);
+  assert.equal(await mostFrequentAnswer([]), null);
 });
 
 test('the number of required acks follows the documented parameter table', () => {
@@ -131,10 +131,10 @@ test('a notification for an epoch that this broker has already started must be v
     syncStateSet: { members: new Set([masterBrokerId]), epoch: 3 },
   });
   const restarted = { brokerId: 1, masterEpoch: 0, isMaster: false, masterAddress: null, asyncLearner: false };
-  assert.equal(mustAsk(restarted, 2, told(1, 2)), true);
-  assert.equal(mustAsk(restarted, 2, told(1, 1)), true);
+  assert.equal(mustVerifyNotification(restarted, 2, told(1, 2)), true);
+  assert.equal(mustVerifyNotification(restarted, 2, told(1, 1)), true);
   // No check is needed for a new epoch, whose set cannot have grown yet, or if another broker is the master.
-  assert.equal(mustAsk(restarted, 2, told(1, 3)), false);
-  assert.equal(mustAsk(restarted, 2, told(2, 2)), false);
-  assert.equal(mustAsk({ ...restarted, masterEpoch: 2, isMaster: true }, 2, told(1, 2)), false);
+  assert.equal(mustVerifyNotification(restarted, 2, told(1, 3)), false);
+  assert.equal(mustVerifyNotification(restarted, 2, told(2, 2)), false);
+  assert.equal(mustVerifyNotification({ ...restarted, masterEpoch: 2, isMaster: true }, 2, told(1, 2)), false);
 });

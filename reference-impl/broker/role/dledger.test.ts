@@ -12,14 +12,14 @@ import type { BrokerConfig } from '../../config/broker.ts';
 import { decodeProperties } from '../../message/properties.ts';
 import { decodeRecords } from '../../message/record.ts';
 import { namesrvLab } from '../../namesrv/lab.ts';
-import { type BrokerLab, brokerLab, until } from '../lab.ts';
+import { type TestBroker, startTestBroker, until } from '../lab.ts';
 
 // Ten times as fast as DLedger's defaults, so a lost leader is detected after 600 ms.
 process.env.SWITCHLAB_RAFT_HEARTBEAT_MS = '200';
 
 /** A DLedger group of test brokers, whose members can be stopped and restarted. */
 class Group {
-  readonly members = new Map<string, BrokerLab>();
+  readonly members = new Map<string, TestBroker>();
   readonly #root: string;
   readonly #peers: string;
   readonly #namesrvAddr: string;
@@ -50,7 +50,7 @@ class Group {
       slaveReadEnable: true,
       ...sizes,
     };
-    this.members.set(id, await brokerLab(this.#release, settings, this.store(id)));
+    this.members.set(id, await startTestBroker(this.#release, settings, this.store(id)));
   }
 
   async stop(id: string): Promise<void> {
@@ -71,8 +71,8 @@ class Group {
   }
 
   /** Waits for a member that accepts sends, and returns it. */
-  async master(topic = 'T'): Promise<[id: string, member: BrokerLab]> {
-    let found: [string, BrokerLab] | undefined;
+  async master(topic = 'T'): Promise<[id: string, member: TestBroker]> {
+    let found: [string, TestBroker] | undefined;
     let seen = 'nothing';
     await until(
       async () => {
@@ -104,7 +104,7 @@ async function group(t: TestContext, size: number, release: Release = 'old') {
   return found;
 }
 
-async function bodies(member: BrokerLab, topic: string): Promise<string[]> {
+async function bodies(member: TestBroker, topic: string): Promise<string[]> {
   const found: string[] = [];
   for (;;) {
     const answer = await member.pull(topic, 0, found.length);
@@ -305,7 +305,7 @@ const illegal = [
 for (const [title, settings, code] of illegal) {
   test(`a DLedger broker with ${title} does not start`, async () => {
     const good = { enableDLegerCommitLog: true, dLegerGroup: 'g', dLegerPeers: 'n0-127.0.0.1:1', dLegerSelfId: 'n0' };
-    const start = brokerLab('old', { ...good, ...settings });
+    const start = startTestBroker('old', { ...good, ...settings });
     await assert.rejects(start, (error) => error instanceof SwitchlabError && error.code === code);
   });
 }

@@ -5,7 +5,7 @@ import { ResponseCode } from '../../remoting/codes.ts';
 import { DLedgerMember } from './dledger-member.ts';
 import { roleIntervals } from './ha-options.ts';
 import { MasterSearch } from './master-search.ts';
-import type { BrokerRole, BrokerRoleName, MajorityAnswers, RoleDependencies, RoleHost } from './types.ts';
+import type { BrokerRole, BrokerRoleName, MajorityFailureResponses, RoleDependencies, RoleHost } from './types.ts';
 
 /** After this many registrations still name the previous master, accept it as the current one. */
 const oldMasterAnswersMax = 8;
@@ -22,7 +22,7 @@ export class DLedgerRole implements BrokerRole {
   readonly ha = null;
   readonly replicas = [];
   /** DLedger has its own timeout for reaching a majority, and ignores `slaveTimeout`. */
-  readonly majority: MajorityAnswers = {
+  readonly majority: MajorityFailureResponses = {
     timeoutMs: 2500,
     // Not FLUSH_SLAVE_TIMEOUT, which clients treat as a success.
     late: { code: ResponseCode.SYSTEM_ERROR, remark: '[PC_SYNCHRONIZED]broker busy, start flow control for a while' },

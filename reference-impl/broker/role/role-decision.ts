@@ -50,11 +50,11 @@ export function decideRole(known: KnownRole, told: ReplicaGroup): RoleDecision {
  * later, and the master would acknowledge messages that only it has.
  * @param lastEpoch the last entry of the epoch file
  */
-export function mustAsk(known: KnownRole, lastEpoch: number, told: ReplicaGroup): boolean {
+export function mustVerifyNotification(known: KnownRole, lastEpoch: number, told: ReplicaGroup): boolean {
   return !known.isMaster && told.masterBrokerId === known.brokerId && told.masterEpoch <= lastEpoch;
 }
 
 /** Whether `a` is newer than `b`, by master epoch and then by SyncStateSet epoch. */
-export function newerGroup(a: ReplicaGroup, b: ReplicaGroup): boolean {
+export function isNewerGroupState(a: ReplicaGroup, b: ReplicaGroup): boolean {
   return a.masterEpoch === b.masterEpoch ? a.syncStateSet.epoch > b.syncStateSet.epoch : a.masterEpoch > b.masterEpoch;
 }

@@ -6,7 +6,7 @@ import { ResponseCode } from '../../remoting/codes.ts';
 import type { Connection, RemotingCommand } from '../../remoting/types.ts';
 import type { BrokerRole } from '../role/types.ts';
 import { type AcknowledgedWhen, Acknowledgements } from './acknowledgements.ts';
-import { type WaitingAnswer, WaitingAnswers } from './waiting-answers.ts';
+import { type PendingSend, PendingSendQueue } from './waiting-answers.ts';
 
 /** Creates `Acknowledgements` on a fake store and role, and records its responses. */
 function bench(flushDiskType: 'ASYNC_FLUSH' | 'SYNC_FLUSH') {
@@ -33,7 +33,7 @@ function bench(flushDiskType: 'ASYNC_FLUSH' | 'SYNC_FLUSH') {
   return { store, role, answers, acknowledgements, wait };
 }
 
-function waiting(endOffset: number, sinceMs: number): WaitingAnswer {
+function waiting(endOffset: number, sinceMs: number): PendingSend {
   return {
     request: {} as RemotingCommand,
     connection: {} as Connection,
@@ -168,7 +168,7 @@ for (const change of [{ name: 'SLAVE' }, { masterEpoch: 2 }, { fenced: true }]) 
 test('the ring keeps its order while it grows, and stops at its capacity', () => {
   fc.assert(
     fc.property(fc.array(fc.boolean(), { maxLength: 5000 }), fc.integer({ min: 1, max: 3000 }), (pushes, capacity) => {
-      const ring = new WaitingAnswers(capacity);
+      const ring = new PendingSendQueue(capacity);
       const model: number[] = [];
       let next = 0;
       for (const push of pushes) {

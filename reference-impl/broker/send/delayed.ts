@@ -5,7 +5,7 @@ import type { MessageToStore } from '../../message/types.ts';
 import { SCHEDULE_TOPIC } from '../topics/topic-name.ts';
 
 /** Whether a message's topic fits into a record. If not, it must be refused rather than fail at delivery time. */
-export function fitsItsTopic({ topic }: MessageToStore, release: Release): boolean {
+export function topicFitsInRecord({ topic }: MessageToStore, release: Release): boolean {
   return recordMagic(topic, Buffer.from(topic), release) !== null;
 }
 
@@ -13,7 +13,7 @@ export function fitsItsTopic({ topic }: MessageToStore, release: Release): boole
  * Redirects a message to its delay level's queue, saving its destination in REAL_TOPIC and REAL_QID. A level above the
  * maximum is capped.
  */
-export function delayed(
+export function toDelayedMessage(
   message: MessageToStore,
   delayLevel: number,
   levelMax: number,

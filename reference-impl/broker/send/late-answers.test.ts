@@ -11,14 +11,14 @@ import type { Connection, RemotingCommand, ResponseInit } from '../../remoting/t
 import { message } from '../../store/store.fixture.ts';
 import type { Broker, Handlers } from '../broker.ts';
 import { createBroker } from '../create.ts';
-import { labSettings, sendFields } from '../lab.ts';
+import { testBrokerSettings, sendFields } from '../lab.ts';
 import { sendBackHandlers } from './send-back.ts';
 import { SendPath } from './send-path.ts';
 
 /** Creates a broker whose topic registration and role the test controls. */
 async function slowlyAnnouncing(t: TestContext) {
   const root = mkdtempSync(join(tmpdir(), 'announced-'));
-  const config = brokerConfig('new', await labSettings(root));
+  const config = brokerConfig('new', await testBrokerSettings(root));
   const broker = await createBroker({ config, release: 'new', log: silentLog, addressBook: directDial, defect: null });
   t.after(async () => {
     await broker.store.close();

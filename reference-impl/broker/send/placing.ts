@@ -15,9 +15,9 @@ import { innerBatch, isInnerBatch } from '../../store/batch-queues/inner-batch.t
 import type { AppendRefusal, AppendResult } from '../../store/types.ts';
 import type { Broker } from '../broker.ts';
 import { halfMessage } from '../transactions/half-message.ts';
-import { groupTopic } from '../topics/group-topic.ts';
+import { ensureInternalTopic } from '../topics/group-topic.ts';
 import { RETRY_PREFIX } from '../topics/topic-name.ts';
-import { fitsItsTopic } from './delayed.ts';
+import { topicFitsInRecord } from './delayed.ts';
 import { appendRefusal } from './refusals.ts';
 import { deadLetterTopic, retryVerdict } from './retry.ts';
 import type { SentProperties } from './sent-properties.ts';
@@ -26,14 +26,14 @@ import { storeMessage } from './storing.ts';
 const waitProperty = propertyPattern(PropertyName.WAIT);
 
 /** A send request being processed. */
-export interface Send {
+export interface SendInProgress {
   readonly request: RemotingCommand;
   readonly connection: Connection;
   readonly header: SendMessageHeader;
 }
 
 /** The append results for a message or batch, or the refusal. */
-export type Placed =
+export type AppendOutcome =
   | {
       readonly topic: string;
       readonly results: readonly AppendResult[];
@@ -44,7 +44,12 @@ export type Placed =
   | { readonly refusal: ResponseInit };
 
 /** Appends one message to its topic, or to the half, delay, timer or dead-letter topic as required. */
-export function placeOne(broker: Broker, send: Send, message: MessageToStore, sent: SentProperties): Placed {
+export function appendSingle(
+  broker: Broker,
+  send: SendInProgress,
+  message: MessageToStore,
+  sent: SentProperties,
+): AppendOutcome {
   let stored = message;
   let { delayLevel } = sent;
   // Refuse a message that falsely claims to be an inner batch, since consumers would try to unpack it.
@@ -66,7 +71,11 @@ export function placeOne(broker: Broker, send: Send, message: MessageToStore, se
 }
 
 /** Appends a batch atomically. */
-export function placeBatch(broker: Broker, messages: readonly MessageToStore[], sent: SentProperties): Placed {
+export function appendSentBatch(
+  broker: Broker,
+  messages: readonly MessageToStore[],
+  sent: SentProperties,
+): AppendOutcome {
   const topic = messages[0]?.topic ?? '';
   const isPacked = sent.innerBatch && broker.release === 'new';
   if (messages.length === 0 || sent.delayLevel > 0 || sent.half || isPacked) {
@@ -79,7 +88,7 @@ export function placeBatch(broker: Broker, messages: readonly MessageToStore[], 
 /**
  * Appends a batch as one record, which clients unpack. Used for batches with a UNIQ_KEY on topics with batch queues.
  */
-export function placeInnerBatch(broker: Broker, message: MessageToStore, sent: SentProperties): Placed {
+export function appendInnerBatch(broker: Broker, message: MessageToStore, sent: SentProperties): AppendOutcome {
   const count = decodeBatch(message.body as Buffer).length;
   if (count === 0 || sent.delayLevel > 0 || sent.half) return refused(broker, 'MESSAGE_ILLEGAL');
   const result = broker.store.append(innerBatch(message, count));
@@ -88,18 +97,18 @@ export function placeInnerBatch(broker: Broker, message: MessageToStore, sent: S
 }
 
 /** A retried message is not a half message, although clients before 4.6.1 keep its transaction properties. */
-function isHalf({ header }: Send, { half, delayLevel }: SentProperties): boolean {
+function isHalf({ header }: SendInProgress, { half, delayLevel }: SentProperties): boolean {
   return half && !header.topic.startsWith(RETRY_PREFIX) && !(header.reconsumeTimes > 0 && delayLevel > 0);
 }
 
 /** Stores a half message, which is invisible until its producer commits it. */
-function placeHalf(broker: Broker, message: MessageToStore, sent: SentProperties): Placed {
+function placeHalf(broker: Broker, message: MessageToStore, sent: SentProperties): AppendOutcome {
   const { config, release, transactions } = broker;
   if (config.rejectTransactionMessage) {
     const remark = `the broker[${config.brokerIP1}] sending transaction message is forbidden`;
     return { refusal: { code: ResponseCode.NO_PERMISSION, remark } };
   }
-  if (!fitsItsTopic(message, release)) return refused(broker, 'MESSAGE_ILLEGAL');
+  if (!topicFitsInRecord(message, release)) return refused(broker, 'MESSAGE_ILLEGAL');
   const result = transactions.place(halfMessage(message, propertyOf(sent.text, waitProperty), release));
   return typeof result === 'string'
     ? refused(broker, result)
@@ -108,12 +117,12 @@ function placeHalf(broker: Broker, message: MessageToStore, sent: SentProperties
 
 function deadLetter(broker: Broker, message: MessageToStore): MessageToStore {
   const topic = deadLetterTopic(message.topic);
-  groupTopic(broker, topic);
+  ensureInternalTopic(broker, topic);
   if (broker.release === 'old') return { ...message, topic, queueId: 0 };
   const properties = decodeProperties(message.properties).set('DELAY', '-1');
   return { ...message, topic, queueId: 0, properties: encodeProperties(properties, broker.release) };
 }
 
-function refused(broker: Broker, refusal: AppendRefusal): Placed {
+function refused(broker: Broker, refusal: AppendRefusal): AppendOutcome {
   return { refusal: appendRefusal(broker, refusal) };
 }

@@ -4,12 +4,12 @@ import type { AppendRefusal } from '../../store/types.ts';
 import { type Broker, isSlave } from '../broker.ts';
 
 /** The refusal with which a release 5 slave rejects a request. */
-export const rejected: ResponseInit = {
+export const rejectRequestResponse: ResponseInit = {
   code: ResponseCode.SYSTEM_BUSY,
   remark: '[REJECTREQUEST]system busy, start flow control for a while',
 };
 
-export const overloaded: ResponseInit = {
+export const overloadResponse: ResponseInit = {
   code: ResponseCode.SYSTEM_BUSY,
   remark: '[OVERLOAD]system busy, start flow control for a while',
 };
@@ -69,13 +69,13 @@ export const keyMissing: ResponseInit = {
   remark: 'Required message key is missing',
 };
 
-export function noBatchesToRetry(topic: string): ResponseInit {
+export function retryBatchRefusal(topic: string): ResponseInit {
   return { code: ResponseCode.MESSAGE_ILLEGAL, remark: `batch request does not support retry group ${topic}` };
 }
 
 /** The refusal if the broker's role forbids all writes, or null. */
 export function storeRefusal(broker: Broker): ResponseInit | null {
-  if (isSlave(broker)) return broker.release === 'new' ? rejected : notAvailable(broker);
+  if (isSlave(broker)) return broker.release === 'new' ? rejectRequestResponse : notAvailable(broker);
   return broker.role.fenced ? notAvailable(broker) : null;
 }
 

@@ -7,15 +7,15 @@ import { decodeRecords } from '../../message/record.ts';
 import type { StoredMessage } from '../../message/types.ts';
 import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
 import type { Broker } from '../broker.ts';
-import { type BrokerLab, brokerLab, sendFields, until } from '../lab.ts';
+import { type TestBroker, startTestBroker, sendFields, until } from '../lab.ts';
 import { appendRefusal } from './refusals.ts';
 
-async function stored(lab: BrokerLab, topic: string, queueId = 0, offset = 0): Promise<StoredMessage[]> {
+async function stored(lab: TestBroker, topic: string, queueId = 0, offset = 0): Promise<StoredMessage[]> {
   const { body } = await lab.pull(topic, queueId, offset);
   return body === null ? [] : decodeRecords(body);
 }
 
-async function sendBack(lab: BrokerLab, message: StoredMessage, delayLevel: number, more = {}): Promise<number> {
+async function sendBack(lab: TestBroker, message: StoredMessage, delayLevel: number, more = {}): Promise<number> {
   const fields = {
     offset: String(message.physicalOffset),
     group: 'G',
@@ -27,7 +27,7 @@ async function sendBack(lab: BrokerLab, message: StoredMessage, delayLevel: numb
 
 for (const release of ['old', 'new'] as const) {
   test(`${release}: a stored message has the properties that this release adds`, async () => {
-    await using lab = await brokerLab(release);
+    await using lab = await startTestBroker(release);
     await lab.send('T', 'KEYS\u0001k\u0002WAIT\u0001true\u0002TAGS\u0001A\u0002', { body: 'hello' });
     const [message] = await stored(lab, 'T');
     assert.equal(Buffer.from(message!.body).toString(), 'hello');
@@ -41,7 +41,7 @@ for (const release of ['old', 'new'] as const) {
   });
 
   test(`${release}: once auto-creation has refused a send, re-enabling it creates no topics`, async () => {
-    await using lab = await brokerLab(release);
+    await using lab = await startTestBroker(release);
     const sendTo = async (topic: string) => (await lab.send(topic)).code;
     assert.equal(await sendTo('A'), 0);
     await lab.ask(RequestCode.UPDATE_BROKER_CONFIG, null, 'autoCreateTopicEnable=false');
@@ -51,7 +51,7 @@ for (const release of ['old', 'new'] as const) {
   });
 
   test(`${release}: a batch is stored in one queue with consecutive offsets, or not at all`, async () => {
-    await using lab = await brokerLab(release);
+    await using lab = await startTestBroker(release);
     await lab.send('T');
     const messages = ['a', 'b', 'c'].map((text) => ({
       flag: 0,
@@ -85,7 +85,7 @@ for (const release of ['old', 'new'] as const) {
   });
 
   test(`${release}: a message with a delay level is delivered when it is due, and not before`, async () => {
-    await using lab = await brokerLab(release, { messageDelayLevel: '1s 2s' });
+    await using lab = await startTestBroker(release, { messageDelayLevel: '1s 2s' });
     const sentMs = Date.now();
     const sent = await lab.send('T', 'DELAY\u00011\u0002TAGS\u0001A\u0002', { queueId: 2 });
     assert.deepEqual([sent.code, sent.extFields!.queueId], [0, '2']);
@@ -106,7 +106,7 @@ for (const release of ['old', 'new'] as const) {
   });
 
   test(`${release}: a delayed message is refused if its real topic name is too long to store`, async () => {
-    await using lab = await brokerLab(release);
+    await using lab = await startTestBroker(release);
     const group = 'g'.repeat(release === 'old' ? 125 : 250);
     await lab.ask(RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP, null, `{"groupName":"${group}","retryQueueNums":1}`);
     await lab.send('T');
@@ -116,7 +116,7 @@ for (const release of ['old', 'new'] as const) {
   });
 
   test(`${release}: a failed message is redelivered through the retry topic, and then dead-lettered`, async () => {
-    await using lab = await brokerLab(release, { messageDelayLevel: '1s 1s 1s 1s' });
+    await using lab = await startTestBroker(release, { messageDelayLevel: '1s 1s 1s 1s' });
     await lab.ask(RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP, null, '{"groupName":"G","retryQueueNums":1}');
     await lab.send('T', 'KEYS\u0001k\u0002', { body: 'again' });
     const [message] = await stored(lab, 'T');
@@ -140,7 +140,7 @@ for (const release of ['old', 'new'] as const) {
   });
 
   test(`${release}: a send to the retry topic beyond maxReconsumeTimes is dead-lettered`, async () => {
-    await using lab = await brokerLab(release, { messageDelayLevel: '1s 2s' });
+    await using lab = await startTestBroker(release, { messageDelayLevel: '1s 2s' });
     await lab.ask(RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP, null, '{"groupName":"G","retryQueueNums":1}');
     const tried = { more: { j: '17', l: '16' } };
     assert.equal((await lab.send('%RETRY%G', 'DELAY\u00011\u0002', tried)).code, 0);
@@ -155,17 +155,17 @@ for (const release of ['old', 'new'] as const) {
   });
 
   test(`${release}: a send to an unknown topic creates it from the template`, async () => {
-    await using lab = await brokerLab(release);
+    await using lab = await startTestBroker(release);
     const { code } = await lab.send('Fresh', '', { more: { d: '2' } });
     assert.equal(code, 0);
     assert.equal((await lab.send('Fresh', '', { queueId: 2 })).code, release === 'old' ? 1 : 29);
     assert.equal((await lab.pull('Fresh', 1, 0)).code, 19);
-    await using strict = await brokerLab(release, { autoCreateTopicEnable: false });
+    await using strict = await startTestBroker(release, { autoCreateTopicEnable: false });
     assert.equal((await strict.send('Fresh')).code, 17);
   });
 
   test(`${release}: a broker without write permission still accepts sends, except to ordered topics`, async () => {
-    await using lab = await brokerLab(release);
+    await using lab = await startTestBroker(release);
     await lab.send('Plain');
     const ordered = {
       readQueueNums: '1',
@@ -183,7 +183,7 @@ for (const release of ['old', 'new'] as const) {
 }
 
 test('new: when too many sends are waiting, further ones are refused without being stored', async () => {
-  await using lab = await brokerLab('new', { sendThreadPoolQueueCapacity: 10 });
+  await using lab = await startTestBroker('new', { sendThreadPoolQueueCapacity: 10 });
   await lab.send('T');
   const codes = await Promise.all(Array.from({ length: 200 }, () => lab.send('T').then((answer) => answer.code)));
   assert.deepEqual(
@@ -196,7 +196,7 @@ test('new: when too many sends are waiting, further ones are refused without bei
 });
 
 test('a topic with batch queues stores a batch as one record, alongside single messages', async () => {
-  await using lab = await brokerLab('new');
+  await using lab = await startTestBroker('new');
   const fields = {
     topic: 'T',
     defaultTopic: 'TBW102',
@@ -244,7 +244,7 @@ test('OS_PAGE_CACHE_BUSY is reported as SYSTEM_BUSY in release 5, and as SYSTEM_
 });
 
 test('new: a slave refuses a send-back without creating its group', async () => {
-  await using lab = await brokerLab('new', { brokerRole: 'SLAVE', brokerId: 1 });
+  await using lab = await startTestBroker('new', { brokerRole: 'SLAVE', brokerId: 1 });
   const fields = { offset: '0', group: 'Unknown', delayLevel: '0' };
   assert.equal((await lab.ask(RequestCode.CONSUMER_SEND_MSG_BACK, fields)).code, ResponseCode.SYSTEM_BUSY);
   const { body } = await lab.ask(RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG);

@@ -3,11 +3,11 @@ import { test } from 'node:test';
 import { hostHex, offsetMsgId } from '../../message/ids.ts';
 import { FrameWriter } from '../../remoting/frame-writer.ts';
 import { type ResponseInit, SerializeType } from '../../remoting/types.ts';
-import { StoredAnswer, StoredTexts } from './stored-answer.ts';
-import type { WaitingAnswer } from './waiting-answers.ts';
+import { SendResponse, SendResponseTemplate } from './stored-answer.ts';
+import type { PendingSend } from './waiting-answers.ts';
 
 const host = hostHex({ ip: Uint8Array.of(127, 0, 0, 1), port: 10911 });
-const texts = new StoredTexts(host, { TRACE_ON: 'true', MSG_REGION: 'Région "1"' });
+const texts = new SendResponseTemplate(host, { TRACE_ON: 'true', MSG_REGION: 'Région "1"' });
 const stored = {
   code: 0,
   queueId: 3,
@@ -17,9 +17,9 @@ const stored = {
   transactionId: '7F0000010DB318B4AAC200000000002A',
   recallHandle: null,
   batchUniqId: null,
-} as unknown as WaitingAnswer;
+} as unknown as PendingSend;
 
-function frame(answer: StoredAnswer, isDirect: boolean): string {
+function frame(answer: SendResponse, isDirect: boolean): string {
   const writer = new FrameWriter();
   const common = { code: 0, language: 0, version: 479, opaque: 7, flag: 1, remark: null, body: null };
   const { jsonFields, extFields } = answer;
@@ -30,7 +30,7 @@ function frame(answer: StoredAnswer, isDirect: boolean): string {
 }
 
 test('the fast path writes the same bytes as serializing extFields', () => {
-  const others: Partial<WaitingAnswer>[] = [
+  const others: Partial<PendingSend>[] = [
     {},
     { physicalOffset: 2 ** 40 + 0xfedcba98, queueOffset: 2 ** 33 },
     { transactionId: null },
@@ -38,22 +38,22 @@ test('the fast path writes the same bytes as serializing extFields', () => {
     { transactionId: `"\\\u0001é${'long '.repeat(20_000)}` },
   ];
   for (const other of others) {
-    const answer = new StoredAnswer(texts, { ...stored, ...other }, 0);
+    const answer = new SendResponse(texts, { ...stored, ...other }, 0);
     assert.equal(frame(answer, true), frame(answer, false));
   }
 });
 
 test('a batch response lists every message id, and batches and timer messages skip the fast path', () => {
-  const batch = new StoredAnswer(texts, { ...stored, physicalOffsets: [1, 2] }, 0);
+  const batch = new SendResponse(texts, { ...stored, physicalOffsets: [1, 2] }, 0);
   assert.equal(batch.extFields.msgId, `${offsetMsgId(host, 1)},${offsetMsgId(host, 2)}`);
-  const timer = new StoredAnswer(texts, { ...stored, recallHandle: 'handle' }, 0);
-  const inner = new StoredAnswer(texts, { ...stored, batchUniqId: 'id' }, 0);
+  const timer = new SendResponse(texts, { ...stored, recallHandle: 'handle' }, 0);
+  const inner = new SendResponse(texts, { ...stored, batchUniqId: 'id' }, 0);
   assert.deepEqual([timer.extFields.recallHandle, inner.extFields.batchUniqId], ['handle', 'id']);
   assert.deepEqual([batch.jsonFields, timer.jsonFields, inner.jsonFields], [null, null, null]);
 });
 
 test('a spread copy with other extFields does not inherit the fast path', () => {
-  const answer: ResponseInit = new StoredAnswer(texts, stored, 10);
+  const answer: ResponseInit = new SendResponse(texts, stored, 10);
   const copy = { ...answer, extFields: { queueId: '9' } };
   assert.deepEqual(copy, { code: 10, extFields: { queueId: '9' } });
 });

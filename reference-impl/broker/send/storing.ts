@@ -5,17 +5,17 @@ import type { AppendRefusal, AppendResult } from '../../store/types.ts';
 import type { Broker } from '../broker.ts';
 import { dueTime } from '../timer/due-time.ts';
 import { recallHandle } from '../timer/recall-handle.ts';
-import { canBeDelivered, waiting } from '../timer/timer-message.ts';
+import { canBeDelivered, toTimerMessage } from '../timer/timer-message.ts';
 import { RETRY_PREFIX } from '../topics/topic-name.ts';
-import { delayed, fitsItsTopic } from './delayed.ts';
+import { toDelayedMessage, topicFitsInRecord } from './delayed.ts';
 import { appendRefusal, timerCongested, timerIllegal, timerNotEnabled } from './refusals.ts';
 import { SentProperties } from './sent-properties.ts';
 
 /** The delay that a message's properties request. */
-export type Delay = Pick<SentProperties, 'delayLevel' | 'timer'>;
+export type RequestedDelay = Pick<SentProperties, 'delayLevel' | 'timer'>;
 
 /** A message that was appended to the log. */
-export interface InLog {
+export interface AppendedMessage {
   /** The topic under which it was stored. For a delayed message, this is an internal topic. */
   readonly topic: string;
   readonly result: AppendResult;
@@ -24,25 +24,29 @@ export interface InLog {
 }
 
 /** The result of storing a message, or the refusal. */
-export type Stored = InLog | { readonly refusal: ResponseInit };
+export type StoreOutcome = AppendedMessage | { readonly refusal: ResponseInit };
 
 /**
  * Appends a message to its topic, or to the schedule or timer topic if it is delayed
  * (`HookUtils.handleScheduleMessage`). Used for all messages that clients can delay.
  * @param delay the already scanned delay; by default it is read from the properties
  */
-export function storeMessage(broker: Broker, message: MessageToStore, delay: Delay = delayOf(message)): Stored {
+export function storeMessage(
+  broker: Broker,
+  message: MessageToStore,
+  delay: RequestedDelay = delayOf(message),
+): StoreOutcome {
   const { release, schedule } = broker;
   if (delay.delayLevel > 0) {
-    if (!fitsItsTopic(message, release)) return refused(broker, 'MESSAGE_ILLEGAL');
-    return append(broker, delayed(message, delay.delayLevel, schedule.levelMax, release), null);
+    if (!topicFitsInRecord(message, release)) return refused(broker, 'MESSAGE_ILLEGAL');
+    return append(broker, toDelayedMessage(message, delay.delayLevel, schedule.levelMax, release), null);
   }
   if (delay.timer && release === 'new' && isInQueue(message.sysFlag)) return storeTimed(broker, message);
   return append(broker, message, null);
 }
 
 /** Stores a message with a `TIMER_*` property, directly if it is already due. */
-function storeTimed(broker: Broker, message: MessageToStore): Stored {
+function storeTimed(broker: Broker, message: MessageToStore): StoreOutcome {
   const { config, release, timer, clock } = broker;
   const properties = decodeProperties(message.properties);
   const { timerMaxDelaySec } = config;
@@ -52,8 +56,8 @@ function storeTimed(broker: Broker, message: MessageToStore): Stored {
   if (outMs === 'DUE') return append(broker, message, null);
   if (outMs === 'ILLEGAL') return { refusal: timerIllegal(timerMaxDelaySec) };
   if (timer.isCongested(outMs)) return { refusal: timerCongested(config.timerCongestNumEachSlot) };
-  const stored = waiting(message, properties, outMs, release);
-  if (!fitsItsTopic(message, release) || !canBeDelivered(stored)) return refused(broker, 'MESSAGE_ILLEGAL');
+  const stored = toTimerMessage(message, properties, outMs, release);
+  if (!topicFitsInRecord(message, release) || !canBeDelivered(stored)) return refused(broker, 'MESSAGE_ILLEGAL');
   const uniqKey = properties.get(PropertyName.UNIQ_KEY) ?? '';
   const mayBeRecalled = !message.topic.startsWith(RETRY_PREFIX);
   return append(
@@ -63,17 +67,17 @@ function storeTimed(broker: Broker, message: MessageToStore): Stored {
   );
 }
 
-function append(broker: Broker, message: MessageToStore, handle: string | null): Stored {
+function append(broker: Broker, message: MessageToStore, handle: string | null): StoreOutcome {
   const result = broker.store.append(message);
   return typeof result === 'string' ? refused(broker, result) : { topic: message.topic, result, recallHandle: handle };
 }
 
-function delayOf({ properties }: MessageToStore): Delay {
+function delayOf({ properties }: MessageToStore): RequestedDelay {
   const sent = new SentProperties();
   sent.scan(properties);
   return sent;
 }
 
-function refused(broker: Broker, refusal: AppendRefusal): Stored {
+function refused(broker: Broker, refusal: AppendRefusal): StoreOutcome {
   return { refusal: appendRefusal(broker, refusal) };
 }

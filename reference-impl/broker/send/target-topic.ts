@@ -26,7 +26,7 @@ export function targetTopic(broker: Broker, header: SendMessageHeader): TargetTo
   }
   if (known !== undefined && !notAllowedToSend.has(header.topic)) return { topic: known, created: false };
   const illegal = topicNameRefusal(header.topic);
-  if (illegal !== null) return refuse(illegalRequest(broker), illegal);
+  if (illegal !== null) return refuse(invalidParameterCode(broker), illegal);
   if (notAllowedToSend.has(header.topic)) {
     return refuse(ResponseCode.NO_PERMISSION, `Sending message to topic[${header.topic}] is forbidden.`);
   }
@@ -55,11 +55,11 @@ export function queueRefusal(
   if (queueId < Math.max(topic.readQueueNums, topic.writeQueueNums)) return null;
   const text = topicConfigText(topic, broker.release);
   const remark = `request queueId[${queueId}] is illegal, ${text} Producer: ${producer}`;
-  return { code: illegalRequest(broker), remark };
+  return { code: invalidParameterCode(broker), remark };
 }
 
 /** The response code for an invalid parameter, which only release 5 distinguishes from SYSTEM_ERROR. */
-export function illegalRequest(broker: Broker): ResponseCode {
+export function invalidParameterCode(broker: Broker): ResponseCode {
   return broker.release === 'new' ? ResponseCode.INVALID_PARAMETER : ResponseCode.SYSTEM_ERROR;
 }
 

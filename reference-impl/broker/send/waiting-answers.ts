@@ -1,7 +1,7 @@
 import type { Connection, RemotingCommand } from '../../remoting/types.ts';
 
 /** A stored send whose response waits until the log is written, flushed or replicated past it. */
-export interface WaitingAnswer {
+export interface PendingSend {
   readonly request: RemotingCommand;
   readonly connection: Pick<Connection, 'reply'>;
   /** The log end offset of its last record. */
@@ -27,9 +27,9 @@ export interface WaitingAnswer {
 const initialCapacity = 1024;
 
 /** A FIFO ring buffer of waiting sends. They are in log order, so the releasable ones are always at the head. */
-export class WaitingAnswers {
+export class PendingSendQueue {
   readonly capacity: number;
-  #ring: (WaitingAnswer | undefined)[];
+  #ring: (PendingSend | undefined)[];
   #head = 0;
   #size = 0;
 
@@ -47,19 +47,19 @@ export class WaitingAnswers {
     return this.#size === this.capacity;
   }
 
-  get oldest(): WaitingAnswer | undefined {
+  get oldest(): PendingSend | undefined {
     return this.#size === 0 ? undefined : this.#ring[this.#head];
   }
 
   /** Must not be called while `full`. */
-  push(answer: WaitingAnswer): void {
+  push(answer: PendingSend): void {
     if (this.#size === this.#ring.length) this.#grow();
     this.#ring[(this.#head + this.#size) % this.#ring.length] = answer;
     this.#size++;
   }
 
   /** Removes the oldest send. Must not be called while empty. */
-  shift(): WaitingAnswer {
+  shift(): PendingSend {
     const answer = this.#ring[this.#head]!;
     this.#ring[this.#head] = undefined;
     this.#head = (this.#head + 1) % this.#ring.length;

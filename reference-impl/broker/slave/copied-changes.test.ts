@@ -2,12 +2,12 @@ import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
 import type { ResponseInit } from '../../remoting/types.ts';
-import { type BrokerLab, brokerLab } from '../lab.ts';
+import { type TestBroker, startTestBroker } from '../lab.ts';
 import { topicFields } from './operator-changes.fixture.ts';
 
 /** Starts a master that treats `lab.client` as a slave. `copy` handles its change notifications. */
-async function masterOf(t: TestContext, copy: () => Promise<ResponseInit>): Promise<BrokerLab> {
-  const lab = await brokerLab('new');
+async function masterOf(t: TestContext, copy: () => Promise<ResponseInit>): Promise<TestBroker> {
+  const lab = await startTestBroker('new');
   t.after(() => lab[Symbol.asyncDispose]());
   lab.client.handle(RequestCode.GET_ALL_TOPIC_CONFIG, copy);
   assert.equal((await lab.ask(RequestCode.GET_ALL_TOPIC_CONFIG, { copyingBrokerId: '2' })).code, 0);

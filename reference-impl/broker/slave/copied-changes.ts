@@ -5,8 +5,8 @@ import { updateConsumerOffset } from '../../remoting/commands/update-consumer-of
 import { decodeHeader, javaText } from '../../remoting/header.ts';
 import type { Connection, RemotingCommand, RequestHandler } from '../../remoting/types.ts';
 import { type Broker, type Handlers, isSlave } from '../broker.ts';
-import { allTopics } from '../topics/handlers.ts';
-import { isOfElectable } from './electable.ts';
+import { allTopicsResponse } from '../topics/handlers.ts';
+import { isFromElectableSlave } from './electable.ts';
 
 const onewayFlag = 2;
 /** After this timeout, the admin request succeeds without the slave's confirmation. */
@@ -38,7 +38,7 @@ interface ElectableSlave {
 }
 
 /** Delays the response to an admin change until every electable slave has copied it. */
-export class CopiedChanges {
+export class AdminChangeReplicator {
   readonly #broker: Broker;
   readonly #slaves = new Map<Connection, ElectableSlave>();
   /** The tables that changed since the slaves were last notified. */
@@ -55,7 +55,7 @@ export class CopiedChanges {
     const wrapped: Record<number, RequestHandler> = { ...handlers };
     const list = handlers[RequestCode.GET_ALL_TOPIC_CONFIG]!;
     wrapped[RequestCode.GET_ALL_TOPIC_CONFIG] = (request, connection) => {
-      if (isOfElectable(request)) this.#join(connection, Number(request.extFields!.copyingBrokerId));
+      if (isFromElectableSlave(request)) this.#join(connection, Number(request.extFields!.copyingBrokerId));
       return list(request, connection);
     };
     for (const [code, tables] of Object.entries(changedTables)) {
@@ -115,7 +115,7 @@ export class CopiedChanges {
   async #tellOne(slave: ElectableSlave, tables: string): Promise<void> {
     const { connection, topicsVersion } = slave;
     const { log, topics } = this.#broker;
-    const { body } = allTopics(this.#broker, topicsVersion);
+    const { body } = allTopicsResponse(this.#broker, topicsVersion);
     slave.topicsVersion = topics.version.copy();
     try {
       const request = { code: RequestCode.GET_ALL_TOPIC_CONFIG, extFields: { tables }, body };

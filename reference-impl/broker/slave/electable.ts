@@ -19,16 +19,16 @@ export function electableRequest(request: RequestInit, brokerId: number, topicsV
   return { ...request, extFields, body: Buffer.from(JSON.stringify(dataVersionFields(topicsVersion, 'new'))) };
 }
 
-export function isOfElectable({ extFields }: RemotingCommand): boolean {
+export function isFromElectableSlave({ extFields }: RemotingCommand): boolean {
   return extFields?.copyingBrokerId !== undefined;
 }
 
 /** The requesting slave's topic version, or null if the requester wants all topics. */
-export function knownVersion(request: RemotingCommand): DataVersion | null {
-  return isOfElectable(request) ? readDataVersion(parseFields(request.body, 'DataVersion'), 'new') : null;
+export function slaveTopicsVersion(request: RemotingCommand): DataVersion | null {
+  return isFromElectableSlave(request) ? readDataVersion(parseFields(request.body, 'DataVersion'), 'new') : null;
 }
 
 /** The request codes of the tables that a change notification lists. */
-export function namedTables({ extFields }: RemotingCommand): number[] {
+export function changedTableCodes({ extFields }: RemotingCommand): number[] {
   return (extFields?.tables ?? '').split(',').filter(Boolean).map(Number);
 }

@@ -16,26 +16,26 @@ import { namesrvLab } from '../../namesrv/lab.ts';
 import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
 import { parseFastjson } from '../../base/fastjson.ts';
 import { createRemotingServer } from '../../remoting/server.ts';
-import { jsonAnswer } from '../answers.ts';
+import { jsonResponse } from '../answers.ts';
 import type { Broker } from '../broker.ts';
 import { createBroker } from '../create.ts';
-import { type BrokerLab, brokerLab, labSettings, sendFields, until } from '../lab.ts';
+import { type TestBroker, startTestBroker, testBrokerSettings, sendFields, until } from '../lab.ts';
 import { topicConfig } from '../topics/topic-config.ts';
 import { MetadataCopy } from './metadata-copy.ts';
-import { changes, queue, topicFields, topics } from './operator-changes.fixture.ts';
+import { adminChanges, keptQueueFields, topicFields, readTopicTable } from './operator-changes.fixture.ts';
 
 /** Requests a table, and parses the JSON response. */
-async function table(lab: BrokerLab, code: number): Promise<Record<string, Record<string, unknown>>> {
+async function table(lab: TestBroker, code: number): Promise<Record<string, Record<string, unknown>>> {
   const { body } = await lab.ask(code);
   return parseFastjson(body!.toString('utf8')) as Record<string, Record<string, unknown>>;
 }
 
-async function hasTopic(lab: BrokerLab, topic: string): Promise<boolean> {
+async function hasTopic(lab: TestBroker, topic: string): Promise<boolean> {
   return topic in (await table(lab, 21)).topicConfigTable!;
 }
 
 /** Creates a topic with attributes, a group and an offset. */
-async function fill(lab: BrokerLab): Promise<void> {
+async function fill(lab: TestBroker): Promise<void> {
   const queues = { readQueueNums: '2', writeQueueNums: '2', perm: '6', topicFilterType: 'SINGLE_TAG', order: 'false' };
   const topic = { topic: 'Typed', defaultTopic: 'TBW102', ...queues, attributes: '+message.type=NORMAL' };
   assert.equal((await lab.ask(17, topic)).code, 0);
@@ -78,7 +78,7 @@ async function controllerLab(t: TestContext): Promise<Partial<BrokerConfig>> {
 }
 
 /** Creates a static topic (logical queue 0 is physical queue 1 from offset 50), and a topic with batch queues. */
-async function fillSpecial(master: BrokerLab): Promise<void> {
+async function fillSpecial(master: TestBroker): Promise<void> {
   const fields = {
     defaultTopic: 'TBW102',
     readQueueNums: '2',
@@ -111,8 +111,8 @@ const orderly = {
 
 test("an elected slave has its master's topics, groups and offsets (CTL-REG-01, CTL-REG-02)", async (t) => {
   const settings = await controllerLab(t);
-  const master = await brokerLab('new', settings);
-  await using slave = await brokerLab('new', settings);
+  const master = await startTestBroker('new', settings);
+  await using slave = await startTestBroker('new', settings);
   await fillSpecial(master);
   await fill(master);
   assert.equal((await master.ask(200050, orderly)).code, 0);
@@ -171,8 +171,8 @@ test('a new master recreates the topics that appear only in its log (CTL-PAR-10)
   const settings = { ...(await controllerLab(t)), autoCreateTopicEnable: true };
   const folder = mkdtempSync(join(tmpdir(), 'copy-'));
   t.after(() => rmSync(folder, { recursive: true, force: true }));
-  const before = await brokerLab('new', settings, folder);
-  const sendsTo = async (lab: BrokerLab, queueId: number) => (await lab.send('Young', '', { queueId })).code === 0;
+  const before = await startTestBroker('new', settings, folder);
+  const sendsTo = async (lab: TestBroker, queueId: number) => (await lab.send('Young', '', { queueId })).code === 0;
   await until(
     () => sendsTo(before, 2),
     () => 'no master',
@@ -181,7 +181,7 @@ test('a new master recreates the topics that appear only in its log (CTL-PAR-10)
   await before.stop();
   for (const name of ['topics.json', 'topics.json.bak']) rmSync(join(folder, 'config', name), { force: true });
 
-  const after = await brokerLab('new', { ...settings, autoCreateTopicEnable: false }, folder);
+  const after = await startTestBroker('new', { ...settings, autoCreateTopicEnable: false }, folder);
   t.after(() => after.stop());
   await until(
     async () => (await after.pull('Young', 2, 0)).code === 0,
@@ -193,15 +193,15 @@ test('a new master recreates the topics that appear only in its log (CTL-PAR-10)
 });
 
 /** A master, and a slave in its SyncStateSet that has copied its tables. */
-async function pair(t: TestContext): Promise<{ master: BrokerLab; slave: BrokerLab }> {
+async function pair(t: TestContext): Promise<{ master: TestBroker; slave: TestBroker }> {
   const settings = await controllerLab(t);
-  const master = await brokerLab('new', settings);
+  const master = await startTestBroker('new', settings);
   t.after(() => master[Symbol.asyncDispose]());
-  const slave = await brokerLab('new', settings);
+  const slave = await startTestBroker('new', settings);
   t.after(() => slave[Symbol.asyncDispose]());
   assert.equal((await master.ask(17, topicFields('First'))).code, 0);
   await until(
-    async () => (await topics(slave)).First !== undefined,
+    async () => (await readTopicTable(slave)).First !== undefined,
     () => 'nothing is copied',
   );
   await until(
@@ -216,10 +216,11 @@ async function pair(t: TestContext): Promise<{ master: BrokerLab; slave: BrokerL
 
 test('an admin change is on the slave by the time it is acknowledged, and survives a failover', async (t) => {
   const { master, slave } = await pair(t);
-  for (const { what, code, ext, body, look, wanted } of changes) {
+  for (const { what, code, ext, body, look, wanted } of adminChanges) {
     if (code === RequestCode.INVOKE_BROKER_TO_RESET_OFFSET) {
       for (let i = 0; i < 4; i++) assert.equal((await master.send('Kept')).code, 0);
-      for (const consumerGroup of ['G', 'H']) await master.ask(15, { ...queue, consumerGroup, commitOffset: '4' });
+      for (const consumerGroup of ['G', 'H'])
+        await master.ask(15, { ...keptQueueFields, consumerGroup, commitOffset: '4' });
     }
     const answer = await master.ask(code, ext, body && JSON.stringify(body));
     assert.equal(answer.code, ResponseCode.SUCCESS, `${what}: ${answer.remark}`);
@@ -244,13 +245,13 @@ async function slaveOf(
 ): Promise<Broker> {
   const folder = mkdtempSync(join(tmpdir(), 'copy-'));
   t.after(() => rmSync(folder, { recursive: true, force: true }));
-  const config = brokerConfig('new', { ...(await labSettings(folder)), enableControllerMode: true });
+  const config = brokerConfig('new', { ...(await testBrokerSettings(folder)), enableControllerMode: true });
   const options = { config, release: 'new', log: silentLog, addressBook: directDial, clock, defect: null } as const;
   const broker = await createBroker(options);
   t.after(() => broker.store.close());
   t.after(() => broker.remotingClient.close());
   const master = createRemotingServer({ release: 'new', log: silentLog, bindAddress: '127.0.0.1', port: 0 });
-  for (const [code, fields] of Object.entries(tables)) master.handle(Number(code), () => jsonAnswer(fields()));
+  for (const [code, fields] of Object.entries(tables)) master.handle(Number(code), () => jsonResponse(fields()));
   await master.start();
   t.after(() => master.stop());
   const role = { name: 'SLAVE', masterAddress: `127.0.0.1:${master.port}`, masterEpoch: 5, majority: null };

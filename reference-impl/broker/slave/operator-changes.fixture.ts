@@ -1,19 +1,19 @@
 import { parseFastjson } from '../../base/fastjson.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import type { ExtFields } from '../../remoting/types.ts';
-import type { BrokerLab } from '../lab.ts';
+import type { TestBroker } from '../lab.ts';
 
 type Table = Record<string, Record<string, unknown> | undefined>;
 
-async function table(lab: BrokerLab, code: number, field: string): Promise<Table> {
+async function table(lab: TestBroker, code: number, field: string): Promise<Table> {
   const { body } = await lab.ask(code);
   return (parseFastjson(body!.toString('utf8')) as Record<string, Table>)[field]!;
 }
 
-export const topics = (lab: BrokerLab) => table(lab, RequestCode.GET_ALL_TOPIC_CONFIG, 'topicConfigTable');
-const groups = (lab: BrokerLab) => table(lab, RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG, 'subscriptionGroupTable');
-const offsets = (lab: BrokerLab) => table(lab, RequestCode.GET_ALL_CONSUMER_OFFSET, 'offsetTable');
-const modes = (lab: BrokerLab) => table(lab, RequestCode.GET_ALL_MESSAGE_REQUEST_MODE, 'messageRequestModeMap');
+export const readTopicTable = (lab: TestBroker) => table(lab, RequestCode.GET_ALL_TOPIC_CONFIG, 'topicConfigTable');
+const groups = (lab: TestBroker) => table(lab, RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG, 'subscriptionGroupTable');
+const offsets = (lab: TestBroker) => table(lab, RequestCode.GET_ALL_CONSUMER_OFFSET, 'offsetTable');
+const modes = (lab: TestBroker) => table(lab, RequestCode.GET_ALL_MESSAGE_REQUEST_MODE, 'messageRequestModeMap');
 
 export function topicFields(topic: string, queues = 1): ExtFields {
   const queueNums = { readQueueNums: String(queues), writeQueueNums: String(queues) };
@@ -26,39 +26,40 @@ interface Change {
   readonly ext?: ExtFields;
   readonly body?: object;
   /** Reads the changed value from the slave. */
-  readonly look: (lab: BrokerLab) => Promise<unknown>;
+  readonly look: (lab: TestBroker) => Promise<unknown>;
   readonly wanted: unknown;
 }
 
-export const queue = { topic: 'Kept', queueId: '0' };
+export const keptQueueFields = { topic: 'Kept', queueId: '0' };
 /** Admin changes, in the order in which they are applied. */
-export const changes: readonly Change[] = [
+export const adminChanges: readonly Change[] = [
   {
     what: 'a new topic',
     code: RequestCode.UPDATE_AND_CREATE_TOPIC,
     ext: topicFields('Kept'),
-    look: async (lab) => (await topics(lab)).Kept?.readQueueNums,
+    look: async (lab) => (await readTopicTable(lab)).Kept?.readQueueNums,
     wanted: 1,
   },
   {
     what: 'more queues',
     code: RequestCode.UPDATE_AND_CREATE_TOPIC,
     ext: topicFields('Kept', 8),
-    look: async (lab) => (await topics(lab)).Kept?.readQueueNums,
+    look: async (lab) => (await readTopicTable(lab)).Kept?.readQueueNums,
     wanted: 8,
   },
   {
     what: 'a list of topics',
     code: RequestCode.UPDATE_AND_CREATE_TOPIC_LIST,
     body: { topicConfigList: [{ topicName: 'Listed' }, { topicName: 'Gone' }] },
-    look: async (lab) => Object.keys(await topics(lab)).filter((name) => name === 'Listed' || name === 'Gone').length,
+    look: async (lab) =>
+      Object.keys(await readTopicTable(lab)).filter((name) => name === 'Listed' || name === 'Gone').length,
     wanted: 2,
   },
   {
     what: 'a deleted topic',
     code: RequestCode.DELETE_TOPIC_IN_BROKER,
     ext: { topic: 'Gone' },
-    look: async (lab) => (await topics(lab)).Gone,
+    look: async (lab) => (await readTopicTable(lab)).Gone,
     wanted: undefined,
   },
   {
@@ -85,14 +86,14 @@ export const changes: readonly Change[] = [
   {
     what: 'an offset that was set back',
     code: RequestCode.INVOKE_BROKER_TO_RESET_OFFSET,
-    ext: { ...queue, group: 'G', timestamp: '0', isForce: 'true', offset: '1' },
+    ext: { ...keptQueueFields, group: 'G', timestamp: '0', isForce: 'true', offset: '1' },
     look: async (lab) => (await offsets(lab))['Kept@G']?.[0],
     wanted: 1,
   },
   {
     what: 'an offset that a tool committed',
     code: RequestCode.UPDATE_CONSUMER_OFFSET,
-    ext: { ...queue, consumerGroup: 'H', commitOffset: '2' },
+    ext: { ...keptQueueFields, consumerGroup: 'H', commitOffset: '2' },
     look: async (lab) => (await offsets(lab))['Kept@H']?.[0],
     wanted: 2,
   },

@@ -1,7 +1,7 @@
 import type { AnswerListener, Connection, RemotingCommand, RequestInit, ResponseInit } from '../../remoting/types.ts';
 
 /** A connection wrapper that rewrites responses, including those that a handler sends later. */
-export class AnsweringConnection implements Connection {
+export class RewritingConnection implements Connection {
   readonly #inner: Connection;
   readonly #rewrite: (response: ResponseInit) => ResponseInit;
 

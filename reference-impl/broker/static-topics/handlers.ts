@@ -6,7 +6,7 @@ import { decodeHeader } from '../../remoting/header.ts';
 import type { RemotingCommand, ResponseInit } from '../../remoting/types.ts';
 import { unsetRemark } from '../answers.ts';
 import type { Broker, Handlers } from '../broker.ts';
-import { createdTopic, nameRefusal } from '../topics/handlers.ts';
+import { topicConfigFromHeader, nameRefusal } from '../topics/handlers.ts';
 import { MappingRefusal } from './merged-mapping.ts';
 
 /** Handles request 513, which mqadmin's `updateStaticTopic` and `remappingStaticTopic` send to every broker. */
@@ -26,7 +26,7 @@ async function updateStaticTopic(broker: Broker, { extFields, body }: RemotingCo
     return { code: ResponseCode.SYSTEM_ERROR, remark };
   }
   const attributes = topics.get(name)?.attributes ?? new Map<string, string>();
-  const topic = { ...createdTopic(header, name), order: false, attributes };
+  const topic = { ...topicConfigFromHeader(header, name), order: false, attributes };
   try {
     mappings.update(mapping, header.force === true);
   } catch (thrown) {

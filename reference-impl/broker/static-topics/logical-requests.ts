@@ -7,11 +7,11 @@ import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
 import type { Connection, ExtFields, RemotingCommand, RequestHandler, ResponseInit } from '../../remoting/types.ts';
 import type { Handlers } from '../broker.ts';
 import { PullSysFlag } from '../pull/pull-request.ts';
-import { AnsweringConnection } from './answering-connection.ts';
+import { RewritingConnection } from './answering-connection.ts';
 import { type LogicalQueue, logicalQueue, toLogical, toPhysical } from './logical-queue.ts';
 import type { MappingTable } from './mapping-table.ts';
 import type { OtherBrokers } from './other-brokers.ts';
-import { logicalPullAnswer } from './pull-answer.ts';
+import { logicalPullResponse } from './pull-answer.ts';
 
 /** A request for a logical queue that this broker leads. */
 interface Logical {
@@ -64,7 +64,7 @@ export class LogicalRequests {
         this.#ask(mapping, handlers, { ...request, code }, connection, item, more);
       const handle: Logical['handle'] = (more, rewrite) => {
         const physical = { ...request, extFields: { ...fields, ...more, lo: 'false' } };
-        const response = handler(physical, new AnsweringConnection(connection, rewrite));
+        const response = handler(physical, new RewritingConnection(connection, rewrite));
         return response instanceof Promise ? response.then(rewrite) : response && rewrite(response);
       };
       return answer({ request, connection, queue, fields, ask, handle });
@@ -161,7 +161,7 @@ function pull({ queue, fields, ask, handle }: Logical): Answer {
   if (item === undefined)
     return { code: ResponseCode.PULL_NOT_FOUND, remark: 'the place of the queue is not decided yet' };
   const queueOffset = toPhysical(item, Number(fields.queueOffset));
-  const rewrite = (response: ResponseInit) => logicalPullAnswer(queue, item, queueOffset, response);
+  const rewrite = (response: ResponseInit) => logicalPullResponse(queue, item, queueOffset, response);
   const commitOffset = toPhysical(item, Number(fields.commitOffset ?? 0));
   let sysFlag = Number(fields.sysFlag);
   // Skip the commit if it belongs to an earlier queue. Consumers also commit with separate requests.

@@ -9,7 +9,7 @@ import { type LogicalQueue, toLogical } from './logical-queue.ts';
  * @param item the physical queue that was read
  * @param queueOffset the physical offset that was requested
  */
-export function logicalPullAnswer(
+export function logicalPullResponse(
   queue: LogicalQueue,
   item: LogicQueueMappingItem,
   queueOffset: number,

@@ -11,7 +11,7 @@ import { parseFastjson } from '../../base/fastjson.ts';
 import { writeFastjson } from '../../base/fastjson-writer.ts';
 import type { Connection, ExtFields, RemotingCommand } from '../../remoting/types.ts';
 import { ConfigFolder } from '../config-files/config-folder.ts';
-import { type BrokerLab, brokerLab, until } from '../lab.ts';
+import { type TestBroker, startTestBroker, until } from '../lab.ts';
 import { LogicalRequests } from './logical-requests.ts';
 import { MappingTable } from './mapping-table.ts';
 import type { OtherBrokers } from './other-brokers.ts';
@@ -20,7 +20,7 @@ type Place = readonly [bname: string, queueId: number, logicOffset: number];
 
 /** Sends a broker the mapping of logical queues to physical ones (oldest first), as mqadmin does. */
 function map(
-  lab: BrokerLab,
+  lab: TestBroker,
   bname: string,
   epoch: number,
   queues: Readonly<Record<number, readonly Place[]>>,
@@ -47,14 +47,14 @@ function map(
 
 interface Lab extends AsyncDisposable {
   readonly namesrv: NamesrvLab;
-  readonly a: BrokerLab;
-  readonly b: BrokerLab;
+  readonly a: TestBroker;
+  readonly b: TestBroker;
 }
 
 async function twoBrokers(): Promise<Lab> {
   const namesrv = await namesrvLab('new');
-  const a = await brokerLab('new', { namesrvAddr: namesrv.address });
-  const b = await brokerLab('new', { namesrvAddr: namesrv.address, brokerName: 'broker-b' });
+  const a = await startTestBroker('new', { namesrvAddr: namesrv.address });
+  const b = await startTestBroker('new', { namesrvAddr: namesrv.address, brokerName: 'broker-b' });
   return {
     namesrv,
     a,
@@ -67,14 +67,14 @@ async function twoBrokers(): Promise<Lab> {
 
 const queue = { topic: 'ST', queueId: '0' };
 
-async function offset(lab: BrokerLab, code: number, fields: ExtFields = {}): Promise<number> {
+async function offset(lab: TestBroker, code: number, fields: ExtFields = {}): Promise<number> {
   const answer = await lab.ask(code, { ...queue, ...fields });
   assert.equal(answer.code, 0, answer.remark ?? '');
   return Number(answer.extFields!.offset);
 }
 
 /** Consumes `count` messages starting at `from`, and returns their logical offsets and bodies. */
-async function consume(lab: BrokerLab, from: number, count: number): Promise<[number, string][]> {
+async function consume(lab: TestBroker, from: number, count: number): Promise<[number, string][]> {
   const got: [number, string][] = [];
   let next = from;
   for (let pulls = 0; got.length < count; pulls++) {
@@ -93,7 +93,7 @@ test('a logical queue can move to another broker without its consumers missing a
   await using lab = await twoBrokers();
   const { namesrv, a, b } = lab;
   const old: Place = ['broker-a', 1, 0];
-  const sendTo = (broker: BrokerLab, body: string) => broker.send('ST', '', { body });
+  const sendTo = (broker: TestBroker, body: string) => broker.send('ST', '', { body });
   assert.equal((await map(a, 'broker-a', 1, { 0: [old], 1: [['broker-a', 0, 0]] })).code, 0);
   assert.equal((await map(b, 'broker-b', 1, {})).code, 0);
   const { topicQueueMappingByBroker } = (await namesrv.route('ST'))!;
@@ -205,7 +205,7 @@ test('a pull of an earlier local physical queue is handled synchronously', () =>
 
 test("static and ordinary topics do not remove each other's routes when they register", async () => {
   await using namesrv = await namesrvLab('new', { deleteTopicWithBrokerRegistration: true });
-  await using lab = await brokerLab('new', { namesrvAddr: namesrv.address, enableSingleTopicRegister: true });
+  await using lab = await startTestBroker('new', { namesrvAddr: namesrv.address, enableSingleTopicRegister: true });
   await lab.send('Before');
   await map(lab, 'broker-a', 1, { 0: [['broker-a', 0, 0]] });
   await lab.send('After');
@@ -217,7 +217,7 @@ test("static and ordinary topics do not remove each other's routes when they reg
 });
 
 test('a suspended pull gets the next message of its logical queue', async () => {
-  await using lab = await brokerLab('new');
+  await using lab = await startTestBroker('new');
   await map(lab, 'broker-a', 1, { 0: [['broker-a', 2, 50]] });
   const waiting: Promise<RemotingCommand> = lab.pull('ST', 0, 50, { sysFlag: '6', suspendTimeoutMillis: '15000' });
   await until(
@@ -250,7 +250,7 @@ test('topicQueueMapping.json from 5.3.3 round-trips', (t) => {
 });
 
 test("a mapping that changes a queue's history is refused unless forced, and mappings survive a restart", async () => {
-  const first = await brokerLab('new');
+  const first = await startTestBroker('new');
   const places: Place[] = [['broker-a', 1, 0]];
   assert.equal((await map(first, 'broker-a', 5, { 0: places })).code, 0);
   const refused = [
@@ -271,7 +271,7 @@ test("a mapping that changes a queue's history is refused unless forced, and map
   );
   assert.equal((await map(first, 'broker-a', 6, { 0: [['broker-a', 2, 0]] }, { force: 'true' })).code, 0);
   await first.stop();
-  await using again = await brokerLab('new', {}, first.storePathRootDir);
+  await using again = await startTestBroker('new', {}, first.storePathRootDir);
   await again.send('ST');
   assert.equal(await offset(again, 30, { queueId: '2', lo: 'false' }), 1);
   await again.ask(RequestCode.DELETE_TOPIC_IN_BROKER, { topic: 'ST' });

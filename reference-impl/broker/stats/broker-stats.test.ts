@@ -4,12 +4,12 @@ import { ManualClock } from '../../base/held-clock.fixture.ts';
 import { silentLog } from '../../base/log.ts';
 import { decodeRecords } from '../../message/record.ts';
 import { RequestCode } from '../../remoting/codes.ts';
-import { brokerLab } from '../lab.ts';
+import { startTestBroker } from '../lab.ts';
 
 for (const release of ['old', 'new'] as const) {
   test(`${release}: a delayed message is counted for its real topic, and a send-back for its original topic`, async () => {
     const clock = new ManualClock(Date.now());
-    await using lab = await brokerLab(release, { messageDelayLevel: '1s' }, undefined, silentLog, clock);
+    await using lab = await startTestBroker(release, { messageDelayLevel: '1s' }, undefined, silentLog, clock);
     const isCounted = async (statsName: string, statsKey: string) =>
       (await lab.ask(RequestCode.VIEW_BROKER_STATS_DATA, { statsName, statsKey })).code === 0;
     const later = async (topic: string, offset: number) => {
@@ -35,7 +35,7 @@ for (const release of ['old', 'new'] as const) {
 
 test('a timer message is counted for its real topic when it is due', async () => {
   const clock = new ManualClock(Date.now());
-  await using lab = await brokerLab('new', {}, undefined, silentLog, clock);
+  await using lab = await startTestBroker('new', {}, undefined, silentLog, clock);
   const countOf = async () =>
     (await lab.ask(RequestCode.VIEW_BROKER_STATS_DATA, { statsName: 'TOPIC_PUT_NUMS', statsKey: 'T' })).code;
   assert.equal((await lab.send('T', 'TIMER_DELAY_SEC\u00012\u0002')).code, 0);

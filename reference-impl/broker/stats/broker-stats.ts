@@ -1,7 +1,7 @@
 import type { Clock, Timer } from '../../base/clock.ts';
 import { Latencies } from './latencies.ts';
-import { Rates, type Totals } from './rates.ts';
-import { StatsItem, type StatsWindow, windows } from './stats-item.ts';
+import { Rates, type MessageTotals } from './rates.ts';
+import { StatsItem, type StatsWindow, statsWindows } from './stats-item.ts';
 
 /** The statistics that VIEW_BROKER_STATS_DATA offers. Each has one counter per key. */
 export const statsNames = [
@@ -79,15 +79,15 @@ export class BrokerStats {
     this.#today = dayOf(clock.nowMs());
   }
 
-  get totals(): Totals {
+  get totals(): MessageTotals {
     return this.#totals;
   }
 
   start(): void {
     this.#timers = [
       this.#clock.every(sampleMs, () => this.rates.sample(this.#clock.nowMs(), { ...this.#totals })),
-      ...(Object.keys(windows) as StatsWindow[]).map((name) =>
-        this.#clock.every(windows[name].everyMs, () => this.#sampleItems(name)),
+      ...(Object.keys(statsWindows) as StatsWindow[]).map((name) =>
+        this.#clock.every(statsWindows[name].everyMs, () => this.#sampleItems(name)),
       ),
       this.#clock.every(dayCheckMs, () => this.#turnDay()),
       this.#clock.every(latencyWindowMs, () => {

@@ -1,9 +1,9 @@
 /** The cumulative counts from which rates are computed. */
-export type Totals = Readonly<Record<'put' | 'getFound' | 'getMiss' | 'getTransferred', number>>;
+export type MessageTotals = Readonly<Record<'put' | 'getFound' | 'getMiss' | 'getTransferred', number>>;
 
 interface Sample {
   readonly atMs: number;
-  readonly totals: Totals;
+  readonly totals: MessageTotals;
 }
 
 const samplesMax = 601;
@@ -13,13 +13,13 @@ const windowsSeconds = [10, 60, 600] as const;
 export class Rates {
   readonly #samples: Sample[] = [];
 
-  sample(nowMs: number, totals: Totals): void {
+  sample(nowMs: number, totals: MessageTotals): void {
     this.#samples.push({ atMs: nowMs, totals });
     if (this.#samples.length > samplesMax) this.#samples.shift();
   }
 
   /** Rates per second over 10 s, 1 min and 10 min. Windows longer than the uptime are omitted. */
-  of(amount: (totals: Totals) => number): number[] {
+  of(amount: (totals: MessageTotals) => number): number[] {
     const last = this.#samples.at(-1);
     return windowsSeconds.flatMap((seconds) => {
       const first = this.#samples.at(-1 - seconds);

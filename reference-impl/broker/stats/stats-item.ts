@@ -14,13 +14,13 @@ interface Sample {
 }
 
 /** The windows of VIEW_BROKER_STATS_DATA, each with its sampling interval and the number of samples kept. */
-export const windows = {
+export const statsWindows = {
   statsMinute: { everyMs: 10_000, keep: 7 },
   statsHour: { everyMs: 600_000, keep: 7 },
   statsDay: { everyMs: 3_600_000, keep: 25 },
 } as const;
 
-export type StatsWindow = keyof typeof windows;
+export type StatsWindow = keyof typeof statsWindows;
 
 /** A counter with statistics over the last minute, hour and day (`StatsItem`). */
 export class StatsItem {
@@ -36,9 +36,9 @@ export class StatsItem {
   /** Takes a sample for one window. The first is preceded by a zero sample, dated one period earlier. */
   sample(name: StatsWindow, nowMs: number): void {
     const samples = this.#samples[name];
-    if (samples.length === 0) samples.push({ atMs: nowMs - windows[name].everyMs, value: 0, times: 0 });
+    if (samples.length === 0) samples.push({ atMs: nowMs - statsWindows[name].everyMs, value: 0, times: 0 });
     samples.push({ atMs: nowMs, value: this.#value, times: this.#times });
-    if (samples.length > windows[name].keep) samples.shift();
+    if (samples.length > statsWindows[name].keep) samples.shift();
   }
 
   snapshot(name: StatsWindow): StatsSnapshot {

@@ -35,7 +35,7 @@ export interface DeliveriesOptions {
  * Finds the deliveries made by a previous master, or by this broker before a kill, so that they are not repeated. The
  * log is exact, whereas saved or copied progress always lags.
  */
-export class DeliveriesInLog {
+export class PreviousDeliveries {
   readonly #options: DeliveriesOptions;
   readonly #queues = new Map<string, Deliveries>();
 

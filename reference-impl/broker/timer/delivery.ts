@@ -5,13 +5,13 @@ import { decodeProperties, PropertyName } from '../../message/properties.ts';
 import { decodeRecord } from '../../message/record.ts';
 import type { MessageToStore, StoredMessage } from '../../message/types.ts';
 import type { MessageStore } from '../../store/types.ts';
-import { DeliveriesInLog } from './deliveries-in-log.ts';
-import { Slot } from './slot.ts';
+import { PreviousDeliveries } from './deliveries-in-log.ts';
+import { TimerSlotReader } from './slot.ts';
 import type { TimerFiles } from './files/timer-files.ts';
 import { MovedUnits } from './overdue-rolls.ts';
 import { slotOf } from './slots.ts';
 import type { TimerUnit } from './files/timer-unit.ts';
-import { deliveryId, leaving } from './timer-message.ts';
+import { deliveryId, dequeuedMessage } from './timer-message.ts';
 
 /**
  * A message is rolled only if it has this much time left, since it must be stored and enqueued again before it is due.
@@ -39,13 +39,13 @@ export interface DeliveryOptions {
 }
 
 /** Delivers the wheel's slots from `readMs` onward. An instance lives for one uninterrupted period as master. */
-export class Delivery {
+export class TimerDelivery {
   readonly #options: DeliveryOptions;
   /** The deliveries made before this broker became master. */
-  readonly #before: DeliveriesInLog;
+  readonly #before: PreviousDeliveries;
   /** The end of the log when this broker became master. */
   readonly #beforeOffset: number;
-  #slot: Slot | null = null;
+  #slot: TimerSlotReader | null = null;
   readonly #moved = new MovedUnits();
   /** The earliest slot with a moved unit that is not yet delivered. */
   #movedSinceMs = Number.POSITIVE_INFINITY;
@@ -60,7 +60,7 @@ export class Delivery {
     this.readMs = readMs;
     this.#beforeOffset = store.maxPhyOffset;
     const log = { store, sinceMs: readMs, endOffset: this.#beforeOffset, mark: 'TIMER_OUT_MS' };
-    this.#before = new DeliveriesInLog({
+    this.#before = new PreviousDeliveries({
       ...log,
       identify: ({ properties }) => deliveryId(decodeProperties(properties)),
     });
@@ -85,7 +85,7 @@ export class Delivery {
    * Delivers at most `count` messages from the slots before `writeMs`.
    * @returns true if there is nothing more to do now: the slots are empty, or the store refuses appends
    */
-  empty(count: number, writeMs: number, nowMs: number): boolean {
+  deliverDue(count: number, writeMs: number, nowMs: number): boolean {
     const { files, store, precisionMs } = this.#options;
     for (let left = count; left > 0; ) {
       if (this.#slot === null) {
@@ -93,7 +93,13 @@ export class Delivery {
         this.readMs = Math.min(usedMs, this.#moved.firstMs);
         if (this.readMs >= writeMs) return true;
         const { readMs } = this;
-        this.#slot = new Slot(readMs, files.units, store, files.wheel.lastPos(readMs), this.#moved.take(readMs));
+        this.#slot = new TimerSlotReader(
+          readMs,
+          files.units,
+          store,
+          files.wheel.lastPos(readMs),
+          this.#moved.take(readMs),
+        );
       }
       const unit = this.#slot.next();
       left--;
@@ -115,11 +121,11 @@ export class Delivery {
   /** Delivers the rest of the current slot, as far as the store accepts it. */
   finishSlot(nowMs: number): void {
     for (let turn = 0; this.#slot !== null && turn < lastTurnsMax; turn++) {
-      this.empty(lastTurn, this.readMs + this.#options.precisionMs, nowMs);
+      this.deliverDue(lastTurn, this.readMs + this.#options.precisionMs, nowMs);
     }
   }
 
-  #deliver(unit: TimerUnit, slot: Slot, nowMs: number): Outcome {
+  #deliver(unit: TimerUnit, slot: TimerSlotReader, nowMs: number): Outcome {
     const { store, release, files, log, precisionMs } = this.#options;
     const record = store.lookMessage(unit.physicalOffset);
     const message = record?.length === unit.size ? decodeRecord(record) : null;
@@ -134,7 +140,7 @@ export class Delivery {
     if (!rolls && outMs > this.readMs) return 'MISSING';
     const realTopic = properties.get(PropertyName.REAL_TOPIC) ?? '';
     if (!rolls && slot.isRecalled(realTopic, properties.get(PropertyName.UNIQ_KEY))) return 'DONE';
-    const next = leaving(message, properties, { rolls, enqueueMs: unit.writeMs, nowMs }, release);
+    const next = dequeuedMessage(message, properties, { rolls, enqueueMs: unit.writeMs, nowMs }, release);
     if (message.physicalOffset < this.#beforeOffset) {
       const sinceMs = Math.max(message.storeTimestamp, Math.min(outMs, unit.slotMs));
       if (!this.#before.read(next.topic, next.queueId, sinceMs)) return 'READING';

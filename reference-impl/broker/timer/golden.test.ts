@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { decodeProperties } from '../../message/properties.ts';
 import { testVariants } from '../../base/repeated.fixture.ts';
 import { until } from '../lab.ts';
-import { countKeys, pendingLab, unpackPending } from '../pending.fixture.ts';
+import { countKeys, startPendingStoreBroker, unpackPendingStore } from '../pending.fixture.ts';
 
 /** A slot is delivered one second after its time, and the timer ticks every 100 ms. */
 const lateMaxMs = 1200;
@@ -15,7 +15,7 @@ for (const [name, withWheel] of testVariants([
   ['new-5.3.3-running', false],
 ] as const)) {
   test(`${name}${withWheel ? '' : ' without its wheel'}: pending messages are delivered once, and not early`, async (t) => {
-    await using pending = await pendingLab(t, name, {}, unpackPending(t, name, withWheel));
+    await using pending = await startPendingStoreBroker(t, name, {}, unpackPendingStore(t, name, withWheel));
     const { clock, expected, added } = pending;
     const topic = expected.topics.timer!;
     const waiting = expected.messages.filter(({ kind, expect }) => kind !== 'half' && expect.added > 0);
@@ -43,7 +43,7 @@ for (const [name, withWheel] of testVariants([
 }
 
 test('a store opened months later still delivers the messages that Apache RocketMQ loses after a week', async (t) => {
-  await using pending = await pendingLab(t, 'new-5.3.3');
+  await using pending = await startPendingStoreBroker(t, 'new-5.3.3');
   const { clock, expected, added } = pending;
   const waiting = expected.messages.filter(({ kind, expect }) => kind !== 'half' && expect.added > 0);
   clock.advance(100 * 86_400_000);

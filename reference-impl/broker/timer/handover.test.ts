@@ -5,16 +5,16 @@ import { ManualClock } from '../../base/held-clock.fixture.ts';
 import { silentLog } from '../../base/log.ts';
 import { createRemotingClient } from '../../remoting/client.ts';
 import { RequestCode } from '../../remoting/codes.ts';
-import { brokerLab, until } from '../lab.ts';
-import { decodeTimerCheck } from './files/timer-check.ts';
+import { startTestBroker, until } from '../lab.ts';
+import { decodeTimerCheckpoint } from './files/timer-check.ts';
 
 test('a graceful shutdown waits until an Apache slave has the final timer checkpoint', async () => {
   const clock = new ManualClock(Date.now());
-  await using lab = await brokerLab('new', {}, undefined, undefined, clock);
+  await using lab = await startTestBroker('new', {}, undefined, undefined, clock);
   const slave = createRemotingClient({ release: 'new', log: silentLog, addressBook: directDial });
   const ask = async () => {
     const { body } = await slave.invoke(lab.address, { code: RequestCode.GET_TIMER_CHECK_POINT }, 5000);
-    return decodeTimerCheck(body!);
+    return decodeTimerCheckpoint(body!);
   };
   await lab.send('T', 'TIMER_DELAY_MS\u00011500\u0002');
   await ask();
@@ -35,7 +35,7 @@ test('a graceful shutdown waits until an Apache slave has the final timer checkp
 
 test('a graceful shutdown does not wait for a slave that has stopped polling', async () => {
   const clock = new ManualClock(Date.now());
-  await using lab = await brokerLab('new', {}, undefined, undefined, clock);
+  await using lab = await startTestBroker('new', {}, undefined, undefined, clock);
   await lab.ask(RequestCode.GET_TIMER_CHECK_POINT);
   clock.advance(5000);
   await lab.stop();

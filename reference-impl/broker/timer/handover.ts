@@ -8,7 +8,7 @@ const askLateMs = 1000;
  * Delays a graceful shutdown until each Apache slave has fetched the final timer checkpoint. Such slaves trust their
  * copy when they become master, and would otherwise deliver messages twice.
  */
-export class Handover {
+export class TimerHandover {
   readonly #clock: Clock;
   /** The time of each slave's last poll, by address. */
   readonly #askedMs = new Map<string, number>();

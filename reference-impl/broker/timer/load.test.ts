@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { onlyInFullRun } from '../../base/repeated.fixture.ts';
-import { TimerLab } from './timer.fixture.ts';
+import { TestTimer } from './timer.fixture.ts';
 
 /** This process's CPU time, which other load on the machine does not affect. */
 function processorMs(): number {
@@ -18,7 +18,7 @@ test(
       mappedFileSizeConsumeQueue: 6_000_000,
       messageIndexEnable: false,
     };
-    const lab = await TimerLab.open(t, { store, config: { mappedFileSizeTimerLog: 104_857_600 } });
+    const lab = await TestTimer.open(t, { store, config: { mappedFileSizeTimerLog: 104_857_600 } });
     const waiting = 200_000;
     lab.putAll(waiting, (i) => 60_000 + 1000 * (i % 172_000));
     const before = process.memoryUsage().arrayBuffers;

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import { seededRandom } from '../../base/random.ts';
 import { testVariants } from '../../base/repeated.fixture.ts';
-import { TimerLab } from './timer.fixture.ts';
+import { TestTimer } from './timer.fixture.ts';
 
 interface Sent {
   readonly key: string;
@@ -21,7 +21,7 @@ test('a timer that is randomly restarted, killed, demoted and paused delivers ev
 async function play(t: TestContext, seed: number): Promise<void> {
   const random = seededRandom(seed);
   const sent: Sent[] = [];
-  let lab = await TimerLab.open(t);
+  let lab = await TestTimer.open(t);
   const furthestMs = [3000, 20_000, 200_000_000][random.int(3)]!;
   for (let step = 0; step < 60; step++) {
     const dice = random.int(20);

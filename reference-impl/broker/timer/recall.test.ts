@@ -5,7 +5,7 @@ import { RequestCode } from '../../remoting/codes.ts';
 import { decodeWhole, readGolden } from '../../remoting/golden.ts';
 import type { RemotingCommand } from '../../remoting/types.ts';
 import { until } from '../lab.ts';
-import { countKeys, pendingLab } from '../pending.fixture.ts';
+import { countKeys, startPendingStoreBroker } from '../pending.fixture.ts';
 
 const exchanges = readGolden('pending/exchanges-5.3.3.json');
 const recalls = exchanges.filter(({ name }) => name.startsWith('370 '));
@@ -15,7 +15,7 @@ function essence({ code, remark, extFields }: RemotingCommand) {
 }
 
 test('RECALL_MESSAGE gets the same responses as from 5.3.3', async (t) => {
-  await using pending = await pendingLab(t, 'new-5.3.3');
+  await using pending = await startPendingStoreBroker(t, 'new-5.3.3');
   const { lab } = pending;
   const enable = (value: boolean) =>
     lab.ask(RequestCode.UPDATE_BROKER_CONFIG, null, `recallMessageEnable=${String(value)}`);
@@ -28,7 +28,7 @@ test('RECALL_MESSAGE gets the same responses as from 5.3.3', async (t) => {
 });
 
 test('invalid timer messages get the same refusals as from 5.3.3', async (t) => {
-  await using pending = await pendingLab(t, 'new-5.3.3');
+  await using pending = await startPendingStoreBroker(t, 'new-5.3.3');
   const { lab, clock } = pending;
   const refused = exchanges.filter(({ description }) => description.startsWith('timer message refused'));
   for (const { description, hex, responseHex } of refused) {
@@ -46,7 +46,7 @@ test('invalid timer messages get the same refusals as from 5.3.3', async (t) => 
 });
 
 test('a recalled message is not delivered, but others in its slot are', async (t) => {
-  await using pending = await pendingLab(t, 'new-5.3.3', { recallMessageEnable: true });
+  await using pending = await startPendingStoreBroker(t, 'new-5.3.3', { recallMessageEnable: true });
   const { lab, clock, added } = pending;
   const send = (key: string) => lab.send('T', `KEYS\u0001${key}\u0002TIMER_DELAY_SEC\u00015\u0002`);
   await send('before');

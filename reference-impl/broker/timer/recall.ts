@@ -8,7 +8,7 @@ import type { Connection, RemotingCommand, ResponseInit } from '../../remoting/t
 import { unsetRemark } from '../answers.ts';
 import { type Broker, isSlave } from '../broker.ts';
 import type { Acknowledgements } from '../send/acknowledgements.ts';
-import { overloaded } from '../send/refusals.ts';
+import { overloadResponse } from '../send/refusals.ts';
 import { storeMessage } from '../send/storing.ts';
 import { Perm } from '../topics/topic-config.ts';
 import { parseRecallHandle, type RecallHandle } from './recall-handle.ts';
@@ -50,7 +50,7 @@ export function recall(
   const handle = parseRecallHandle(header.recallHandle ?? '');
   const illegal = handle === null ? 'recall handle is invalid' : handleRefusal(broker, topic, handle);
   if (handle === null || illegal !== null) return refuse(ResponseCode.ILLEGAL_OPERATION, illegal!);
-  if (acknowledgements.full) return { ...overloaded, extFields: region };
+  if (acknowledgements.full) return { ...overloadResponse, extFields: region };
   const stored = storeMessage(broker, order(broker, handle, header.producerGroup ?? '', connection));
   const failed = refuse(ResponseCode.SYSTEM_ERROR, 'recall failed, execute error');
   if ('refusal' in stored) return failed;

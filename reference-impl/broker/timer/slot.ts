@@ -8,7 +8,7 @@ import { type TimerUnit, UnitMagic } from './files/timer-unit.ts';
 const readMax = 64;
 
 /** Iterates over one slot's messages, oldest first. All the slot's recalls are collected before any delivery. */
-export class Slot {
+export class TimerSlotReader {
   readonly #slotMs: number;
   readonly #units: TimerLog;
   readonly #store: MessageStore;

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { dueTime } from './due-time.ts';
-import { placeOf, precisionInEffect, rollWindow } from './slots.ts';
+import { slotPlacementOf, precisionInEffect, rollWindow } from './slots.ts';
 
 const nowMs = 1_800_000_000_500;
 const hourMs = 3_600_000;
@@ -24,7 +24,7 @@ test('a message is put in the slot that ends at or after its due time', () => {
 test('a message due in two days or more is rolled', () => {
   const slotMs = 1_800_000_000_000;
   const place = (hours: number) => {
-    const { slotMs: at, rolls } = placeOf(slotMs + hours * hourMs, slotMs, rollWindow(172_800), 1000);
+    const { slotMs: at, rolls } = slotPlacementOf(slotMs + hours * hourMs, slotMs, rollWindow(172_800), 1000);
     return [(at - slotMs) / hourMs, rolls];
   };
   assert.deepEqual([47, 48, 60, 63.9, 64, 72].map(place), [

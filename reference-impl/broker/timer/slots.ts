@@ -23,7 +23,7 @@ export function slotOf(timeMs: number, precisionMs: number): number {
 }
 
 /** The slot in which a message is placed. */
-export interface Place {
+export interface SlotPlacement {
   readonly slotMs: number;
   /** Whether the message is due after this slot, and must be enqueued again from it. */
   readonly rolls: boolean;
@@ -34,7 +34,7 @@ export interface Place {
  * another round.
  * @param nowMs the current slot
  */
-export function placeOf(outMs: number, nowMs: number, windowSlots: number, precisionMs: number): Place {
+export function slotPlacementOf(outMs: number, nowMs: number, windowSlots: number, precisionMs: number): SlotPlacement {
   const beyondMs = outMs - nowMs - windowSlots * precisionMs;
   if (beyondMs < 0) return { slotMs: slotOf(outMs, precisionMs), rolls: false };
   const isClose = beyondMs < Math.floor(windowSlots / 3) * precisionMs;

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import { seededRandom } from '../../base/random.ts';
 import { testVariants } from '../../base/repeated.fixture.ts';
-import { TimerLab } from './timer.fixture.ts';
+import { TestTimer } from './timer.fixture.ts';
 
 interface Sent {
   readonly key: string;
@@ -22,8 +22,8 @@ test('with random failovers and stale checkpoints, every message is delivered ex
 async function play(t: TestContext, seed: number): Promise<void> {
   const random = seededRandom(seed);
   const sent: Sent[] = [];
-  let master = await TimerLab.open(t, { store });
-  let slave = await TimerLab.open(t, { store, clock: master.clock, isSlave: true });
+  let master = await TestTimer.open(t, { store });
+  let slave = await TestTimer.open(t, { store, clock: master.clock, isSlave: true });
   const replicate = () => {
     master.replicateTo(slave);
     for (const message of sent) message.acknowledged ||= message.endOffset <= master.store.confirmOffset;
@@ -73,8 +73,8 @@ test('messages that reuse truncated log offsets are delivered once and on time',
     [20_000, 40_000],
     [40_000, 20_000],
   ] as const) {
-    const former = await TimerLab.open(t, { store });
-    const master = await TimerLab.open(t, { store, clock: former.clock, isSlave: true });
+    const former = await TestTimer.open(t, { store });
+    const master = await TestTimer.open(t, { store, clock: former.clock, isSlave: true });
     for (const key of ['a', 'b', 'c']) former.put(key, goneMs);
     // Confirm them without replication, as a master does when it is alone.
     former.store.setConfirmOffset(former.store.maxPhyOffset);

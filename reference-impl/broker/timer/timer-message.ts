@@ -11,7 +11,7 @@ const neverInWheel = '9223372036854775807';
 const addedByDelivery = 96;
 
 /** Redirects a message to the timer topic, saving its destination in REAL_TOPIC and REAL_QID. */
-export function waiting(
+export function toTimerMessage(
   message: MessageToStore,
   properties: Map<string, string>,
   outMs: number,
@@ -29,7 +29,7 @@ export function canBeDelivered(message: MessageToStore): boolean {
 }
 
 /** How a timer message is dequeued from the wheel. */
-export interface Leaving {
+export interface DequeueInfo {
   /** Whether it is due beyond the wheel's window, and is enqueued again. */
   readonly rolls: boolean;
   /** When it was enqueued, in ms since the epoch. */
@@ -38,10 +38,10 @@ export interface Leaving {
 }
 
 /** Builds the message for its real topic, or for the timer topic if it rolls. Modifies `properties`. */
-export function leaving(
+export function dequeuedMessage(
   message: StoredMessage,
   properties: Map<string, string>,
-  { rolls, enqueueMs, nowMs }: Leaving,
+  { rolls, enqueueMs, nowMs }: DequeueInfo,
   release: Release,
 ): MessageToStore {
   const wasDue = Number(properties.get('TIMER_OUT_MS')) < enqueueMs;

@@ -2,23 +2,23 @@ import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
 import type { Broker } from '../broker.ts';
 import type { Acknowledgements } from '../send/acknowledgements.ts';
 import type { BrokerService } from '../service.ts';
-import { Handover } from './handover.ts';
-import { MarksCopy } from './timer-sync.ts';
+import { TimerHandover } from './handover.ts';
+import { TimerCheckpointSync } from './timer-sync.ts';
 import { recall } from './recall.ts';
-import { encodeTimerCheck } from './files/timer-check.ts';
+import { encodeTimerCheckpoint } from './files/timer-check.ts';
 
 /** Handles the timer checkpoint, timer metrics and recall requests (60, 61, 370). `broker.timer` does the delivery. */
 export function timerRequests(broker: Broker, acknowledgements: Acknowledgements): BrokerService {
   const { timer } = broker;
-  const copy = new MarksCopy(broker);
-  const handover = new Handover(broker.clock);
+  const copy = new TimerCheckpointSync(broker);
+  const handover = new TimerHandover(broker.clock);
   const off = (remark: string) => ({ code: ResponseCode.SYSTEM_ERROR, remark });
   const told = (body: Buffer) => ({ code: ResponseCode.SUCCESS, body });
   return {
     handlers: {
       [RequestCode.GET_TIMER_CHECK_POINT]({ extFields }, { remoteAddress }) {
         if (!timer.isOn) return off('The checkpoint is null');
-        const body = encodeTimerCheck(timer.check());
+        const body = encodeTimerCheckpoint(timer.check());
         if (extFields?.checksLog === undefined) handover.asked(remoteAddress, timer.isAtRest);
         return told(body);
       },

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { testVariants } from '../../base/repeated.fixture.ts';
-import { TimerLab } from './timer.fixture.ts';
+import { TestTimer } from './timer.fixture.ts';
 
 test('messages are delivered in order of due time, at most one period and one tick late', async (t) => {
-  const lab = await TimerLab.open(t);
+  const lab = await TestTimer.open(t);
   const delaysMs = [5000, 1500, 300, 3999, 86_400_000, 1500, 2 * 86_400_000, 60 * 3_600_000, 259_200_000];
   const dueMs = new Map(delaysMs.map((delayMs, i) => [`m${i}`, lab.clock.nowMs() + delayMs]));
   for (const [i, delayMs] of delaysMs.entries()) lab.put(`m${i}`, delayMs);
@@ -20,7 +20,7 @@ test('messages are delivered in order of due time, at most one period and one ti
 });
 
 test('delivery pauses for disappearTimeAfterStart, and then catches up', async (t) => {
-  const lab = await TimerLab.open(t, { config: { disappearTimeAfterStart: 10_000 } });
+  const lab = await TestTimer.open(t, { config: { disappearTimeAfterStart: 10_000 } });
   lab.put('a', 1000);
   lab.put('b', 4000);
   lab.pass(9900);
@@ -30,7 +30,7 @@ test('delivery pauses for disappearTimeAfterStart, and then catches up', async (
 });
 
 test('a recall works with or without the topic in its key, and before or after its message', async (t) => {
-  const lab = await TimerLab.open(t);
+  const lab = await TestTimer.open(t);
   lab.put('drop-a', 5000, { TIMER_DEL_UNIQKEY: 'a' });
   for (const key of ['a', 'b', 'c', 'd']) lab.put(key, 5000);
   lab.put('drop-b', 5000, { TIMER_DEL_UNIQKEY: 'TopicA+b' });
@@ -41,7 +41,7 @@ test('a recall works with or without the topic in its key, and before or after i
 
 for (const end of testVariants(['killed', 'restarted'] as const)) {
   test(`${end}: no message is duplicated or lost, however long the downtime`, async (t) => {
-    let lab = await TimerLab.open(t);
+    let lab = await TestTimer.open(t);
     for (let i = 0; i < 30; i++) lab.put(`m${i}`, 1000 + 500 * i);
     lab.pass(8050);
     const before = lab.keys();

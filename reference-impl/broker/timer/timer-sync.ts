@@ -2,7 +2,7 @@ import type { Timer } from '../../base/clock.ts';
 import { errorText } from '../../base/errors.ts';
 import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
 import { type Broker, isSlave } from '../broker.ts';
-import { decodeTimerCheck } from './files/timer-check.ts';
+import { decodeTimerCheckpoint } from './files/timer-check.ts';
 
 const lookMs = 3000;
 const metricsMs = 60_000;
@@ -13,7 +13,7 @@ const requestTimeoutMs = 3000;
 const extFields = { checksLog: 'true' };
 
 /** Copies the master's timer checkpoint and metrics to a slave (`SlaveSynchronize`). */
-export class MarksCopy {
+export class TimerCheckpointSync {
   readonly #broker: Broker;
   #timer: Timer | undefined;
   #asking = false;
@@ -38,7 +38,7 @@ export class MarksCopy {
     const master = role.masterAddress;
     if (!isSlave(this.#broker) || master === null || this.#asking || !timer.isOn) return;
     this.#asking = true;
-    await this.#ask(master, RequestCode.GET_TIMER_CHECK_POINT, (body) => timer.follow(decodeTimerCheck(body)));
+    await this.#ask(master, RequestCode.GET_TIMER_CHECK_POINT, (body) => timer.follow(decodeTimerCheckpoint(body)));
     if (clock.nowMs() - this.#metricsSinceMs >= metricsMs) {
       this.#metricsSinceMs = clock.nowMs();
       await this.#ask(master, RequestCode.GET_TIMER_METRICS, (body) => timer.followMetrics(body));

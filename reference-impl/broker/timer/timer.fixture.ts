@@ -12,11 +12,11 @@ import { message, placed, storeOptions, temporaryFolder } from '../../store/stor
 import type { MessageStore, StoreOptions } from '../../store/types.ts';
 import { dueTime } from './due-time.ts';
 import { TimerService } from './timer-service.ts';
-import { waiting } from './timer-message.ts';
+import { toTimerMessage } from './timer-message.ts';
 
 export const startMs = 1_800_000_000_000;
 
-export interface TimerLabOptions {
+export interface TestTimerOptions {
   /** Defaults to a new empty folder. */
   readonly root?: string;
   readonly clock?: ManualClock;
@@ -26,7 +26,7 @@ export interface TimerLabOptions {
 }
 
 /** A timer service with its own store, without a broker. */
-export class TimerLab {
+export class TestTimer {
   readonly root: string;
   readonly clock: ManualClock;
   readonly store: MessageStore;
@@ -36,7 +36,13 @@ export class TimerLab {
   readonly #t: TestContext;
   #closed = false;
 
-  private constructor(t: TestContext, root: string, store: MessageStore, clock: ManualClock, options: TimerLabOptions) {
+  private constructor(
+    t: TestContext,
+    root: string,
+    store: MessageStore,
+    clock: ManualClock,
+    options: TestTimerOptions,
+  ) {
     this.#t = t;
     this.root = root;
     this.clock = clock;
@@ -56,12 +62,12 @@ export class TimerLab {
     this.timer.start();
   }
 
-  static async open(t: TestContext, options: TimerLabOptions = {}): Promise<TimerLab> {
+  static async open(t: TestContext, options: TestTimerOptions = {}): Promise<TestTimer> {
     const root = options.root ?? temporaryFolder(t);
     const clock = options.clock ?? new ManualClock(startMs);
     const sizes = { mappedFileSizeCommitLog: 1048576, ...options.store };
     const store = await openStore(storeOptions(root, { clock, ...sizes }));
-    const lab = new TimerLab(t, root, store, clock, options);
+    const lab = new TestTimer(t, root, store, clock, options);
     t.after(() => lab.stop());
     return lab;
   }
@@ -94,7 +100,7 @@ export class TimerLab {
     const limits = { timerPrecisionMs: this.timer.precisionMs, timerMaxDelaySec: 259_200 };
     const sent = message();
     const outMs = dueTime(sent, properties, this.clock.nowMs(), limits) as number;
-    return placed(this.store.append(waiting(sent, properties, outMs, 'new'))).endOffset;
+    return placed(this.store.append(toTimerMessage(sent, properties, outMs, 'new'))).endOffset;
   }
 
   /** Advances the clock in steps, so that the timer ticks along the way. */
@@ -116,7 +122,7 @@ export class TimerLab {
   }
 
   /** Copies the log to a slave, and confirms it on both. */
-  replicateTo(slave: TimerLab): void {
+  replicateTo(slave: TestTimer): void {
     const { store } = slave;
     for (;;) {
       const bytes = this.store.readRaw(store.maxPhyOffset, 65_536);
@@ -128,23 +134,23 @@ export class TimerLab {
   }
 
   /** Simulates SIGKILL: stops this timer, and returns a new one on a copy of the files from just before. */
-  async killed(options: TimerLabOptions = {}): Promise<TimerLab> {
+  async killed(options: TestTimerOptions = {}): Promise<TestTimer> {
     const next = await this.copied(options);
     await this.stop();
     return next;
   }
 
   /** Opens another timer on a copy of the current files. */
-  copied(options: TimerLabOptions): Promise<TimerLab> {
+  copied(options: TestTimerOptions): Promise<TestTimer> {
     const root = join(temporaryFolder(this.#t), 'store');
     // The wheel file is mostly holes.
     execFileSync('cp', ['-r', '--sparse=always', this.root, root]);
-    return TimerLab.open(this.#t, { root, clock: this.clock, config: this.config, ...options });
+    return TestTimer.open(this.#t, { root, clock: this.clock, config: this.config, ...options });
   }
 
-  async restarted(options: TimerLabOptions = {}): Promise<TimerLab> {
+  async restarted(options: TestTimerOptions = {}): Promise<TestTimer> {
     await this.stop();
-    return TimerLab.open(this.#t, { root: this.root, clock: this.clock, config: this.config, ...options });
+    return TestTimer.open(this.#t, { root: this.root, clock: this.clock, config: this.config, ...options });
   }
 
   async stop(): Promise<void> {

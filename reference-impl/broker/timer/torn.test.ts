@@ -6,12 +6,12 @@ import { test } from 'node:test';
 import { testVariants } from '../../base/repeated.fixture.ts';
 import { temporaryFolder } from '../../store/store.fixture.ts';
 import { unitBytes } from './files/timer-unit.ts';
-import { TimerLab } from './timer.fixture.ts';
+import { TestTimer } from './timer.fixture.ts';
 
 const segmentSize = 100 * unitBytes + 16;
 
 test('a message with a torn timer log entry is still delivered exactly once', async (t) => {
-  const lab = await TimerLab.open(t);
+  const lab = await TestTimer.open(t);
   for (const key of ['a', 'b', 'c']) lab.put(key, 3000);
   lab.pass(500);
   await lab.stop();
@@ -22,7 +22,7 @@ test('a message with a torn timer log entry is still delivered exactly once', as
     const log = join(root, 'timerlog', '0'.repeat(20));
     truncateSync(log, 2 * unitBytes + length);
     truncateSync(log, segmentSize);
-    const next = await TimerLab.open(t, { root, clock: lab.clock });
+    const next = await TestTimer.open(t, { root, clock: lab.clock });
     next.clock.advance(1);
     next.pass(6000);
     assert.deepEqual(next.keys().toSorted(), ['a', 'b', 'c'], `${length} bytes were written`);
@@ -31,7 +31,7 @@ test('a message with a torn timer log entry is still delivered exactly once', as
 });
 
 test('a message that reuses the offset of one lost in a power failure is delivered at its own time', async (t) => {
-  const lab = await TimerLab.open(t);
+  const lab = await TestTimer.open(t);
   lab.put('lost', 2000);
   lab.pass(300);
   const root = join(temporaryFolder(t), 'store');
@@ -40,7 +40,7 @@ test('a message that reuses the offset of one lost in a power failure is deliver
   const { size } = statSync(log);
   truncateSync(log, 0);
   truncateSync(log, size);
-  const next = await TimerLab.open(t, { root, clock: lab.clock });
+  const next = await TestTimer.open(t, { root, clock: lab.clock });
   const dueMs = next.clock.nowMs() + 6000;
   next.put('next', 6000);
   next.pass(9000);

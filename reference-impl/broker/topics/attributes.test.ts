@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { RequestCode } from '../../remoting/codes.ts';
-import { brokerLab, type BrokerLab } from '../lab.ts';
+import { startTestBroker, type TestBroker } from '../lab.ts';
 
 // The expected responses are those of a 5.3.3 broker.
 const messageTypes = '[UNSPECIFIED, TRANSACTION, FIFO, MIXED, DELAY, NORMAL]';
@@ -25,19 +25,19 @@ const altered: readonly (readonly [attributes: string, code: number, remark: str
   ['-reserve.time', 0, stored],
 ];
 
-function topic(lab: BrokerLab, name: string, attributes: string) {
+function topic(lab: TestBroker, name: string, attributes: string) {
   const queues = { readQueueNums: '4', writeQueueNums: '4', perm: '6', topicFilterType: 'SINGLE_TAG' };
   const fields = { topic: name, defaultTopic: 'TBW102', ...queues };
   return lab.ask(RequestCode.UPDATE_AND_CREATE_TOPIC, { ...fields, attributes });
 }
 
-async function attributesOf(lab: BrokerLab, name: string): Promise<unknown> {
+async function attributesOf(lab: TestBroker, name: string): Promise<unknown> {
   const { code, body } = await lab.ask(RequestCode.GET_TOPIC_CONFIG, { topic: name });
   return code === 0 ? (JSON.parse(String(body)) as { attributes: object }).attributes : code;
 }
 
 test('only known topic attributes are accepted, and only changeable ones can be altered', async () => {
-  await using lab = await brokerLab('new');
+  await using lab = await startTestBroker('new');
   for (const [attributes, code, remark] of refusedAtFirst) {
     const answer = await topic(lab, 'T', attributes);
     assert.deepEqual([answer.code, answer.remark], [code, remark], attributes);
@@ -51,7 +51,7 @@ test('only known topic attributes are accepted, and only changeable ones can be 
 });
 
 test('a topic list request also applies attributes', async () => {
-  await using lab = await brokerLab('new');
+  await using lab = await startTestBroker('new');
   const list = async (topicName: string, attributes: object) => {
     const queues = { readQueueNums: 4, writeQueueNums: 4, perm: 6, topicFilterType: 'SINGLE_TAG', order: false };
     const body = JSON.stringify({ topicConfigList: [{ topicName, ...queues, attributes }] });

@@ -10,7 +10,7 @@ interface Attribute {
   readonly refusal: (value: string) => string | null;
 }
 
-export type Allowed = ReadonlyMap<string, Attribute>;
+export type AttributeDefinitions = ReadonlyMap<string, Attribute>;
 
 function oneOf(...values: readonly string[]): Attribute['refusal'] {
   return (value) => (values.includes(value) ? null : `value is not in set: [${values.join(', ')}]`);
@@ -24,7 +24,7 @@ function reserveTime(value: string): string | null {
 }
 
 /** `TopicAttributes` of release 5.3.3. */
-export const topicAttributes: Allowed = new Map([
+export const topicAttributes: AttributeDefinitions = new Map([
   ['queue.type', { changeable: false, refusal: oneOf('BatchCQ', 'SimpleCQ') }],
   ['cleanup.policy', { changeable: false, refusal: oneOf('DELETE', 'COMPACTION') }],
   [
@@ -35,10 +35,10 @@ export const topicAttributes: Allowed = new Map([
 ]);
 
 /** `SubscriptionGroupAttributes` of release 5.3.3, which defines none. */
-export const groupAttributes: Allowed = new Map();
+export const groupAttributes: AttributeDefinitions = new Map();
 
 /** Parses `+key=value,-key` into a map whose keys keep their sign. Throws `AttributeRefusal`. */
-export function parseChanges(text: string | null): Map<string, string> {
+export function parseAttributeChanges(text: string | null): Map<string, string> {
   const changes = new Map<string, string>();
   for (const item of (text ?? '').split(',').filter((part) => part !== '')) {
     const [key = '', value] = item.split('=');
@@ -57,7 +57,7 @@ export function parseChanges(text: string | null): Map<string, string> {
  * @param known the existing attributes, or null if the topic or group is new
  */
 export function alterAttributes(
-  allowed: Allowed,
+  allowed: AttributeDefinitions,
   known: ReadonlyMap<string, string> | null,
   changes: Iterable<readonly [string, string]>,
 ): Map<string, string> {
@@ -75,7 +75,7 @@ export function alterAttributes(
 }
 
 function changeRefusal(
-  allowed: Allowed,
+  allowed: AttributeDefinitions,
   known: ReadonlyMap<string, string> | null,
   signed: string,
   value: string,

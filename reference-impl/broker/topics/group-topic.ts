@@ -2,7 +2,7 @@ import type { TopicConfig } from '../../remoting/bodies/topic-config.ts';
 import type { Broker } from '../broker.ts';
 import { ReadWrite, topicConfig } from './topic-config.ts';
 
-export interface GroupTopicOptions {
+export interface InternalTopicOptions {
   /** Defaults to 1. */
   readonly queues?: number;
   readonly unitMode?: boolean;
@@ -16,10 +16,10 @@ const unitSubFlag = 2;
  * Ensures that a broker-managed topic, such as a group's retry topic, exists with the given order flag, and registers
  * any change with the NameServers.
  */
-export function groupTopic(
+export function ensureInternalTopic(
   broker: Pick<Broker, 'topics' | 'registration'>,
   name: string,
-  { queues = 1, unitMode = false, order }: GroupTopicOptions = {},
+  { queues = 1, unitMode = false, order }: InternalTopicOptions = {},
 ): TopicConfig {
   const known = broker.topics.get(name);
   if (known !== undefined && (order === undefined || order === known.order)) return known;

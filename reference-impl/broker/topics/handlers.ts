@@ -9,11 +9,11 @@ import { getTopicConfig } from '../../remoting/commands/get-topic-config.ts';
 import { updateAndCreateTopic } from '../../remoting/commands/update-and-create-topic.ts';
 import { decodeHeader, type HeaderOf, required } from '../../remoting/header.ts';
 import type { ExtFields, RemotingCommand, ResponseInit } from '../../remoting/types.ts';
-import { jsonAnswer, slaveRefusal, topicNotExist, unsetRemark } from '../answers.ts';
+import { jsonResponse, slaveRefusal, topicNotExist, unsetRemark } from '../answers.ts';
 import type { Broker, Handlers } from '../broker.ts';
-import { illegalRequest } from '../send/target-topic.ts';
-import { knownVersion } from '../slave/electable.ts';
-import { AttributeRefusal, alterAttributes, parseChanges, topicAttributes } from './attributes.ts';
+import { invalidParameterCode } from '../send/target-topic.ts';
+import { slaveTopicsVersion } from '../slave/electable.ts';
+import { AttributeRefusal, alterAttributes, parseAttributeChanges, topicAttributes } from './attributes.ts';
 import { systemPrefix, systemTopicNames } from './system-topics.ts';
 import { retryTopic } from '../pop/retry-topic.ts';
 import { topicNameRefusal } from './topic-name.ts';
@@ -24,9 +24,9 @@ export function topicHandlers(broker: Broker): Handlers {
   const shared: Handlers = {
     [RequestCode.UPDATE_AND_CREATE_TOPIC]: ({ extFields }) => createTopic(broker, extFields),
     [RequestCode.DELETE_TOPIC_IN_BROKER]: ({ extFields }) => deleteTopic(broker, extFields),
-    [RequestCode.GET_ALL_TOPIC_CONFIG]: (request) => allTopics(broker, knownVersion(request)),
+    [RequestCode.GET_ALL_TOPIC_CONFIG]: (request) => allTopicsResponse(broker, slaveTopicsVersion(request)),
     [RequestCode.GET_SYSTEM_TOPIC_LIST_FROM_BROKER]: () => {
-      return jsonAnswer({ topicList: systemTopicNames(broker.config, release) });
+      return jsonResponse({ topicList: systemTopicNames(broker.config, release) });
     },
   };
   if (release === 'old') return shared;
@@ -44,9 +44,11 @@ async function createTopic(broker: Broker, extFields: ExtFields | null): Promise
   const topicName = broker.release === 'new' ? required(header.topic, 'topic') : (header.topic ?? '');
   const illegal = nameRefusal(broker, topicName);
   if (illegal !== null) return illegal;
-  const sent = createdTopic(header, topicName);
+  const sent = topicConfigFromHeader(header, topicName);
   if (broker.release === 'new') {
-    return await refusing(async () => storeAltered(broker, [{ ...sent, attributes: parseChanges(header.attributes) }]));
+    return await refusing(async () =>
+      storeAltered(broker, [{ ...sent, attributes: parseAttributeChanges(header.attributes) }]),
+    );
   }
   // Release 4.9 takes the order flag only from the NameServers.
   await store(broker, [{ ...sent, order: false }]);
@@ -54,7 +56,10 @@ async function createTopic(broker: Broker, extFields: ExtFields | null): Promise
 }
 
 /** Builds the topic config from a create request, without attributes. */
-export function createdTopic(header: HeaderOf<typeof updateAndCreateTopic.request>, topicName: string): TopicConfig {
+export function topicConfigFromHeader(
+  header: HeaderOf<typeof updateAndCreateTopic.request>,
+  topicName: string,
+): TopicConfig {
   return {
     topicName,
     readQueueNums: required(header.readQueueNums, 'readQueueNums'),
@@ -156,14 +161,14 @@ function retryTopicsOf({ release, config, offsets, topics }: Broker, topic: stri
 }
 
 /** @param known a slave's version, to send only the changes since then, or null to send all topics */
-export function allTopics(broker: Broker, known: DataVersion | null): ResponseInit {
+export function allTopicsResponse(broker: Broker, known: DataVersion | null): ResponseInit {
   const fields = known === null ? broker.topics.fields() : broker.topics.fieldsSince(known);
-  if (broker.release === 'old') return { ...jsonAnswer(fields), extFields: {} };
+  if (broker.release === 'old') return { ...jsonResponse(fields), extFields: {} };
   const { dataVersion, ...tables } = fields;
   const mappingDataVersion = broker.mappings.version.fields('new');
   const mappings = { topicQueueMappingDetailMap: broker.mappings.fields(), topicQueueMappingInfoMap: {} };
   return {
-    ...jsonAnswer({ dataVersion, mappingDataVersion, ...tables, ...mappings }),
+    ...jsonResponse({ dataVersion, mappingDataVersion, ...tables, ...mappings }),
     extFields: {},
   };
 }
@@ -174,20 +179,20 @@ function oneTopic(broker: Broker, extFields: ExtFields | null): ResponseInit {
   if (topic === undefined) return { ...topicNotExist(name), remark: `No topic in this broker. topic: ${name}` };
   const mapping = extFields?.lo === 'true' ? broker.mappings.get(name) : undefined;
   const mappingDetail = mapping && mappingDetailFields(mapping);
-  return jsonAnswer({ mappingDetail, ...topicConfigFields(topic, 'new') });
+  return jsonResponse({ mappingDetail, ...topicConfigFields(topic, 'new') });
 }
 
 /** Returns a refusal for an invalid or reserved topic name, or null. */
 export function nameRefusal(broker: Broker, topic: string): ResponseInit | null {
   const illegal = topicNameRefusal(topic);
-  return illegal === null ? systemRefusal(broker, topic) : { code: illegalRequest(broker), remark: illegal };
+  return illegal === null ? systemRefusal(broker, topic) : { code: invalidParameterCode(broker), remark: illegal };
 }
 
 function systemRefusal(broker: Broker, topic: string): ResponseInit | null {
   const checked = broker.release === 'old' || broker.config.validateSystemTopicWhenUpdateTopic;
   const isSystem = topic.startsWith(systemPrefix) || systemTopicNames(broker.config, broker.release).includes(topic);
   if (!checked || !isSystem) return null;
-  return { code: illegalRequest(broker), remark: `The topic[${topic}] is conflict with system topic.` };
+  return { code: invalidParameterCode(broker), remark: `The topic[${topic}] is conflict with system topic.` };
 }
 
 function sameTopic(a: TopicConfig, b: TopicConfig | undefined): boolean {

@@ -46,7 +46,7 @@ export function systemTopicNames(config: BrokerConfig, release: Release): string
 }
 
 /** Returns a predicate for topics that are not internal. */
-export function userTopics(config: BrokerConfig, release: Release): (topic: string) => boolean {
+export function userTopicPredicate(config: BrokerConfig, release: Release): (topic: string) => boolean {
   const own = new Set(systemTopicNames(config, release));
   return (topic) => !own.has(topic) && !topic.startsWith(systemPrefix);
 }

@@ -8,9 +8,9 @@ import { silentLog } from '../../base/log.ts';
 import { brokerConfig } from '../../config/broker.ts';
 import type { Broker } from '../broker.ts';
 import { createBroker } from '../create.ts';
-import { labSettings } from '../lab.ts';
+import { testBrokerSettings } from '../lab.ts';
 import { topicConfig } from './topic-config.ts';
-import { addTopicsOfLog } from './topics-of-log.ts';
+import { restoreTopicsFromLog } from './topics-of-log.ts';
 
 const host = { ip: Buffer.from([127, 0, 0, 1]), port: 1 };
 const minuteMs = 60_000;
@@ -19,7 +19,7 @@ const minuteMs = 60_000;
 async function brokerWithMessages(t: TestContext): Promise<Broker> {
   const folder = mkdtempSync(join(tmpdir(), 'topics-'));
   t.after(() => rmSync(folder, { recursive: true, force: true }));
-  const config = brokerConfig('new', { ...(await labSettings(folder)), enableControllerMode: true });
+  const config = brokerConfig('new', { ...(await testBrokerSettings(folder)), enableControllerMode: true });
   const broker = await createBroker({ config, release: 'new', log: silentLog, addressBook: directDial, defect: null });
   t.after(() => broker.store.close());
   t.after(() => broker.remotingClient.close());
@@ -51,7 +51,7 @@ for (const isConfirmed of [true, false]) {
     topics.version.timestamp -= minuteMs;
     topics.bumpVersion(2, true);
     if (isConfirmed) store.setConfirmOffset(store.maxPhyOffset);
-    addTopicsOfLog({ store, topics, ...broker });
+    restoreTopicsFromLog({ store, topics, ...broker });
     const { readQueueNums, writeQueueNums, order } = topics.get('Orders')!;
     assert.deepEqual({ readQueueNums, writeQueueNums, order }, { readQueueNums: 8, writeQueueNums: 8, order: true });
   });
@@ -62,6 +62,6 @@ test('a new master does not restore queues that an operator removed', async (t) 
   broker.topics.put(topicConfig('Orders', 4));
   broker.store.setConfirmOffset(broker.store.maxPhyOffset);
   broker.topics.version.timestamp += 2 * minuteMs;
-  addTopicsOfLog(broker);
+  restoreTopicsFromLog(broker);
   assert.equal(broker.topics.get('Orders')!.readQueueNums, 4);
 });

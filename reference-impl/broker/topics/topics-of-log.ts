@@ -12,7 +12,7 @@ const clockSkewMs = 60_000;
  * previous master also returns if its messages are still here.
  * An ordinary topic gets at least the default number of queues, since its last queues may still be empty.
  */
-export function addTopicsOfLog(broker: Broker): void {
+export function restoreTopicsFromLog(broker: Broker): void {
   const { store, topics, log, config } = broker;
   const queueNums = new Map<string, number>();
   const batchTopics = new Set<string>();

@@ -11,7 +11,7 @@ import type { RequestInit } from '../../remoting/types.ts';
 import type { AppendResult } from '../../store/types.ts';
 
 /** Builds the CHECK_TRANSACTION_STATE request for a half message, with the offsets of its newest copy. */
-export function checkRequest(
+export function transactionCheckRequest(
   half: StoredMessage,
   checkTimes: number,
   copy: AppendResult,

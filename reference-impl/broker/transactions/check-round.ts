@@ -3,11 +3,11 @@ import { decodeRecord } from '../../message/record.ts';
 import type { MessageToStore } from '../../message/types.ts';
 import type { Connection } from '../../remoting/types.ts';
 import type { AppendRefusal, AppendResult, MessageStore } from '../../store/types.ts';
-import { checkRequest } from './check-request.ts';
+import { transactionCheckRequest } from './check-request.ts';
 import { givenUpMessage, halfCopy } from './half-message.ts';
-import type { OpenHalf, OpenHalves } from './open-halves.ts';
-import type { Pieces } from './slices.ts';
-import { type CheckLimits, verdict } from './verdict.ts';
+import type { OpenHalfMessage, OpenHalfMessages } from './open-halves.ts';
+import type { SlicedWork } from './slices.ts';
+import { type CheckLimits, checkVerdict } from './verdict.ts';
 
 /** An open half message this far behind the end of its queue is copied forward, to bound what the next master reads. */
 const queueLagMax = 50_000;
@@ -24,7 +24,7 @@ export interface CheckSources {
   /** Appends a half record to the half queue. */
   readonly place: (copy: MessageToStore) => AppendResult | AppendRefusal;
   /** Called when a half message is given up and will not be checked again. */
-  readonly gaveUp: (half: OpenHalf) => void;
+  readonly gaveUp: (half: OpenHalfMessage) => void;
 }
 
 /** The number of check requests sent after one write. */
@@ -35,7 +35,7 @@ const questionsMax = 16;
  * incremented count, which is written first so that the response cannot precede it. A check counts only if a producer
  * is online.
  */
-export function* checkRound(halves: OpenHalves, sources: CheckSources): Pieces<void> {
+export function* transactionCheckRound(halves: OpenHalfMessages, sources: CheckSources): SlicedWork<void> {
   const { store } = sources;
   const last = halves.last?.queueOffset ?? -1;
   let questions: (() => void)[] = [];
@@ -59,9 +59,9 @@ export function* checkRound(halves: OpenHalves, sources: CheckSources): Pieces<v
 const nothing = () => {};
 
 /** Returns null if nothing is due, or else the action to run after the records are written. */
-function check(half: OpenHalf, last: number, sources: CheckSources): (() => void) | 'STORE_REFUSES' | null {
+function check(half: OpenHalfMessage, last: number, sources: CheckSources): (() => void) | 'STORE_REFUSES' | null {
   const { store, release, brokerName, nowMs, limits, producer, place, gaveUp } = sources;
-  const next = verdict(half, nowMs, limits);
+  const next = checkVerdict(half, nowMs, limits);
   const isLate = last - half.queueOffset > queueLagMax;
   const asked = next === 'ASK' ? producer(half.producerGroup) : null;
   if (half.physicalOffset >= store.confirmOffset || (next !== 'GIVE_UP' && asked === null && !isLate)) return null;
@@ -77,5 +77,5 @@ function check(half: OpenHalf, last: number, sources: CheckSources): (() => void
   const copy = place(halfCopy(record, checkTimes, release));
   if (typeof copy === 'string') return 'STORE_REFUSES';
   if (asked === null) return nothing;
-  return () => asked.oneway(checkRequest(record, checkTimes, copy, release, brokerName));
+  return () => asked.oneway(transactionCheckRequest(record, checkTimes, copy, release, brokerName));
 }

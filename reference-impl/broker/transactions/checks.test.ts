@@ -12,7 +12,7 @@ import type { MessageStore } from '../../store/types.ts';
 import { finalMessage, givenUpMessage, halfMessage } from './half-message.ts';
 import type { TransactionMetrics } from './transaction-metrics.ts';
 import { Transactions } from './transactions.ts';
-import { verdict } from './verdict.ts';
+import { checkVerdict } from './verdict.ts';
 
 const startMs = 1_800_000_000_000;
 const limits = { transactionTimeOut: 6000, transactionCheckMax: 3, fileReservedTime: 72 };
@@ -146,7 +146,7 @@ test('sending the same message twice creates two half messages', async (t) => {
 
 test("whether to wait, check or give up depends on a half message's age and check count", () => {
   const born = { bornTimestamp: startMs, immunityMs: null, checkTimes: 0 };
-  const after = (ms: number, more = {}) => verdict({ ...born, ...more }, startMs + ms, limits);
+  const after = (ms: number, more = {}) => checkVerdict({ ...born, ...more }, startMs + ms, limits);
   assert.deepEqual([after(5999), after(6000), after(-1)], ['WAIT', 'ASK', 'ASK']);
   assert.deepEqual([after(59_999, { immunityMs: 60_000 }), after(60_000, { immunityMs: 60_000 })], ['WAIT', 'ASK']);
   assert.deepEqual([after(5999, { immunityMs: 0 }), after(6000, { immunityMs: 0 })], ['WAIT', 'ASK']);

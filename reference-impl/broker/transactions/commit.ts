@@ -4,7 +4,7 @@ import { ResponseCode } from '../../remoting/codes.ts';
 import type { Connection, RemotingCommand, ResponseInit } from '../../remoting/types.ts';
 import type { Broker } from '../broker.ts';
 import type { Acknowledgements } from '../send/acknowledgements.ts';
-import { appendRefusal, overloaded, replicasNotEnough } from '../send/refusals.ts';
+import { appendRefusal, overloadResponse, replicasNotEnough } from '../send/refusals.ts';
 import { storeMessage } from '../send/storing.ts';
 import { finalMessage } from './half-message.ts';
 
@@ -21,7 +21,7 @@ const storedCodes: readonly number[] = [
  * Stores a half message under its real topic, and responds once it is as durable as its sender requested. Idempotent,
  * because a producer commits twice if a check crosses its commit.
  */
-export function commit(
+export function commitTransaction(
   broker: Broker,
   acknowledgements: Acknowledgements,
   half: StoredMessage,
@@ -33,7 +33,7 @@ export function commit(
   const waits = decodeProperties(half.properties).get(PropertyName.WAIT) !== 'false';
   const roleRefusal = waits ? role.refusal() : null;
   if (roleRefusal === 'IN_SYNC_REPLICAS_NOT_ENOUGH') return replicasNotEnough;
-  if (acknowledgements.full) return overloaded;
+  if (acknowledgements.full) return overloadResponse;
   const message = finalMessage(half, broker.storeHost);
   if (message === null) return commitRefusal(appendRefusal(broker, 'MESSAGE_ILLEGAL'));
   const placed = storeMessage(broker, message);

@@ -8,11 +8,11 @@ import { decodeHeader, type HeaderOf, required } from '../../remoting/header.ts'
 import type { Connection, RemotingCommand, ResponseInit } from '../../remoting/types.ts';
 import { unsetRemark } from '../answers.ts';
 import { type Broker, isSlave } from '../broker.ts';
-import { notAvailable, overloaded } from '../send/refusals.ts';
+import { notAvailable, overloadResponse } from '../send/refusals.ts';
 import type { SendPath } from '../send/send-path.ts';
-import { commit, commitRefusal } from './commit.ts';
-import { openHalf } from './open-halves.ts';
-import { isTooLate } from './verdict.ts';
+import { commitTransaction, commitRefusal } from './commit.ts';
+import { toOpenHalfMessage } from './open-halves.ts';
+import { isPastImmunityTime } from './verdict.ts';
 
 type Header = HeaderOf<typeof endTransaction.request>;
 
@@ -20,7 +20,7 @@ const notFound = failed('Find prepared transaction message failed');
 const rolledBack: ResponseInit = { code: ResponseCode.SUCCESS, remark: unsetRemark };
 
 /** Handles END_TRANSACTION (37), with Apache RocketMQ's checks in order. Undefined means a later response, or none. */
-export function endOfTransaction(
+export function handleEndTransaction(
   broker: Broker,
   sendPath: SendPath,
   request: RemotingCommand,
@@ -39,23 +39,27 @@ export function endOfTransaction(
   const half = decodeRecord(record);
   const { transactions } = broker;
   if (!transactions.isKnown(half)) {
-    if (transactions.waitingCount >= broker.config.endTransactionPoolQueueCapacity) return overloaded;
+    if (transactions.waitingCount >= broker.config.endTransactionPoolQueueCapacity) return overloadResponse;
     transactions.whenKnown(() => {
-      const answer = endOfTransaction(broker, sendPath, request, connection);
+      const answer = handleEndTransaction(broker, sendPath, request, connection);
       if (answer !== undefined) connection.reply(request, answer);
     });
     return undefined;
   }
   const refusal = refusalOf(broker, header, half);
   if (refusal !== null) return refusal;
-  if (isCommit) return commit(broker, sendPath.acknowledgements, half, request, connection);
+  if (isCommit) return commitTransaction(broker, sendPath.acknowledgements, half, request, connection);
   transactions.end(half, 'ROLLBACK');
   return rolledBack;
 }
 
 function refusalOf(broker: Broker, header: Header, half: StoredMessage): ResponseInit | null {
   const fromCheck = header.fromTransactionCheck === true;
-  if (broker.release === 'new' && !fromCheck && isTooLate(openHalf(half), broker.clock.nowMs(), broker.config)) {
+  if (
+    broker.release === 'new' &&
+    !fromCheck &&
+    isPastImmunityTime(toOpenHalfMessage(half), broker.clock.nowMs(), broker.config)
+  ) {
     return { code: ResponseCode.ILLEGAL_OPERATION, remark: unsetRemark };
   }
   const group = decodeProperties(half.properties).get(PropertyName.PGROUP);

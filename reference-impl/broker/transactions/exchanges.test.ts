@@ -10,9 +10,9 @@ import type { StoredMessage } from '../../message/types.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import { decodeWhole, type GoldenEntry, readGolden } from '../../remoting/golden.ts';
 import type { RemotingCommand } from '../../remoting/types.ts';
-import { type BrokerLab, brokerLab, until } from '../lab.ts';
-import { pendingLab } from '../pending.fixture.ts';
-import { checkRequest } from './check-request.ts';
+import { type TestBroker, startTestBroker, until } from '../lab.ts';
+import { startPendingStoreBroker } from '../pending.fixture.ts';
+import { transactionCheckRequest } from './check-request.ts';
 import { TransactionProducer } from './producer.fixture.ts';
 
 // Replays requests 37, 39 and 323 from golden/pending/exchanges-*.json. The golden stores hold the half messages that
@@ -34,7 +34,7 @@ function essence({ code, remark, extFields }: RemotingCommand) {
 
 for (const [release, version] of releases) {
   test(`${release}: END_TRANSACTION responses and check requests match those of ${version}`, async (t) => {
-    await using pending = await pendingLab(t, `${release}-${version}`);
+    await using pending = await startPendingStoreBroker(t, `${release}-${version}`);
     const { lab } = pending;
     let compared = 0;
     for (const { description, hex, responseHex } of exchanges(version, 37)) {
@@ -63,7 +63,7 @@ for (const [release, version] of releases) {
         ({ body, queueOffset }) => Buffer.compare(body, copy.body) === 0 && queueOffset < copy.queueOffset,
       )!;
       const checkTimes = Number(decodeProperties(copy.properties).get('TRANSACTION_CHECK_TIMES'));
-      const asked = checkRequest(before, checkTimes, { ...copy, endOffset: 0 }, release, 'broker-a');
+      const asked = transactionCheckRequest(before, checkTimes, { ...copy, endOffset: 0 }, release, 'broker-a');
       assert.deepEqual(asked.extFields, { ...recorded.extFields }, description);
       assert.deepEqual(content(decodeRecord(Buffer.from(asked.body!))), content(decodeRecord(recorded.body!)));
     }
@@ -74,7 +74,7 @@ for (const [release, version] of releases) {
 for (const [release, version] of testVariants(releases)) {
   test(`${release}: late decisions and resumed messages get the same responses as from ${version}`, async () => {
     const clock = new ManualClock(Date.now());
-    await using lab = await brokerLab(release, { transactionCheckMax: 1 }, undefined, undefined, clock);
+    await using lab = await startTestBroker(release, { transactionCheckMax: 1 }, undefined, undefined, clock);
     const producer = new TransactionProducer(lab, 'PG', () => 'unknown');
     const answerTo = (code: number, text: string) => {
       const { responseHex } = exchanges(version, code).find(({ description }) => description.includes(text))!;
@@ -109,7 +109,7 @@ for (const [release, version] of testVariants(releases)) {
 }
 
 /** Waits until a topic's newest message has this body, and returns it. */
-async function last(lab: BrokerLab, topic: string, text: string): Promise<StoredMessage> {
+async function last(lab: TestBroker, topic: string, text: string): Promise<StoredMessage> {
   let message: StoredMessage | undefined;
   const look = async () => {
     const { body } = await lab.pull(topic, 0, 0);

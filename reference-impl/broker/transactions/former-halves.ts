@@ -5,8 +5,8 @@ import type { StoredMessage } from '../../message/types.ts';
 import type { MessageStore } from '../../store/types.ts';
 import { isCommitted, isGivenUp } from './committed.ts';
 import { settledOffsets } from './op-record.ts';
-import { openHalf, type OpenHalf } from './open-halves.ts';
-import type { Pieces } from './slices.ts';
+import { toOpenHalfMessage, type OpenHalfMessage } from './open-halves.ts';
+import type { SlicedWork } from './slices.ts';
 
 const batchMax = 32;
 /** How far before the saved offset to reread: a time span, and a maximum number of records. */
@@ -17,12 +17,12 @@ const confirmMs = 50;
 const checkTimes = propertyPattern(PropertyName.TRANSACTION_CHECK_TIMES);
 
 /** The half messages left by a previous master. */
-export interface FormerHalves {
-  readonly open: readonly OpenHalf[];
+export interface RecoveredHalfMessages {
+  readonly open: readonly OpenHalfMessage[];
   /** Committed, but the op record was not written or replicated before the master stopped. */
-  readonly committed: readonly OpenHalf[];
+  readonly committed: readonly OpenHalfMessage[];
   /** Given up. Apache RocketMQ writes no op record for these. */
-  readonly givenUp: readonly OpenHalf[];
+  readonly givenUp: readonly OpenHalfMessage[];
 }
 
 /**
@@ -30,7 +30,11 @@ export interface FormerHalves {
  * that to be replicated. Op records can be missing and offsets stale, so final records and newer copies are consulted
  * too.
  */
-export function* formerHalves(store: MessageStore, start: number, logEnd: number): Pieces<FormerHalves> {
+export function* recoverHalfMessages(
+  store: MessageStore,
+  start: number,
+  logEnd: number,
+): SlicedWork<RecoveredHalfMessages> {
   while (Math.min(store.confirmOffset, store.writtenOffset) < logEnd) yield confirmMs;
   const first = firstToRead(store, start);
   const settled = new Set<number>();
@@ -38,12 +42,12 @@ export function* formerHalves(store: MessageStore, start: number, logEnd: number
     for (const { body } of ops) for (const offset of settledOffsets(body)) if (offset >= first) settled.add(offset);
     yield 0;
   }
-  const open = new Map<string, OpenHalf>();
+  const open = new Map<string, OpenHalfMessage>();
   const ended = new Set<string>();
   for (const records of batches(store, HALF_TOPIC, first)) {
     for (const record of records) {
       if (record.physicalOffset >= logEnd) break;
-      const half = openHalf(record);
+      const half = toOpenHalfMessage(record);
       open.delete(half.key);
       // A decision also covers later copies, unless an operator resumed the message, which resets the check count.
       if (propertyOf(record.properties, checkTimes) === '0') ended.delete(half.key);
@@ -52,7 +56,7 @@ export function* formerHalves(store: MessageStore, start: number, logEnd: number
     }
     yield 0;
   }
-  const found = { open: [] as OpenHalf[], committed: [] as OpenHalf[], givenUp: [] as OpenHalf[] };
+  const found = { open: [] as OpenHalfMessage[], committed: [] as OpenHalfMessage[], givenUp: [] as OpenHalfMessage[] };
   for (const half of open.values()) {
     const bytes = store.lookMessage(half.physicalOffset);
     const record = bytes === null ? null : decodeRecord(bytes);

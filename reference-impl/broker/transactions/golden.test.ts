@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { testVariants } from '../../base/repeated.fixture.ts';
 import { until } from '../lab.ts';
-import { countKeys, pendingLab } from '../pending.fixture.ts';
+import { countKeys, startPendingStoreBroker } from '../pending.fixture.ts';
 import { TransactionProducer } from './producer.fixture.ts';
 
 const stores = [
@@ -19,7 +19,7 @@ const knownFromLog = 'tx-late-commit';
 
 for (const [name, release] of testVariants(stores)) {
   test(`${name}, opened by ${release}: every half message is resolved once, as its producer decides`, async (t) => {
-    await using pending = await pendingLab(t, name, {}, undefined, undefined, release);
+    await using pending = await startPendingStoreBroker(t, name, {}, undefined, undefined, release);
     const { lab, clock, expected, added } = pending;
     const producer = new TransactionProducer(lab, expected.producerGroup, (key) => expected.checkAnswers[key]!);
     await producer.beat();

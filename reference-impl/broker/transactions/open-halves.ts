@@ -3,7 +3,7 @@ import { halfKey, type HalfRecord } from './half-message.ts';
 import type { WaitingHalf } from './verdict.ts';
 
 /** An undecided half message: the location of its newest record, and the data that a check needs. */
-export interface OpenHalf extends WaitingHalf {
+export interface OpenHalfMessage extends WaitingHalf {
   /** The `halfKey`, which all its records share. */
   readonly key: string;
   readonly queueOffset: number;
@@ -16,43 +16,43 @@ export interface OpenHalf extends WaitingHalf {
 const committedMax = 20_000;
 
 /** A master's undecided half messages in queue order, and its most recent commits. */
-export class OpenHalves {
-  readonly #open = new Map<string, OpenHalf>();
+export class OpenHalfMessages {
+  readonly #open = new Map<string, OpenHalfMessage>();
   readonly #committed = new Set<string>();
-  #last: OpenHalf | undefined;
+  #last: OpenHalfMessage | undefined;
 
   get size(): number {
     return this.#open.size;
   }
 
   /** The oldest open half message in the queue. */
-  get first(): OpenHalf | undefined {
+  get first(): OpenHalfMessage | undefined {
     return this.#open.values().next().value;
   }
 
   /** The most recently added record, which may no longer be open. */
-  get last(): OpenHalf | undefined {
+  get last(): OpenHalfMessage | undefined {
     return this.#last;
   }
 
-  get(key: string): OpenHalf | undefined {
+  get(key: string): OpenHalfMessage | undefined {
     return this.#open.get(key);
   }
 
   /** Iterates in queue order, including messages added during the iteration. */
-  values(): Iterable<OpenHalf> {
+  values(): Iterable<OpenHalfMessage> {
     return this.#open.values();
   }
 
   /** Adds a record at the end, replacing any older record of the same message. */
-  add(half: OpenHalf): void {
+  add(half: OpenHalfMessage): void {
     this.#open.delete(half.key);
     this.#open.set(half.key, half);
     this.#last = half;
   }
 
   /** Removes a decided message. */
-  end(key: string): OpenHalf | undefined {
+  end(key: string): OpenHalfMessage | undefined {
     const half = this.#open.get(key);
     this.#open.delete(key);
     return half;
@@ -68,7 +68,7 @@ export class OpenHalves {
   }
 
   /** Inserts a previous master's half messages before all others. */
-  addFormer(former: Iterable<OpenHalf>): void {
+  addFormer(former: Iterable<OpenHalfMessage>): void {
     const own = [...this.#open.values()];
     this.#open.clear();
     for (const half of [...former, ...own]) this.add(half);
@@ -76,7 +76,7 @@ export class OpenHalves {
 }
 
 /** Extracts the check data from a half record. */
-export function openHalf(record: HalfRecord): OpenHalf {
+export function toOpenHalfMessage(record: HalfRecord): OpenHalfMessage {
   const properties = decodeProperties(record.properties);
   const immunity = properties.get(PropertyName.CHECK_IMMUNITY_TIME_IN_SECONDS);
   return {

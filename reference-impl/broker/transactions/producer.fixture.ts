@@ -7,10 +7,10 @@ import { checkTransactionState } from '../../remoting/commands/check-transaction
 import { endTransaction } from '../../remoting/commands/end-transaction.ts';
 import { decodeHeader, encodeHeader, type HeaderInit, type HeaderOf } from '../../remoting/header.ts';
 import type { RemotingCommand } from '../../remoting/types.ts';
-import { type BrokerLab, until } from '../lab.ts';
+import { type TestBroker, until } from '../lab.ts';
 
-export const Decision = { unknown: 0, commit: 8, rollback: 12 } as const;
-export type Decision = keyof typeof Decision;
+export const TransactionDecision = { unknown: 0, commit: 8, rollback: 12 } as const;
+export type TransactionDecision = keyof typeof TransactionDecision;
 
 /** A half message's location, from its send response. */
 export interface SentHalf {
@@ -20,7 +20,7 @@ export interface SentHalf {
 }
 
 /** A transaction check that the producer received. */
-export interface Question {
+export interface ReceivedCheck {
   readonly header: HeaderOf<typeof checkTransactionState.request>;
   readonly message: StoredMessage;
   /** The KEYS property. */
@@ -29,11 +29,11 @@ export interface Question {
 
 /** A test producer of half messages, whose `answers` callback decides each check by the KEYS property. */
 export class TransactionProducer {
-  readonly questions: Question[] = [];
-  readonly #lab: BrokerLab;
+  readonly questions: ReceivedCheck[] = [];
+  readonly #lab: TestBroker;
   readonly #group: string;
 
-  constructor(lab: BrokerLab, group: string, answers: (key: string) => Decision) {
+  constructor(lab: TestBroker, group: string, answers: (key: string) => TransactionDecision) {
     this.#lab = lab;
     this.#group = group;
     lab.client.handle(checkTransactionState.code, (request, connection) => {
@@ -84,15 +84,19 @@ export class TransactionProducer {
 
   end(
     half: SentHalf,
-    decision: Decision,
+    decision: TransactionDecision,
     more: HeaderInit<typeof endTransaction.request> = {},
   ): Promise<RemotingCommand> {
     const place = { tranStateTableOffset: half.queueOffset, commitLogOffset: half.physicalOffset };
     return this.#lab.ask(endTransaction.code, this.#fields(decision, { ...place, ...more }));
   }
 
-  #fields(decision: Decision, more: HeaderInit<typeof endTransaction.request>) {
-    const fields = { producerGroup: this.#group, commitOrRollback: Decision[decision], fromTransactionCheck: false };
+  #fields(decision: TransactionDecision, more: HeaderInit<typeof endTransaction.request>) {
+    const fields = {
+      producerGroup: this.#group,
+      commitOrRollback: TransactionDecision[decision],
+      fromTransactionCheck: false,
+    };
     return encodeHeader(endTransaction.request, { ...fields, ...more });
   }
 }

@@ -2,7 +2,7 @@ import type { Connection } from '../../remoting/types.ts';
 import type { ProducerRegistry } from '../clients/producer-registry.ts';
 
 /** Returns a function that picks a group's open producer connections round-robin. */
-export function producersInTurn(producers: ProducerRegistry): (group: string) => Connection | null {
+export function roundRobinProducers(producers: ProducerRegistry): (group: string) => Connection | null {
   let turn = 0;
   return (group) => {
     const open = (producers.get(group) ?? []).filter(({ connection }) => !connection.closed);

@@ -1,16 +1,16 @@
 import type { Clock } from '../../base/clock.ts';
 
 /** Long-running work as a generator. Each step yields the ms to wait before the next, or 0 to continue. */
-export type Pieces<T> = Generator<number, T, undefined>;
+export type SlicedWork<T> = Generator<number, T, undefined>;
 
 /** The steps per slice, and the pause between slices in which other requests run. */
 const sliceMax = 16;
 const pauseMs = 5;
 
 /** Runs `work` in slices while `lasts` is true. `done` gets the result, or null if the work failed or was cancelled. */
-export function inSlices<T>(
+export function runInSlices<T>(
   clock: Clock,
-  work: Pieces<T>,
+  work: SlicedWork<T>,
   lasts: () => boolean,
   failed: (thrown: unknown) => void,
   done: (result: T | null) => void,
@@ -29,7 +29,7 @@ export function inSlices<T>(
     return done(null);
   }
   clock.after(waitMs, () => {
-    if (lasts()) inSlices(clock, work, lasts, failed, done);
+    if (lasts()) runInSlices(clock, work, lasts, failed, done);
     else done(null);
   });
 }

@@ -3,7 +3,7 @@ import { RequestCode } from '../../remoting/codes.ts';
 import type { Broker } from '../broker.ts';
 import type { SendPath } from '../send/send-path.ts';
 import type { BrokerService } from '../service.ts';
-import { endOfTransaction } from './end-transaction.ts';
+import { handleEndTransaction } from './end-transaction.ts';
 import { resumeCheck } from './resume-check.ts';
 
 /** Handles END_TRANSACTION and RESUME_CHECK_HALF_MESSAGE, and runs the transaction checks. */
@@ -14,7 +14,8 @@ export function transactionService(broker: Broker, sendPath: SendPath): BrokerSe
   const persist = () => release === 'new' && metrics.persist();
   return {
     handlers: {
-      [RequestCode.END_TRANSACTION]: (request, connection) => endOfTransaction(broker, sendPath, request, connection),
+      [RequestCode.END_TRANSACTION]: (request, connection) =>
+        handleEndTransaction(broker, sendPath, request, connection),
       [RequestCode.RESUME_CHECK_HALF_MESSAGE]: (request) => resumeCheck(broker, request),
     },
     start() {

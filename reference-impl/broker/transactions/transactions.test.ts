@@ -6,17 +6,17 @@ import { decodeProperties } from '../../message/properties.ts';
 import { decodeRecords } from '../../message/record.ts';
 import type { StoredMessage } from '../../message/types.ts';
 import { RequestCode } from '../../remoting/codes.ts';
-import { type BrokerLab, brokerLab, until } from '../lab.ts';
+import { type TestBroker, startTestBroker, until } from '../lab.ts';
 import { TransactionProducer } from './producer.fixture.ts';
 
-async function messages(lab: BrokerLab, topic: string, queueId = 0): Promise<StoredMessage[]> {
+async function messages(lab: TestBroker, topic: string, queueId = 0): Promise<StoredMessage[]> {
   const { body } = await lab.pull(topic, queueId, 0);
   return body === null ? [] : decodeRecords(body);
 }
 
 for (const release of testVariants(['new', 'old'] as const)) {
   test(`${release}: a half message becomes visible exactly once, when it is committed`, async () => {
-    await using lab = await brokerLab(release);
+    await using lab = await startTestBroker(release);
     const producer = new TransactionProducer(lab, 'PG', () => 'unknown');
     const half = await producer.send('T', 'a', 'DELAY\u00013\u0002TIMER_DELAY_SEC\u0001100\u0002', 2);
     const other = await producer.send('T', 'b', '', 2);
@@ -55,7 +55,7 @@ for (const release of testVariants(['new', 'old'] as const)) {
 
   test(`${release}: a producer gets transaction checks until it decides`, async () => {
     const clock = new ManualClock(Date.now());
-    await using lab = await brokerLab(release, {}, undefined, undefined, clock);
+    await using lab = await startTestBroker(release, {}, undefined, undefined, clock);
     const producer = new TransactionProducer(lab, 'PG', (key) => {
       const times = producer.questions.filter((question) => question.key === key).length;
       return times < 3 ? 'unknown' : key === 'a' ? 'commit' : 'rollback';

@@ -11,7 +11,7 @@ import { ConfigFolder } from '../../broker/config-files/config-folder.ts';
 import { assembleBroker } from '../../broker/create.ts';
 import { ControlledRole } from '../../broker/role/controlled.ts';
 import { Acknowledgements } from '../../broker/send/acknowledgements.ts';
-import type { WaitingAnswer } from '../../broker/send/waiting-answers.ts';
+import type { PendingSend } from '../../broker/send/waiting-answers.ts';
 import { Settings } from '../../broker/settings.ts';
 import { TopicTable } from '../../broker/topics/topic-table.ts';
 import { RunningBroker } from '../../broker/running-broker.ts';
@@ -274,7 +274,7 @@ export class SimulatedReplica {
     acknowledgements.wait(waitingAnswer(key, results[0]!, endOffset, queueId, this.#world.time.nowMs), 'replicated');
   }
 
-  #answer(life: Life, { transactionId }: WaitingAnswer, code: number): void {
+  #answer(life: Life, { transactionId }: PendingSend, code: number): void {
     const waiting = life.waiting.get(transactionId!);
     life.waiting.delete(transactionId!);
     if (waiting === undefined || !life.process.alive) return;
@@ -373,7 +373,7 @@ function waitingAnswer(
   endOffset: number,
   queueId: number,
   nowMs: number,
-): WaitingAnswer {
+): PendingSend {
   return {
     request: null as unknown as RemotingCommand,
     connection: null as unknown as Connection,

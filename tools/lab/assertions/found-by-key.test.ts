@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { directDial } from '../../../reference-impl/base/address.ts';
 import { silentLog } from '../../../reference-impl/base/log.ts';
-import { brokerLab } from '../../../reference-impl/broker/lab.ts';
+import { startTestBroker } from '../../../reference-impl/broker/lab.ts';
 import { createOperator, type Operator } from '../../../reference-impl/client/operator.ts';
 import { contentsOf } from '../check/contents.ts';
 import type { Delivery } from '../check/ledger.ts';
@@ -11,7 +11,7 @@ import type { Trial } from '../trial/trial.ts';
 import { checkLookupByKey } from './found-by-key.ts';
 
 test('the key lookup check covers the newest message, and skips messages that were overwritten', async () => {
-  await using broker = await brokerLab('new');
+  await using broker = await startTestBroker('new');
   const client = { namesrvAddrs: [], release: 'new' as const, log: silentLog, addressBook: directDial };
   await using operator = createOperator(client);
   const { address } = broker;

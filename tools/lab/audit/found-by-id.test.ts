@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { directDial } from '../../../reference-impl/base/address.ts';
 import { silentLog } from '../../../reference-impl/base/log.ts';
-import { brokerLab } from '../../../reference-impl/broker/lab.ts';
+import { startTestBroker } from '../../../reference-impl/broker/lab.ts';
 import { createOperator } from '../../../reference-impl/client/operator.ts';
 import { contentsOf } from '../check/contents.ts';
 import { drainBroker } from '../traffic/drain.ts';
@@ -10,7 +10,7 @@ import { checkPhysicalOffsets } from './found-by-id.ts';
 
 test('messages on both sides of a commit log file boundary are found at their reported offsets', async () => {
   const mappedFileSizeCommitLog = 64 * 1024;
-  await using broker = await brokerLab('new', { mappedFileSizeCommitLog });
+  await using broker = await startTestBroker('new', { mappedFileSizeCommitLog });
   const client = { namesrvAddrs: [], release: 'new' as const, log: silentLog, addressBook: directDial };
   await using operator = createOperator(client);
   const { address } = broker;

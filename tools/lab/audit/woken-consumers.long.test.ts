@@ -2,13 +2,13 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { directDial } from '../../../reference-impl/base/address.ts';
 import { silentLog } from '../../../reference-impl/base/log.ts';
-import { brokerLab } from '../../../reference-impl/broker/lab.ts';
+import { startTestBroker } from '../../../reference-impl/broker/lab.ts';
 import { createOperator, type Operator } from '../../../reference-impl/client/operator.ts';
 import { changedTopic } from './changed-entries.ts';
 import { checkLongPollWakeup } from './woken-consumers.ts';
 
 test('the held-pull check passes if the broker wakes a long poll at once, and fails if the response is late', async () => {
-  await using broker = await brokerLab('new');
+  await using broker = await startTestBroker('new');
   const client = { namesrvAddrs: [], release: 'new' as const, log: silentLog, addressBook: directDial };
   await using operator = createOperator(client);
   const topic = { topicName: changedTopic, readQueueNums: 2, writeQueueNums: 2, perm: 6 };

@@ -2,14 +2,14 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { directDial } from '../../../reference-impl/base/address.ts';
 import { silentLog } from '../../../reference-impl/base/log.ts';
-import { brokerLab } from '../../../reference-impl/broker/lab.ts';
+import { startTestBroker } from '../../../reference-impl/broker/lab.ts';
 import { createOperator, type Operator } from '../../../reference-impl/client/operator.ts';
 import { contentsOf } from '../check/contents.ts';
 import { FilterReader } from './filter-reader.ts';
 
 test('a next offset that does not advance is recorded, unless the broker became a slave and lacks the message', async () => {
-  await using master = await brokerLab('new');
-  await using slave = await brokerLab('new', { brokerRole: 'SLAVE', brokerId: 1, slaveReadEnable: true });
+  await using master = await startTestBroker('new');
+  await using slave = await startTestBroker('new', { brokerRole: 'SLAVE', brokerId: 1, slaveReadEnable: true });
   await using operator = createOperator({ namesrvAddrs: [], release: 'new', log: silentLog, addressBook: directDial });
   const [topic, brokerName] = ['T', 'broker-a'];
   for (const { address } of [master, slave])

@@ -3,14 +3,14 @@ import { test } from 'node:test';
 import { directDial, parseAddress } from '../../../reference-impl/base/address.ts';
 import { ManualClock } from '../../../reference-impl/base/held-clock.fixture.ts';
 import { silentLog } from '../../../reference-impl/base/log.ts';
-import { brokerLab } from '../../../reference-impl/broker/lab.ts';
+import { startTestBroker } from '../../../reference-impl/broker/lab.ts';
 import { createOperator } from '../../../reference-impl/client/operator.ts';
 import { until } from '../../base/waiting/until.ts';
 import { QueueLocks } from './held-queues.ts';
 
 test('a locked queue is granted to another consumer only after the lock expires', async () => {
   const clock = new ManualClock(Date.now());
-  await using broker = await brokerLab('new', {}, undefined, undefined, clock);
+  await using broker = await startTestBroker('new', {}, undefined, undefined, clock);
   const client = { namesrvAddrs: [], release: 'new' as const, log: silentLog, addressBook: directDial };
   await using operator = createOperator(client);
   const master = { operator, brokerName: 'broker-a', brokerId: 0, address: broker.address };
@@ -35,13 +35,19 @@ test('a restarted master forgets its locks, which does not count as a stolen que
   await using operator = createOperator(client);
   const queues = new QueueLocks('T');
   const clock = new ManualClock(Date.now());
-  const first = await brokerLab('new', {}, undefined, undefined, clock);
+  const first = await startTestBroker('new', {}, undefined, undefined, clock);
   const { address } = first;
   const master = { operator, brokerName: 'broker-a', brokerId: 0, address };
   await queues.lockOn(master, [0, 1]);
   await first[Symbol.asyncDispose]();
   clock.advance(1_000);
-  await using _second = await brokerLab('new', { listenPort: parseAddress(address).port }, undefined, undefined, clock);
+  await using _second = await startTestBroker(
+    'new',
+    { listenPort: parseAddress(address).port },
+    undefined,
+    undefined,
+    clock,
+  );
   // The client may not have noticed yet that its connection to the first broker is closed.
   const ask = () => operator.topicConfigs(address);
   await until('the second broker answers', ask, () => true, { deadlineMs: 10_000 });

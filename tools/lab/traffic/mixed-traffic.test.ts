@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { directDial } from '../../../reference-impl/base/address.ts';
 import { silentLog } from '../../../reference-impl/base/log.ts';
-import { brokerLab } from '../../../reference-impl/broker/lab.ts';
+import { startTestBroker } from '../../../reference-impl/broker/lab.ts';
 import { createOperator } from '../../../reference-impl/client/operator.ts';
 import { namesrvLab } from '../../../reference-impl/namesrv/lab.ts';
 import { checkHistory } from '../check/checker.ts';
@@ -21,7 +21,7 @@ test('mixed traffic uses every kind of send and filter without violations, and s
   await using namesrv = await namesrvLab('new');
   const client = { namesrvAddrs: [namesrv.address], release: 'new' as const, log: silentLog, addressBook: directDial };
   await using operator = createOperator(client);
-  await using master = await brokerLab('new', { namesrvAddr: namesrv.address, enablePropertyFilter: true });
+  await using master = await startTestBroker('new', { namesrvAddr: namesrv.address, enablePropertyFilter: true });
   await operator.createTopic(master.address, { topicName: topic, readQueueNums: 4, writeQueueNums: 4, perm: 6 });
   const rate = { rate: 1000, window: 32, pollNameServerInterval: 100 };
   const shared = { topic, seed: 5, deadline, isMixed: true, hasPropertyFilter: true, evidenceFolder: folder.path };
@@ -50,7 +50,7 @@ test('mixed traffic uses every kind of send and filter without violations, and s
   await master.stop();
   for (const slaveReadEnable of [false, true]) {
     const settings = { namesrvAddr: namesrv.address, brokerRole: 'SLAVE', brokerId: 1, slaveReadEnable } as const;
-    await using slave = await brokerLab('new', settings, master.storePathRootDir);
+    await using slave = await startTestBroker('new', settings, master.storePathRootDir);
     const reader = new SlaveReader(topic);
     let visits = 0;
     const rounds = visitBrokers(client, topic, async (broker) => {

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { directDial } from '../../../reference-impl/base/address.ts';
 import { silentLog } from '../../../reference-impl/base/log.ts';
 import { onlyInFullRun } from '../../../reference-impl/base/repeated.fixture.ts';
-import { brokerLab } from '../../../reference-impl/broker/lab.ts';
+import { startTestBroker } from '../../../reference-impl/broker/lab.ts';
 import { createOperator } from '../../../reference-impl/client/operator.ts';
 import { namesrvLab } from '../../../reference-impl/namesrv/lab.ts';
 import { temporaryFolder } from '../machine/folders.ts';
@@ -27,7 +27,7 @@ test(
     await using namesrv = await namesrvLab('new');
     const checks = { transactionCheckInterval: 200, transactionTimeOut: 200 };
     const overrides = { namesrvAddr: namesrv.address, recallMessageEnable: true, ...checks };
-    await using broker = await brokerLab('new', overrides);
+    await using broker = await startTestBroker('new', overrides);
     const client = {
       namesrvAddrs: [namesrv.address],
       release: 'new' as const,

@@ -1,55 +1,55 @@
 import { RequestCode } from '../../../remoting/codes.ts';
 import { parseFastjson } from '../../../base/fastjson.ts';
 import { readLockedQueues } from '../../clients/queue-locks.ts';
-import { codeOf, fresh, heartbeat, type Look, type Row } from './row.fixture.ts';
+import { responseCodeProbe, uniqueName, groupClient, type SettingProbe, type SettingCase } from './row.fixture.ts';
 
 const pullOfNewGroup =
-  (prefix: string): Look =>
+  (prefix: string): SettingProbe =>
   async (lab) =>
-    (await lab.pull('Ten', 0, 0, { consumerGroup: fresh(prefix) })).code;
+    (await lab.pull('Ten', 0, 0, { consumerGroup: uniqueName(prefix) })).code;
 
 /** Probe: the response code for a group's consumer list, `laterMs` after its only member's heartbeat. */
 const members =
-  (consumeType: string, laterMs = 0): Look =>
+  (consumeType: string, laterMs = 0): SettingProbe =>
   async (lab) => {
-    const consumerGroup = fresh('Members');
-    await using consumer = heartbeat(lab, consumerGroup, [], consumeType);
+    const consumerGroup = uniqueName('Members');
+    await using consumer = groupClient(lab, consumerGroup, [], consumeType);
     await consumer.beat();
     lab.clock.advance(laterMs);
     return (await lab.ask(RequestCode.GET_CONSUMER_LIST_BY_GROUP, { consumerGroup })).code;
   };
 
 /** Probe: the number of change notifications that a consumer gets on joining. */
-const told: Look = async (lab) => {
-  await using consumer = heartbeat(lab, fresh('Told'));
+const told: SettingProbe = async (lab) => {
+  await using consumer = groupClient(lab, uniqueName('Told'));
   await consumer.beat();
   return consumer.told(RequestCode.NOTIFY_CONSUMER_IDS_CHANGED);
 };
 
-const producers: Look = async (lab) => {
-  const producerGroup = fresh('Producers');
-  await using producer = heartbeat(lab, producerGroup);
+const producers: SettingProbe = async (lab) => {
+  const producerGroup = uniqueName('Producers');
+  await using producer = groupClient(lab, producerGroup);
   await producer.beat();
   return (await lab.ask(RequestCode.GET_PRODUCER_CONNECTION_LIST, { producerGroup })).code;
 };
 
-const locked: Look = async (lab) => {
+const locked: SettingProbe = async (lab) => {
   const mqSet = [{ brokerName: 'broker-a', queueId: 0, topic: 'Ten' }];
   const request = JSON.stringify({ clientId: 'c', consumerGroup: 'Locks', mqSet });
   return readLockedQueues((await lab.ask(RequestCode.LOCK_BATCH_MQ, null, request)).body).length;
 };
 
 /** Probe: the response code for resetting an offline group, which only a server-side reset can do. */
-const reset: Look = async (lab) => {
-  const group = fresh('Reset');
+const reset: SettingProbe = async (lab) => {
+  const group = uniqueName('Reset');
   await lab.pull('Ten', 0, 0, { consumerGroup: group });
-  return codeOf(222, { topic: 'Ten', group, timestamp: '-1', isForce: 'true' })(lab);
+  return responseCodeProbe(222, { topic: 'Ten', group, timestamp: '-1', isForce: 'true' })(lab);
 };
 
 /** Probe: the number of queues in the consume stats of a topic that was pulled a minute ago but never subscribed. */
-const subscribed: Look = async (lab) => {
-  const consumerGroup = fresh('Reads');
-  await using consumer = heartbeat(lab, consumerGroup, [{ topic: 'T', subString: '*' }]);
+const subscribed: SettingProbe = async (lab) => {
+  const consumerGroup = uniqueName('Reads');
+  await using consumer = groupClient(lab, consumerGroup, [{ topic: 'T', subString: '*' }]);
   await consumer.beat();
   const offset = { consumerGroup, topic: 'Ten', queueId: '0', commitOffset: '0' };
   await lab.ask(RequestCode.UPDATE_CONSUMER_OFFSET, offset);
@@ -60,8 +60,8 @@ const subscribed: Look = async (lab) => {
 };
 
 /** Probe: the response code for a pull by a group that lagged at the last check. */
-const slowPull: Look = async (lab) => {
-  const slow = { consumerGroup: fresh('Slow'), sysFlag: '5', commitOffset: '2' };
+const slowPull: SettingProbe = async (lab) => {
+  const slow = { consumerGroup: uniqueName('Slow'), sysFlag: '5', commitOffset: '2' };
   await lab.pull('Ten', 0, 2, slow);
   lab.clock.advance(180_000);
   return (await lab.pull('Ten', 0, 2, slow)).code;
@@ -69,12 +69,12 @@ const slowPull: Look = async (lab) => {
 
 /** Probe: where a proxied broadcasting client resumes, a minute after it pulled at offset 7 and another client at 5. */
 const broadcastPlace =
-  (isOnline: boolean): Look =>
+  (isOnline: boolean): SettingProbe =>
   async (lab) => {
-    const consumerGroup = fresh('Broadcast');
+    const consumerGroup = uniqueName('Broadcast');
     const pullOf = (proxyFrowardClientId: string, offset: number) =>
       lab.pull('Ten', 0, offset, { consumerGroup, requestSource: '1', proxyFrowardClientId, maxMsgNums: '1' });
-    await using consumer = heartbeat(lab, consumerGroup);
+    await using consumer = groupClient(lab, consumerGroup);
     if (isOnline) await consumer.beat();
     await pullOf('client', 7);
     await pullOf('other', 5);
@@ -86,7 +86,7 @@ const broadcastPlace =
 const disabled = 'disableConsumeIfConsumerReadSlowly=true';
 const threshold = 'consumerFallbehindThreshold=100';
 
-export const clientRows: readonly Row[] = [
+export const clientRows: readonly SettingCase[] = [
   { set: 'brokerPermission=2', look: pullOfNewGroup('G'), before: 0, now: 16 },
   { set: 'autoCreateSubscriptionGroup=false', look: pullOfNewGroup('G'), before: 0, now: 26 },
   {

@@ -4,10 +4,10 @@ import { type AddressInfo, createServer } from 'node:net';
 import { mock } from 'node:test';
 import { RequestCode } from '../../../remoting/codes.ts';
 import { until } from '../../lab.ts';
-import { announce, heard } from './namesrv.fixture.ts';
-import { elsewhere } from './outside.fixture.ts';
-import { sendLate } from './replicas.fixture.ts';
-import { type Look, type Row } from './row.fixture.ts';
+import { createTopicAsBarrier, requestCountProbe } from './namesrv.fixture.ts';
+import { secondControlPlane } from './outside.fixture.ts';
+import { delayedSendProbe } from './replicas.fixture.ts';
+import { type SettingProbe, type SettingCase } from './row.fixture.ts';
 
 // Cases for a master's requests to its controllers, and for its behaviour while a SyncStateSet member is offline.
 
@@ -20,7 +20,7 @@ const {
 
 /** Probe: a field of the next heartbeat. */
 const beat =
-  (field: string): Look =>
+  (field: string): SettingProbe =>
   async (lab) => {
     const before = lab.outside.count(heartbeat);
     lab.clock.advance(60_000);
@@ -32,36 +32,36 @@ const beat =
   };
 
 /** Probe: the seconds until the master proposes to remove a new SyncStateSet member that never connects. */
-const proposedAfter: Look = async (lab) => {
+const proposedAfter: SettingProbe = async (lab) => {
   // Run the timers that were scheduled under the previous settings.
   lab.clock.advance(130_000);
   lab.outside.replaceMissing();
   const before = lab.outside.count(proposal);
   for (let seconds = 1; seconds < 20; seconds++) {
     lab.clock.advance(1000);
-    await announce(lab);
+    await createTopicAsBarrier(lab);
     if (lab.outside.count(proposal) > before) return seconds;
   }
   return 'never';
 };
 
 /** Probe: whether the master soon retries a refused proposal. */
-const insists: Look = async (lab) => {
+const insists: SettingProbe = async (lab) => {
   lab.outside.replaceMissing();
-  return Number(await heard(20, [proposal])(lab)) > 2;
+  return Number(await requestCountProbe(20, [proposal])(lab)) > 2;
 };
 
 /** Probe: whether a message that the offline replica lacks becomes visible to consumers. */
-const isRead: Look = async (lab) => {
+const isRead: SettingProbe = async (lab) => {
   const end = async () => (await lab.ask(RequestCode.GET_MAX_OFFSET, { topic: 'T', queueId: '0' })).extFields!.offset;
   const before = await end();
-  await sendLate(lab);
+  await delayedSendProbe(lab);
   return (await end()) !== before;
 };
 
 /** Probe: which controller is asked for the leader, the initial one or the other. */
-const asked: Look = async (lab) => {
-  const count = () => [lab.outside.count(whoLeads), elsewhere.count(whoLeads)] as const;
+const asked: SettingProbe = async (lab) => {
+  const count = () => [lab.outside.count(whoLeads), secondControlPlane.count(whoLeads)] as const;
   const [here, there] = count();
   lab.clock.advance(130_000);
   await until(
@@ -72,28 +72,28 @@ const asked: Look = async (lab) => {
 };
 
 /** Probe: the heartbeats in five periods to a controller that is configured by host name but reports its IP address. */
-const beatsByName: Look = async (lab) => {
+const beatsByName: SettingProbe = async (lab) => {
   lab.clock.advance(130_000);
   // Wait for pending DNS lookups, by making one more than can run concurrently.
   for (let i = 0; i < 5; i++) await lookup('localhost');
-  await announce(lab);
-  const before = elsewhere.count(heartbeat);
+  await createTopicAsBarrier(lab);
+  const before = secondControlPlane.count(heartbeat);
   for (let i = 0; i < 5; i++) {
     lab.clock.advance(1000);
-    await announce(lab);
+    await createTopicAsBarrier(lab);
   }
-  return elsewhere.count(heartbeat) - before;
+  return secondControlPlane.count(heartbeat) - before;
 };
 
 /** Probe: whether the broker uses a timeout of `ms` when connecting to a controller. */
 const waitsFor =
-  (ms: number): Look =>
+  (ms: number): SettingProbe =>
   async (lab) => {
     lab.clock.advance(130_000);
-    await announce(lab);
+    await createTopicAsBarrier(lab);
     const timers = mock.method(globalThis, 'setTimeout');
     lab.clock.advance(60_000);
-    await announce(lab);
+    await createTopicAsBarrier(lab);
     timers.mock.restore();
     return timers.mock.calls.some((call) => call.arguments[1] === ms);
   };
@@ -104,15 +104,15 @@ const refuser = createServer((socket) => socket.destroy())
   .unref();
 await once(refuser, 'listening');
 const { port: refusing } = refuser.address() as AddressInfo;
-const byName = elsewhere.address.replace('127.0.0.1', 'localhost');
+const byName = secondControlPlane.address.replace('127.0.0.1', 'localhost');
 /** This setting makes the master wait a long time after a refused proposal. */
 const quiet = 'haMaxTimeSlaveNotCatchup=90000000';
 
-export const controllerRows: readonly Row[] = [
+export const controllerRows: readonly SettingCase[] = [
   { set: 'brokerElectionPriority=5', look: beat('electionPriority'), before: '2147483647', now: '5' },
   { set: 'controllerHeartBeatTimeoutMills=7000', look: beat('heartbeatTimeoutMills'), before: '10000', now: '7000' },
-  { given: quiet, set: 'syncBrokerMetadataPeriod=1000', look: heard(10, [poll]), before: '2', now: '10' },
-  { set: 'syncControllerMetadataPeriod=1000', look: heard(10, [whoLeads]), before: '1', now: '10' },
+  { given: quiet, set: 'syncBrokerMetadataPeriod=1000', look: requestCountProbe(10, [poll]), before: '2', now: '10' },
+  { set: 'syncControllerMetadataPeriod=1000', look: requestCountProbe(10, [whoLeads]), before: '1', now: '10' },
   { set: quiet, look: insists, before: true, now: false },
   {
     given: `${quiet}\nsyncBrokerMetadataPeriod=1000`,
@@ -121,11 +121,11 @@ export const controllerRows: readonly Row[] = [
     before: 5,
     now: 2,
   },
-  { set: 'allAckInSyncStateSet=true', look: sendLate, before: 0, now: 12 },
-  { set: 'inSyncReplicas=2', look: sendLate, before: 0, now: 12 },
-  { set: 'minInSyncReplicas=3', look: sendLate, before: 0, now: 1 },
+  { set: 'allAckInSyncStateSet=true', look: delayedSendProbe, before: 0, now: 12 },
+  { set: 'inSyncReplicas=2', look: delayedSendProbe, before: 0, now: 12 },
+  { set: 'minInSyncReplicas=3', look: delayedSendProbe, before: 0, now: 1 },
   { given: 'allAckInSyncStateSet=true', set: 'readUnCommitted=true', look: isRead, before: false, now: true },
-  { set: `controllerAddr=${elsewhere.address}`, look: asked, before: 'here', now: 'elsewhere' },
+  { set: `controllerAddr=${secondControlPlane.address}`, look: asked, before: 'here', now: 'elsewhere' },
   {
     given: `controllerAddr=${byName}`,
     set: 'fetchControllerAddrByDnsLookup=true',

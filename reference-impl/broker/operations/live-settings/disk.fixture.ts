@@ -9,16 +9,16 @@ interface Counts {
 }
 
 /** Flush counts by kind of file. Retention can delete only data that precedes a checkpoint. */
-export const flushes: Readonly<Record<'commitlog' | 'timer' | 'checkpoint', Counts>> = {
+export const flushCounts: Readonly<Record<'commitlog' | 'timer' | 'checkpoint', Counts>> = {
   commitlog: { begun: 0, ended: 0 },
   timer: { begun: 0, ended: 0 },
   checkpoint: { begun: 0, ended: 0 },
 };
 
 /** Waits until no flush of this kind is in progress. */
-export const settled = (kind: keyof typeof flushes) =>
+export const waitForFlushes = (kind: keyof typeof flushCounts) =>
   until(
-    () => flushes[kind].ended === flushes[kind].begun,
+    () => flushCounts[kind].ended === flushCounts[kind].begun,
     () => 'still flushing',
   );
 
@@ -45,7 +45,7 @@ systemDisk.open = (path, mode) => {
   const file = open(path, mode);
   const [, kind] = /\/(commitlog|timer|checkpoint)[^/]*(?:\/\d+)?$/.exec(path) ?? [];
   if (kind === undefined) return file;
-  const counts = flushes[kind as keyof typeof flushes];
+  const counts = flushCounts[kind as keyof typeof flushCounts];
   const datasync = file.datasync.bind(file);
   return Object.assign(file, {
     datasync(done: (error: Error | null) => void) {

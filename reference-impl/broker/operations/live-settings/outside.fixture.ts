@@ -13,7 +13,7 @@ interface Heard {
 }
 
 /** A mock NameServer and controller in one server, which records the requests it receives. */
-export class Outside {
+export class MockControlPlane {
   readonly heard: Heard[] = [];
   /** If set, registrations get no response. */
   isSilent = false;
@@ -22,8 +22,8 @@ export class Outside {
   #epoch = 1;
   readonly #server = createRemotingServer({ release: 'new', log: silentLog, bindAddress: '127.0.0.1', port: 0 });
 
-  static async start(): Promise<Outside> {
-    const outside = new Outside();
+  static async start(): Promise<MockControlPlane> {
+    const outside = new MockControlPlane();
     await outside.#server.start();
     return outside;
   }
@@ -34,7 +34,7 @@ export class Outside {
     this.#answer(UNREGISTER_BROKER, () => ({ code: 0 }));
     this.#answer(RequestCode.REGISTER_TOPIC_IN_NAMESRV, () => ({ code: 0 }));
     this.#answer(RequestCode.GET_ROUTEINFO_BY_TOPIC, ({ topic }) =>
-      topic === 'Static' ? { code: 0, body: routeTo(elsewhere.address) } : { code: 17 },
+      topic === 'Static' ? { code: 0, body: routeTo(secondControlPlane.address) } : { code: 17 },
     );
     this.#answer(RequestCode.GET_MIN_OFFSET, () => undefined);
     this.#answer(QUERY_DATA_VERSION, () => ({ code: 0, extFields: { changed: 'false' } }));
@@ -90,7 +90,7 @@ export class Outside {
 }
 
 /** A second mock server, with which no broker is configured initially. */
-export const elsewhere = await Outside.start();
+export const secondControlPlane = await MockControlPlane.start();
 
 function routeTo(address: string): Buffer {
   const brokerDatas = [{ brokerName: 'broker-b', cluster: 'DefaultCluster', brokerAddrs: new Map([[0, address]]) }];

@@ -3,39 +3,51 @@ import { decodeRecords } from '../../../message/record.ts';
 import type { StoredMessage } from '../../../message/types.ts';
 import { RequestCode } from '../../../remoting/codes.ts';
 import type { ExtFields } from '../../../remoting/types.ts';
-import { answersWithin, fresh, heartbeat, type LiveLab, type Look, type Row } from './row.fixture.ts';
+import {
+  answersWithin,
+  uniqueName,
+  groupClient,
+  type LiveSettingsBroker,
+  type SettingProbe,
+  type SettingCase,
+} from './row.fixture.ts';
 
 const popFields = (consumerGroup: string, topic: string, more: ExtFields = {}): ExtFields => {
   const fields = { consumerGroup, topic, queueId: '-1', maxMsgNums: '32', invisibleTime: '10000', initMode: '0' };
   return { ...fields, pollTime: '0', bornTime: '0', ...more };
 };
 
-async function pop(lab: LiveLab, group: string, topic: string, more: ExtFields = {}): Promise<StoredMessage[]> {
+async function pop(
+  lab: LiveSettingsBroker,
+  group: string,
+  topic: string,
+  more: ExtFields = {},
+): Promise<StoredMessage[]> {
   const { body } = await lab.ask(RequestCode.POP_MESSAGE, popFields(group, topic, more));
   return body === null ? [] : decodeRecords(body);
 }
 
 /** Probe: the number of messages that a POP returns from the V1 retry topic. */
-const returned: Look = async (lab) => {
-  const group = fresh('Returned');
+const returned: SettingProbe = async (lab) => {
+  const group = uniqueName('Returned');
   await lab.send(`%RETRY%${group}_Ten`, '', { body: 'returned' });
   const messages = await pop(lab, group, 'Ten');
   return messages.filter(({ body }) => String(body) === 'returned').length;
 };
 
 /** Probe: the topic that a consumer sees on a retried message. */
-const topicOfReturned: Look = async (lab) => {
-  const group = fresh('Named');
+const topicOfReturned: SettingProbe = async (lab) => {
+  const group = uniqueName('Named');
   await lab.send(`%RETRY%${group}_Ten`, '', { body: 'returned' });
   const { topic } = (await pop(lab, group, 'Ten')).find(({ body }) => String(body) === 'returned')!;
   return topic.split('%').length > 1 ? 'the retry topic' : topic;
 };
 
 /** Probe: how many of three single-message POPs take the retry message first. */
-const firstOfBoth: Look = async (lab) => {
+const firstOfBoth: SettingProbe = async (lab) => {
   let count = 0;
   for (let i = 0; i < 3; i++) {
-    const group = fresh('First');
+    const group = uniqueName('First');
     await lab.send(`%RETRY%${group}_Ten`, '', { body: 'returned' });
     const [message] = await pop(lab, group, 'Ten', { maxMsgNums: '1' });
     if (String(message!.body) === 'returned') count++;
@@ -44,27 +56,28 @@ const firstOfBoth: Look = async (lab) => {
 };
 
 /** Probe: the number of messages for a new group that starts from the latest offset. */
-const ofYoungQueue: Look = async (lab) => (await pop(lab, fresh('Young'), 'Ten', { initMode: '1' })).length;
+const ofYoungQueue: SettingProbe = async (lab) =>
+  (await pop(lab, uniqueName('Young'), 'Ten', { initMode: '1' })).length;
 
 /** Probe: the number of further messages for a group that has five in flight from the queue. */
-const moreOfQueue: Look = async (lab) => {
-  const group = fresh('InHand');
+const moreOfQueue: SettingProbe = async (lab) => {
+  const group = uniqueName('InHand');
   const queue = { queueId: '0', maxMsgNums: '5' };
   assert.equal((await pop(lab, group, 'Ten', queue)).length, 5);
   return (await pop(lab, group, 'Ten', queue)).length;
 };
 
 /** Probe: whether a long-polling POP of an empty topic returns immediately. */
-const comesBack: Look = async (lab) => {
-  const topic = fresh('Quiet');
+const comesBack: SettingProbe = async (lab) => {
+  const topic = uniqueName('Quiet');
   await lab.send(topic);
   await pop(lab, 'Waits', topic);
   return answersWithin(lab, 0, RequestCode.POP_MESSAGE, popFields('Waits', topic, { pollTime: '10000' }));
 };
 
 /** Probe: whether an unacknowledged message is redelivered within 15 seconds. */
-const revived: Look = async (lab) => {
-  const [group, topic] = [fresh('Revived'), fresh('Revived')];
+const revived: SettingProbe = async (lab) => {
+  const [group, topic] = [uniqueName('Revived'), uniqueName('Revived')];
   // Run the timer that was scheduled under the previous setting.
   lab.clock.advance(60_000);
   await lab.send(topic);
@@ -77,20 +90,21 @@ interface Assignment {
   readonly messageQueueAssignments?: readonly { readonly mode: string; readonly messageQueue: { queueId: number } }[];
 }
 
-async function assigned(lab: LiveLab, consumerGroup: string, messageModel: string, clientId = 'client') {
+async function assigned(lab: LiveSettingsBroker, consumerGroup: string, messageModel: string, clientId = 'client') {
   const request = { topic: 'Ten', consumerGroup, messageModel, clientId, strategyName: 'AVG' };
   const { body } = await lab.ask(RequestCode.QUERY_ASSIGNMENT, null, JSON.stringify(request));
   return (JSON.parse(String(body)) as Assignment).messageQueueAssignments ?? [];
 }
 
-const mode: Look = async (lab) => (await assigned(lab, 'Modes', 'BROADCASTING'))[0]!.mode;
-const queuesOfStranger: Look = async (lab) => (await assigned(lab, fresh('Stranger'), 'CLUSTERING')).length;
+const mode: SettingProbe = async (lab) => (await assigned(lab, 'Modes', 'BROADCASTING'))[0]!.mode;
+const queuesOfStranger: SettingProbe = async (lab) =>
+  (await assigned(lab, uniqueName('Stranger'), 'CLUSTERING')).length;
 /** Probe: the queue ids assigned to one of three clients, where -1 means all queues. */
-const queuesOfOne: Look = async (lab) => {
-  const group = fresh('Three');
-  await using first = heartbeat(lab, group, [], 'CONSUME_POP', 'a');
-  await using second = heartbeat(lab, group, [], 'CONSUME_POP', 'b');
-  await using third = heartbeat(lab, group, [], 'CONSUME_POP', 'c');
+const queuesOfOne: SettingProbe = async (lab) => {
+  const group = uniqueName('Three');
+  await using first = groupClient(lab, group, [], 'CONSUME_POP', 'a');
+  await using second = groupClient(lab, group, [], 'CONSUME_POP', 'b');
+  await using third = groupClient(lab, group, [], 'CONSUME_POP', 'c');
   for (const client of [first, second, third]) await client.beat();
   return (await assigned(lab, group, 'CLUSTERING', 'a')).map(({ messageQueue }) => messageQueue.queueId).join();
 };
@@ -99,7 +113,7 @@ const limited = 'enablePopMessageThreshold=true';
 const fewInHand = 'popInflightMessageThreshold=1';
 const withPop = 'defaultMessageRequestMode=POP';
 
-export const popRows: readonly Row[] = [
+export const popRows: readonly SettingCase[] = [
   {
     given: 'retrieveMessageFromPopRetryTopicV1=false',
     set: 'enableRetryTopicV2=true',

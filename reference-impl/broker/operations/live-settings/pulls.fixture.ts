@@ -1,20 +1,28 @@
 import { decodeRecords } from '../../../message/record.ts';
 import { RequestCode } from '../../../remoting/codes.ts';
 import { pullFields } from '../../lab.ts';
-import { answersWithin, fileOf, fresh, heartbeat, type Look, type Row } from './row.fixture.ts';
+import {
+  answersWithin,
+  readBrokerConfigFile,
+  uniqueName,
+  groupClient,
+  type SettingProbe,
+  type SettingCase,
+} from './row.fixture.ts';
 
-const pulled: Look = async (lab) => decodeRecords((await lab.pull('Ten', 0, 0)).body!).length;
-const pullBySql: Look = async (lab) =>
+const pulled: SettingProbe = async (lab) => decodeRecords((await lab.pull('Ten', 0, 0)).body!).length;
+const pullBySql: SettingProbe = async (lab) =>
   (await lab.pull('Ten', 0, 0, { expressionType: 'SQL92', subscription: "KEYS = 'k'" })).code;
-const litePull: Look = async (lab) => (await lab.ask(RequestCode.LITE_PULL_MESSAGE, pullFields('Ten', 0, 0))).code;
+const litePull: SettingProbe = async (lab) =>
+  (await lab.ask(RequestCode.LITE_PULL_MESSAGE, pullFields('Ten', 0, 0))).code;
 /** Probe: the next offset after a pull whose tag matches nothing. */
-const examined: Look = async (lab) =>
+const examined: SettingProbe = async (lab) =>
   (await lab.pull('Ten', 0, 0, { subscription: 'None', maxMsgNums: '1' })).extFields!.nextBeginOffset;
-const suggested: Look = async (lab) => (await lab.pull('Ten', 0, 0)).extFields!.suggestWhichBrokerId;
-const correctedOffset: Look = async (lab) => (await lab.pull('Ten', 0, 99)).extFields!.nextBeginOffset;
+const suggested: SettingProbe = async (lab) => (await lab.pull('Ten', 0, 0)).extFields!.suggestWhichBrokerId;
+const correctedOffset: SettingProbe = async (lab) => (await lab.pull('Ten', 0, 99)).extFields!.nextBeginOffset;
 
 /** Probe: whether an empty pull that may wait 15 seconds returns within two. */
-const comesBack: Look = (lab) => {
+const comesBack: SettingProbe = (lab) => {
   // Let the next scan of suspended pulls be scheduled under the current setting.
   lab.clock.advance(10_000);
   const waiting = { sysFlag: '6', suspendTimeoutMillis: '15000' };
@@ -25,30 +33,30 @@ const sql = (topic: string, subString: string) => ({ topic, subString, subVersio
 const registered = { sysFlag: '0', expressionType: 'SQL92', subVersion: '1' };
 
 /** Probe: the response code for a retry message that matches the retry topic's filter but not the original topic's. */
-const returned: Look = async (lab) => {
-  const consumerGroup = fresh('Filtered');
+const returned: SettingProbe = async (lab) => {
+  const consumerGroup = uniqueName('Filtered');
   const retry = `%RETRY%${consumerGroup}`;
   await lab.send(retry, 'RETRY_TOPIC\u0001Ten\u0002a\u00011\u0002');
-  await using consumer = heartbeat(lab, consumerGroup, [sql('Ten', 'a = 2'), sql(retry, 'a = 1')]);
+  await using consumer = groupClient(lab, consumerGroup, [sql('Ten', 'a = 2'), sql(retry, 'a = 1')]);
   await consumer.beat();
   return (await lab.pull(retry, 0, 0, { ...registered, consumerGroup })).code;
 };
 
 /** Probe: whether a group's filter is still saved 30 seconds after its last member left. */
-const keepsFilter: Look = async (lab) => {
-  const consumerGroup = fresh('Left');
-  await using consumer = heartbeat(lab, consumerGroup, [sql('Ten', "KEYS = 'k'")]);
+const keepsFilter: SettingProbe = async (lab) => {
+  const consumerGroup = uniqueName('Left');
+  await using consumer = groupClient(lab, consumerGroup, [sql('Ten', "KEYS = 'k'")]);
   await consumer.beat();
   await consumer.leave();
   lab.clock.advance(30_000);
-  return fileOf(lab, 'consumerFilter.json').includes(`"${consumerGroup}"`);
+  return readBrokerConfigFile(lab, 'consumerFilter.json').includes(`"${consumerGroup}"`);
 };
 
 const fromDisk = 'accessMessageInMemoryMaxRatio=0';
 const asSlave = 'brokerRole=SLAVE\nslaveReadEnable=true';
 const withSql = 'enablePropertyFilter=true';
 
-export const pullRows: readonly Row[] = [
+export const pullRows: readonly SettingCase[] = [
   { set: 'maxTransferCountOnMessageInMemory=2', look: pulled, before: 10, now: 2 },
   { set: 'maxTransferBytesOnMessageInMemory=10', look: pulled, before: 10, now: 1 },
   { set: 'accessMessageInMemoryMaxRatio=0', look: pulled, before: 10, now: 8 },

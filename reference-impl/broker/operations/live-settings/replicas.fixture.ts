@@ -3,7 +3,7 @@ import { connect } from 'node:net';
 import { encodeClassicReport } from '../../../ha/classic-frames.ts';
 import { RequestCode } from '../../../remoting/codes.ts';
 import { sendFields, until } from '../../lab.ts';
-import { answersWithin, type LiveLab, type Look, type Row } from './row.fixture.ts';
+import { answersWithin, type LiveSettingsBroker, type SettingProbe, type SettingCase } from './row.fixture.ts';
 
 // Cases for sends that wait for slaves, and for replication to a fake slave that stores nothing.
 
@@ -11,7 +11,7 @@ import { answersWithin, type LiveLab, type Look, type Row } from './row.fixture.
 const headerBytes = 12;
 
 /** Connects a fake slave that requests the whole log, and waits for the first frame. */
-async function slaveOf({ address }: LiveLab) {
+async function slaveOf({ address }: LiveSettingsBroker) {
   const [host, port] = address.split(':');
   const socket = connect(Number(port) + 1, host);
   /** The body size of each frame. 0 is a heartbeat. */
@@ -36,7 +36,7 @@ async function slaveOf({ address }: LiveLab) {
 }
 
 /** Observes a caught-up slave's connection for ten seconds, and until the next message arrives. */
-async function tenSeconds(lab: LiveLab) {
+async function tenSeconds(lab: LiveSettingsBroker) {
   using slave = await slaveOf(lab);
   const { socket, frames } = slave;
   const logEnd = async () => {
@@ -56,42 +56,42 @@ async function tenSeconds(lab: LiveLab) {
   await until(() => socket.closed || has() === end, describe);
   return { heartbeats: frames.slice(seen).filter((size) => size === 0).length, isClosed: socket.closed };
 }
-const heartbeats: Look = async (lab) => (await tenSeconds(lab)).heartbeats;
-const isClosed: Look = async (lab) => (await tenSeconds(lab)).isClosed;
+const heartbeats: SettingProbe = async (lab) => (await tenSeconds(lab)).heartbeats;
+const isClosed: SettingProbe = async (lab) => (await tenSeconds(lab)).isClosed;
 
-const firstFrame: Look = async (lab) => {
+const firstFrame: SettingProbe = async (lab) => {
   using slave = await slaveOf(lab);
   return Math.min(slave.frames[0]!, 500);
 };
-const inSync: Look = async (lab) => {
+const inSync: SettingProbe = async (lab) => {
   using _slave = await slaveOf(lab);
   const { body } = await lab.ask(RequestCode.GET_BROKER_HA_STATUS);
   return (JSON.parse(String(body)) as { inSyncSlaveNums: number }).inSyncSlaveNums;
 };
 
-const send: Look = async (lab) => (await lab.send('T')).code;
+const send: SettingProbe = async (lab) => (await lab.send('T')).code;
 /** Probe: the response code of a send, with the clock advanced five seconds while it is pending. */
-export const sendLate: Look = async (lab) => {
+export const delayedSendProbe: SettingProbe = async (lab) => {
   const sent = lab.send('T');
   await lab.ask(RequestCode.GET_MAX_OFFSET, { topic: 'Ten', queueId: '0' });
   lab.clock.advance(5000);
   return (await sent).code;
 };
-const isSentInASecond: Look = (lab) =>
+const isSentInASecond: SettingProbe = (lab) =>
   answersWithin(lab, 1000, RequestCode.SEND_MESSAGE_V2, sendFields('T', '', {}), 'b');
 /** Probe: whether a send completes without waiting for a slave that acknowledges nothing. */
-const isSentAtOnce: Look = async (lab) => {
+const isSentAtOnce: SettingProbe = async (lab) => {
   using _slave = await slaveOf(lab);
   return answersWithin(lab, 0, RequestCode.SEND_MESSAGE_V2, sendFields('T', '', {}), 'b');
 };
 
 const alone = 'brokerRole=SYNC_MASTER\ninSyncReplicas=2';
 
-export const replicaRows: readonly Row[] = [
+export const replicaRows: readonly SettingCase[] = [
   { set: 'brokerRole=SLAVE', look: send, before: 0, now: 2 },
   { at: 'old', set: 'brokerRole=SLAVE', look: send, before: 0, now: 14 },
   { at: 'old', set: 'brokerRole=SYNC_MASTER', look: send, before: 0, now: 11 },
-  { given: 'brokerRole=SYNC_MASTER', set: 'inSyncReplicas=2', look: sendLate, before: 0, now: 12 },
+  { given: 'brokerRole=SYNC_MASTER', set: 'inSyncReplicas=2', look: delayedSendProbe, before: 0, now: 12 },
   { given: alone, set: 'slaveTimeout=500', look: isSentInASecond, before: false, now: true },
   { at: 'acting', given: alone, set: 'enableAutoInSyncReplicas=true', look: send, before: 1, now: 0 },
   {

@@ -2,31 +2,31 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { RequestCode } from '../../../remoting/codes.ts';
 import { until } from '../../lab.ts';
-import { flushes } from './disk.fixture.ts';
-import { fresh, type LiveLab, type Look, type Row } from './row.fixture.ts';
+import { flushCounts } from './disk.fixture.ts';
+import { uniqueName, type LiveSettingsBroker, type SettingProbe, type SettingCase } from './row.fixture.ts';
 
 const segmentBytes = 8192;
 
-async function logStart(lab: LiveLab): Promise<number> {
+async function logStart(lab: LiveSettingsBroker): Promise<number> {
   const { body } = await lab.ask(RequestCode.GET_BROKER_RUNTIME_INFO);
   return Number((JSON.parse(String(body)) as { table: { commitLogMinOffset: string } }).table.commitLogMinOffset);
 }
 
 /** Advances the clock until a checkpoint covers everything written so far. */
-async function checkpoint(lab: LiveLab): Promise<void> {
+async function checkpoint(lab: LiveSettingsBroker): Promise<void> {
   // Wait for two, since the first may have started earlier.
   for (let i = 0; i < 2; i++) {
-    const before = flushes.checkpoint.ended;
+    const before = flushCounts.checkpoint.ended;
     lab.clock.advance(100_000);
     await until(
-      () => flushes.checkpoint.ended > before,
+      () => flushCounts.checkpoint.ended > before,
       () => 'no checkpoint',
     );
   }
 }
 
 /** Advances the clock by `ms`, and then in small steps so that deletion can proceed. */
-const pass = (lab: LiveLab, ms: number) => {
+const pass = (lab: LiveSettingsBroker, ms: number) => {
   lab.clock.advance(ms);
   for (let i = 0; i < 20; i++) lab.clock.advance(100);
 };
@@ -35,8 +35,8 @@ const pass = (lab: LiveLab, ms: number) => {
  * Sends five messages that each fill a segment, and counts the segments and first queue files that are deleted within
  * twenty seconds.
  */
-async function deletion(lab: LiveLab): Promise<{ segments: number; queueFiles: number }> {
-  const topic = fresh('Old');
+async function deletion(lab: LiveSettingsBroker): Promise<{ segments: number; queueFiles: number }> {
+  const topic = uniqueName('Old');
   // Run the deletion pass that was scheduled under the previous settings.
   await checkpoint(lab);
   pass(lab, 0);
@@ -48,11 +48,11 @@ async function deletion(lab: LiveLab): Promise<{ segments: number; queueFiles: n
   const file = (queueId: number) => join(lab.storePathRootDir, 'consumequeue', topic, String(queueId), '0'.repeat(20));
   return { segments, queueFiles: [0, 1].filter((queueId) => !existsSync(file(queueId))).length };
 }
-const deleted: Look = async (lab) => (await deletion(lab)).segments;
-const queueFilesDeleted: Look = async (lab) => (await deletion(lab)).queueFiles;
+const deleted: SettingProbe = async (lab) => (await deletion(lab)).segments;
+const queueFilesDeleted: SettingProbe = async (lab) => (await deletion(lab)).queueFiles;
 
 /** Probe: the response code of a send while the disk is half full. */
-const sendHalfFull: Look = async (lab) => {
+const sendHalfFull: SettingProbe = async (lab) => {
   pass(lab, 120_000);
   return (await lab.send('T')).code;
 };
@@ -63,7 +63,7 @@ const forcibly = 'cleanFileForciblyEnable=true';
 const shared = 'replicasPerDiskPartition=100';
 const always = `${anyHour}\n${expired}`;
 
-export const retentionRows: readonly Row[] = [
+export const retentionRows: readonly SettingCase[] = [
   { given: expired, set: anyHour, look: deleted, before: 0, now: 5 },
   { given: anyHour, set: expired, look: deleted, before: 0, now: 5 },
   { given: always, set: 'deleteFileBatchMax=2', look: deleted, before: 5, now: 2 },

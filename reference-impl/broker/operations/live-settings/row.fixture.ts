@@ -8,30 +8,30 @@ import { directDial } from '../../../base/address.ts';
 import { createRemotingClient } from '../../../remoting/client.ts';
 import { RequestCode } from '../../../remoting/codes.ts';
 import type { ExtFields } from '../../../remoting/types.ts';
-import { type BrokerLab, brokerLab } from '../../lab.ts';
-import { elsewhere, Outside } from './outside.fixture.ts';
+import { type TestBroker, startTestBroker } from '../../lab.ts';
+import { secondControlPlane, MockControlPlane } from './outside.fixture.ts';
 
 /** A running test broker with a manual clock. */
-export interface LiveLab extends BrokerLab {
+export interface LiveSettingsBroker extends TestBroker {
   readonly clock: ManualClock;
   /** The broker's mock NameServer and controller. */
-  readonly outside: Outside;
+  readonly outside: MockControlPlane;
   /** The `reason` fields of the broker's logged warnings. */
   readonly reasons: readonly string[];
 }
 
 /** A probe: observes the externally visible effect of a setting. */
-export type Look = (lab: LiveLab) => unknown;
+export type SettingProbe = (lab: LiveSettingsBroker) => unknown;
 
 /** A test case: a setting changed at runtime, and the probe's results before and after. */
-export interface Row {
+export interface SettingCase {
   /** The shared broker to use. Defaults to `new`. */
-  readonly at?: LabName;
+  readonly at?: SharedBrokerName;
   /** Settings to apply first, if the key has no visible effect on its own. */
   readonly given?: string;
   /** The `key=value` line under test. */
   readonly set: string;
-  readonly look: Look;
+  readonly look: SettingProbe;
   readonly before: unknown;
   readonly now: unknown;
 }
@@ -49,58 +49,60 @@ const labs = {
   /** One message fills both a commit log segment and a consume queue file. */
   small: ['new', { mappedFileSizeCommitLog: 8192, mappedFileSizeConsumeQueue: 20, fileReservedTime: 1000 }],
 } satisfies Record<string, LabSettings>;
-export type LabName = keyof typeof labs;
+export type SharedBrokerName = keyof typeof labs;
 
-const running = new Map<LabName, Promise<LiveLab>>();
+const running = new Map<SharedBrokerName, Promise<LiveSettingsBroker>>();
 
 /** Returns the broker shared by all cases with this name. It has ten messages in queue 0 of topic `Ten`. */
-export function sharedLab(name: LabName): Promise<LiveLab> {
+export function sharedBroker(name: SharedBrokerName): Promise<LiveSettingsBroker> {
   const known = running.get(name) ?? start(labs[name]);
   running.set(name, known);
   return known;
 }
 
-export async function stopLabs(): Promise<void> {
+export async function stopSharedBrokers(): Promise<void> {
   for (const starting of running.values()) {
     const lab = await starting;
     await lab[Symbol.asyncDispose]();
     await lab.outside.stop();
   }
-  await elsewhere.stop();
+  await secondControlPlane.stop();
 }
 
-async function start([release, settings]: LabSettings): Promise<LiveLab> {
+async function start([release, settings]: LabSettings): Promise<LiveSettingsBroker> {
   const clock = new ManualClock(Date.now());
-  const outside = await Outside.start();
+  const outside = await MockControlPlane.start();
   const addresses = { namesrvAddr: outside.address, controllerAddr: outside.address };
   const reasons: string[] = [];
   const log = { ...silentLog, warn: ({ reason }: { reason?: string }) => void reasons.push(reason ?? '') };
-  const lab = await brokerLab(release, { ...settings, ...addresses }, undefined, log, clock);
+  const lab = await startTestBroker(release, { ...settings, ...addresses }, undefined, log, clock);
   for (let i = 0; i < 10; i++) await lab.send('Ten', 'KEYS\u0001k\u0002');
   return Object.assign(lab, { clock, outside, reasons });
 }
 
-export const update = (lab: BrokerLab, lines: string) => lab.ask(RequestCode.UPDATE_BROKER_CONFIG, null, lines);
+export const updateSettings = (lab: TestBroker, lines: string) =>
+  lab.ask(RequestCode.UPDATE_BROKER_CONFIG, null, lines);
 
 /** Probe: the response code of a request. */
-export const codeOf =
-  (code: number, extFields: ExtFields | null, body = ''): Look =>
+export const responseCodeProbe =
+  (code: number, extFields: ExtFields | null, body = ''): SettingProbe =>
   async (lab) =>
     (await lab.ask(code, extFields, body)).code;
 
 /** Reads a file from the broker's config folder. */
-export const fileOf = (lab: LiveLab, name: string) => readFileSync(join(lab.storePathRootDir, 'config', name), 'utf8');
+export const readBrokerConfigFile = (lab: LiveSettingsBroker, name: string) =>
+  readFileSync(join(lab.storePathRootDir, 'config', name), 'utf8');
 
 let names = 0;
 /** Returns a unique name with the given prefix. */
-export const fresh = (prefix: string) => `${prefix}${names++}`;
+export const uniqueName = (prefix: string) => `${prefix}${names++}`;
 
 /**
  * Whether a request gets its response within `ms` on the manual clock. Detects this by racing it against a later
  * request on the same connection.
  */
 export async function answersWithin(
-  lab: LiveLab,
+  lab: LiveSettingsBroker,
   ms: number,
   code: number,
   extFields: ExtFields,
@@ -118,8 +120,8 @@ export async function answersWithin(
 }
 
 /** Creates a client with its own connection, as both a consumer and a producer of `group`. */
-export function heartbeat(
-  lab: LiveLab,
+export function groupClient(
+  lab: LiveSettingsBroker,
   group: string,
   subscriptionDataSet: readonly object[] = [],
   consumeType = 'CONSUME_PASSIVELY',

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { allocate, allocateForPop } from './allocate.ts';
+import { allocateQueues, allocateForPop } from './allocate.ts';
 
 const queues = (count: number) =>
   Array.from({ length: count }, (_, queueId) => ({ brokerName: 'broker-a', queueId, topic: 'T' }));
@@ -12,7 +12,7 @@ function shared(queueCount: number, clientCount: number, strategyName: string, s
   return all.map((clientId) => {
     const sharing = { strategyName, clientId, clients: all };
     const own =
-      share === null ? allocate(queues(queueCount), sharing) : allocateForPop(queues(queueCount), sharing, share);
+      share === null ? allocateQueues(queues(queueCount), sharing) : allocateForPop(queues(queueCount), sharing, share);
     return own!.map(({ queueId }) => queueId);
   });
 }
@@ -21,8 +21,8 @@ test("queues are allocated as by the Apache client's strategies", () => {
   assert.deepEqual(shared(5, 3, 'AVG'), [[0, 1], [2, 3], [4]]);
   assert.deepEqual(shared(2, 3, 'AVG'), [[0], [1], []]);
   assert.deepEqual(shared(5, 3, 'AVG_BY_CIRCLE'), [[0, 3], [1, 4], [2]]);
-  assert.equal(allocate(queues(1), { strategyName: 'toString', clientId: 'c0', clients: ['c0'] }), null);
-  assert.deepEqual(allocate(queues(1), { strategyName: 'AVG', clientId: 'gone', clients: ['c0'] }), []);
+  assert.equal(allocateQueues(queues(1), { strategyName: 'toString', clientId: 'c0', clients: ['c0'] }), null);
+  assert.deepEqual(allocateQueues(queues(1), { strategyName: 'AVG', clientId: 'gone', clients: ['c0'] }), []);
 });
 
 test('POP clients share queues according to popShareQueueNum', () => {

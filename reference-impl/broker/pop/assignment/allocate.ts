@@ -14,7 +14,7 @@ const strategies: Readonly<Record<string, Strategy>> = {
   AVG_BY_CIRCLE: (queues, clients, index) => queues.filter((_, i) => i % clients === index),
 };
 
-export interface Sharing {
+export interface AllocationRequest {
   readonly strategyName: string;
   readonly clientId: string;
   /** The sorted ids of the group's online clients. */
@@ -22,7 +22,10 @@ export interface Sharing {
 }
 
 /** Returns a client's queues, or null for an unknown strategy. An offline client gets none. */
-export function allocate(queues: readonly MessageQueue[], sharing: Sharing): readonly MessageQueue[] | null {
+export function allocateQueues(
+  queues: readonly MessageQueue[],
+  sharing: AllocationRequest,
+): readonly MessageQueue[] | null {
   const strategy = Object.hasOwn(strategies, sharing.strategyName) ? strategies[sharing.strategyName]! : null;
   if (strategy === null) return null;
   const index = sharing.clients.indexOf(sharing.clientId);
@@ -35,11 +38,11 @@ export function allocate(queues: readonly MessageQueue[], sharing: Sharing): rea
  */
 export function allocateForPop(
   queues: readonly MessageQueue[],
-  sharing: Sharing,
+  sharing: AllocationRequest,
   popShareQueueNum: number,
 ): readonly MessageQueue[] | null {
   const { clients, clientId } = sharing;
-  const own = allocate(queues, sharing);
+  const own = allocateQueues(queues, sharing);
   if (own === null) return null;
   if (popShareQueueNum <= 0 || popShareQueueNum >= clients.length - 1) {
     const brokers = new Map(queues.map((queue) => [queue.brokerName, { ...queue, queueId: -1 }]));
@@ -50,5 +53,5 @@ export function allocateForPop(
   // With more clients than queues, each client gets one queue, shared with others.
   if (clients.length > queues.length) return [queues[index % queues.length]!];
   const sharers = Array.from({ length: popShareQueueNum + 1 }, (_, i) => clients[(index + i) % clients.length]!);
-  return sharers.flatMap((sharer) => allocate(queues, { ...sharing, clientId: sharer }) ?? []);
+  return sharers.flatMap((sharer) => allocateQueues(queues, { ...sharing, clientId: sharer }) ?? []);
 }

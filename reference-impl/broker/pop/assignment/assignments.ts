@@ -12,18 +12,18 @@ import { decodeTopicRoute, getRouteinfoByTopic } from '../../../remoting/command
 import { encodeHeader } from '../../../remoting/header.ts';
 import type { ExtFields, RemotingCommand, ResponseInit } from '../../../remoting/types.ts';
 import { isLightQueue } from '../../../store/light-queues.ts';
-import { jsonAnswer, topicNotExist } from '../../answers.ts';
+import { jsonResponse, topicNotExist } from '../../answers.ts';
 import type { Broker, Handlers } from '../../broker.ts';
 import type { MessageQueue } from '../../clients/queue-locks.ts';
 import { Perm } from '../../topics/topic-config.ts';
 import { RETRY_PREFIX } from '../../topics/topic-name.ts';
-import { allocate, allocateForPop } from './allocate.ts';
+import { allocateQueues, allocateForPop } from './allocate.ts';
 import { readRequestMode, type RequestMode } from './request-modes.ts';
 
 const routeTimeoutMs = 3000;
 
 /** Fields with which a slave's GET_ALL_MESSAGE_REQUEST_MODE also asks for the orderly POP state, for failover. */
-export const withOrders: ExtFields = { withOrderInfo: 'true' };
+export const withOrderInfoFields: ExtFields = { withOrderInfo: 'true' };
 
 /** Handlers for server-side queue assignment (`clientRebalance=false`) and for message request modes. */
 export function assignmentHandlers(broker: Broker): Handlers {
@@ -32,8 +32,8 @@ export function assignmentHandlers(broker: Broker): Handlers {
     [RequestCode.QUERY_ASSIGNMENT]: (request) => assign(broker, request),
     [RequestCode.SET_MESSAGE_REQUEST_MODE]: (request) => setMode(broker, request),
     [RequestCode.GET_ALL_MESSAGE_REQUEST_MODE]: ({ extFields }) => {
-      const asked = extFields?.withOrderInfo === withOrders.withOrderInfo;
-      return jsonAnswer({ ...(asked ? { consumerOrderInfo: orders.fields() } : {}), ...requestModes.fields() });
+      const asked = extFields?.withOrderInfo === withOrderInfoFields.withOrderInfo;
+      return jsonResponse({ ...(asked ? { consumerOrderInfo: orders.fields() } : {}), ...requestModes.fields() });
     },
   };
 }
@@ -53,8 +53,8 @@ async function assign(broker: Broker, { body }: RemotingCommand): Promise<Respon
   const strategyName = textField(fields, 'strategyName') ?? '';
   const clientId = textField(fields, 'clientId') ?? '';
   const assigned = isShared ? share(broker, queues, mode, { strategyName, clientId }) : queues;
-  if (assigned === null) return jsonAnswer({});
-  return jsonAnswer({ messageQueueAssignments: assigned.map((messageQueue) => ({ messageQueue, mode: mode.mode })) });
+  if (assigned === null) return jsonResponse({});
+  return jsonResponse({ messageQueueAssignments: assigned.map((messageQueue) => ({ messageQueue, mode: mode.mode })) });
 }
 
 function share(
@@ -68,7 +68,7 @@ function share(
   if (client.clientId === '' && mode !== 'POP') return null;
   const clients = [...new Set(Array.from(members.channels.values(), ({ clientId }) => clientId))].toSorted();
   const sharing = { ...client, clients };
-  return mode === 'POP' ? allocateForPop(queues, sharing, popShareQueueNum) : allocate(queues, sharing);
+  return mode === 'POP' ? allocateForPop(queues, sharing, popShareQueueNum) : allocateQueues(queues, sharing);
 }
 
 /** Retry topics default to PULL, regardless of `defaultMessageRequestMode`. */

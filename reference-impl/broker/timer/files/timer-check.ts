@@ -11,7 +11,7 @@ const fileBytes = 4096;
 const checkBytes = 56;
 
 /** The timer's checkpoint. */
-export interface TimerCheck {
+export interface TimerCheckpoint {
   /** The next slot to deliver, in ms, or 0 before the first. */
   readonly lastReadTimeMs: number;
   /** The wheel file reflects all timer log units before this position. */
@@ -23,7 +23,7 @@ export interface TimerCheck {
   readonly dataVersion: DataVersion;
 }
 
-export function encodeTimerCheck(check: TimerCheck): Buffer {
+export function encodeTimerCheckpoint(check: TimerCheckpoint): Buffer {
   const { stateVersion, timestamp, counter } = check.dataVersion;
   const bytes = Buffer.alloc(checkBytes);
   const fields = [
@@ -40,7 +40,7 @@ export function encodeTimerCheck(check: TimerCheck): Buffer {
 }
 
 /** Missing trailing fields are 0, since early releases write no version. */
-export function decodeTimerCheck(bytes: Uint8Array): TimerCheck {
+export function decodeTimerCheckpoint(bytes: Uint8Array): TimerCheckpoint {
   const view = viewOf(bytes);
   const field = (i: number) => (8 * i + 8 <= bytes.length ? readInt64(view, 8 * i) : 0);
   return {
@@ -53,30 +53,30 @@ export function decodeTimerCheck(bytes: Uint8Array): TimerCheck {
 }
 
 /** Returns null if there is no checkpoint file. */
-export function readTimerCheck(disk: Disk, path: string): TimerCheck | null {
+export function readTimerCheckpoint(disk: Disk, path: string): TimerCheckpoint | null {
   if (!disk.exists(path)) return null;
   const bytes = Buffer.alloc(checkBytes);
   const file = disk.open(path, 'r');
   try {
-    return decodeTimerCheck(bytes.subarray(0, readFully(file, bytes, 0, checkBytes, 0)));
+    return decodeTimerCheckpoint(bytes.subarray(0, readFully(file, bytes, 0, checkBytes, 0)));
   } finally {
     file.close();
   }
 }
 
 /**
- * Writes the checkpoint to a temporary file. Sync it, and then call `placeTimerCheck`, so that a crash leaves either
+ * Writes the checkpoint to a temporary file. Sync it, and then call `commitTimerCheckpoint`, so that a crash leaves either
  * the old checkpoint or the new one.
  */
-export function writeTimerCheck(disk: Disk, path: string, check: TimerCheck): DiskFile {
+export function writeTimerCheckpoint(disk: Disk, path: string, check: TimerCheckpoint): DiskFile {
   const file = disk.open(`${path}.tmp`, 'w+');
   file.resize(fileBytes);
-  writeFully(file, encodeTimerCheck(check), 0, checkBytes, 0);
+  writeFully(file, encodeTimerCheckpoint(check), 0, checkBytes, 0);
   return file;
 }
 
-/** Renames the temporary file from `writeTimerCheck` into place. */
-export function placeTimerCheck(disk: Disk, path: string, file: DiskFile): void {
+/** Renames the temporary file from `writeTimerCheckpoint` into place. */
+export function commitTimerCheckpoint(disk: Disk, path: string, file: DiskFile): void {
   file.close();
   disk.rename(`${path}.tmp`, path);
 }

@@ -23,7 +23,7 @@ function open(storePathRootDir: string, disk = systemDisk): TimerFiles {
 function hang(files: TimerFiles, from: number, to: number): void {
   for (let i = from; i < to; i++) {
     const unit = { magic: UnitMagic.MESSAGE, writeMs: slotMs - 5000, slotMs: slotMs + 1000 * (i % 2), size: 100 };
-    files.hang({ ...unit, physicalOffset: 100 * i, topicHash: 7 });
+    files.addUnit({ ...unit, physicalOffset: 100 * i, topicHash: 7 });
   }
 }
 

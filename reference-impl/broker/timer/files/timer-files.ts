@@ -4,7 +4,12 @@ import { makeFolderDurably } from '../../../base/durable-file.ts';
 import { errorText } from '../../../base/errors.ts';
 import { datasync } from '../../../base/file-io.ts';
 import type { Log } from '../../../base/log.ts';
-import { placeTimerCheck, readTimerCheck, type TimerCheck, writeTimerCheck } from './timer-check.ts';
+import {
+  commitTimerCheckpoint,
+  readTimerCheckpoint,
+  type TimerCheckpoint,
+  writeTimerCheckpoint,
+} from './timer-check.ts';
 import { TimerLog } from './timer-log.ts';
 import { type TimerUnit, UnitMagic } from './timer-unit.ts';
 import { readTimerMetrics, type TimerMetrics } from './timer-metrics.ts';
@@ -29,7 +34,7 @@ export class TimerFiles {
   readonly wheel: TimerWheel;
   readonly metrics: TimerMetrics;
   /** The checkpoint found at startup, or null if there was none. */
-  readonly check: TimerCheck | null;
+  readonly check: TimerCheckpoint | null;
   /** Whether the timer log was shorter than its checkpoint, which means that units were lost. */
   readonly isCut: boolean;
   readonly #options: TimerFilesOptions;
@@ -47,7 +52,7 @@ export class TimerFiles {
     this.#metricsPath = join(root, 'config', 'timermetrics');
     const wheelPath = join(root, 'timerwheel');
     const hasWheel = disk.exists(wheelPath);
-    this.check = readTimerCheck(disk, this.#checkPath);
+    this.check = readTimerCheckpoint(disk, this.#checkPath);
     this.metrics = readTimerMetrics(disk, this.#metricsPath);
     const flushedPos = this.check?.lastTimerLogFlushPos ?? 0;
     this.units = new TimerLog(disk, join(root, 'timerlog'), mappedFileSizeTimerLog);
@@ -56,20 +61,20 @@ export class TimerFiles {
     this.wheel = new TimerWheel(disk, wheelPath, precisionMs, this.units);
     const keptMs = (this.check?.lastReadTimeMs ?? 0) - lookBackMs;
     this.units.walk(hasWheel ? flushedPos : 0, ({ slotMs }, pos) => {
-      if (slotMs >= keptMs) this.wheel.hang(slotMs, pos, hasWheel ? 0 : 1);
+      if (slotMs >= keptMs) this.wheel.linkUnit(slotMs, pos, hasWheel ? 0 : 1);
     });
   }
 
   /** Appends a unit to the timer log, and links it into its slot. */
-  hang(unit: Omit<TimerUnit, 'prevPos'>): void {
+  addUnit(unit: Omit<TimerUnit, 'prevPos'>): void {
     const pos = this.units.append({ ...unit, prevPos: this.wheel.lastPos(unit.slotMs) });
-    this.wheel.hang(unit.slotMs, pos, countOf(unit));
+    this.wheel.linkUnit(unit.slotMs, pos, countOf(unit));
     this.#changed = true;
   }
 
   /** Removes the units of messages from `physicalOffset` onward, after the commit log was truncated. */
   cut(physicalOffset: number): void {
-    this.units.cut(physicalOffset, (unit, pos) => this.wheel.takeDown(unit, pos, countOf(unit)));
+    this.units.cut(physicalOffset, (unit, pos) => this.wheel.unlinkUnit(unit, pos, countOf(unit)));
     this.#changed = true;
   }
 
@@ -82,7 +87,7 @@ export class TimerFiles {
    * Flushes the timer log, then the wheel that refers to it, then the checkpoint that covers both. This order keeps
    * them consistent after a power failure.
    */
-  async flush(check: Omit<TimerCheck, 'lastTimerLogFlushPos'>): Promise<void> {
+  async flush(check: Omit<TimerCheckpoint, 'lastTimerLogFlushPos'>): Promise<void> {
     if (!this.#changed || this.#flushing) return;
     const { disk } = this.#options;
     this.#flushing = true;
@@ -96,7 +101,7 @@ export class TimerFiles {
       if (wheel !== null) await datasync(wheel);
       if (this.#closed) return;
       makeFolderDurably(disk, dirname(this.#checkPath));
-      const marks = writeTimerCheck(disk, this.#checkPath, { ...check, lastTimerLogFlushPos });
+      const marks = writeTimerCheckpoint(disk, this.#checkPath, { ...check, lastTimerLogFlushPos });
       await datasync(marks);
       if (this.#closed) marks.close();
       else this.#place(marks);
@@ -110,7 +115,7 @@ export class TimerFiles {
   }
 
   /** Flushes synchronously and closes. A timer that was never used leaves no files. */
-  close(check: Omit<TimerCheck, 'lastTimerLogFlushPos'>): void {
+  close(check: Omit<TimerCheckpoint, 'lastTimerLogFlushPos'>): void {
     const { disk } = this.#options;
     this.#closed = true;
     try {
@@ -119,7 +124,7 @@ export class TimerFiles {
         this.units.syncNow();
         this.wheel.write(check.lastReadTimeMs - lookBackMs)?.sync();
         makeFolderDurably(disk, dirname(this.#checkPath));
-        const marks = writeTimerCheck(disk, this.#checkPath, { ...check, lastTimerLogFlushPos: this.units.end });
+        const marks = writeTimerCheckpoint(disk, this.#checkPath, { ...check, lastTimerLogFlushPos: this.units.end });
         marks.sync();
         this.#place(marks);
       }
@@ -132,7 +137,7 @@ export class TimerFiles {
   /** @param marks the synced temporary checkpoint file */
   #place(marks: DiskFile): void {
     const { disk } = this.#options;
-    placeTimerCheck(disk, this.#checkPath, marks);
+    commitTimerCheckpoint(disk, this.#checkPath, marks);
     disk.writeText(this.#metricsPath, this.metrics.text());
   }
 

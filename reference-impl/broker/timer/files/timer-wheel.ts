@@ -94,7 +94,7 @@ export class TimerWheel {
    * Makes the unit at `pos` the newest of its slot.
    * @param count 1 for a message, -1 for a recall, or 0 if the unit is already counted
    */
-  hang(slotMs: number, pos: number, count: number): void {
+  linkUnit(slotMs: number, pos: number, count: number): void {
     const page = this.#pageOf(slotMs) ?? this.#makePage(slotMs);
     const { view } = page;
     const at = this.#at(slotMs);
@@ -110,7 +110,7 @@ export class TimerWheel {
   }
 
   /** Undoes `hang` for the unit at `pos`, the newest of its slot. */
-  takeDown({ slotMs, prevPos }: TimerUnit, pos: number, count: number): void {
+  unlinkUnit({ slotMs, prevPos }: TimerUnit, pos: number, count: number): void {
     if (this.lastPos(slotMs) !== pos) return;
     const page = this.#pageOf(slotMs)!;
     const at = this.#at(slotMs);

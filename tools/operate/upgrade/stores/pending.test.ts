@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { rmSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
-import { pendingLab, unpackPending } from '../../../../reference-impl/broker/pending.fixture.ts';
+import { startPendingStoreBroker, unpackPendingStore } from '../../../../reference-impl/broker/pending.fixture.ts';
 import { until } from '../../../base/waiting/until.ts';
 import { pendingOf, waitingText } from './pending.ts';
 import { compareWith } from './pending-kept.ts';
@@ -10,10 +10,10 @@ import { compareWith } from './pending-kept.ts';
 const minuteMs = 60_000;
 
 test('pending messages in a 5.3.3 store are counted as delivered when due, and the rest as still waiting', async (t) => {
-  const root = unpackPending(t, 'new-5.3.3');
+  const root = unpackPendingStore(t, 'new-5.3.3');
   const pending = pendingOf({ of: 'a.conf', group: 'broker-a', folder: root });
   assert.equal(waitingText(pending), '5 half messages of transactions and 6 timer messages');
-  await using opened = await pendingLab(t, 'new-5.3.3', {}, root);
+  await using opened = await startPendingStoreBroker(t, 'new-5.3.3', {}, root);
   const { clock, expected } = opened;
   const dueSoon = expected.messages.filter(
     ({ kind, expect }) => kind === 'timer' && expect.added > 0 && expect.dueMs! < clock.nowMs() + 5 * minuteMs,
