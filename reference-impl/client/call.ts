@@ -8,7 +8,7 @@ import { expectSuccess } from './refused.ts';
 export const callTimeoutMs = 5000;
 
 /** A successful response. */
-export interface Answer<R extends HeaderSchema> {
+export interface CallResponse<R extends HeaderSchema> {
   readonly header: HeaderOf<R>;
   readonly body: Buffer | null;
 }
@@ -34,7 +34,7 @@ export async function call<Q extends HeaderSchema, R extends HeaderSchema>(
   command: Command<Q, R>,
   header: HeaderInit<Q>,
   body: Uint8Array | null = null,
-): Promise<Answer<R>> {
+): Promise<CallResponse<R>> {
   const answer = await remoting.invoke(address, requestOf(command, header, body), callTimeoutMs);
   expectSuccess(address, command.code, answer);
   return { header: decodeHeader(command.response, answer.extFields), body: answer.body };

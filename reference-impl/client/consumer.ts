@@ -30,7 +30,7 @@ export interface ConsumerOptions extends ClientOptions {
 }
 
 /** The result of a poll, and the broker that served it. */
-export interface Polled {
+export interface PollResult {
   readonly address: string;
   readonly messages: readonly StoredMessage[];
   /** The consumer's new position, which moves backwards if the broker has lost messages. */
@@ -49,7 +49,7 @@ export interface Consumer extends AsyncDisposable {
    * CONSUMER_NO_BROKER if the route lacks the broker, and `RefusedError`.
    * @param suspendTimeoutMillis how long the broker may wait for a message
    */
-  poll(queue: MessageQueue, suspendTimeoutMillis: number): Promise<Polled>;
+  poll(queue: MessageQueue, suspendTimeoutMillis: number): Promise<PollResult>;
   /** Discards the position, so that the next poll starts at the committed offset. */
   forget(queue: MessageQueue): void;
   /**
@@ -106,7 +106,7 @@ export async function createConsumer(options: ConsumerOptions): Promise<Consumer
     }
   }
 
-  async function poll(queue: MessageQueue, suspendTimeoutMillis: number): Promise<Polled> {
+  async function poll(queue: MessageQueue, suspendTimeoutMillis: number): Promise<PollResult> {
     const name = nameOf(queue);
     const queueOffset = positions.get(name) ?? (await committed(queue)) ?? 0;
     const address = await addressOf(queue);

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { replicasIn } from './controller-calls.ts';
+import { parseReplicasInfo } from './controller-calls.ts';
 
 test('the SyncStateSet responses of 5.0.0 and of later releases are parsed alike', () => {
   const own = { masterAddress: 'a:1', masterEpoch: 2, syncStateSetEpoch: 3 };
   const members = [{ address: 'a:1', brokerId: 0 }];
-  const first = replicasIn({ inSyncStateTable: { 'broker-a': { ...own, inSyncMembers: members } } });
-  const later = replicasIn({
+  const first = parseReplicasInfo({ inSyncStateTable: { 'broker-a': { ...own, inSyncMembers: members } } });
+  const later = parseReplicasInfo({
     replicasInfoTable: { 'broker-a': { ...own, inSyncReplicas: members, notInSyncReplicas: [] } },
   });
   assert.deepEqual(first, later);

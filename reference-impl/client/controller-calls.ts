@@ -101,7 +101,7 @@ export function createControllerCalls(remoting: RemotingClient): ControllerCalls
   async function ownSyncStateSet(controller: string, brokerNames: readonly string[]) {
     const names = Buffer.from(JSON.stringify(brokerNames));
     const { body } = await call(remoting, controller, controllerGetSyncStateData, {}, names);
-    return replicasIn(jsonBody(body) as RecordBody);
+    return parseReplicasInfo(jsonBody(body) as RecordBody);
   }
 
   return {
@@ -155,7 +155,10 @@ interface RecordBody {
   >;
 }
 
-export function replicasIn({ replicasInfoTable, inSyncStateTable }: RecordBody): ReadonlyMap<string, ReplicasInfo> {
+export function parseReplicasInfo({
+  replicasInfoTable,
+  inSyncStateTable,
+}: RecordBody): ReadonlyMap<string, ReplicasInfo> {
   const former = Object.entries(inSyncStateTable ?? {}).map(
     ([name, info]) => [name, asReplicasInfo({ ...info, inSyncReplicas: info.inSyncMembers ?? [] })] as const,
   );

@@ -13,7 +13,7 @@ import {
 } from '../remoting/commands/get-routeinfo-by-topic.ts';
 import type { Command, HeaderInit, HeaderSchema } from '../remoting/header.ts';
 import type { RemotingClient } from '../remoting/types.ts';
-import { type Answer, bareCommand, call } from './call.ts';
+import { type CallResponse, bareCommand, call } from './call.ts';
 import { refusalCode } from './refused.ts';
 
 /** Requests to any NameServer. Each call tries the one that last responded, and fails over to the next. */
@@ -33,7 +33,7 @@ export function createNamesrvCalls(remoting: RemotingClient, namesrvAddrs: reado
   async function ask<Q extends HeaderSchema, R extends HeaderSchema>(
     command: Command<Q, R>,
     header: HeaderInit<Q>,
-  ): Promise<Answer<R>> {
+  ): Promise<CallResponse<R>> {
     let failure: unknown = new SwitchlabError('NAMESRV_ADDR_ILLEGAL', 'No NameServer address was given.');
     for (let tried = 0; tried < namesrvAddrs.length; tried++) {
       const current = chosen;

@@ -11,7 +11,7 @@ import type { MessageQueue } from './queues.ts';
 const getAllConsumerOffset = bareCommand(RequestCode.GET_ALL_CONSUMER_OFFSET);
 
 /** Offsets of all groups by `<topic>@<group>`, then by queue. */
-export type OffsetTable = Readonly<Record<string, Readonly<Record<number, number>> | undefined>>;
+export type ConsumerOffsets = Readonly<Record<string, Readonly<Record<number, number>> | undefined>>;
 
 /** A group's offset in one queue. */
 export interface GroupOffset {
@@ -43,7 +43,7 @@ export interface ResetOffset {
 export interface OffsetCalls {
   /** The first offset stored at or after a time (ms since the epoch). */
   searchOffset(address: string, topic: string, queueId: number, timestamp: number): Promise<number>;
-  consumerOffsets(address: string): Promise<OffsetTable>;
+  consumerOffsets(address: string): Promise<ConsumerOffsets>;
   commitOffset(address: string, place: GroupOffset): Promise<void>;
   /** Resets a group's offsets, and returns the new ones. */
   resetOffset(address: string, request: ResetRequest): Promise<readonly ResetOffset[]>;
@@ -57,7 +57,7 @@ export function createOffsetCalls(remoting: RemotingClient): OffsetCalls {
     },
     async consumerOffsets(address) {
       const { body } = await call(remoting, address, getAllConsumerOffset, {});
-      return (jsonBody(body) as { offsetTable: OffsetTable }).offsetTable;
+      return (jsonBody(body) as { offsetTable: ConsumerOffsets }).offsetTable;
     },
     async commitOffset(address, { topic, consumerGroup, queueId, offset }) {
       await call(remoting, address, updateConsumerOffset, { topic, consumerGroup, queueId, commitOffset: offset });

@@ -8,7 +8,7 @@ import type { RemotingClient } from '../remoting/types.ts';
 import { call } from './call.ts';
 
 /** Admin requests to one specific NameServer. Each throws `RefusedError` if it refuses. */
-export interface OneNamesrvCalls {
+export interface NamesrvAdminCalls {
   /** Removes write permission from all of a broker group's topics. Returns the number of topics. */
   wipeWritePerm(address: string, brokerName: string): Promise<number>;
   addWritePerm(address: string, brokerName: string): Promise<number>;
@@ -18,7 +18,7 @@ export interface OneNamesrvCalls {
   putKvConfig(address: string, namespace: string, key: string, value: string): Promise<void>;
 }
 
-export function createOneNamesrvCalls(remoting: RemotingClient): OneNamesrvCalls {
+export function createNamesrvAdminCalls(remoting: RemotingClient): NamesrvAdminCalls {
   return {
     async wipeWritePerm(address, brokerName) {
       const { header } = await call(remoting, address, wipeWritePermOfBroker, { brokerName });

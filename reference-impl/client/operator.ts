@@ -10,7 +10,7 @@ import { type ControllerCalls, createControllerCalls } from './controller-calls.
 import { createGroupCalls, type GroupCalls } from './group-calls.ts';
 import { createNamesrvCalls, type NamesrvCalls } from './namesrv-calls.ts';
 import { createOffsetCalls, type OffsetCalls } from './offset-calls.ts';
-import { createOneNamesrvCalls, type OneNamesrvCalls } from './one-namesrv-calls.ts';
+import { createNamesrvAdminCalls, type NamesrvAdminCalls } from './one-namesrv-calls.ts';
 import { createPopCalls, type PopCalls } from './pop-calls.ts';
 import { createSendCalls, type SendCalls } from './send-calls.ts';
 import { createUserCalls, type UserCalls } from './user-calls.ts';
@@ -32,7 +32,7 @@ export interface ClientOptions {
 /** An admin client with all the requests that tools need, like `DefaultMQAdminExt`. */
 export interface Operator
   extends NamesrvCalls,
-    OneNamesrvCalls,
+    NamesrvAdminCalls,
     BrokerCalls,
     GroupCalls,
     OffsetCalls,
@@ -53,7 +53,7 @@ export function createOperator({ namesrvAddrs, ...client }: ClientOptions): Oper
   const close = () => remoting.close();
   return {
     ...createNamesrvCalls(remoting, namesrvAddrs),
-    ...createOneNamesrvCalls(remoting),
+    ...createNamesrvAdminCalls(remoting),
     ...createBrokerCalls(remoting),
     ...createGroupCalls(remoting, release),
     ...createOffsetCalls(remoting),

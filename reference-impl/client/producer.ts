@@ -9,7 +9,7 @@ import { brokerAddress, type MessageQueue, publishQueues } from './queues.ts';
 import { createRouteCache, type RouteCache } from './route-cache.ts';
 import {
   ClientErrorCode,
-  outcomeOfAnswer,
+  outcomeOfResponse,
   outcomeOfFailure,
   refusedSend,
   type SendOutcome,
@@ -49,12 +49,12 @@ export interface Producer extends AsyncDisposable {
 }
 
 /** A producer's remoting client and route cache. */
-export interface ProducerLinks {
+export interface ProducerTransport {
   readonly remoting: RemotingClient;
   readonly routes: RouteCache;
 }
 
-export function producerLinks(options: ProducerOptions): ProducerLinks {
+export function createProducerTransport(options: ProducerOptions): ProducerTransport {
   const { log, pollNameServerInterval } = options;
   const remoting = createRemotingClient(options);
   const namesrv = createNamesrvCalls(remoting, options.namesrvAddrs);
@@ -62,7 +62,7 @@ export function producerLinks(options: ProducerOptions): ProducerLinks {
 }
 
 /** @param links pass these to share them with other code. They are closed with the producer. */
-export function createProducer(options: ProducerOptions, links = producerLinks(options)): Producer {
+export function createProducer(options: ProducerOptions, links = createProducerTransport(options)): Producer {
   const { release, producerGroup, sendMsgTimeout } = options;
   const { remoting, routes } = links;
   const uniqKey = uniqKeySource(Uint8Array.of(127, 0, 0, 1), systemClock);
@@ -107,7 +107,7 @@ export function createProducer(options: ProducerOptions, links = producerLinks(o
       const nowMs = performance.now();
       if (answer !== null) {
         answeredMs.set(connection, nowMs);
-        return onOutcome(outcomeOfAnswer(target, answer, nowMs - sentMs));
+        return onOutcome(outcomeOfResponse(target, answer, nowMs - sentMs));
       }
       // Close a connection that was silent for the whole timeout, since it may be dead without any error.
       if (error!.code === 'REMOTING_TIMEOUT' && (answeredMs.get(connection) ?? 0) < sentMs) connection.close();

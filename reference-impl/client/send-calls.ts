@@ -7,7 +7,7 @@ import { required } from '../remoting/header.ts';
 import type { RemotingClient } from '../remoting/types.ts';
 import { call } from './call.ts';
 import type { MessageQueue } from './queues.ts';
-import { outcomeOfAnswer, type SendOutcome } from './send-outcome.ts';
+import { outcomeOfResponse, type SendOutcome } from './send-outcome.ts';
 import { type MessageInit, sendRequest } from './send-request.ts';
 
 /** Send timeout in ms: the default `sendMsgTimeout` of Apache's producer. */
@@ -58,7 +58,7 @@ export function createSendCalls(remoting: RemotingClient, release: Release): Sen
       const context = { release, producerGroup, bornTimestamp: systemClock.nowMs(), uniqKey: () => msgId };
       const sentMs = performance.now();
       const answer = await remoting.invoke(address, sendRequest(queue, message, context), sendTimeoutMs);
-      return { outcome: outcomeOfAnswer({ ...queue, address }, answer, performance.now() - sentMs), msgId };
+      return { outcome: outcomeOfResponse({ ...queue, address }, answer, performance.now() - sentMs), msgId };
     },
     async sendBack(address, { consumerGroup, physicalOffset, delayLevel }) {
       const header = { group: consumerGroup, offset: physicalOffset, delayLevel, unitMode: false };

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { fc } from '../base/fast-check.fixture.ts';
 import { SwitchlabError } from '../base/errors.ts';
 import type { RemotingCommand } from '../remoting/types.ts';
-import { outcomeOfAnswer, outcomeOfFailure } from './send-outcome.ts';
+import { outcomeOfResponse, outcomeOfFailure } from './send-outcome.ts';
 
 const target = { brokerName: 'b', address: '127.0.0.1:10911', queueId: 2 };
 const place = { msgId: '7F', queueId: '3', queueOffset: '41' };
@@ -21,7 +21,7 @@ test('only the four statuses that store the message yield a queue offset', () =>
   };
   fc.assert(
     fc.property(fc.integer({ min: -2000, max: 3000 }), (code) => {
-      const outcome = outcomeOfAnswer(target, answer(code, place, 'why'), 1);
+      const outcome = outcomeOfResponse(target, answer(code, place, 'why'), 1);
       assert.equal(outcome.kind, stored[code] ?? 'refused');
       assert.equal(outcome.queueOffset, code in stored ? 41 : null);
       assert.equal(outcome.queueId, code in stored ? 3 : 2);
@@ -31,8 +31,8 @@ test('only the four statuses that store the message yield a queue offset', () =>
 });
 
 test('a success response without a queue offset has an unknown outcome', () => {
-  assert.equal(outcomeOfAnswer(target, answer(0, { msgId: '7F' }), 1).kind, 'unknown');
-  assert.equal(outcomeOfAnswer(target, answer(0, null), 1).kind, 'unknown');
+  assert.equal(outcomeOfResponse(target, answer(0, { msgId: '7F' }), 1).kind, 'unknown');
+  assert.equal(outcomeOfResponse(target, answer(0, null), 1).kind, 'unknown');
 });
 
 test('a send without a response has an unknown outcome, unless the request was never sent', () => {
@@ -47,7 +47,7 @@ test('a send without a response has an unknown outcome, unless the request was n
 test('an error from a DLedger leader that has lost its quorum has an unknown outcome', () => {
   const busy = '[PC_SYNCHRONIZED]broker busy, start flow control for a while';
   const kindOf = (code: number, remark: string, waitedMs = 0) =>
-    outcomeOfAnswer(target, answer(code, null, remark), waitedMs).kind;
+    outcomeOfResponse(target, answer(code, null, remark), waitedMs).kind;
   assert.equal(kindOf(1, busy), 'unknown');
   assert.equal(kindOf(1, 'UNKNOWN_ERROR'), 'unknown');
   assert.equal(kindOf(1, 'topic not exist', 2600), 'refused');

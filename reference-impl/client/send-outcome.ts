@@ -64,7 +64,7 @@ export interface SendTarget {
  * Converts a send response to an outcome. A success without a message id, queue id or offset counts as `unknown`.
  * @param waitedMs time between the request and the response
  */
-export function outcomeOfAnswer(target: SendTarget, answer: RemotingCommand, waitedMs: number): SendOutcome {
+export function outcomeOfResponse(target: SendTarget, answer: RemotingCommand, waitedMs: number): SendOutcome {
   const kind = kindByCode[answer.code];
   if (kind === undefined)
     return isUndecided(answer, waitedMs)

@@ -5,7 +5,7 @@ import { decodeProperties, PropertyName } from '../message/properties.ts';
 import { RequestCode } from '../remoting/codes.ts';
 import { decodeWhole, readGolden } from '../remoting/golden.ts';
 import type { RemotingCommand } from '../remoting/types.ts';
-import { outcomeOfAnswer } from './send-outcome.ts';
+import { outcomeOfResponse } from './send-outcome.ts';
 import { type MessageInit, sendBatchRequest, sendRequest } from './send-request.ts';
 
 // Compares against requests and responses recorded from Apache's producers, in golden/client/exchanges-*.json.
@@ -98,7 +98,7 @@ for (const [version, release] of recordings) {
 
   test(`send responses from a ${version} broker become outcomes with queue id, offset and message id`, () => {
     const kinds = exchanges(version, RequestCode.SEND_MESSAGE_V2).map(({ answer }) => {
-      const outcome = outcomeOfAnswer({ brokerName: 'broker-a', address: 'a:1', queueId: 99 }, answer, 1);
+      const outcome = outcomeOfResponse({ brokerName: 'broker-a', address: 'a:1', queueId: 99 }, answer, 1);
       if (outcome.kind === 'refused') return `refused ${outcome.code}`;
       assert.equal(outcome.queueId, Number(answer.extFields!.queueId));
       assert.equal(outcome.queueOffset, Number(answer.extFields!.queueOffset));

@@ -12,7 +12,7 @@ import type { RemotingCommand } from '../remoting/types.ts';
 import { call, requestOf } from './call.ts';
 import { producerHeartbeat } from './heartbeat.ts';
 import { joinGroup } from './membership.ts';
-import { createProducer, producerLinks, type ProducerOptions } from './producer.ts';
+import { createProducer, createProducerTransport, type ProducerOptions } from './producer.ts';
 import { brokerAddress, type MessageQueue } from './queues.ts';
 import type { SendOutcome } from './send-outcome.ts';
 import type { MessageInit } from './send-request.ts';
@@ -59,7 +59,7 @@ let clients = 0;
  */
 export async function createTransactionProducer(options: TransactionProducerOptions): Promise<TransactionProducer> {
   const { release, log, producerGroup, topic, heartbeatBrokerInterval, checkLocalTransaction } = options;
-  const links = producerLinks(options);
+  const links = createProducerTransport(options);
   const { remoting, routes } = links;
   const producer = createProducer(options, links);
   const uniqKey = uniqKeySource(Uint8Array.of(127, 0, 0, 1), systemClock);

@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { errorText } from '../../reference-impl/base/errors.ts';
-import { type Consumer, createConsumer, type Polled } from '../../reference-impl/client/consumer.ts';
+import { type Consumer, createConsumer, type PollResult } from '../../reference-impl/client/consumer.ts';
 import type { ClientOptions } from '../../reference-impl/client/operator.ts';
 import type { MessageQueue } from '../../reference-impl/client/queues.ts';
 import { keepProcessAlive } from './alive.ts';
@@ -21,7 +21,7 @@ const pauseMs = 50;
 /** Also the heartbeat interval, so that within this time a new master is found and learns of the consumer group. */
 const pollNameServerInterval = 1_000;
 
-type Round = readonly (readonly [MessageQueue, Polled])[];
+type Round = readonly (readonly [MessageQueue, PollResult])[];
 
 /** Yields every message of a topic until the loop exits. Offsets are committed after each batch and on exit. */
 export async function* consumeTopic(options: Consumption): AsyncGenerator<ReceivedMessage, undefined, undefined> {

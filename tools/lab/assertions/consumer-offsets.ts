@@ -1,4 +1,4 @@
-import type { OffsetTable } from '../../../reference-impl/client/offset-calls.ts';
+import type { ConsumerOffsets } from '../../../reference-impl/client/offset-calls.ts';
 import { offsetCopyMs } from '../check/progress.ts';
 import { addressOf } from '../cluster/plan-servers.ts';
 import { listText } from '../../base/text/list.ts';
@@ -9,12 +9,12 @@ import type { Trial } from '../trial/trial.ts';
 export async function awaitOffsetsOnSlaves(
   trial: Trial,
   what: string,
-  accept: (offsets: OffsetTable) => boolean,
+  accept: (offsets: ConsumerOffsets) => boolean,
 ): Promise<void> {
   const slaves = await trial.slaves();
   const poll = () => Promise.all(slaves.map((slave) => trial.operator.consumerOffsets(addressOf(slave))));
   const deadlineMs = offsetCopyMs() + trial.within('switch').deadlineMs;
-  const describe = (tables: readonly OffsetTable[]) =>
+  const describe = (tables: readonly ConsumerOffsets[]) =>
     `the offsets of ${listText(slaves.filter((_, i) => !accept(tables[i]!)).map(({ name }) => name))} did not have it`;
   const deadline = { deadlineMs, id: 'slaves-have-offsets' };
   await until(`every slave has ${what}`, poll, (tables) => tables.every(accept), deadline, describe);

@@ -1,4 +1,4 @@
-import type { Consumer, Polled } from '../../../reference-impl/client/consumer.ts';
+import type { Consumer, PollResult } from '../../../reference-impl/client/consumer.ts';
 import type { MessageQueue } from '../../../reference-impl/client/queues.ts';
 import type { ConsumerProgress } from '../check/ledger.ts';
 import type { Ledger } from './ledger-files.ts';
@@ -26,7 +26,7 @@ export class OffsetCommitter {
   }
 
   /** Call this after each poll of a queue. Throws if the broker rejects a request. */
-  async onPoll(queue: MessageQueue, { address, messages, nextBeginOffset }: Polled): Promise<void> {
+  async onPoll(queue: MessageQueue, { address, messages, nextBeginOffset }: PollResult): Promise<void> {
     const { consumer, commitInterval } = this.#options;
     const name = `${queue.brokerName}/${queue.queueId}`;
     // Query the offset before the first commit, which would hide that a new master has lost it.
