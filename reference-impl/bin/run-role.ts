@@ -11,7 +11,7 @@ import { createLog, type Log } from '../base/log.ts';
 import type { Release } from '../base/release.ts';
 import type { RunningServer } from '../base/running.ts';
 import { applyProperties } from '../config/apply.ts';
-import { type KeyTable, knows } from '../config/key-table.ts';
+import { type KeyTable, releaseHasKey } from '../config/key-table.ts';
 import { readProperties } from '../config/properties.ts';
 import type { ProcessTls } from '../remoting/types.ts';
 import { processTls } from '../tls/process-tls.ts';
@@ -164,7 +164,8 @@ function configText<C extends object, F extends object>(
   const lines: string[] = [];
   for (const [table, values] of program.printed(config)) {
     for (const [key, spec] of Object.entries(table)) {
-      if (knows(spec, line.release) && (wanted?.includes(key) ?? true)) lines.push(`${key}=${String(values[key])}`);
+      if (releaseHasKey(spec, line.release) && (wanted?.includes(key) ?? true))
+        lines.push(`${key}=${String(values[key])}`);
     }
   }
   return lines.join('\n');

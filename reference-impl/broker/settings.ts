@@ -3,7 +3,7 @@ import type { Log } from '../base/log.ts';
 import type { Release } from '../base/release.ts';
 import { type BrokerConfig, brokerFileKeys } from '../config/broker.ts';
 import { type LiveConfig, liveConfig } from '../config/live.ts';
-import { brokerFields } from '../config/java-field-names.ts';
+import { brokerFieldMapping } from '../config/java-field-names.ts';
 import { type PropertyLine, parseProperties } from '../config/properties.ts';
 import { TableVersion } from './config-files/data-version.ts';
 import { bloom } from './filters/bloom.ts';
@@ -16,7 +16,7 @@ export class Settings {
   /** Updates are saved to the file that the broker was started with (`brokerConfigPath`), if any. */
   constructor(release: Release, config: Readonly<BrokerConfig>, log: Log) {
     const { brokerConfigPath: file, maxErrorRateOfBloomFilter, expectConsumerNumUseFilter } = config;
-    const shownAs = brokerFields(release, bloom(maxErrorRateOfBloomFilter, expectConsumerNumUseFilter).bitNum);
+    const shownAs = brokerFieldMapping(release, bloom(maxErrorRateOfBloomFilter, expectConsumerNumUseFilter).bitNum);
     this.#live = liveConfig(brokerFileKeys, release, config, file, log, file, shownAs);
   }
 

@@ -1,5 +1,5 @@
 import { convertValue } from './convert.ts';
-import { type ConfigOf, type KeySpec, type KeyTable, knows } from './key-table.ts';
+import { type ConfigOf, type KeySpec, type KeyTable, releaseHasKey } from './key-table.ts';
 import { nearest } from './nearest.ts';
 import type { PropertyLine } from './properties.ts';
 
@@ -15,7 +15,7 @@ export interface ConfigRemark {
 }
 
 /** The values that a properties file sets, and warnings about its lines. */
-export interface Applied<Table extends KeyTable> {
+export interface AppliedProperties<Table extends KeyTable> {
   readonly values: Partial<ConfigOf<Table>>;
   readonly remarks: readonly ConfigRemark[];
 }
@@ -29,12 +29,12 @@ export function applyProperties<Table extends KeyTable>(
   table: Table,
   release: string,
   pairs: readonly PropertyLine[],
-): Applied<Table> {
+): AppliedProperties<Table> {
   const values: Record<string, unknown> = {};
   const remarks: ConfigRemark[] = [];
   for (const pair of pairs) {
     const spec = Object.hasOwn(table, pair.key) ? table[pair.key] : undefined;
-    if (spec === undefined || !knows(spec, release)) {
+    if (spec === undefined || !releaseHasKey(spec, release)) {
       remarks.push({ ...pair, text: unknownKey(table, release, pair.key) });
       continue;
     }
@@ -50,7 +50,7 @@ export function applyProperties<Table extends KeyTable>(
 
 function unknownKey(table: KeyTable, release: string, key: string): string {
   if (Object.hasOwn(table, key)) return `release ${release} does not know this key`;
-  const known = Object.keys(table).filter((name) => knows(table[name]!, release));
+  const known = Object.keys(table).filter((name) => releaseHasKey(table[name]!, release));
   const similar = nearest(key, known);
   return similar === undefined ? 'unknown key' : `unknown key; did you mean ${similar}?`;
 }

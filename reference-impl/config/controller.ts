@@ -1,4 +1,4 @@
-import { type ConfigOf, defaultsOf, ownDefaults, thisMachine } from './key-table.ts';
+import { type ConfigOf, defaultsOf, referenceImplDefaults, thisMachine } from './key-table.ts';
 import { controllerKeys } from './keys/controller.ts';
 import { jraftKeys } from './keys/jraft.ts';
 import { nettyClientKeys } from './keys/netty-client.ts';
@@ -31,7 +31,7 @@ export type ControllerMembers = DLedgerMembers;
  */
 export function controllerConfig(overrides: Partial<ControllerConfig> = {}): Readonly<ControllerConfig> {
   const machine = thisMachine();
-  const given = { ...defaultsOf(controllerFileKeys, 'new', machine), ...ownDefaults, ...overrides };
+  const given = { ...defaultsOf(controllerFileKeys, 'new', machine), ...referenceImplDefaults, ...overrides };
   const path = given.controllerStorePath || `${machine.home}/${given.controllerType}Controller`;
   return Object.freeze({ ...given, controllerStorePath: path });
 }

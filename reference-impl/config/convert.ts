@@ -1,5 +1,5 @@
 import type { KeySpec } from './key-table.ts';
-import { covers, versionOf } from './releases.ts';
+import { releasesInclude, versionOf } from './releases.ts';
 
 /** The releases that trim string values. Earlier releases keep the whitespace. */
 const cutsBlanks = '5.2.0-';
@@ -11,7 +11,7 @@ const converts: Readonly<Record<KeySpec<unknown>['kind'], Convert>> = {
   long: (text) => integer(text, 2n ** 63n),
   double: (text) => (javaDouble.test(javaTrim(text)) ? Number.parseFloat(javaTrim(text)) : undefined),
   boolean: (text) => text.toLowerCase() === 'true',
-  string: readText,
+  string: readStringValue,
   enum: enumWord,
 };
 
@@ -24,8 +24,8 @@ export function convertValue({ kind, words = [] }: KeySpec<unknown>, text: strin
 }
 
 /** Returns the value of a string key as `release` reads it, trimmed or verbatim. */
-export function readText(text: string, release: string): string {
-  return covers(cutsBlanks, versionOf(release)) ? javaTrim(text) : text;
+export function readStringValue(text: string, release: string): string {
+  return releasesInclude(cutsBlanks, versionOf(release)) ? javaTrim(text) : text;
 }
 
 /** Java's `String.trim`: removes characters up to U+0020, so a no-break space is kept. */
@@ -63,7 +63,7 @@ function asciiDigit(digit: string): string {
 
 /** Parses an enum constant by name. Metrics exporter types may also be given by number. */
 function enumWord(text: string, release: string, words: readonly string[]): string | undefined {
-  const word = readText(text, release);
+  const word = readStringValue(text, release);
   if (words.includes(word)) return word;
   return words.includes('OTLP_GRPC') && /^[0-3]$/.test(text) ? words[Number(text)] : undefined;
 }

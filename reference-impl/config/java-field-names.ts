@@ -1,10 +1,10 @@
 import type { Release } from '../base/release.ts';
 import type { BrokerConfig } from './broker.ts';
-import { defaultAt, type KeySpec, knows } from './key-table.ts';
+import { defaultAt, type KeySpec, releaseHasKey } from './key-table.ts';
 import { authKeys } from './keys/auth.ts';
 
 /** Describes how settings map to Java fields. Apache RocketMQ shows and persists settings by field name, not by key. */
-export interface ShownAs<C> {
+export interface JavaFieldMapping<C> {
   /** Maps a key to its field name, where the two differ. */
   readonly fields: Readonly<Record<string, string>>;
   /** Fields that no key can set, with their fixed values. */
@@ -14,7 +14,7 @@ export interface ShownAs<C> {
 }
 
 /** The identity mapping, which shows every setting under its key. */
-export const asKeys: ShownAs<unknown> = { fields: {}, constants: {}, isUnset: () => false };
+export const identityFieldMapping: JavaFieldMapping<unknown> = { fields: {}, constants: {}, isUnset: () => false };
 
 const oldFields = { enableBatchPush: 'isEnableBatchPush' };
 const newFields = { inBrokerContainer: 'isInBrokerContainer', scanAvailableNameSrv: 'isScanAvailableNameSrv' };
@@ -36,7 +36,7 @@ const nullable = new Set(
  * Returns the field mapping for the response to GET_BROKER_CONFIG.
  * @param bitMapLength length of the filter bitmap, which a broker computes at startup
  */
-export function brokerFields(release: Release, bitMapLength: number): ShownAs<BrokerConfig> {
+export function brokerFieldMapping(release: Release, bitMapLength: number): JavaFieldMapping<BrokerConfig> {
   const bitMapLengthConsumeQueueExt = String(bitMapLength);
   return {
     fields: release === 'old' ? oldFields : newFields,
@@ -59,5 +59,5 @@ function isAuthDefault(release: Release, key: string, value: string): boolean {
   const spec: KeySpec<unknown> | undefined = Object.hasOwn(authKeys, key)
     ? authKeys[key as keyof typeof authKeys]
     : undefined;
-  return spec !== undefined && knows(spec, release) && value === String(defaultAt<unknown>(spec, release));
+  return spec !== undefined && releaseHasKey(spec, release) && value === String(defaultAt<unknown>(spec, release));
 }

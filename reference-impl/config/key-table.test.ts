@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { defaultOf, type KeySpec, type KeyTable, knows, type Machine } from './key-table.ts';
+import { defaultOf, type KeySpec, type KeyTable, releaseHasKey, type Machine } from './key-table.ts';
 import { authKeys } from './keys/auth.ts';
 import { brokerKeys } from './keys/broker.ts';
 import { controllerKeys } from './keys/controller.ts';
@@ -45,7 +45,7 @@ for (const [release, version] of [
   const classes = JSON.parse(readFileSync(file, 'utf8')) as Record<string, Record<string, [string, string | null]>>;
   for (const [name, keys] of Object.entries(classes)) {
     const table = tables[name]!;
-    const known = Object.keys(table).filter((key) => knows(table[key]!, release));
+    const known = Object.keys(table).filter((key) => releaseHasKey(table[key]!, release));
     test(`${version} ${name}: the table has one key for each setter of the Java class`, () => {
       assert.deepEqual(known.toSorted(), Object.keys(keys).toSorted());
     });

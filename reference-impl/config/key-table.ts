@@ -1,6 +1,6 @@
 import { availableParallelism, homedir, hostname, networkInterfaces } from 'node:os';
 import type { Release } from '../base/release.ts';
-import { covers, type Releases, versionOf } from './releases.ts';
+import { releasesInclude, type ReleaseRanges, versionOf } from './releases.ts';
 
 /**
  * Describes one key of a properties file. The tables in `keys/` list every setter of Apache RocketMQ's configuration
@@ -10,8 +10,8 @@ import { covers, type Releases, versionOf } from './releases.ts';
 export interface KeySpec<T> {
   readonly kind: 'int' | 'long' | 'double' | 'boolean' | 'string' | 'enum';
   /** The releases that have this key. */
-  readonly knownBy: Releases;
-  readonly default: Default<T>;
+  readonly knownBy: ReleaseRanges;
+  readonly default: KeyDefault<T>;
   /** The constants of an enum. */
   readonly words?: readonly string[];
   /** The unit, such as ms or bytes, if the key's name does not state it. */
@@ -19,7 +19,7 @@ export interface KeySpec<T> {
   /** What the key controls, if its name does not make that clear. */
   readonly effect?: string;
   /** Releases that accept the key although none of their code reads it. */
-  readonly unread?: Releases;
+  readonly unread?: ReleaseRanges;
 }
 
 export type KeyTable = Readonly<Record<string, KeySpec<number> | KeySpec<boolean> | KeySpec<string>>>;
@@ -29,10 +29,10 @@ export type ConfigOf<Table extends KeyTable> = {
   readonly [K in keyof Table]: Table[K] extends KeySpec<infer T> ? T : never;
 };
 
-export type Value<T> = T | ((machine: Machine) => T);
+export type DefaultValue<T> = T | ((machine: Machine) => T);
 
 /** A single default, or defaults by the first release that uses them, such as `{ '5.0.0': 3, '5.3.0': 16 }`. */
-export type Default<T> = Value<T> | Readonly<Record<string, Value<T>>>;
+export type KeyDefault<T> = DefaultValue<T> | Readonly<Record<string, DefaultValue<T>>>;
 
 /** The properties of the host that defaults can depend on. */
 export interface Machine {
@@ -61,7 +61,7 @@ export function thisMachine(): Machine {
 
 const key =
   <T>(kind: KeySpec<T>['kind']) =>
-  (knownBy: Releases, value: Default<T>, unit?: string, effect?: string): KeySpec<T> => ({
+  (knownBy: ReleaseRanges, value: KeyDefault<T>, unit?: string, effect?: string): KeySpec<T> => ({
     kind,
     knownBy,
     default: value,
@@ -73,25 +73,25 @@ export const int = key<number>('int');
 export const long = key<number>('long');
 export const double = key<number>('double');
 
-export const bool = (knownBy: Releases, value: Default<boolean>, effect?: string) =>
+export const bool = (knownBy: ReleaseRanges, value: KeyDefault<boolean>, effect?: string) =>
   key<boolean>('boolean')(knownBy, value, undefined, effect);
 
-export const text = (knownBy: Releases, value: Default<string>, effect?: string) =>
+export const text = (knownBy: ReleaseRanges, value: KeyDefault<string>, effect?: string) =>
   key<string>('string')(knownBy, value, undefined, effect);
 
 export const oneOf = <const W extends string>(
-  knownBy: Releases,
+  knownBy: ReleaseRanges,
   words: readonly W[],
   value: W,
   effect?: string,
 ): KeySpec<W> => ({ ...key<W>('enum')(knownBy, value, undefined, effect), words });
 
 /** Marks a key that the given releases accept but never read. */
-export const unread = <Spec extends KeyTable[string]>(by: Releases, spec: Spec): Spec => ({ ...spec, unread: by });
+export const unread = <Spec extends KeyTable[string]>(by: ReleaseRanges, spec: Spec): Spec => ({ ...spec, unread: by });
 
 /** Whether a release has the key. `release` is a version, `old` or `new`. */
-export function knows(spec: Pick<KeySpec<unknown>, 'knownBy'>, release: string): boolean {
-  return covers(spec.knownBy, versionOf(release));
+export function releaseHasKey(spec: Pick<KeySpec<unknown>, 'knownBy'>, release: string): boolean {
+  return releasesInclude(spec.knownBy, versionOf(release));
 }
 
 /**
@@ -103,16 +103,16 @@ export function defaultOf<T>(spec: KeySpec<T>, release: string, machine: Machine
 }
 
 /** Returns the unevaluated default of a key in `release`: a value, or a function of the machine. */
-export function defaultAt<T>(spec: KeySpec<T>, release: string): Value<T> {
+export function defaultAt<T>(spec: KeySpec<T>, release: string): DefaultValue<T> {
   if (typeof spec.default !== 'object') return spec.default;
-  const steps = Object.entries(spec.default as Readonly<Record<string, Value<T>>>);
-  return (steps.findLast(([from]) => covers(`${from}-`, versionOf(release))) ?? steps[0]!)[1];
+  const steps = Object.entries(spec.default as Readonly<Record<string, DefaultValue<T>>>);
+  return (steps.findLast(([from]) => releasesInclude(`${from}-`, versionOf(release))) ?? steps[0]!)[1];
 }
 
 /** Whether `value` is the key's default in any release, for any number of cores. */
 export function isDefault(spec: KeySpec<unknown>, value: string): boolean {
   const values = typeof spec.default === 'object' ? Object.values(spec.default as object) : [spec.default];
-  return values.some((own: Value<unknown>) => {
+  return values.some((own: DefaultValue<unknown>) => {
     if (typeof own !== 'function') return spec.kind === 'double' ? own === Number(value) : String(own) === value;
     const on = (cores: number) =>
       String((own as (machine: Machine) => unknown)({ cores, home: '', hostName: '', address: '', env: {} }));
@@ -124,7 +124,7 @@ export function isDefault(spec: KeySpec<unknown>, value: string): boolean {
 const coresMax = 256;
 
 /** Defaults that differ from Apache RocketMQ's: the reference implementation listens on loopback only. */
-export const ownDefaults = { bindAddress: '127.0.0.1' } as const;
+export const referenceImplDefaults = { bindAddress: '127.0.0.1' } as const;
 
 /**
  * Returns the defaults of all keys of `table`, including keys that `release` lacks, so that both releases share one
@@ -134,7 +134,7 @@ export function defaultsOf<Table extends KeyTable>(table: Table, release: Releas
   const values: Record<string, unknown> = {};
   for (const name in table) {
     const spec = table[name]!;
-    values[name] = defaultOf<unknown>(spec, knows(spec, release) ? release : 'new', machine);
+    values[name] = defaultOf<unknown>(spec, releaseHasKey(spec, release) ? release : 'new', machine);
   }
   return values as ConfigOf<Table>;
 }

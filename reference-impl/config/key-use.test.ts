@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { globSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { brokerFileKeys } from './broker.ts';
-import { type KeySpec, knows } from './key-table.ts';
-import { listed, useOf } from './key-use.ts';
-import { covers, versionOf } from './releases.ts';
+import { type KeySpec, releaseHasKey } from './key-table.ts';
+import { listedKeyUses, keyUseOf } from './key-use.ts';
+import { releasesInclude, versionOf } from './releases.ts';
 
 const root = new URL('..', import.meta.url).pathname;
 /** Files that do not count as uses: other roles, tests, the key tables, and code that only reports settings. */
@@ -25,12 +25,12 @@ function wordsOfCode(): Set<string> {
 /** Returns the keys that a release both accepts and reads. */
 const read = (release: string) =>
   Object.entries<KeySpec<unknown>>(brokerFileKeys).flatMap(([key, spec]) => {
-    const isRead = spec.unread === undefined || !covers(spec.unread, versionOf(release));
-    return knows(spec, release) && isRead ? [key] : [];
+    const isRead = spec.unread === undefined || !releasesInclude(spec.unread, versionOf(release));
+    return releaseHasKey(spec, release) && isRead ? [key] : [];
   });
 
 test('every key that a release reads is listed exactly once', () => {
-  const keys = listed.map(([key]) => key);
+  const keys = listedKeyUses.map(([key]) => key);
   assert.deepEqual(
     keys.filter((key, i) => keys.indexOf(key) !== i),
     [],
@@ -49,9 +49,9 @@ test('every key that a release reads is listed exactly once', () => {
 
 test('a key is listed as used exactly if the broker code reads it', () => {
   const words = wordsOfCode();
-  const isUsed = (key: string) => ['live', 'start'].includes(useOf(key) as string);
+  const isUsed = (key: string) => ['live', 'start'].includes(keyUseOf(key) as string);
   const inConfig = ['brokerConfigPath', 'clusterName'];
-  const unread = listed.filter(([key]) => isUsed(key) && !words.has(key) && !inConfig.includes(key));
+  const unread = listedKeyUses.filter(([key]) => isUsed(key) && !words.has(key) && !inConfig.includes(key));
   assert.deepEqual(unread, [], 'listed as used, and no code reads them');
   const unlisted = Object.keys(brokerFileKeys).filter((key) => words.has(key) && !isUsed(key));
   assert.deepEqual(unlisted, [], 'read by code, and not listed as used');

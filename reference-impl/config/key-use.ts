@@ -2,17 +2,17 @@
 // reads.
 import type { Release } from '../base/release.ts';
 import { brokerFileKeys } from './broker.ts';
-import { defaultAt, knows } from './key-table.ts';
+import { defaultAt, releaseHasKey } from './key-table.ts';
 
 /**
  * `live`: an update takes effect immediately, or for an interval from its next round.
  * `start`: the key is read only at startup.
  * `none`: the key tunes internals of Apache RocketMQ that this broker lacks, with no externally visible effect.
  */
-export type KeyUse = 'live' | 'start' | 'none' | NotBuiltKey;
+export type KeyUse = 'live' | 'start' | 'none' | UnimplementedKey;
 
 /** A key with an effect that clients or operators could observe, but which this broker does not implement. */
-export interface NotBuiltKey {
+export interface UnimplementedKey {
   /** What the broker does instead, as a phrase that follows "it". */
   readonly instead: string;
   /** The value that matches the broker's behaviour, if that is not the default. */
@@ -113,7 +113,7 @@ const none = `
   configName authConfigPath userCacheMaxNum userCacheExpiredSecond userCacheRefreshSecond
   aclCacheMaxNum aclCacheExpiredSecond aclCacheRefreshSecond`;
 
-/** Keys that are not implemented, with the fields of their `NotBuiltKey`. */
+/** Keys that are not implemented, with the fields of their `UnimplementedKey`. */
 const notBuilt: readonly (readonly [keys: string, instead: string, behavesAs?: string])[] = [
   ['storeType configManagerVersion', 'keeps its data in the files of storeType=default'],
   ['messageStorePlugIn', 'has no store plug-ins'],
@@ -165,16 +165,16 @@ const valuesNotBuilt: Readonly<Record<string, { readonly values: readonly string
 const split = (keys: string) => keys.trim().split(/\s+/);
 
 /** All entries of the lists above. Duplicates are kept so that the test can detect them. */
-export const listed: readonly (readonly [key: string, use: KeyUse])[] = [
+export const listedKeyUses: readonly (readonly [key: string, use: KeyUse])[] = [
   ...split(live).map((key) => [key, 'live'] as const),
   ...split(start).map((key) => [key, 'start'] as const),
   ...split(none).map((key) => [key, 'none'] as const),
   ...notBuilt.flatMap(([keys, instead, behavesAs]) => split(keys).map((key) => [key, { instead, behavesAs }] as const)),
 ];
-const uses: ReadonlyMap<string, KeyUse> = new Map(listed);
+const uses: ReadonlyMap<string, KeyUse> = new Map(listedKeyUses);
 
 /** Returns how the broker uses a key. Unlisted keys, which Apache RocketMQ never reads either, have no effect. */
-export function useOf(key: string): KeyUse {
+export function keyUseOf(key: string): KeyUse {
   return uses.get(key) ?? 'none';
 }
 
@@ -182,12 +182,12 @@ export function useOf(key: string): KeyUse {
  * Describes what the broker does instead of an unimplemented setting, or returns null if the setting is supported.
  * Callers must not log the value, which may be a secret.
  */
-export function insteadOf(release: Release, key: string, value: string): string | null {
-  const use = useOf(key);
+export function unimplementedSettingFallback(release: Release, key: string, value: string): string | null {
+  const use = keyUseOf(key);
   const lacking = valuesNotBuilt[key];
   if (release === 'new' && lacking?.values.includes(value)) return lacking.instead;
   const spec = Object.hasOwn(brokerFileKeys, key) ? brokerFileKeys[key as keyof typeof brokerFileKeys] : undefined;
-  if (typeof use === 'string' || spec === undefined || !knows(spec, release)) return null;
+  if (typeof use === 'string' || spec === undefined || !releaseHasKey(spec, release)) return null;
   const byDefault = String(defaultAt<unknown>(spec, release));
   return value === byDefault || value === use.behavesAs ? null : use.instead;
 }

@@ -1,4 +1,4 @@
-import { defaultOf, type KeySpec, type KeyTable, knows, type Machine } from './key-table.ts';
+import { defaultOf, type KeySpec, type KeyTable, releaseHasKey, type Machine } from './key-table.ts';
 import { authKeys } from './keys/auth.ts';
 import { brokerContainerKeys } from './keys/broker-container.ts';
 import { brokerKeys } from './keys/broker.ts';
@@ -12,7 +12,7 @@ import { proxyKeys } from './keys/proxy.ts';
 import { renamed } from './keys/renamed.ts';
 import { tabledReleases } from './keys/tabled-releases.ts';
 import { tieredStoreKeys } from './keys/tiered-store.ts';
-import { covers, ordinal, type Releases } from './releases.ts';
+import { releasesInclude, versionOrdinal, type ReleaseRanges } from './releases.ts';
 
 /** The key table of each Java configuration class. */
 export const configClasses = {
@@ -63,14 +63,14 @@ const classesOf = {
   proxy: { ProxyConfig: '5.0.0-', AuthConfig: '5.3.0-' },
   /** A broker's file, which is read a second time if `messageStorePlugIn` names `TieredMessageStore`. */
   tiered: { TieredMessageStoreConfig: '5.1.0-' },
-} satisfies Record<string, Partial<Record<ConfigClass, Releases>>>;
+} satisfies Record<string, Partial<Record<ConfigClass, ReleaseRanges>>>;
 
 /** The kind of process that reads a configuration file. */
 export type FileRole = keyof typeof classesOf;
 export const fileRoles = Object.keys(classesOf) as readonly FileRole[];
 
 /** A configuration key as it exists in one release. */
-export interface KeyAt {
+export interface KeyInRelease {
   readonly key: string;
   readonly configClass: ConfigClass;
   readonly spec: KeySpec<unknown>;
@@ -78,24 +78,24 @@ export interface KeyAt {
   readonly isRead: boolean;
 }
 
-const cache = new Map<string, ReadonlyMap<string, KeyAt>>();
+const cache = new Map<string, ReadonlyMap<string, KeyInRelease>>();
 
 /** Returns the release whose key tables apply to `version`: the latest one that is not newer, or else the oldest. */
-export function tabledRelease(version: string): string {
-  return tabledReleases.findLast((known) => ordinal(known) <= ordinal(version)) ?? tabledReleases[0]!;
+export function nearestReleaseWithKeyTable(version: string): string {
+  return tabledReleases.findLast((known) => versionOrdinal(known) <= versionOrdinal(version)) ?? tabledReleases[0]!;
 }
 
 /** Returns all keys that `version` accepts in the file of `role`. */
-export function keysAt(role: FileRole, version: string): ReadonlyMap<string, KeyAt> {
-  const release = tabledRelease(version);
+export function keysAt(role: FileRole, version: string): ReadonlyMap<string, KeyInRelease> {
+  const release = nearestReleaseWithKeyTable(version);
   const known = cache.get(`${role} ${release}`);
   if (known !== undefined) return known;
-  const keys = new Map<string, KeyAt>();
+  const keys = new Map<string, KeyInRelease>();
   for (const [configClass, releases] of tablesOf(role)) {
-    if (!covers(releases, release)) continue;
+    if (!releasesInclude(releases, release)) continue;
     for (const [key, spec] of Object.entries<KeySpec<unknown>>(configClasses[configClass])) {
-      if (keys.has(key) || !knows(spec, release)) continue;
-      const isRead = spec.unread === undefined || !covers(spec.unread, release);
+      if (keys.has(key) || !releaseHasKey(spec, release)) continue;
+      const isRead = spec.unread === undefined || !releasesInclude(spec.unread, release);
       keys.set(key, { key, configClass, spec, isRead });
     }
   }
@@ -103,7 +103,7 @@ export function keysAt(role: FileRole, version: string): ReadonlyMap<string, Key
   return keys;
 }
 
-export function keyAt(role: FileRole, version: string, key: string): KeyAt | undefined {
+export function keyAt(role: FileRole, version: string, key: string): KeyInRelease | undefined {
   return keysAt(role, version).get(key);
 }
 
@@ -131,7 +131,7 @@ export function releasesWith(role: FileRole, key: string): readonly string[] {
     return spec === undefined ? [] : [{ spec, releases }];
   });
   return tabledReleases.filter((release) =>
-    owners.some(({ spec, releases }) => covers(releases, release) && knows(spec, release)),
+    owners.some(({ spec, releases }) => releasesInclude(releases, release) && releaseHasKey(spec, release)),
   );
 }
 
@@ -147,6 +147,6 @@ function specIn(configClass: ConfigClass, key: string): KeySpec<unknown> | undef
   return Object.hasOwn(table, key) ? table[key] : undefined;
 }
 
-function tablesOf(role: FileRole): [ConfigClass, Releases][] {
-  return Object.entries(classesOf[role]) as [ConfigClass, Releases][];
+function tablesOf(role: FileRole): [ConfigClass, ReleaseRanges][] {
+  return Object.entries(classesOf[role]) as [ConfigClass, ReleaseRanges][];
 }

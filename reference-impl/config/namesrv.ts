@@ -1,5 +1,5 @@
 import type { Release } from '../base/release.ts';
-import { type ConfigOf, defaultsOf, ownDefaults, thisMachine } from './key-table.ts';
+import { type ConfigOf, defaultsOf, referenceImplDefaults, thisMachine } from './key-table.ts';
 import { namesrvKeys } from './keys/namesrv.ts';
 import { nettyClientKeys } from './keys/netty-client.ts';
 import { nettyServerKeys } from './keys/netty-server.ts';
@@ -24,7 +24,7 @@ export type NamesrvConfig = ConfigOf<typeof namesrvFileKeys>;
 export function namesrvConfig(release: Release, overrides: Partial<NamesrvConfig> = {}): Readonly<NamesrvConfig> {
   return Object.freeze({
     ...defaultsOf(namesrvFileKeys, release, thisMachine()),
-    ...ownDefaults,
+    ...referenceImplDefaults,
     listenPort: 9876,
     ...overrides,
   });

@@ -1,7 +1,7 @@
 import type { Release } from '../base/release.ts';
 
 /** A broker setting that requires an unimplemented feature and is unsafe to ignore. */
-export interface NotBuilt {
+export interface UnsupportedSetting {
   readonly key: string;
   readonly value: string;
   /** The reason, for the error message. */
@@ -33,7 +33,7 @@ const refusals: readonly Refusal[] = [
  * Returns the settings that prevent the reference broker from starting.
  * @param valueOf returns the effective value of a key, including its default
  */
-export function notBuilt(release: Release, valueOf: (key: string) => string): NotBuilt[] {
+export function unsupportedBrokerSettings(release: Release, valueOf: (key: string) => string): UnsupportedSetting[] {
   return refusals
     .filter((refusal) => refusal.release === undefined || refusal.release === release)
     .map(({ key, refuses, why }) => ({ key, value: valueOf(key), why, refuses }))

@@ -1,7 +1,7 @@
 import type { Release } from '../base/release.ts';
 
 /** A comma-separated list of versions, closed ranges and open-ended ranges, such as `4.9.8,5.2.0-`. */
-export type Releases = string;
+export type ReleaseRanges = string;
 
 /** The Apache RocketMQ versions that the reference implementation emulates. */
 const personalities: Readonly<Record<string, string>> = { old: '4.9.7', new: '5.3.3' } satisfies Record<
@@ -14,11 +14,11 @@ export function versionOf(release: string): string {
   return personalities[release] ?? release;
 }
 
-export function covers(releases: Releases, version: string): boolean {
-  const wanted = ordinal(version);
+export function releasesInclude(releases: ReleaseRanges, version: string): boolean {
+  const wanted = versionOrdinal(version);
   return releases.split(',').some((range) => {
     const [from = '', to = from] = range.split('-');
-    return wanted >= ordinal(from) && (to === '' || wanted <= ordinal(to));
+    return wanted >= versionOrdinal(from) && (to === '' || wanted <= versionOrdinal(to));
   });
 }
 
@@ -26,7 +26,7 @@ export function covers(releases: Releases, version: string): boolean {
 const ordinals = new Map<string, number>();
 
 /** Converts a version to a number that sorts in release order. */
-export function ordinal(version: string): number {
+export function versionOrdinal(version: string): number {
   const known = ordinals.get(version);
   if (known !== undefined) return known;
   const [major = 0, minor = 0, patch = 0] = version.split('.').map((part) => Number.parseInt(part, 10));

@@ -3,7 +3,7 @@
 import type { Release } from '../base/release.ts';
 import { applyProperties } from './apply.ts';
 import type { KeyTable } from './key-table.ts';
-import { type KeyUse, useOf } from './key-use.ts';
+import { type KeyUse, keyUseOf } from './key-use.ts';
 import type { PropertyLine } from './properties.ts';
 
 export type ServerRole = 'namesrv' | 'controller';
@@ -44,8 +44,8 @@ const uses = new Map(
 );
 
 /** Returns how a NameServer or controller uses a key. Network keys are used as on a broker. */
-export function serverUseOf(role: ServerRole, key: string): KeyUse {
-  return uses.get(`${role} ${key}`) ?? useOf(key);
+export function serverKeyUseOf(role: ServerRole, key: string): KeyUse {
+  return uses.get(`${role} ${key}`) ?? keyUseOf(key);
 }
 
 /**
@@ -61,7 +61,7 @@ export function serverUpdateRefusal(
 ): string | null {
   const { values } = applyProperties(table, release, pairs);
   const reasons = Object.entries(values).flatMap(([key, value]) => {
-    const use = serverUseOf(role, key);
+    const use = serverKeyUseOf(role, key);
     if (value === (current as Readonly<Record<string, unknown>>)[key] || use === 'live' || use === 'none') return [];
     if (use !== 'start') return `${key} is not built: this ${names[role]} ${use.instead}.`;
     return `${key} cannot change while the ${names[role]} runs: set it in its file, and start it again.`;

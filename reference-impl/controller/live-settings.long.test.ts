@@ -7,9 +7,9 @@ import { ManualClock } from '../base/held-clock.fixture.ts';
 import { silentLog } from '../base/log.ts';
 import { seededRandom } from '../base/random.ts';
 import { controllerConfig, controllerMembers, controllerServerKeys } from '../config/controller.ts';
-import { knows } from '../config/key-table.ts';
+import { releaseHasKey } from '../config/key-table.ts';
 import { liveConfig } from '../config/live.ts';
-import { serverUseOf } from '../config/server-updates.ts';
+import { serverKeyUseOf } from '../config/server-updates.ts';
 import { DLedgerStore } from '../dledger/dledger-store.ts';
 import { folderDisk } from '../dledger/folder-disk.ts';
 import { raftTimings } from '../dledger/timings.ts';
@@ -177,8 +177,8 @@ for (const [line, look, before, now, living] of rows) {
 }
 
 test('the test table covers every key that can change at runtime', () => {
-  const known = Object.entries(controllerServerKeys).filter(([, spec]) => knows(spec, 'new'));
-  const live = known.map(([key]) => key).filter((key) => serverUseOf('controller', key) === 'live');
+  const known = Object.entries(controllerServerKeys).filter(([, spec]) => releaseHasKey(spec, 'new'));
+  const live = known.map(([key]) => key).filter((key) => serverKeyUseOf('controller', key) === 'live');
   assert.deepEqual(live.sort(), rows.map(([line]) => line.slice(0, line.indexOf('='))).sort());
 });
 

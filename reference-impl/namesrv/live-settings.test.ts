@@ -4,9 +4,9 @@ import { directDial } from '../base/address.ts';
 import { until } from '../broker/lab.ts';
 import { ManualClock } from '../base/held-clock.fixture.ts';
 import { silentLog } from '../base/log.ts';
-import { knows } from '../config/key-table.ts';
+import { releaseHasKey } from '../config/key-table.ts';
 import { namesrvServerKeys } from '../config/namesrv.ts';
-import { serverUseOf } from '../config/server-updates.ts';
+import { serverKeyUseOf } from '../config/server-updates.ts';
 import { createRemotingClient } from '../remoting/client.ts';
 import { RequestCode } from '../remoting/codes.ts';
 import { createRemotingServer } from '../remoting/server.ts';
@@ -130,8 +130,8 @@ for (const [set, look, before, now, given = ''] of rows) {
 
 test('every key that can change at run time has a test case', () => {
   const tried = rows.map(([set]) => keyOf(set)).sort();
-  const known = Object.entries(namesrvServerKeys).filter(([, spec]) => knows(spec, 'new'));
-  const live = known.map(([key]) => key).filter((key) => serverUseOf('namesrv', key) === 'live');
+  const known = Object.entries(namesrvServerKeys).filter(([, spec]) => releaseHasKey(spec, 'new'));
+  const live = known.map(([key]) => key).filter((key) => serverKeyUseOf('namesrv', key) === 'live');
   assert.deepEqual(live.sort(), tried);
 });
 

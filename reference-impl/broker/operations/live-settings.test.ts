@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { onlyInFullRun } from '../../base/repeated.fixture.ts';
-import { listed } from '../../config/key-use.ts';
+import { listedKeyUses } from '../../config/key-use.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import { decodeWhole, readGolden } from '../../remoting/golden.ts';
 import { temporaryFolder } from '../../store/store.fixture.ts';
@@ -70,7 +70,7 @@ for (const { at = 'new', given = '', set, look, before, now } of rows) {
 
 test('every key that can change at runtime has a test case', () => {
   const tried = new Set(rows.flatMap(({ set }) => keysOf(set)));
-  const live = listed.flatMap(([key, use]) => (use === 'live' ? [key] : []));
+  const live = listedKeyUses.flatMap(([key, use]) => (use === 'live' ? [key] : []));
   assert.deepEqual(
     live.filter((key) => !tried.has(key)),
     [],

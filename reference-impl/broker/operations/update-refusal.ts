@@ -1,6 +1,6 @@
 import { applyProperties } from '../../config/apply.ts';
 import { type BrokerConfig, brokerFileKeys } from '../../config/broker.ts';
-import { insteadOf, useOf } from '../../config/key-use.ts';
+import { unimplementedSettingFallback, keyUseOf } from '../../config/key-use.ts';
 import type { PropertyLine } from '../../config/properties.ts';
 import type { Broker } from '../broker.ts';
 
@@ -13,11 +13,11 @@ export function updateRefusal({ release, config, timer }: Broker, pairs: readonl
   const reasons = Object.entries(values).flatMap(([key, value]) => {
     if (value === config[key as keyof BrokerConfig]) return [];
     if (key === 'brokerRole') return roleRefusal(config) ?? [];
-    const needsStart = useOf(key) === 'start' || (key === 'timerWheelEnable' && value === true && !timer.isOn);
+    const needsStart = keyUseOf(key) === 'start' || (key === 'timerWheelEnable' && value === true && !timer.isOn);
     if (needsStart) {
       return `${key} cannot change while the broker runs: set it in the broker's file, and start the broker again.`;
     }
-    const instead = insteadOf(release, key, String(value));
+    const instead = unimplementedSettingFallback(release, key, String(value));
     return instead === null ? [] : `${key} is not built: this broker ${instead}.`;
   });
   return reasons.length === 0 ? null : `Nothing was changed. ${reasons.join(' ')}`;

@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { execa } from 'execa';
 import { compare, valid } from 'semver';
-import { type KeySpec, knows } from '../../../reference-impl/config/key-table.ts';
+import { type KeySpec, releaseHasKey } from '../../../reference-impl/config/key-table.ts';
 import { type ConfigClass, configClasses } from '../../../reference-impl/config/keys-at.ts';
 import { tabledReleases } from '../../../reference-impl/config/keys/tabled-releases.ts';
 import { writtenFields } from '../../operate/doctor/analysis/known-keys.ts';
@@ -62,7 +62,7 @@ async function addRelease(version: string, lib: string): Promise<void> {
 function missingTables(version: string, classes: ReadClasses): string[] {
   const names = Object.keys(files) as ConfigClass[];
   const hasKeys = (name: ConfigClass) =>
-    Object.values<KeySpec<unknown>>(configClasses[name]).some((spec) => knows(spec, version));
+    Object.values<KeySpec<unknown>>(configClasses[name]).some((spec) => releaseHasKey(spec, version));
   return names.filter((name) => !classes.has(name) && hasKeys(name)).map((name) => files[name]);
 }
 

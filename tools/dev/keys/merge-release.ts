@@ -2,12 +2,12 @@ import {
   defaultAt,
   type KeySpec,
   type KeyTable,
-  knows,
+  releaseHasKey,
   type Machine,
-  type Value,
+  type DefaultValue,
 } from '../../../reference-impl/config/key-table.ts';
 import { configClasses } from '../../../reference-impl/config/keys-at.ts';
-import { covers, type Releases } from '../../../reference-impl/config/releases.ts';
+import { releasesInclude, type ReleaseRanges } from '../../../reference-impl/config/releases.ts';
 import { type PrintedKey, Source } from './print-table.ts';
 import { home, machines, type ReadKey } from './read-classes.ts';
 
@@ -35,11 +35,11 @@ export function mergeRelease(
     const spec: KeySpec<unknown> | undefined = table[key];
     const read = found.get(key)?.type === 'written' ? undefined : found.get(key);
     const knowing = releases.filter((release) =>
-      release === version ? read !== undefined : spec !== undefined && knows(spec, release),
+      release === version ? read !== undefined : spec !== undefined && releaseHasKey(spec, release),
     );
     const ignoring = knowing.filter((release) => {
       const isRead = release === version ? read!.isRead : null;
-      return isRead === null ? spec?.unread !== undefined && covers(spec.unread, release) : !isRead;
+      return isRead === null ? spec?.unread !== undefined && releasesInclude(spec.unread, release) : !isRead;
     });
     if (knowing.length === 0) return [];
     const values = knowing.map(
@@ -57,7 +57,7 @@ function kindOf({ type, words }: ReadKey): KeySpec<unknown>['kind'] {
 }
 
 /** Formats `some` as ranges, such as `4.9.8,5.2.0-`. A range that includes the newest release is left open. */
-function rangesOf(some: readonly string[], all: readonly string[]): Releases {
+function rangesOf(some: readonly string[], all: readonly string[]): ReleaseRanges {
   const ranges: string[] = [];
   for (let i = 0; i < all.length; i++) {
     if (!some.includes(all[i]!)) continue;
@@ -97,7 +97,7 @@ const formulas = Object.values<KeyTable>(configClasses)
   .flatMap((spec) => (typeof spec.default === 'object' ? Object.values(spec.default as object) : [spec.default]))
   .filter((value) => typeof value === 'function');
 
-function gives(value: Value<unknown>, { defaults }: ReadKey): boolean {
+function gives(value: DefaultValue<unknown>, { defaults }: ReadKey): boolean {
   return machines.every((cores) => {
     const unknown = '\0';
     // `ProxyConfig` is read before its home folder is initialized, so its default paths contain "null".

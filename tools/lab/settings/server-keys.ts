@@ -2,7 +2,7 @@
 // one would leave a test passing without its setting.
 import { brokerFileKeys } from '../../../reference-impl/config/broker.ts';
 import { controllerFileKeys } from '../../../reference-impl/config/controller.ts';
-import { type KeyTable, knows } from '../../../reference-impl/config/key-table.ts';
+import { type KeyTable, releaseHasKey } from '../../../reference-impl/config/key-table.ts';
 import { namesrvFileKeys } from '../../../reference-impl/config/namesrv.ts';
 import { nearest } from '../../../reference-impl/config/nearest.ts';
 import { ScenarioError } from '../../base/errors.ts';
@@ -56,7 +56,7 @@ export function keyInFile(key: string): string {
 export function settingsForFile(role: Role, releases: readonly string[], given: Settings): Settings {
   const isTaken = (key: string) =>
     key.startsWith(ownKeyPrefix) ||
-    (Object.hasOwn(fileKeys[role], key) && releases.some((release) => knows(fileKeys[role][key]!, release)));
+    (Object.hasOwn(fileKeys[role], key) && releases.some((release) => releaseHasKey(fileKeys[role][key]!, release)));
   return Object.fromEntries(
     Object.entries(given).flatMap(([key, value]) => (isTaken(key) ? [[keyInFile(key), value]] : [])),
   );

@@ -1,4 +1,4 @@
-import { notBuilt } from '../../../reference-impl/config/not-built.ts';
+import { unsupportedBrokerSettings } from '../../../reference-impl/config/not-built.ts';
 import type { Target } from './target.ts';
 
 /** A setting that a target's broker does not support. */
@@ -15,7 +15,7 @@ export interface RefusedSetting {
  */
 export function refusedSettings(target: Target, valueOf: (key: string) => string): RefusedSetting[] {
   if (!target.isReference) return [];
-  return notBuilt(target.release, valueOf).map(({ key, value, why }) => ({
+  return unsupportedBrokerSettings(target.release, valueOf).map(({ key, value, why }) => ({
     key,
     value,
     why: `Switchlab's own server does not start with this setting: ${why}`,

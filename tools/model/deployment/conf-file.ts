@@ -1,13 +1,13 @@
 import { gte } from 'semver';
-import { type Applied, applyProperties } from '../../../reference-impl/config/apply.ts';
+import { type AppliedProperties, applyProperties } from '../../../reference-impl/config/apply.ts';
 import { defaultOf, type KeyTable, type Machine } from '../../../reference-impl/config/key-table.ts';
 import {
   everyKeyOf,
   type FileRole,
-  type KeyAt,
+  type KeyInRelease,
   keysAt,
   specOf,
-  tabledRelease,
+  nearestReleaseWithKeyTable,
 } from '../../../reference-impl/config/keys-at.ts';
 import type { PropertyLine } from '../../../reference-impl/config/properties.ts';
 import type { Role } from './role.ts';
@@ -71,9 +71,9 @@ export class ConfFile {
   /** Selects the RocketMQ configuration classes that read the file. */
   readonly reader: FileRole;
   /** All keys that the file's release supports for this reader. */
-  readonly keys: ReadonlyMap<string, KeyAt>;
+  readonly keys: ReadonlyMap<string, KeyInRelease>;
   readonly #isTiered: boolean;
-  readonly #applied: Applied<KeyTable>;
+  readonly #applied: AppliedProperties<KeyTable>;
   /** The last line that sets each key, which is the one that takes effect. */
   readonly #last: ReadonlyMap<string, PlacedLine>;
 
@@ -87,7 +87,7 @@ export class ConfFile {
     this.keys = this.#isTiered ? new Map([...keysAt('tiered', facts.version), ...own]) : own;
     const known = facts.pairs.filter(({ key }) => this.keys.has(key));
     const table = Object.fromEntries(known.map(({ key }) => [key, this.keys.get(key)!.spec])) as KeyTable;
-    this.#applied = applyProperties(table, tabledRelease(facts.version), known);
+    this.#applied = applyProperties(table, nearestReleaseWithKeyTable(facts.version), known);
   }
 
   get path(): string {
@@ -109,7 +109,7 @@ export class ConfFile {
   }
 
   /** The reference server's remarks on lines whose value has no effect. */
-  get remarks(): Applied<KeyTable>['remarks'] {
+  get remarks(): AppliedProperties<KeyTable>['remarks'] {
     return this.#applied.remarks;
   }
 

@@ -1,4 +1,4 @@
-import { brokerFields } from '../../../../reference-impl/config/java-field-names.ts';
+import { brokerFieldMapping } from '../../../../reference-impl/config/java-field-names.ts';
 import { defaultAt, isDefault } from '../../../../reference-impl/config/key-table.ts';
 import { keyAt } from '../../../../reference-impl/config/keys-at.ts';
 import type { Role } from '../../../model/deployment/role.ts';
@@ -8,7 +8,7 @@ import type { Setting } from '../rule.ts';
 const ofProcess = new Set(
   'configStorePath rocketmqHome brokerConfigPath configBlackList jraftConfig inBrokerContainer'
     .split(' ')
-    .concat(Object.keys({ ...brokerFields('old', 0).constants, ...brokerFields('new', 0).constants })),
+    .concat(Object.keys({ ...brokerFieldMapping('old', 0).constants, ...brokerFieldMapping('new', 0).constants })),
 );
 /** Keys that the controllers assign at run time. */
 const ofElection = new Set(['brokerId', 'brokerRole', 'haMasterAddress']);

@@ -1,5 +1,5 @@
-import { insteadOf } from '../../../../reference-impl/config/key-use.ts';
-import { notBuilt } from '../../../../reference-impl/config/not-built.ts';
+import { unimplementedSettingFallback } from '../../../../reference-impl/config/key-use.ts';
+import { unsupportedBrokerSettings } from '../../../../reference-impl/config/not-built.ts';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 
 /** The broker settings that Switchlab's own server ignores, with what it does instead. Each is listed once. */
@@ -8,10 +8,10 @@ export function ownServerLacks(files: readonly ConfFile[]): string[] {
   for (const file of files) {
     if (file.role !== 'broker') continue;
     // With these settings the server refuses to start, which a rehearsal reports separately.
-    const refused = new Set(notBuilt(file.release, (key) => file.text(key)).map(({ key }) => key));
+    const refused = new Set(unsupportedBrokerSettings(file.release, (key) => file.text(key)).map(({ key }) => key));
     for (const { key } of file.facts.pairs) {
       if (lacks.has(key) || refused.has(key) || file.given(key) === undefined) continue;
-      const instead = insteadOf(file.release, key, file.text(key));
+      const instead = unimplementedSettingFallback(file.release, key, file.text(key));
       if (instead === null) continue;
       const { path, line } = file.place(key);
       lacks.set(key, `${key} (${path}:${line}): it ${instead}`);

@@ -1,4 +1,4 @@
-import { convertValue, readText } from '../../../../../reference-impl/config/convert.ts';
+import { convertValue, readStringValue } from '../../../../../reference-impl/config/convert.ts';
 import type { PropertyLine } from '../../../../../reference-impl/config/properties.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { Case, Diagnostic } from '../../rule.ts';
@@ -103,7 +103,9 @@ const lists = ['namesrvAddr', 'controllerAddr', 'deleteWhen', 'messageDelayLevel
 /** Reports trailing spaces in names, addresses and folders, which releases up to 5.1.4 keep as part of the value. */
 function blanks(file: ConfFile, lines: readonly PlacedLine[]): Diagnostic[] {
   const known = lines.filter(({ key }) => file.keys.get(key)?.spec.kind === 'string' && !lists.includes(key));
-  const kept = known.filter(({ value }) => readText(value, file.version) !== value.trimEnd() && value.trim() !== '');
+  const kept = known.filter(
+    ({ value }) => readStringValue(value, file.version) !== value.trimEnd() && value.trim() !== '',
+  );
   if (kept.length === 0) return [];
   const diagnostic = about(
     'blank',

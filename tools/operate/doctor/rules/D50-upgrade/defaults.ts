@@ -1,5 +1,5 @@
 import { defaultOf, type Machine } from '../../../../../reference-impl/config/key-table.ts';
-import { type KeyAt, keyAt } from '../../../../../reference-impl/config/keys-at.ts';
+import { type KeyInRelease, keyAt } from '../../../../../reference-impl/config/keys-at.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 
 /** A default that an upgrade changes. */
@@ -15,7 +15,7 @@ const reportedElsewhere = /^(storePath|controllerStorePath|listenPort$)/;
 /** The keys whose default differs between `from` and the file's release, on a machine with `cores` processors. */
 export function changedDefaults(file: ConfFile, from: string, cores = 8): ChangedDefault[] {
   const machine: Machine = { cores, home: '~', hostName: '', address: '', env: {} };
-  const textOf = ({ spec }: KeyAt, release: string) => String(defaultOf(spec, release, machine));
+  const textOf = ({ spec }: KeyInRelease, release: string) => String(defaultOf(spec, release, machine));
   return [...file.keys.values()].flatMap((now) => {
     const old = keyAt(file.reader, from, now.key);
     if (old === undefined || !now.isRead || reportedElsewhere.test(now.key)) return [];
