@@ -12,7 +12,7 @@ import { RaftDriver } from '../dledger/driver.ts';
 import { handlePeers, sendTo, sendTransferTo } from '../dledger/peers.ts';
 import { Elections } from './elections.ts';
 import { handleControllerRequests } from './handlers.ts';
-import { measured } from './metrics/measured.ts';
+import { withRequestMetrics } from './metrics/measured.ts';
 import { type ControllerMetrics, noMetrics } from './metrics/metrics.ts';
 import type { MetricSources } from './metrics/prometheus.ts';
 import { RoleNotifier } from './role-notifier.ts';
@@ -21,7 +21,7 @@ import { LiveBrokers } from './state/liveness.ts';
 import type { ReplicasInfo } from './state/replicas.ts';
 
 /** The dependencies of a controller. The simulation injects its own clock, disk and network. */
-export interface ControllerParts {
+export interface ControllerDependencies {
   readonly members: ControllerMembers;
   readonly timings: RaftTimings;
   readonly config: LiveConfig<ControllerConfig>;
@@ -41,7 +41,7 @@ export interface ControllerParts {
  * Wires up a controller and registers its handlers on `server`. Nothing runs until `driver.start` and `elections.start`
  * are called.
  */
-export function assembleController(parts: ControllerParts): { driver: RaftDriver; elections: Elections } {
+export function assembleController(parts: ControllerDependencies): { driver: RaftDriver; elections: Elections } {
   const { members, timings, config, store, replicas, clock, random, client, server, log } = parts;
   const live = new LiveBrokers();
   const driver = new RaftDriver({
@@ -101,7 +101,7 @@ export function assembleController(parts: ControllerParts): { driver: RaftDriver
     log: store,
     status: () => driver.status,
   });
-  handleControllerRequests(measured(server, metrics ?? noMetrics), {
+  handleControllerRequests(withRequestMetrics(server, metrics ?? noMetrics), {
     queue,
     elections,
     config,

@@ -5,7 +5,7 @@ import { silentLog } from '../base/log.ts';
 import { ResponseCode } from '../remoting/codes.ts';
 import type { RaftStatus } from '../raft/node.ts';
 import { DecisionQueue } from './decision-queue.ts';
-import { answer } from './requests/decision.ts';
+import { successDecision } from './requests/decision.ts';
 import { ReplicasInfo } from './state/replicas.ts';
 
 /** Submits a read-only decision. Returns the response code and the sizes of the Raft entries proposed for it. */
@@ -21,7 +21,7 @@ async function answered(readsThroughLog: boolean, propose: () => Promise<void>):
     clock: systemClock,
     log: silentLog,
   });
-  return [(await queue.submit(() => answer(null))).code, sizes];
+  return [(await queue.submit(() => successDecision(null))).code, sizes];
 }
 
 test('with processReadEvent, a read commits an empty entry first and fails if the commit fails', async () => {

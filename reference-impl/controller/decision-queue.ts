@@ -8,10 +8,10 @@ import type { ControllerMetrics } from './metrics/metrics.ts';
 import type { Decision, DecisionContext } from './requests/decision.ts';
 import { encodeEvent } from './state/events.ts';
 
-export type Decide = (context: DecisionContext) => Decision;
+export type DecisionFunction = (context: DecisionContext) => Decision;
 
 interface Waiting {
-  readonly decide: Decide;
+  readonly decide: DecisionFunction;
   readonly answer: (response: ResponseInit) => void;
 }
 
@@ -56,7 +56,7 @@ export class DecisionQueue {
    * Queues a decision. Responds with CONTROLLER_NOT_LEADER unless this is a serving leader, and with SYSTEM_BUSY if the
    * queue is full.
    */
-  submit(decide: Decide): Promise<ResponseInit> {
+  submit(decide: DecisionFunction): Promise<ResponseInit> {
     if (!this.#options.driver.status.serving) return Promise.resolve(notLeader);
     if (this.#waiting.length >= waitingMax) {
       return Promise.resolve({ code: ResponseCode.SYSTEM_BUSY, remark: 'too many requests wait for the controller' });

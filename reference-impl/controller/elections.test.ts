@@ -108,7 +108,7 @@ class Bench {
   }
 
   heard(brokerId: number, connection: Connection = connectionOf()): void {
-    this.elections.heard(
+    this.elections.recordHeartbeat(
       {
         clusterName: 'DefaultCluster',
         brokerName: 'broker-a',

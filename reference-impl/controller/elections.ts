@@ -6,8 +6,8 @@ import type { Connection, ResponseInit } from '../remoting/types.ts';
 import type { DecisionQueue } from './decision-queue.ts';
 import type { ControllerMetrics } from './metrics/metrics.ts';
 import type { RoleNotifier } from './role-notifier.ts';
-import { controllerTrigger, electMasterOf, type ElectMasterRequest } from './requests/elect-master.ts';
-import { brokersMax, type Heartbeat, type LiveBroker, type LiveBrokers } from './state/liveness.ts';
+import { controllerInitiatedBrokerId, electMasterOf, type ElectMasterRequest } from './requests/elect-master.ts';
+import { maxLiveBrokers, type Heartbeat, type LiveBroker, type LiveBrokers } from './state/liveness.ts';
 import type { ReplicasInfo } from './state/replicas.ts';
 
 export interface ElectionsOptions {
@@ -84,9 +84,9 @@ export class Elections {
   }
 
   /** Records a heartbeat (request code 904). Returns false if the table of live brokers is full. */
-  heard(heartbeat: Heartbeat, connection: Connection): boolean {
+  recordHeartbeat(heartbeat: Heartbeat, connection: Connection): boolean {
     const { live, clock, log } = this.#options;
-    const result = live.heard(heartbeat, connection, clock.nowMs());
+    const result = live.recordHeartbeat(heartbeat, connection, clock.nowMs());
     if (result === 'FULL') return false;
     this.#watch(connection);
     if (result === 'FIRST') {
@@ -143,7 +143,7 @@ export class Elections {
   #gone({ brokerName, brokerId }: LiveBroker, why: string): void {
     this.#options.log.info({ brokerName, brokerId, why }, 'broker is gone');
     if (!this.#options.isServing()) {
-      if (this.#goneBefore.size < brokersMax) this.#goneBefore.add(goneKey(brokerName, brokerId));
+      if (this.#goneBefore.size < maxLiveBrokers) this.#goneBefore.add(goneKey(brokerName, brokerId));
       return;
     }
     const isMaster = this.#options.replicas.set(brokerName)?.masterBrokerId === brokerId;
@@ -174,7 +174,11 @@ export class Elections {
     if (this.#electing.has(brokerName)) return;
     this.#electing.add(brokerName);
     for (let tries = config().electMasterMaxRetryCount; tries > 0; tries--) {
-      const { code, remark } = await this.elect({ brokerName, brokerId: controllerTrigger, designateElect: false });
+      const { code, remark } = await this.elect({
+        brokerName,
+        brokerId: controllerInitiatedBrokerId,
+        designateElect: false,
+      });
       log.info({ brokerName, code, remark }, 'election by the controller');
       if (code !== ResponseCode.CONTROLLER_MASTER_NOT_AVAILABLE && code !== ResponseCode.SYSTEM_ERROR) break;
     }

@@ -20,13 +20,13 @@ import type { ControllerConfig, ControllerMembers } from '../config/controller.t
 import type { LiveConfig } from '../config/live.ts';
 import type { RaftStatus } from '../raft/node.ts';
 import { configText, updateConfig } from './config-requests.ts';
-import type { Decide, DecisionQueue } from './decision-queue.ts';
+import type { DecisionFunction, DecisionQueue } from './decision-queue.ts';
 import type { Elections } from './elections.ts';
 import { Registrations } from './registrations.ts';
 import { alterSyncStateSet } from './requests/alter-sync-state-set.ts';
 import { applyBrokerId, getNextBrokerId, registerBroker } from './requests/broker-ids.ts';
 import { cleanBrokers } from './requests/clean-broker-data.ts';
-import { refuse } from './requests/decision.ts';
+import { errorDecision } from './requests/decision.ts';
 import { getReplicaInfo, getSyncStateData } from './requests/reads.ts';
 
 export interface HandlerOptions {
@@ -40,7 +40,7 @@ export interface HandlerOptions {
 /** Registers the handlers for all controller requests on `server`. */
 export function handleControllerRequests(server: Pick<RemotingServer, 'handle'>, options: HandlerOptions): void {
   const { queue, elections, config } = options;
-  const answer = (decide: Decide) => queue.submit(decide);
+  const answer = (decide: DecisionFunction) => queue.submit(decide);
 
   server.handle(brokerHeartbeat.code, ({ extFields }, connection) =>
     heartbeat(elections, decodeHeader(brokerHeartbeat.request, extFields), connection),
@@ -53,9 +53,9 @@ export function handleControllerRequests(server: Pick<RemotingServer, 'handle'>,
       const wanted = decodeSyncStateSet(body);
       // Reject a request from before the master restarted. The new process is unaware of it and would wait for too few
       // replicas.
-      const former = registrations.isFormerLife(brokerName ?? '', masterBrokerId ?? -1, connection);
+      const former = registrations.predatesRegistration(brokerName ?? '', masterBrokerId ?? -1, connection);
       return former
-        ? refuse(ResponseCode.CONTROLLER_INVALID_REQUEST, formerLife)
+        ? errorDecision(ResponseCode.CONTROLLER_INVALID_REQUEST, formerLife)
         : alterSyncStateSet(context, request, wanted);
     });
   });
@@ -114,7 +114,7 @@ function heartbeat(
   const { clusterName, brokerName, brokerAddr, brokerId } = header;
   // Apache RocketMQ accepts such a heartbeat too, but never matches it to a broker.
   if (clusterName === null || brokerName === null || brokerAddr === null) return heard;
-  const kept = elections.heard(
+  const kept = elections.recordHeartbeat(
     {
       clusterName,
       brokerName,

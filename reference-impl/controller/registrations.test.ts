@@ -11,7 +11,7 @@ import { controllerRegisterBroker } from '../remoting/commands/controller-regist
 import { encodeHeader } from '../remoting/header.ts';
 import type { Connection, RemotingCommand, RequestHandler, ResponseInit } from '../remoting/types.ts';
 import { handleControllerRequests, type HandlerOptions } from './handlers.ts';
-import type { Decide } from './decision-queue.ts';
+import type { DecisionFunction } from './decision-queue.ts';
 import { ReplicasInfo } from './state/replicas.ts';
 
 /**
@@ -29,9 +29,9 @@ function controller() {
     newMasterBrokerId: 1,
     newMasterElected: true,
   });
-  const submit = (decide: Decide): Promise<ResponseInit> => {
+  const submit = (decide: DecisionFunction): Promise<ResponseInit> => {
     const context = { replicas, living: () => ({}), enableElectUncleanMaster: false };
-    const { response, events } = decide(context as unknown as Parameters<Decide>[0]);
+    const { response, events } = decide(context as unknown as Parameters<DecisionFunction>[0]);
     for (const event of events) replicas.apply(event);
     return Promise.resolve(response);
   };

@@ -16,7 +16,7 @@ export class Registrations {
     if (this.#connections.size < brokersMax || this.#connections.has(key)) this.#connections.set(key, connection.id);
   }
 
-  isFormerLife(brokerName: string, brokerId: number, connection: Connection): boolean {
+  predatesRegistration(brokerName: string, brokerId: number, connection: Connection): boolean {
     const registered = this.#connections.get(keyOf(brokerName, brokerId));
     return registered !== undefined && connection.id < registered;
   }

@@ -12,7 +12,7 @@ const brokers = ['1', '2'] as const;
  * master and send various requests.
  * @param look scrapes the metrics while the brokers are still connected
  */
-export async function talkToController(address: string, look: () => Promise<string>): Promise<string> {
+export async function runControllerMetricsWorkload(address: string, look: () => Promise<string>): Promise<string> {
   const client = createRemotingClient({ release: 'new', log: silentLog, addressBook: directDial });
   const ask = (code: number, extFields: Record<string, string>, body: string | null = null) =>
     client.invoke(address, { code, extFields, body: body === null ? null : Buffer.from(body) }, timeoutMs);

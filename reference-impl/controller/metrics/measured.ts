@@ -2,7 +2,7 @@ import type { RemotingServer } from '../../remoting/types.ts';
 import type { ControllerMetrics } from './metrics.ts';
 
 /** Wraps `server` so that every request is counted and timed. */
-export function measured(
+export function withRequestMetrics(
   server: Pick<RemotingServer, 'handle'>,
   metrics: ControllerMetrics,
 ): Pick<RemotingServer, 'handle'> {

@@ -12,7 +12,7 @@ import type { RunningServer } from '../../base/running.ts';
 import { type ControllerConfig, controllerConfig } from '../../config/controller.ts';
 import { samplesOf } from '../../metrics/samples.fixture.ts';
 import { startController } from '../start.ts';
-import { talkToController } from './conversation.fixture.ts';
+import { runControllerMetricsWorkload } from './conversation.fixture.ts';
 
 const recorded = readFileSync(new URL('../../../golden/controller/metrics-5.3.3.txt', import.meta.url), 'utf8');
 
@@ -45,7 +45,7 @@ test('samples, labels and counts match those of a 5.3.3 controller', async (t) =
     metricsLabel: 'zone:a,rack:7,useless',
   });
   const scrape = async () => (await fetch(`http://${addresses.metrics}/metrics`)).text();
-  const ours = samplesOf(await talkToController(addresses.controller!, scrape), ['address']);
+  const ours = samplesOf(await runControllerMetricsWorkload(addresses.controller!, scrape), ['address']);
   const theirs = samplesOf(recorded, ['address']);
   assert.ok(theirs.size > 30, `${theirs.size} samples were recorded`);
   assert.deepEqual([...ours.keys()].sort(), [...theirs.keys()].sort());
@@ -62,7 +62,7 @@ test('histogram buckets match those of a 5.3.3 controller', async (t) => {
     [...text.matchAll(/request_latency_microseconds_bucket\{.*?le="([^"]+)"/g)].map(([, bound]) =>
       bound === '+Inf' ? Infinity : Number(bound),
     );
-  const ours = new Set(bounds(await talkToController(addresses.controller!, scrape)));
+  const ours = new Set(bounds(await runControllerMetricsWorkload(addresses.controller!, scrape)));
   assert.deepEqual(ours, new Set(bounds(recorded)));
 });
 

@@ -2,7 +2,7 @@ import { encodeSyncStateSet, type SyncStateSet } from '../../remoting/bodies/syn
 import { ResponseCode } from '../../remoting/codes.ts';
 import { controllerAlterSyncStateSet } from '../../remoting/commands/controller-alter-sync-state-set.ts';
 import { encodeHeader, type HeaderOf, required } from '../../remoting/header.ts';
-import { answer, type Decision, type DecisionContext, refuse, withEvent } from './decision.ts';
+import { successDecision, type Decision, type DecisionContext, errorDecision, withEvent } from './decision.ts';
 
 type Request = HeaderOf<typeof controllerAlterSyncStateSet.request>;
 
@@ -49,7 +49,7 @@ export function alterSyncStateSet(context: DecisionContext, request: Request, bo
   const granted = encodeSyncStateSet({ syncStateSet: wanted, syncStateSetEpoch: newSyncStateSetEpoch });
   const header = encodeHeader(controllerAlterSyncStateSet.response, { newSyncStateSetEpoch });
   const event = { eventType: 'ALTER_SYNC_STATE_SET_EVENT', brokerName, newSyncStateSet: wanted } as const;
-  return withEvent(answer(header, granted), event);
+  return withEvent(successDecision(header, granted), event);
 }
 
 function reject(code: number, because: string): Decision {
@@ -57,5 +57,5 @@ function reject(code: number, because: string): Decision {
 }
 
 function fail(code: number, remark: string): Decision {
-  return refuse(code, remark, encodeHeader(controllerAlterSyncStateSet.response, { newSyncStateSetEpoch: 0 }));
+  return errorDecision(code, remark, encodeHeader(controllerAlterSyncStateSet.response, { newSyncStateSetEpoch: 0 }));
 }

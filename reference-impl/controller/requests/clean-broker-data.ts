@@ -1,8 +1,8 @@
 import { ResponseCode } from '../../remoting/codes.ts';
 import type { cleanBrokerData } from '../../remoting/commands/clean-broker-data.ts';
 import { type HeaderOf, required } from '../../remoting/header.ts';
-import { answer, type Decision, type DecisionContext, refuse, withEvent } from './decision.ts';
-import { masterGone } from './elect-master.ts';
+import { successDecision, type Decision, type DecisionContext, errorDecision, withEvent } from './decision.ts';
+import { masterLostEvent } from './elect-master.ts';
 
 /**
  * Handles CLEAN_BROKER_DATA (1011): removes some brokers or a whole group. `isCleanLivingBroker` always removes the
@@ -34,7 +34,7 @@ export function cleanBrokers(
   const event = { brokerName, brokerIdSetToClean: ids === '' ? null : brokerIdSetToClean };
   const removesMaster = set.masterBrokerId !== null && brokerIdSetToClean.includes(set.masterBrokerId);
   // Raise the master epoch first: Apache's slaves request a new master only when they see a higher epoch.
-  const before = removesMaster ? withEvent(answer(null), masterGone(brokerName)) : answer(null);
+  const before = removesMaster ? withEvent(successDecision(null), masterLostEvent(brokerName)) : successDecision(null);
   return withEvent(before, { eventType: 'CLEAN_BROKER_DATA_EVENT', ...event });
 }
 
@@ -43,5 +43,5 @@ function alive(who: string): Decision {
 }
 
 function fail(remark: string): Decision {
-  return refuse(ResponseCode.CONTROLLER_INVALID_CLEAN_BROKER_METADATA, remark);
+  return errorDecision(ResponseCode.CONTROLLER_INVALID_CLEAN_BROKER_METADATA, remark);
 }

@@ -17,11 +17,11 @@ export interface Decision {
   readonly events: readonly ControllerEvent[];
 }
 
-export function answer(extFields: ExtFields | null, body: Uint8Array | null = null): Decision {
+export function successDecision(extFields: ExtFields | null, body: Uint8Array | null = null): Decision {
   return { response: { code: ResponseCode.SUCCESS, extFields, body }, events: [] };
 }
 
-export function refuse(code: number, remark: string, extFields: ExtFields | null = null): Decision {
+export function errorDecision(code: number, remark: string, extFields: ExtFields | null = null): Decision {
   return { response: { code, remark, extFields }, events: [] };
 }
 

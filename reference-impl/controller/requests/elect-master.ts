@@ -5,7 +5,7 @@ import { encodeHeader, type HeaderOf } from '../../remoting/header.ts';
 import { electMaster } from '../state/election.ts';
 import type { ControllerEvent } from '../state/events.ts';
 import type { BrokerSet } from '../state/replicas.ts';
-import { answer, type Decision, type DecisionContext, refuse, withEvent } from './decision.ts';
+import { successDecision, type Decision, type DecisionContext, errorDecision, withEvent } from './decision.ts';
 
 export type ElectMasterRequest = Pick<
   HeaderOf<typeof controllerElectMaster.request>,
@@ -13,12 +13,12 @@ export type ElectMasterRequest = Pick<
 >;
 
 /** The broker id in an election request that the controller initiates itself. */
-export const controllerTrigger = -1;
+export const controllerInitiatedBrokerId = -1;
 
 /** Handles CONTROLLER_ELECT_MASTER (1002) from a broker, an admin tool or the controller itself. */
 export function electMasterOf(context: DecisionContext, request: ElectMasterRequest): Decision {
   const brokerName = request.brokerName ?? '';
-  const brokerId = request.brokerId ?? controllerTrigger;
+  const brokerId = request.brokerId ?? controllerInitiatedBrokerId;
   const set = context.replicas.set(brokerName);
   if (set === undefined) return unregistered("Broker hasn't been registered");
   const elected = choose(context, set, brokerName, brokerId, request.designateElect ?? false);
@@ -27,20 +27,20 @@ export function electMasterOf(context: DecisionContext, request: ElectMasterRequ
   if (elected !== null) return newMaster(set, brokerName, elected);
   // Only a controller-initiated election fences the old master. A designated election with id -1 comes from an admin
   // tool.
-  if (brokerId !== controllerTrigger || request.designateElect === true) {
-    return refuse(ResponseCode.CONTROLLER_ELECT_MASTER_FAILED, 'Failed to elect a new master', {});
+  if (brokerId !== controllerInitiatedBrokerId || request.designateElect === true) {
+    return errorDecision(ResponseCode.CONTROLLER_ELECT_MASTER_FAILED, 'Failed to elect a new master', {});
   }
   const remark = 'Old master has down and failed to elect a new broker master';
-  const refusal = refuse(ResponseCode.CONTROLLER_MASTER_NOT_AVAILABLE, remark, {});
+  const refusal = errorDecision(ResponseCode.CONTROLLER_MASTER_NOT_AVAILABLE, remark, {});
   // Keep epoch 0: with an empty SyncStateSet, the group can get a master only through the first-election rule.
-  return set.masterEpoch === 0 ? refusal : withEvent(refusal, masterGone(brokerName));
+  return set.masterEpoch === 0 ? refusal : withEvent(refusal, masterLostEvent(brokerName));
 }
 
 /**
  * Builds the event for a lost master. It raises the epoch, which fences the old master and makes the slaves request a
  * new one.
  */
-export function masterGone(brokerName: string): ControllerEvent {
+export function masterLostEvent(brokerName: string): ControllerEvent {
   return { eventType: 'ELECT_MASTER_EVENT', brokerName, newMasterBrokerId: null, newMasterElected: false };
 }
 
@@ -52,7 +52,7 @@ function choose(
   designateElect: boolean,
 ): number | null | 'UNREGISTERED' {
   // A group that has never had a master has no data to lose, so the first broker that asks is elected.
-  if (set.masterEpoch === 0 && brokerId !== controllerTrigger)
+  if (set.masterEpoch === 0 && brokerId !== controllerInitiatedBrokerId)
     return set.brokers.has(brokerId) ? brokerId : 'UNREGISTERED';
   return electMaster({
     set,
@@ -63,7 +63,7 @@ function choose(
 }
 
 function unregistered(remark: string): Decision {
-  return refuse(ResponseCode.CONTROLLER_BROKER_NEED_TO_BE_REGISTERED, remark, {});
+  return errorDecision(ResponseCode.CONTROLLER_BROKER_NEED_TO_BE_REGISTERED, remark, {});
 }
 
 function stillThere(set: BrokerSet, brokerName: string, master: number): Decision {
@@ -85,7 +85,7 @@ function newMaster(set: BrokerSet, brokerName: string, master: number): Decision
     newMasterBrokerId: master,
     newMasterElected: true,
   } as const;
-  return withEvent(answer(header, body), event);
+  return withEvent(successDecision(header, body), event);
 }
 
 function responseHeader(set: BrokerSet, masterBrokerId: number, masterEpoch: number, syncStateSetEpoch: number) {

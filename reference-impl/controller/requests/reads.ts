@@ -4,7 +4,7 @@ import { controllerGetReplicaInfo } from '../../remoting/commands/controller-get
 import { writeFastjson } from '../../base/fastjson-writer.ts';
 import { encodeHeader, type HeaderOf, required } from '../../remoting/header.ts';
 import type { BrokerSet } from '../state/replicas.ts';
-import { answer, type Decision, type DecisionContext, refuse } from './decision.ts';
+import { successDecision, type Decision, type DecisionContext, errorDecision } from './decision.ts';
 
 /** Handles CONTROLLER_GET_REPLICA_INFO (1004): returns the master and SyncStateSet of a broker group. */
 export function getReplicaInfo(
@@ -13,24 +13,24 @@ export function getReplicaInfo(
 ): Decision {
   const set = replicas.set(required(request.brokerName, 'brokerName'));
   if (set === undefined) {
-    return refuse(ResponseCode.CONTROLLER_BROKER_METADATA_NOT_EXIST, 'Broker metadata is not existed', {});
+    return errorDecision(ResponseCode.CONTROLLER_BROKER_METADATA_NOT_EXIST, 'Broker metadata is not existed', {});
   }
   const { masterBrokerId, masterEpoch } = set;
   const masterAddress = masterBrokerId === null ? null : set.brokers.get(masterBrokerId)?.address;
   const header = encodeHeader(controllerGetReplicaInfo.response, { masterBrokerId, masterAddress, masterEpoch });
-  return answer(header, encodeSyncStateSet(set));
+  return successDecision(header, encodeSyncStateSet(set));
 }
 
 /**
  * Handles CONTROLLER_GET_SYNC_STATE_DATA (1006). Unknown groups are omitted, and an empty list of names is an error.
  */
 export function getSyncStateData(context: DecisionContext, brokerNames: readonly string[]): Decision {
-  if (brokerNames.length === 0) return refuse(ResponseCode.SYSTEM_ERROR, 'not set any response code');
+  if (brokerNames.length === 0) return errorDecision(ResponseCode.SYSTEM_ERROR, 'not set any response code');
   const known = brokerNames.flatMap((name) => {
     const set = context.replicas.set(name);
     return set === undefined ? [] : [[name, replicasInfo(context, name, set)] as const];
   });
-  return answer(null, Buffer.from(writeFastjson({ replicasInfoTable: Object.fromEntries(known) })));
+  return successDecision(null, Buffer.from(writeFastjson({ replicasInfoTable: Object.fromEntries(known) })));
 }
 
 function replicasInfo({ living }: DecisionContext, brokerName: string, set: BrokerSet): object {

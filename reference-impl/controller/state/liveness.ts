@@ -24,7 +24,7 @@ export interface LiveBroker extends Heartbeat {
 }
 
 /** Maximum number of tracked brokers. Heartbeats from further brokers are rejected. */
-export const brokersMax = 10000;
+export const maxLiveBrokers = 10000;
 
 /**
  * Tracks broker liveness from heartbeats. The table is not replicated, because brokers send heartbeats to every
@@ -34,11 +34,11 @@ export class LiveBrokers {
   readonly #brokers = new Map<string, LiveBroker>();
 
   /** Records a heartbeat. Returns `FIRST` for a new broker, and `FULL` if there is no room for it. */
-  heard(heartbeat: Heartbeat, connection: Connection, nowMs: number): 'FIRST' | 'KNOWN' | 'FULL' {
+  recordHeartbeat(heartbeat: Heartbeat, connection: Connection, nowMs: number): 'FIRST' | 'KNOWN' | 'FULL' {
     const key = keyOf(heartbeat.clusterName, heartbeat.brokerName, heartbeat.brokerId);
     const known = this.#brokers.get(key);
     if (known === undefined) {
-      if (this.#brokers.size >= brokersMax) return 'FULL';
+      if (this.#brokers.size >= maxLiveBrokers) return 'FULL';
       this.#brokers.set(key, { ...heartbeat, lastMs: nowMs, connection });
       return 'FIRST';
     }
