@@ -6,10 +6,10 @@ import type { LiveConfig } from '../config/live.ts';
 import type { RaftTimings } from '../raft/options.ts';
 import type { RemotingClient, RemotingServer } from '../remoting/types.ts';
 import { DecisionQueue } from './decision-queue.ts';
-import { handleTools } from '../dledger/client-protocol.ts';
+import { handleDLedgerAdminRequests } from '../dledger/client-protocol.ts';
 import type { DLedgerStore } from '../dledger/dledger-store.ts';
 import { RaftDriver } from '../dledger/driver.ts';
-import { handlePeers, sendTo, sendTransferTo } from '../dledger/peers.ts';
+import { handlePeerRequests, createPeerSender, createTransferSender } from '../dledger/peers.ts';
 import { Elections } from './elections.ts';
 import { handleControllerRequests } from './handlers.ts';
 import { withRequestMetrics } from './metrics/measured.ts';
@@ -57,8 +57,8 @@ export function assembleController(parts: ControllerDependencies): { driver: Raf
     store,
     clock,
     log,
-    send: sendTo(client, members.peers, timings.requestTimeoutMs, log),
-    sendTransfer: sendTransferTo(client, members.peers, 2 * timings.requestTimeoutMs, log),
+    send: createPeerSender(client, members.peers, timings.requestTimeoutMs, log),
+    sendTransfer: createTransferSender(client, members.peers, 2 * timings.requestTimeoutMs, log),
     apply: ({ body }) => {
       const event = decodeEvent(body);
       if (event !== null) replicas.apply(event);
@@ -94,8 +94,8 @@ export function assembleController(parts: ControllerDependencies): { driver: Raf
     metrics,
   });
   driver.onStatus(() => elections.leadershipChanged());
-  handlePeers(server, driver);
-  handleTools(server, {
+  handlePeerRequests(server, driver);
+  handleDLedgerAdminRequests(server, {
     ...members,
     group: config.current.controllerDLegerGroup,
     log: store,

@@ -16,7 +16,7 @@ import {
   controllerServerKeys,
 } from '../config/controller.ts';
 import { liveConfig } from '../config/live.ts';
-import { ownHeartBeatMs, raftTimings } from '../dledger/timings.ts';
+import { raftHeartbeatOverrideMs, raftTimings } from '../dledger/timings.ts';
 import { createRemotingClient } from '../remoting/client.ts';
 import { createRemotingServer } from '../remoting/server.ts';
 import type { ProcessTls } from '../remoting/types.ts';
@@ -54,7 +54,7 @@ export async function startController(options: ControllerOptions): Promise<Runni
   const members = controllerMembers(config);
   if (config.controllerDLegerGroup === '')
     throw new SwitchlabError('CONTROLLER_GROUP_MISSING', 'controllerDLegerGroup is empty.');
-  const timings = raftTimings(ownHeartBeatMs());
+  const timings = raftTimings(raftHeartbeatOverrideMs());
   const { bindAddress } = config;
   if (isLoopback(bindAddress) && !isLoopback(parseAddress(members.selfAddress).host))
     log.warn(

@@ -8,10 +8,10 @@ import type { StoredLog } from '../raft/log.ts';
 import type { RaftStatus } from '../raft/node.ts';
 import { DLedgerCode } from '../remoting/codes.ts';
 import type { RemotingServer } from '../remoting/types.ts';
-import { type Bean, decodeBean, encodeBean, integer, text } from './json-body.ts';
+import { type Bean, decodeBean, encodeBean, beanInteger, beanString } from './json-body.ts';
 import { dledgerResponseCode, entryBean } from './wire.ts';
 
-export interface AskedMember {
+export interface DLedgerMemberView {
   readonly group: string;
   readonly selfId: string;
   readonly peers: ReadonlyMap<string, string>;
@@ -20,7 +20,7 @@ export interface AskedMember {
 }
 
 /** Registers the handlers for METADATA and GET. */
-export function handleTools(server: Pick<RemotingServer, 'handle'>, member: AskedMember): void {
+export function handleDLedgerAdminRequests(server: Pick<RemotingServer, 'handle'>, member: DLedgerMemberView): void {
   const answers = { [DLedgerCode.METADATA]: metadata, [DLedgerCode.GET]: get };
   for (const [code, answer] of Object.entries(answers)) {
     server.handle(Number(code), ({ body }) => {
@@ -28,7 +28,7 @@ export function handleTools(server: Pick<RemotingServer, 'handle'>, member: Aske
       const refusal = misdirected(member, request);
       const bean = refusal === null ? answer(member, request) : { code: refusal };
       const { leaderId } = member.status();
-      const group = text(request, 'group');
+      const group = beanString(request, 'group');
       return {
         code: dledgerResponseCode,
         body: encodeBean({ group, leaderId: leaderId ?? undefined, term: -1, ...bean }),
@@ -37,18 +37,18 @@ export function handleTools(server: Pick<RemotingServer, 'handle'>, member: Aske
   }
 }
 
-function misdirected({ group, selfId }: AskedMember, request: Bean): number | null {
-  if (text(request, 'remoteId') !== selfId) return RaftCode.UNKNOWN_MEMBER;
-  return text(request, 'group') === group ? null : RaftCode.UNKNOWN_GROUP;
+function misdirected({ group, selfId }: DLedgerMemberView, request: Bean): number | null {
+  if (beanString(request, 'remoteId') !== selfId) return RaftCode.UNKNOWN_MEMBER;
+  return beanString(request, 'group') === group ? null : RaftCode.UNKNOWN_GROUP;
 }
 
-function metadata({ peers }: AskedMember): Bean {
+function metadata({ peers }: DLedgerMemberView): Bean {
   return { code: RaftCode.SUCCESS, peers: Object.fromEntries(peers) };
 }
 
-function get({ log, status }: AskedMember, request: Bean): Bean {
+function get({ log, status }: DLedgerMemberView, request: Bean): Bean {
   if (status().role !== 'LEADER') return { code: RaftCode.NOT_LEADER, entries: [] };
-  const entry = log.entry(integer(request, 'beginIndex'));
+  const entry = log.entry(beanInteger(request, 'beginIndex'));
   if (entry === undefined) return { code: RaftCode.INDEX_OUT_OF_RANGE, entries: [] };
   return { code: RaftCode.SUCCESS, entries: [entryBean(entry)] };
 }

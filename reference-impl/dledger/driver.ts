@@ -158,7 +158,7 @@ export class RaftDriver {
   #preferLeader(): void {
     const { raft, preferredLeaderIds: preferred = [] } = this.#options;
     const transferee = preferredTransferee(this.#node, raft.selfId, preferred);
-    if (transferee !== null) void this.#transfer.giveWay(transferee, this.#node.status.currTerm);
+    if (transferee !== null) void this.#transfer.transferTo(transferee, this.#node.status.currTerm);
   }
 
   /** Returns the index and term of the next entry, or the reason why `count` entries cannot be appended now. */

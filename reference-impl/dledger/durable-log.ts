@@ -3,7 +3,7 @@ import type { Ready } from '../raft/node.ts';
 import type { HardState } from '../raft/member.ts';
 
 /** The part of a `Ready` that must be persisted. */
-export type Persisted = Pick<Ready, 'hardState' | 'entries'> & Partial<Pick<Ready, 'beginsAnew'>>;
+export type StateToPersist = Pick<Ready, 'hardState' | 'entries'> & Partial<Pick<Ready, 'beginsAnew'>>;
 
 /** The persistent storage that `RaftDriver` requires. */
 export interface DurableLog extends StoredLog {
@@ -12,7 +12,7 @@ export interface DurableLog extends StoredLog {
   /** The last index that is known to be committed and need not be applied again. -1 replays the whole log. */
   readonly appliedAtStart: number;
   /** Stores the term, vote and entries. Returns a promise only if the caller must wait for them to become durable. */
-  persist(ready: Persisted): Promise<void> | void;
+  persist(ready: StateToPersist): Promise<void> | void;
   /** Persists the commit index. */
   writeCheckpoint(committedIndex: number): void;
   close(): void;

@@ -8,7 +8,7 @@ import { readInt64, viewOf, writeInt64 } from '../base/bytes.ts';
 import { type Entry, entryHeaderBytes, entrySize } from '../raft/entry.ts';
 
 /** The location of an entry in the log. `size` includes the header. */
-export interface EntryPlace {
+export interface EntryLocation {
   readonly index: number;
   readonly term: number;
   readonly pos: number;
@@ -33,12 +33,12 @@ export function encodeEntry(entry: Entry): Buffer {
 }
 
 /** Decodes an entry header. Returns null if the bytes are not a valid header. */
-export function decodeEntryHeader(bytes: Uint8Array): EntryPlace | null {
-  return entryPlaceAt(viewOf(bytes), 0);
+export function decodeEntryHeader(bytes: Uint8Array): EntryLocation | null {
+  return entryLocationAt(viewOf(bytes), 0);
 }
 
 /** Like `decodeEntryHeader`, for the header at offset `at` of `view`. */
-export function entryPlaceAt(view: DataView, at: number): EntryPlace | null {
+export function entryLocationAt(view: DataView, at: number): EntryLocation | null {
   const size = view.getInt32(at + 4);
   const magic = view.getInt32(at);
   const fits = magic === entryMagic && size >= entryHeaderBytes && view.getInt32(at + 44) === size - entryHeaderBytes;
@@ -59,7 +59,7 @@ export function encodeIndexUnit({ pos, index, term, body }: Entry): Buffer {
   return bytes;
 }
 
-export function writeIndexUnit(view: DataView, at: number, { pos, size, index, term }: EntryPlace): void {
+export function writeIndexUnit(view: DataView, at: number, { pos, size, index, term }: EntryLocation): void {
   view.setInt32(at, entryMagic);
   writeInt64(view, at + 4, pos);
   view.setInt32(at + 12, size);
@@ -68,7 +68,7 @@ export function writeIndexUnit(view: DataView, at: number, { pos, size, index, t
 }
 
 /** Decodes an index unit. Returns null if the unit was never written. */
-export function decodeIndexUnit(bytes: Uint8Array): EntryPlace | null {
+export function decodeIndexUnit(bytes: Uint8Array): EntryLocation | null {
   const view = viewOf(bytes);
   if (view.getInt32(0) !== entryMagic) return null;
   return { pos: readInt64(view, 4), size: view.getInt32(12), index: readInt64(view, 16), term: readInt64(view, 24) };

@@ -15,22 +15,22 @@ export function decodeBean(body: Uint8Array | null): Bean {
     if (typeof bean === 'object' && bean !== null) return bean as Bean;
     throw new Error('not an object');
   } catch (thrown) {
-    throw malformed(errorText(thrown));
+    throw malformedBeanError(errorText(thrown));
   }
 }
 
-export function text(bean: Bean, key: string): string {
+export function beanString(bean: Bean, key: string): string {
   const value = bean[key] ?? '';
-  if (typeof value !== 'string') throw malformed(`${key} is not text`);
+  if (typeof value !== 'string') throw malformedBeanError(`${key} is not text`);
   return value;
 }
 
-export function integer(bean: Bean, key: string, missing?: number): number {
+export function beanInteger(bean: Bean, key: string, missing?: number): number {
   const value = bean[key] ?? missing;
-  if (!Number.isSafeInteger(value)) throw malformed(`${key} is not a number`);
+  if (!Number.isSafeInteger(value)) throw malformedBeanError(`${key} is not a number`);
   return value as number;
 }
 
-export function malformed(what: string): SwitchlabError {
+export function malformedBeanError(what: string): SwitchlabError {
   return new SwitchlabError('BODY_MALFORMED', `DLedger message: ${what}.`);
 }

@@ -22,7 +22,7 @@ import {
 } from './wire.ts';
 
 /** Returns a function that sends a Raft request to a peer. It resolves with null on a timeout or error. */
-export function sendTo(
+export function createPeerSender(
   client: Pick<RemotingClient, 'invoke'>,
   peers: ReadonlyMap<string, string>,
   timeoutMs: number,
@@ -43,7 +43,7 @@ export function sendTo(
 /**
  * Returns a function that sends a leadership transfer request to a peer. It resolves with null on a timeout or error.
  */
-export function sendTransferTo(
+export function createTransferSender(
   client: Pick<RemotingClient, 'invoke'>,
   peers: ReadonlyMap<string, string>,
   timeoutMs: number,
@@ -62,7 +62,7 @@ export function sendTransferTo(
 }
 
 /** Registers the handlers for votes, heartbeats, pushes and leadership transfers. */
-export function handlePeers(server: Pick<RemotingServer, 'handle'>, driver: RaftDriver): void {
+export function handlePeerRequests(server: Pick<RemotingServer, 'handle'>, driver: RaftDriver): void {
   for (const kind of ['vote', 'heartBeat', 'push'] as const) {
     server.handle(requestCodes[kind], async ({ body }) => {
       const request = decodeRequest(kind, body);

@@ -5,7 +5,7 @@ import { dledgerTimings, type RaftTimings } from '../raft/options.ts';
  * Reads SWITCHLAB_RAFT_HEARTBEAT_MS, which the lab sets to speed up Raft. All members of a group must use the same
  * value.
  */
-export function ownHeartBeatMs(): number | undefined {
+export function raftHeartbeatOverrideMs(): number | undefined {
   return millisecondsFromEnv('SWITCHLAB_RAFT_HEARTBEAT_MS', 50);
 }
 

@@ -5,7 +5,7 @@
 import type { Clock } from '../base/clock.ts';
 import { RaftCode } from '../raft/messages.ts';
 import type { RaftNode } from '../raft/node.ts';
-import { type Bean, decodeBean, encodeBean, integer, text } from './json-body.ts';
+import { type Bean, decodeBean, encodeBean, beanInteger, beanString } from './json-body.ts';
 
 export interface TransferRequest {
   readonly group: string;
@@ -31,14 +31,14 @@ export function encodeTransferRequest(request: TransferRequest): Buffer {
 export function decodeTransferRequest(body: Uint8Array | null): TransferRequest {
   const bean = decodeBean(body);
   return {
-    group: text(bean, 'group'),
-    localId: text(bean, 'localId'),
-    remoteId: text(bean, 'remoteId'),
-    leaderId: text(bean, 'leaderId'),
-    term: integer(bean, 'term', -1),
-    transferId: text(bean, 'transferId'),
-    transfereeId: text(bean, 'transfereeId'),
-    takeLeadershipLedgerIndex: integer(bean, 'takeLeadershipLedgerIndex', -1),
+    group: beanString(bean, 'group'),
+    localId: beanString(bean, 'localId'),
+    remoteId: beanString(bean, 'remoteId'),
+    leaderId: beanString(bean, 'leaderId'),
+    term: beanInteger(bean, 'term', -1),
+    transferId: beanString(bean, 'transferId'),
+    transfereeId: beanString(bean, 'transfereeId'),
+    takeLeadershipLedgerIndex: beanInteger(bean, 'takeLeadershipLedgerIndex', -1),
   };
 }
 
@@ -50,7 +50,7 @@ export function encodeTransferResponse({ code, term }: TransferResponse): Buffer
 /** Throws BODY_MALFORMED. */
 export function decodeTransferResponse(body: Uint8Array | null): TransferResponse {
   const bean = decodeBean(body);
-  return { code: integer(bean, 'code', RaftCode.SUCCESS), term: integer(bean, 'term', -1) };
+  return { code: beanInteger(bean, 'code', RaftCode.SUCCESS), term: beanInteger(bean, 'term', -1) };
 }
 
 /** A transferee must lag behind the leader by fewer entries than this. */
@@ -81,13 +81,13 @@ export class LeadershipTransfer {
     const { selfId, group } = this.#options;
     if (request.remoteId !== selfId) return this.#answer(RaftCode.UNKNOWN_MEMBER);
     if (request.group !== group) return this.#answer(RaftCode.UNKNOWN_GROUP);
-    if (request.transferId === selfId) return this.giveWay(request.transfereeId, request.term);
+    if (request.transferId === selfId) return this.transferTo(request.transfereeId, request.term);
     if (request.transfereeId === selfId) return this.#take(request);
     return this.#answer(RaftCode.UNEXPECTED_ARGUMENT);
   }
 
   /** On the leader: hands leadership to `transfereeId`. If that fails, this member remains the leader. */
-  async giveWay(transfereeId: string, term: number): Promise<TransferResponse> {
+  async transferTo(transfereeId: string, term: number): Promise<TransferResponse> {
     const { node, group, selfId, peerIds, send } = this.#options;
     const { role, currTerm, endIndex } = node.status;
     if (!peerIds.includes(transfereeId)) return this.#answer(RaftCode.UNKNOWN_MEMBER);

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import type { Connection, RemotingCommand, RequestHandler } from '../remoting/types.ts';
-import { handleTools } from './client-protocol.ts';
+import { handleDLedgerAdminRequests } from './client-protocol.ts';
 import {
   decodeTransferRequest,
   decodeTransferResponse,
@@ -68,7 +68,7 @@ test('LeadershipTransferRequest 51005 and its response round-trip to identical b
 test('METADATA returns the members and GET returns an entry', async () => {
   const handlers = new Map<number, RequestHandler>();
   const entry = { index: 7, term: 3, pos: 1000, body: Buffer.from('\0\x03{}') };
-  handleTools(
+  handleDLedgerAdminRequests(
     { handle: (code, handler) => void handlers.set(code, handler) },
     {
       group: 'grp',

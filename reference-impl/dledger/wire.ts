@@ -16,7 +16,7 @@ import {
   type VoteResult,
 } from '../raft/messages.ts';
 import { DLedgerCode } from '../remoting/codes.ts';
-import { type Bean, decodeBean, encodeBean, integer, malformed, text } from './json-body.ts';
+import { type Bean, decodeBean, encodeBean, beanInteger, malformedBeanError, beanString } from './json-body.ts';
 
 export const requestCodes = {
   vote: DLedgerCode.VOTE,
@@ -100,41 +100,47 @@ export function encodeResponse(response: RaftResponse, request: RaftRequest): Bu
 export function decodeRequest(kind: RaftRequest['kind'], body: Uint8Array | null): RaftRequest {
   const bean = decodeBean(body);
   const envelope = {
-    group: text(bean, 'group'),
-    localId: text(bean, 'localId'),
-    remoteId: text(bean, 'remoteId'),
-    leaderId: text(bean, 'leaderId'),
-    term: integer(bean, 'term', -1),
+    group: beanString(bean, 'group'),
+    localId: beanString(bean, 'localId'),
+    remoteId: beanString(bean, 'remoteId'),
+    leaderId: beanString(bean, 'leaderId'),
+    term: beanInteger(bean, 'term', -1),
   };
   if (kind === 'heartBeat') return { kind, ...envelope };
   if (kind === 'vote') {
-    const ledgerEndIndex = integer(bean, 'ledgerEndIndex', -1);
-    return { kind, ...envelope, ledgerEndIndex, ledgerEndTerm: integer(bean, 'ledgerEndTerm', -1) };
+    const ledgerEndIndex = beanInteger(bean, 'ledgerEndIndex', -1);
+    return { kind, ...envelope, ledgerEndIndex, ledgerEndTerm: beanInteger(bean, 'ledgerEndTerm', -1) };
   }
   const batch = Array.isArray(bean.batchEntry) ? (bean.batchEntry as Bean[]) : [];
   const entries = bean.entry === undefined ? batch : [bean.entry as Bean];
-  const type = text(bean, 'type') as PushType;
-  if (!['APPEND', 'COMMIT', 'COMPARE', 'TRUNCATE'].includes(type)) throw malformed(`push type "${type}"`);
-  return { kind, ...envelope, type, commitIndex: integer(bean, 'commitIndex', -1), entries: entries.map(decodeEntry) };
+  const type = beanString(bean, 'type') as PushType;
+  if (!['APPEND', 'COMMIT', 'COMPARE', 'TRUNCATE'].includes(type)) throw malformedBeanError(`push type "${type}"`);
+  return {
+    kind,
+    ...envelope,
+    type,
+    commitIndex: beanInteger(bean, 'commitIndex', -1),
+    entries: entries.map(decodeEntry),
+  };
 }
 
 function decodeEntry(bean: Bean): Entry {
-  const body = Buffer.from(text(bean, 'body'), 'base64');
-  return { index: integer(bean, 'index'), term: integer(bean, 'term'), pos: integer(bean, 'pos'), body };
+  const body = Buffer.from(beanString(bean, 'body'), 'base64');
+  return { index: beanInteger(bean, 'index'), term: beanInteger(bean, 'term'), pos: beanInteger(bean, 'pos'), body };
 }
 
 /** Decodes the response to a request of the given kind. Missing fields get defaults. Throws BODY_MALFORMED. */
 export function decodeResponse(kind: RaftRequest['kind'], body: Uint8Array | null): RaftResponse {
   const bean = decodeBean(body);
-  const common = { code: integer(bean, 'code', RaftCode.SUCCESS), term: integer(bean, 'term', -1) };
+  const common = { code: beanInteger(bean, 'code', RaftCode.SUCCESS), term: beanInteger(bean, 'term', -1) };
   if (kind === 'heartBeat') return { kind, ...common };
   if (kind === 'vote') return { kind, ...common, voteResult: (bean.voteResult ?? 'UNKNOWN') as VoteResult };
   return {
     kind,
     ...common,
-    index: integer(bean, 'index', -1),
-    count: integer(bean, 'count', 1),
-    beginIndex: integer(bean, 'beginIndex', -1),
-    endIndex: integer(bean, 'endIndex', -1),
+    index: beanInteger(bean, 'index', -1),
+    count: beanInteger(bean, 'count', 1),
+    beginIndex: beanInteger(bean, 'beginIndex', -1),
+    endIndex: beanInteger(bean, 'endIndex', -1),
   };
 }

@@ -1,6 +1,6 @@
 import { viewOf } from '../base/bytes.ts';
 import type { SegmentedBytes } from '../dledger/disk.ts';
-import { decodeIndexUnit, type EntryPlace, indexUnitBytes, writeIndexUnit } from '../dledger/entry-format.ts';
+import { decodeIndexUnit, type EntryLocation, indexUnitBytes, writeIndexUnit } from '../dledger/entry-format.ts';
 
 export const indexSegmentBytes = 167772160;
 const recentMax = 4096;
@@ -14,8 +14,8 @@ const readAheadUnits = 4096;
 export class DLedgerIndex {
   readonly #bytes: SegmentedBytes;
   /** Cache of the most recent entries, with consecutive indexes, including unwritten ones. */
-  #recent: EntryPlace[] = [];
-  #unwritten: EntryPlace[] = [];
+  #recent: EntryLocation[] = [];
+  #unwritten: EntryLocation[] = [];
   #ahead: { readonly from: number; readonly units: Buffer } = { from: 0, units: Buffer.alloc(0) };
 
   constructor(bytes: SegmentedBytes) {
@@ -23,7 +23,7 @@ export class DLedgerIndex {
   }
 
   /** Returns the location of entry `index`, or undefined if its unit is missing or has another index. */
-  at(index: number): EntryPlace | undefined {
+  at(index: number): EntryLocation | undefined {
     const first = this.#recent[0];
     if (first !== undefined && index >= first.index) return this.#recent[index - first.index];
     if (index < 0) return undefined;
@@ -33,30 +33,30 @@ export class DLedgerIndex {
   }
 
   /** Adds the location of the next entry. */
-  push(place: EntryPlace): void {
+  push(place: EntryLocation): void {
     this.#remember(place);
     this.#willWrite(place);
   }
 
-  #remember(place: EntryPlace): void {
+  #remember(place: EntryLocation): void {
     this.#recent.push(place);
     if (this.#recent.length > 2 * recentMax) this.#recent = this.#recent.slice(-recentMax);
   }
 
-  #willWrite(place: EntryPlace): void {
+  #willWrite(place: EntryLocation): void {
     this.#unwritten.push(place);
     if (this.#unwritten.length === pendingMax) this.write();
   }
 
   /** Like `push`, but for recovery: skips the write if the unit is already correct. */
-  confirm(place: EntryPlace): void {
+  confirm(place: EntryLocation): void {
     const known = this.#readAhead(place.index);
     const same = known?.index === place.index && known.pos === place.pos && known.size === place.size;
     this.#remember(place);
     if (!same || known.term !== place.term) this.#willWrite(place);
   }
 
-  #readAhead(index: number): EntryPlace | null {
+  #readAhead(index: number): EntryLocation | null {
     if (index < this.#ahead.from || index >= this.#ahead.from + this.#ahead.units.length / indexUnitBytes) {
       this.#ahead = { from: index, units: this.#bytes.read(index * indexUnitBytes, readAheadUnits * indexUnitBytes) };
     }
@@ -74,7 +74,7 @@ export class DLedgerIndex {
 
   /** Removes the entries from `index` on. */
   cut(index: number): void {
-    const keep = (places: readonly EntryPlace[]) => places.filter((place) => place.index < index);
+    const keep = (places: readonly EntryLocation[]) => places.filter((place) => place.index < index);
     this.#recent = keep(this.#recent);
     this.#unwritten = keep(this.#unwritten);
     if (index === 0) this.#bytes.clear();
@@ -87,7 +87,7 @@ export class DLedgerIndex {
   }
 
   /** Writes a run of consecutive units within one segment, and returns the array index after it. */
-  #writeRun(places: readonly EntryPlace[], from: number): number {
+  #writeRun(places: readonly EntryLocation[], from: number): number {
     const position = places[from]!.index * indexUnitBytes;
     const room = (indexSegmentBytes - (position % indexSegmentBytes)) / indexUnitBytes;
     let count = 1;

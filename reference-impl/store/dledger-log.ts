@@ -2,8 +2,8 @@ import { assert } from '../base/assert.ts';
 import { SwitchlabError } from '../base/errors.ts';
 import type { Segment } from '../base/segments.ts';
 import type { StoreDisk } from '../dledger/disk.ts';
-import type { DurableLog, Persisted } from '../dledger/durable-log.ts';
-import { type EntryPlace, entryPlaceAt } from '../dledger/entry-format.ts';
+import type { DurableLog, StateToPersist } from '../dledger/durable-log.ts';
+import { type EntryLocation, entryLocationAt } from '../dledger/entry-format.ts';
 import {
   type Checkpoint,
   readCheckpoint,
@@ -119,7 +119,7 @@ export class DLedgerLog implements DurableLog {
     this.#appender!.append(entry);
   }
 
-  persist({ hardState, entries, beginsAnew }: Persisted): Promise<void> | void {
+  persist({ hardState, entries, beginsAnew }: StateToPersist): Promise<void> | void {
     if (hardState !== null) writeCurrTerm(this.#disk, hardState);
     if (entries.length === 0) return;
     if (beginsAnew) this.#beginAnew(entries[0]!);
@@ -173,7 +173,7 @@ export class DLedgerLog implements DurableLog {
    * `offset` in the log.
    */
   follows(view: DataView, recordAt: number, offset: number): boolean {
-    const place = entryPlaceAt(view, recordAt - entryHeaderBytes);
+    const place = entryLocationAt(view, recordAt - entryHeaderBytes);
     if (place === null || place.pos !== offset - entryHeaderBytes) return false;
     if (this.#endIndex >= 0 && (place.index !== this.#endIndex + 1 || place.term < this.#endTerm)) return false;
     this.#index.confirm(place);
@@ -201,7 +201,7 @@ export class DLedgerLog implements DurableLog {
     return place === undefined ? 0 : place.pos + place.size;
   }
 
-  #note(place: EntryPlace): void {
+  #note(place: EntryLocation): void {
     this.#index.push(place);
     this.#endIndex = place.index;
     this.#endTerm = place.term;
@@ -239,14 +239,14 @@ export class DLedgerLog implements DurableLog {
 
   #beginsAsIndexed({ startOffset }: Segment): boolean {
     const window = this.#log.written.windowForScan(startOffset, entryHeaderBytes);
-    const place = window && entryPlaceAt(window.view, 0);
+    const place = window && entryLocationAt(window.view, 0);
     const unit = place && this.#index.at(place.index);
     return place?.pos === startOffset && unit?.pos === place.pos && unit.size === place.size;
   }
 
   #firstIndex({ startOffset }: Segment): number {
     const window = this.#log.written.windowForScan(startOffset, entryHeaderBytes);
-    return (window && entryPlaceAt(window.view, 0)?.index) ?? 0;
+    return (window && entryLocationAt(window.view, 0)?.index) ?? 0;
   }
 
   #corrupt(what: string): SwitchlabError {

@@ -4,9 +4,9 @@ import { seededRandom } from '../../base/random.ts';
 import { brokerMembers } from '../../config/broker.ts';
 import type { DLedgerMembers } from '../../config/members.ts';
 import { RaftDriver } from '../../dledger/driver.ts';
-import { handleTools } from '../../dledger/client-protocol.ts';
-import { handlePeers, sendTo, sendTransferTo } from '../../dledger/peers.ts';
-import { ownHeartBeatMs, raftTimings } from '../../dledger/timings.ts';
+import { handleDLedgerAdminRequests } from '../../dledger/client-protocol.ts';
+import { handlePeerRequests, createPeerSender, createTransferSender } from '../../dledger/peers.ts';
+import { raftHeartbeatOverrideMs, raftTimings } from '../../dledger/timings.ts';
 import type { RaftStatus } from '../../raft/node.ts';
 import type { RaftOptions } from '../../raft/options.ts';
 import { createRemotingClient } from '../../remoting/client.ts';
@@ -30,7 +30,7 @@ export class DLedgerMember {
     const { config, store, release, tls, addressBook } = dependencies;
     const { dLegerGroup, mappedFileSizeCommitLog, serverChannelMaxIdleTimeSeconds: idleSeconds } = config();
     const members = brokerMembers(config());
-    const timings = raftTimings(ownHeartBeatMs());
+    const timings = raftTimings(raftHeartbeatOverrideMs());
     const raft: RaftOptions = {
       group: dLegerGroup,
       selfId: members.selfId,
@@ -50,11 +50,11 @@ export class DLedgerMember {
       store: log,
       clock: steadyClock,
       log: partLog,
-      send: sendTo(client, members.peers, timings.requestTimeoutMs, partLog),
+      send: createPeerSender(client, members.peers, timings.requestTimeoutMs, partLog),
       apply() {},
       applied: (index) => store.setConfirmOffset(log.endOf(index)),
       schedule: setImmediate,
-      sendTransfer: sendTransferTo(client, members.peers, 2 * timings.requestTimeoutMs, partLog),
+      sendTransfer: createTransferSender(client, members.peers, 2 * timings.requestTimeoutMs, partLog),
       preferredLeaderIds: splitAddressesUntrimmed(config().preferredLeaderId),
     });
     log.appendedBy(this.#driver);
@@ -65,8 +65,13 @@ export class DLedgerMember {
       tls: tls?.server,
       ...listening(members),
     });
-    handlePeers(this.#server, this.#driver);
-    handleTools(this.#server, { ...members, group: dLegerGroup, log, status: () => this.#driver.status });
+    handlePeerRequests(this.#server, this.#driver);
+    handleDLedgerAdminRequests(this.#server, {
+      ...members,
+      group: dLegerGroup,
+      log,
+      status: () => this.#driver.status,
+    });
   }
 
   get status(): RaftStatus {

@@ -1,18 +1,18 @@
-import { entryPlaceAt, type EntryPlace } from '../../../reference-impl/dledger/entry-format.ts';
+import { entryLocationAt, type EntryLocation } from '../../../reference-impl/dledger/entry-format.ts';
 import { isBodyIntact, propertiesLengthPosition } from '../../../reference-impl/message/record.ts';
 import { entryHeaderBytes } from '../../../reference-impl/raft/entry.ts';
 import type { LogCursor } from './log-cursor.ts';
 
 /** The header of the DLedger entry at the cursor; null in the plain (pre-DLedger) part of a log. */
-export function entryOf(cursor: LogCursor): EntryPlace | null {
-  return cursor.file!.isPlain ? null : entryPlaceAt(cursor.view, cursor.at - entryHeaderBytes);
+export function entryOf(cursor: LogCursor): EntryLocation | null {
+  return cursor.file!.isPlain ? null : entryLocationAt(cursor.view, cursor.at - entryHeaderBytes);
 }
 
 /**
  * Whether the frame at the cursor is intact and follows `previous`. DLedger stores no checksum, so a torn write is
  * detected from the record itself.
  */
-export function isWhole(cursor: LogCursor, previous: EntryPlace | null): boolean {
+export function isWhole(cursor: LogCursor, previous: EntryLocation | null): boolean {
   const { bytes, view, at, size, position } = cursor;
   const entry = entryOf(cursor);
   if (entry !== null) {

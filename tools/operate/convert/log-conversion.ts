@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { readInt64, viewOf, writeInt64 } from '../../../reference-impl/base/bytes.ts';
 import { systemDisk } from '../../../reference-impl/base/disk.ts';
-import type { EntryPlace } from '../../../reference-impl/dledger/entry-format.ts';
+import type { EntryLocation } from '../../../reference-impl/dledger/entry-format.ts';
 import { physicalOffsetOf } from '../../../reference-impl/message/record.ts';
 import { SetupError } from '../../base/errors.ts';
 import { entryOf, isWhole } from './entries.ts';
@@ -45,7 +45,7 @@ export interface LogProgress {
   readonly next: number;
   readonly store: StoreMark;
   readonly places: number;
-  readonly lastEntry: EntryPlace | null;
+  readonly lastEntry: EntryLocation | null;
   readonly records: number;
   /** See `Proof`. */
   readonly hidden: number;
@@ -67,7 +67,7 @@ export class LogConversion {
   readonly #places: PlaceMap;
   readonly #proof: Proof;
   readonly #next: number;
-  #lastEntry: EntryPlace | null;
+  #lastEntry: EntryLocation | null;
   #records: number;
   /** The end of the new log at the last fsync. */
   #syncedEnd: number;
