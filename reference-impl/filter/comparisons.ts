@@ -1,12 +1,21 @@
-import { condition, constant, type Expression, isCondition, joined, not, refused } from './expression.ts';
-import { compare, compareAsNumbers, type Value, valueText } from './values.ts';
+import {
+  condition,
+  constant,
+  type Expression,
+  isCondition,
+  logicalJoin,
+  not,
+  invalidOperandError,
+} from './expression.ts';
+import { compare, compareAsNumbers, type FilterValue, valueText } from './values.ts';
 
 export function equal(left: Expression, right: Expression): Expression {
   for (const operand of [left, right]) {
-    if (operand.kind === 'constant' && operand.value === null) throw refused(`'${operand.text()}' cannot be compared.`);
+    if (operand.kind === 'constant' && operand.value === null)
+      throw invalidOperandError(`'${operand.text()}' cannot be compared.`);
   }
   if (left.kind === 'constant' && right.kind === 'constant' && isCondition(left) && !isCondition(right)) {
-    throw refused(`'${left.text()}' cannot be compared with '${right.text()}'`);
+    throw invalidOperandError(`'${left.text()}' cannot be compared with '${right.text()}'`);
   }
   return sameValue(left, right);
 }
@@ -40,11 +49,11 @@ const holds = {
 
 export type OrderOperator = keyof typeof holds;
 
-export function ordered(left: Expression, operator: OrderOperator, right: Expression): Expression {
+export function orderComparison(left: Expression, operator: OrderOperator, right: Expression): Expression {
   for (const operand of [left, right]) {
     const isNumber = typeof operand.value === 'object' && operand.value !== null;
     const isRefused = operand.kind === 'constant' ? !isNumber : operand.kind === 'condition';
-    if (isRefused) throw refused(`Value '${operand.text()}' cannot be compared.`);
+    if (isRefused) throw invalidOperandError(`Value '${operand.text()}' cannot be compared.`);
   }
   const decide = holds[operator];
   const evaluate = (properties: string) => {
@@ -61,24 +70,25 @@ export function ordered(left: Expression, operator: OrderOperator, right: Expres
 /** `BETWEEN`. Constant bounds in the wrong order are rejected at compile time. */
 export function between(operand: Expression, low: Expression, high: Expression): Expression {
   if (low.kind === 'constant' && high.kind === 'constant') checkBounds(low.value!, high.value!);
-  return joined('AND', [ordered(operand, '>=', low), ordered(operand, '<=', high)]);
+  return logicalJoin('AND', [orderComparison(operand, '>=', low), orderComparison(operand, '<=', high)]);
 }
 
 export function notBetween(operand: Expression, low: Expression, high: Expression): Expression {
-  return joined('OR', [ordered(operand, '<', low), ordered(operand, '>', high)]);
+  return logicalJoin('OR', [orderComparison(operand, '<', low), orderComparison(operand, '>', high)]);
 }
 
-function checkBounds(low: Value, high: Value): void {
-  if (low === null || high === null) throw refused('Illegal values of between, values can not be null!');
+function checkBounds(low: FilterValue, high: FilterValue): void {
+  if (low === null || high === null) throw invalidOperandError('Illegal values of between, values can not be null!');
   if (compare(high, low) >= 0) return;
   const bounds = `left value(${valueText(low)}) must less than or equal to right value(${valueText(high)})`;
-  throw refused(`Illegal values of between, ${bounds}`);
+  throw invalidOperandError(`Illegal values of between, ${bounds}`);
 }
 
 /** `IN` and `NOT IN`. Both evaluate to unknown if the property is missing. */
-export function oneOf(operand: Expression, texts: readonly string[], isNot: boolean): Expression {
-  if (operand.kind !== 'property') throw refused(`Expected a property for In expression, got: ${operand.text()}`);
-  const known = new Set<Value>(texts);
+export function inList(operand: Expression, texts: readonly string[], isNot: boolean): Expression {
+  if (operand.kind !== 'property')
+    throw invalidOperandError(`Expected a property for In expression, got: ${operand.text()}`);
+  const known = new Set<FilterValue>(texts);
   const evaluate = (properties: string) => {
     const value = operand.evaluate(properties);
     return value === null ? null : known.has(value) !== isNot;
@@ -98,7 +108,12 @@ export type SearchOperator = keyof typeof finds;
 /**
  * `CONTAINS`, `STARTSWITH` and `ENDSWITH`. A missing property or an empty search string yields false, even with `NOT`.
  */
-export function search(operand: Expression, operator: SearchOperator, searched: string, isNot: boolean): Expression {
+export function textSearch(
+  operand: Expression,
+  operator: SearchOperator,
+  searched: string,
+  isNot: boolean,
+): Expression {
   const found = finds[operator];
   const evaluate = (properties: string) => {
     if (searched === '') return false;
@@ -109,6 +124,6 @@ export function search(operand: Expression, operator: SearchOperator, searched: 
 }
 
 /** `<>`, the negation of `=`. An unknown result stays unknown. */
-export function different(left: Expression, right: Expression): Expression {
+export function notEqual(left: Expression, right: Expression): Expression {
   return not(equal(left, right));
 }

@@ -1,39 +1,39 @@
 import { propertyOf, propertyPattern } from '../message/properties.ts';
 import { FilterError, javaError } from './filter-error.ts';
-import { type JavaNumber, negated, type Value, valueText } from './values.ts';
+import { type JavaNumber, negated, type FilterValue, valueText } from './values.ts';
 
 /** A compiled operand or condition, which is evaluated against the encoded properties of a message. */
 export interface Expression {
   readonly kind: 'constant' | 'property' | 'condition' | 'negation';
   /** Set only for constants. */
-  readonly value?: Value;
+  readonly value?: FilterValue;
   /** The nesting depth of the expression tree. */
   readonly depth: number;
   /** Formats the expression as Apache RocketMQ does in error messages. */
   readonly text: () => string;
   /** Throws `FilterError` if a value that is compared with a number cannot be parsed as one. */
-  readonly evaluate: (properties: string) => Value;
+  readonly evaluate: (properties: string) => FilterValue;
 }
 
 /** Maximum nesting depth. In Apache RocketMQ, the only limit is the size of the thread stack. */
 export const depthMax = 500;
 
-export function tooDeep(): FilterError {
+export function nestingTooDeepError(): FilterError {
   return new FilterError(`The expression is nested more than ${depthMax} levels deep.`);
 }
 
 export function condition(
   operands: readonly Expression[],
   text: () => string,
-  evaluate: (properties: string) => Value,
+  evaluate: (properties: string) => FilterValue,
   kind: Expression['kind'] = 'condition',
 ): Expression {
   const depth = 1 + operands.reduce((deepest, operand) => Math.max(deepest, operand.depth), 0);
-  if (depth > depthMax) throw tooDeep();
+  if (depth > depthMax) throw nestingTooDeepError();
   return { kind, depth, text, evaluate };
 }
 
-export function constant(value: Value): Expression {
+export function constant(value: FilterValue): Expression {
   const text = () => {
     if (typeof value === 'string') return `'${value.replaceAll("'", "''")}'`;
     return value === null || typeof value === 'boolean' ? String(value).toUpperCase() : valueText(value);
@@ -85,7 +85,7 @@ export function not(operand: Expression): Expression {
 }
 
 /** Logical AND or OR in three-valued logic, evaluated left to right with short-circuiting. */
-export function joined(operator: 'AND' | 'OR', conditions: readonly Expression[]): Expression {
+export function logicalJoin(operator: 'AND' | 'OR', conditions: readonly Expression[]): Expression {
   const decisive = operator === 'OR';
   const symbol = decisive ? '||' : '&&';
   const text = () => {
@@ -93,7 +93,7 @@ export function joined(operator: 'AND' | 'OR', conditions: readonly Expression[]
     return '('.repeat(others.length) + first + others.map((other) => ` ${symbol} ${other})`).join('');
   };
   const evaluate = (properties: string) => {
-    let result: Value = !decisive;
+    let result: FilterValue = !decisive;
     for (const each of conditions) {
       const value = each.evaluate(properties);
       if (value === decisive) return decisive;
@@ -104,11 +104,11 @@ export function joined(operator: 'AND' | 'OR', conditions: readonly Expression[]
   return condition(conditions, text, evaluate);
 }
 
-function isNumber(value: Value): value is JavaNumber {
+function isNumber(value: FilterValue): value is JavaNumber {
   return value !== null && typeof value === 'object';
 }
 
 /** Builds the error that the constructors of Apache RocketMQ's expression classes throw for invalid operands. */
-export function refused(message: string): FilterError {
+export function invalidOperandError(message: string): FilterError {
   return javaError('RuntimeException', message);
 }

@@ -6,17 +6,17 @@
 // unary      := + unary | - unary | NOT unary | literal | name | ( or )
 // Text after a complete `or` is ignored, except that it must start with a valid token.
 import type { Release } from '../base/release.ts';
-import { between, different, equal, isNull, notBetween, oneOf, ordered, search } from './comparisons.ts';
+import { between, notEqual, equal, isNull, notBetween, inList, orderComparison, textSearch } from './comparisons.ts';
 import {
   asCondition,
   constant,
   depthMax,
   type Expression,
-  joined,
+  logicalJoin,
   negation,
   not,
   property,
-  tooDeep,
+  nestingTooDeepError,
 } from './expression.ts';
 import { type Token, Tokenizer } from './tokenizer.ts';
 import { UnexpectedToken } from './unexpected-token.ts';
@@ -87,7 +87,7 @@ class Parser {
       operand();
       this.#build(2, (pair) => pair.map(asCondition));
     }
-    if (count > 1) this.#build(count, (conditions) => joined(operator, conditions));
+    if (count > 1) this.#build(count, (conditions) => logicalJoin(operator, conditions));
   }
 
   #equality(): void {
@@ -98,7 +98,7 @@ class Parser {
         this.#build(2, ([left, right]) => equal(left!, right!));
       } else if (this.#accept('<>')) {
         this.#comparison();
-        this.#build(2, ([left, right]) => different(left!, right!));
+        this.#build(2, ([left, right]) => notEqual(left!, right!));
       } else if (this.#accept('IS')) {
         const isNot = this.#accept('NOT');
         if (!isNot && this.#release === 'old' && this.#peek().kind !== 'NULL') this.#fail();
@@ -117,7 +117,7 @@ class Parser {
     const operator = orders.find((each) => this.#accept(each));
     if (operator === undefined) return false;
     this.#unary();
-    this.#build(2, ([left, right]) => ordered(left!, operator, right!));
+    this.#build(2, ([left, right]) => orderComparison(left!, operator, right!));
     return true;
   }
 
@@ -127,7 +127,7 @@ class Parser {
     const operator = this.#searches.find((each) => this.#accept(each));
     if (operator !== undefined) {
       const searched = this.#quoted();
-      this.#build(1, ([operand]) => search(operand!, operator, searched, isNot));
+      this.#build(1, ([operand]) => textSearch(operand!, operator, searched, isNot));
     } else if (this.#accept('BETWEEN')) {
       this.#unary();
       this.#take('AND');
@@ -138,7 +138,7 @@ class Parser {
       const texts = [this.#quoted()];
       while (this.#accept(',')) texts.push(this.#quoted());
       this.#take(')');
-      this.#build(1, ([operand]) => oneOf(operand!, texts, isNot));
+      this.#build(1, ([operand]) => inList(operand!, texts, isNot));
     } else return false;
     return true;
   }
@@ -158,7 +158,7 @@ class Parser {
   }
 
   #unary(): void {
-    if (++this.#depth > depthMax) throw tooDeep();
+    if (++this.#depth > depthMax) throw nestingTooDeepError();
     if (this.#peek().kind === '+') this.#plus();
     else if (this.#accept('-')) {
       this.#unary();

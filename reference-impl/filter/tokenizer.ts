@@ -1,5 +1,5 @@
 import type { Release } from '../base/release.ts';
-import { escaped, FilterError } from './filter-error.ts';
+import { javaEscaped, FilterError } from './filter-error.ts';
 
 // Token kinds, with the names and in the order that error messages use.
 const words = 'NOT AND OR BETWEEN IN TRUE FALSE NULL IS CONTAINS STARTSWITH ENDSWITH'.split(' ');
@@ -60,7 +60,7 @@ export class Tokenizer {
 }
 
 /** Returns the 1-based line and column of an offset, with tab stops every 8 columns. A negative offset gives 0, 0. */
-export function placeOf(text: string, at: number): { line: number; column: number } {
+export function lineAndColumnOf(text: string, at: number): { line: number; column: number } {
   if (at < 0) return { line: 0, column: 0 };
   let line = 1;
   let column = 0;
@@ -82,7 +82,7 @@ export function placeOf(text: string, at: number): { line: number; column: numbe
  */
 function lexicalError(text: string, at: number): FilterError {
   const end = attemptEnd(text, at);
-  let { line, column } = placeOf(text, end - 1);
+  let { line, column } = lineAndColumnOf(text, end - 1);
   const isShort = end - at === 1;
   let encountered: string;
   let after: string;
@@ -95,12 +95,12 @@ function lexicalError(text: string, at: number): FilterError {
     encountered = '<EOF> ';
     after = isShort ? '' : text.slice(at, end);
   } else {
-    encountered = `"${escaped(text[end - 1]!)}" (${text.charCodeAt(end - 1)}), `;
+    encountered = `"${javaEscaped(text[end - 1]!)}" (${text.charCodeAt(end - 1)}), `;
     after = isShort ? '' : text.slice(at, end - 1);
   }
   const place = `Lexical error at line ${line}, column ${column}.`;
   return new FilterError(
-    `org.apache.rocketmq.filter.parser.TokenMgrError: ${place}  Encountered: ${encountered}after : "${escaped(after)}"`,
+    `org.apache.rocketmq.filter.parser.TokenMgrError: ${place}  Encountered: ${encountered}after : "${javaEscaped(after)}"`,
   );
 }
 

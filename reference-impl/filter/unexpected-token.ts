@@ -1,13 +1,13 @@
-import { escaped, FilterError } from './filter-error.ts';
-import { endOfText, placeOf, type Token, tokenKinds } from './tokenizer.ts';
+import { javaEscaped, FilterError } from './filter-error.ts';
+import { endOfText, lineAndColumnOf, type Token, tokenKinds } from './tokenizer.ts';
 
 /** A syntax error, with the message format of Apache RocketMQ's parser. */
 export class UnexpectedToken extends FilterError {
   /** @param expected the token kinds that would have been valid */
   constructor(text: string, token: Token, expected: readonly string[]) {
     const { kind, image, at } = token;
-    const encountered = kind === endOfText ? kind : ` ${quoted(kind)} "${escaped(image)} "`;
-    const { line, column } = placeOf(text, at);
+    const encountered = kind === endOfText ? kind : ` ${quoted(kind)} "${javaEscaped(image)} "`;
+    const { line, column } = lineAndColumnOf(text, at);
     const kinds = tokenKinds.filter((known) => expected.includes(known));
     const list = kinds.map((known) => `${quoted(known)} ...\n    `).join('');
     const lead = kinds.length === 1 ? 'Was expecting:' : 'Was expecting one of:';

@@ -7,7 +7,7 @@ export type JavaNumber =
   | { readonly type: 'long'; readonly value: bigint };
 
 /** The value of an operand. Null means unknown, and properties are strings. */
-export type Value = null | boolean | string | JavaNumber;
+export type FilterValue = null | boolean | string | JavaNumber;
 
 const longMax = 2n ** 63n - 1n;
 
@@ -31,7 +31,7 @@ export function floatLiteral(image: string): JavaNumber {
 }
 
 /** Formats a value as Java prints it. */
-export function valueText(value: Value): string {
+export function valueText(value: FilterValue): string {
   if (value === null || typeof value !== 'object') return String(value);
   return value.type === 'double' ? javaDoubleText(value.value) : String(value.value);
 }
@@ -46,7 +46,7 @@ export function negated(number: JavaNumber): JavaNumber {
  * type of the other operand. Throws `FilterError` if that fails or, like Apache RocketMQ, if a boolean is on the left
  * of a string.
  */
-export function compare(left: NonNullable<Value>, right: NonNullable<Value>): number {
+export function compare(left: NonNullable<FilterValue>, right: NonNullable<FilterValue>): number {
   if (typeof left === 'string')
     return typeof right === 'string' ? order(left, right) : compare(readAs(left, right), right);
   if (typeof right === 'string') {
