@@ -5,7 +5,7 @@ import {
   type SlaveFrame,
   slaveFrameFormat,
 } from './auto-switch-frames.ts';
-import { epochAt, type LogHistory, toldEpochs } from './epoch-list.ts';
+import { epochAt, type LogHistory, handshakeEpochs } from './epoch-list.ts';
 import type { Epochs } from './epochs.ts';
 import { FrameReader } from './frame-reader.ts';
 import { LinkSocket } from './link-socket.ts';
@@ -82,7 +82,7 @@ export class AutoSwitchMasterLink {
     this.ackOffset = -1;
     this.#events.joined(this);
     const { maxOffset, epochs } = this.#events.history(this);
-    this.socket.write(encodeMasterHandshake(maxOffset, this.#epochs.lastEpoch, toldEpochs(epochs)));
+    this.socket.write(encodeMasterHandshake(maxOffset, this.#epochs.lastEpoch, handshakeEpochs(epochs)));
   }
 
   #reported(maxOffset: number): void {

@@ -9,7 +9,7 @@ import {
   type MasterTransfer,
   masterFrameFormat,
 } from './auto-switch-frames.ts';
-import { commonEnd, type EpochStart } from './epoch-list.ts';
+import { commonPrefixEnd, type EpochStart } from './epoch-list.ts';
 import type { Epochs } from './epochs.ts';
 import { FrameReader } from './frame-reader.ts';
 import { LinkSocket } from './link-socket.ts';
@@ -148,7 +148,7 @@ export class AutoSwitchSlave {
     const epochs = decodeEpochs(Buffer.concat(pieces));
     const maxOffset = this.#store.maxPhyOffset;
     const own = { epochs: maxOffset === 0 ? [] : this.#epochs.list, maxOffset };
-    const cut = commonEnd(own, { epochs, maxOffset: header.masterMaxOffset });
+    const cut = commonPrefixEnd(own, { epochs, maxOffset: header.masterMaxOffset });
     if (cut === null) {
       this.#options.log.error(
         { own: own.epochs, master: epochs, epochFile: this.#options.storePathEpochFile },

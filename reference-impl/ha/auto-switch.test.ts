@@ -3,17 +3,23 @@ import { connect } from 'node:net';
 import { type TestContext, test } from 'node:test';
 import { encodeSlaveHandshake, encodeSlaveReport, type MasterFrame, masterFrameFormat } from './auto-switch-frames.ts';
 import { FrameReader } from './frame-reader.ts';
-import { type Broker, epochsOf, group, GroupController, inSync } from './group.fixture.ts';
-import { Relay, Replica, Stage, until } from './replica.fixture.ts';
+import {
+  type AutoSwitchReplica,
+  epochsOf,
+  startReplicaGroup,
+  FakeGroupController,
+  waitUntilInSync,
+} from './group.fixture.ts';
+import { FaultyTcpRelay, Replica, ReplicaSandbox, until } from './replica.fixture.ts';
 
 test('an empty slave replicates several segments, joins the SyncStateSet and serves every message', async (t) => {
-  const { controller, brokers } = await group(t, 2);
-  const [one, two] = brokers as [Broker, Broker];
+  const { controller, brokers } = await startReplicaGroup(t, 2);
+  const [one, two] = brokers as [AutoSwitchReplica, AutoSwitchReplica];
   await controller.elect(one, []);
   for (let i = 0; i < 1000; i++) one.put(`body ${i} ${'x'.repeat(i % 90)}`);
   assert.ok(one.store.maxPhyOffset > 3 * one.store.segmentSize);
   await controller.follow(two, one, one.address);
-  await inSync(one, 2);
+  await waitUntilInSync(one, 2);
   assert.ok(two.bytes.equals(one.bytes));
   assert.equal(one.consumable, 1000);
   await until(
@@ -24,25 +30,25 @@ test('an empty slave replicates several segments, joins the SyncStateSet and ser
 });
 
 test('a slave with nothing to replicate joins the SyncStateSet without waiting for a heartbeat', async (t) => {
-  const { controller, brokers } = await group(t, 2, {
+  const { controller, brokers } = await startReplicaGroup(t, 2, {
     haSendHeartbeatInterval: 600_000,
     haHousekeepingInterval: 2_400_000,
   });
-  const [one, two] = brokers as [Broker, Broker];
+  const [one, two] = brokers as [AutoSwitchReplica, AutoSwitchReplica];
   await controller.elect(one, [two]);
-  await inSync(one, 2);
+  await waitUntilInSync(one, 2);
 });
 
 test('recorded scenario: after join, role swap and divergence, the unreplicated tail is truncated', async (t) => {
-  const { controller, brokers } = await group(t, 2);
-  const [one, two] = brokers as [Broker, Broker];
+  const { controller, brokers } = await startReplicaGroup(t, 2);
+  const [one, two] = brokers as [AutoSwitchReplica, AutoSwitchReplica];
   await controller.elect(one, [two]);
   for (let i = 0; i < 5; i++) one.put(`ha-body-${i}`);
-  await inSync(one, 2);
+  await waitUntilInSync(one, 2);
   const swap = one.store.maxPhyOffset;
   await controller.elect(two, [one]);
   for (let i = 5; i < 7; i++) two.put(`ha-body-${i}`);
-  await inSync(two, 2);
+  await waitUntilInSync(two, 2);
   const cut = two.store.maxPhyOffset;
   one.ha.setMasterHaAddress(null);
   controller.agrees = false;
@@ -54,7 +60,7 @@ test('recorded scenario: after join, role swap and divergence, the unreplicated 
   await controller.elect(one, []);
   one.put('ha-body-7');
   await controller.follow(two, one, one.address);
-  await inSync(one, 2);
+  await waitUntilInSync(one, 2);
   assert.ok(two.bytes.equals(one.bytes));
   assert.equal(epochsOf(one), `1-0 2-${swap} 3-${cut}`);
   assert.equal(epochsOf(two), epochsOf(one));
@@ -65,14 +71,14 @@ test('recorded scenario: after join, role swap and divergence, the unreplicated 
 });
 
 test('an unreplicated tail is truncated even after two elections with no record in between', async (t) => {
-  const { controller, brokers } = await group(t, 2);
-  const [one, two] = brokers as [Broker, Broker];
+  const { controller, brokers } = await startReplicaGroup(t, 2);
+  const [one, two] = brokers as [AutoSwitchReplica, AutoSwitchReplica];
   await controller.elect(one, [two]);
   one.put('common');
-  await inSync(one, 2);
+  await waitUntilInSync(one, 2);
   const common = one.store.maxPhyOffset;
   await controller.elect(two, [one]);
-  await inSync(two, 2);
+  await waitUntilInSync(two, 2);
   // The new epoch has no data, so the slave learns of it from a heartbeat.
   await until(
     () => epochsOf(one) === `1-0 2-${common}`,
@@ -84,20 +90,20 @@ test('an unreplicated tail is truncated even after two elections with no record 
   await controller.elect(one, []);
   one.put('agreed');
   await controller.follow(two, one, one.address);
-  await inSync(one, 2);
+  await waitUntilInSync(one, 2);
   assert.equal(epochsOf(one), `1-0 3-${common}`);
   assert.equal(epochsOf(two), epochsOf(one));
   assert.ok(two.bytes.equals(one.bytes));
 });
 
 test('a frozen slave blocks acknowledgements until it leaves the SyncStateSet, and rejoins when it resumes', async (t) => {
-  const { stage, controller, brokers } = await group(t, 2);
-  const [one, two] = brokers as [Broker, Broker];
+  const { stage, controller, brokers } = await startReplicaGroup(t, 2);
+  const [one, two] = brokers as [AutoSwitchReplica, AutoSwitchReplica];
   await controller.elect(one, []);
-  const relay = await Relay.to(stage, () => one.address);
+  const relay = await FaultyTcpRelay.to(stage, () => one.address);
   await controller.follow(two, one, relay.address);
   one.put('before');
-  await inSync(one, 2);
+  await waitUntilInSync(one, 2);
   relay.frozen = true;
   const before = one.ha.allAckOffset;
   one.put('while frozen');
@@ -111,15 +117,15 @@ test('a frozen slave blocks acknowledgements until it leaves the SyncStateSet, a
   assert.ok(one.ha.allAckOffset > before);
   assert.equal(one.ha.allAckOffset, one.store.maxPhyOffset);
   relay.frozen = false;
-  await inSync(one, 2);
+  await waitUntilInSync(one, 2);
 });
 
 test('auto-switch replication recovers from a disconnect after any byte', async (t) => {
-  const { stage, controller, brokers } = await group(t, 2);
-  const [one, two] = brokers as [Broker, Broker];
+  const { stage, controller, brokers } = await startReplicaGroup(t, 2);
+  const [one, two] = brokers as [AutoSwitchReplica, AutoSwitchReplica];
   await controller.elect(one, []);
   let cut = 0;
-  const relay = await Relay.to(stage, () => one.address);
+  const relay = await FaultyTcpRelay.to(stage, () => one.address);
   await controller.follow(two, one, relay.address);
   const cuts = 250;
   for (let i = 0; i < cuts; i++) {
@@ -143,8 +149,8 @@ test('auto-switch replication recovers from a disconnect after any byte', async 
 });
 
 test('an async learner replicates the log but stays out of the SyncStateSet', async (t) => {
-  const stage = new Stage(t);
-  const controller = new GroupController();
+  const stage = new ReplicaSandbox(t);
+  const controller = new FakeGroupController();
   const one = await Replica.autoSwitch(stage, 1);
   const two = await Replica.autoSwitch(stage, 2, { asyncLearner: true });
   controller.serve(one);
@@ -159,37 +165,37 @@ test('an async learner replicates the log but stays out of the SyncStateSet', as
 });
 
 test('with syncFromLastFile, an empty slave starts at the last segment', async (t) => {
-  const stage = new Stage(t);
-  const controller = new GroupController();
+  const stage = new ReplicaSandbox(t);
+  const controller = new FakeGroupController();
   const one = await Replica.autoSwitch(stage, 1);
   const two = await Replica.autoSwitch(stage, 2, { syncFromLastFile: true });
   controller.serve(one);
   await controller.elect(one, []);
   for (let i = 0; i < 1000; i++) one.put(`body ${i}`);
   await controller.follow(two, one, one.address);
-  await inSync(one, 2);
+  await waitUntilInSync(one, 2);
   assert.equal(two.store.minPhyOffset, one.store.maxPhyOffset - (one.store.maxPhyOffset % one.store.segmentSize));
 });
 
 test('a master that restarts in the same epoch keeps its epoch entry, and its slave resumes', async (t) => {
-  const { stage, controller, brokers } = await group(t, 2);
-  const [one, two] = brokers as [Broker, Broker];
+  const { stage, controller, brokers } = await startReplicaGroup(t, 2);
+  const [one, two] = brokers as [AutoSwitchReplica, AutoSwitchReplica];
   await controller.elect(one, [two]);
   one.put('first life');
-  await inSync(one, 2);
+  await waitUntilInSync(one, 2);
   await one.close();
   const again = await Replica.autoSwitch(stage, 1);
   controller.serve(again);
   assert.ok(await again.ha.changeToMaster(1, controller.masterEpoch, controller.set));
   await controller.follow(two, again, again.address);
   again.put('second life');
-  await inSync(again, 2);
+  await waitUntilInSync(again, 2);
   assert.equal(epochsOf(again), '1-0');
   assert.ok(two.bytes.equals(again.bytes));
 });
 
 test('a broker that is not master closes replication connections', async (t) => {
-  const { brokers } = await group(t, 1);
+  const { brokers } = await startReplicaGroup(t, 1);
   const [host, port] = brokers[0]!.address.split(':');
   const socket = connect(Number(port), host);
   await new Promise((resolve) => socket.on('close', resolve));
@@ -198,7 +204,12 @@ test('a broker that is not master closes replication connections', async (t) => 
 /**
  * Connects as a replica that reports `maxOffset`, and collects the master's frames until `bytes` of data have arrived.
  */
-function capture(t: TestContext, master: Broker, maxOffset: number, bytes: number): Promise<(MasterFrame & object)[]> {
+function capture(
+  t: TestContext,
+  master: AutoSwitchReplica,
+  maxOffset: number,
+  bytes: number,
+): Promise<(MasterFrame & object)[]> {
   const [host, port] = master.address.split(':');
   const socket = connect(Number(port), host);
   t.after(() => socket.destroy());
@@ -222,8 +233,8 @@ function capture(t: TestContext, master: Broker, maxOffset: number, bytes: numbe
 }
 
 test('every frame stays within the epoch in its header and within haTransferBatchSize', async (t) => {
-  const { controller, brokers } = await group(t, 1);
-  const [one] = brokers as [Broker];
+  const { controller, brokers } = await startReplicaGroup(t, 1);
+  const [one] = brokers as [AutoSwitchReplica];
   const starts: number[] = [];
   for (let epoch = 1; epoch <= 4; epoch++) {
     starts.push(one.store.maxPhyOffset);
@@ -251,8 +262,8 @@ test('every frame stays within the epoch in its header and within haTransferBatc
  * Creates two stores as they were before controller mode. The second has only the first `count` records of the first.
  */
 async function convertedPair(t: TestContext, count: number) {
-  const { controller, brokers } = await group(t, 2);
-  const [longer, shorter] = brokers as [Broker, Broker];
+  const { controller, brokers } = await startReplicaGroup(t, 2);
+  const [longer, shorter] = brokers as [AutoSwitchReplica, AutoSwitchReplica];
   const ends = Array.from({ length: 60 }, (_, i) => longer.put(`old ${i}`).endOffset);
   longer.store.writeNow();
   shorter.store.appendRaw(0, longer.bytes.subarray(0, ends[count - 1]));
@@ -266,7 +277,7 @@ test('after conversion to controller mode, a slave with a shorter log catches up
   await controller.elect(longer, []);
   longer.put('new');
   await controller.follow(shorter, longer, longer.address);
-  await inSync(longer, 2);
+  await waitUntilInSync(longer, 2);
   assert.ok(shorter.bytes.equals(longer.bytes));
   assert.equal(epochsOf(shorter), `1-${start}`);
 });
@@ -276,7 +287,7 @@ test('after conversion to controller mode, a slave with a longer log truncates i
   await controller.elect(shorter, []);
   shorter.put('new');
   await controller.follow(longer, shorter, shorter.address);
-  await inSync(shorter, 2);
+  await waitUntilInSync(shorter, 2);
   assert.ok(longer.bytes.equals(shorter.bytes));
   await until(
     () => longer.consumable === 41,

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Relay, Replica, Stage, until } from './replica.fixture.ts';
+import { FaultyTcpRelay, Replica, ReplicaSandbox, until } from './replica.fixture.ts';
 
 test('a slave that is connected from the start replicates the whole log and acknowledges it', async (t) => {
-  const stage = new Stage(t);
+  const stage = new ReplicaSandbox(t);
   const master = await Replica.classic(stage, 0);
   const slave = await Replica.classic(stage, 1);
   slave.ha.setMasterHaAddress(master.address);
@@ -27,7 +27,7 @@ test('a slave that is connected from the start replicates the whole log and ackn
 });
 
 test('an empty slave receives only the last segment', async (t) => {
-  const stage = new Stage(t);
+  const stage = new ReplicaSandbox(t);
   const master = await Replica.classic(stage, 0);
   const slave = await Replica.classic(stage, 1);
   for (let i = 0; i < 1000; i++) master.put(`body ${i}`);
@@ -42,7 +42,7 @@ test('an empty slave receives only the last segment', async (t) => {
 });
 
 test('replication is throttled to maxHaTransferByteInSecond', async (t) => {
-  const stage = new Stage(t);
+  const stage = new ReplicaSandbox(t);
   const limit = 20_000;
   const master = await Replica.classic(stage, 0, { maxHaTransferByteInSecond: limit });
   const slave = await Replica.classic(stage, 1);
@@ -66,10 +66,10 @@ test('replication is throttled to maxHaTransferByteInSecond', async (t) => {
 });
 
 test('classic replication recovers from a disconnect after any byte', async (t) => {
-  const stage = new Stage(t);
+  const stage = new ReplicaSandbox(t);
   const master = await Replica.classic(stage, 0);
   const slave = await Replica.classic(stage, 1);
-  const relay = await Relay.to(stage, () => master.address);
+  const relay = await FaultyTcpRelay.to(stage, () => master.address);
   slave.ha.setMasterHaAddress(relay.address);
   for (let cut = 1; cut <= 130; cut++) {
     relay.bytesToClient = cut;
@@ -88,7 +88,7 @@ test('classic replication recovers from a disconnect after any byte', async (t) 
 });
 
 test("a slave whose log is ahead of its master's is rejected and keeps its log", async (t) => {
-  const stage = new Stage(t);
+  const stage = new ReplicaSandbox(t);
   const master = await Replica.classic(stage, 0);
   const slave = await Replica.classic(stage, 1);
   slave.put('a log of its own');
@@ -106,7 +106,7 @@ test("a slave whose log is ahead of its master's is rejected and keeps its log",
 });
 
 test('a stopped service ignores a new master address', async (t) => {
-  const stage = new Stage(t);
+  const stage = new ReplicaSandbox(t);
   const master = await Replica.classic(stage, 0);
   for (const slave of [await Replica.classic(stage, 1), await Replica.autoSwitch(stage, 2)]) {
     await slave.ha.stop();

@@ -8,13 +8,13 @@ import { systemDisk } from '../base/disk.ts';
 import { formatEpochFile, parseEpochFile, readEpochFile, writeEpochFile } from './epoch-file.ts';
 import {
   appendEpoch,
-  commonEnd,
+  commonPrefixEnd,
   dropEndsBefore,
   dropEpochsFrom,
   dropStartsFrom,
   type EpochStart,
   epochAt,
-  toldEpochs,
+  handshakeEpochs,
   withEnds,
 } from './epoch-list.ts';
 import { Epochs } from './epochs.ts';
@@ -61,11 +61,11 @@ test('appending keeps the list strictly ascending', () => {
 });
 
 test('the handshake list is padded with empty epochs before the first real one', () => {
-  assert.equal(text(toldEpochs([])), '');
-  assert.equal(text(toldEpochs(list('1-0 2-565'))), '1-0 2-565');
-  assert.equal(text(toldEpochs(list('3-0 7-565'))), '1-0 2-0 3-0 7-565');
-  assert.equal(text(toldEpochs(list('3-100'))), '3-100');
-  const many = toldEpochs(list('5000-0 5001-7'));
+  assert.equal(text(handshakeEpochs([])), '');
+  assert.equal(text(handshakeEpochs(list('1-0 2-565'))), '1-0 2-565');
+  assert.equal(text(handshakeEpochs(list('3-0 7-565'))), '1-0 2-0 3-0 7-565');
+  assert.equal(text(handshakeEpochs(list('3-100'))), '3-100');
+  const many = handshakeEpochs(list('5000-0 5001-7'));
   assert.equal(many.length, 1000);
   assert.equal(text(many.slice(-3)), '4999-0 5000-0 5001-7');
 });
@@ -74,8 +74,8 @@ test('padding the handshake list does not change where the reference slave trunc
   fc.assert(
     fc.property(ascending, ascending, fc.nat(9000), fc.nat(9000), (own, epochs, maxOffset, masterEnd) => {
       const slave = { epochs: own, maxOffset };
-      const told = commonEnd(slave, { epochs: toldEpochs(epochs), maxOffset: masterEnd });
-      assert.equal(told, commonEnd(slave, { epochs, maxOffset: masterEnd }));
+      const told = commonPrefixEnd(slave, { epochs: handshakeEpochs(epochs), maxOffset: masterEnd });
+      assert.equal(told, commonPrefixEnd(slave, { epochs, maxOffset: masterEnd }));
     }),
   );
 });
@@ -119,7 +119,7 @@ const handshakes: [string, string, number, string, number, number | null][] = [
 for (const [name, own, ownEnd, masters, masterEnd, expected] of handshakes) {
   test(`truncation offset after the handshake: ${name}`, () => {
     const slave = { epochs: list(own), maxOffset: ownEnd };
-    assert.equal(commonEnd(slave, { epochs: list(masters), maxOffset: masterEnd }), expected);
+    assert.equal(commonPrefixEnd(slave, { epochs: list(masters), maxOffset: masterEnd }), expected);
   });
 }
 
@@ -129,10 +129,10 @@ test('the truncation offset is within both logs, and a second handshake truncate
   });
   fc.assert(
     fc.property(history, history, (slave, master) => {
-      const cut = commonEnd(slave, master);
+      const cut = commonPrefixEnd(slave, master);
       if (cut === null) return;
       assert.ok(cut <= Math.min(slave.maxOffset, master.maxOffset));
-      assert.equal(commonEnd({ epochs: dropStartsFrom(slave.epochs, cut), maxOffset: cut }, master), cut);
+      assert.equal(commonPrefixEnd({ epochs: dropStartsFrom(slave.epochs, cut), maxOffset: cut }, master), cut);
     }),
   );
 });

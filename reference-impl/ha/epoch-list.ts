@@ -66,10 +66,10 @@ const toldMax = 1_000;
 /**
  * Returns the epoch list for a handshake. If the list starts at offset 0, all older epochs are prepended as empty
  * entries. Otherwise a master that replaced or never saw an empty first epoch would share no entry with a slave that
- * knows only that epoch. The reference slave handles this case in `commonEnd`, but Apache's slave would never rejoin;
+ * knows only that epoch. The reference slave handles this case in `commonPrefixEnd`, but Apache's slave would never rejoin;
  * with the padding, it truncates what it wrote in that epoch.
  */
-export function toldEpochs(list: readonly EpochStart[]): readonly EpochStart[] {
+export function handshakeEpochs(list: readonly EpochStart[]): readonly EpochStart[] {
   const first = list[0];
   if (first === undefined || first.startOffset > 0) return list;
   const older = Math.max(0, Math.min(first.epoch - 1, toldMax - list.length));
@@ -91,7 +91,7 @@ export interface LogHistory {
  * - The slave has no epochs: all its records predate controller mode, and the master's older records end at its first
  * epoch.
  */
-export function commonEnd(slave: LogHistory, master: LogHistory): number | null {
+export function commonPrefixEnd(slave: LogHistory, master: LogHistory): number | null {
   const masterStart = master.epochs[0]?.startOffset ?? master.maxOffset;
   if (slave.epochs.length === 0) return Math.min(slave.maxOffset, masterStart);
   const masterEntries = withEnds(master.epochs, master.maxOffset);

@@ -68,7 +68,7 @@ export class LinkSocket {
   }
 
   /** Batches the writes that `writes` makes into one. An exception closes the link. */
-  together(writes: () => void): void {
+  batchWrites(writes: () => void): void {
     this.#socket.cork();
     this.#tries(writes);
     this.#socket.uncork();

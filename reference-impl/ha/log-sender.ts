@@ -47,7 +47,7 @@ export class LogSender {
     if (this.nextOffset >= this.#store.writtenOffset || this.#link.congested) return;
     if (this.nextOffset < this.#store.minPhyOffset)
       return this.#link.close(`offset ${this.nextOffset} is deleted here: see resync-replica in docs/procedures.md`);
-    this.#link.together(() => {
+    this.#link.batchWrites(() => {
       while (!this.#link.congested && this.#sendFrame());
     });
   }

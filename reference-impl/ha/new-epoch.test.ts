@@ -1,16 +1,22 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import { silentLog } from '../base/log.ts';
-import { type Broker, epochsOf, group, GroupController, inSync } from './group.fixture.ts';
-import { Replica, Stage, until } from './replica.fixture.ts';
+import {
+  type AutoSwitchReplica,
+  epochsOf,
+  startReplicaGroup,
+  FakeGroupController,
+  waitUntilInSync,
+} from './group.fixture.ts';
+import { Replica, ReplicaSandbox, until } from './replica.fixture.ts';
 
 /** Starts a master and a slave that are in sync, with one message in epoch 1. */
 async function pair(t: TestContext) {
-  const { controller, brokers } = await group(t, 2);
-  const [one, two] = brokers as [Broker, Broker];
+  const { controller, brokers } = await startReplicaGroup(t, 2);
+  const [one, two] = brokers as [AutoSwitchReplica, AutoSwitchReplica];
   await controller.elect(one, [two]);
   one.put('epoch 1');
-  await inSync(one, 2);
+  await waitUntilInSync(one, 2);
   return { controller, one, two };
 }
 
@@ -21,7 +27,7 @@ test('a re-elected master keeps its replication connections', async (t) => {
   await controller.elect(one, []);
   await controller.follow(two, one, one.address);
   one.put('epoch 2');
-  await inSync(one, 2);
+  await waitUntilInSync(one, 2);
   assert.equal(one.ha.replicas[0]!.address, address);
   assert.equal(epochsOf(two), `1-0 2-${start}`);
 });
@@ -31,20 +37,20 @@ test('a re-elected master makes its replicas reconnect if its previous epoch was
   const start = one.store.maxPhyOffset;
   await controller.elect(one, []);
   await controller.follow(two, one, one.address);
-  await inSync(one, 2);
+  await waitUntilInSync(one, 2);
   const { address } = one.ha.replicas[0]!;
   await controller.elect(one, []);
   await controller.follow(two, one, one.address);
   one.put('epoch 3');
-  await inSync(one, 2);
+  await waitUntilInSync(one, 2);
   assert.notEqual(one.ha.replicas[0]!.address, address);
   assert.equal(epochsOf(two), `1-0 3-${start}`);
   assert.ok(two.bytes.equals(one.bytes));
 });
 
 test('a slave whose log starts after the truncation offset reports an error and keeps its log', async (t) => {
-  const stage = new Stage(t);
-  const controller = new GroupController();
+  const stage = new ReplicaSandbox(t);
+  const controller = new FakeGroupController();
   const one = await Replica.autoSwitch(stage, 1);
   const errors: string[] = [];
   const log = { ...silentLog, error: (_fields: object, text: string) => void errors.push(text) };
@@ -53,7 +59,7 @@ test('a slave whose log starts after the truncation offset reports an error and 
   controller.serve(one);
   await controller.elect(one, [three]);
   one.put('what the third has');
-  await inSync(one, 2);
+  await waitUntilInSync(one, 2);
   await three.ha.changeToSlave(three.id, controller.masterEpoch, 99);
   for (let i = 0; i < 1000; i++) one.put(`body ${i}`);
   await controller.follow(two, one, one.address);

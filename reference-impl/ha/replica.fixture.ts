@@ -24,7 +24,7 @@ export async function until(condition: () => boolean, seen: () => unknown, deadl
 }
 
 /** A temporary directory for one test. Registered resources are closed before it is removed. */
-export class Stage {
+export class ReplicaSandbox {
   readonly folder = mkdtempSync(join(tmpdir(), 'replica-'));
   readonly #closers: (() => unknown)[] = [];
 
@@ -74,7 +74,7 @@ export class Replica<Ha extends AutoSwitchHaService | ClassicHaService> {
   }
 
   static async autoSwitch(
-    stage: Stage,
+    stage: ReplicaSandbox,
     id: number,
     overrides: Partial<HaOptions> = {},
     storeOverrides: Partial<StoreOptions> = {},
@@ -85,14 +85,14 @@ export class Replica<Ha extends AutoSwitchHaService | ClassicHaService> {
     return Replica.#started(stage, new Replica(id, store, ha));
   }
 
-  static async classic(stage: Stage, id: number, overrides: Partial<HaOptions> = {}) {
+  static async classic(stage: ReplicaSandbox, id: number, overrides: Partial<HaOptions> = {}) {
     const folder = join(stage.folder, String(id));
     const store = await openStore(storeOptions(folder));
     const ha = createClassicHa({ store, options: haOptions(folder, overrides) });
     return Replica.#started(stage, new Replica(id, store, ha));
   }
 
-  static async #started<R extends Replica<AutoSwitchHaService | ClassicHaService>>(stage: Stage, replica: R) {
+  static async #started<R extends Replica<AutoSwitchHaService | ClassicHaService>>(stage: ReplicaSandbox, replica: R) {
     await replica.ha.start();
     stage.closing(() => replica.close());
     return replica;
@@ -131,7 +131,7 @@ export class Replica<Ha extends AutoSwitchHaService | ClassicHaService> {
 }
 
 /** A TCP proxy that a test can freeze, close, or disconnect after a given number of bytes. */
-export class Relay {
+export class FaultyTcpRelay {
   /** How many more bytes are forwarded to the client before the connection is dropped. */
   bytesToClient = Infinity;
   #frozen = false;
@@ -161,8 +161,8 @@ export class Relay {
     });
   }
 
-  static async to(stage: Stage, target: () => string): Promise<Relay> {
-    const relay = new Relay(target);
+  static async to(stage: ReplicaSandbox, target: () => string): Promise<FaultyTcpRelay> {
+    const relay = new FaultyTcpRelay(target);
     await new Promise<void>((resolve) => relay.#server.listen(0, '127.0.0.1', resolve));
     stage.closing(() => relay.close());
     return relay;

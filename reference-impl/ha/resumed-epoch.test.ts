@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
-import { type Broker, group, inSync } from './group.fixture.ts';
+import { type AutoSwitchReplica, startReplicaGroup, waitUntilInSync } from './group.fixture.ts';
 import { Replica } from './replica.fixture.ts';
 import { ResumedEpoch } from './resumed-epoch.ts';
 
@@ -9,12 +9,12 @@ import { ResumedEpoch } from './resumed-epoch.ts';
  * place.
  */
 async function afterPowerLoss(t: TestContext) {
-  const { stage, controller, brokers } = await group(t, 2);
-  const [before, slave] = brokers as [Broker, Broker];
+  const { stage, controller, brokers } = await startReplicaGroup(t, 2);
+  const [before, slave] = brokers as [AutoSwitchReplica, AutoSwitchReplica];
   await controller.elect(before, [slave]);
   const flushed = before.put('flushed');
   before.put('lost with the power');
-  await inSync(before, 2);
+  await waitUntilInSync(before, 2);
   await before.ha.stop();
   slave.ha.setMasterHaAddress(null);
   before.store.truncateTo(flushed.endOffset);
@@ -30,7 +30,7 @@ async function afterPowerLoss(t: TestContext) {
 test('a slave truncates what its master lost in a power failure, although the epoch is unchanged', async (t) => {
   const { controller, master, slave } = await afterPowerLoss(t);
   await controller.follow(slave, master, master.address);
-  await inSync(master, 2);
+  await waitUntilInSync(master, 2);
   assert.ok(slave.bytes.equals(master.bytes));
 });
 
@@ -38,7 +38,7 @@ test('a slave truncates what its master lost in a power failure, even if a new e
   const { controller, master, slave } = await afterPowerLoss(t);
   await controller.elect(master, [slave]);
   master.put('epoch 2');
-  await inSync(master, 2);
+  await waitUntilInSync(master, 2);
   assert.ok(slave.bytes.equals(master.bytes));
   assert.deepEqual(slave.ha.epochs, master.ha.epochs);
 });
@@ -46,6 +46,9 @@ test('a slave truncates what its master lost in a power failure, even if a new e
 test('a replica gets the log state from the restart only until its first report, and only while that offset exists', () => {
   const found = { epochs: [{ epoch: 1, startOffset: 0 }], maxOffset: 100 };
   const resumed = new ResumedEpoch(found);
-  resumed.meet(2);
-  assert.deepEqual([resumed.toldTo(2, 0), resumed.toldTo(3, 100), resumed.toldTo(3, 101)], [null, found, null]);
+  resumed.markTruncated(2);
+  assert.deepEqual(
+    [resumed.historyFor(2, 0), resumed.historyFor(3, 100), resumed.historyFor(3, 101)],
+    [null, found, null],
+  );
 });

@@ -18,13 +18,13 @@ export class ResumedEpoch {
    * Returns the history to send to a replica, or null to send the current one.
    * @param minOffset the current start of the master's log
    */
-  toldTo(brokerId: number, minOffset: number): LogHistory | null {
+  historyFor(brokerId: number, minOffset: number): LogHistory | null {
     // A replica that truncated to an offset already deleted here could never catch up.
     return this.#met.has(brokerId) || this.#found.maxOffset < minOffset ? null : this.#found;
   }
 
   /** Records that a replica has reported after its handshake, which means that it has truncated its log. */
-  meet(brokerId: number): void {
+  markTruncated(brokerId: number): void {
     this.#met.add(brokerId);
   }
 }

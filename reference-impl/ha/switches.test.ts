@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import { setTimeout as pause } from 'node:timers/promises';
 import { type Random, seededRandom } from '../base/random.ts';
-import { Relay, Replica, Stage, until } from './replica.fixture.ts';
-import type { AutoSwitchHaService, ProposalAnswer, SyncStateSet } from './types.ts';
+import { FaultyTcpRelay, Replica, ReplicaSandbox, until } from './replica.fixture.ts';
+import type { AutoSwitchHaService, ProposalResult, SyncStateSet } from './types.ts';
 
 const ids = [1, 2, 3];
 const steps = 60;
@@ -17,7 +17,7 @@ interface Put {
 /** One broker of the test. Slaves connect to it through `relay`. */
 interface Member {
   replica: Replica<AutoSwitchHaService>;
-  readonly relay: Relay;
+  readonly relay: FaultyTcpRelay;
   /** The epoch in which this broker believes it is master, or null while it is a slave. */
   masterEpoch: number | null;
   waiting: Put[];
@@ -28,7 +28,7 @@ interface Member {
  * decisions and elects any member of its SyncStateSet. `acknowledged` collects the records that must never be lost.
  */
 class Campaign {
-  readonly #stage: Stage;
+  readonly #stage: ReplicaSandbox;
   readonly #random: Random;
   readonly members = new Map<number, Member>();
   readonly acknowledged: Put[] = [];
@@ -37,7 +37,7 @@ class Campaign {
   #master = 0;
   #count = 0;
 
-  constructor(stage: Stage, seed: number) {
+  constructor(stage: ReplicaSandbox, seed: number) {
     this.#stage = stage;
     this.#random = seededRandom(seed);
   }
@@ -45,7 +45,7 @@ class Campaign {
   async run(): Promise<void> {
     for (const id of ids) {
       const member = {
-        relay: await Relay.to(this.#stage, () => this.#of(id).replica.address),
+        relay: await FaultyTcpRelay.to(this.#stage, () => this.#of(id).replica.address),
         waiting: [],
         masterEpoch: null,
       };
@@ -81,7 +81,7 @@ class Campaign {
     member.waiting = member.waiting.filter((put) => !isSafe(put));
   }
 
-  async #proposed(id: number, members: ReadonlySet<number>, agreed: SyncStateSet): Promise<ProposalAnswer> {
+  async #proposed(id: number, members: ReadonlySet<number>, agreed: SyncStateSet): Promise<ProposalResult> {
     const epoch = this.#of(id).masterEpoch;
     const fate = this.#random.int(6);
     if (fate === 0) return 'UNKNOWN';
@@ -189,7 +189,7 @@ class Campaign {
 }
 
 async function campaign(t: TestContext, seed: number): Promise<void> {
-  const run = new Campaign(new Stage(t), seed);
+  const run = new Campaign(new ReplicaSandbox(t), seed);
   await run.run();
   t.diagnostic(`${run.acknowledged.length} records acknowledged`);
   const { bytes, store, ha } = run.master.replica;

@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import { StallableDisk } from '../base/held-disk.fixture.ts';
-import { Replica, Stage, until } from './replica.fixture.ts';
+import { Replica, ReplicaSandbox, until } from './replica.fixture.ts';
 import type { AutoSwitchHaService } from './types.ts';
 
 // With SYNC_FLUSH a replica acknowledges only flushed data, so acknowledged data survives a power failure.
 
 async function pair(t: TestContext) {
-  const stage = new Stage(t);
+  const stage = new ReplicaSandbox(t);
   const disks = { master: new StallableDisk(), slave: new StallableDisk() };
   const flushed = (held: StallableDisk) => ({ flushDiskType: 'SYNC_FLUSH' as const, disk: held.disk });
   const master = await Replica.autoSwitch(stage, 1, {}, flushed(disks.master));

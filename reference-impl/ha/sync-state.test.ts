@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { fc } from '../base/fast-check.fixture.ts';
 import { seededRandom } from '../base/random.ts';
-import { SyncState } from './sync-state.ts';
+import { SyncStateTracker } from './sync-state.ts';
 import type { SyncStateSet } from './types.ts';
 
 const self = 1;
@@ -11,7 +11,7 @@ function setOf(epoch: number, ...members: number[]): SyncStateSet {
   return { members: new Set(members), epoch };
 }
 
-function masterAlone(allAckInSyncStateSet: boolean, writtenOffset: number): SyncState {
+function masterAlone(allAckInSyncStateSet: boolean, writtenOffset: number): SyncStateTracker {
   const options = {
     selfBrokerId: self,
     allAckInSyncStateSet,
@@ -19,10 +19,10 @@ function masterAlone(allAckInSyncStateSet: boolean, writtenOffset: number): Sync
     epochStartOffset: 0,
     confirmOffset: 0,
   };
-  return new SyncState(options, setOf(1, self), writtenOffset);
+  return new SyncStateTracker(options, setOf(1, self), writtenOffset);
 }
 
-function masterOfPair(writtenOffset: number): SyncState {
+function masterOfPair(writtenOffset: number): SyncStateTracker {
   const state = masterAlone(true, writtenOffset);
   state.connected(2, false, 0);
   state.acknowledged(2, writtenOffset, 0);
@@ -84,7 +84,7 @@ test("a replica is not proposed before it reaches the start of the master's epoc
     epochStartOffset: 100,
     confirmOffset: 0,
   };
-  const state = new SyncState(options, setOf(1, 1), 50);
+  const state = new SyncStateTracker(options, setOf(1, 1), 50);
   state.connected(2, false, 0);
   state.acknowledged(2, 50, 0);
   assert.equal(state.nextProposal(0), null);
@@ -181,7 +181,7 @@ test('members that never connected are removed at the periodic check', () => {
     epochStartOffset: 0,
     confirmOffset: 70,
   };
-  const state = new SyncState(options, setOf(5, 1, 2), 100);
+  const state = new SyncStateTracker(options, setOf(5, 1, 2), 100);
   assert.equal(state.allAckOffset, 70);
   assert.equal(state.nextProposal(0), null);
   state.check(3000);

@@ -4,7 +4,7 @@
 // The `agreed` set is the one that the controller has confirmed. Replicas in a proposal with an unknown outcome also
 // count, as do replicas that are about to be proposed ("joining"). The controller could elect any of them next, so with
 // `allAckInSyncStateSet` a record is acknowledged only when all of them have it.
-import type { ProposalAnswer, SyncStateSet } from './types.ts';
+import type { ProposalResult, SyncStateSet } from './types.ts';
 
 /** `allAckInSyncStateSet` and `haMaxTimeSlaveNotCatchup` can change at run time, so they are read on each use. */
 export interface SyncStateOptions {
@@ -45,7 +45,7 @@ interface Replica {
 }
 
 /** The SyncStateSet logic for one period as master. Only `install` and `answered` change the agreed set. */
-export class SyncState {
+export class SyncStateTracker {
   readonly #options: SyncStateOptions;
   readonly #replicas = new Map<number, Replica>();
   /** Members that are disconnected or lack acknowledged data. */
@@ -205,7 +205,7 @@ export class SyncState {
   }
 
   /** Records the result of the proposal in flight. */
-  answered(answer: ProposalAnswer, nowMs: number): void {
+  answered(answer: ProposalResult, nowMs: number): void {
     const asked = this.#inFlight;
     this.#inFlight = null;
     if (typeof answer === 'string') this.#heldUntilMs = nowMs + this.#joinLagMs;

@@ -1,5 +1,5 @@
 import { SwitchlabError } from '../../base/errors.ts';
-import type { ProposalAnswer, SyncStateSet } from '../../ha/types.ts';
+import type { ProposalResult, SyncStateSet } from '../../ha/types.ts';
 import { decodeSyncStateSet, encodeSyncStateSet } from '../../remoting/bodies/sync-state-set.ts';
 import { ResponseCode } from '../../remoting/codes.ts';
 import { brokerHeartbeat } from '../../remoting/commands/broker-heartbeat.ts';
@@ -99,14 +99,14 @@ export class ControllerCalls {
   }
 
   /**
-   * Proposes to replace the SyncStateSet `agreed` with `members` (request 1001). Never rejects; see `ProposalAnswer`.
+   * Proposes to replace the SyncStateSet `agreed` with `members` (request 1001). Never rejects; see `ProposalResult`.
    */
   async alterSyncStateSet(
     masterBrokerId: number,
     masterEpoch: number,
     members: ReadonlySet<number>,
     agreed: SyncStateSet,
-  ): Promise<ProposalAnswer> {
+  ): Promise<ProposalResult> {
     const { brokerName } = this.#caller;
     const values = { brokerName, masterBrokerId, masterEpoch, invokeTime: Date.now() };
     const extFields = encodeHeader(controllerAlterSyncStateSet.request, values);
@@ -154,7 +154,7 @@ function setOf({ syncStateSet, syncStateSetEpoch }: GroupBody): SyncStateSet {
   return { members: new Set(syncStateSet), epoch: syncStateSetEpoch };
 }
 
-function proposalAnswer(answer: RemotingCommand): ProposalAnswer {
+function proposalAnswer(answer: RemotingCommand): ProposalResult {
   if (answer.code === ResponseCode.SUCCESS) return setOf(decodeSyncStateSet(answer.body));
   // ALTER_SYNC_STATE_SET_FAILED is also returned if the set is unchanged, so an earlier attempt may have been applied.
   const { CONTROLLER_FENCED_MASTER_EPOCH, CONTROLLER_ALTER_SYNC_STATE_SET_FAILED } = ResponseCode;
