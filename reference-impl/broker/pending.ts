@@ -1,4 +1,4 @@
-import { countPending, type Pending, pendingText } from '../message/pending/pending.ts';
+import { countPending, type PendingCounts, pendingText } from '../message/pending/pending.ts';
 import type { PendingSource } from '../message/pending/source.ts';
 import { readTimerMarks } from '../message/pending/timer-marks.ts';
 import { decodeRecord } from '../message/record.ts';
@@ -12,7 +12,7 @@ export function countPendingInStore(
   offsets: OffsetTable,
   root: string,
   recordsMax?: number,
-): Pending {
+): PendingCounts {
   const source: PendingSource = {
     store: {
       queues: () => store.queues(),

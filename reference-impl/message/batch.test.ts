@@ -1,9 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { decodeBatch, encodeBatch } from './batch.ts';
-import { golden } from './message.fixture.ts';
+import { readGoldenClientFile } from './message.fixture.ts';
 
-for (const { name, version, decoded, hex } of golden('send.json').filter((entry) => entry.name.startsWith('batch'))) {
+for (const { name, version, decoded, hex } of readGoldenClientFile('send.json').filter((entry) =>
+  entry.name.startsWith('batch'),
+)) {
   test(`${name}, ${version}: the batch round-trips to identical bytes`, () => {
     const messages = decodeBatch(Buffer.from(hex, 'hex'));
     const wanted = decoded as { flags: number[]; bodies: string[]; properties0: string };
@@ -21,7 +23,10 @@ for (const { name, version, decoded, hex } of golden('send.json').filter((entry)
 }
 
 test('a truncated or padded batch body is rejected', () => {
-  const whole = Buffer.from(golden('send.json').find((entry) => entry.name.startsWith('batch'))!.hex, 'hex');
+  const whole = Buffer.from(
+    readGoldenClientFile('send.json').find((entry) => entry.name.startsWith('batch'))!.hex,
+    'hex',
+  );
   const boundaries = new Set([0, 99, 198]);
   for (let length = 0; length < whole.length; length++) {
     if (boundaries.has(length)) continue;

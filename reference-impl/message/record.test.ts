@@ -4,7 +4,7 @@ import { fc } from '../base/fast-check.fixture.ts';
 import { javaCrc32, viewOf } from '../base/bytes.ts';
 import { hostText } from './host.ts';
 import { hostHex, offsetMsgId } from './ids.ts';
-import { golden } from './message.fixture.ts';
+import { readGoldenClientFile } from './message.fixture.ts';
 import {
   blankRecord,
   decodeRecord,
@@ -39,7 +39,7 @@ function reencode(message: StoredMessage): Buffer {
   return bytes.subarray(0, size);
 }
 
-for (const { name, version, decoded, hex } of golden('pull-body.json')) {
+for (const { name, version, decoded, hex } of readGoldenClientFile('pull-body.json')) {
   test(`${name}, ${version}: records round-trip to identical bytes`, () => {
     const bytes = Buffer.from(hex, 'hex');
     const records = decodeRecords(bytes);
@@ -121,7 +121,7 @@ test('any message round-trips through both record versions', () => {
 });
 
 test('truncated and corrupt records are detected', () => {
-  const hex = golden('pull-body.json').find((entry) => entry.name.startsWith('captured'))!.hex;
+  const hex = readGoldenClientFile('pull-body.json').find((entry) => entry.name.startsWith('captured'))!.hex;
   const bytes = Buffer.from(hex, 'hex');
   const size = bytes.readInt32BE(0);
   const record = bytes.subarray(0, size);

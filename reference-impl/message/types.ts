@@ -21,7 +21,7 @@ export const SysFlag = {
 } as const;
 
 /** Whether a record gets a consume queue entry. Prepared and rollback records do not, and have queue offset 0. */
-export function isInQueue(sysFlag: number): boolean {
+export function hasConsumeQueueEntry(sysFlag: number): boolean {
   const transaction = sysFlag & SysFlag.TRANSACTION_ROLLBACK;
   return transaction === 0 || transaction === SysFlag.TRANSACTION_COMMIT;
 }
@@ -59,7 +59,7 @@ export interface StoredMessage extends MessageToStore {
 }
 
 /** Converts a record back to a message that can be stored again. The reference to a half message is cleared. */
-export function toStore(record: StoredMessage): MessageToStore {
+export function toMessageToStore(record: StoredMessage): MessageToStore {
   const { topic, queueId, flag, sysFlag, bornTimestamp, bornHost, storeHost, reconsumeTimes, body, properties } =
     record;
   const sent = { topic, queueId, flag, sysFlag, bornTimestamp, bornHost, storeHost, reconsumeTimes, body, properties };

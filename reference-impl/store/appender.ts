@@ -1,7 +1,7 @@
 import { assert } from '../base/assert.ts';
 import type { Clock } from '../base/clock.ts';
 import { blankSize, propertiesSizeMax, recordMagic, recordSizeBound } from '../message/record.ts';
-import { isInQueue, type MessageToStore, SysFlag } from '../message/types.ts';
+import { hasConsumeQueueEntry, type MessageToStore, SysFlag } from '../message/types.ts';
 import { entryHeaderBytes } from '../raft/entry.ts';
 import { innerNumMax, innerNumOf, isInnerBatch, withInnerBase } from './batch-queues/inner-batch.ts';
 import { propertiesTooLong, recordTooLong } from './commit-log.ts';
@@ -56,7 +56,7 @@ export class Appender {
     // Clients can compute the offsets within an inner batch only if it is in a batch consume queue.
     if (isInner && (!queue.isBatch || innerNumOf(message.sysFlag, message.properties) > innerNumMax))
       return 'MESSAGE_ILLEGAL';
-    const takesQueueOffset = isInQueue(message.sysFlag);
+    const takesQueueOffset = hasConsumeQueueEntry(message.sysFlag);
     const queueOffset = takesQueueOffset ? queue.nextOffset : 0;
     const light = this.#options.lightQueues ? withLightPlaces(message, queues, this.#options.release) : null;
     const placed = isInner ? withInnerBase(message, queueOffset) : (light?.message ?? message);

@@ -4,7 +4,7 @@
 //   INNER_MULTI_QUEUE_OFFSET  the message's offsets in those queues, set by the broker: "7,0"
 import type { Release } from '../base/release.ts';
 import { decodeProperties, encodeProperties, propertyOf, propertyPattern } from '../message/properties.ts';
-import { isInQueue, type MessageToStore } from '../message/types.ts';
+import { hasConsumeQueueEntry, type MessageToStore } from '../message/types.ts';
 import { scheduleTopic } from './delay-levels.ts';
 import type { QueueTable } from './queue-table.ts';
 
@@ -34,7 +34,9 @@ export function isLightQueue(name: string): boolean {
 /** Assigns the message's light queue offsets, and drops names that are not valid light queues. */
 export function withLightPlaces(message: MessageToStore, table: QueueTable, release: Release): LightMessage {
   const given =
-    isAllowed(message.topic) && isInQueue(message.sysFlag) ? propertyOf(message.properties, names) : undefined;
+    isAllowed(message.topic) && hasConsumeQueueEntry(message.sysFlag)
+      ? propertyOf(message.properties, names)
+      : undefined;
   const queues = [...new Set(given?.split(','))].filter((name) => isLightQueue(name) && table.topic(name).isStorable);
   if (queues.length === 0) return { message: withoutPlaces(message, release), queues };
   const properties = decodeProperties(message.properties);

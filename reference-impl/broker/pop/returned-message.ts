@@ -1,6 +1,6 @@
 import type { Release } from '../../base/release.ts';
 import { decodeProperties, encodeProperties } from '../../message/properties.ts';
-import { type Host, type MessageToStore, type StoredMessage, toStore } from '../../message/types.ts';
+import { type Host, type MessageToStore, type StoredMessage, toMessageToStore } from '../../message/types.ts';
 import type { CheckPoint } from './check-point.ts';
 import { retryKindOf } from './retry-topic.ts';
 
@@ -26,7 +26,7 @@ export function popRetryMessage(
   }
   properties.set(REVIVED_FROM, revivedFrom(checkPoint, message.queueOffset));
   return {
-    ...toStore(message),
+    ...toMessageToStore(message),
     topic: retryTopic,
     queueId: 0,
     bornHost: storeHost,

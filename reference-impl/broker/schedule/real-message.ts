@@ -1,5 +1,5 @@
 import { PropertyName, propertyOf, propertyPattern } from '../../message/properties.ts';
-import { type MessageToStore, type StoredMessage, toStore } from '../../message/types.ts';
+import { type MessageToStore, type StoredMessage, toMessageToStore } from '../../message/types.ts';
 
 const realTopic = propertyPattern(PropertyName.REAL_TOPIC);
 const realQueueId = propertyPattern(PropertyName.REAL_QID);
@@ -16,7 +16,7 @@ export function deliveryId({ bornTimestamp, reconsumeTimes, bodyCrc, properties 
 export function realMessage(message: StoredMessage): MessageToStore {
   const { preparedTransactionOffset, properties } = message;
   return {
-    ...toStore(message),
+    ...toMessageToStore(message),
     topic: propertyOf(properties, realTopic) ?? message.topic,
     queueId: Number(propertyOf(properties, realQueueId) ?? 0),
     preparedTransactionOffset,

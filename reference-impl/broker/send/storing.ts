@@ -1,5 +1,5 @@
 import { PropertyName, decodeProperties } from '../../message/properties.ts';
-import { isInQueue, type MessageToStore } from '../../message/types.ts';
+import { hasConsumeQueueEntry, type MessageToStore } from '../../message/types.ts';
 import type { ResponseInit } from '../../remoting/types.ts';
 import type { AppendRefusal, AppendResult } from '../../store/types.ts';
 import type { Broker } from '../broker.ts';
@@ -41,7 +41,7 @@ export function storeMessage(
     if (!topicFitsInRecord(message, release)) return refused(broker, 'MESSAGE_ILLEGAL');
     return append(broker, toDelayedMessage(message, delay.delayLevel, schedule.levelMax, release), null);
   }
-  if (delay.timer && release === 'new' && isInQueue(message.sysFlag)) return storeTimed(broker, message);
+  if (delay.timer && release === 'new' && hasConsumeQueueEntry(message.sysFlag)) return storeTimed(broker, message);
   return append(broker, message, null);
 }
 

@@ -1,7 +1,7 @@
 import type { Release } from '../../base/release.ts';
 import { encodeProperties, PropertyName } from '../../message/properties.ts';
 import { propertiesSizeMax } from '../../message/record.ts';
-import { type MessageToStore, type StoredMessage, toStore } from '../../message/types.ts';
+import { type MessageToStore, type StoredMessage, toMessageToStore } from '../../message/types.ts';
 import { WHEEL_TOPIC } from '../../message/pending/timer-messages.ts';
 
 /** The TIMER_ENQUEUE_MS of a message that was already due when enqueued: `Long.MAX_VALUE`. */
@@ -49,7 +49,7 @@ export function dequeuedMessage(
   properties.set('TIMER_DEQUEUE_MS', String(nowMs));
   if (rolls) properties.set('TIMER_ROLL_TIMES', String(Number(properties.get('TIMER_ROLL_TIMES') ?? 0) + 1));
   return {
-    ...toStore(message),
+    ...toMessageToStore(message),
     topic: rolls ? WHEEL_TOPIC : (properties.get(PropertyName.REAL_TOPIC) ?? ''),
     queueId: rolls ? 0 : Number(properties.get(PropertyName.REAL_QID) ?? 0),
     properties: encodeProperties(properties, release),

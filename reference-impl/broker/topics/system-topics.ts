@@ -2,7 +2,7 @@ import type { Release } from '../../base/release.ts';
 import type { BrokerConfig } from '../../config/broker.ts';
 import type { TopicConfig } from '../../remoting/bodies/topic-config.ts';
 import { Perm, ReadWrite, topicConfig } from './topic-config.ts';
-import { GIVEN_UP_TOPIC, HALF_TOPIC, OP_HALF_TOPIC } from '../../message/transaction-topics.ts';
+import { TRANS_CHECK_MAX_TIME_TOPIC, HALF_TOPIC, OP_HALF_TOPIC } from '../../message/transaction-topics.ts';
 import { REVIVE_TOPIC_PREFIX, WHEEL_TOPIC } from '../../message/pending/timer-messages.ts';
 import { AUTO_CREATE_TEMPLATE, OFFSET_MOVED_TOPIC, SCHEDULE_TOPIC } from './topic-name.ts';
 
@@ -40,7 +40,7 @@ export function systemTopics(config: BrokerConfig, release: Release): TopicConfi
 
 /** The reserved topic names, which request 305 lists and admin requests may not create or delete. */
 export function systemTopicNames(config: BrokerConfig, release: Release): string[] {
-  const reserved = ['RMQ_SYS_TRACE_TOPIC', HALF_TOPIC, OP_HALF_TOPIC, GIVEN_UP_TOPIC, AUTO_CREATE_TEMPLATE];
+  const reserved = ['RMQ_SYS_TRACE_TOPIC', HALF_TOPIC, OP_HALF_TOPIC, TRANS_CHECK_MAX_TIME_TOPIC, AUTO_CREATE_TEMPLATE];
   if (release === 'new') reserved.push('CHECKPOINT_TOPIC');
   return [...new Set([...systemTopics(config, release).map((topic) => topic.topicName), ...reserved])];
 }

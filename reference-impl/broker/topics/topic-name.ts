@@ -1,4 +1,4 @@
-import { GIVEN_UP_TOPIC, HALF_TOPIC, OP_HALF_TOPIC } from '../../message/transaction-topics.ts';
+import { TRANS_CHECK_MAX_TIME_TOPIC, HALF_TOPIC, OP_HALF_TOPIC } from '../../message/transaction-topics.ts';
 
 /** Prefixes of the topics that belong to a consumer group. */
 export const RETRY_PREFIX = '%RETRY%';
@@ -25,7 +25,7 @@ export const notAllowedToSend: ReadonlySet<string> = new Set([
   SCHEDULE_TOPIC,
   HALF_TOPIC,
   OP_HALF_TOPIC,
-  GIVEN_UP_TOPIC,
+  TRANS_CHECK_MAX_TIME_TOPIC,
   'SELF_TEST_TOPIC',
   OFFSET_MOVED_TOPIC,
 ]);

@@ -5,7 +5,7 @@ import { silentLog } from '../../base/log.ts';
 import { onlyInFullRun } from '../../base/repeated.fixture.ts';
 import { decodeProperties, encodeProperties } from '../../message/properties.ts';
 import { decodeRecord } from '../../message/record.ts';
-import { GIVEN_UP_TOPIC, HALF_TOPIC } from '../../message/transaction-topics.ts';
+import { TRANS_CHECK_MAX_TIME_TOPIC, HALF_TOPIC } from '../../message/transaction-topics.ts';
 import type { StoredMessage } from '../../message/types.ts';
 import { freshStore, loopback, message, placed } from '../../store/store.fixture.ts';
 import type { MessageStore } from '../../store/types.ts';
@@ -78,7 +78,7 @@ test('transaction checks count only while a producer is online, and stop at tran
   state.mayCheck = true;
   for (let i = 0; i < 5; i++) round();
   assert.deepEqual(state.asked, ['a', 'a', 'a']);
-  assert.deepEqual(stored(store, GIVEN_UP_TOPIC).map(checkTimes), ['3']);
+  assert.deepEqual(stored(store, TRANS_CHECK_MAX_TIME_TOPIC).map(checkTimes), ['3']);
   assert.deepEqual([transactions.openCount, state.counts.get('TopicA')], [0, 0]);
 });
 

@@ -1,6 +1,6 @@
 import { decodeProperties, PropertyName } from '../../message/properties.ts';
 import { decodeRecord } from '../../message/record.ts';
-import { GIVEN_UP_TOPIC } from '../../message/transaction-topics.ts';
+import { TRANS_CHECK_MAX_TIME_TOPIC } from '../../message/transaction-topics.ts';
 import { type StoredMessage, SysFlag } from '../../message/types.ts';
 import type { MessageStore } from '../../store/types.ts';
 import { halfKey } from './half-message.ts';
@@ -25,7 +25,9 @@ export function isCommitted(store: KeyIndex, half: StoredMessage): boolean {
 
 /** Whether the message was given up after this half record was written. An operator may have resumed it since. */
 export function isGivenUp(store: KeyIndex, half: StoredMessage): boolean {
-  return recordsOf(store, half, GIVEN_UP_TOPIC).some(({ physicalOffset }) => physicalOffset > half.physicalOffset);
+  return recordsOf(store, half, TRANS_CHECK_MAX_TIME_TOPIC).some(
+    ({ physicalOffset }) => physicalOffset > half.physicalOffset,
+  );
 }
 
 /** Finds the records of the same transaction in another topic. */

@@ -1,7 +1,7 @@
 import type { StoredMessage } from '../types.ts';
 import { decodeProperties, PropertyName } from '../properties.ts';
 import { newestMessages, type PendingSource } from './source.ts';
-import { REVIVE_TOPIC_PREFIX, type WaitingInTimer } from './timer-messages.ts';
+import { REVIVE_TOPIC_PREFIX, type PendingTimerMessages } from './timer-messages.ts';
 
 // POP records, distinguished by their tag. All of them reach the revive topic through the timer:
 //   ck    delivered messages  {"t":topic,"c":group,"q":queue,"so":start,"pt":ms,"it":ms,"bn":broker,"n":count,
@@ -42,7 +42,7 @@ export interface OpenCheckPoint {
  */
 export function openCheckPoints(
   source: PendingSource,
-  inTimer: WaitingInTimer,
+  inTimer: PendingTimerMessages,
   recordsMax: number,
 ): { readonly open: readonly OpenCheckPoint[]; readonly isAll: boolean } {
   const queues = [...source.store.queues()].filter(({ topic }) => topic.startsWith(REVIVE_TOPIC_PREFIX));

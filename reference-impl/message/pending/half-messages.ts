@@ -7,7 +7,7 @@ import { newestMessages, type PendingSource } from './source.ts';
 // offset (`24`), later ones a list (`6,7,11,`).
 
 /** The pending messages that a bounded scan found. */
-export interface Waiting {
+export interface PendingMessages {
   readonly messages: readonly StoredMessage[];
   /** False if the scan stopped before reading older messages. */
   readonly isAll: boolean;
@@ -17,7 +17,7 @@ export interface Waiting {
  * Finds the half messages that no op record resolves. A message that a transaction check appended again is listed only
  * once. A message whose op record was lost in a crash is listed, because the broker will check it again.
  */
-export function openHalfMessages(source: PendingSource, recordsMax: number): Waiting {
+export function openHalfMessages(source: PendingSource, recordsMax: number): PendingMessages {
   const newest = (topic: string) =>
     newestMessages(source.store, topic, 0, source.committed(CHECK_GROUP, topic, 0), recordsMax);
   const halves = newest(HALF_TOPIC);

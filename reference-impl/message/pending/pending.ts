@@ -1,19 +1,19 @@
 import { openCheckPoints } from './check-points.ts';
-import type { Count, PendingSource } from './source.ts';
-import { waitingInTimer } from './timer-messages.ts';
+import type { BoundedCount, PendingSource } from './source.ts';
+import { pendingTimerMessages } from './timer-messages.ts';
 
 /** Counts of the messages in a store that depend on the timer for delivery. */
-export interface Pending {
-  readonly timerMessages: Count;
-  readonly popCheckPoints: Count;
+export interface PendingCounts {
+  readonly timerMessages: BoundedCount;
+  readonly popCheckPoints: BoundedCount;
 }
 
 /** Scan limit per queue. A broker scans before it starts serving, so the scan must be fast. */
 const recordsMaxDefault = 20_000;
 
 /** Counts the pending messages in bounded time and memory. A count is a lower bound if the scan limit was reached. */
-export function countPending(source: PendingSource, recordsMax = recordsMaxDefault): Pending {
-  const inTimer = waitingInTimer(source, recordsMax);
+export function countPending(source: PendingSource, recordsMax = recordsMaxDefault): PendingCounts {
+  const inTimer = pendingTimerMessages(source, recordsMax);
   const checkPoints = openCheckPoints(source, inTimer, recordsMax);
   return {
     timerMessages: countOf(inTimer.messages, inTimer.isAll),
@@ -21,7 +21,7 @@ export function countPending(source: PendingSource, recordsMax = recordsMaxDefau
   };
 }
 
-function countOf({ length: atLeast }: readonly unknown[], isExact: boolean): Count {
+function countOf({ length: atLeast }: readonly unknown[], isExact: boolean): BoundedCount {
   return { atLeast, isExact };
 }
 
@@ -29,7 +29,7 @@ function countOf({ length: atLeast }: readonly unknown[], isExact: boolean): Cou
  * Formats the counts, such as `at least 6 timer messages and 1 POP check point without acknowledgement`. Null if both
  * are 0.
  */
-export function pendingText({ timerMessages, popCheckPoints }: Pending): string | null {
+export function pendingText({ timerMessages, popCheckPoints }: PendingCounts): string | null {
   const parts = [
     part(timerMessages, 'timer message'),
     part(popCheckPoints, 'POP check point', ' without acknowledgement'),
@@ -37,7 +37,7 @@ export function pendingText({ timerMessages, popCheckPoints }: Pending): string 
   return parts.length === 0 ? null : parts.join(', ').replace(/, (?!.*, )/, ' and ');
 }
 
-function part({ atLeast, isExact }: Count, name: string, more = ''): string | null {
+function part({ atLeast, isExact }: BoundedCount, name: string, more = ''): string | null {
   if (atLeast === 0) return null;
   return `${isExact ? '' : 'at least '}${atLeast} ${name}${atLeast === 1 ? '' : 's'}${more}`;
 }

@@ -27,7 +27,7 @@ export interface PendingSource {
 }
 
 /** A count that may be only a lower bound, because the scan was limited. */
-export interface Count {
+export interface BoundedCount {
   readonly atLeast: number;
   readonly isExact: boolean;
 }

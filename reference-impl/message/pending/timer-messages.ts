@@ -1,13 +1,13 @@
 import { decodeProperties, PropertyName } from '../properties.ts';
 import type { StoredMessage } from '../types.ts';
-import type { Waiting } from './half-messages.ts';
+import type { PendingMessages } from './half-messages.ts';
 import { newestMessages, type PendingSource } from './source.ts';
 
 export const WHEEL_TOPIC = 'rmq_sys_wheel_timer';
 export const REVIVE_TOPIC_PREFIX = 'rmq_sys_REVIVE_LOG_';
 
 /** The messages that the timer has not delivered yet. */
-export interface WaitingInTimer extends Waiting {
+export interface PendingTimerMessages extends PendingMessages {
   /** POP records on their way to the revive topic. `messages` holds only the producers' timer messages. */
   readonly ofPop: readonly StoredMessage[];
 }
@@ -17,7 +17,7 @@ export interface WaitingInTimer extends Waiting {
  * the queue several times. Recalled messages are excluded: a later recall record names their key, which some releases
  * prefix with the topic.
  */
-export function waitingInTimer({ store, timer }: PendingSource, recordsMax: number): WaitingInTimer {
+export function pendingTimerMessages({ store, timer }: PendingSource, recordsMax: number): PendingTimerMessages {
   const newest = newestMessages(store, WHEEL_TOPIC, 0, 0, recordsMax);
   const done = new Set<string>();
   const ofPop: StoredMessage[] = [];

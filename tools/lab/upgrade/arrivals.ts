@@ -1,5 +1,5 @@
 import { decodeProperties, PropertyName } from '../../../reference-impl/message/properties.ts';
-import { GIVEN_UP_TOPIC } from '../../../reference-impl/message/transaction-topics.ts';
+import { TRANS_CHECK_MAX_TIME_TOPIC } from '../../../reference-impl/message/transaction-topics.ts';
 import { readPendingSource } from './closed-store.ts';
 import type { WaitingMessage } from './waiting-messages.ts';
 
@@ -19,7 +19,7 @@ export function arrivalsIn(
 ): Arrivals {
   using source = readPendingSource(root);
   const { store } = source;
-  const topics = new Set([GIVEN_UP_TOPIC, ...messages.flatMap((message) => message.topics)]);
+  const topics = new Set([TRANS_CHECK_MAX_TIME_TOPIC, ...messages.flatMap((message) => message.topics)]);
   const came = new Map<string, number>();
   for (const { topic, queueId } of store.queues()) {
     if (!topics.has(topic)) continue;
@@ -38,5 +38,5 @@ export function arrivalsIn(
 
 /** Whether the broker has stopped checking this half message. */
 export function givenUpIn(came: Arrivals, key: string): boolean {
-  return came.has(`${GIVEN_UP_TOPIC} ${key}`);
+  return came.has(`${TRANS_CHECK_MAX_TIME_TOPIC} ${key}`);
 }

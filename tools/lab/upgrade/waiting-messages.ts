@@ -1,7 +1,7 @@
 import { openCheckPoints } from '../../../reference-impl/message/pending/check-points.ts';
 import { openHalfMessages } from '../../../reference-impl/message/pending/half-messages.ts';
 import type { PendingSource } from '../../../reference-impl/message/pending/source.ts';
-import { waitingInTimer } from '../../../reference-impl/message/pending/timer-messages.ts';
+import { pendingTimerMessages } from '../../../reference-impl/message/pending/timer-messages.ts';
 import { decodeProperties, PropertyName } from '../../../reference-impl/message/properties.ts';
 import type { StoredMessage } from '../../../reference-impl/message/types.ts';
 import { readPendingSource } from './closed-store.ts';
@@ -33,7 +33,7 @@ const recordsMax = 20_000;
 export function waitingMessagesIn(root: string): WaitingInStore {
   using source = readPendingSource(root);
   const halves = openHalfMessages(source, recordsMax);
-  const inTimer = waitingInTimer(source, recordsMax);
+  const inTimer = pendingTimerMessages(source, recordsMax);
   const checkPoints = openCheckPoints(source, inTimer, recordsMax);
   const messages = [
     ...halves.messages.map((message) => waiting('transaction', message, Number.POSITIVE_INFINITY)),

@@ -1,6 +1,6 @@
 import { readInt64 } from '../../../reference-impl/base/bytes.ts';
 import { physicalOffsetOf, propertiesLengthPosition, recordPosition } from '../../../reference-impl/message/record.ts';
-import { isInQueue } from '../../../reference-impl/message/types.ts';
+import { hasConsumeQueueEntry } from '../../../reference-impl/message/types.ts';
 import { type ConsumeQueue, unitSize } from '../../../reference-impl/store/consume-queue.ts';
 import type { Units } from '../../../reference-impl/store/unit-log.ts';
 import { LogCursor, type LogFile } from './log-cursor.ts';
@@ -72,7 +72,7 @@ export class Proof {
   }
 
   #checkQueueEntry(bytes: Buffer, view: DataView, at: number, size: number, place: number): void {
-    if (!isInQueue(view.getInt32(at + recordPosition.sysFlag))) return;
+    if (!hasConsumeQueueEntry(view.getInt32(at + recordPosition.sysFlag))) return;
     const topicAt = topicPosition(view, at);
     const topic = this.#store.queues.topicOfBytes(bytes, topicAt, topicAt + topicLength(view, at, topicAt));
     const queueId = view.getInt32(at + recordPosition.queueId);

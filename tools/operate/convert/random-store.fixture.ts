@@ -2,7 +2,7 @@ import { javaHashCode, viewOf } from '../../../reference-impl/base/bytes.ts';
 import { systemDisk } from '../../../reference-impl/base/disk.ts';
 import type { Random } from '../../../reference-impl/base/random.ts';
 import { encodeRecord, magicV1, recordSizeBound } from '../../../reference-impl/message/record.ts';
-import { isInQueue, type MessageToStore, SysFlag } from '../../../reference-impl/message/types.ts';
+import { hasConsumeQueueEntry, type MessageToStore, SysFlag } from '../../../reference-impl/message/types.ts';
 import { QueueTable } from '../../../reference-impl/store/queue-table.ts';
 import { OldLog } from './old-log.fixture.ts';
 
@@ -58,12 +58,12 @@ export function writeRandomStore(root: string, random: Random): RandomStore {
       for (const name of queueEnds.keys()) if (name.startsWith('TopicB/')) queueEnds.delete(name);
       for (const record of records) if (record.message.topic === 'TopicB') unreachable.add(record);
     }
-    const queueOffset = isInQueue(message.sysFlag) ? (queueEnds.get(queue) ?? 0) : 0;
+    const queueOffset = hasConsumeQueueEntry(message.sysFlag) ? (queueEnds.get(queue) ?? 0) : 0;
     let bytes = encode(message, queueOffset, 0, i);
     const place = log.append(term, bytes.length, (at) => (bytes = encode(message, queueOffset, at, i)));
     const record = { message, queueOffset, place, bytes, half };
     if (message.topic === halfTopic) halves.push(record);
-    if (isInQueue(message.sysFlag)) queueEnds.set(queue, queueOffset + 1);
+    if (hasConsumeQueueEntry(message.sysFlag)) queueEnds.set(queue, queueOffset + 1);
     records.push(record);
   }
   if (log.isPlain) log.switchToDledger();
