@@ -9,7 +9,7 @@ export interface Series<T> {
 }
 
 /** A metric family: one metric name with all its time series. */
-export type Family = {
+export type MetricFamily = {
   readonly name: string;
   readonly help: string;
 } & (
@@ -24,7 +24,7 @@ export const contentType = 'text/plain; version=0.0.4; charset=utf-8';
  * Renders metrics in the Prometheus text format, omitting families without series.
  * @param common labels to add to every series
  */
-export function prometheusText(families: readonly Family[], common: Labels): string {
+export function prometheusText(families: readonly MetricFamily[], common: Labels): string {
   const lines: string[] = [];
   const prefix = labelText(common);
   for (const { name, help, type, series } of families) {

@@ -2,7 +2,7 @@ import type { Labels, Series } from './families.ts';
 import { Histogram } from './histogram.ts';
 
 /** The mutable value of one counter series. */
-export interface Count {
+export interface CounterValue {
   value: number;
 }
 
@@ -48,7 +48,7 @@ export class SeriesTable<T> {
   }
 }
 
-export function countTable(names: readonly string[], max?: number): SeriesTable<Count> {
+export function countTable(names: readonly string[], max?: number): SeriesTable<CounterValue> {
   return new SeriesTable(names, () => ({ value: 0 }), max);
 }
 
@@ -61,6 +61,6 @@ export function histogramTable(
 }
 
 /** Converts a counter table to the series of a `Family`. */
-export function counted(table: SeriesTable<Count>): Series<number>[] {
+export function counterSeries(table: SeriesTable<CounterValue>): Series<number>[] {
   return table.all().map(({ labels, value }) => ({ labels, value: value.value }));
 }

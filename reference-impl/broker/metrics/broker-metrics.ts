@@ -7,9 +7,9 @@ import type { Release } from '../../base/release.ts';
 import type { BrokerConfig } from '../../config/broker.ts';
 import { PropertyName, propertyOf, propertyPattern } from '../../message/properties.ts';
 import { WHEEL_TOPIC } from '../../message/pending/timer-messages.ts';
-import { type Family, type Labels, prometheusText } from '../../metrics/families.ts';
+import { type MetricFamily, type Labels, prometheusText } from '../../metrics/families.ts';
 import { configuredLabels } from '../../metrics/labels.ts';
-import { counted, countTable } from '../../metrics/series-table.ts';
+import { counterSeries, countTable } from '../../metrics/series-table.ts';
 import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
 import type { RemotingCommand, ResponseInit } from '../../remoting/types.ts';
 import type { MessageStore } from '../../store/types.ts';
@@ -111,7 +111,7 @@ export class BrokerMetrics implements StatsListener, ExportedMetrics {
   text(waitingSends: number): string {
     const broker = this.#broker;
     assert(broker !== null, 'metrics before there is a broker');
-    const families: Family[] = [
+    const families: MetricFamily[] = [
       ...this.#traffic.families(),
       this.requests.family(),
       ...this.#outcomes.families(),
@@ -120,7 +120,7 @@ export class BrokerMetrics implements StatsListener, ExportedMetrics {
         name: 'rocketmq_timer_dequeue_total',
         type: 'counter',
         help: 'default view for counter.',
-        series: counted(this.#delivered),
+        series: counterSeries(this.#delivered),
       },
       ...[
         ...brokerGauges(broker, waitingSends),
@@ -170,7 +170,7 @@ export class BrokerMetrics implements StatsListener, ExportedMetrics {
   }
 
   /** Truncates a family to the cardinality limit. */
-  #limited(family: Family): Family {
+  #limited(family: MetricFamily): MetricFamily {
     const { type, series } = family;
     return type === 'histogram' || series.length < this.#seriesMax
       ? family

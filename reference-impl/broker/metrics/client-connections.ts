@@ -1,5 +1,5 @@
-import type { Family } from '../../metrics/families.ts';
-import { counted, countTable } from '../../metrics/series-table.ts';
+import type { MetricFamily } from '../../metrics/families.ts';
+import { counterSeries, countTable } from '../../metrics/series-table.ts';
 import { languageName } from '../../remoting/language.ts';
 import type { ClientChannel } from '../clients/channel.ts';
 import type { Clients } from '../clients/clients.ts';
@@ -13,7 +13,7 @@ const consumeModes: Readonly<Record<string, string>> = {
 };
 
 /** Gauges of online clients, by language and version. */
-export function clientConnections({ producers, consumers }: Clients, system: SystemNames): Family[] {
+export function clientConnections({ producers, consumers }: Clients, system: SystemNames): MetricFamily[] {
   const kind = ['language', 'version', 'protocol_type'];
   const ofProducers = countTable(kind);
   for (const [, channels] of producers.all())
@@ -25,8 +25,8 @@ export function clientConnections({ producers, consumers }: Clients, system: Sys
   }
   const gauge = { type: 'gauge', help: 'default view for gauge.' } as const;
   return [
-    { name: 'rocketmq_producer_connections', ...gauge, series: counted(ofProducers) },
-    { name: 'rocketmq_consumer_connections', ...gauge, series: counted(ofConsumers) },
+    { name: 'rocketmq_producer_connections', ...gauge, series: counterSeries(ofProducers) },
+    { name: 'rocketmq_consumer_connections', ...gauge, series: counterSeries(ofConsumers) },
   ];
 }
 

@@ -1,4 +1,4 @@
-import type { Family, Series } from '../../metrics/families.ts';
+import type { MetricFamily, Series } from '../../metrics/families.ts';
 import type { MessageFilter } from '../../store/types.ts';
 import { FilterError } from '../../filter/filter-error.ts';
 import type { Broker } from '../broker.ts';
@@ -26,7 +26,7 @@ const gauges = [
 ] as const;
 
 /** Computes the consumer lag gauges. Called on each scrape. */
-export function consumerLag(broker: Broker, inFlight: InFlight, system: SystemNames): Family[] {
+export function consumerLag(broker: Broker, inFlight: InFlight, system: SystemNames): MetricFamily[] {
   const nowMs = broker.clock.nowMs();
   const series = gauges.map((): Series<number>[] => []);
   const add = ({ group, topic }: SubscribedTopic, isRetry: boolean, progress: Progress) => {

@@ -1,7 +1,7 @@
 import { statfsSync } from 'node:fs';
 import { join } from 'node:path';
 import { REVIVE_TOPIC_PREFIX, WHEEL_TOPIC } from '../../message/pending/timer-messages.ts';
-import type { Family, Labels, Series } from '../../metrics/families.ts';
+import type { MetricFamily, Labels, Series } from '../../metrics/families.ts';
 import { fieldsOf, numberField, parseFields } from '../../remoting/bodies/fields.ts';
 import type { Broker } from '../broker.ts';
 import { REVIVE_GROUP } from '../pop/revival.ts';
@@ -12,7 +12,7 @@ import { snapshotBounds, timerSnapshot } from './timer-snapshot.ts';
 const processors = `async_put pull ack query_message client_manager heartbeat lite_pull transaction consumer_manager
   admin reply`.split(/\s+/);
 
-function gauge(name: string, series: readonly Series<number>[]): Family {
+function gauge(name: string, series: readonly Series<number>[]): MetricFamily {
   return { name, type: 'gauge', help: 'default view for gauge.', series };
 }
 
@@ -22,7 +22,7 @@ const one = (name: string, value: number, labels: Labels = {}) => gauge(name, [{
  * Gauges of the broker, its store and its timer.
  * @param waitingSends the number of sends that await their response
  */
-export function brokerGauges(broker: Broker, waitingSends: number): Family[] {
+export function brokerGauges(broker: Broker, waitingSends: number): MetricFamily[] {
   const { config, topics, groups } = broker;
   const idle = processors.map((processor) => ({ labels: { processor }, value: 0 }));
   return [
@@ -47,7 +47,7 @@ function halfMessages({ topics, transactionMetrics }: Broker): Series<number>[] 
   })).filter(({ value }) => value !== 0);
 }
 
-function ofStore({ store, config, clock }: Broker): Family[] {
+function ofStore({ store, config, clock }: Broker): MetricFamily[] {
   const { blocks, bfree, bsize } = statfsSync(config.storePathRootDir);
   const earliestMs = store.earliestStoreTimestamp();
   const { labels } = storageLabels;
@@ -60,7 +60,7 @@ function ofStore({ store, config, clock }: Broker): Family[] {
   ];
 }
 
-function ofTimer({ store, timer, config, clock }: Broker): Family[] {
+function ofTimer({ store, timer, config, clock }: Broker): MetricFamily[] {
   if (!timer.isOn) return [];
   const { labels } = storageLabels;
   const nowMs = clock.nowMs();
@@ -87,7 +87,7 @@ function ofTimer({ store, timer, config, clock }: Broker): Family[] {
 }
 
 /** Gauges of how far the POP revive service lags behind its queues. */
-function ofRevival({ store, offsets, config, clock }: Broker): Family[] {
+function ofRevival({ store, offsets, config, clock }: Broker): MetricFamily[] {
   const topic = REVIVE_TOPIC_PREFIX + config.brokerClusterName;
   const queues = Array.from({ length: config.reviveQueueNum }, (_, queueId) => {
     const next = Math.max(offsets.query(REVIVE_GROUP, topic, queueId) + 1, store.minOffsetInQueue(topic, queueId));

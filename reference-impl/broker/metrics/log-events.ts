@@ -2,8 +2,8 @@ import { REVIVE_TOPIC_PREFIX, WHEEL_TOPIC } from '../../message/pending/timer-me
 import { decodeProperties, PropertyName } from '../../message/properties.ts';
 import { decodeRecord } from '../../message/record.ts';
 import type { StoredMessage } from '../../message/types.ts';
-import type { Family } from '../../metrics/families.ts';
-import { counted, countTable, histogramTable } from '../../metrics/series-table.ts';
+import type { MetricFamily } from '../../metrics/families.ts';
+import { counterSeries, countTable, histogramTable } from '../../metrics/series-table.ts';
 import type { DispatchEvent, MessageStore } from '../../store/types.ts';
 import { type CheckPoint, CheckPointTag, readAcknowledgement, readCheckPoint } from '../pop/check-point.ts';
 import { REVIVED_FROM } from '../pop/returned-message.ts';
@@ -53,20 +53,20 @@ export class LogEvents {
     sources.store.onDispatch((event) => this.#dispatched(event));
   }
 
-  families(): Family[] {
+  families(): MetricFamily[] {
     const counter = { type: 'counter', help: 'default view for counter.' } as const;
     return [
-      { name: 'rocketmq_send_to_dlq_messages_total', ...counter, series: counted(this.#deadLetters) },
-      { name: 'rocketmq_timer_enqueue_total', ...counter, series: counted(this.#timed) },
+      { name: 'rocketmq_send_to_dlq_messages_total', ...counter, series: counterSeries(this.#deadLetters) },
+      { name: 'rocketmq_timer_enqueue_total', ...counter, series: counterSeries(this.#timed) },
       {
         name: 'rocketmq_delay_message_latency_seconds',
         type: 'histogram',
         help: 'Timer message set latency distribution',
         series: this.#delays.all(),
       },
-      { name: 'rocketmq_pop_revive_in_message_total', ...counter, series: counted(this.#revivedIn) },
-      { name: 'rocketmq_pop_revive_out_message_total', ...counter, series: counted(this.#revivedOut) },
-      { name: 'rocketmq_pop_revive_retry_messages_total', ...counter, series: counted(this.#returned) },
+      { name: 'rocketmq_pop_revive_in_message_total', ...counter, series: counterSeries(this.#revivedIn) },
+      { name: 'rocketmq_pop_revive_out_message_total', ...counter, series: counterSeries(this.#revivedOut) },
+      { name: 'rocketmq_pop_revive_retry_messages_total', ...counter, series: counterSeries(this.#returned) },
     ];
   }
 

@@ -1,8 +1,8 @@
 import { PropertyName, propertyOf, propertyPattern } from '../../message/properties.ts';
 import { decodeRecord } from '../../message/record.ts';
 import { SysFlag } from '../../message/types.ts';
-import type { Family } from '../../metrics/families.ts';
-import { counted, countTable, histogramTable } from '../../metrics/series-table.ts';
+import type { MetricFamily } from '../../metrics/families.ts';
+import { counterSeries, countTable, histogramTable } from '../../metrics/series-table.ts';
 import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
 import type { MessageStore } from '../../store/types.ts';
 import type { ResponseListener } from './measured-connection.ts';
@@ -40,7 +40,7 @@ export class OutcomeMetrics {
     ];
   }
 
-  families(): Family[] {
+  families(): MetricFamily[] {
     const counter = { type: 'counter', help: 'default view for counter.' } as const;
     return [
       {
@@ -55,8 +55,8 @@ export class OutcomeMetrics {
         help: 'The distribution of create subscription time',
         series: this.#groups.all(),
       },
-      { name: 'rocketmq_commit_messages_total', ...counter, series: counted(this.#commits) },
-      { name: 'rocketmq_rollback_messages_total', ...counter, series: counted(this.#rollbacks) },
+      { name: 'rocketmq_commit_messages_total', ...counter, series: counterSeries(this.#commits) },
+      { name: 'rocketmq_rollback_messages_total', ...counter, series: counterSeries(this.#rollbacks) },
       {
         // Despite its name, this histogram is in seconds.
         name: 'rocketmq_finish_message_latency_milliseconds',

@@ -1,4 +1,4 @@
-import type { Family } from '../../metrics/families.ts';
+import type { MetricFamily } from '../../metrics/families.ts';
 import type { Histogram } from '../../metrics/histogram.ts';
 import { histogramTable } from '../../metrics/series-table.ts';
 import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
@@ -47,7 +47,7 @@ export class RequestMetrics implements RequestInstrumentation {
     };
   }
 
-  family(): Family {
+  family(): MetricFamily {
     const name = 'rocketmq_rpc_latency_milliseconds';
     return { name, type: 'histogram', help: 'Rpc latency', series: this.#latency.all() };
   }

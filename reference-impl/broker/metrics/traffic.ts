@@ -1,13 +1,13 @@
 import type { Histogram } from '../../metrics/histogram.ts';
-import type { Family } from '../../metrics/families.ts';
-import { type Count, counted, countTable, histogramTable } from '../../metrics/series-table.ts';
+import type { MetricFamily } from '../../metrics/families.ts';
+import { type CounterValue, counterSeries, countTable, histogramTable } from '../../metrics/series-table.ts';
 import { DLQ_PREFIX, RETRY_PREFIX } from '../topics/topic-name.ts';
 import { type MessageType, messageTypes } from './message-type.ts';
 import type { SystemNames } from './system-names.ts';
 
 interface In {
-  readonly messages: Count;
-  readonly bytes: Count;
+  readonly messages: CounterValue;
+  readonly bytes: CounterValue;
   readonly sizes: Histogram;
 }
 type Out = Pick<In, 'messages' | 'bytes'>;
@@ -67,21 +67,21 @@ export class TrafficMetrics {
     this.#popBytes.at(...labels).value += bytes;
   }
 
-  families(): Family[] {
+  families(): MetricFamily[] {
     const counter = { type: 'counter', help: 'default view for counter.' } as const;
     return [
-      { name: 'rocketmq_messages_in_total', ...counter, series: counted(this.#messagesIn) },
-      { name: 'rocketmq_throughput_in_total', ...counter, series: counted(this.#bytesIn) },
+      { name: 'rocketmq_messages_in_total', ...counter, series: counterSeries(this.#messagesIn) },
+      { name: 'rocketmq_throughput_in_total', ...counter, series: counterSeries(this.#bytesIn) },
       { name: 'rocketmq_message_size', type: 'histogram', help: 'Incoming messages size', series: this.#sizes.all() },
       {
         name: 'rocketmq_messages_out_total',
         ...counter,
-        series: [...counted(this.#messagesOut), ...counted(this.#popMessages)],
+        series: [...counterSeries(this.#messagesOut), ...counterSeries(this.#popMessages)],
       },
       {
         name: 'rocketmq_throughput_out_total',
         ...counter,
-        series: [...counted(this.#bytesOut), ...counted(this.#popBytes)],
+        series: [...counterSeries(this.#bytesOut), ...counterSeries(this.#popBytes)],
       },
     ];
   }

@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import type { ControllerConfig, ControllerMembers } from '../../config/controller.ts';
 import { type Labels, prometheusText, type Series } from '../../metrics/families.ts';
 import { configuredLabels } from '../../metrics/labels.ts';
-import { counted, countTable, histogramTable } from '../../metrics/series-table.ts';
+import { counterSeries, countTable, histogramTable } from '../../metrics/series-table.ts';
 import type { RaftStatus } from '../../raft/node.ts';
 import { ResponseCode } from '../../remoting/codes.ts';
 import type { ControllerMetrics } from './metrics.ts';
@@ -58,21 +58,26 @@ export class PrometheusMetrics implements ControllerMetrics {
     });
     return prometheusText(
       [
-        { name: 'request_total', type: 'counter', help: 'requests answered', series: counted(this.#requests) },
+        { name: 'request_total', type: 'counter', help: 'requests answered', series: counterSeries(this.#requests) },
         {
           name: 'request_latency_microseconds',
           type: 'histogram',
           help: 'time until a request is answered',
           series: this.#requestLatency.all(),
         },
-        { name: 'dledger_op_total', type: 'counter', help: 'appends to the Raft log', series: counted(this.#appends) },
+        {
+          name: 'dledger_op_total',
+          type: 'counter',
+          help: 'appends to the Raft log',
+          series: counterSeries(this.#appends),
+        },
         {
           name: 'dledger_op_latency_microseconds',
           type: 'histogram',
           help: 'time until what was appended to the Raft log is applied',
           series: this.#appendLatency.all(),
         },
-        { name: 'election_total', type: 'counter', help: 'elections decided', series: counted(this.#elections) },
+        { name: 'election_total', type: 'counter', help: 'elections decided', series: counterSeries(this.#elections) },
         {
           name: 'role',
           type: 'gauge',
