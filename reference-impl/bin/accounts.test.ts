@@ -8,7 +8,7 @@ import { type Log, silentLog } from '../base/log.ts';
 import { onlyInFullRun } from '../base/repeated.fixture.ts';
 import { startTestBroker } from '../broker/lab.ts';
 import type { BrokerConfig } from '../config/broker.ts';
-import { namesrvLab } from '../namesrv/lab.ts';
+import { startTestNamesrv } from '../namesrv/lab.ts';
 import { RequestCode, ResponseCode } from '../remoting/codes.ts';
 import { signed } from '../remoting/signing.ts';
 
@@ -45,7 +45,7 @@ test('mqadmin signs requests and changes accounts with the same output as 4.9.7'
     'conf/plain_acl.yml': `accounts:\n- ${indented}\n  admin: true\n`,
     'conf/tools.yml': account,
   });
-  await using namesrv = await namesrvLab('old');
+  await using namesrv = await startTestNamesrv('old');
   const names = { brokerClusterName: 'LabCluster', namesrvAddr: namesrv.address };
   await using broker = await startTestBroker('old', { ...names, aclEnable: true, rocketmqHome: home.path });
   const former = process.env.ROCKETMQ_HOME;
@@ -71,7 +71,7 @@ test('a slave copies topics from a master with ACL only if it signs its requests
   const credentials = { accessKey: 'brokers', secretKey: 'secret-of-brokers' };
   const text = `accounts:\n- accessKey: brokers\n  secretKey: secret-of-brokers\n  admin: true\n`;
   using home = temporaryHome({ 'conf/plain_acl.yml': text });
-  await using namesrv = await namesrvLab('new');
+  await using namesrv = await startTestNamesrv('new');
   const shared = { namesrvAddr: namesrv.address, timerWheelEnable: false };
   await using master = await startTestBroker('new', { ...shared, aclEnable: true, rocketmqHome: home.path });
   const created = {
@@ -107,7 +107,7 @@ test('a slave copies topics from a master with ACL only if it signs its requests
 });
 
 test('mqadmin shows and changes users and ACLs with the same output as 5.3.3', async () => {
-  await using namesrv = await namesrvLab('new');
+  await using namesrv = await startTestNamesrv('new');
   await using broker = await startTestBroker('new', {
     namesrvAddr: namesrv.address,
     brokerClusterName: 'LabCluster',

@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { SwitchlabError } from '../base/errors.ts';
-import { namesrvLab } from '../namesrv/lab.ts';
+import { startTestNamesrv } from '../namesrv/lab.ts';
 import { startTestBroker } from './lab.ts';
 
 function hasCode(code: string) {
@@ -11,7 +11,7 @@ function hasCode(code: string) {
 }
 
 test("a second broker on the same store or port fails without affecting the first one's tables or routes", async () => {
-  await using namesrv = await namesrvLab('new');
+  await using namesrv = await startTestNamesrv('new');
   await using first = await startTestBroker('new', { namesrvAddr: namesrv.address });
   await first.send('Mine');
   const file = join(first.storePathRootDir, 'config', 'topics.json');
@@ -55,7 +55,7 @@ for (const release of ['old', 'new'] as const) {
 }
 
 test('an IPv6 address is registered in brackets, as Java writes it', async () => {
-  await using namesrv = await namesrvLab('new');
+  await using namesrv = await startTestNamesrv('new');
   await using broker = await startTestBroker('new', { namesrvAddr: namesrv.address, brokerIP1: '[::1]' });
   await broker.send('T');
   const route = await namesrv.route('T');

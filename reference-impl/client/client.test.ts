@@ -6,7 +6,7 @@ import { directDial } from '../base/address.ts';
 import { silentLog } from '../base/log.ts';
 import { releases, type Release } from '../base/release.ts';
 import { startTestBroker } from '../broker/lab.ts';
-import { namesrvLab } from '../namesrv/lab.ts';
+import { startTestNamesrv } from '../namesrv/lab.ts';
 import { createConsumer } from './consumer.ts';
 import { createOperator } from './operator.ts';
 import { createProducer } from './producer.ts';
@@ -17,7 +17,7 @@ const topic = 'T';
 /** Starts a NameServer and a broker with one topic of 2 queues. */
 async function cluster(release: Release) {
   const stack = new AsyncDisposableStack();
-  const namesrv = stack.use(await namesrvLab(release));
+  const namesrv = stack.use(await startTestNamesrv(release));
   const broker = stack.use(await startTestBroker(release, { namesrvAddr: namesrv.address }));
   // The first NameServer closes every connection, so each client must fail over to the second.
   const deaf = createServer((socket) => socket.destroy()).listen(0, '127.0.0.1');

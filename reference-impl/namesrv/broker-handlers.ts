@@ -27,7 +27,7 @@ import { changeWritePermission } from './topics.ts';
  * Registers the handlers for broker registration and write permission: codes 103, 104, 205, 322, 327, and 904 in
  * release 5.
  */
-export function handleBrokers(server: RemotingServer, namesrv: Namesrv): void {
+export function handleBrokerRequests(server: RemotingServer, namesrv: Namesrv): void {
   server.handle(registerBrokerCommand.code, (request, connection) => register(namesrv, request, connection));
   server.handle(unregisterBroker.code, (request) => unregister(namesrv, request));
   server.handle(queryDataVersion.code, (request) => queryVersion(namesrv, request));
@@ -82,7 +82,7 @@ function register(namesrv: Namesrv, request: RemotingCommand, connection: Connec
     current.deleteTopicWithBrokerRegistration,
   );
   if (registered === null) return refused('register broker failed');
-  if (registered.minBrokerIdChange !== null) namesrv.tell(registered.minBrokerIdChange);
+  if (registered.minBrokerIdChange !== null) namesrv.notifyMinBrokerIdChange(registered.minBrokerIdChange);
   const order = current.returnOrderTopicConfigToBroker ? namesrv.kv.namespace(orderTopicConfigNamespace) : null;
   return {
     code: ResponseCode.SUCCESS,

@@ -7,18 +7,18 @@ import { decodeTopicRoute } from '../remoting/commands/get-routeinfo-by-topic.ts
 import { parseFastjson } from '../base/fastjson.ts';
 import { decodeWhole, readGolden } from '../remoting/golden.ts';
 import type { RemotingCommand } from '../remoting/types.ts';
-import { labTopic, type NamesrvLab, namesrvLab } from './lab.ts';
+import { testTopicConfig, type TestNamesrv, startTestNamesrv } from './lab.ts';
 
 // Replays golden/remoting/captured-*.json: requests from Apache's clients and brokers to 4.9.7 and 5.3.3 NameServers,
 // with their responses.
 
 /** Set-up by test case: puts the NameServer into the state that the recorded response implies. */
-const setUps: Record<string, (lab: NamesrvLab, answer: RemotingCommand) => Promise<void>> = {
+const setUps: Record<string, (lab: TestNamesrv, answer: RemotingCommand) => Promise<void>> = {
   '105-GET_ROUTEINFO_BY_TOPIC-answer-0': async (lab, answer) => {
     const { brokerDatas, queueDatas } = decodeTopicRoute(answer.body);
     for (const { brokerName, cluster, brokerAddrs } of brokerDatas) {
       const { perm, readQueueNums, writeQueueNums } = queueDatas.find((data) => data.brokerName === brokerName)!;
-      const topics = ['other', labTopic('TBW102', { perm, readQueueNums, writeQueueNums })];
+      const topics = ['other', testTopicConfig('TBW102', { perm, readQueueNums, writeQueueNums })];
       await lab.register({ brokerName, clusterName: cluster, brokerAddr: brokerAddrs.get(0)! }, { topics });
     }
   },
@@ -35,7 +35,7 @@ const setUps: Record<string, (lab: NamesrvLab, answer: RemotingCommand) => Promi
 };
 
 /** Registers `count` topics on both recorded brokers: `ob` (4.9.7) and `nb` (5.3.3). */
-async function registerMany(lab: NamesrvLab, count: string): Promise<void> {
+async function registerMany(lab: TestNamesrv, count: string): Promise<void> {
   const topics = Array.from({ length: Number(count) }, (_, i) => `topic-${i}`);
   for (const brokerName of ['ob', 'nb']) await lab.register({ brokerName }, { topics });
 }
@@ -63,7 +63,7 @@ for (const [release, version] of [
     if (!codes.has(request.code) || responseHex === undefined) continue;
     test(`the response to ${name} matches the one from ${version}`, async () => {
       const captured = decodeWhole(Buffer.from(responseHex, 'hex'));
-      await using lab = await namesrvLab(release);
+      await using lab = await startTestNamesrv(release);
       await setUps[name]?.(lab, captured);
       const answer = await lab.ask(request);
       assert.equal(answer.code, captured.code);

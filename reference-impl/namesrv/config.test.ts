@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { throughPowerFailures } from '../simulation/power-failure.fixture.ts';
 import { RequestCode } from '../remoting/codes.ts';
 import { KvConfig } from './kv-config.ts';
-import { namesrvLab } from './lab.ts';
+import { startTestNamesrv } from './lab.ts';
 
 function folder(): { path: string } & Disposable {
   const path = mkdtempSync(join(tmpdir(), 'namesrv-config-'));
@@ -19,13 +19,13 @@ for (const release of ['old', 'new'] as const) {
     const kvConfigPath = join(place.path, 'kv', 'kvConfig.json');
     const entry = { namespace: 'NS', key: 'k', value: 'v "1"' };
     {
-      await using lab = await namesrvLab(release, { kvConfigPath });
+      await using lab = await startTestNamesrv(release, { kvConfigPath });
       assert.equal((await lab.ask({ code: 100, extFields: entry })).code, 0);
       const unnamed = await lab.ask({ code: 100 });
       assert.deepEqual([unnamed.code, unnamed.remark], [1, 'namespace or key is null']);
     }
     assert.equal(readFileSync(kvConfigPath, 'utf8'), '{"configTable":{"NS":{"k":"v \\"1\\""}}}');
-    await using lab = await namesrvLab(release, { kvConfigPath });
+    await using lab = await startTestNamesrv(release, { kvConfigPath });
     assert.deepEqual((await lab.ask({ code: 101, extFields: entry })).extFields, { value: 'v "1"' });
     assert.equal((await lab.ask({ code: 102, extFields: entry })).code, 0);
     const gone = await lab.ask({ code: 101, extFields: entry });
@@ -39,7 +39,7 @@ for (const release of ['old', 'new'] as const) {
     using place = folder();
     const configStorePath = join(place.path, 'namesrv.conf');
     writeFileSync(configStorePath, '# head\nlistenPort=9876\nsomebodyElses=\\u20ac 1\n');
-    await using lab = await namesrvLab(release, { configStorePath });
+    await using lab = await startTestNamesrv(release, { configStorePath });
     const body = Buffer.from('# comment\norderMessageEnable=true\nnobodyKnows=1\n');
     assert.equal((await lab.ask({ code: RequestCode.UPDATE_NAMESRV_CONFIG, body })).code, 0);
     const shown = String((await lab.ask({ code: RequestCode.GET_NAMESRV_CONFIG })).body);
@@ -52,7 +52,7 @@ for (const release of ['old', 'new'] as const) {
   });
 
   test(`${release}: an update that contains a protected key is rejected as a whole`, async () => {
-    await using lab = await namesrvLab(release);
+    await using lab = await startTestNamesrv(release);
     const body = Buffer.from('orderMessageEnable=true\nkvConfigPath=/elsewhere\n');
     const answer = await lab.ask({ code: RequestCode.UPDATE_NAMESRV_CONFIG, body });
     const remark = release === 'old' ? 'Can not update config path' : 'Can not update config in black list.';
@@ -62,7 +62,7 @@ for (const release of ['old', 'new'] as const) {
   });
 
   test(`${release}: a malformed configuration update is rejected`, async () => {
-    await using lab = await namesrvLab(release);
+    await using lab = await startTestNamesrv(release);
     const answer = await lab.ask({ code: RequestCode.UPDATE_NAMESRV_CONFIG, body: Buffer.from('a=\\u12') });
     assert.deepEqual([answer.code, answer.remark], [1, 'string2Properties error']);
   });

@@ -9,7 +9,7 @@ import { silentLog } from '../base/log.ts';
 import { createRemotingClient } from '../remoting/client.ts';
 import { parseFastjson } from '../base/fastjson.ts';
 import type { RemotingClient, RemotingCommand } from '../remoting/types.ts';
-import { namesrvLab } from './lab.ts';
+import { startTestNamesrv } from './lab.ts';
 
 interface Recorded {
   readonly code: number;
@@ -35,7 +35,7 @@ function described({ code, remark, extFields, body }: RemotingCommand, { answer 
 }
 
 test('brokers that join, leave and move between groups get the same responses as from 5.3.3', async (t) => {
-  await using lab = await namesrvLab('new');
+  await using lab = await startTestNamesrv('new');
   const clients = new Map<string, RemotingClient>();
   t.after(() => Promise.all([...clients.values()].map((client) => client.close())));
   const file = new URL('../../golden/namesrv/history-5.3.3.json', import.meta.url);

@@ -20,28 +20,28 @@ import type { RemotingClient, RemotingCommand, RequestInit } from '../remoting/t
 import { startNamesrv } from './start.ts';
 
 /** A test NameServer on a free port, with a connected client. */
-export interface NamesrvLab extends AsyncDisposable {
+export interface TestNamesrv extends AsyncDisposable {
   readonly address: string;
   readonly client: RemotingClient;
   ask(request: RequestInit): Promise<RemotingCommand>;
   /** Registers a broker with the topics in `body`. Omitted header fields get the defaults of `registration`. */
-  register(header: HeaderInit<typeof registerBroker.request>, body?: LabTable): Promise<RemotingCommand>;
+  register(header: HeaderInit<typeof registerBroker.request>, body?: TestTopicTable): Promise<RemotingCommand>;
   /** Fetches a topic's route. Returns null on an error response, such as TOPIC_NOT_EXIST. */
   route(topic: string): Promise<TopicRouteData | null>;
 }
 
-export interface LabTable {
+export interface TestTopicTable {
   readonly topics?: readonly (string | TopicConfig)[];
   readonly dataVersion?: Partial<DataVersion>;
 }
 
 export const askTimeoutMs = 1000;
 
-export async function namesrvLab(
+export async function startTestNamesrv(
   release: Release,
   overrides: Partial<NamesrvConfig> = {},
   clock?: Clock,
-): Promise<NamesrvLab> {
+): Promise<TestNamesrv> {
   const folder = mkdtempSync(join(tmpdir(), 'namesrv-'));
   const config = namesrvConfig(release, {
     listenPort: 0,
@@ -57,7 +57,7 @@ export async function namesrvLab(
     address,
     client,
     ask,
-    register: (header, body = {}) => ask(registration(release, header, body)),
+    register: (header, body = {}) => ask(registrationRequest(release, header, body)),
     async route(topic) {
       const answer = await ask({ code: getRouteinfoByTopic.code, extFields: { topic } });
       return answer.code === 0 ? decodeTopicRoute(answer.body) : null;
@@ -70,7 +70,7 @@ export async function namesrvLab(
   };
 }
 
-export function labTopic(topicName: string, fields: Partial<TopicConfig> = {}): TopicConfig {
+export function testTopicConfig(topicName: string, fields: Partial<TopicConfig> = {}): TopicConfig {
   return {
     topicName,
     readQueueNums: 8,
@@ -87,13 +87,13 @@ export function labTopic(topicName: string, fields: Partial<TopicConfig> = {}): 
 /**
  * Builds a registration for broker `fb` in cluster `c`. Id 0 is at 10.0.0.1:10911, id 1 at 10.0.0.2:10911, and so on.
  */
-export function registration(
+export function registrationRequest(
   release: Release,
   header: HeaderInit<typeof registerBroker.request>,
-  { topics = ['FT', 'FT2'], dataVersion = {} }: LabTable = {},
+  { topics = ['FT', 'FT2'], dataVersion = {} }: TestTopicTable = {},
 ): RequestInit {
   const host = `10.0.0.${(header.brokerId ?? 0) + 1}`;
-  const configs = topics.map((topic) => (typeof topic === 'string' ? labTopic(topic) : topic));
+  const configs = topics.map((topic) => (typeof topic === 'string' ? testTopicConfig(topic) : topic));
   const body = encodeRegisterBroker(
     {
       dataVersion: { counter: 1, stateVersion: 0, timestamp: 1700000000000, ...dataVersion },

@@ -11,10 +11,10 @@ import { createRemotingClient } from '../remoting/client.ts';
 import { RequestCode } from '../remoting/codes.ts';
 import { createRemotingServer } from '../remoting/server.ts';
 import type { ExtFields } from '../remoting/types.ts';
-import { namesrvLab, registration } from './lab.ts';
+import { startTestNamesrv, registrationRequest } from './lab.ts';
 
 const clock = new ManualClock(Date.now());
-const lab = await namesrvLab('new', {}, clock);
+const lab = await startTestNamesrv('new', {}, clock);
 const broker = createRemotingServer({ release: 'new', log: silentLog, bindAddress: '127.0.0.1', port: 0 });
 await broker.start();
 const brokerAddr = `127.0.0.1:${broker.port}`;
@@ -68,7 +68,7 @@ const isGone: Look = async () => {
   clock.advance(600_000);
   // Use a separate client, because the NameServer closes the connection of an expired broker.
   const silent = createRemotingClient({ release: 'new', log: silentLog, addressBook: directDial });
-  const request = registration(
+  const request = registrationRequest(
     'new',
     { brokerName: 'silent', brokerId: 0, brokerAddr: 'silent:1' },
     { topics: ['Silent', 'Other'] },

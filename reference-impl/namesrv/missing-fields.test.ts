@@ -3,10 +3,10 @@ import { test } from 'node:test';
 import { RequestCode } from '../remoting/codes.ts';
 import { parseFastjson } from '../base/fastjson.ts';
 import type { ExtFields } from '../remoting/types.ts';
-import { namesrvLab } from './lab.ts';
+import { startTestNamesrv } from './lab.ts';
 
 test('requests with missing fields get the same response codes as from 5.3.3', async () => {
-  await using lab = await namesrvLab('new');
+  await using lab = await startTestNamesrv('new');
   const code = async (request: number, extFields: ExtFields = {}) => (await lab.ask({ code: request, extFields })).code;
   const key = { namespace: 'N', key: 'k' };
   assert.equal(await code(RequestCode.PUT_KV_CONFIG, { ...key, value: 'v' }), 0);
@@ -19,7 +19,7 @@ test('requests with missing fields get the same response codes as from 5.3.3', a
 });
 
 test('a missing name matches nothing, and a broker cannot register under one', async () => {
-  await using lab = await namesrvLab('new');
+  await using lab = await startTestNamesrv('new');
   const broker = { brokerName: 'b', brokerAddr: '127.0.0.1:1', clusterName: 'c', brokerId: '0' };
   const ask = async (code: number, extFields: ExtFields) => {
     const { body, ...answer } = await lab.ask({ code, extFields });

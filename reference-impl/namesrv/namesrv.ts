@@ -4,7 +4,7 @@ import type { LiveConfig } from '../config/live.ts';
 import type { NamesrvConfig } from '../config/namesrv.ts';
 import type { KvConfig } from './kv-config.ts';
 import type { MinBrokerIdChange, RouteTable } from './route-table.ts';
-import type { Leaving } from './unregistration.ts';
+import type { BrokerUnregistration } from './unregistration.ts';
 
 /** The state shared by a NameServer's request handlers. */
 export interface Namesrv {
@@ -18,7 +18,7 @@ export interface Namesrv {
    * Unregisters brokers, immediately in release 4.9 and in the next batch in release 5. Returns false if the queue is
    * full.
    */
-  leave(leaving: readonly Leaving[]): boolean;
+  leave(leaving: readonly BrokerUnregistration[]): boolean;
   /** Notifies a group's brokers of its new smallest broker id, if `notifyMinBrokerIdChanged` is set. */
-  tell(change: MinBrokerIdChange): void;
+  notifyMinBrokerIdChange(change: MinBrokerIdChange): void;
 }

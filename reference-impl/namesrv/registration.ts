@@ -29,7 +29,7 @@ export interface Registration {
 }
 
 /** The result of a registration: the response fields and any notification to send. */
-export interface Registered {
+export interface RegistrationResult {
   /** The master's address. Set, like `haServerAddr`, only when a slave registers and its master is alive. */
   readonly masterAddr: string | null;
   readonly haServerAddr: string | null;
@@ -39,7 +39,7 @@ export interface Registered {
 /** The default heartbeat timeout, used unless the broker requests another. */
 export const brokerExpiredMs = 120_000;
 
-const nothing: Registered = { masterAddr: null, haServerAddr: null, minBrokerIdChange: null };
+const nothing: RegistrationResult = { masterAddr: null, haServerAddr: null, minBrokerIdChange: null };
 
 /**
  * Adds or updates a broker in the route table. Returns null for "register broker failed": release 5 rejects an unknown
@@ -52,7 +52,7 @@ export function registerBroker(
   registration: Registration,
   nowMs: number,
   deletesTopics: boolean,
-): Registered | null {
+): RegistrationResult | null {
   const { clusterName, brokerName, brokerAddr, brokerId, body } = registration;
   const isNew = table.release === 'new';
   addToCluster(table, clusterName, brokerName);
@@ -173,7 +173,7 @@ function masterOf(
   table: RouteTable,
   set: BrokerSet,
   { clusterName, brokerId }: Registration,
-): Omit<Registered, 'minBrokerIdChange'> {
+): Omit<RegistrationResult, 'minBrokerIdChange'> {
   const masterAddr = brokerId === MASTER_ID ? undefined : set.brokerAddrs.get(MASTER_ID);
   const live =
     masterAddr === undefined ? undefined : table.brokerLiveTable.get(liveKey(table, clusterName, masterAddr));

@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { fc } from '../base/fast-check.fixture.ts';
-import { labTopic } from './lab.ts';
+import { testTopicConfig } from './lab.ts';
 import { type Registration, registerBroker } from './registration.ts';
 import { pickRoute } from './route.ts';
 import { createRouteTable, liveKey, type RouteTable } from './route-table.ts';
-import { type Leaving, leavingBroker, silentBrokers, unregisterBrokers } from './unregistration.ts';
+import { type BrokerUnregistration, unregistrationOf, expiredBrokers, unregisterBrokers } from './unregistration.ts';
 
 type Step =
   | { readonly kind: 'register'; readonly registration: Registration }
-  | { readonly kind: 'leave'; readonly leaving: Leaving }
+  | { readonly kind: 'leave'; readonly leaving: BrokerUnregistration }
   | { readonly kind: 'scan' };
 
 /** Generates a broker in one of two groups. Each group stays in its own cluster, as RocketMQ requires. */
@@ -47,7 +47,7 @@ function registering([one, topics, version, enableActingMaster]: [Broker, string
     connectionId: one.port,
     body: {
       dataVersion: { counter: version, stateVersion: version, timestamp: 0 },
-      topicConfigTable: new Map(topics.map((topic) => [topic, labTopic(topic)])),
+      topicConfigTable: new Map(topics.map((topic) => [topic, testTopicConfig(topic)])),
       filterServerList: [],
       topicQueueMappingInfoMap: new Map(),
     },
@@ -65,7 +65,7 @@ function apply(table: RouteTable, one: Step, nowMs: number): void {
   else
     unregisterBrokers(
       table,
-      silentBrokers(table, nowMs).map((live) => leavingBroker(table, live)),
+      expiredBrokers(table, nowMs).map((live) => unregistrationOf(table, live)),
     );
 }
 

@@ -6,18 +6,18 @@ import { RequestCode } from '../remoting/codes.ts';
 import { decodeTopicRoute } from '../remoting/commands/get-routeinfo-by-topic.ts';
 import type { ExtFields } from '../remoting/types.ts';
 import { silentLog } from '../base/log.ts';
-import { labTopic, type NamesrvLab, namesrvLab } from './lab.ts';
+import { testTopicConfig, type TestNamesrv, startTestNamesrv } from './lab.ts';
 
-async function topicList(lab: NamesrvLab, code: number, extFields: ExtFields = {}): Promise<string[]> {
+async function topicList(lab: TestNamesrv, code: number, extFields: ExtFields = {}): Promise<string[]> {
   return decodeTopicList((await lab.ask({ code, extFields })).body).topicList.toSorted();
 }
 
 for (const release of ['old', 'new'] as const) {
   test(`${release}: topics can be listed by cluster, by unit flags and as system topics`, async () => {
-    await using lab = await namesrvLab(release);
-    const unit = labTopic('unit', { topicSysFlag: 1 });
-    const sub = labTopic('sub', { topicSysFlag: 2 });
-    const topics = ['plain', unit, sub, labTopic('both', { topicSysFlag: 3 })];
+    await using lab = await startTestNamesrv(release);
+    const unit = testTopicConfig('unit', { topicSysFlag: 1 });
+    const sub = testTopicConfig('sub', { topicSysFlag: 2 });
+    const topics = ['plain', unit, sub, testTopicConfig('both', { topicSysFlag: 3 })];
     await lab.register({}, { topics });
     await lab.register({ brokerName: 'gb', clusterName: 'd', brokerAddr: '10.0.1.1:10911' }, { topics: ['e', 'f'] });
     assert.deepEqual(await topicList(lab, 206), ['both', 'e', 'f', 'plain', 'sub', 'unit']);
@@ -32,7 +32,7 @@ for (const release of ['old', 'new'] as const) {
   });
 
   test(`${release}: a topic can be deleted from one cluster or from all`, async () => {
-    await using lab = await namesrvLab(release);
+    await using lab = await startTestNamesrv(release);
     await lab.register({});
     await lab.register({ brokerName: 'gb', clusterName: 'd', brokerAddr: '10.0.1.1:10911' });
     await lab.ask({ code: 216, extFields: { topic: 'FT', clusterName: 'd' } });
@@ -45,8 +45,8 @@ for (const release of ['old', 'new'] as const) {
   });
 
   test(`${release}: ADD_WRITE_PERM_OF_BROKER sets every topic of a broker to read and write`, async () => {
-    await using lab = await namesrvLab(release);
-    await lab.register({}, { topics: [labTopic('seven', { perm: 7 }), labTopic('four', { perm: 4 })] });
+    await using lab = await startTestNamesrv(release);
+    await lab.register({}, { topics: [testTopicConfig('seven', { perm: 7 }), testTopicConfig('four', { perm: 4 })] });
     const answer = await lab.ask({ code: 327, extFields: { brokerName: 'fb' } });
     assert.deepEqual(answer.extFields, { addTopicCount: '2' });
     assert.equal((await lab.route('seven'))?.queueDatas[0]?.perm, 6);
@@ -56,7 +56,7 @@ for (const release of ['old', 'new'] as const) {
   });
 
   test(`${release}: the ordered-topic configuration appears in routes and registration responses`, async () => {
-    await using lab = await namesrvLab(release, { orderMessageEnable: true });
+    await using lab = await startTestNamesrv(release, { orderMessageEnable: true });
     const entry = { namespace: 'ORDER_TOPIC_CONFIG', key: 'FT', value: 'fb:4' };
     assert.equal((await lab.register({})).body, null);
     await lab.ask({ code: RequestCode.PUT_KV_CONFIG, extFields: entry });
@@ -66,7 +66,7 @@ for (const release of ['old', 'new'] as const) {
 }
 
 test('new: topic list requests are rejected when they are disabled', async () => {
-  await using lab = await namesrvLab('new', { enableAllTopicList: false, enableTopicList: false });
+  await using lab = await startTestNamesrv('new', { enableAllTopicList: false, enableTopicList: false });
   for (const code of [206, 224, 311, 312, 313]) {
     const answer = await lab.ask({ code, extFields: { cluster: 'c' } });
     assert.deepEqual([answer.code, answer.remark], [1, 'disable']);
@@ -74,7 +74,7 @@ test('new: topic list requests are rejected when they are disabled', async () =>
 });
 
 test('new: the zone filter keeps groups in the zone or without a master, and uses the default encoding', async () => {
-  await using lab = await namesrvLab('new');
+  await using lab = await startTestNamesrv('new');
   await lab.register({ brokerName: 'near', brokerAddr: 'near:1', __ZONE_NAME: 'Z1' });
   await lab.register({ brokerName: 'far', brokerAddr: 'far:1', __ZONE_NAME: 'z2' });
   await lab.register({ brokerName: 'headless', brokerId: 1, brokerAddr: 'slave:1', __ZONE_NAME: 'z2' });
@@ -87,7 +87,7 @@ test('new: the zone filter keeps groups in the zone or without a master, and use
 
 test('new: with deleteTopicWithBrokerRegistration, a registration removes the topics that it omits', async () => {
   for (const deleteTopicWithBrokerRegistration of [false, true]) {
-    await using lab = await namesrvLab('new', { deleteTopicWithBrokerRegistration });
+    await using lab = await startTestNamesrv('new', { deleteTopicWithBrokerRegistration });
     await lab.register({}, { topics: ['a', 'b', 'c'] });
     await lab.register({}, { topics: ['a', 'b'] });
     assert.equal((await lab.route('c')) === null, deleteTopicWithBrokerRegistration);
@@ -108,7 +108,7 @@ test('new: brokers are notified when the smallest broker id of their group chang
       wake = resolve;
     });
   await broker.start();
-  await using lab = await namesrvLab('new', { notifyMinBrokerIdChanged: true });
+  await using lab = await startTestNamesrv('new', { notifyMinBrokerIdChanged: true });
   const slave = `127.0.0.1:${broker.port}`;
   const master = '127.0.0.1:1';
   await lab.register({ brokerId: 0, brokerAddr: master, haServerAddr: 'ha:1', enableActingMaster: true });

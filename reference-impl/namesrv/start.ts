@@ -10,7 +10,7 @@ import { notifyMinBrokerIdChange } from '../remoting/commands/notify-min-broker-
 import { encodeHeader } from '../remoting/header.ts';
 import { createRemotingServer } from '../remoting/server.ts';
 import type { Connection, ProcessTls, RemotingClient } from '../remoting/types.ts';
-import { handleBrokers } from './broker-handlers.ts';
+import { handleBrokerRequests } from './broker-handlers.ts';
 import { handleConfig } from './config-handlers.ts';
 import { KvConfig } from './kv-config.ts';
 import { handleKvConfig } from './kv-handlers.ts';
@@ -19,9 +19,9 @@ import { handleRoutes } from './route-handlers.ts';
 import { createRouteTable, type MinBrokerIdChange, type RouteTable } from './route-table.ts';
 import {
   brokersOfConnection,
-  type Leaving,
-  leavingBroker,
-  silentBrokers,
+  type BrokerUnregistration,
+  unregistrationOf,
+  expiredBrokers,
   unregisterBrokers,
 } from './unregistration.ts';
 
@@ -69,12 +69,12 @@ export async function startNamesrv(options: NamesrvOptions): Promise<RunningServ
     clock,
     startedMs: clock.nowMs(),
     leave: leaveOf(table, () => live.current.unRegisterBrokerQueueCapacity, tell),
-    tell,
+    notifyMinBrokerIdChange: tell,
   };
   if (config.clusterTest)
     log.warn({ productEnvName: config.productEnvName }, 'clusterTest is not built: no other site is asked');
   handleRoutes(server, namesrv);
-  handleBrokers(server, namesrv);
+  handleBrokerRequests(server, namesrv);
   handleKvConfig(server, namesrv.kv);
   handleConfig(server, live, release);
 
@@ -86,13 +86,13 @@ export async function startNamesrv(options: NamesrvOptions): Promise<RunningServ
       const gone = brokersOfConnection(table, connection.id);
       if (gone.length === 0) return;
       log.info({ brokers: gone.map(({ brokerAddr }) => brokerAddr) }, 'connection of a broker closed');
-      namesrv.leave(gone.map((broker) => leavingBroker(table, broker)));
+      namesrv.leave(gone.map((broker) => unregistrationOf(table, broker)));
     });
   });
   const look = () => {
-    for (const broker of silentBrokers(table, clock.nowMs())) {
+    for (const broker of expiredBrokers(table, clock.nowMs())) {
       log.warn({ broker: broker.brokerAddr, heartbeatTimeoutMs: broker.heartbeatTimeoutMs }, 'broker is silent');
-      namesrv.leave([leavingBroker(table, broker)]);
+      namesrv.leave([unregistrationOf(table, broker)]);
       connections.get(broker.connectionId)?.close();
     }
   };
@@ -120,8 +120,8 @@ function leaveOf(
   table: RouteTable,
   queueMax: () => number,
   tell: (change: MinBrokerIdChange) => void,
-): (leaving: readonly Leaving[]) => boolean {
-  let queue: Leaving[] = [];
+): (leaving: readonly BrokerUnregistration[]) => boolean {
+  let queue: BrokerUnregistration[] = [];
   const apply = () => {
     const batch = queue;
     queue = [];

@@ -8,7 +8,7 @@ import { decodeBrokerMemberGroup } from '../remoting/commands/get-broker-member-
 import type { TopicRouteData } from '../remoting/commands/get-routeinfo-by-topic.ts';
 import { registerBroker } from '../remoting/commands/register-broker.ts';
 import type { RemotingCommand } from '../remoting/types.ts';
-import { askTimeoutMs, namesrvLab, type NamesrvLab } from './lab.ts';
+import { askTimeoutMs, startTestNamesrv, type TestNamesrv } from './lab.ts';
 
 // Broker registration behaviour, as observed on running 4.9.7 and 5.3.3 NameServers.
 
@@ -35,12 +35,12 @@ async function eventually<T>(ask: () => Promise<T>, wanted: (answer: T) => boole
   }
 }
 
-function leave(lab: NamesrvLab, brokerId: number, brokerAddr: string): Promise<RemotingCommand> {
+function leave(lab: TestNamesrv, brokerId: number, brokerAddr: string): Promise<RemotingCommand> {
   const extFields = { ...setFields, brokerId: String(brokerId), brokerAddr };
   return lab.ask({ code: RequestCode.UNREGISTER_BROKER, extFields });
 }
 
-function queryVersion(lab: NamesrvLab, counter: number): Promise<RemotingCommand> {
+function queryVersion(lab: TestNamesrv, counter: number): Promise<RemotingCommand> {
   return lab.ask({
     code: RequestCode.QUERY_DATA_VERSION,
     extFields: { ...setFields, brokerId: '0', brokerAddr: first },
@@ -50,7 +50,7 @@ function queryVersion(lab: NamesrvLab, counter: number): Promise<RemotingCommand
 
 for (const release of ['old', 'new'] as const) {
   test(`${release}: a wiped write permission stays wiped until the broker registers a new data version`, async () => {
-    await using lab = await namesrvLab(release);
+    await using lab = await startTestNamesrv(release);
     await registersOneTopic(lab, release);
 
     assert.equal((await lab.register({ brokerId: 0 })).code, 0);
@@ -67,7 +67,7 @@ for (const release of ['old', 'new'] as const) {
   });
 
   test(`${release}: QUERY_DATA_VERSION reports whether the version changed and returns the stored one`, async () => {
-    await using lab = await namesrvLab(release);
+    await using lab = await startTestNamesrv(release);
     await lab.register({ brokerId: 0 });
     const same = await queryVersion(lab, 1);
     assert.deepEqual(same.extFields, { changed: 'false' });
@@ -77,7 +77,7 @@ for (const release of ['old', 'new'] as const) {
   });
 
   test(`${release}: a registration without a body gets data version 0`, async () => {
-    await using lab = await namesrvLab(release);
+    await using lab = await startTestNamesrv(release);
     const extFields = { ...setFields, brokerId: '0', brokerAddr: first };
     assert.equal((await lab.ask({ code: registerBroker.code, extFields })).code, 0);
     const stateVersion = release === 'new' ? { stateVersion: 0 } : {};
@@ -89,7 +89,7 @@ for (const release of ['old', 'new'] as const) {
   });
 
   test(`${release}: the cluster information has unquoted integer keys`, async () => {
-    await using lab = await namesrvLab(release);
+    await using lab = await startTestNamesrv(release);
     await lab.register({ brokerId: 0 });
     const body = String((await lab.ask({ code: RequestCode.GET_BROKER_CLUSTER_INFO })).body);
     const acting = release === 'new' ? ',"enableActingMaster":false' : '';
@@ -98,7 +98,7 @@ for (const release of ['old', 'new'] as const) {
   });
 
   test(`${release}: when the master unregisters, the route keeps the slave`, async () => {
-    await using lab = await namesrvLab(release);
+    await using lab = await startTestNamesrv(release);
     await lab.register({ brokerId: 0 });
     await lab.register({ brokerId: 1 });
     assert.equal((await leave(lab, 0, first)).code, 0);
@@ -113,7 +113,7 @@ for (const release of ['old', 'new'] as const) {
   });
 
   test(`${release}: a broker's routes are removed as soon as its connection closes`, async () => {
-    await using lab = await namesrvLab(release);
+    await using lab = await startTestNamesrv(release);
     await lab.register({ brokerId: 0 });
     assert.notEqual(await lab.route('FT'), null);
     lab.client.disconnect(lab.address);
@@ -124,7 +124,7 @@ for (const release of ['old', 'new'] as const) {
   });
 
   test(`${release}: a registration with a wrong checksum, no id or a corrupt body is rejected`, async () => {
-    await using lab = await namesrvLab(release);
+    await using lab = await startTestNamesrv(release);
     const wrong = await lab.register({ bodyCrc32: 7 });
     assert.deepEqual([wrong.code, wrong.remark], [1, 'crc32 not match']);
     const unnamed = await lab.ask({ code: registerBroker.code });
@@ -139,7 +139,7 @@ for (const release of ['old', 'new'] as const) {
  * Checks a first registration with a single topic. Release 4.9 accepts it; release 5 rejects it but lists the group
  * without addresses.
  */
-async function registersOneTopic(lab: NamesrvLab, release: Release): Promise<void> {
+async function registersOneTopic(lab: TestNamesrv, release: Release): Promise<void> {
   const answer = await lab.register({ brokerId: 0 }, { topics: ['FT'] });
   if (release === 'old') {
     assert.equal(answer.code, 0);
@@ -153,20 +153,20 @@ async function registersOneTopic(lab: NamesrvLab, release: Release): Promise<voi
 }
 
 test('old: a request with an unknown code gets no response', async () => {
-  await using lab = await namesrvLab('old');
+  await using lab = await startTestNamesrv('old');
   for (const code of [9999, RequestCode.GET_BROKER_MEMBER_GROUP, RequestCode.BROKER_HEARTBEAT, 217]) {
     await assert.rejects(lab.client.invoke(lab.address, { code }, 100), { code: 'REMOTING_TIMEOUT' });
   }
 });
 
 test('new: a request with an unknown code is rejected', async () => {
-  await using lab = await namesrvLab('new');
+  await using lab = await startTestNamesrv('new');
   const answer = await lab.ask({ code: 9999 });
   assert.deepEqual([answer.code, answer.remark], [3, ' request type 9999 not supported']);
 });
 
 test('new: REGISTER_TOPIC_IN_NAMESRV adds a route, unless it names an unknown broker', async () => {
-  await using lab = await namesrvLab('new');
+  await using lab = await startTestNamesrv('new');
   await lab.register({ brokerId: 0 });
   const queues = (brokerName: string) =>
     `{"brokerName":"${brokerName}","perm":6,"readQueueNums":3,"topicSysFlag":0,"writeQueueNums":2}`;
@@ -180,7 +180,7 @@ test('new: REGISTER_TOPIC_IN_NAMESRV adds a route, unless it names an unknown br
 });
 
 test("new: GET_BROKER_MEMBER_GROUP returns a group's members, and none for an unknown group", async () => {
-  await using lab = await namesrvLab('new');
+  await using lab = await startTestNamesrv('new');
   await lab.register({ brokerId: 0 });
   const ask = async (brokerName: string) => {
     const answer = await lab.ask({ code: 901, extFields: { clusterName: 'c', brokerName } });
@@ -191,7 +191,7 @@ test("new: GET_BROKER_MEMBER_GROUP returns a group's members, and none for an un
 });
 
 test('new: a broker that exceeds its heartbeat timeout is removed and disconnected', async () => {
-  await using lab = await namesrvLab('new', { scanNotActiveBrokerInterval: 20 });
+  await using lab = await startTestNamesrv('new', { scanNotActiveBrokerInterval: 20 });
   const connection = await lab.client.connect(lab.address, askTimeoutMs);
   const closed = new Promise<void>((resolve) => connection.onClose(resolve));
   const startMs = Date.now();
@@ -203,7 +203,7 @@ test('new: a broker that exceeds its heartbeat timeout is removed and disconnect
 
 test('new: a heartbeat that arrived while the NameServer was paused is processed before the expiry scan', async () => {
   const clock = new ManualClock(Date.now());
-  await using lab = await namesrvLab('new', {}, clock);
+  await using lab = await startTestNamesrv('new', {}, clock);
   await lab.register({ brokerId: 0 });
   // Continue in the timers phase of the event loop, which runs before socket reads.
   await new Promise((resolve) => {
@@ -215,7 +215,7 @@ test('new: a heartbeat that arrived while the NameServer was paused is processed
 });
 
 test('new: BROKER_HEARTBEAT keeps a broker alive, and succeeds for an unknown broker too', async () => {
-  await using lab = await namesrvLab('new', { scanNotActiveBrokerInterval: 20 });
+  await using lab = await startTestNamesrv('new', { scanNotActiveBrokerInterval: 20 });
   await lab.register({ brokerId: 0, heartbeatTimeoutMillis: 300 });
   const deadlineMs = Date.now() + 600;
   while (Date.now() < deadlineMs) {
@@ -227,7 +227,7 @@ test('new: BROKER_HEARTBEAT keeps a broker alive, and succeeds for an unknown br
 
 test('new: a group that loses its master turns read-only, and supportActingMaster lists the slave as master', async () => {
   for (const supportActingMaster of [false, true]) {
-    await using lab = await namesrvLab('new', { supportActingMaster });
+    await using lab = await startTestNamesrv('new', { supportActingMaster });
     await lab.register({ brokerId: 0, enableActingMaster: true });
     await lab.register({ brokerId: 1, enableActingMaster: true });
     await leave(lab, 0, first);
@@ -244,7 +244,7 @@ test('new: a group that loses its master turns read-only, and supportActingMaste
 });
 
 test('new: a master from an earlier epoch cannot replace the current one in the route', async () => {
-  await using lab = await namesrvLab('new');
+  await using lab = await startTestNamesrv('new');
   await lab.register({ brokerId: 0, brokerAddr: second }, { dataVersion: { stateVersion: 3 } });
   const late = await lab.register({ brokerId: 0, brokerAddr: first }, { dataVersion: { stateVersion: 2 } });
   assert.deepEqual([late.code, late.extFields], [0, {}]);
@@ -252,7 +252,7 @@ test('new: a master from an earlier epoch cannot replace the current one in the 
 });
 
 test('new: with needWaitForService, route queries are rejected shortly after startup', async () => {
-  await using lab = await namesrvLab('new', { needWaitForService: true });
+  await using lab = await startTestNamesrv('new', { needWaitForService: true });
   const answer = await lab.ask({ code: 105, extFields: { topic: 'FT' } });
   assert.deepEqual([answer.code, answer.remark], [1, 'name server not ready']);
 });

@@ -14,7 +14,7 @@ import {
  * Identifies a broker to unregister, because it requested that (104), its connection closed, or its heartbeat timed
  * out.
  */
-export interface Leaving {
+export interface BrokerUnregistration {
   readonly clusterName: string;
   readonly brokerName: string;
   readonly brokerAddr: string;
@@ -26,7 +26,7 @@ export interface Leaving {
  * queues. A group that lost its master keeps its topics, which become read-only if it has `enableActingMaster`. Source:
  * `RouteInfoManager.unregisterBroker` in 4.9.7 and 5.3.3.
  */
-export function unregisterBrokers(table: RouteTable, leaving: readonly Leaving[]): MinBrokerIdChange[] {
+export function unregisterBrokers(table: RouteTable, leaving: readonly BrokerUnregistration[]): MinBrokerIdChange[] {
   const changes = new Map<string, MinBrokerIdChange>();
   const removed = new Set<string>();
   const reduced = new Set<BrokerSet>();
@@ -58,12 +58,12 @@ export function brokersOfConnection(table: RouteTable, connectionId: number): Li
 }
 
 /** Returns the brokers whose heartbeat has timed out. */
-export function silentBrokers(table: RouteTable, nowMs: number): LiveBroker[] {
+export function expiredBrokers(table: RouteTable, nowMs: number): LiveBroker[] {
   return [...table.brokerLiveTable.values()].filter((live) => live.lastUpdateMs + live.heartbeatTimeoutMs < nowMs);
 }
 
 /** Looks up the group and id of a live broker in order to unregister it. The name is empty if no group lists it. */
-export function leavingBroker(table: RouteTable, { clusterName, brokerAddr }: LiveBroker): Leaving {
+export function unregistrationOf(table: RouteTable, { clusterName, brokerAddr }: LiveBroker): BrokerUnregistration {
   for (const { cluster, brokerName, brokerAddrs } of table.brokerAddrTable.values()) {
     if (table.release === 'new' && cluster !== clusterName) continue;
     for (const [brokerId, addr] of brokerAddrs) {
@@ -74,7 +74,7 @@ export function leavingBroker(table: RouteTable, { clusterName, brokerAddr }: Li
 }
 
 /** Release 4.9 removes by broker id, release 5 by address. */
-function removeAddress(table: RouteTable, set: BrokerSet, { brokerAddr, brokerId }: Leaving): void {
+function removeAddress(table: RouteTable, set: BrokerSet, { brokerAddr, brokerId }: BrokerUnregistration): void {
   if (table.release === 'old') set.brokerAddrs.delete(brokerId);
   else for (const [id, addr] of set.brokerAddrs) if (addr === brokerAddr) set.brokerAddrs.delete(id);
 }

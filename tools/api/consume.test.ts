@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { startTestBroker } from '../../reference-impl/broker/lab.ts';
-import { namesrvLab } from '../../reference-impl/namesrv/lab.ts';
+import { startTestNamesrv } from '../../reference-impl/namesrv/lab.ts';
 import { createClient } from './client.ts';
 
 test('a consume loop with idleMs 0 still receives all stored messages', async () => {
-  await using namesrv = await namesrvLab('new');
+  await using namesrv = await startTestNamesrv('new');
   await using _broker = await startTestBroker('new', { namesrvAddr: namesrv.address });
   await using client = createClient({ namesrvAddr: namesrv.address });
   // More messages than fit into one pull response.
@@ -18,7 +18,7 @@ test('a consume loop with idleMs 0 still receives all stored messages', async ()
 });
 
 test("an unreadable message is not skipped, and also fails the group's next loop", async () => {
-  await using namesrv = await namesrvLab('new');
+  await using namesrv = await startTestNamesrv('new');
   await using broker = await startTestBroker('new', { namesrvAddr: namesrv.address });
   await using client = createClient({ namesrvAddr: namesrv.address });
   await client.createTopic('Orders', { queues: 1 });

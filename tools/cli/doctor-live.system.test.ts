@@ -3,7 +3,7 @@ import { rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { after, describe, test } from 'node:test';
 import { execa } from 'execa';
-import { namesrvLab } from '../../reference-impl/namesrv/lab.ts';
+import { startTestNamesrv } from '../../reference-impl/namesrv/lab.ts';
 import { createOperator } from '../../reference-impl/client/operator.ts';
 import { directDial } from '../../reference-impl/base/address.ts';
 import { silentLog } from '../../reference-impl/base/log.ts';
@@ -92,7 +92,7 @@ describe('doctor --live and watch', { concurrency: true }, () => {
     assert.equal(exitCode, 0);
     assert.deepEqual(foundIn(path.join(folder, 'saved')), []);
 
-    await using other = await namesrvLab('new');
+    await using other = await startTestNamesrv('new');
     const both = { account: null, namesrvAddr: `${cluster.namesrvAddr};${other.address}` };
     await firstIs(
       both,

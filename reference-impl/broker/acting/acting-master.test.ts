@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { testVariants } from '../../base/repeated.fixture.ts';
-import { namesrvLab } from '../../namesrv/lab.ts';
+import { startTestNamesrv } from '../../namesrv/lab.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import { startTestBroker, until } from '../lab.ts';
 
 for (const compatibleWithOldNameSrv of testVariants([true, false])) {
   test(`consumers continue on the acting slave, and the returning master takes over their offsets${compatibleWithOldNameSrv ? '' : ' (901)'}`, async () => {
-    await using namesrv = await namesrvLab('new', { supportActingMaster: true });
+    await using namesrv = await startTestNamesrv('new', { supportActingMaster: true });
     const settings = {
       namesrvAddr: namesrv.address,
       enableSlaveActingMaster: true,

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { namesrvLab } from '../../namesrv/lab.ts';
+import { startTestNamesrv } from '../../namesrv/lab.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import { type TestBroker, startTestBroker } from '../lab.ts';
 import { readLockedQueues } from './queue-locks.ts';
@@ -12,7 +12,7 @@ async function locked(broker: TestBroker, clientId: string, code: number = Reque
 }
 
 test('with lockInStrictMode a queue is held once a majority of the replicas grants it', async () => {
-  await using namesrv = await namesrvLab('new');
+  await using namesrv = await startTestNamesrv('new');
   const settings = { namesrvAddr: namesrv.address, lockInStrictMode: true, totalReplicas: 3 };
   await using master = await startTestBroker('new', settings);
   assert.equal(await locked(master, 'a'), 0, 'one of three grants it');

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { namesrvLab } from '../../namesrv/lab.ts';
+import { startTestNamesrv } from '../../namesrv/lab.ts';
 import { decodeRecords } from '../../message/record.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import { parseFastjson } from '../../base/fastjson.ts';
@@ -17,7 +17,7 @@ async function pulled(lab: TestBroker, queue: string, consumerGroup: string): Pr
 
 for (const release of ['old', 'new'] as const) {
   test(`${release}: light message queues deliver the messages addressed to them, and are not registered with NameServers`, async () => {
-    await using namesrv = await namesrvLab(release);
+    await using namesrv = await startTestNamesrv(release);
     await using lab = await startTestBroker(release, { ...settings, namesrvAddr: namesrv.address });
     const waiting = lab.pull('%LMQ%a', 0, 0, { consumerGroup: '%LMQ%g', sysFlag: '6', suspendTimeoutMillis: '15000' });
     const names = (queues: string) => `INNER_MULTI_DISPATCH\u0001${queues}\u0002`;

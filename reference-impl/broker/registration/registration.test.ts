@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { namesrvLab } from '../../namesrv/lab.ts';
+import { startTestNamesrv } from '../../namesrv/lab.ts';
 import { decodeClusterInfo, getBrokerClusterInfo } from '../../remoting/commands/get-broker-cluster-info.ts';
 import { ManualClock } from '../../base/held-clock.fixture.ts';
 import { silentLog } from '../../base/log.ts';
@@ -14,8 +14,8 @@ import { startTestBroker, until } from '../lab.ts';
 
 for (const release of ['old', 'new'] as const) {
   test(`${release}: a broker registers with every NameServer before serving, and unregisters at shutdown`, async () => {
-    await using first = await namesrvLab(release);
-    await using second = await namesrvLab(release);
+    await using first = await startTestNamesrv(release);
+    await using second = await startTestNamesrv(release);
     const namesrvAddr = `${first.address};${second.address};127.0.0.1:1`;
     const broker = await startTestBroker(release, { namesrvAddr });
     for (const namesrv of [first, second]) {
@@ -31,7 +31,7 @@ for (const release of ['old', 'new'] as const) {
   });
 
   test(`${release}: a topic created by a send appears in the route${release === 'new' ? ' before the response' : ' soon after'}`, async () => {
-    await using namesrv = await namesrvLab(release);
+    await using namesrv = await startTestNamesrv(release);
     await using broker = await startTestBroker(release, { namesrvAddr: namesrv.address });
     await broker.send('Fresh', '', { more: { d: '3' } });
     const route = () => namesrv.route('Fresh');
@@ -44,7 +44,7 @@ for (const release of ['old', 'new'] as const) {
   });
 
   test(`${release}: a reduced brokerPermission appears in the route`, async () => {
-    await using namesrv = await namesrvLab(release);
+    await using namesrv = await startTestNamesrv(release);
     await using broker = await startTestBroker(release, { namesrvAddr: namesrv.address });
     await broker.ask(25, null, 'brokerPermission=4');
     const perm = async () => (await namesrv.route('BenchmarkTest'))!.queueDatas[0]!.perm;
@@ -55,7 +55,7 @@ for (const release of ['old', 'new'] as const) {
   });
 
   test(`${release}: a topic in the NameServer's ORDER_TOPIC_CONFIG becomes ordered on the broker`, async () => {
-    await using namesrv = await namesrvLab(release);
+    await using namesrv = await startTestNamesrv(release);
     const order = { namespace: 'ORDER_TOPIC_CONFIG', key: 'BenchmarkTest', value: 'broker-a:4' };
     await namesrv.ask({ code: RequestCode.PUT_KV_CONFIG, extFields: order });
     await using broker = await startTestBroker(release, { namesrvAddr: namesrv.address });
@@ -65,7 +65,7 @@ for (const release of ['old', 'new'] as const) {
   });
 
   test(`${release}: an ordered topic missing from ORDER_TOPIC_CONFIG ${release === 'old' ? 'loses' : 'keeps'} its order flag`, async () => {
-    await using namesrv = await namesrvLab(release);
+    await using namesrv = await startTestNamesrv(release);
     const order = { namespace: 'ORDER_TOPIC_CONFIG', key: 'BenchmarkTest', value: 'broker-a:4' };
     await namesrv.ask({ code: RequestCode.PUT_KV_CONFIG, extFields: order });
     const settings = { namesrvAddr: namesrv.address };
@@ -87,7 +87,7 @@ for (const release of ['old', 'new'] as const) {
   });
 
   test(`${release}: a slave learns its master from the NameServer, and registers under its own id`, async () => {
-    await using namesrv = await namesrvLab(release);
+    await using namesrv = await startTestNamesrv(release);
     await using master = await startTestBroker(release, { namesrvAddr: namesrv.address });
     await using slave = await startTestBroker(release, {
       namesrvAddr: namesrv.address,
@@ -121,7 +121,7 @@ for (const release of ['old', 'new'] as const) {
 }
 
 test("new: with enableSingleTopicRegister, registering a new topic keeps the other topics' routes", async () => {
-  await using namesrv = await namesrvLab('new', { deleteTopicWithBrokerRegistration: true });
+  await using namesrv = await startTestNamesrv('new', { deleteTopicWithBrokerRegistration: true });
   await using broker = await startTestBroker('new', { namesrvAddr: namesrv.address, enableSingleTopicRegister: true });
   await broker.send('Orders', '', { more: { d: '3' } });
   await broker.send('Other');
@@ -163,7 +163,7 @@ test('new: with enableSplitRegistration, all topics and their changes are regist
   });
   await server.start();
   t.after(() => server.stop());
-  await using namesrv = await namesrvLab('new');
+  await using namesrv = await startTestNamesrv('new');
   const namesrvAddr = `${namesrv.address};127.0.0.1:${server.port}`;
   await using broker = await startTestBroker('new', { namesrvAddr });
   const [total] = sizes.splice(0);

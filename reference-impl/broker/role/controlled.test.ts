@@ -12,7 +12,7 @@ import { type BrokerConfig, brokerConfig } from '../../config/broker.ts';
 import { controllerConfig } from '../../config/controller.ts';
 import { startController } from '../../controller/start.ts';
 import { decodeRecords } from '../../message/record.ts';
-import { type NamesrvLab, namesrvLab } from '../../namesrv/lab.ts';
+import { type TestNamesrv, startTestNamesrv } from '../../namesrv/lab.ts';
 import { createRemotingClient } from '../../remoting/client.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import { parseFastjson } from '../../base/fastjson.ts';
@@ -32,17 +32,17 @@ class Cluster {
   readonly client: RemotingClient = createRemotingClient({ release: 'new', log: silentLog, addressBook: directDial });
   readonly #folder = mkdtempSync(join(tmpdir(), 'controlled-'));
   readonly #brokers = new Map<string, RunningServer>();
-  readonly #namesrv: NamesrvLab;
+  readonly #namesrv: TestNamesrv;
   readonly #controller: string;
   #controllerRunning: RunningServer | null = null;
 
-  private constructor(namesrv: NamesrvLab, controller: string) {
+  private constructor(namesrv: TestNamesrv, controller: string) {
     this.#namesrv = namesrv;
     this.#controller = controller;
   }
 
   static async start(t: TestContext): Promise<Cluster> {
-    const cluster = new Cluster(await namesrvLab('new'), `127.0.0.1:${await freePort()}`);
+    const cluster = new Cluster(await startTestNamesrv('new'), `127.0.0.1:${await freePort()}`);
     t.after(() => cluster.#close());
     return cluster;
   }

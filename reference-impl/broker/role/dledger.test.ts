@@ -11,7 +11,7 @@ import type { Release } from '../../base/release.ts';
 import type { BrokerConfig } from '../../config/broker.ts';
 import { decodeProperties } from '../../message/properties.ts';
 import { decodeRecords } from '../../message/record.ts';
-import { namesrvLab } from '../../namesrv/lab.ts';
+import { startTestNamesrv } from '../../namesrv/lab.ts';
 import { type TestBroker, startTestBroker, until } from '../lab.ts';
 
 // Ten times as fast as DLedger's defaults, so a lost leader is detected after 600 ms.
@@ -91,7 +91,7 @@ class Group {
 }
 
 async function stoppedGroup(t: TestContext, size: number, release: Release) {
-  const namesrv = await namesrvLab(release);
+  const namesrv = await startTestNamesrv(release);
   const ports = await Promise.all(Array.from({ length: size }, () => freePort()));
   const brokers = new Group(t, ports, namesrv.address, release);
   t.after(() => namesrv[Symbol.asyncDispose]());

@@ -12,7 +12,7 @@ import { type BrokerConfig, brokerConfig } from '../../config/broker.ts';
 import { controllerConfig } from '../../config/controller.ts';
 import { startController } from '../../controller/start.ts';
 import { encodeBatch } from '../../message/batch.ts';
-import { namesrvLab } from '../../namesrv/lab.ts';
+import { startTestNamesrv } from '../../namesrv/lab.ts';
 import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
 import { parseFastjson } from '../../base/fastjson.ts';
 import { createRemotingServer } from '../../remoting/server.ts';
@@ -60,7 +60,7 @@ async function controllerLab(t: TestContext): Promise<Partial<BrokerConfig>> {
     log: silentLog,
     addressBook: directDial,
   });
-  const namesrv = await namesrvLab('new');
+  const namesrv = await startTestNamesrv('new');
   t.after(async () => {
     await namesrv[Symbol.asyncDispose]();
     await controller.stop();

@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import { test } from 'node:test';
 import { silentLog } from '../../base/log.ts';
 import { decodeRecords } from '../../message/record.ts';
-import { type NamesrvLab, namesrvLab } from '../../namesrv/lab.ts';
+import { type TestNamesrv, startTestNamesrv } from '../../namesrv/lab.ts';
 import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
 import { parseFastjson } from '../../base/fastjson.ts';
 import { writeFastjson } from '../../base/fastjson-writer.ts';
@@ -46,13 +46,13 @@ function map(
 }
 
 interface Lab extends AsyncDisposable {
-  readonly namesrv: NamesrvLab;
+  readonly namesrv: TestNamesrv;
   readonly a: TestBroker;
   readonly b: TestBroker;
 }
 
 async function twoBrokers(): Promise<Lab> {
-  const namesrv = await namesrvLab('new');
+  const namesrv = await startTestNamesrv('new');
   const a = await startTestBroker('new', { namesrvAddr: namesrv.address });
   const b = await startTestBroker('new', { namesrvAddr: namesrv.address, brokerName: 'broker-b' });
   return {
@@ -204,7 +204,7 @@ test('a pull of an earlier local physical queue is handled synchronously', () =>
 });
 
 test("static and ordinary topics do not remove each other's routes when they register", async () => {
-  await using namesrv = await namesrvLab('new', { deleteTopicWithBrokerRegistration: true });
+  await using namesrv = await startTestNamesrv('new', { deleteTopicWithBrokerRegistration: true });
   await using lab = await startTestBroker('new', { namesrvAddr: namesrv.address, enableSingleTopicRegister: true });
   await lab.send('Before');
   await map(lab, 'broker-a', 1, { 0: [['broker-a', 0, 0]] });

@@ -4,7 +4,7 @@ import { directDial } from '../../../reference-impl/base/address.ts';
 import { silentLog } from '../../../reference-impl/base/log.ts';
 import { startTestBroker } from '../../../reference-impl/broker/lab.ts';
 import { createOperator } from '../../../reference-impl/client/operator.ts';
-import { namesrvLab } from '../../../reference-impl/namesrv/lab.ts';
+import { startTestNamesrv } from '../../../reference-impl/namesrv/lab.ts';
 import { checkHistory } from '../check/checker.ts';
 import { temporaryFolder } from '../machine/folders.ts';
 import { until } from '../../base/waiting/until.ts';
@@ -18,7 +18,7 @@ const deadline = { deadlineMs: 20_000 };
 
 test('mixed traffic uses every kind of send and filter without violations, and slaves serve the same messages', async () => {
   await using folder = await temporaryFolder();
-  await using namesrv = await namesrvLab('new');
+  await using namesrv = await startTestNamesrv('new');
   const client = { namesrvAddrs: [namesrv.address], release: 'new' as const, log: silentLog, addressBook: directDial };
   await using operator = createOperator(client);
   await using master = await startTestBroker('new', { namesrvAddr: namesrv.address, enablePropertyFilter: true });

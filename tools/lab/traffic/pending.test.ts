@@ -6,7 +6,7 @@ import { silentLog } from '../../../reference-impl/base/log.ts';
 import { onlyInFullRun } from '../../../reference-impl/base/repeated.fixture.ts';
 import { startTestBroker } from '../../../reference-impl/broker/lab.ts';
 import { createOperator } from '../../../reference-impl/client/operator.ts';
-import { namesrvLab } from '../../../reference-impl/namesrv/lab.ts';
+import { startTestNamesrv } from '../../../reference-impl/namesrv/lab.ts';
 import { temporaryFolder } from '../machine/folders.ts';
 import { until } from '../../base/waiting/until.ts';
 import { startBackgroundPop } from './background-pop.ts';
@@ -24,7 +24,7 @@ test(
   onlyInFullRun,
   async () => {
     await using folder = await temporaryFolder();
-    await using namesrv = await namesrvLab('new');
+    await using namesrv = await startTestNamesrv('new');
     const checks = { transactionCheckInterval: 200, transactionTimeOut: 200 };
     const overrides = { namesrvAddr: namesrv.address, recallMessageEnable: true, ...checks };
     await using broker = await startTestBroker('new', overrides);

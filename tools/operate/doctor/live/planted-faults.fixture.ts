@@ -5,7 +5,7 @@ import { after, type TestContext } from 'node:test';
 import { directDial } from '../../../../reference-impl/base/address.ts';
 import { silentLog } from '../../../../reference-impl/base/log.ts';
 import { createOperator } from '../../../../reference-impl/client/operator.ts';
-import { namesrvLab } from '../../../../reference-impl/namesrv/lab.ts';
+import { startTestNamesrv } from '../../../../reference-impl/namesrv/lab.ts';
 import { type Cluster, startCluster } from '../../../api/index.ts';
 import { cacheFolder } from '../../../lab/machine/folders.ts';
 import { findings, firstIs, isSound } from './found.fixture.ts';
@@ -158,7 +158,7 @@ export async function diagnosePlantedFaults(t: TestContext, target: string, usua
     await isSound(cluster, usual);
   });
   await t.test("the doctor reports a NameServer that is missing from the brokers' namesrvAddr", async () => {
-    await using other = await namesrvLab('new');
+    await using other = await startTestNamesrv('new');
     const namesrvAddr = `${cluster.namesrvAddr};${other.address}`;
     await firstIs({ account: null, namesrvAddr }, /^D55\/unlisted .*whose namesrvAddr does not include it/, usual);
   });
