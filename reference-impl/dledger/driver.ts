@@ -2,7 +2,7 @@ import { SwitchlabError, errorText } from '../base/errors.ts';
 import type { Clock, Timer } from '../base/clock.ts';
 import type { Log } from '../base/log.ts';
 import { type Entry, entryHeaderBytes, segmentFillerBytes } from '../raft/entry.ts';
-import type { Outgoing, RaftInput, RaftRequest, RaftResponse } from '../raft/messages.ts';
+import type { OutgoingRequest, RaftInput, RaftRequest, RaftResponse } from '../raft/messages.ts';
 import { type AppendRefusal, RaftNode, type RaftStatus, type Ready } from '../raft/node.ts';
 import type { RaftOptions } from '../raft/options.ts';
 import type { DurableLog } from './durable-log.ts';
@@ -254,7 +254,7 @@ export class RaftDriver {
     this.#options.applied?.(appliedIndex);
   }
 
-  async #send({ to, seq, request }: Outgoing): Promise<void> {
+  async #send({ to, seq, request }: OutgoingRequest): Promise<void> {
     const response = await this.#options.send(to, request);
     this.#step({ kind: 'answer', from: to, seq, response });
   }

@@ -95,10 +95,10 @@ export class LeadershipTransfer {
     if (role !== 'LEADER') return this.#answer(RaftCode.NOT_LEADER);
     if (endIndex - node.matchIndexOf(transfereeId) >= behindMax) return this.#answer(RaftCode.FALL_BEHIND_TOO_MUCH);
     if (node.transferee !== null) return this.#answer(RaftCode.LEADER_TRANSFERRING);
-    node.giveWayTo(transfereeId);
+    node.setTransferee(transfereeId);
     const ids = { localId: selfId, remoteId: transfereeId, leaderId: selfId, transferId: selfId, transfereeId };
     const response = await send(transfereeId, { group, term, ...ids, takeLeadershipLedgerIndex: endIndex });
-    if (node.status.currTerm === term) node.giveWayTo(null);
+    if (node.status.currTerm === term) node.setTransferee(null);
     return response ?? this.#answer(RaftCode.NETWORK_ERROR);
   }
 

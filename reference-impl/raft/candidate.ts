@@ -3,7 +3,7 @@ import type { MemberState } from './member.ts';
 import type { RaftResponse, VoteRequest } from './messages.ts';
 import { quorumOf, type RaftOptions } from './options.ts';
 import type { Outbox } from './outbox.ts';
-import { answerVote, VoteRound } from './vote.ts';
+import { respondToVote, VoteRound } from './vote.ts';
 
 /**
  * Decides when a candidate requests votes, and in which term. It retries in the same term if another member is leader
@@ -94,7 +94,7 @@ export class Candidate {
       ledgerEndIndex: this.#log.endIndex,
       ledgerEndTerm: this.#log.endTerm,
     });
-    round.count(selfId, answerVote(this.#member, this.#log, this.#options, requestTo(selfId), true).response);
+    round.count(selfId, respondToVote(this.#member, this.#log, this.#options, requestTo(selfId), true).response);
     this.#outbox.broadcast(round.seq, requestTo);
     return round.decided(nowMs) && this.#finish(round, nowMs);
   }

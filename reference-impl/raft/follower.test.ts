@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { seededRandom } from '../base/random.ts';
 import type { Entry } from './entry.ts';
-import { type Answer, type PushRequest, type PushResponse, type PushType, RaftCode } from './messages.ts';
+import { type OutgoingResponse, type PushRequest, type PushResponse, type PushType, RaftCode } from './messages.ts';
 import { RaftNode } from './node.ts';
 import { dledgerTimings, type LogKind } from './options.ts';
 
@@ -35,8 +35,8 @@ class FollowerUnderTest {
     return { index, term, pos: index * 49, body: Buffer.from(text) };
   }
 
-  drain(): Answer[] {
-    const answers: Answer[] = [];
+  drain(): OutgoingResponse[] {
+    const answers: OutgoingResponse[] = [];
     for (let ready = this.node.ready(); ready !== null; ready = this.node.ready()) {
       for (const entry of ready.entries) this.entries.splice(entry.index, Infinity, entry);
       answers.push(...ready.answers);

@@ -2,7 +2,7 @@ import { type Entry, sameEntry } from './entry.ts';
 import type { RaftLog } from './log.ts';
 import type { MemberState } from './member.ts';
 import type { LogKind } from './options.ts';
-import { type Answer, type PushRequest, type PushResponse, RaftCode } from './messages.ts';
+import { type OutgoingResponse, type PushRequest, type PushResponse, RaftCode } from './messages.ts';
 
 const waitingAppendsMax = 1000;
 
@@ -41,7 +41,7 @@ export class Follower {
   }
 
   /** Handles a push. Returns its response, if ready, and the responses to any waiting appends that it resolves. */
-  push(token: number, request: PushRequest, nowMs: number): Answer[] {
+  push(token: number, request: PushRequest, nowMs: number): OutgoingResponse[] {
     const member = this.#member;
     if (member.role !== 'FOLLOWER') return [this.#answer(token, request, RaftCode.NOT_FOLLOWER)];
     if (request.term !== member.currTerm) return [this.#answer(token, request, RaftCode.INCONSISTENT_TERM)];
@@ -60,8 +60,8 @@ export class Follower {
   }
 
   /** Rejects the appends whose predecessors did not arrive in time, which makes the leader restart with COMPARE. */
-  expire(nowMs: number, afterMs: number): Answer[] {
-    const answers: Answer[] = [];
+  expire(nowMs: number, afterMs: number): OutgoingResponse[] {
+    const answers: OutgoingResponse[] = [];
     for (const [index, { token, request, sinceMs }] of this.#waiting) {
       if (nowMs - sinceMs <= afterMs) continue;
       this.#waiting.delete(index);
@@ -71,7 +71,7 @@ export class Follower {
   }
 
   /** Rejects all waiting appends with a code that the leader ignores. */
-  dropWaiting(): Answer[] {
+  dropWaiting(): OutgoingResponse[] {
     const answers = [...this.#waiting.values()].map(({ token, request }) =>
       this.#answer(token, request, RaftCode.INCONSISTENT_INDEX),
     );
@@ -117,7 +117,7 @@ export class Follower {
     return RaftCode.SUCCESS;
   }
 
-  #append(token: number, request: PushRequest, nowMs: number): Answer[] {
+  #append(token: number, request: PushRequest, nowMs: number): OutgoingResponse[] {
     const first = request.entries[0];
     if (first === undefined) return [this.#answer(token, request, RaftCode.INCONSISTENT_STATE)];
     if (first.index <= this.#log.endIndex) {
@@ -135,8 +135,8 @@ export class Follower {
     return this.#writeWaiting();
   }
 
-  #writeWaiting(): Answer[] {
-    const answers: Answer[] = [];
+  #writeWaiting(): OutgoingResponse[] {
+    const answers: OutgoingResponse[] = [];
     for (;;) {
       const next = this.#waiting.get(this.#log.endIndex + 1);
       if (next === undefined) return answers;
@@ -162,7 +162,7 @@ export class Follower {
     this.#commitIndex.raiseTo(Math.min(commitIndex, this.#log.endIndex));
   }
 
-  #answer(token: number, request: PushRequest, code: number): Answer {
+  #answer(token: number, request: PushRequest, code: number): OutgoingResponse {
     const response: PushResponse = {
       kind: 'push',
       code,

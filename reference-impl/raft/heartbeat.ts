@@ -6,7 +6,7 @@ import type { RaftOptions } from './options.ts';
 export type HeartBeatEffect = 'NONE' | 'REFRESH' | 'FOLLOW' | 'INCREASE_TERM';
 
 /** Computes the response to a heartbeat. Source: `DLedgerLeaderElector.handleHeartBeat` in 0.3.1.2. */
-export function answerHeartBeat(
+export function respondToHeartBeat(
   member: MemberState,
   { peerIds, selfId }: RaftOptions,
   request: HeartBeatRequest,

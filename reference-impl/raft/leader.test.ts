@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { seededRandom } from '../base/random.ts';
 import { type Entry, entrySize } from './entry.ts';
-import { type Outgoing, type PushResponse, RaftCode, type RaftResponse } from './messages.ts';
+import { type OutgoingRequest, type PushResponse, RaftCode, type RaftResponse } from './messages.ts';
 import { RaftNode } from './node.ts';
 import { dledgerTimings } from './options.ts';
 
@@ -33,9 +33,9 @@ class LeaderUnderTest {
   }
 
   /** Advances the clock by `ms` and returns the requests that the leader sends. */
-  after(ms: number): readonly Outgoing[] {
+  after(ms: number): readonly OutgoingRequest[] {
     this.node.tick((this.nowMs += ms));
-    const sent: Outgoing[] = [];
+    const sent: OutgoingRequest[] = [];
     for (let ready = this.node.ready(); ready !== null; ready = this.node.ready()) {
       sent.push(...ready.requests);
       this.node.advance();
@@ -43,7 +43,7 @@ class LeaderUnderTest {
     return sent;
   }
 
-  answer({ to, seq }: Outgoing, response: RaftResponse | null): void {
+  answer({ to, seq }: OutgoingRequest, response: RaftResponse | null): void {
     this.node.step({ kind: 'answer', from: to, seq, response }, this.nowMs);
   }
 }

@@ -108,14 +108,14 @@ export type RaftInput =
   | { readonly kind: 'answer'; readonly from: string; readonly seq: number; readonly response: RaftResponse | null };
 
 /** A request to send. Its response is passed back with the same `seq`. */
-export interface Outgoing {
+export interface OutgoingRequest {
   readonly to: string;
   readonly seq: number;
   readonly request: RaftRequest;
 }
 
 /** The response to the incoming request identified by `token`. Each token gets exactly one response. */
-export interface Answer {
+export interface OutgoingResponse {
   readonly token: number;
   readonly response: RaftResponse;
 }

@@ -8,13 +8,13 @@ import { assert } from '../base/assert.ts';
 import { Candidate } from './candidate.ts';
 import { type Entry, entrySize } from './entry.ts';
 import { type CommitIndex, Follower } from './follower.ts';
-import { answerHeartBeat } from './heartbeat.ts';
+import { respondToHeartBeat } from './heartbeat.ts';
 import { Leader } from './leader.ts';
 import { RaftLog, type StoredLog } from './log.ts';
 import { type HardState, type MemberRole, MemberState } from './member.ts';
 import {
-  type Answer,
-  type Outgoing,
+  type OutgoingResponse,
+  type OutgoingRequest,
   RaftCode,
   type RaftInput,
   type RaftRequest,
@@ -22,7 +22,7 @@ import {
 } from './messages.ts';
 import type { RaftOptions } from './options.ts';
 import { Outbox } from './outbox.ts';
-import { answerVote } from './vote.ts';
+import { respondToVote } from './vote.ts';
 
 export interface Ready {
   /** The term and vote, or null if they are unchanged. */
@@ -31,8 +31,8 @@ export interface Ready {
   readonly entries: readonly Entry[];
   /** Whether to discard the whole stored log before writing `entries`. Never true for a state machine. */
   readonly beginsAnew: boolean;
-  readonly requests: readonly Outgoing[];
-  readonly answers: readonly Answer[];
+  readonly requests: readonly OutgoingRequest[];
+  readonly answers: readonly OutgoingResponse[];
   /** Entries to apply, in order and exactly once. Always empty for a commit log. */
   readonly committed: readonly Entry[];
   /**
@@ -164,7 +164,7 @@ export class RaftNode {
   }
 
   /** On a leader, rejects further appends so that `peer` can catch up and take over. Null cancels the transfer. */
-  giveWayTo(peer: string | null): void {
+  setTransferee(peer: string | null): void {
     this.#transferee = this.#leader === null ? null : peer;
   }
 
@@ -280,11 +280,11 @@ export class RaftNode {
     if (refusal !== null) this.#outbox.answer({ token, response: refusal });
     else if (request.kind === 'push') this.#outbox.answer(...this.#follower.push(token, request, nowMs));
     else if (request.kind === 'vote') {
-      const { response, mustIncreaseTerm } = answerVote(this.#member, this.#log, this.#options, request, false);
+      const { response, mustIncreaseTerm } = respondToVote(this.#member, this.#log, this.#options, request, false);
       this.#outbox.answer({ token, response });
       if (mustIncreaseTerm) this.#increaseTermTo(request.term);
     } else {
-      const { response, effect } = answerHeartBeat(this.#member, this.#options, request);
+      const { response, effect } = respondToHeartBeat(this.#member, this.#options, request);
       this.#outbox.answer({ token, response });
       if (effect === 'INCREASE_TERM') this.#increaseTermTo(request.term);
       if (effect === 'FOLLOW') {

@@ -1,11 +1,11 @@
-import type { Answer, Outgoing, RaftRequest } from './messages.ts';
+import type { OutgoingResponse, OutgoingRequest, RaftRequest } from './messages.ts';
 import type { RaftOptions } from './options.ts';
 
 /** Buffers the requests and responses for the next `Ready`. */
 export class Outbox {
   readonly #options: RaftOptions;
-  #requests: Outgoing[] = [];
-  #answers: Answer[] = [];
+  #requests: OutgoingRequest[] = [];
+  #answers: OutgoingResponse[] = [];
   #seq = 0;
 
   constructor(options: RaftOptions) {
@@ -19,7 +19,7 @@ export class Outbox {
     return this.#requests.length + this.#answers.length === 0;
   }
 
-  request(outgoing: Outgoing): void {
+  request(outgoing: OutgoingRequest): void {
     this.#requests.push(outgoing);
   }
 
@@ -29,11 +29,11 @@ export class Outbox {
     for (const to of peerIds) if (to !== selfId) this.request({ to, seq, request: requestTo(to) });
   }
 
-  answer(...answers: readonly Answer[]): void {
+  answer(...answers: readonly OutgoingResponse[]): void {
     this.#answers.push(...answers);
   }
 
-  take(): { readonly requests: readonly Outgoing[]; readonly answers: readonly Answer[] } {
+  take(): { readonly requests: readonly OutgoingRequest[]; readonly answers: readonly OutgoingResponse[] } {
     const taken = { requests: this.#requests, answers: this.#answers };
     this.#requests = [];
     this.#answers = [];

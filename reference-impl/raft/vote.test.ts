@@ -4,7 +4,7 @@ import { seededRandom } from '../base/random.ts';
 import { MemberState } from './member.ts';
 import { RaftCode, type VoteRequest, type VoteResult } from './messages.ts';
 import { dledgerTimings, type RaftOptions } from './options.ts';
-import { answerVote, type VoteOutcome, VoteRound } from './vote.ts';
+import { respondToVote, type VoteOutcome, VoteRound } from './vote.ts';
 
 const options: RaftOptions = {
   group: 'grp',
@@ -47,7 +47,7 @@ for (const [name, { request, votedFor, leader, result }] of Object.entries(cases
     const envelope = { kind: 'vote', group: 'grp', localId: 'n1', remoteId: 'n0', leaderId: 'n1' } as const;
     const log = { endIndex: 9, endTerm: 4 };
     const whole = { ...envelope, term: 5, ledgerEndIndex: 9, ledgerEndTerm: 4, ...request };
-    const { response, mustIncreaseTerm } = answerVote(member, log, options, whole, false);
+    const { response, mustIncreaseTerm } = respondToVote(member, log, options, whole, false);
     assert.deepEqual(response, { kind: 'vote', code: RaftCode.SUCCESS, term: 5, voteResult: result });
     assert.equal(mustIncreaseTerm, result === 'REJECT_TERM_NOT_READY');
     assert.equal(member.currVoteFor, result === 'ACCEPT' ? 'n1' : (votedFor ?? null));
@@ -58,7 +58,7 @@ test('a voter whose last log term exceeds the requested term responds with that 
   const member = new MemberState({ currTerm: 3, currVoteFor: null });
   const request = { kind: 'vote', group: 'grp', localId: 'n1', remoteId: 'n0', leaderId: 'n1', term: 3 } as const;
   const log = { endIndex: 9, endTerm: 4 };
-  const { response } = answerVote(member, log, options, { ...request, ledgerEndIndex: 9, ledgerEndTerm: 4 }, false);
+  const { response } = respondToVote(member, log, options, { ...request, ledgerEndIndex: 9, ledgerEndTerm: 4 }, false);
   assert.equal(response.voteResult, 'REJECT_TERM_SMALL_THAN_LEDGER');
   assert.equal(response.term, 4);
 });

@@ -12,7 +12,7 @@ interface LogEnd {
  * higher term is left to the caller. Logs are compared before terms, so a stale candidate cannot raise the terms of the
  * others. Source: `DLedgerLeaderElector.handleVote` in 0.3.1.2.
  */
-export function answerVote(
+export function respondToVote(
   member: MemberState,
   log: LogEnd,
   options: RaftOptions,
