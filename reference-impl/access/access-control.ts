@@ -5,12 +5,12 @@ import type { Log } from '../base/log.ts';
 import type { Release } from '../base/release.ts';
 import type { BrokerConfig } from '../config/broker.ts';
 import { ResponseCode } from '../remoting/codes.ts';
-import type { Guard, RequestHandler } from '../remoting/types.ts';
+import type { RequestGuard, RequestHandler } from '../remoting/types.ts';
 
 /** One access control mechanism of a broker (ACL 1.0 or 2.0), with its accounts loaded. */
 export interface AccessControl {
   /** Checks each request on both ports before its handler runs. Null if there is nothing to check. */
-  readonly guard: Guard | null;
+  readonly guard: RequestGuard | null;
   /** Handlers for the admin requests that read and change accounts. These also pass through the guard. */
   readonly handlers: Readonly<Record<number, RequestHandler>>;
   /** Called once the broker is serving. Requests may arrive earlier. */
@@ -38,7 +38,7 @@ export interface AccessDependencies {
  * Combines the guards into one that returns the first refusal. A request that makes a guard throw is refused too.
  * Returns null if there are no guards.
  */
-export function combineGuards(controls: readonly AccessControl[]): Guard | null {
+export function combineGuards(controls: readonly AccessControl[]): RequestGuard | null {
   const guards = controls.flatMap(({ guard }) => guard ?? []);
   if (guards.length === 0) return null;
   return (request, connection) => {

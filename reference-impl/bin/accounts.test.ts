@@ -10,7 +10,7 @@ import { startTestBroker } from '../broker/lab.ts';
 import type { BrokerConfig } from '../config/broker.ts';
 import { startTestNamesrv } from '../namesrv/lab.ts';
 import { RequestCode, ResponseCode } from '../remoting/codes.ts';
-import { signed } from '../remoting/signing.ts';
+import { signedFields } from '../remoting/signing.ts';
 
 /** A recorded run of Apache's mqadmin. `toolsYml` is true if it had an account to sign with. */
 interface Recorded {
@@ -82,7 +82,10 @@ test('a slave copies topics from a master with ACL only if it signs its requests
     perm: '6',
     topicFilterType: 'SINGLE_TAG',
   };
-  const { code, remark } = await master.ask(RequestCode.UPDATE_AND_CREATE_TOPIC, signed(created, null, credentials));
+  const { code, remark } = await master.ask(
+    RequestCode.UPDATE_AND_CREATE_TOPIC,
+    signedFields(created, null, credentials),
+  );
   assert.equal(code, ResponseCode.SUCCESS, remark ?? '');
   const copies = async (inner: Partial<BrokerConfig>) => {
     const clock = new ManualClock(Date.now());

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { parseFastjson } from '../base/fastjson.ts';
-import { decodeWhole, type GoldenEntry, readGolden } from '../remoting/golden.ts';
+import { decodeSingleFrame, type GoldenEntry, readGolden } from '../remoting/golden.ts';
 import type { RemotingCommand } from '../remoting/types.ts';
 import { startTestBroker } from './lab.ts';
 
@@ -33,13 +33,13 @@ for (const [version, release] of [
     }
     let compared = 0;
     for (const entry of readGolden(`client/exchanges-${version}.json`).filter(isBuilt)) {
-      const request = decodeWhole(Buffer.from(entry.hex, 'hex'));
+      const request = decodeSingleFrame(Buffer.from(entry.hex, 'hex'));
       if ((request.flag & 1) !== 0 || request.code === 40) continue;
       if ((request.flag & 2) !== 0) {
         await lab.client.invokeOneway(lab.address, request, 1000);
         continue;
       }
-      const recorded = decodeWhole(Buffer.from(entry.responseHex!, 'hex'));
+      const recorded = decodeSingleFrame(Buffer.from(entry.responseHex!, 'hex'));
       if (dependsOnMore(request, recorded)) continue;
       const answer = await lab.client.invoke(lab.address, request, 5000);
       compared++;

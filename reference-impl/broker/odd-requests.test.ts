@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { decodeWhole, readGolden } from '../remoting/golden.ts';
+import { decodeSingleFrame, readGolden } from '../remoting/golden.ts';
 import type { RemotingCommand } from '../remoting/types.ts';
 import { readResponseCases, replayResponseCase } from './differences.fixture.ts';
 import { type TestBroker, startTestBroker } from './lab.ts';
@@ -18,9 +18,9 @@ test('requests with missing or invalid fields get the same responses as from 5.3
   await using lab = await startTestBroker('new', { enablePropertyFilter: true, recallMessageEnable: true });
   for (const topic of ['PN', 'TT', 'ST', 'GT', 'MP', 'BSimple']) await lab.send(topic, 'TAGS\u0001T\u0002');
   for (const { name, hex, responseHex } of readGolden('remoting/odd-requests-5.3.3.json')) {
-    const recorded = decodeWhole(Buffer.from(responseHex!, 'hex'));
+    const recorded = decodeSingleFrame(Buffer.from(responseHex!, 'hex'));
     const isForeign = foreignText.test(recorded.remark ?? '');
-    const answer = await lab.client.invoke(lab.address, decodeWhole(Buffer.from(hex, 'hex')), 5000);
+    const answer = await lab.client.invoke(lab.address, decodeSingleFrame(Buffer.from(hex, 'hex')), 5000);
     assert.deepEqual(essence(answer, isForeign), essence(recorded, isForeign), name);
   }
 });

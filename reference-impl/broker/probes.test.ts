@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Release } from '../base/release.ts';
 import { RequestCode } from '../remoting/codes.ts';
-import { decodeWhole, type GoldenEntry, readGolden } from '../remoting/golden.ts';
+import { decodeSingleFrame, type GoldenEntry, readGolden } from '../remoting/golden.ts';
 import type { ExtFields, RemotingCommand } from '../remoting/types.ts';
 import { type TestBroker, startTestBroker, sendFields } from './lab.ts';
 
@@ -32,8 +32,8 @@ async function prepare(lab: TestBroker): Promise<void> {
 for (const probe of brokerProbes()) {
   test(`old: ${probe.name} gets the same response as from 4.9.7`, async () => {
     const lab = await sharedLab('old');
-    const request = decodeWhole(Buffer.from(probe.hex, 'hex'));
-    const expected = decodeWhole(Buffer.from(probe.responseHex!, 'hex'));
+    const request = decodeSingleFrame(Buffer.from(probe.hex, 'hex'));
+    const expected = decodeSingleFrame(Buffer.from(probe.responseHex!, 'hex'));
     const answer = await lab.client.invoke(lab.address, request, 5000);
     assert.equal(answer.code, expected.code, answer.remark ?? '');
     if (expected.remark !== null && !foreignText.test(expected.remark)) assert.equal(answer.remark, expected.remark);

@@ -1,4 +1,4 @@
-import { fieldsOf, numberField, textKeyed } from '../remoting/bodies/fields.ts';
+import { fieldsOf, numberField, readStringKeyedMap } from '../remoting/bodies/fields.ts';
 import { RequestCode } from '../remoting/codes.ts';
 import {
   deleteAclConfig,
@@ -60,7 +60,7 @@ export function createAccountCalls(remoting: RemotingClient): AccountCalls {
       const { clusterName, brokerName, brokerAddr, allAclFileVersion } = (
         await call(remoting, address, getBrokerClusterAclInfo, {})
       ).header;
-      const files = textKeyed(parseFastjson(allAclFileVersion ?? '{}'), 'allAclFileVersion', (value) => {
+      const files = readStringKeyedMap(parseFastjson(allAclFileVersion ?? '{}'), 'allAclFileVersion', (value) => {
         const version = fieldsOf(value, 'DataVersion');
         return { counter: numberField(version, 'counter', 0), timestamp: numberField(version, 'timestamp', 0) };
       });

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { RequestCode } from '../remoting/codes.ts';
-import { decodeWhole, type GoldenEntry, readGolden } from '../remoting/golden.ts';
+import { decodeSingleFrame, type GoldenEntry, readGolden } from '../remoting/golden.ts';
 import type { RemotingClient, RequestInit } from '../remoting/types.ts';
 import { createPopCalls, type PoppedMessage } from './pop-calls.ts';
 
@@ -18,14 +18,14 @@ function client(...answers: readonly (GoldenEntry | undefined)[]) {
   const invoke = (_address: string, request: RequestInit) => {
     const answer = answers[sent.length]!.responseHex!;
     sent.push(request);
-    return Promise.resolve(decodeWhole(Buffer.from(answer, 'hex')));
+    return Promise.resolve(decodeSingleFrame(Buffer.from(answer, 'hex')));
   };
   return { calls: createPopCalls({ invoke } as unknown as RemotingClient), sent };
 }
 
 /** The header fields that the Apache client sent, except `bname`. */
 function fieldsOf({ hex }: GoldenEntry) {
-  const { bname: _, ...fields } = decodeWhole(Buffer.from(hex, 'hex')).extFields!;
+  const { bname: _, ...fields } = decodeSingleFrame(Buffer.from(hex, 'hex')).extFields!;
   return fields;
 }
 

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { decodeBatch } from '../message/batch.ts';
 import { decodeProperties, PropertyName } from '../message/properties.ts';
 import { RequestCode } from '../remoting/codes.ts';
-import { decodeWhole, readGolden } from '../remoting/golden.ts';
+import { decodeSingleFrame, readGolden } from '../remoting/golden.ts';
 import type { RemotingCommand } from '../remoting/types.ts';
 import { outcomeOfResponse } from './send-outcome.ts';
 import { type MessageInit, sendBatchRequest, sendRequest } from './send-request.ts';
@@ -29,8 +29,8 @@ function exchanges(version: string, code: number): { request: RemotingCommand; a
   return readGolden(`client/exchanges-${version}.json`)
     .filter(({ name, responseHex }) => name.startsWith(`${code} `) && responseHex !== undefined)
     .map(({ hex, responseHex }) => ({
-      request: decodeWhole(Buffer.from(hex, 'hex')),
-      answer: decodeWhole(Buffer.from(responseHex!, 'hex')),
+      request: decodeSingleFrame(Buffer.from(hex, 'hex')),
+      answer: decodeSingleFrame(Buffer.from(responseHex!, 'hex')),
     }));
 }
 

@@ -4,7 +4,7 @@ import { directDial } from '../base/address.ts';
 import { silentLog } from '../base/log.ts';
 import { createRemotingServer } from '../remoting/server.ts';
 import { signature } from '../remoting/signing.ts';
-import type { Guard } from '../remoting/types.ts';
+import type { RequestGuard } from '../remoting/types.ts';
 import { createConsumer } from './consumer.ts';
 import { createOperator } from './operator.ts';
 import { createProducer } from './producer.ts';
@@ -16,7 +16,7 @@ const localAddress = process.platform === 'linux' ? '127.0.5.1' : '127.0.0.1';
 
 test('every kind of client signs its requests and connects from the configured local address', async (t) => {
   const seen: string[] = [];
-  const guard: Guard = ({ extFields, body }, { remoteAddress }) => {
+  const guard: RequestGuard = ({ extFields, body }, { remoteAddress }) => {
     const isSigned = extFields?.Signature === signature(extFields ?? {}, body, account.secretKey);
     seen.push(`${extFields?.AccessKey} ${isSigned} ${remoteAddress.split(':')[0]}`);
     return { code: 17, remark: 'nobody is here' };

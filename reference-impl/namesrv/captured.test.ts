@@ -5,7 +5,7 @@ import { decodeTopicList } from '../remoting/bodies/topic-list.ts';
 import { decodeClusterInfo } from '../remoting/commands/get-broker-cluster-info.ts';
 import { decodeTopicRoute } from '../remoting/commands/get-routeinfo-by-topic.ts';
 import { parseFastjson } from '../base/fastjson.ts';
-import { decodeWhole, readGolden } from '../remoting/golden.ts';
+import { decodeSingleFrame, readGolden } from '../remoting/golden.ts';
 import type { RemotingCommand } from '../remoting/types.ts';
 import { testTopicConfig, type TestNamesrv, startTestNamesrv } from './lab.ts';
 
@@ -59,10 +59,10 @@ for (const [release, version] of [
   ['new', '5.3.3'],
 ] as const) {
   for (const { name, hex, responseHex } of readGolden(`remoting/captured-${version}.json`)) {
-    const request = decodeWhole(Buffer.from(hex, 'hex'));
+    const request = decodeSingleFrame(Buffer.from(hex, 'hex'));
     if (!codes.has(request.code) || responseHex === undefined) continue;
     test(`the response to ${name} matches the one from ${version}`, async () => {
-      const captured = decodeWhole(Buffer.from(responseHex, 'hex'));
+      const captured = decodeSingleFrame(Buffer.from(responseHex, 'hex'));
       await using lab = await startTestNamesrv(release);
       await setUps[name]?.(lab, captured);
       const answer = await lab.ask(request);

@@ -2,7 +2,7 @@
 import { type Disk, systemDisk } from '../base/disk.ts';
 import { replaceDurably } from '../base/durable-file.ts';
 import { SwitchlabError, errorText } from '../base/errors.ts';
-import { fieldsOf, record, textKeyed } from '../remoting/bodies/fields.ts';
+import { fieldsOf, mapToRecord, readStringKeyedMap } from '../remoting/bodies/fields.ts';
 import { parseFastjson } from '../base/fastjson.ts';
 import { writeFastjson } from '../base/fastjson-writer.ts';
 
@@ -43,7 +43,7 @@ export class KvConfig {
   }
 
   #persist(): void {
-    const text = writeFastjson({ configTable: record(this.#table, (entries) => record(entries, String)) });
+    const text = writeFastjson({ configTable: mapToRecord(this.#table, (entries) => mapToRecord(entries, String)) });
     replaceDurably(this.#disk, this.#file, text, { backsUp: true });
   }
 }
@@ -53,7 +53,9 @@ function load(disk: Disk, file: string): Map<string, Map<string, string>> {
   try {
     const text = disk.readText(file);
     const content = fieldsOf(text.trim() === '' ? null : parseFastjson(text), 'the file');
-    return textKeyed(content.configTable, 'configTable', (entries) => textKeyed(entries, 'namespace', String));
+    return readStringKeyedMap(content.configTable, 'configTable', (entries) =>
+      readStringKeyedMap(entries, 'namespace', String),
+    );
   } catch (thrown) {
     throw new SwitchlabError('CONFIG_FILE_UNREADABLE', `${file}: ${errorText(thrown)}`, { cause: thrown });
   }

@@ -1,16 +1,16 @@
 import { SwitchlabError } from '../base/errors.ts';
-import type { AnswerListener, RemotingCommand } from './types.ts';
+import type { ResponseListener, RemotingCommand } from './types.ts';
 
 interface Waiting {
   readonly deadlineMs: number;
-  readonly onAnswer: AnswerListener;
+  readonly onAnswer: ResponseListener;
 }
 
 /**
  * The requests on one connection that await a response, keyed by `opaque` and limited to `inFlightMax`. A single timer
  * tracks the nearest deadline, and the requests are scanned only when it fires.
  */
-export class PendingAnswers {
+export class PendingResponses {
   readonly #waiting = new Map<number, Waiting>();
   readonly #inFlightMax: number;
   #timer: NodeJS.Timeout | undefined;
@@ -24,7 +24,7 @@ export class PendingAnswers {
     return this.#waiting.size >= this.#inFlightMax;
   }
 
-  add(opaque: number, timeoutMs: number, onAnswer: AnswerListener): void {
+  add(opaque: number, timeoutMs: number, onAnswer: ResponseListener): void {
     const deadlineMs = performance.now() + timeoutMs;
     this.#waiting.set(opaque, { deadlineMs, onAnswer });
     if (deadlineMs < this.#timerDeadlineMs) this.#arm(deadlineMs, timeoutMs);

@@ -2,10 +2,10 @@ import type { Socket } from 'node:net';
 import { errorText } from '../base/errors.ts';
 import type { Log } from '../base/log.ts';
 import type { Release } from '../base/release.ts';
-import { Preamble } from './proxy-protocol.ts';
+import { ProxyPreamble } from './proxy-protocol.ts';
 import type { ServerTls } from './types.ts';
 
-export interface GreetingOptions {
+export interface NegotiationOptions {
   readonly release: Release;
   readonly log: Log;
   readonly tls: ServerTls | null;
@@ -18,12 +18,12 @@ const handshake = 0x16;
  * Handles what may precede the first frame on an accepted socket: a PROXY protocol line and a TLS handshake. Then calls
  * `ready` with the socket to read frames from, the peer's address, and whether that address came from a PROXY line.
  */
-export function greet(
+export function negotiateConnection(
   socket: Socket,
-  { release, log, tls, idleMs }: GreetingOptions,
+  { release, log, tls, idleMs }: NegotiationOptions,
   ready: (socket: Socket, remoteAddress: string, isForwarded: boolean) => void,
 ): void {
-  let preamble = release === 'new' ? new Preamble() : null;
+  let preamble = release === 'new' ? new ProxyPreamble() : null;
   let peer = `${socket.remoteAddress}:${socket.remotePort}`;
   let isForwarded = false;
   const refuse = (reason: unknown) => {

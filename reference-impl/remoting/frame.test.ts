@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { fc } from '../base/fast-check.fixture.ts';
 import { SwitchlabError } from '../base/errors.ts';
 import { encodeFrame, FrameWriter } from './frame-writer.ts';
-import { decodeWhole, isFrame, jsonFrame, readGolden, type GoldenEntry } from './golden.ts';
+import { decodeSingleFrame, isFrame, jsonFrame, readGolden, type GoldenEntry } from './golden.ts';
 import { languageName } from './language.ts';
 import { SerializeType, type ExtFields, type RemotingCommand } from './types.ts';
 
@@ -31,7 +31,7 @@ test("80 frames written by Apache's RemotingCommand round-trip to identical byte
   const frames = framesOf([...entries, ...readGolden('client/send.json')]);
   let exact = 0;
   for (const { name, bytes } of frames) {
-    const written = encodeFrame(decodeWhole(bytes));
+    const written = encodeFrame(decodeSingleFrame(bytes));
     if (losesEmptyValue.has(name.split(' ')[1]!)) continue;
     assert.equal(written.toString('hex'), bytes.toString('hex'), name);
     exact++;
@@ -42,7 +42,7 @@ test("80 frames written by Apache's RemotingCommand round-trip to identical byte
 test("frames written by Apache's RemotingCommand decode to the same fields as in Java", () => {
   for (const version of versions) {
     for (const { name, hex, decoded, decodedByReceiver } of readGolden(`remoting/remoting-command-${version}.json`)) {
-      const { serializeType, language, body, ...fields } = decodeWhole(Buffer.from(hex, 'hex'));
+      const { serializeType, language, body, ...fields } = decodeSingleFrame(Buffer.from(hex, 'hex'));
       const { serializeType: _type, language: expectedLanguage, body: expectedBody, ...expected } = decoded!;
       assert.equal(languageName(language), expectedLanguage, name);
       assert.equal(serializeType, _type === 'JSON' ? SerializeType.JSON : SerializeType.ROCKETMQ, name);
@@ -73,9 +73,9 @@ test('503 recorded frames decode, and the 404 written by Java round-trip to iden
   for (const { name, bytes } of frames) {
     if (/serializeType 5|garbage|header len/.test(name)) continue;
     readable++;
-    const command = decodeWhole(bytes);
+    const command = decodeSingleFrame(bytes);
     const written = encodeFrame(command);
-    const again = decodeWhole(written);
+    const again = decodeSingleFrame(written);
     // An unknown language is omitted when encoding.
     const language = command.language < 0 ? again.language : command.language;
     assert.deepEqual(again, { ...command, language }, name);
@@ -112,11 +112,11 @@ const command: fc.Arbitrary<RemotingCommand> = fc.record(
 );
 
 test('any command round-trips through encoding and decoding', () => {
-  fc.assert(fc.property(command, (command) => assert.deepEqual(decodeWhole(encodeFrame(command)), command)));
+  fc.assert(fc.property(command, (command) => assert.deepEqual(decodeSingleFrame(encodeFrame(command)), command)));
 });
 
 test('a JSON header is parsed as leniently as by fastjson', () => {
-  const read = (header: string) => decodeWhole(jsonFrame(header));
+  const read = (header: string) => decodeSingleFrame(jsonFrame(header));
   assert.equal(read("{code:105,'flag':2,}").code, 105);
   assert.equal(read("{code:105,'flag':2,}").flag, 2);
   assert.equal(read('{"code":"7","version":""}').code, 7);
@@ -142,10 +142,10 @@ test('a header that Java cannot parse is rejected', () => {
     '{"extFields":[]}',
     '{',
   ]) {
-    assert.throws(() => decodeWhole(jsonFrame(header)), isMalformed, header);
+    assert.throws(() => decodeSingleFrame(jsonFrame(header)), isMalformed, header);
   }
   for (const frame of ['00000006 00000003 7b7d', '00000006 05000002 7b7d', '00000006 01000002 7b7d']) {
-    assert.throws(() => decodeWhole(Buffer.from(frame.replaceAll(' ', ''), 'hex')), isMalformed, frame);
+    assert.throws(() => decodeSingleFrame(Buffer.from(frame.replaceAll(' ', ''), 'hex')), isMalformed, frame);
   }
 });
 
@@ -190,7 +190,7 @@ test('a binary header preserves its fields and their order for any mix of one-le
       const command = { code: 310, language: 0, version: 479, opaque: 7, flag: 0, remark: null, body: null } as const;
       const frame = encodeFrame({ ...command, serializeType: SerializeType.ROCKETMQ, extFields });
       const expected = chosen.length === 0 ? null : extFields;
-      assert.equal(JSON.stringify(decodeWhole(frame).extFields), JSON.stringify(expected));
+      assert.equal(JSON.stringify(decodeSingleFrame(frame).extFields), JSON.stringify(expected));
     }),
   );
 });

@@ -25,7 +25,7 @@ export function isFrame(bytes: Buffer): boolean {
 }
 
 /** Decodes a buffer that holds exactly one frame. */
-export function decodeWhole(bytes: Buffer): RemotingCommand {
+export function decodeSingleFrame(bytes: Buffer): RemotingCommand {
   const frames = new FrameSplitter();
   frames.push(bytes);
   if (!frames.next() || frames.pending) throw new Error('not exactly one frame');

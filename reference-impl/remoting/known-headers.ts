@@ -1,7 +1,7 @@
 import type { RemotingCommand } from './types.ts';
 
 /** The offsets of the parts of a JSON header that vary between requests. */
-export interface HeaderPlaces {
+export interface HeaderOffsets {
   readonly fieldsStart: number;
   readonly fieldsEnd: number;
   readonly opaqueStart: number;
@@ -44,7 +44,7 @@ export class KnownHeader {
   }
 
   /** Replaces the cached header, unless the new one is too long, has no `extFields`, or has them after `opaque`. */
-  remember(bytes: Buffer, start: number, end: number, at: HeaderPlaces, header: RemotingCommand): void {
+  remember(bytes: Buffer, start: number, end: number, at: HeaderOffsets, header: RemotingCommand): void {
     const { fieldsStart, fieldsEnd, opaqueStart, opaqueEnd } = at;
     if (fieldsStart === 0 || opaqueStart < fieldsEnd) return;
     const length = end - start - (fieldsEnd - fieldsStart) - (opaqueEnd - opaqueStart);

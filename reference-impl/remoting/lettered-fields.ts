@@ -12,7 +12,7 @@ const brokerName = 1 << 13;
  * Builds the `ExtFields` for the letters whose bits are set in `seen`. The typical case uses one object literal, which
  * is three times faster than adding a dozen properties one by one.
  */
-export function lettered(values: readonly string[], seen: number): ExtFields {
+export function letteredFields(values: readonly string[], seen: number): ExtFields {
   if ((seen & ~brokerName) !== always) {
     const fields: ExtFields = {};
     for (let i = 0; i < letterCount; i++)

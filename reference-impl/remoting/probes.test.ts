@@ -6,7 +6,7 @@ import { test, type TestContext } from 'node:test';
 import { silentLog } from '../base/log.ts';
 import { seededRandom, type Random } from '../base/random.ts';
 import type { Release } from '../base/release.ts';
-import { decodeWhole, isFrame, jsonFrame, readGolden, type GoldenEntry } from './golden.ts';
+import { decodeSingleFrame, isFrame, jsonFrame, readGolden, type GoldenEntry } from './golden.ts';
 import { createRemotingServer } from './server.ts';
 import type { RemotingServer } from './types.ts';
 
@@ -72,10 +72,10 @@ test('all 90 recorded responses are reproduced byte for byte for their release',
       bindAddress: '127.0.0.1',
       port: 0,
     });
-    const { code, remark, extFields, body } = decodeWhole(Buffer.from(responseHex!, 'hex'));
+    const { code, remark, extFields, body } = decodeSingleFrame(Buffer.from(responseHex!, 'hex'));
     // The server rejects unknown codes by itself. For other codes, a handler returns the recorded response.
     if (code !== 3) {
-      server.handle(decodeWhole(Buffer.from(hex, 'hex')).code, () => ({ code, remark, extFields, body }));
+      server.handle(decodeSingleFrame(Buffer.from(hex, 'hex')).code, () => ({ code, remark, extFields, body }));
       byHandler++;
     }
     t.after(() => server.stop());
@@ -149,7 +149,7 @@ test('a PROXY line sets the peer address, and a negative opaque is echoed unchan
   t.after(() => server.stop());
   await server.start();
   const bytes = Buffer.concat([haproxyLine, request({ opaque: -2147483648 })]);
-  const answer = decodeWhole(Buffer.from(await probe(server, bytes, 50), 'hex'));
+  const answer = decodeSingleFrame(Buffer.from(await probe(server, bytes, 50), 'hex'));
   assert.deepEqual([answer.remark, answer.opaque], ['1.2.3.4:111', -2147483648]);
 });
 

@@ -9,7 +9,7 @@ const proxyLineBytesMax = 107;
  * The binary v2 is not implemented, and fails as an invalid frame length. Source: `HandshakeHandler` and
  * `HAProxyMessageForwarder` in 5.3.3.
  */
-export class Preamble {
+export class ProxyPreamble {
   /** The source `ip:port` from the PROXY line, or null if there was none. */
   sourceAddress: string | null = null;
   #bytes: Buffer = Buffer.alloc(0);

@@ -2,7 +2,7 @@
 //   13 remarkLength i32 | remark UTF-8 | extFieldsLength i32 | extFields: keyLength i16, key, valueLength i32, value, ...
 // A length of 0 means null, and a field with an empty value is dropped. Source: RocketMQSerializable, 4.9.7 and 5.3.3.
 import { SwitchlabError } from '../base/errors.ts';
-import { letterA, letterCount, lettered } from './lettered-fields.ts';
+import { letterA, letterCount, letteredFields } from './lettered-fields.ts';
 import { SerializeType, type ExtFields, type RemotingCommand } from './types.ts';
 import { writeText } from './text-writer.ts';
 import { TextCache } from './text-cache.ts';
@@ -51,14 +51,14 @@ function decodeExtFields(bytes: Buffer, start: number, end: number): ExtFields {
         letters[letter] = texts.text(bytes, valueStart, valueEnd);
         seen |= 1 << letter;
       } else {
-        extFields ??= lettered(letters, seen);
+        extFields ??= letteredFields(letters, seen);
         const key = texts.text(bytes, keyStart, keyEnd);
         if (key !== '__proto__') extFields[key] = texts.text(bytes, valueStart, valueEnd);
       }
     }
     position = valueEnd;
   }
-  return extFields ?? lettered(letters, seen);
+  return extFields ?? letteredFields(letters, seen);
 }
 
 function fieldLength(length: number, start: number, end: number): number {

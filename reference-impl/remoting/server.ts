@@ -1,6 +1,6 @@
 import { createServer, type Server, type Socket } from 'node:net';
 import { SwitchlabError, errorText } from '../base/errors.ts';
-import { greet } from './connection-start.ts';
+import { negotiateConnection } from './connection-start.ts';
 import { SocketConnection } from './socket-connection.ts';
 import {
   SerializeType,
@@ -32,10 +32,14 @@ export function createRemotingServer(options: RemotingServerOptions): RemotingSe
   const accept = (socket: Socket) => {
     greeting.add(socket);
     socket.once('close', () => greeting.delete(socket));
-    greet(socket, { ...options, tls: options.tls ?? null, idleMs }, (ready, remoteAddress, isForwarded) => {
-      greeting.delete(socket);
-      open(ready, remoteAddress, isForwarded);
-    });
+    negotiateConnection(
+      socket,
+      { ...options, tls: options.tls ?? null, idleMs },
+      (ready, remoteAddress, isForwarded) => {
+        greeting.delete(socket);
+        open(ready, remoteAddress, isForwarded);
+      },
+    );
   };
   const open = (socket: Socket, remoteAddress: string, isForwarded: boolean) => {
     const connection = new SocketConnection(socket, {

@@ -3,20 +3,20 @@ import { test } from 'node:test';
 import { directDial } from '../base/address.ts';
 import { silentLog } from '../base/log.ts';
 import { createRemotingClient } from './client.ts';
-import { decodeWhole, readGolden } from './golden.ts';
+import { decodeSingleFrame, readGolden } from './golden.ts';
 import { createRemotingServer } from './server.ts';
-import { signature, signed } from './signing.ts';
-import type { Account, ExtFields, Guard } from './types.ts';
+import { signature, signedFields } from './signing.ts';
+import type { Account, ExtFields, RequestGuard } from './types.ts';
 
 test("signatures match those of Apache's ACL hook in both releases", () => {
   for (const version of ['4.9.7', '5.3.3']) {
     for (const { name, hex, decoded } of readGolden(`remoting/acl-${version}.json`)) {
-      const { extFields, body } = decodeWhole(Buffer.from(hex, 'hex'));
+      const { extFields, body } = decodeSingleFrame(Buffer.from(hex, 'hex'));
       const secretKey = String(decoded!.secretKey);
       assert.equal(signature(extFields!, body, secretKey), extFields!.Signature, name);
       const { AccessKey, SecurityToken, Signature: _signature, ...fields } = extFields!;
       const account = { accessKey: AccessKey!, secretKey, ...(SecurityToken && { securityToken: SecurityToken }) };
-      assert.deepEqual(signed(fields, body, account), extFields, name);
+      assert.deepEqual(signedFields(fields, body, account), extFields, name);
     }
   }
 });
@@ -35,7 +35,7 @@ test('a signature sorts fields by UTF-16 code unit and ignores an existing Signa
 
 test('a client signs its requests, and a server guard can reject them before any handler runs', async (t) => {
   const account = { accessKey: 'reader', secretKey: 'secret of the reader' };
-  const guard: Guard = ({ extFields, body }) =>
+  const guard: RequestGuard = ({ extFields, body }) =>
     extFields?.Signature === signature(extFields ?? {}, body, account.secretKey) ? null : { code: 16, remark: 'no' };
   const basis = { release: 'new', log: silentLog } as const;
   const server = createRemotingServer({ ...basis, bindAddress: '127.0.0.1', port: 0, guard });

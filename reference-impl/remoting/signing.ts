@@ -6,7 +6,7 @@ import type { Account, ExtFields } from './types.ts';
  * concatenated in UTF-16 order of their names, followed by the body. It does not cover code, opaque, version or flag.
  * Source: `AclClientRPCHook` and `AclUtils` in 4.9.7 and 5.3.3.
  */
-export function signed(extFields: ExtFields | null, body: Uint8Array | null, account: Account): ExtFields {
+export function signedFields(extFields: ExtFields | null, body: Uint8Array | null, account: Account): ExtFields {
   const fields: ExtFields = { ...extFields, AccessKey: account.accessKey };
   if (account.securityToken !== undefined) fields.SecurityToken = account.securityToken;
   return { ...fields, Signature: signature(fields, body, account.secretKey) };

@@ -27,6 +27,6 @@ export function takeSlab(bytes: number, tooSmall: number): Slab {
   return { bytes: made, view: viewOf(made) };
 }
 
-export function giveBack(slab: Slab): void {
+export function releaseSlab(slab: Slab): void {
   if (free.length < freeMost && slab.bytes.length <= mostBytes) free.push(slab);
 }

@@ -7,7 +7,7 @@ import type { Log } from '../../base/log.ts';
 import { silentLog } from '../../base/log.ts';
 import type { Release } from '../../base/release.ts';
 import { brokerConfig } from '../../config/broker.ts';
-import { signed } from '../../remoting/signing.ts';
+import { signedFields } from '../../remoting/signing.ts';
 import type { Connection, ExtFields, RemotingCommand, ResponseInit } from '../../remoting/types.ts';
 import { combineGuards } from '../access-control.ts';
 import { temporaryHome } from './home.fixture.ts';
@@ -45,7 +45,7 @@ function control(files: Readonly<Record<string, string>>, release: Release = 'ne
     { as, from = '10.0.0.1:5', isForwarded = false, body }: Asking = {},
   ) => {
     const bytes = body === undefined ? null : Buffer.from(body);
-    const extFields = as === undefined ? fields : signed(fields, bytes, as);
+    const extFields = as === undefined ? fields : signedFields(fields, bytes, as);
     const request = { code, extFields, body: bytes, version: 500, flag: 0 } as unknown as RemotingCommand;
     const connection = { remoteAddress: from, isForwarded } as Connection;
     return (

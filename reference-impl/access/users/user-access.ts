@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { SwitchlabError } from '../../base/errors.ts';
 import type { BrokerConfig } from '../../config/broker.ts';
 import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
-import type { Connection, Guard, RemotingCommand, RequestHandler } from '../../remoting/types.ts';
+import type { Connection, RequestGuard, RemotingCommand, RequestHandler } from '../../remoting/types.ts';
 import type { AccessControl, AccessDependencies } from '../access-control.ts';
 import { AccountTables } from './account-tables.ts';
 import { aclRequests } from './acl-requests.ts';
@@ -53,7 +53,7 @@ function withoutUsers(config: BrokerConfig): AccessControl {
 }
 
 class UserAccess implements AccessControl {
-  readonly guard: Guard;
+  readonly guard: RequestGuard;
   readonly handlers: Readonly<Record<number, RequestHandler>>;
   readonly #tables: AccountTables;
   readonly #config: BrokerConfig;

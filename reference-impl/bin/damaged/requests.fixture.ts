@@ -2,8 +2,8 @@ import { globSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { Random } from '../../base/random.ts';
 import { encodeFrame } from '../../remoting/frame-writer.ts';
-import { decodeWhole, isFrame, readGolden } from '../../remoting/golden.ts';
-import { signed } from '../../remoting/signing.ts';
+import { decodeSingleFrame, isFrame, readGolden } from '../../remoting/golden.ts';
+import { signedFields } from '../../remoting/signing.ts';
 import { type Account, type ExtFields, type RemotingCommand, SerializeType } from '../../remoting/types.ts';
 
 const recordings = '{client/!(topicQueue*),remoting/*,pop/*,pending/exchanges*,filter/exch*}.json';
@@ -54,7 +54,7 @@ function* requestsToControllers(): Generator<RemotingCommand> {
 /** Returns null for a malformed frame, which some recordings contain. */
 function tryDecode(bytes: Buffer): RemotingCommand | null {
   try {
-    return decodeWhole(bytes);
+    return decodeSingleFrame(bytes);
   } catch {
     return null;
   }
@@ -97,7 +97,7 @@ export class RequestFuzzer {
       ...request,
       opaque,
       flag: this.#random.int(20) === 0 ? flagOneway : 0,
-      extFields: account === null ? extFields : signed(extFields, body, account),
+      extFields: account === null ? extFields : signedFields(extFields, body, account),
       body,
       serializeType: this.#random.int(2) === 0 ? SerializeType.JSON : SerializeType.ROCKETMQ,
     });

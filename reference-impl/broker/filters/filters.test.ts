@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, test } from 'node:test';
 import { decodeRecords } from '../../message/record.ts';
 import { parseFastjson } from '../../base/fastjson.ts';
-import { decodeWhole, readGolden } from '../../remoting/golden.ts';
+import { decodeSingleFrame, readGolden } from '../../remoting/golden.ts';
 import { type TestBroker, startTestBroker } from '../lab.ts';
 import { bloom } from './bloom.ts';
 
@@ -30,8 +30,8 @@ test('recorded SQL92 requests get the same responses as from 5.3.3', async () =>
   for (let a = 0; a < 4; a++)
     await lab.send(topic, `UNIQ_KEY\u0001${topic}${a}\u0002a\u0001${a}\u0002`, { body: `m${a}` });
   for (const { name, hex, responseHex } of readGolden('filter/exchanges-5.3.3.json')) {
-    const recorded = decodeWhole(Buffer.from(responseHex!, 'hex'));
-    const answer = await lab.client.invoke(lab.address, decodeWhole(Buffer.from(hex, 'hex')), 5000);
+    const recorded = decodeSingleFrame(Buffer.from(responseHex!, 'hex'));
+    const answer = await lab.client.invoke(lab.address, decodeSingleFrame(Buffer.from(hex, 'hex')), 5000);
     assert.deepEqual(
       [answer.code, answer.remark, { ...answer.extFields }, bodies(answer.body)],
       [recorded.code, recorded.remark, { ...recorded.extFields }, bodies(recorded.body)],

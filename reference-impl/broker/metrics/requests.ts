@@ -2,7 +2,7 @@ import type { MetricFamily } from '../../metrics/families.ts';
 import type { Histogram } from '../../metrics/histogram.ts';
 import { histogramTable } from '../../metrics/series-table.ts';
 import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
-import type { Connection, Guard, RemotingCommand, RequestHandler, ResponseInit } from '../../remoting/types.ts';
+import type { Connection, RequestGuard, RemotingCommand, RequestHandler, ResponseInit } from '../../remoting/types.ts';
 import { type ResponseListener, MeasuredConnection } from './measured-connection.ts';
 import type { Handlers, RequestInstrumentation } from './types.ts';
 
@@ -36,7 +36,7 @@ export class RequestMetrics implements RequestInstrumentation {
     return Object.fromEntries(Object.entries(handlers).map(([code, handler]) => [code, this.#measured(handler)]));
   }
 
-  guard(guard: Guard | null, handlers: Handlers): Guard {
+  guard(guard: RequestGuard | null, handlers: Handlers): RequestGuard {
     return (request, connection) => {
       const refusal = guard?.(request, connection) ?? null;
       const isUnknown = handlers[request.code] === undefined;

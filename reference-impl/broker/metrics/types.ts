@@ -1,4 +1,4 @@
-import type { Guard, RequestHandler } from '../../remoting/types.ts';
+import type { RequestGuard, RequestHandler } from '../../remoting/types.ts';
 
 export type Handlers = Readonly<Record<number, RequestHandler>>;
 
@@ -6,7 +6,7 @@ export type Handlers = Readonly<Record<number, RequestHandler>>;
 export interface RequestInstrumentation {
   handlers(handlers: Handlers): Handlers;
   /** Counts requests that the guard refuses or that have no handler. */
-  guard(guard: Guard | null, handlers: Handlers): Guard;
+  guard(guard: RequestGuard | null, handlers: Handlers): RequestGuard;
 }
 
 /** The parts of the broker's metrics that its ports use. */

@@ -5,7 +5,7 @@ import { after, test } from 'node:test';
 import { onlyInFullRun } from '../../base/repeated.fixture.ts';
 import { listedKeyUses } from '../../config/key-use.ts';
 import { RequestCode } from '../../remoting/codes.ts';
-import { decodeWhole, readGolden } from '../../remoting/golden.ts';
+import { decodeSingleFrame, readGolden } from '../../remoting/golden.ts';
 import { temporaryFolder } from '../../store/store.fixture.ts';
 import { type TestBroker, startTestBroker } from '../lab.ts';
 import { clientRows } from './live-settings/clients.fixture.ts';
@@ -112,7 +112,7 @@ for (const { release, version } of [
 ] as const) {
   test(`${release}: getBrokerConfig shows the keys that ${version} shows`, async () => {
     const recorded = readGolden(`remoting/captured-${version}.json`).find(({ name }) => name.startsWith('26-'))!;
-    const real = String(decodeWhole(Buffer.from(recorded.responseHex!, 'hex')).body);
+    const real = String(decodeSingleFrame(Buffer.from(recorded.responseHex!, 'hex')).body);
     // Override any values from the environment.
     await using lab = await startTestBroker(release, { namesrvAddr: '', rocketmqHome: '' });
     // The recorded broker had these keys in its config file.

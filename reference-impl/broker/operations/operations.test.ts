@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { decodeRecords } from '../../message/record.ts';
 import { parseFastjson, objectKeyEntries } from '../../base/fastjson.ts';
-import { decodeWhole, readGolden } from '../../remoting/golden.ts';
+import { decodeSingleFrame, readGolden } from '../../remoting/golden.ts';
 import type { RemotingCommand } from '../../remoting/types.ts';
 import { type TestBroker, startTestBroker, until } from '../lab.ts';
 
@@ -42,9 +42,9 @@ for (const [version, release] of [
     await prepare(lab);
     let count = 0;
     for (const { name, description, hex, responseHex } of readGolden(`client/admin-exchanges-${version}.json`)) {
-      const request = decodeWhole(Buffer.from(hex, 'hex'));
+      const request = decodeSingleFrame(Buffer.from(hex, 'hex'));
       if (!compared.has(request.code) || responseHex === undefined) continue;
-      const recorded = decodeWhole(Buffer.from(responseHex, 'hex'));
+      const recorded = decodeSingleFrame(Buffer.from(responseHex, 'hex'));
       // Release 4.9 pushes a reset to the clients, but none is connected here.
       if (request.code === 222 && release === 'old') continue;
       const answer = await lab.client.invoke(lab.address, request, 5000);

@@ -1,7 +1,7 @@
 // The state of orderly POP per queue and group, as stored in config/consumerOrderInfo.json:
 //   {"a":attemptId,"cm":acknowledged bits,"i":invisibleTime,"l":last consume time,"o":[first offset, deltas, …],
 //    "oc":{<offset>:earlier deliveries},"ot":{<offset>:time visible again},"popTime":ms}
-import { type Fields, fieldsOf, intKeyed, numberField, textField } from '../../remoting/bodies/fields.ts';
+import { type Fields, fieldsOf, readIntKeyedMap, numberField, textField } from '../../remoting/bodies/fields.ts';
 
 /** A group's in-flight batch in one queue, for orderly POP. */
 export interface OrderInfo {
@@ -104,8 +104,8 @@ export function readOrderInfo(value: unknown): OrderInfo | null {
     invisibleTime: numberField(fields, 'i', 0),
     offsets,
     acknowledged: new Set(offsets.filter((_, i) => Math.floor(bits / 2 ** i) % 2 === 1)),
-    consumedTimes: intKeyed(fields.oc, 'oc', Number),
-    visibleAt: intKeyed(fields.ot, 'ot', Number),
+    consumedTimes: readIntKeyedMap(fields.oc, 'oc', Number),
+    visibleAt: readIntKeyedMap(fields.ot, 'ot', Number),
     lastConsumeMs: numberField(fields, 'l', 0),
   };
 }

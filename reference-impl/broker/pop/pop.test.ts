@@ -5,7 +5,7 @@ import { ManualClock } from '../../base/held-clock.fixture.ts';
 import { onlyInFullRun } from '../../base/repeated.fixture.ts';
 import { decodeProperties } from '../../message/properties.ts';
 import { decodeRecords } from '../../message/record.ts';
-import { decodeWhole, type GoldenEntry, readGolden } from '../../remoting/golden.ts';
+import { decodeSingleFrame, type GoldenEntry, readGolden } from '../../remoting/golden.ts';
 import type { ExtFields } from '../../remoting/types.ts';
 import { temporaryFolder } from '../../store/store.fixture.ts';
 import { type TestBroker, startTestBroker, until } from '../lab.ts';
@@ -28,13 +28,13 @@ const popCodes = new Set([400, 401, 200050, 200051, 200052, 200053, 200054, 2000
 
 /** The recorded POP exchanges. These clients' other requests are tested elsewhere. */
 function popEntries(file: string): GoldenEntry[] {
-  return readGolden(file).filter(({ hex }) => popCodes.has(decodeWhole(Buffer.from(hex, 'hex')).code));
+  return readGolden(file).filter(({ hex }) => popCodes.has(decodeSingleFrame(Buffer.from(hex, 'hex')).code));
 }
 
 /** Sends each message that the recorded responses contain for a topic once, in queue order. */
 async function sendRecorded(replay: PopReplay, entries: readonly GoldenEntry[], topic: string): Promise<void> {
   const messages = entries.flatMap(({ responseHex }) => {
-    const { body } = decodeWhole(Buffer.from(responseHex!, 'hex'));
+    const { body } = decodeSingleFrame(Buffer.from(responseHex!, 'hex'));
     return body === null || body[0] === 0x7b ? [] : decodeRecords(body);
   });
   const own = messages.filter((message) => message.topic === topic && message.reconsumeTimes === 0);
@@ -118,7 +118,7 @@ test('the Proxy gets a message again that was not acknowledged', async () => {
   const entries = popEntries('pop/proxy-exchanges-5.3.3.json').filter(({ description }) => description.includes('dlq'));
   await using replay = await PopReplay.start(1797787104701);
   await replay.createTopic('V5Normal', 2);
-  const [record] = decodeRecords(decodeWhole(Buffer.from(entries[0]!.responseHex!, 'hex')).body!);
+  const [record] = decodeRecords(decodeSingleFrame(Buffer.from(entries[0]!.responseHex!, 'hex')).body!);
   const {
     POP_CK: _,
     '1ST_POP_TIME': popTime,

@@ -3,7 +3,7 @@ import { ManualClock } from '../../base/held-clock.fixture.ts';
 import { decodeProperties, encodeProperties } from '../../message/properties.ts';
 import { decodeRecords } from '../../message/record.ts';
 import { parseFastjson } from '../../base/fastjson.ts';
-import { decodeWhole, type GoldenEntry } from '../../remoting/golden.ts';
+import { decodeSingleFrame, type GoldenEntry } from '../../remoting/golden.ts';
 import type { ExtFields, RemotingCommand } from '../../remoting/types.ts';
 import { type TestBroker, startTestBroker } from '../lab.ts';
 
@@ -69,8 +69,8 @@ export class PopReplay implements AsyncDisposable {
 
   /** Replays a request, and compares the response with the recorded one. */
   async ask({ name, hex, responseHex }: GoldenEntry): Promise<void> {
-    const request = decodeWhole(Buffer.from(hex, 'hex'));
-    const recorded = decodeWhole(Buffer.from(responseHex!, 'hex'));
+    const request = decodeSingleFrame(Buffer.from(hex, 'hex'));
+    const recorded = decodeSingleFrame(Buffer.from(responseHex!, 'hex'));
     this.passUntil(askedAt(request, recorded));
     const answer = await this.#answer({ ...request, extFields: this.#ownHandle(request.extFields) });
     compare(name, answer, recorded);

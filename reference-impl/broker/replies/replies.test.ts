@@ -6,7 +6,7 @@ import { decodeProperties } from '../../message/properties.ts';
 import { decodeRecords } from '../../message/record.ts';
 import { createRemotingClient } from '../../remoting/client.ts';
 import { RequestCode } from '../../remoting/codes.ts';
-import { decodeWhole, type GoldenEntry, readGolden } from '../../remoting/golden.ts';
+import { decodeSingleFrame, type GoldenEntry, readGolden } from '../../remoting/golden.ts';
 import type { RemotingCommand, ResponseInit } from '../../remoting/types.ts';
 import { type TestBroker, startTestBroker, until } from '../lab.ts';
 
@@ -28,7 +28,7 @@ function requester(lab: TestBroker, answers: () => number | undefined) {
 }
 
 function frame({ hex }: GoldenEntry): RemotingCommand {
-  return decodeWhole(Buffer.from(hex, 'hex'));
+  return decodeSingleFrame(Buffer.from(hex, 'hex'));
 }
 
 function named(name: string): RemotingCommand {
@@ -42,13 +42,13 @@ for (const release of ['old', 'new'] as const) {
     await using asker = requester(lab, () => (refuses ? 1 : 0));
     await asker.ask(named('heartbeat of the requester'));
     const replies = golden.filter(({ hex, name }) => {
-      const { code } = decodeWhole(Buffer.from(hex, 'hex'));
+      const { code } = decodeSingleFrame(Buffer.from(hex, 'hex'));
       return (code === 324 || code === 325) && !/without answer|unregistered/.test(name);
     });
     assert.equal(replies.length, 6);
     for (const entry of replies) {
       refuses = entry.name.includes('refuses');
-      const recorded = decodeWhole(Buffer.from(entry.responseHex!, 'hex'));
+      const recorded = decodeSingleFrame(Buffer.from(entry.responseHex!, 'hex'));
       const answer = await lab.client.invoke(lab.address, frame(entry), 5000);
       assert.deepEqual([answer.code, answer.remark], [recorded.code, recorded.remark], entry.name);
       assert.deepEqual(names(answer.extFields), names(recorded.extFields), entry.name);

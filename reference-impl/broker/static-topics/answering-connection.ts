@@ -1,4 +1,4 @@
-import type { AnswerListener, Connection, RemotingCommand, RequestInit, ResponseInit } from '../../remoting/types.ts';
+import type { ResponseListener, Connection, RemotingCommand, RequestInit, ResponseInit } from '../../remoting/types.ts';
 
 /** A connection wrapper that rewrites responses, including those that a handler sends later. */
 export class RewritingConnection implements Connection {
@@ -30,7 +30,7 @@ export class RewritingConnection implements Connection {
     return this.#inner.request(request, timeoutMs);
   }
 
-  requestWith(request: RequestInit, timeoutMs: number, onAnswer: AnswerListener): void {
+  requestWith(request: RequestInit, timeoutMs: number, onAnswer: ResponseListener): void {
     this.#inner.requestWith(request, timeoutMs, onAnswer);
   }
 

@@ -1,5 +1,5 @@
 import { type DataVersion, readDataVersion } from '../../remoting/bodies/data-version.ts';
-import { textKeyed } from '../../remoting/bodies/fields.ts';
+import { readStringKeyedMap } from '../../remoting/bodies/fields.ts';
 import {
   mappingDetailFields,
   readMappingDetail,
@@ -87,7 +87,7 @@ export class MappingTable {
   }
 
   #take(table: unknown, version: DataVersion | null): void {
-    for (const [topic, mapping] of textKeyed(table, 'topicQueueMappingInfoMap', readMappingDetail)) {
+    for (const [topic, mapping] of readStringKeyedMap(table, 'topicQueueMappingInfoMap', readMappingDetail)) {
       this.#mappings.set(topic, mapping);
     }
     if (version !== null) this.version.assign(version);

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { decodeProperties } from '../../message/properties.ts';
 import { RequestCode } from '../../remoting/codes.ts';
-import { decodeWhole, readGolden } from '../../remoting/golden.ts';
+import { decodeSingleFrame, readGolden } from '../../remoting/golden.ts';
 import type { RemotingCommand } from '../../remoting/types.ts';
 import { until } from '../lab.ts';
 import { countKeys, startPendingStoreBroker } from '../pending.fixture.ts';
@@ -21,8 +21,8 @@ test('RECALL_MESSAGE gets the same responses as from 5.3.3', async (t) => {
     lab.ask(RequestCode.UPDATE_BROKER_CONFIG, null, `recallMessageEnable=${String(value)}`);
   for (const { description, hex, responseHex } of recalls) {
     await enable(!description.includes('recallMessageEnable=false'));
-    const answer = await lab.client.invoke(lab.address, decodeWhole(Buffer.from(hex, 'hex')), 5000);
-    assert.deepEqual(essence(answer), essence(decodeWhole(Buffer.from(responseHex!, 'hex'))), description);
+    const answer = await lab.client.invoke(lab.address, decodeSingleFrame(Buffer.from(hex, 'hex')), 5000);
+    assert.deepEqual(essence(answer), essence(decodeSingleFrame(Buffer.from(responseHex!, 'hex'))), description);
   }
   assert.equal(recalls.length, 11);
 });
@@ -34,13 +34,13 @@ test('invalid timer messages get the same refusals as from 5.3.3', async (t) => 
   for (const { description, hex, responseHex } of refused) {
     const settings = /(timerCongestNumEachSlot|timerWheelEnable)=\w+/.exec(description);
     if (settings !== null) await lab.ask(RequestCode.UPDATE_BROKER_CONFIG, null, settings[0]);
-    const request = decodeWhole(Buffer.from(hex, 'hex'));
+    const request = decodeSingleFrame(Buffer.from(hex, 'hex'));
     const send = () => lab.client.invoke(lab.address, request, 5000);
     if (description.includes('one message there')) {
       assert.equal((await send()).code, 0);
       clock.advance(100);
     }
-    assert.deepEqual(essence(await send()), essence(decodeWhole(Buffer.from(responseHex!, 'hex'))), description);
+    assert.deepEqual(essence(await send()), essence(decodeSingleFrame(Buffer.from(responseHex!, 'hex'))), description);
   }
   assert.equal(refused.length, 5);
 });

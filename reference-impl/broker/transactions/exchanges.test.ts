@@ -8,7 +8,7 @@ import { decodeProperties } from '../../message/properties.ts';
 import { decodeRecord, decodeRecords } from '../../message/record.ts';
 import type { StoredMessage } from '../../message/types.ts';
 import { RequestCode } from '../../remoting/codes.ts';
-import { decodeWhole, type GoldenEntry, readGolden } from '../../remoting/golden.ts';
+import { decodeSingleFrame, type GoldenEntry, readGolden } from '../../remoting/golden.ts';
 import type { RemotingCommand } from '../../remoting/types.ts';
 import { type TestBroker, startTestBroker, until } from '../lab.ts';
 import { startPendingStoreBroker } from '../pending.fixture.ts';
@@ -39,13 +39,13 @@ for (const [release, version] of releases) {
     let compared = 0;
     for (const { description, hex, responseHex } of exchanges(version, 37)) {
       if (/immun|IMMUN|first half record/.test(description)) continue;
-      const request = decodeWhole(Buffer.from(hex, 'hex'));
+      const request = decodeSingleFrame(Buffer.from(hex, 'hex'));
       if (responseHex === null || responseHex === undefined) {
         await assert.rejects(lab.client.invoke(lab.address, request, 200), /did not answer/, description);
         continue;
       }
       const answer = essence(await lab.client.invoke(lab.address, request, 5000));
-      const recorded = essence(decodeWhole(Buffer.from(responseHex, 'hex')));
+      const recorded = essence(decodeSingleFrame(Buffer.from(responseHex, 'hex')));
       if (recorded.remark === '') answer.remark = '';
       assert.deepEqual(answer, recorded, description);
       compared++;
@@ -57,7 +57,7 @@ for (const [release, version] of releases) {
     const halves = decodeRecords((await lab.pull(HALF_TOPIC, 0, 0)).body!);
     const questions = exchanges(version, RequestCode.CHECK_TRANSACTION_STATE);
     for (const { description, hex } of questions) {
-      const recorded = decodeWhole(Buffer.from(hex, 'hex'));
+      const recorded = decodeSingleFrame(Buffer.from(hex, 'hex'));
       const copy = halves.find(({ physicalOffset }) => String(physicalOffset) === recorded.extFields!.commitLogOffset)!;
       const before = halves.findLast(
         ({ body, queueOffset }) => Buffer.compare(body, copy.body) === 0 && queueOffset < copy.queueOffset,
@@ -78,7 +78,7 @@ for (const [release, version] of testVariants(releases)) {
     const producer = new TransactionProducer(lab, 'PG', () => 'unknown');
     const answerTo = (code: number, text: string) => {
       const { responseHex } = exchanges(version, code).find(({ description }) => description.includes(text))!;
-      return essence(decodeWhole(Buffer.from(responseHex!, 'hex')));
+      return essence(decodeSingleFrame(Buffer.from(responseHex!, 'hex')));
     };
     await producer.beat();
     const immune = await producer.send('T', 'immune', 'CHECK_IMMUNITY_TIME_IN_SECONDS\u00017\u0002');

@@ -1,7 +1,7 @@
 // `BrokerData` describes one broker group in routes and cluster information. Fields:
 //   brokerAddrs {id: "ip:port"} | brokerName | cluster | enableActingMaster (release 5) | zoneName (release 5, if set)
 import type { Release } from '../../base/release.ts';
-import { booleanField, fieldsOf, intKeyed, textField } from './fields.ts';
+import { booleanField, fieldsOf, readIntKeyedMap, textField } from './fields.ts';
 
 export interface BrokerData {
   readonly cluster: string;
@@ -20,7 +20,7 @@ export function readBrokerData(value: unknown): BrokerData {
   return {
     cluster: textField(fields, 'cluster') ?? '',
     brokerName: textField(fields, 'brokerName') ?? '',
-    brokerAddrs: intKeyed(fields.brokerAddrs, 'brokerAddrs', String),
+    brokerAddrs: readIntKeyedMap(fields.brokerAddrs, 'brokerAddrs', String),
     enableActingMaster: booleanField(fields, 'enableActingMaster'),
     zoneName: textField(fields, 'zoneName'),
   };

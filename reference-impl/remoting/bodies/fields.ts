@@ -50,7 +50,7 @@ export function booleanField(fields: Fields, name: string): boolean {
  * Reads a Java enum by case-insensitive name or by ordinal. Returns null for an unknown name, and throws BODY_MALFORMED
  * for an invalid ordinal.
  */
-export function constantField<T extends string>(fields: Fields, name: string, constants: readonly T[]): T | null {
+export function enumField<T extends string>(fields: Fields, name: string, constants: readonly T[]): T | null {
   const value = fields[name] ?? null;
   if (typeof value === 'string') return constants.find((known) => known.toLowerCase() === value.toLowerCase()) ?? null;
   if (value === null) return null;
@@ -68,16 +68,16 @@ export function textList(value: unknown, what: string): string[] {
 }
 
 /** Reads a JSON object as a map with integer keys. */
-export function intKeyed<V>(value: unknown, what: string, read: (member: unknown) => V): Map<number, V> {
+export function readIntKeyedMap<V>(value: unknown, what: string, read: (member: unknown) => V): Map<number, V> {
   return new Map(Object.entries(fieldsOf(value, what)).map(([key, member]) => [Number(key), read(member)]));
 }
 
 /** Reads a JSON object as a map with string keys. */
-export function textKeyed<V>(value: unknown, what: string, read: (member: unknown) => V): Map<string, V> {
+export function readStringKeyedMap<V>(value: unknown, what: string, read: (member: unknown) => V): Map<string, V> {
   return new Map(Object.entries(fieldsOf(value, what)).map(([key, member]) => [key, read(member)]));
 }
 
 /** Converts a map to a plain object, whose keys `writeFastjson` writes quoted. */
-export function record<V, W>(map: ReadonlyMap<string, V>, write: (value: V) => W): Record<string, W> {
+export function mapToRecord<V, W>(map: ReadonlyMap<string, V>, write: (value: V) => W): Record<string, W> {
   return Object.fromEntries([...map].map(([key, value]) => [key, write(value)]));
 }

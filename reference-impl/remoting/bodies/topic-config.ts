@@ -7,7 +7,7 @@ import { SwitchlabError } from '../../base/errors.ts';
 import type { Release } from '../../base/release.ts';
 import { parseFastjson } from '../../base/fastjson.ts';
 import { quoteFastjson, writeFastjson, RawJson } from '../../base/fastjson-writer.ts';
-import { booleanField, fieldsOf, numberField, record, textField, textKeyed } from './fields.ts';
+import { booleanField, fieldsOf, numberField, mapToRecord, textField, readStringKeyedMap } from './fields.ts';
 
 export interface TopicConfig {
   readonly topicName: string;
@@ -36,7 +36,7 @@ export function readTopicConfig(value: unknown, topicName: string): TopicConfig 
     topicFilterType: textField(fields, 'topicFilterType') ?? 'SINGLE_TAG',
     topicSysFlag: numberField(fields, 'topicSysFlag', 0),
     order: booleanField(fields, 'order'),
-    attributes: textKeyed(fields.attributes, 'attributes', String),
+    attributes: readStringKeyedMap(fields.attributes, 'attributes', String),
   };
 }
 
@@ -44,7 +44,7 @@ export function readTopicConfig(value: unknown, topicName: string): TopicConfig 
 export function topicConfigFields(topic: TopicConfig, release: Release): object {
   const { order, perm, readQueueNums, topicFilterType, topicName, topicSysFlag, writeQueueNums } = topic;
   const fields = { order, perm, readQueueNums, topicFilterType, topicName, topicSysFlag, writeQueueNums };
-  return release === 'old' ? fields : { attributes: record(topic.attributes, String), ...fields };
+  return release === 'old' ? fields : { attributes: mapToRecord(topic.attributes, String), ...fields };
 }
 
 /**
@@ -57,7 +57,7 @@ export function topicTableJson(topics: Iterable<readonly [string, TopicConfig]>,
 
 function topicConfigJson({ attributes, ...topic }: TopicConfig, release: Release): string {
   const ofNew =
-    attributes.size === 0 ? '"attributes":{},' : `"attributes":${writeFastjson(record(attributes, String))},`;
+    attributes.size === 0 ? '"attributes":{},' : `"attributes":${writeFastjson(mapToRecord(attributes, String))},`;
   return (
     `{${release === 'old' ? '' : ofNew}"order":${topic.order},"perm":${topic.perm},"readQueueNums":${topic.readQueueNums},` +
     `"topicFilterType":${quoteFastjson(topic.topicFilterType)},"topicName":${quoteFastjson(topic.topicName)},` +
@@ -69,7 +69,7 @@ function topicConfigJson({ attributes, ...topic }: TopicConfig, release: Release
 export function topicConfigLine(topic: TopicConfig, release: Release): string {
   const { topicName, readQueueNums, writeQueueNums, perm, topicFilterType } = topic;
   const line = `${topicName} ${readQueueNums} ${writeQueueNums} ${perm} ${topicFilterType}`;
-  return release === 'old' ? line : `${line} ${writeFastjson(record(topic.attributes, String))}`;
+  return release === 'old' ? line : `${line} ${writeFastjson(mapToRecord(topic.attributes, String))}`;
 }
 
 /**
@@ -90,6 +90,6 @@ export function parseTopicConfigLine(line: string, release: Release): TopicConfi
     topicFilterType,
     topicSysFlag: 0,
     order: false,
-    attributes: textKeyed(items.length > 6 ? null : parseFastjson(attributes), 'attributes', String),
+    attributes: readStringKeyedMap(items.length > 6 ? null : parseFastjson(attributes), 'attributes', String),
   };
 }

@@ -5,7 +5,7 @@
 //   bname | endOffset long | gen int | logicOffset long | queueId int | startOffset long | timeOfEnd long
 //   | timeOfStart long
 import { SwitchlabError } from '../../base/errors.ts';
-import { type Fields, fieldsOf, intKeyed, numberField, textField } from './fields.ts';
+import { type Fields, fieldsOf, readIntKeyedMap, numberField, textField } from './fields.ts';
 import { readMappingInfo, type TopicQueueMappingInfo } from './topic-queue-mapping-info.ts';
 
 /** A physical queue that holds the messages of a logical queue, starting at `logicOffset`. */
@@ -30,7 +30,7 @@ export interface TopicQueueMappingDetail extends TopicQueueMappingInfo {
 /** Throws BODY_MALFORMED. */
 export function readMappingDetail(value: unknown): TopicQueueMappingDetail {
   const { hostedQueues } = fieldsOf(value, 'TopicQueueMappingDetail');
-  return { ...readMappingInfo(value), hostedQueues: intKeyed(hostedQueues, 'hostedQueues', readItems) };
+  return { ...readMappingInfo(value), hostedQueues: readIntKeyedMap(hostedQueues, 'hostedQueues', readItems) };
 }
 
 /** Returns the JSON fields in the order in which Apache RocketMQ writes them. */

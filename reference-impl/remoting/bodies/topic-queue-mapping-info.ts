@@ -1,6 +1,6 @@
 // `TopicQueueMappingInfo` (release 5) summarizes one broker's share of a static topic:
 //   bname | currIdMap {int: int} | dirty boolean | epoch long | scope | topic | totalQueues int
-import { booleanField, fieldsOf, intKeyed, numberField, textField } from './fields.ts';
+import { booleanField, fieldsOf, readIntKeyedMap, numberField, textField } from './fields.ts';
 
 export interface TopicQueueMappingInfo {
   readonly bname: string;
@@ -16,7 +16,7 @@ export function readMappingInfo(value: unknown): TopicQueueMappingInfo {
   const fields = fieldsOf(value, 'TopicQueueMappingInfo');
   return {
     bname: textField(fields, 'bname') ?? '',
-    currIdMap: intKeyed(fields.currIdMap, 'currIdMap', Number),
+    currIdMap: readIntKeyedMap(fields.currIdMap, 'currIdMap', Number),
     dirty: booleanField(fields, 'dirty'),
     epoch: numberField(fields, 'epoch', 0),
     scope: textField(fields, 'scope') ?? '__global__',

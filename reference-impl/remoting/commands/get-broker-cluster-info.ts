@@ -3,7 +3,7 @@
 // Source: ClusterInfo, 4.9.7 and 5.3.3. Integer keys are always unquoted.
 import type { Release } from '../../base/release.ts';
 import { type BrokerData, brokerDataFields, readBrokerData } from '../bodies/broker-data.ts';
-import { parseFields, record, textKeyed, textList } from '../bodies/fields.ts';
+import { parseFields, mapToRecord, readStringKeyedMap, textList } from '../bodies/fields.ts';
 import { RequestCode } from '../codes.ts';
 import { writeFastjson } from '../../base/fastjson-writer.ts';
 import { defineCommand } from '../header.ts';
@@ -22,8 +22,8 @@ export interface ClusterInfo {
 export function encodeClusterInfo(info: ClusterInfo, release: Release): Buffer {
   return Buffer.from(
     writeFastjson({
-      brokerAddrTable: record(info.brokerAddrTable, (data) => brokerDataFields(data, release)),
-      clusterAddrTable: record(info.clusterAddrTable, (names) => [...names]),
+      brokerAddrTable: mapToRecord(info.brokerAddrTable, (data) => brokerDataFields(data, release)),
+      clusterAddrTable: mapToRecord(info.clusterAddrTable, (names) => [...names]),
     }),
   );
 }
@@ -32,7 +32,9 @@ export function encodeClusterInfo(info: ClusterInfo, release: Release): Buffer {
 export function decodeClusterInfo(body: Uint8Array | null): ClusterInfo {
   const fields = parseFields(body, 'ClusterInfo');
   return {
-    brokerAddrTable: textKeyed(fields.brokerAddrTable, 'brokerAddrTable', readBrokerData),
-    clusterAddrTable: textKeyed(fields.clusterAddrTable, 'clusterAddrTable', (names) => textList(names, 'names')),
+    brokerAddrTable: readStringKeyedMap(fields.brokerAddrTable, 'brokerAddrTable', readBrokerData),
+    clusterAddrTable: readStringKeyedMap(fields.clusterAddrTable, 'clusterAddrTable', (names) =>
+      textList(names, 'names'),
+    ),
   };
 }

@@ -2,7 +2,7 @@
 //   request  ext clusterName! brokerName!
 //   response body {"brokerMemberGroup":{"brokerAddrs":{id: "ip:port"},"brokerName":"b","cluster":"c"}}
 // Source: GetBrokerMemberGroupRequestHeader, GetBrokerMemberGroupResponseBody, 5.3.3. Integer keys are always unquoted.
-import { fieldsOf, intKeyed, parseFields, textField } from '../bodies/fields.ts';
+import { fieldsOf, readIntKeyedMap, parseFields, textField } from '../bodies/fields.ts';
 import { RequestCode } from '../codes.ts';
 import { writeFastjson } from '../../base/fastjson-writer.ts';
 import { defineCommand } from '../header.ts';
@@ -33,7 +33,7 @@ export function encodeBrokerMemberGroup({
 export function decodeBrokerMemberGroup(body: Uint8Array | null): BrokerMemberGroup {
   const group = fieldsOf(parseFields(body, 'body').brokerMemberGroup, 'brokerMemberGroup');
   return {
-    brokerAddrs: intKeyed(group.brokerAddrs, 'brokerAddrs', String),
+    brokerAddrs: readIntKeyedMap(group.brokerAddrs, 'brokerAddrs', String),
     brokerName: textField(group, 'brokerName') ?? '',
     cluster: textField(group, 'cluster') ?? '',
   };

@@ -8,7 +8,15 @@
 // Source: GetRouteInfoRequestHeader, TopicRouteData, 4.9.7 and 5.3.3.
 import type { Release } from '../../base/release.ts';
 import { type BrokerData, brokerDataFields, readBrokerData } from '../bodies/broker-data.ts';
-import { fieldsOf, numberField, parseFields, record, textField, textKeyed, textList } from '../bodies/fields.ts';
+import {
+  fieldsOf,
+  numberField,
+  parseFields,
+  mapToRecord,
+  textField,
+  readStringKeyedMap,
+  textList,
+} from '../bodies/fields.ts';
 import { readMappingInfo, type TopicQueueMappingInfo } from '../bodies/topic-queue-mapping-info.ts';
 import { SwitchlabError } from '../../base/errors.ts';
 import { RequestCode } from '../codes.ts';
@@ -56,12 +64,14 @@ export function decodeTopicRoute(body: Uint8Array | null): TopicRouteData {
   return {
     brokerDatas: list(fields.brokerDatas, 'brokerDatas').map(readBrokerData),
     queueDatas: list(fields.queueDatas, 'queueDatas').map(readQueueData),
-    filterServerTable: textKeyed(fields.filterServerTable, 'filterServerTable', (servers) => textList(servers, 'list')),
+    filterServerTable: readStringKeyedMap(fields.filterServerTable, 'filterServerTable', (servers) =>
+      textList(servers, 'list'),
+    ),
     orderTopicConf: textField(fields, 'orderTopicConf'),
     topicQueueMappingByBroker:
       mappings === undefined || mappings === null
         ? null
-        : textKeyed(mappings, 'topicQueueMappingByBroker', readMappingInfo),
+        : readStringKeyedMap(mappings, 'topicQueueMappingByBroker', readMappingInfo),
   };
 }
 
@@ -69,10 +79,10 @@ function routeFields(route: TopicRouteData, release: Release): object {
   const { filterServerTable, orderTopicConf, topicQueueMappingByBroker: mappings } = route;
   return {
     brokerDatas: route.brokerDatas.map((data) => brokerDataFields(data, release)),
-    filterServerTable: record(filterServerTable, (servers) => servers),
+    filterServerTable: mapToRecord(filterServerTable, (servers) => servers),
     orderTopicConf,
     queueDatas: route.queueDatas.map(queueDataFields),
-    topicQueueMappingByBroker: mappings === null ? null : record(mappings, (info) => info),
+    topicQueueMappingByBroker: mappings === null ? null : mapToRecord(mappings, (info) => info),
   };
 }
 

@@ -10,7 +10,7 @@
 // Source: RegisterBrokerRequestHeader, RegisterBrokerBody, TopicConfigAndMappingSerializeWrapper, 4.9.7 and 5.3.3.
 import type { Release } from '../../base/release.ts';
 import { type DataVersion, dataVersionFields, readDataVersion } from '../bodies/data-version.ts';
-import { type Fields, fieldsOf, parseFields, record, textKeyed, textList } from '../bodies/fields.ts';
+import { type Fields, fieldsOf, parseFields, mapToRecord, readStringKeyedMap, textList } from '../bodies/fields.ts';
 import { readTopicConfig, type TopicConfig, topicTableJson } from '../bodies/topic-config.ts';
 import { readMappingInfo, type TopicQueueMappingInfo } from '../bodies/topic-queue-mapping-info.ts';
 import { RequestCode } from '../codes.ts';
@@ -53,7 +53,7 @@ export const noDataVersion: DataVersion = { counter: 0, stateVersion: 0, timesta
 export function encodeRegisterBroker(body: RegisterBrokerBody, release: Release): Buffer {
   const dataVersion = dataVersionFields(body.dataVersion, release);
   const topicConfigTable = written(body.topicConfigTable, release);
-  const topicQueueMappingInfoMap = record(body.topicQueueMappingInfoMap, (info) => info);
+  const topicQueueMappingInfoMap = mapToRecord(body.topicQueueMappingInfoMap, (info) => info);
   const topicConfigSerializeWrapper =
     release === 'old'
       ? { dataVersion, topicConfigTable }
@@ -111,6 +111,6 @@ function readWrapper(wrapper: Fields, filterServerList: string[], release: Relea
     dataVersion: readDataVersion(wrapper.dataVersion, release) ?? noDataVersion,
     topicConfigTable: new Map(topics.map(([name, topic]) => [name, readTopicConfig(topic, name)])),
     filterServerList,
-    topicQueueMappingInfoMap: textKeyed(mappings, 'topicQueueMappingInfoMap', readMappingInfo),
+    topicQueueMappingInfoMap: readStringKeyedMap(mappings, 'topicQueueMappingInfoMap', readMappingInfo),
   };
 }

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { fc } from '../../base/fast-check.fixture.ts';
 import { decodeBatch, encodeBatch } from '../../message/batch.ts';
-import { decodeWhole, isFrame, readGolden } from '../golden.ts';
+import { decodeSingleFrame, isFrame, readGolden } from '../golden.ts';
 import { RequestCode } from '../codes.ts';
 import { decodeSendMessage, encodeSendMessageV2 } from './send-message.ts';
 
@@ -10,7 +10,7 @@ for (const { name, version, hex } of readGolden('client/send.json')) {
   const bytes = Buffer.from(hex, 'hex');
   if (isFrame(bytes)) {
     test(`${name} from ${version} is decoded and re-encoded as a V2 header`, () => {
-      const { code, extFields } = decodeWhole(bytes);
+      const { code, extFields } = decodeSingleFrame(bytes);
       const header = decodeSendMessage(code, extFields);
       assert.equal(header.topic, 'TopicA');
       assert.equal(header.queueId, 2);

@@ -34,7 +34,7 @@ const intMax = 2147483647;
 const noFields: ExtFields = {};
 
 /** Placeholder for a header without a topic. The topic is checked first, so the other fields are not decoded. */
-export const withoutTopic: SendMessageHeader = {
+export const sendHeaderWithoutTopic: SendMessageHeader = {
   producerGroup: '',
   topic: '',
   defaultTopic: '',
@@ -51,13 +51,13 @@ export const withoutTopic: SendMessageHeader = {
 };
 
 /**
- * Decodes the header of request code 10, 310 or 320. Returns `withoutTopic` if it has no topic. Throws
+ * Decodes the header of request code 10, 310 or 320. Returns `sendHeaderWithoutTopic` if it has no topic. Throws
  * HEADER_FIELD_ILLEGAL for the first required number that is missing or malformed.
  */
 export function decodeSendMessage(code: number, extFields: ExtFields | null): SendMessageHeader {
   const fields = extFields ?? noFields;
-  if (code === RequestCode.SEND_MESSAGE) return fields.topic === undefined ? withoutTopic : decodeV1(fields);
-  return fields.b === undefined ? withoutTopic : decodeV2(fields);
+  if (code === RequestCode.SEND_MESSAGE) return fields.topic === undefined ? sendHeaderWithoutTopic : decodeV1(fields);
+  return fields.b === undefined ? sendHeaderWithoutTopic : decodeV2(fields);
 }
 
 function decodeV2(fields: ExtFields): SendMessageHeader {

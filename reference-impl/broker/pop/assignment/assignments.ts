@@ -6,7 +6,7 @@
 //   response body: see request-modes.ts; when asked for also "consumerOrderInfo", see order-table.ts
 import { splitAddressesUntrimmed } from '../../../base/address.ts';
 import { SwitchlabError } from '../../../base/errors.ts';
-import { constantField, parseFields, textField } from '../../../remoting/bodies/fields.ts';
+import { enumField, parseFields, textField } from '../../../remoting/bodies/fields.ts';
 import { RequestCode, ResponseCode } from '../../../remoting/codes.ts';
 import { decodeTopicRoute, getRouteinfoByTopic } from '../../../remoting/commands/get-routeinfo-by-topic.ts';
 import { encodeHeader } from '../../../remoting/header.ts';
@@ -42,7 +42,7 @@ async function assign(broker: Broker, { body }: RemotingCommand): Promise<Respon
   const fields = parseFields(body, 'QueryAssignmentRequestBody');
   const topic = textField(fields, 'topic');
   const group = textField(fields, 'consumerGroup');
-  const messageModel = constantField(fields, 'messageModel', ['BROADCASTING', 'CLUSTERING']);
+  const messageModel = enumField(fields, 'messageModel', ['BROADCASTING', 'CLUSTERING']);
   if (topic === null || group === null || messageModel === null) {
     const text = 'QueryAssignmentRequestBody needs topic, consumerGroup and messageModel.';
     throw new SwitchlabError('BODY_MALFORMED', text);

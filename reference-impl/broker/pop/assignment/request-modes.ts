@@ -1,7 +1,7 @@
 // config/messageRequestMode.json and the answer of 402:
 //   {"messageRequestModeMap":{"<topic>":{"<group>":{"consumerGroup","mode":"PULL"|"POP","popShareQueueNum","topic"}}}}
 import { SwitchlabError } from '../../../base/errors.ts';
-import { constantField, type Fields, fieldsOf, numberField, textField } from '../../../remoting/bodies/fields.ts';
+import { enumField, type Fields, fieldsOf, numberField, textField } from '../../../remoting/bodies/fields.ts';
 import type { ConfigFile } from '../../../base/config-file.ts';
 import type { ConfigFolder } from '../../config-files/config-folder.ts';
 import { type FileValue, writePretty } from '../../config-files/pretty.ts';
@@ -21,7 +21,7 @@ export interface RequestMode {
 export function readRequestMode(fields: Fields): RequestMode {
   const topic = textField(fields, 'topic');
   const consumerGroup = textField(fields, 'consumerGroup');
-  const mode = fields.mode === undefined ? 'PULL' : constantField(fields, 'mode', modes);
+  const mode = fields.mode === undefined ? 'PULL' : enumField(fields, 'mode', modes);
   if (topic === null || consumerGroup === null) {
     throw new SwitchlabError('BODY_MALFORMED', 'A message request mode names no topic or no consumerGroup.');
   }
