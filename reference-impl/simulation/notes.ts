@@ -4,7 +4,7 @@ const linesMax = 80;
 const charactersMax = 300;
 
 /** A log of a schedule's most recent events, which is printed when the schedule fails. */
-export class Notes {
+export class ScheduleLog {
   readonly lines: string[] = [];
   readonly #time: VirtualTime;
   readonly #startMs: number;

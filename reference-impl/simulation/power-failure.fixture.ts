@@ -5,13 +5,13 @@ import { type Power, SimulatedDisk } from './disk.ts';
 import { VirtualTime } from './virtual-time.ts';
 
 /** The disk and clock of one process run on a simulated machine. */
-export interface Life {
+export interface SimulatedBoot {
   readonly disk: Disk;
   readonly clock: Clock;
 }
 
 /** One process run. It ends in a power failure, or in a plain process crash if it returns 'KEPT'. */
-type Live = (life: Life) => Promise<Power | void> | Power | void;
+type Live = (life: SimulatedBoot) => Promise<Power | void> | Power | void;
 
 const machines = 30;
 const lifeMs = 120_000;

@@ -4,7 +4,7 @@ import { errorText } from '../base/errors.ts';
 const progressEveryMs = 10_000;
 
 /** The result of one schedule. */
-export interface Outcome {
+export interface ScheduleOutcome {
   readonly seed: number;
   /** The violated invariant, or null if all held. */
   readonly violation: string | null;
@@ -15,17 +15,17 @@ export interface Outcome {
 }
 
 /** A command-line simulation that runs schedules until one violates an invariant. */
-export interface Program {
+export interface SimulationProgram {
   /** The command as users type it, for the replay hint. */
   readonly command: string;
   readonly usage: string;
   readonly defects: object;
-  readonly runSchedule: (seed: number, defect: string | null) => Promise<Outcome>;
-  readonly print: (run: Run) => void;
+  readonly runSchedule: (seed: number, defect: string | null) => Promise<ScheduleOutcome>;
+  readonly print: (run: SimulationRun) => void;
 }
 
 /** The result of running a range of schedules. */
-export interface Run extends Options {
+export interface SimulationRun extends Options {
   /** The number of schedules that were run. */
   readonly done: number;
   readonly counts: Readonly<Record<string, number>>;
@@ -46,7 +46,7 @@ interface Options {
  * Runs a simulation from the command line. Exits with 1 on a violation or an undetected injected defect, 3 on a usage
  * error, and 0 otherwise.
  */
-export async function runProgram(program: Program): Promise<void> {
+export async function runSimulationProgram(program: SimulationProgram): Promise<void> {
   let options: Options | null;
   try {
     options = readOptions(program.defects);
@@ -83,7 +83,7 @@ function positive(name: string, text: string): number {
   return value;
 }
 
-async function simulate({ command, runSchedule }: Program, options: Options): Promise<Run> {
+async function simulate({ command, runSchedule }: SimulationProgram, options: Options): Promise<SimulationRun> {
   const { schedules, seed, defect } = options;
   const startedMs = performance.now();
   let toldMs = startedMs;
@@ -103,7 +103,7 @@ async function simulate({ command, runSchedule }: Program, options: Options): Pr
   }
 }
 
-function reportOf({ seed, atMs, violation, notes }: Outcome, command: string, defect: string | null): string {
+function reportOf({ seed, atMs, violation, notes }: ScheduleOutcome, command: string, defect: string | null): string {
   const replay = `${command} -- --schedules 1 --seed ${seed}${defect === null ? '' : ` --defect ${defect}`}`;
   return `${notes.join('\n')}\n\nseed ${seed}, at ${atMs} ms: ${violation}\nreplay: ${replay}`;
 }

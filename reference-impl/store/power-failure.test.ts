@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { makeFolderDurably } from '../base/durable-file.ts';
-import { type Life, throughPowerFailures } from '../simulation/power-failure.fixture.ts';
+import { type SimulatedBoot, throughPowerFailures } from '../simulation/power-failure.fixture.ts';
 import { CommitLog } from './commit-log.ts';
 import { logFolders } from './log-folders.ts';
 import { openStore } from './open.ts';
 import { message, placed, storeOptions } from './store.fixture.ts';
 import type { MessageStore, StoreOptions } from './types.ts';
 
-function open({ disk, clock }: Life, overrides: Partial<StoreOptions> = {}): Promise<MessageStore> {
+function open({ disk, clock }: SimulatedBoot, overrides: Partial<StoreOptions> = {}): Promise<MessageStore> {
   const endOfTurn = (run: () => void) => void clock.after(0, run);
   return openStore(storeOptions('/data/store', { disk, clock, endOfTurn, maxMessageSize: 2048, ...overrides }));
 }

@@ -12,7 +12,7 @@ import { decodeHeader, encodeHeader } from '../../remoting/header.ts';
 import { ControllerCalls } from './calls.ts';
 import type { Endpoint } from '../network.ts';
 import type { SimulatedProcess } from '../virtual-time.ts';
-import type { World } from './world.ts';
+import type { ControllerWorld } from './world.ts';
 
 export const clusterName = 'simulated';
 const heartbeatMs = 400;
@@ -41,7 +41,7 @@ interface Application {
  */
 export class SimulatedBroker {
   readonly name: string;
-  readonly #world: World;
+  readonly #world: ControllerWorld;
   readonly #controllers: readonly string[];
   #port: number;
   readonly #addresses = new Set<string>();
@@ -57,7 +57,7 @@ export class SimulatedBroker {
   #syncStateSetEpoch = 0;
 
   /** @param name the broker name, also used as the host name */
-  constructor(world: World, name: string, port: number, controllers: readonly string[]) {
+  constructor(world: ControllerWorld, name: string, port: number, controllers: readonly string[]) {
     this.#world = world;
     this.name = name;
     this.#port = port;

@@ -2,7 +2,7 @@ import { ResponseCode } from '../../remoting/codes.ts';
 import { type Command, encodeHeader, type HeaderInit, type HeaderSchema } from '../../remoting/header.ts';
 import type { RemotingCommand } from '../../remoting/types.ts';
 import type { SimulatedClient } from '../network.ts';
-import type { World } from './world.ts';
+import type { ControllerWorld } from './world.ts';
 
 const callTimeoutMs = 400;
 
@@ -13,7 +13,7 @@ export class ControllerCalls {
   /** Index of the controller that gets the next request. */
   #asked: number;
 
-  constructor(world: World, controllers: readonly string[], client: SimulatedClient) {
+  constructor(world: ControllerWorld, controllers: readonly string[], client: SimulatedClient) {
     this.controllers = controllers;
     this.client = client;
     this.#asked = world.random.int(controllers.length);

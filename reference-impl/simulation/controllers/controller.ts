@@ -12,8 +12,8 @@ import { ReplicasInfo } from '../../controller/state/replicas.ts';
 import { ControllerDisk } from './disk.ts';
 import type { Endpoint } from '../network.ts';
 import type { SimulatedProcess } from '../virtual-time.ts';
-import { Watch } from './watch.ts';
-import type { World } from './world.ts';
+import { ControllerObserver } from './watch.ts';
+import type { ControllerWorld } from './world.ts';
 
 /** Segments are small so that one schedule fills several of them. */
 const segmentBytes = 2048;
@@ -33,7 +33,7 @@ interface Life {
 }
 
 /** Creates a group of controllers without starting them. */
-export function controllerGroup(world: World, size: number): SimulatedController[] {
+export function controllerGroup(world: ControllerWorld, size: number): SimulatedController[] {
   const ids = Array.from({ length: size }, (_, i) => `n${i}`);
   const peers = ids.map((id, i) => `${id}-controller:${9870 + i}`).join(';');
   return ids.map((id) => new SimulatedController(world, id, peers));
@@ -42,8 +42,8 @@ export function controllerGroup(world: World, size: number): SimulatedController
 /** Runs the real controller code on a simulated disk, clock and network. */
 export class SimulatedController {
   readonly id: string;
-  readonly #world: World;
-  readonly #watch: Watch;
+  readonly #world: ControllerWorld;
+  readonly #watch: ControllerObserver;
   readonly #members: ControllerMembers;
   readonly #disk: ControllerDisk;
   #life: Life | null = null;
@@ -51,10 +51,10 @@ export class SimulatedController {
   /** The last index reported to the invariant checker as committed since this controller started. */
   #shownIndex = -1;
 
-  constructor(world: World, id: string, peers: string) {
+  constructor(world: ControllerWorld, id: string, peers: string) {
     this.id = id;
     this.#world = world;
-    this.#watch = new Watch(id, world);
+    this.#watch = new ControllerObserver(id, world);
     this.#members = controllerMembers({
       ...defaults,
       controllerDLegerPeers: peers,

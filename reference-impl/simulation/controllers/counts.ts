@@ -35,6 +35,6 @@ export const countNames = {
 export type CountName = keyof typeof countNames;
 export type Counts = Record<CountName, number>;
 
-export function noCounts(): Counts {
+export function zeroCounts(): Counts {
   return Object.fromEntries(Object.keys(countNames).map((name) => [name, 0])) as Counts;
 }

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type DefectName, defects } from './defects.ts';
+import { type ControllerDefectName, defects } from './defects.ts';
 import { runSchedule } from './simulation.ts';
 
 const defectSchedulesMax = 1000;
 
 /** For each planted defect, the invariants that it may violate first. */
-const found: Record<DefectName, RegExp> = {
+const found: Record<ControllerDefectName, RegExp> = {
   FORGETS_VOTE: /^election safety/,
   ACKNOWLEDGES_BEFORE_PERSISTING:
     /^(log matching|leader completeness|state-machine safety|answers|thrown: .* is committed)/,
@@ -23,7 +23,7 @@ const found: Record<DefectName, RegExp> = {
   STALE_MASTER: /^SyncStateSet: .* another than the master/,
 };
 
-for (const defect of Object.keys(defects) as DefectName[]) {
+for (const defect of Object.keys(defects) as ControllerDefectName[]) {
   test(`the simulation detects ${defect}, and the same seed reproduces it`, async (t) => {
     for (let seed = 1; seed <= defectSchedulesMax; seed++) {
       const outcome = await runSchedule(seed, defect);

@@ -16,7 +16,7 @@ interface ControllerDiskDefect extends DiskDefect {
 }
 
 /** The hooks through which a defect is injected. An absent hook changes nothing. */
-export interface Defect {
+export interface ControllerDefect {
   readonly disk?: ControllerDiskDefect;
   readonly config?: Partial<ControllerConfig>;
   readonly replicas?: () => ReplicasInfo;
@@ -112,6 +112,6 @@ export const defects = {
       return { ...command, extFields: { ...command.extFields, ...master }, body };
     },
   },
-} as const satisfies Record<string, Defect>;
+} as const satisfies Record<string, ControllerDefect>;
 
-export type DefectName = keyof typeof defects;
+export type ControllerDefectName = keyof typeof defects;

@@ -3,16 +3,16 @@ import { SimulatedDisk } from '../disk.ts';
 import type { SimulatedProcess } from '../virtual-time.ts';
 import type { StoreDisk } from '../../dledger/disk.ts';
 import { folderDisk } from '../../dledger/folder-disk.ts';
-import type { World } from './world.ts';
+import type { ControllerWorld } from './world.ts';
 
 const folder = '/controller/dledger';
 
 /** The simulated disk of one controller, holding its log in the real file format. It persists across restarts. */
 export class ControllerDisk {
-  readonly #world: World;
+  readonly #world: ControllerWorld;
   readonly #machine: SimulatedDisk;
 
-  constructor(world: World) {
+  constructor(world: ControllerWorld) {
     const { time, random, defect } = world;
     this.#world = world;
     this.#machine = new SimulatedDisk(time, random, true, defect.disk);

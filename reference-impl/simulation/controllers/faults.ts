@@ -2,8 +2,8 @@ import type { Random } from '../../base/random.ts';
 import type { SimulatedBroker } from './broker.ts';
 import type { SimulatedController } from './controller.ts';
 import type { SimulatedTool } from './tool.ts';
-import { pipedBrokerName } from './watch.ts';
-import type { World } from './world.ts';
+import { dummyEventBrokerName } from './watch.ts';
+import type { ControllerWorld } from './world.ts';
 
 const frozenMaxMs = 2000;
 const pipelineMax = 6;
@@ -12,7 +12,7 @@ const asksBeforeMs = 50;
 
 /** Injects random faults and operator actions into a schedule, one at a time. */
 export class Faults {
-  readonly #world: World;
+  readonly #world: ControllerWorld;
   readonly #random: Random;
   readonly #controllers: readonly SimulatedController[];
   readonly #brokers: readonly SimulatedBroker[];
@@ -20,7 +20,7 @@ export class Faults {
   #proposed = 0;
 
   constructor(
-    world: World,
+    world: ControllerWorld,
     controllers: readonly SimulatedController[],
     brokers: readonly SimulatedBroker[],
     tool: SimulatedTool,
@@ -104,7 +104,7 @@ export class Faults {
     const leaders = this.#controllers.filter(({ status }) => status?.role === 'LEADER');
     if (leaders.length === 0) return;
     const events = Array.from({ length: 1 + this.#random.int(pipelineMax) }, () => {
-      const moved = { brokerName: pipedBrokerName, clusterName: 'nowhere', brokerId: ++this.#proposed };
+      const moved = { brokerName: dummyEventBrokerName, clusterName: 'nowhere', brokerId: ++this.#proposed };
       return {
         eventType: 'UPDATE_BROKER_ADDRESS',
         ...moved,

@@ -1,7 +1,7 @@
 // Entry point of `npm run simulate`.
-import { runProgram } from '../program.ts';
+import { runSimulationProgram } from '../program.ts';
 import { countNames } from './counts.ts';
-import { type DefectName, defects } from './defects.ts';
+import { type ControllerDefectName, defects } from './defects.ts';
 import { runSchedule } from './simulation.ts';
 
 const usage = `usage: npm run simulate -- [--schedules <n>] [--seed <first>] [--defect <name>]
@@ -16,11 +16,11 @@ const usage = `usage: npm run simulate -- [--schedules <n>] [--seed <first>] [--
 Exit codes: 0 all invariants held, or the injected defect was found,
 1 otherwise, 3 usage error.`;
 
-await runProgram({
+await runSimulationProgram({
   command: 'npm run simulate',
   usage,
   defects,
-  runSchedule: (seed, defect) => runSchedule(seed, defect as DefectName | null),
+  runSchedule: (seed, defect) => runSchedule(seed, defect as ControllerDefectName | null),
   print({ schedules, seed, done, counts, report, pace }) {
     for (const [name, text] of Object.entries(countNames)) console.log(`${String(counts[name]).padStart(12)}  ${text}`);
     if (report !== null) console.log(`\n${report}\n`);

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import type { Entry } from '../../raft/entry.ts';
 import { type ControllerEvent, decodeEvent, encodeEvent } from '../../controller/state/events.ts';
 import type { BrokerSet } from '../../controller/state/replicas.ts';
-import { type Grant, Safety } from './safety.ts';
+import { type SyncStateSetGrant, ControllerInvariantChecker } from './safety.ts';
 
 const brokerName = 'broker-a';
 
@@ -29,7 +29,7 @@ const elects = (id: number | null) => {
 const alters = read({ eventType: 'ALTER_SYNC_STATE_SET_EVENT', brokerName, newSyncStateSet: [1] });
 const altersBack = read({ eventType: 'ALTER_SYNC_STATE_SET_EVENT', brokerName, newSyncStateSet: [1, 2] });
 
-const grant: Grant = {
+const grant: SyncStateSetGrant = {
   brokerName,
   masterBrokerId: 1,
   masterEpoch: 1,
@@ -39,7 +39,7 @@ const grant: Grant = {
 };
 
 /** Elects broker 2 in epoch 2, and then broker 1 in epoch 3. */
-function twoElections(safety: Safety): void {
+function twoElections(safety: ControllerInvariantChecker): void {
   const second = set({ masterBrokerId: 2, masterEpoch: 2, syncStateSet: [2], syncStateSetEpoch: 3 });
   safety.applied('n0', 0, elects(2), set(), second);
   const whole = { ...second, syncStateSet: [1, 2], syncStateSetEpoch: 4 };
@@ -47,14 +47,14 @@ function twoElections(safety: Safety): void {
   safety.applied('n0', 2, elects(1), whole, set({ masterEpoch: 3, syncStateSet: [1], syncStateSetEpoch: 5 }));
 }
 
-function oneChange(safety: Safety): void {
+function oneChange(safety: ControllerInvariantChecker): void {
   safety.applied('n0', 0, alters, set(), set({ syncStateSet: [1], syncStateSetEpoch: 3 }));
 }
 
 interface Case {
   /** Reports valid steps, which must not cause a violation. */
-  readonly given: (safety: Safety) => void;
-  readonly breaks: (safety: Safety) => void;
+  readonly given: (safety: ControllerInvariantChecker) => void;
+  readonly breaks: (safety: ControllerInvariantChecker) => void;
   readonly text: RegExp;
 }
 
@@ -187,7 +187,7 @@ const cases: Record<string, Case> = {
 
 for (const [name, { given, breaks, text }] of Object.entries(cases)) {
   test(`the checker detects ${name}`, () => {
-    const safety = new Safety();
+    const safety = new ControllerInvariantChecker();
     given(safety);
     assert.equal(safety.violation, null);
     breaks(safety);

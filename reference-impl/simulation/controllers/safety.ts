@@ -16,10 +16,10 @@ import { type ControllerEvent, decodeEvent, encodeEvent } from '../../controller
 import type { BrokerSet } from '../../controller/state/replicas.ts';
 
 /** The counters of a broker group that must never decrease. */
-export type Progress = Pick<BrokerSet, 'nextBrokerId' | 'masterEpoch' | 'syncStateSetEpoch'>;
+export type BrokerGroupCounters = Pick<BrokerSet, 'nextBrokerId' | 'masterEpoch' | 'syncStateSetEpoch'>;
 
 /** A SyncStateSet change that a master requested and the controller granted. */
-export interface Grant {
+export interface SyncStateSetGrant {
   readonly brokerName: string;
   readonly masterBrokerId: number | null;
   readonly masterEpoch: number | null;
@@ -51,7 +51,7 @@ interface Change {
 
 const progressNames = ['nextBrokerId', 'masterEpoch', 'syncStateSetEpoch'] as const;
 
-export class Safety {
+export class ControllerInvariantChecker {
   /** The first violation found, or null. */
   violation: string | null = null;
   /** Called when an event is applied for the first time by any member. */
@@ -197,7 +197,7 @@ export class Safety {
   }
 
   /** Checks a response that grants a SyncStateSet change. */
-  granted(memberId: string, grant: Grant): void {
+  granted(memberId: string, grant: SyncStateSetGrant): void {
     const { brokerName, newSyncStateSetEpoch, syncStateSetEpoch } = grant;
     const change = this.#changes.get(`${brokerName}/${newSyncStateSetEpoch}`);
     const what = `${memberId} granted ${JSON.stringify(grant)}`;
@@ -229,7 +229,7 @@ export class Safety {
   }
 
   /** Checks that a read through the log is not stale. `since` is the committed state when the request arrived. */
-  read(memberId: string, brokerName: string, seen: Partial<Progress>, since: Progress): void {
+  read(memberId: string, brokerName: string, seen: Partial<BrokerGroupCounters>, since: BrokerGroupCounters): void {
     const what = `${memberId} read ${JSON.stringify(seen)} of ${brokerName}`;
     const { nextBrokerId, masterEpoch, syncStateSetEpoch } = since;
     const agreed = JSON.stringify({ nextBrokerId, masterEpoch, syncStateSetEpoch });
@@ -238,7 +238,7 @@ export class Safety {
 }
 
 /** Whether no counter in `later` is lower than in `earlier`. Missing counters are ignored. */
-function reaches(later: Partial<Progress>, earlier: Progress): boolean {
+function reaches(later: Partial<BrokerGroupCounters>, earlier: BrokerGroupCounters): boolean {
   return progressNames.every((name) => (later[name] ?? Infinity) >= earlier[name]);
 }
 

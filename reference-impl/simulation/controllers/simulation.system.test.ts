@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type CountName, noCounts } from './counts.ts';
+import { type CountName, zeroCounts } from './counts.ts';
 import { runSchedule } from './simulation.ts';
 import { testVariants } from '../../base/repeated.fixture.ts';
 
@@ -28,7 +28,7 @@ const expected: Partial<Record<CountName, number>> = {
 };
 
 test(`a controller group keeps its invariants through ${schedules} fault schedules`, async () => {
-  const counts = noCounts();
+  const counts = zeroCounts();
   for (let seed = 1; seed <= schedules; seed++) {
     const outcome = await runSchedule(seed);
     assert.equal(outcome.violation, null, `seed ${seed}: npm run simulate -- --schedules 1 --seed ${seed}`);

@@ -6,16 +6,16 @@ import { seededRandom, type Random } from '../../base/random.ts';
 import { raftTimings } from '../../dledger/timings.ts';
 import { SimulatedBroker } from './broker.ts';
 import { controllerGroup, type SimulatedController } from './controller.ts';
-import { type CountName, type Counts, noCounts } from './counts.ts';
-import { type DefectName, type Defect, defects } from './defects.ts';
+import { type CountName, type Counts, zeroCounts } from './counts.ts';
+import { type ControllerDefectName, type ControllerDefect, defects } from './defects.ts';
 import { Faults } from './faults.ts';
 import { SimulatedNetwork } from '../network.ts';
-import { Notes } from '../notes.ts';
-import type { Outcome } from '../program.ts';
-import { Safety } from './safety.ts';
+import { ScheduleLog } from '../notes.ts';
+import type { ScheduleOutcome } from '../program.ts';
+import { ControllerInvariantChecker } from './safety.ts';
 import { SimulatedTool } from './tool.ts';
 import { VirtualTime } from '../virtual-time.ts';
-import type { World } from './world.ts';
+import type { ControllerWorld } from './world.ts';
 
 /** On average, one schedule in this many injects faults from the very start. */
 const coldStartEvery = 4;
@@ -34,7 +34,7 @@ const brokerSets = new Map([
 ]);
 
 /** Runs the schedule that `seed` determines. */
-export async function runSchedule(seed: number, defect: DefectName | null = null): Promise<Outcome> {
+export async function runSchedule(seed: number, defect: ControllerDefectName | null = null): Promise<ScheduleOutcome> {
   const schedule = new Schedule(seed, defect === null ? {} : defects[defect]);
   await schedule.run();
   return schedule.outcome(seed);
@@ -44,24 +44,24 @@ class Schedule {
   readonly #random: Random;
   readonly #time: VirtualTime;
   readonly #network: SimulatedNetwork;
-  readonly #safety = new Safety();
+  readonly #safety = new ControllerInvariantChecker();
   readonly #controllers: readonly SimulatedController[];
   readonly #brokers: readonly SimulatedBroker[];
   readonly #faults: Faults;
-  readonly #notes: Notes;
-  readonly #counts: Counts = noCounts();
+  readonly #notes: ScheduleLog;
+  readonly #counts: Counts = zeroCounts();
 
-  constructor(seed: number, defect: Defect) {
+  constructor(seed: number, defect: ControllerDefect) {
     this.#random = seededRandom(seed);
     this.#time = new VirtualTime(this.#random);
-    this.#notes = new Notes(this.#time);
+    this.#notes = new ScheduleLog(this.#time);
     const count = (name: CountName) => void this.#counts[name]++;
     this.#network = new SimulatedNetwork(this.#time, this.#random, {
       delayMaxMs,
       onFrame: (fate) => count(`frames${fate}`),
     });
     const size = sizes[this.#random.int(sizes.length)]!;
-    const world: World = {
+    const world: ControllerWorld = {
       time: this.#time,
       network: this.#network,
       random: this.#random,
@@ -83,7 +83,7 @@ class Schedule {
     this.#faults = new Faults(world, this.#controllers, this.#brokers, new SimulatedTool(world, addresses));
   }
 
-  outcome(seed: number): Outcome {
+  outcome(seed: number): ScheduleOutcome {
     const { violation, leaderCount, committedCount, agreedCount, changeCount, forgottenCount, masters } = this.#safety;
     const mastersElected = masters.filter((id) => id !== null).length;
     const counts = {

@@ -5,7 +5,7 @@ import { controllerGetReplicaInfo } from '../../remoting/commands/controller-get
 import { encodeHeader } from '../../remoting/header.ts';
 import { ControllerCalls } from './calls.ts';
 import { clusterName, type SimulatedBroker } from './broker.ts';
-import type { World } from './world.ts';
+import type { ControllerWorld } from './world.ts';
 
 /** The id of the ghost broker, far above the ids that controllers suggest. */
 const ghostBrokerId = 99;
@@ -13,10 +13,10 @@ const askTimeoutMs = 400;
 
 /** Simulates an operator who runs mqadmin commands at arbitrary times. It never crashes. */
 export class SimulatedTool {
-  readonly #world: World;
+  readonly #world: ControllerWorld;
   readonly #calls: ControllerCalls;
 
-  constructor(world: World, controllers: readonly string[]) {
+  constructor(world: ControllerWorld, controllers: readonly string[]) {
     this.#world = world;
     const endpoint = world.network.listen('tool:1', { alive: true, frozenUntilMs: 0 });
     this.#calls = new ControllerCalls(world, controllers, world.network.client(endpoint));

@@ -15,18 +15,18 @@ import type { DLedgerStore } from '../../dledger/dledger-store.ts';
 import type { ControllerEvent } from '../../controller/state/events.ts';
 import type { ReplicasInfo } from '../../controller/state/replicas.ts';
 import type { SimulatedClient } from '../network.ts';
-import type { Progress } from './safety.ts';
-import type { World } from './world.ts';
+import type { BrokerGroupCounters } from './safety.ts';
+import type { ControllerWorld } from './world.ts';
 
 /** The name of a nonexistent broker group, used for the dummy events that fill the pipeline. */
-export const pipedBrokerName = 'nobody';
+export const dummyEventBrokerName = 'nobody';
 
 /** Instruments one controller, reporting what it stores, applies, sends and responds to the invariant checker. */
-export class Watch {
+export class ControllerObserver {
   readonly #id: string;
-  readonly #world: World;
+  readonly #world: ControllerWorld;
 
-  constructor(id: string, world: World) {
+  constructor(id: string, world: ControllerWorld) {
     this.#id = id;
     this.#world = world;
   }
@@ -96,7 +96,11 @@ export class Watch {
   }
 
   /** Checks a response. `since` is the group's committed state when the request arrived. */
-  #answered({ code, extFields, body }: RemotingCommand, response: ResponseInit, since: Progress | undefined): void {
+  #answered(
+    { code, extFields, body }: RemotingCommand,
+    response: ResponseInit,
+    since: BrokerGroupCounters | undefined,
+  ): void {
     if (response.code !== ResponseCode.SUCCESS) return;
     const { safety, readsThroughLog, count } = this.#world;
     const brokerName = extFields?.brokerName ?? '';
@@ -119,7 +123,7 @@ export class Watch {
     if (since !== undefined && readsThroughLog) this.#read(code, brokerName, response, since);
   }
 
-  #read(code: number, brokerName: string, response: ResponseInit, since: Progress): void {
+  #read(code: number, brokerName: string, response: ResponseInit, since: BrokerGroupCounters): void {
     const { safety, count } = this.#world;
     const extFields = response.extFields ?? null;
     if (code === RequestCode.CONTROLLER_GET_REPLICA_INFO) {
@@ -157,7 +161,7 @@ export class Watch {
 }
 
 function eventText(event: ControllerEvent): string {
-  const isPiped = event.brokerName === pipedBrokerName && event.eventType === 'UPDATE_BROKER_ADDRESS';
+  const isPiped = event.brokerName === dummyEventBrokerName && event.eventType === 'UPDATE_BROKER_ADDRESS';
   return isPiped ? `number ${event.brokerId} of the pipeline` : JSON.stringify(event);
 }
 

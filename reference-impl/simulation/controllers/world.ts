@@ -1,18 +1,18 @@
 import type { Random } from '../../base/random.ts';
 import type { RaftTimings } from '../../raft/options.ts';
 import type { CountName } from './counts.ts';
-import type { Defect } from './defects.ts';
+import type { ControllerDefect } from './defects.ts';
 import type { SimulatedNetwork } from '../network.ts';
-import type { Safety } from './safety.ts';
+import type { ControllerInvariantChecker } from './safety.ts';
 import type { VirtualTime } from '../virtual-time.ts';
 
 /** The environment shared by all processes of a controller simulation. */
-export interface World {
+export interface ControllerWorld {
   readonly time: VirtualTime;
   readonly network: SimulatedNetwork;
   readonly random: Random;
-  readonly safety: Safety;
-  readonly defect: Defect;
+  readonly safety: ControllerInvariantChecker;
+  readonly defect: ControllerDefect;
   /** The timings of the controllers' Raft group. */
   readonly timings: RaftTimings;
   /** Returns the broker name that an address belongs to. */

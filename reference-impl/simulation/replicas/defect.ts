@@ -5,27 +5,27 @@ import type { BrokerConfig } from '../../config/broker.ts';
 import type { RemotingClient } from '../../remoting/types.ts';
 import type { MessageStore } from '../../store/types.ts';
 
-export type Client = Pick<RemotingClient, 'invoke' | 'invokeOneway'>;
+export type InvokingClient = Pick<RemotingClient, 'invoke' | 'invokeOneway'>;
 
 /** The hooks through which a defect is injected. An absent hook changes nothing. */
-export interface Defect {
+export interface ReplicaDefect {
   readonly disk?: DiskDefect;
   /** Forces power failures in every schedule. */
   readonly losesPower?: boolean;
   readonly config?: Partial<BrokerConfig>;
   /** Wraps the store as seen by replication. */
   readonly store?: (store: MessageStore) => MessageStore;
-  readonly client?: (client: Client, fullBrokerIds: () => readonly number[]) => Client;
+  readonly client?: (client: InvokingClient, fullBrokerIds: () => readonly number[]) => InvokingClient;
   /** Wraps the role as seen by send acknowledgements. */
   readonly acknowledgedBy?: (role: ControlledBrokerRole) => ControlledBrokerRole;
   /** Wraps the store as seen by the broker's request handlers and services. */
   readonly served?: (store: MessageStore) => MessageStore;
-  readonly servedClient?: (client: Client) => Client;
+  readonly servedClient?: (client: InvokingClient) => InvokingClient;
   readonly clock?: (clock: Clock) => Clock;
 }
 
 /** Returns a proxy of `target` in which the given members are overridden. */
-export function instead<T extends object>(target: T, members: { readonly [K in keyof T]?: () => T[K] }): T {
+export function withOverrides<T extends object>(target: T, members: { readonly [K in keyof T]?: () => T[K] }): T {
   return new Proxy(target, {
     get(_, key) {
       const member = members[key as keyof T];

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type DefectName, defects } from './defects.ts';
+import { type ReplicaDefectName, defects } from './defects.ts';
 import { runSchedule } from './simulation.ts';
 
 const defectSchedulesMax = 1000;
@@ -9,14 +9,14 @@ const defectSchedulesMax = 1000;
  * First seed to try for defects that few schedules detect. After a change to the simulation, take new seeds from the
  * test's diagnostics.
  */
-const firstSeeds: Partial<Record<DefectName, number>> = {
+const firstSeeds: Partial<Record<ReplicaDefectName, number>> = {
   ACKNOWLEDGES_FOR_FORMER_ROLE: 56,
   SHRINKS_ALONE: 45,
   SKIPS_SLOTS: 110,
 };
 
 /** For each planted defect, the invariants that it may violate first. */
-const found: Record<DefectName, RegExp> = {
+const found: Record<ReplicaDefectName, RegExp> = {
   ACKNOWLEDGES_EARLY: /members: /,
   ACKNOWLEDGES_FOR_FORMER_ROLE: /history: .* acknowledges|masters: .* acknowledges|members: .* acknowledged by/,
   SHOWS_UNREPLICATED: /history: .* shows|members: .* shown by/,
@@ -37,7 +37,7 @@ const found: Record<DefectName, RegExp> = {
   FORGETS_ACKNOWLEDGEMENTS: /applications: pop-\d+ came at \d+, and was acknowledged/,
 };
 
-for (const defect of Object.keys(defects) as DefectName[]) {
+for (const defect of Object.keys(defects) as ReplicaDefectName[]) {
   test(`the simulation detects ${defect}, and the same seed reproduces it`, async (t) => {
     for (let seed = firstSeeds[defect] ?? 1; seed <= defectSchedulesMax; seed++) {
       const outcome = await runSchedule(seed, defect);

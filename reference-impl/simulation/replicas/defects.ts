@@ -4,16 +4,16 @@ import { decodeSyncStateSet, encodeSyncStateSet } from '../../remoting/bodies/sy
 import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
 import type { RemotingCommand, RequestInit } from '../../remoting/types.ts';
 import { applicationDefects } from './applications/defects.ts';
-import { type Client, type Defect, instead } from './defect.ts';
+import { type InvokingClient, type ReplicaDefect, withOverrides } from './defect.ts';
 
 export const defects = {
   ...applicationDefects,
   /** A send is acknowledged before every in-sync replica has the message. */
-  ACKNOWLEDGES_EARLY: { acknowledgedBy: (role) => instead(role, { replicatedOffset: () => Infinity }) },
+  ACKNOWLEDGES_EARLY: { acknowledgedBy: (role) => withOverrides(role, { replicatedOffset: () => Infinity }) },
   /** A deposed master acknowledges its pending sends once its log reaches their offsets again. */
   ACKNOWLEDGES_FOR_FORMER_ROLE: {
     acknowledgedBy: (role) =>
-      instead(role, {
+      withOverrides(role, {
         name: () => 'SYNC_MASTER' as const,
         masterEpoch: () => 1,
         fenced: () => false,
@@ -22,10 +22,11 @@ export const defects = {
   },
   /** Consumers see messages before they are replicated. */
   SHOWS_UNREPLICATED: {
-    store: (store) => instead(store, { setConfirmOffset: () => () => store.setConfirmOffset(store.writtenOffset) }),
+    store: (store) =>
+      withOverrides(store, { setConfirmOffset: () => () => store.setConfirmOffset(store.writtenOffset) }),
   },
   /** A slave does not truncate the tail that its master lacks. */
-  KEEPS_TAIL: { store: (store) => instead(store, { truncateTo: () => () => {} }) },
+  KEEPS_TAIL: { store: (store) => withOverrides(store, { truncateTo: () => () => {} }) },
   /** A slave reports offsets before it has written them. */
   REPORTS_UNWRITTEN: {
     store(store) {
@@ -33,7 +34,7 @@ export const defects = {
       const tellAtOnce = () => {
         for (const listener of listeners) listener();
       };
-      return instead(store, {
+      return withOverrides(store, {
         safeOffset: () => store.maxPhyOffset,
         onProgress: () => (listener: () => void) => {
           listeners.push(listener);
@@ -48,7 +49,7 @@ export const defects = {
   },
   /** A replication frame spans two epochs. */
   FRAME_SPANS_EPOCHS: {
-    store: (store) => instead(store, { readRaw: () => (offset: number) => store.readRaw(offset, 700) }),
+    store: (store) => withOverrides(store, { readRaw: () => (offset: number) => store.readRaw(offset, 700) }),
   },
   /** Every replica is proposed for the SyncStateSet, even if it has not caught up. */
   JOINS_BEFORE_CAUGHT_UP: {
@@ -75,15 +76,15 @@ export const defects = {
   FORGETS_EPOCH: { disk: { loses: /epochFileCheckpoint$/ } },
   /** Flushes report completion before the data is durable. */
   FLUSHES_LATER: { losesPower: true, disk: { liesAboutFlush: true } },
-} as const satisfies Record<string, Defect>;
+} as const satisfies Record<string, ReplicaDefect>;
 
-export type DefectName = keyof typeof defects;
+export type ReplicaDefectName = keyof typeof defects;
 
 /** Wraps a client so that its CONTROLLER_ALTER_SYNC_STATE_SET requests go through `alter`. */
 function altering(
-  client: Client,
+  client: InvokingClient,
   alter: (request: RequestInit, send: (request: RequestInit) => Promise<RemotingCommand>) => Promise<RemotingCommand>,
-): Client {
+): InvokingClient {
   return {
     invokeOneway: (address, request, timeoutMs) => client.invokeOneway(address, request, timeoutMs),
     invoke: (address, request, timeoutMs) => {

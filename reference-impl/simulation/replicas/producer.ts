@@ -1,7 +1,7 @@
 import type { MessageToStore } from '../../message/types.ts';
 import type { SimulatedReplica } from './replica.ts';
 import { queueCount, topic } from './names.ts';
-import type { World } from './world.ts';
+import type { ReplicaWorld } from './world.ts';
 
 const sendMaxMs = 120;
 const delayMaxMs = 20;
@@ -10,14 +10,14 @@ const batchMax = 4;
 const host = { ip: Uint8Array.of(127, 0, 0, 1), port: 10911 };
 
 /** Sends messages to a replica that believes it is master, or occasionally to any replica, and counts the outcomes. */
-export class Producer {
-  readonly #world: World;
+export class SimulatedProducer {
+  readonly #world: ReplicaWorld;
   readonly #number: number;
   readonly #replicas: readonly SimulatedReplica[];
   #count = 0;
   #ended = false;
 
-  constructor(world: World, number: number, replicas: readonly SimulatedReplica[]) {
+  constructor(world: ReplicaWorld, number: number, replicas: readonly SimulatedReplica[]) {
     this.#world = world;
     this.#number = number;
     this.#replicas = replicas;

@@ -23,8 +23,8 @@ import type { Connection, RemotingClient, RemotingCommand } from '../../remoting
 import { openStore } from '../../store/open.ts';
 import type { AppendResult, MessageStore } from '../../store/types.ts';
 import { brokerName, clusterName, namesrvAddress } from './names.ts';
-import type { Sent } from './safety.ts';
-import type { World } from './world.ts';
+import type { SimulatedSend } from './safety.ts';
+import type { ReplicaWorld } from './world.ts';
 
 /** Intervals that are much shorter than the defaults but have similar proportions. */
 const timings: Partial<BrokerConfig> = {
@@ -65,7 +65,7 @@ export type SendAnswer = 'ACKNOWLEDGED' | 'REFUSED' | 'UNKNOWN';
 interface Life {
   readonly process: SimulatedProcess;
   readonly endpoint: Endpoint;
-  readonly waiting: Map<string, { readonly sent: Sent; readonly answer: (answer: SendAnswer) => void }>;
+  readonly waiting: Map<string, { readonly sent: SimulatedSend; readonly answer: (answer: SendAnswer) => void }>;
   store: MessageStore | null;
   role: ControlledRole | null;
   acknowledgements: Acknowledgements | null;
@@ -78,12 +78,12 @@ export class SimulatedReplica {
   readonly number: number;
   readonly learner: boolean;
   readonly address: string;
-  readonly #world: World;
+  readonly #world: ReplicaWorld;
   readonly #disk: SimulatedDisk;
   readonly #config: Readonly<BrokerConfig>;
   #life: Life | null = null;
 
-  constructor(world: World, number: number, learner: boolean) {
+  constructor(world: ReplicaWorld, number: number, learner: boolean) {
     this.#world = world;
     this.number = number;
     this.learner = learner;

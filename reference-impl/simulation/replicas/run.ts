@@ -1,6 +1,6 @@
 // Entry point of `npm run simulate:replication`.
-import { runProgram } from '../program.ts';
-import { type DefectName, defects } from './defects.ts';
+import { runSimulationProgram } from '../program.ts';
+import { type ReplicaDefectName, defects } from './defects.ts';
 import { runSchedule } from './simulation.ts';
 
 const usage = `usage: npm run simulate:replication -- [--schedules <count>] [--seed <first>] [--defect <name>]
@@ -11,11 +11,11 @@ const usage = `usage: npm run simulate:replication -- [--schedules <count>] [--s
   --help               prints this text
 Exit codes: 0 all schedules passed, or the defect was found; 1 otherwise; 3 usage.`;
 
-await runProgram({
+await runSimulationProgram({
   command: 'npm run simulate:replication',
   usage,
   defects,
-  runSchedule: (seed, defect) => runSchedule(seed, defect as DefectName | null),
+  runSchedule: (seed, defect) => runSchedule(seed, defect as ReplicaDefectName | null),
   print({ schedules, seed, done, counts, report, pace }) {
     if (report !== null) return console.log(`${report}\nschedule ${done} of ${schedules}, ${pace}`);
     const spaced = (name: string) => name.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);

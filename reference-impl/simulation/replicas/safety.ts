@@ -11,7 +11,7 @@ import { type MasterFrame, masterFrameFormat } from '../../ha/auto-switch-frames
 import { FrameReader } from '../../ha/frame-reader.ts';
 
 /** One send: its key, the offsets that its messages got, and the epoch of the master that stored them. */
-export interface Sent {
+export interface SimulatedSend {
   readonly key: string;
   readonly results: readonly AppendResult[];
   readonly queueId: number;
@@ -52,10 +52,10 @@ export interface SafetyOptions {
   readonly losesPower: boolean;
 }
 
-export class Safety {
+export class ReplicaInvariantChecker {
   /** The first violation found, or null. */
   violation: string | null = null;
-  readonly acknowledgedSends: Sent[] = [];
+  readonly acknowledgedSends: SimulatedSend[] = [];
   #options: SafetyOptions = { replicas: [], set: () => undefined, losesPower: false };
   /** The log up to the last byte that was acknowledged or exposed to consumers. */
   #history = Buffer.alloc(0);
@@ -170,7 +170,7 @@ export class Safety {
   }
 
   /** Called when a send is acknowledged to its producer. */
-  acknowledged(replica: WatchedReplica, sent: Sent): void {
+  acknowledged(replica: WatchedReplica, sent: SimulatedSend): void {
     this.acknowledgedSends.push(sent);
     const { endOffset } = sent.results.at(-1)!;
     const master = this.#masters.get(sent.masterEpoch);

@@ -5,24 +5,24 @@ import { type Random, seededRandom } from '../../base/random.ts';
 import { raftTimings } from '../../dledger/timings.ts';
 import { VirtualTime } from '../virtual-time.ts';
 import { SimulatedNetwork } from '../network.ts';
-import { Notes } from '../notes.ts';
-import type { Outcome } from '../program.ts';
+import { ScheduleLog } from '../notes.ts';
+import type { ScheduleOutcome } from '../program.ts';
 import { controllerGroup, type SimulatedController } from '../controllers/controller.ts';
-import { Safety as ControllerSafety } from '../controllers/safety.ts';
+import { ControllerInvariantChecker as ControllerSafety } from '../controllers/safety.ts';
 import { SimulatedTool } from '../controllers/tool.ts';
-import { Access, type Application } from './applications/application.ts';
+import { ApplicationClient, type Application } from './applications/application.ts';
 import { PopApplication } from './applications/pop.ts';
 import { TimerApplication } from './applications/timers.ts';
 import { TransactionApplication } from './applications/transactions.ts';
-import type { Defect } from './defect.ts';
-import { type DefectName, defects } from './defects.ts';
+import type { ReplicaDefect } from './defect.ts';
+import { type ReplicaDefectName, defects } from './defects.ts';
 import { startNameServer } from './name-server.ts';
-import { Producer } from './producer.ts';
+import { SimulatedProducer } from './producer.ts';
 import { SimulatedReplica } from './replica.ts';
-import { Safety } from './safety.ts';
+import { ReplicaInvariantChecker } from './safety.ts';
 import { SimulatedStreams } from './streams.ts';
 import { brokerName, namesrvAddress, queueCount, topic } from './names.ts';
-import type { Coverage, World } from './world.ts';
+import type { Coverage, ReplicaWorld } from './world.ts';
 
 /** The clock starts above 0, because the store treats a timestamp of 0 as unset. */
 const startMs = 1_000_000;
@@ -39,7 +39,7 @@ const frozenMaxMs = 1500;
 const changesMax = 12;
 
 /** Runs the schedule that `seed` determines. */
-export async function runSchedule(seed: number, defect: DefectName | null = null): Promise<Outcome> {
+export async function runSchedule(seed: number, defect: ReplicaDefectName | null = null): Promise<ScheduleOutcome> {
   const schedule = new Schedule(seed, defect === null ? {} : defects[defect]);
   await schedule.run();
   return schedule.outcome(seed);
@@ -49,15 +49,15 @@ class Schedule {
   readonly #random: Random;
   readonly #time: VirtualTime;
   readonly #network: SimulatedNetwork;
-  readonly #safety = new Safety();
-  readonly #world: World;
+  readonly #safety = new ReplicaInvariantChecker();
+  readonly #world: ReplicaWorld;
   readonly #promises = new ControllerSafety();
   readonly #controllers: readonly SimulatedController[];
   readonly #tool: SimulatedTool;
   readonly #replicas: readonly SimulatedReplica[];
-  readonly #producers: readonly Producer[];
+  readonly #producers: readonly SimulatedProducer[];
   readonly #applications: readonly Application[];
-  readonly #notes: Notes;
+  readonly #notes: ScheduleLog;
   readonly #coverage: Coverage = {
     switches: 0,
     crashes: 0,
@@ -73,11 +73,11 @@ class Schedule {
     popped: 0,
   };
 
-  constructor(seed: number, defect: Defect) {
+  constructor(seed: number, defect: ReplicaDefect) {
     const random = seededRandom(seed);
     this.#random = random;
     this.#time = new VirtualTime(random, startMs);
-    this.#notes = new Notes(this.#time);
+    this.#notes = new ScheduleLog(this.#time);
     this.#network = new SimulatedNetwork(this.#time, random, { timeoutMaxMs: callTimeoutMs });
     const common = { time: this.#time, network: this.#network, random, note: (text: string) => this.#notes.add(text) };
     const controllersWorld = {
@@ -119,9 +119,9 @@ class Schedule {
       return this.#safety.frames(replica);
     };
     startNameServer(this.#world);
-    this.#producers = [1, 2].map((number) => new Producer(this.#world, number, this.#replicas));
+    this.#producers = [1, 2].map((number) => new SimulatedProducer(this.#world, number, this.#replicas));
     const [timers, transactions, sender, consumer] = [1, 2, 3, 4].map(
-      (number) => new Access(this.#world, number, this.#replicas),
+      (number) => new ApplicationClient(this.#world, number, this.#replicas),
     );
     this.#applications = [
       new TimerApplication(timers!),
@@ -130,7 +130,7 @@ class Schedule {
     ];
   }
 
-  outcome(seed: number): Outcome {
+  outcome(seed: number): ScheduleOutcome {
     const { ms: atMs, lines: notes } = this.#notes;
     return { seed, violation: this.#violation, atMs, notes, counts: { ...this.#coverage } };
   }

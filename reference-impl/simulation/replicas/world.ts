@@ -1,8 +1,8 @@
 import type { Random } from '../../base/random.ts';
 import type { VirtualTime } from '../virtual-time.ts';
 import type { SimulatedNetwork } from '../network.ts';
-import type { Defect } from './defect.ts';
-import type { Safety } from './safety.ts';
+import type { ReplicaDefect } from './defect.ts';
+import type { ReplicaInvariantChecker } from './safety.ts';
 import type { SimulatedStreams } from './streams.ts';
 
 /** Counts the faults and traffic of a schedule. */
@@ -28,13 +28,13 @@ export interface Coverage {
 }
 
 /** The environment shared by all processes of a replication simulation. */
-export interface World {
+export interface ReplicaWorld {
   readonly time: VirtualTime;
   readonly network: SimulatedNetwork;
   readonly streams: SimulatedStreams;
   readonly random: Random;
-  readonly safety: Safety;
-  readonly defect: Defect;
+  readonly safety: ReplicaInvariantChecker;
+  readonly defect: ReplicaDefect;
   /** The value of the brokers' `controllerAddr`. */
   readonly controllers: string;
   /** Whether this schedule includes power failures. If so, brokers use SYNC_FLUSH. */

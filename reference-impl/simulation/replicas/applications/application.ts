@@ -9,7 +9,7 @@ import type { RemotingCommand } from '../../../remoting/types.ts';
 import type { MessageStore } from '../../../store/types.ts';
 import { brokerName } from '../names.ts';
 import type { SimulatedReplica } from '../replica.ts';
-import type { World } from '../world.ts';
+import type { ReplicaWorld } from '../world.ts';
 
 /** A client workload that runs during a schedule and whose delivery guarantees are checked at the end. */
 export interface Application {
@@ -25,14 +25,14 @@ export const queueCount = 4;
 const timeoutMs = 400;
 
 /** An application's network endpoint, with helpers for reaching the current master. */
-export class Access {
+export class ApplicationClient {
   readonly client: SimulatedClient;
   readonly endpoint: Endpoint;
-  readonly world: World;
+  readonly world: ReplicaWorld;
   readonly #replicas: readonly SimulatedReplica[];
   #ended = false;
 
-  constructor(world: World, number: number, replicas: readonly SimulatedReplica[]) {
+  constructor(world: ReplicaWorld, number: number, replicas: readonly SimulatedReplica[]) {
     const process: SimulatedProcess = { alive: true, frozenUntilMs: 0 };
     this.world = world;
     this.#replicas = replicas;

@@ -3,7 +3,7 @@ import { HALF_TOPIC, OP_HALF_TOPIC } from '../../../message/transaction-topics.t
 import type { MessageToStore } from '../../../message/types.ts';
 import { RequestCode } from '../../../remoting/codes.ts';
 import type { AppendResult, MessageStore } from '../../../store/types.ts';
-import { type Defect, instead } from '../defect.ts';
+import { type ReplicaDefect, withOverrides } from '../defect.ts';
 
 const clockAheadMs = 1500;
 const marksAheadMs = 3000n;
@@ -13,7 +13,7 @@ export const applicationDefects = {
   /** A new master does not check which timer messages its predecessor has delivered. */
   DELIVERS_AGAIN: {
     served: (store) =>
-      instead(store, {
+      withOverrides(store, {
         offsetByTime: () => (topic: string, queueId: number) => store.maxOffsetInQueue(topic, queueId),
       }),
   },
@@ -33,7 +33,7 @@ export const applicationDefects = {
   },
   SHOWS_HALF_MESSAGES: {
     served: (store) =>
-      instead(store, {
+      withOverrides(store, {
         append: () => (message: MessageToStore) =>
           store.append(message.topic === HALF_TOPIC ? { ...message, topic: realTopic(message) } : message),
       }),
@@ -42,7 +42,7 @@ export const applicationDefects = {
   /** A new master cannot tell which transactions are already resolved. */
   FORGETS_DECISIONS: {
     served: (store) =>
-      instead(
+      withOverrides(
         forgetting(store, ({ topic }) => topic === OP_HALF_TOPIC),
         { queryByKey: () => () => [] },
       ),
@@ -50,7 +50,7 @@ export const applicationDefects = {
   /** POP checkpoints are dropped, so a message is lost if its consumer dies. */
   FORGETS_CHECK_POINTS: { served: (store) => forgetting(store, (message) => tagOf(message) === 'ck') },
   FORGETS_ACKNOWLEDGEMENTS: { served: (store) => forgetting(store, (message) => tagOf(message) === 'ack') },
-} as const satisfies Record<string, Defect>;
+} as const satisfies Record<string, ReplicaDefect>;
 
 /** Wraps a store so that it reports success for matching messages without storing them. */
 function forgetting(store: MessageStore, isForgotten: (message: MessageToStore) => boolean): MessageStore {
@@ -58,7 +58,7 @@ function forgetting(store: MessageStore, isForgotten: (message: MessageToStore) 
     const { maxPhyOffset } = store;
     return { physicalOffset: maxPhyOffset, endOffset: maxPhyOffset, size: 0, queueOffset: 0, storeTimestamp: 1 };
   };
-  return instead(store, {
+  return withOverrides(store, {
     append: () => (message: MessageToStore) => (isForgotten(message) ? stored() : store.append(message)),
   });
 }

@@ -1,7 +1,7 @@
 import { createPopCalls, type PopCalls, type PoppedMessage } from '../../../client/pop-calls.ts';
 import type { RemotingClient } from '../../../remoting/types.ts';
 import { brokerName } from '../names.ts';
-import type { Access, Application } from './application.ts';
+import type { ApplicationClient, Application } from './application.ts';
 
 const topic = 'Popped';
 const consumerGroup = 'G_Popped';
@@ -20,7 +20,7 @@ interface Handed {
  * invisible or after a timely acknowledgement.
  */
 export class PopApplication implements Application {
-  readonly #access: Access;
+  readonly #access: ApplicationClient;
   readonly #calls: PopCalls;
   /** The keys sent, and whether the broker acknowledged each send. */
   readonly #sent = new Map<string, boolean>();
@@ -32,7 +32,7 @@ export class PopApplication implements Application {
   #broken: string | null = null;
   #ended = false;
 
-  constructor(access: Access, consumer: Access) {
+  constructor(access: ApplicationClient, consumer: ApplicationClient) {
     this.#access = access;
     this.#calls = createPopCalls(consumer.client as RemotingClient);
     access.often(sendMaxMs, () => this.#send());

@@ -1,5 +1,5 @@
 import type { MessageStore } from '../../../store/types.ts';
-import { type Access, type Application, messagesOf } from './application.ts';
+import { type ApplicationClient, type Application, messagesOf } from './application.ts';
 
 const topic = 'Timed';
 const sendMaxMs = 250;
@@ -12,10 +12,10 @@ interface Timed {
 
 /** Sends timer messages and checks that each is delivered exactly once and not early. */
 export class TimerApplication implements Application {
-  readonly #access: Access;
+  readonly #access: ApplicationClient;
   readonly #sent = new Map<string, Timed>();
 
-  constructor(access: Access) {
+  constructor(access: ApplicationClient) {
     this.#access = access;
     access.often(sendMaxMs, () => this.#send());
   }

@@ -7,7 +7,7 @@ import { endTransaction } from '../../../remoting/commands/end-transaction.ts';
 import { decodeHeader } from '../../../remoting/header.ts';
 import type { Connection, RemotingCommand } from '../../../remoting/types.ts';
 import type { MessageStore } from '../../../store/types.ts';
-import { type Access, type Application, messagesOf } from './application.ts';
+import { type ApplicationClient, type Application, messagesOf } from './application.ts';
 
 const topic = 'Decided';
 const sendMaxMs = 250;
@@ -19,11 +19,11 @@ const timeoutMs = 400;
  * messages are delivered exactly once and rolled-back ones never.
  */
 export class TransactionApplication implements Application {
-  readonly #access: Access;
+  readonly #access: ApplicationClient;
   /** The keys sent, and whether the broker acknowledged each half message. */
   readonly #sent = new Map<string, boolean>();
 
-  constructor(access: Access) {
+  constructor(access: ApplicationClient) {
     this.#access = access;
     access.endpoint.handlers.set(checkTransactionState.code, (question, connection) => {
       this.#answer(question, connection);
