@@ -8,7 +8,7 @@ import { type Log, silentLog } from '../base/log.ts';
 import { encodeProperties } from '../message/properties.ts';
 import { pendingText } from '../message/pending/pending.ts';
 import { openStore } from '../store/open.ts';
-import { freshStore, message, storeOptions } from '../store/store.fixture.ts';
+import { freshStore, testMessage, storeOptions } from '../store/store.fixture.ts';
 import type { MessageStore } from '../store/types.ts';
 import { startTestBroker } from './lab.ts';
 import { OffsetTable } from './offsets/offset-table.ts';
@@ -65,7 +65,7 @@ async function storeOfPop(t: TestContext, where: (record: ReviveRecord) => strin
     const topic = where(record);
     const text = encodeProperties(Object.entries(properties), 'new');
     const place = { topic, queueId: topic === record.topic ? queueId : 0 };
-    store.append(message({ ...place, body: Buffer.from(body), properties: text }));
+    store.append(testMessage({ ...place, body: Buffer.from(body), properties: text }));
   }
   await store.dispatched();
   return store;

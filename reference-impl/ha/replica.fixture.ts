@@ -8,7 +8,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { directDial } from '../base/address.ts';
 import { silentLog } from '../base/log.ts';
 import { openStore } from '../store/open.ts';
-import { message, storeOptions } from '../store/store.fixture.ts';
+import { testMessage, storeOptions } from '../store/store.fixture.ts';
 import type { AppendResult, MessageStore, StoreOptions } from '../store/types.ts';
 import { createAutoSwitchHa } from './auto-switch.ts';
 import { createClassicHa } from './classic.ts';
@@ -112,7 +112,7 @@ export class Replica<Ha extends AutoSwitchHaService | ClassicHaService> {
   }
 
   put(text: string): AppendResult {
-    const result = this.store.append(message({ body: Buffer.from(text) }));
+    const result = this.store.append(testMessage({ body: Buffer.from(text) }));
     assert.ok(typeof result === 'object', JSON.stringify(result));
     return result;
   }

@@ -7,7 +7,7 @@ import { innerNumMax, innerNumOf, isInnerBatch, withInnerBase } from './batch-qu
 import { propertiesTooLong, recordTooLong } from './commit-log.ts';
 import type { DiskGuard } from './disk-guard.ts';
 import type { DLedgerLog } from './dledger-log.ts';
-import { type LightMessage, withLightPlaces, withoutPlaces } from './light-queues.ts';
+import { type LightMessage, withLightQueueOffsets, withoutLightQueueOffsets } from './light-queues.ts';
 import { looksTorn, type StoreParts } from './recovery.ts';
 import type { AppendRefusal, AppendResult, StoreOptions } from './types.ts';
 
@@ -58,7 +58,7 @@ export class Appender {
       return 'MESSAGE_ILLEGAL';
     const takesQueueOffset = hasConsumeQueueEntry(message.sysFlag);
     const queueOffset = takesQueueOffset ? queue.nextOffset : 0;
-    const light = this.#options.lightQueues ? withLightPlaces(message, queues, this.#options.release) : null;
+    const light = this.#options.lightQueues ? withLightQueueOffsets(message, queues, this.#options.release) : null;
     const placed = isInner ? withInnerBase(message, queueOffset) : (light?.message ?? message);
     const storeTimestamp = this.#clock.nowMs();
     let size: number;
@@ -85,7 +85,7 @@ export class Appender {
 
   appendBatch(batch: readonly MessageToStore[]): readonly AppendResult[] | AppendRefusal {
     const { lightQueues, release } = this.#options;
-    const messages = lightQueues ? batch.map((message) => withoutPlaces(message, release)) : batch;
+    const messages = lightQueues ? batch.map((message) => withoutLightQueueOffsets(message, release)) : batch;
     const first = messages[0];
     assert(first !== undefined, 'an empty batch');
     for (const message of messages) {

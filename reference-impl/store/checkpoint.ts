@@ -12,7 +12,7 @@ const checkpointSize = 4096;
 const slackMs = 3000;
 
 /** Records up to which store timestamp (ms) each part of the store is durable. Crash recovery starts from there. */
-export class Checkpoint {
+export class StoreCheckpoint {
   /**
    * Counts calls to `lowerTo` and truncations, so that a checkpoint in progress can detect that its timestamps are
    * stale.

@@ -5,7 +5,7 @@ import { test, type TestContext } from 'node:test';
 import { systemClock } from '../base/clock.ts';
 import { type Disk, systemDisk } from '../base/disk.ts';
 import { openStore } from './open.ts';
-import { message, placed, storeOptions, temporaryFolder } from './store.fixture.ts';
+import { testMessage, assertAppended, storeOptions, temporaryFolder } from './store.fixture.ts';
 
 const sizes = { mappedFileSizeCommitLog: 1_048_576, maxIndexNum: 2_000 };
 const count = 800;
@@ -16,8 +16,8 @@ async function closedStore(t: TestContext) {
   const store = await openStore(storeOptions(root, sizes));
   let lastOffset = 0;
   for (let i = 0; i < count; i++) {
-    const sent = message({ queueId: i % 3, body: Buffer.alloc(1000, 'x') });
-    lastOffset = placed(store.append(sent)).physicalOffset;
+    const sent = testMessage({ queueId: i % 3, body: Buffer.alloc(1000, 'x') });
+    lastOffset = assertAppended(store.append(sent)).physicalOffset;
   }
   await store.close();
   return { root, lastOffset, endOffset: store.maxPhyOffset };
@@ -51,7 +51,7 @@ test('after a clean shutdown, recovery reads the log only from its last record',
   const store = await openStore(storeOptions(root, { ...sizes, disk: watchedDisk('commitlog', positions) }));
   assert.equal(Math.min(...positions), lastOffset);
   assert.equal(store.maxPhyOffset, endOffset);
-  assert.equal(placed(store.append(message({ queueId: 1 }))).queueOffset, 267);
+  assert.equal(assertAppended(store.append(testMessage({ queueId: 1 }))).queueOffset, 267);
   await store.close();
 });
 
@@ -74,7 +74,8 @@ test('querying a key that every message has takes only a few index reads', async
   let nowMs = 1_000_000;
   const options = storeOptions(root, { maxIndexNum: 10_000, clock: { ...systemClock, nowMs: () => nowMs } });
   const store = await openStore(options);
-  for (let i = 0; i < 5000; i++, nowMs += 10_000) placed(store.append(message({ properties: 'KEYS\u0001k\u0002' })));
+  for (let i = 0; i < 5000; i++, nowMs += 10_000)
+    assertAppended(store.append(testMessage({ properties: 'KEYS\u0001k\u0002' })));
   await store.close();
   const positions: number[] = [];
   const again = await openStore({ ...options, disk: watchedDisk('index', positions) });

@@ -9,7 +9,7 @@ import { UnitLog, type Units } from './unit-log.ts';
 // A unit's file position is its queue offset times 20, and segment sizes are multiples of 20. If a queue does not start
 // at 0, its first segment is padded with filler units: 0 | 0x7FFFFFFF | 0.
 
-export const unitSize = 20;
+export const consumeQueueUnitSize = 20;
 const fillerSize = 0x7fffffff;
 const tailUnits = 800;
 
@@ -44,17 +44,21 @@ export class ConsumeQueue {
     this.#extDirectory = join(rootDir, 'consumequeue_ext', topic, String(queueId));
     this.#openFiles = files;
     const folders = [join(rootDir, 'consumequeue', topic, String(queueId))];
-    const segments = new Segments({ files, folders, segmentSize: Math.ceil(fileSize / unitSize) * unitSize });
-    this.files = new UnitLog({ segments, unitBytes: unitSize, tailUnits });
+    const segments = new Segments({
+      files,
+      folders,
+      segmentSize: Math.ceil(fileSize / consumeQueueUnitSize) * consumeQueueUnitSize,
+    });
+    this.files = new UnitLog({ segments, unitBytes: consumeQueueUnitSize, tailUnits });
     this.files.recoverEnd((view, at) => readInt64(view, at) >= 0 && view.getInt32(at + 8) > 0);
-    this.minOffset = this.files.start / unitSize;
+    this.minOffset = this.files.start / consumeQueueUnitSize;
     this.maxPhysicOffset = this.#endBefore(this.maxOffset);
     this.nextOffset = this.maxOffset;
   }
 
   /** The queue offset after the last dispatched message. */
   get maxOffset(): number {
-    return this.files.end / unitSize;
+    return this.files.end / consumeQueueUnitSize;
   }
 
   /**
@@ -86,7 +90,7 @@ export class ConsumeQueue {
    * no unit.
    */
   units(queueOffset: number, count: number): Units | null {
-    const position = queueOffset * unitSize;
+    const position = queueOffset * consumeQueueUnitSize;
     return position >= this.files.end || position < this.files.start ? null : this.files.units(position, count);
   }
 
@@ -107,15 +111,15 @@ export class ConsumeQueue {
 
   /** Returns the first queue offset of the segment after the one that contains `queueOffset`. */
   nextSegmentOffset(queueOffset: number): number {
-    const position = queueOffset * unitSize;
+    const position = queueOffset * consumeQueueUnitSize;
     const { segmentSize } = this.files.segments;
-    return (position - (position % segmentSize) + segmentSize) / unitSize;
+    return (position - (position % segmentSize) + segmentSize) / consumeQueueUnitSize;
   }
 
   /** Moves `minOffset` to the first unit that points at or after the start of the commit log. */
   correctMinOffset(minPhysicOffset: number): void {
     const isBefore = (view: DataView, at: number) => isFiller(view, at) || readInt64(view, at) < minPhysicOffset;
-    this.minOffset = this.files.search(isBefore) / unitSize;
+    this.minOffset = this.files.search(isBefore) / consumeQueueUnitSize;
   }
 
   /**
@@ -125,14 +129,14 @@ export class ConsumeQueue {
    */
   forgetBefore(minPhysicOffset: number, durableOffset: number): boolean {
     this.correctMinOffset(minPhysicOffset);
-    return this.files.dropBefore(this.minOffset * unitSize, (view, at) => endOf(view, at) <= durableOffset);
+    return this.files.dropBefore(this.minOffset * consumeQueueUnitSize, (view, at) => endOf(view, at) <= durableOffset);
   }
 
   /** Removes the units of messages that end after `physicalOffset`. */
   truncateTo(physicalOffset: number): void {
     const isKept = (view: DataView, at: number) => endOf(view, at) <= physicalOffset;
-    const end = this.files.search(isKept, this.minOffset * unitSize);
-    if (end < this.files.end) this.#cut(end / unitSize);
+    const end = this.files.search(isKept, this.minOffset * consumeQueueUnitSize);
+    if (end < this.files.end) this.#cut(end / consumeQueueUnitSize);
     this.nextOffset = this.maxOffset;
   }
 
@@ -147,9 +151,9 @@ export class ConsumeQueue {
    * crash.
    */
   #fillUpTo(queueOffset: number): void {
-    const position = queueOffset * unitSize;
+    const position = queueOffset * consumeQueueUnitSize;
     const fillers = Buffer.alloc(position % this.files.segments.segmentSize);
-    for (let at = 0; at < fillers.length; at += unitSize) fillers.writeInt32BE(fillerSize, at + 8);
+    for (let at = 0; at < fillers.length; at += consumeQueueUnitSize) fillers.writeInt32BE(fillerSize, at + 8);
     this.files.beginAt(position, fillers);
     this.minOffset = queueOffset;
   }
@@ -161,7 +165,7 @@ export class ConsumeQueue {
   }
 
   #cut(queueOffset: number): void {
-    this.files.cut(queueOffset * unitSize);
+    this.files.cut(queueOffset * consumeQueueUnitSize);
     this.maxPhysicOffset = this.#endBefore(queueOffset);
   }
 

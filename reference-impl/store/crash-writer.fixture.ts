@@ -1,6 +1,6 @@
 import { writeSync } from 'node:fs';
 import { openStore } from './open.ts';
-import { message, storeOptions } from './store.fixture.ts';
+import { testMessage, storeOptions } from './store.fixture.ts';
 
 // The child process that the crash test kills. It appends numbered 1 KiB messages as fast as it can, and prints `n`
 // once messages 0 to n-1 are acknowledged. Arguments: store directory, first number, flushDiskType.
@@ -24,7 +24,7 @@ store.onProgress(() => {
 function appendSome(): void {
   for (let i = 0; i < 20 && unacknowledged.length < 200; i++) {
     const body = Buffer.from(`${next} ${filler}`);
-    const result = store.append(message({ queueId: next % 4, body, properties: `UNIQ_KEY\u0001K${next}\u0002` }));
+    const result = store.append(testMessage({ queueId: next % 4, body, properties: `UNIQ_KEY\u0001K${next}\u0002` }));
     if (typeof result === 'string') throw new Error(result);
     unacknowledged.push({ number: next++, endOffset: result.endOffset });
   }

@@ -22,13 +22,13 @@ import { DLedgerIndex, indexSegmentBytes } from './dledger-index.ts';
 const scannedSegments = 3;
 
 /** The part of `RaftDriver` that admits new entries and is notified of them. */
-export interface Appender {
+export interface RaftAppender {
   next(count: number): { readonly index: number; readonly term: number } | AppendRefusal;
   append(entry: Entry): void;
 }
 
 /** The operations that a `DLedgerLog` needs from its message store. */
-export interface LogOwner {
+export interface DLedgerLogOwner {
   /** Writes all appended data. Returns a promise if the flush mode requires waiting for durability. */
   write(): Promise<void> | void;
   /** Truncates the log, queues and key index at log position `position`. */
@@ -53,8 +53,8 @@ export class DLedgerLog implements DurableLog {
   #endTerm = -1;
   /** The leader's entries after `endIndex`, which are in the commit log but have not gone through `persist` yet. */
   #placed: Entry[] = [];
-  #owner: LogOwner | null = null;
-  #appender: Appender | null = null;
+  #owner: DLedgerLogOwner | null = null;
+  #appender: RaftAppender | null = null;
 
   /** Throws STORE_CORRUPT. The log is usable only after `recovered` has been called. */
   constructor(disk: StoreDisk, log: CommitLog, framing: DLedgerFraming) {
@@ -92,11 +92,11 @@ export class DLedgerLog implements DurableLog {
     return place === undefined ? this.#log.minOffset : place.pos + place.size;
   }
 
-  ownedBy(owner: LogOwner): void {
+  ownedBy(owner: DLedgerLogOwner): void {
     this.#owner = owner;
   }
 
-  appendedBy(appender: Appender): void {
+  appendedBy(appender: RaftAppender): void {
     this.#appender = appender;
   }
 

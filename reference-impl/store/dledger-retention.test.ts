@@ -10,7 +10,7 @@ import { until } from '../broker/lab.ts';
 import { RaftDriver } from '../dledger/driver.ts';
 import { dledgerTimings } from '../raft/options.ts';
 import { openStore } from './open.ts';
-import { message, placed, storeOptions, temporaryFolder } from './store.fixture.ts';
+import { testMessage, assertAppended, storeOptions, temporaryFolder } from './store.fixture.ts';
 import type { MessageStore } from './types.ts';
 
 const peerIds = ['n0', 'n1', 'n2'];
@@ -124,13 +124,14 @@ async function shorten(store: MessageStore): Promise<void> {
   );
   const end = store.maxPhyOffset - store.segmentSize;
   while ((store.oldFiles.firstSegment()?.endOffset ?? Infinity) <= end) store.oldFiles.deleteFirstSegment();
-  const queues = store.oldFiles.follow();
+  const queues = store.oldFiles.deleteStaleQueueFiles();
   while (queues.next().done !== true);
 }
 
 async function fill(store: MessageStore, count: number): Promise<void> {
   let end = 0;
-  for (let i = 0; i < count; i++) end = placed(store.append(message({ body: Buffer.alloc(4000, i) }))).endOffset;
+  for (let i = 0; i < count; i++)
+    end = assertAppended(store.append(testMessage({ body: Buffer.alloc(4000, i) }))).endOffset;
   await until(
     () => store.confirmOffset >= end,
     () => `${store.confirmOffset} of ${end} are committed`,
@@ -143,7 +144,7 @@ for (const how of testVariants(['out of reach', 'stopped'])) {
     const members = await group(t);
     const leaderId = await members.leader();
     const leader = members.stores.get(leaderId)!;
-    placed(leader.append(message({ topic: 'Quiet' })));
+    assertAppended(leader.append(testMessage({ topic: 'Quiet' })));
     await fill(leader, 10);
     await members.becomeEqual(peerIds);
     const lostId = peerIds.find((id) => id !== leaderId)!;

@@ -10,11 +10,11 @@ import { decodeEntryHeader, decodeIndexUnit } from '../dledger/entry-format.ts';
 import { dledgerTimings } from '../raft/options.ts';
 import { openStore } from './open.ts';
 import {
-  copyOf,
+  crashCopyOf,
   expectedRecords,
   goldenStore,
-  message,
-  placed,
+  testMessage,
+  assertAppended,
   storeOptions,
   temporaryFolder,
 } from './store.fixture.ts';
@@ -127,8 +127,10 @@ test("appended entries, records, index units and segment ends have Apache's DLed
   const root = golden(t);
   const store = await open(root);
   const driver = await lead(store);
-  const results = Array.from({ length: 40 }, () => placed(store.append(message({ body: Buffer.alloc(1000, 'x') }))));
-  const batch = store.appendBatch([message({ topic: 'TopicB' }), message({ topic: 'TopicB' })]);
+  const results = Array.from({ length: 40 }, () =>
+    assertAppended(store.append(testMessage({ body: Buffer.alloc(1000, 'x') }))),
+  );
+  const batch = store.appendBatch([testMessage({ topic: 'TopicB' }), testMessage({ topic: 'TopicB' })]);
   assert.ok(typeof batch === 'object');
   await until(() => store.confirmOffset >= batch[1]!.endOffset);
   assert.equal(store.maxOffsetInQueue('TopicB', 0), batch[1]!.queueOffset + 1);
@@ -171,15 +173,15 @@ test('an entry torn by a crash is truncated, and earlier entries are kept', asyn
   const store = await open(root);
   const driver = await lead(store);
   const properties = 'TAGS\u0001TagA\u0002';
-  const large = message({ body: Buffer.alloc(500, 'x'), properties });
-  const results = Array.from({ length: 10 }, () => placed(store.append(large)));
+  const large = testMessage({ body: Buffer.alloc(500, 'x'), properties });
+  const results = Array.from({ length: 10 }, () => assertAppended(store.append(large)));
   await until(() => store.confirmOffset >= results[9]!.endOffset);
-  const killed = copyOf(t, root);
+  const killed = crashCopyOf(t, root);
   await driver.stop();
   await store.close();
   const data = join(killed, 'dledger-n0/data', '0'.repeat(20));
   for (const cutBytes of [1, 100, 400, 590]) {
-    const copy = copyOf(t, killed);
+    const copy = crashCopyOf(t, killed);
     const bytes = readFileSync(data);
     bytes.fill(0, results[9]!.endOffset - cutBytes, results[9]!.endOffset);
     writeFileSync(join(copy, 'dledger-n0/data', '0'.repeat(20)), bytes);
@@ -188,7 +190,7 @@ test('an entry torn by a crash is truncated, and earlier entries are kept', asyn
     assert.equal(reopened.dledger!.endIndex, 8);
     const leader = await lead(reopened);
     assert.equal(reopened.maxOffsetInQueue('TopicA', 0), 9);
-    assert.equal(placed(reopened.append(message())).queueOffset, 9);
+    assert.equal(assertAppended(reopened.append(testMessage())).queueOffset, 9);
     await leader.stop();
     await reopened.close();
   }

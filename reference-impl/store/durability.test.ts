@@ -10,15 +10,15 @@ import { CommitLog } from './commit-log.ts';
 import { Flusher } from './flusher.ts';
 import { logFolders } from './log-folders.ts';
 import { openStore } from './open.ts';
-import { copyOf, message, placed, storeOptions, temporaryFolder } from './store.fixture.ts';
+import { crashCopyOf, testMessage, assertAppended, storeOptions, temporaryFolder } from './store.fixture.ts';
 
 test('data that a crashed process left in the page cache counts as flushed only after a flush', async (t) => {
   const root = join(temporaryFolder(t), 'store');
   const first = await openStore(storeOptions(root, { flushDiskType: 'SYNC_FLUSH' }));
-  placed(first.append(message()));
+  assertAppended(first.append(testMessage()));
   first.writeNow();
   const end = first.writtenOffset;
-  const killed = copyOf(t, root);
+  const killed = crashCopyOf(t, root);
   await first.close();
   const held = new StallableDisk();
   held.held = true;
@@ -36,8 +36,8 @@ test('a truncation is durable before anything new is written', async (t) => {
   const root = join(temporaryFolder(t), 'store');
   const held = new StallableDisk();
   const store = await openStore({ ...storeOptions(root), disk: held.disk });
-  const first = placed(store.append(message({ body: Buffer.alloc(8000) })));
-  for (let i = 0; i < 10; i++) placed(store.append(message({ body: Buffer.alloc(8000) })));
+  const first = assertAppended(store.append(testMessage({ body: Buffer.alloc(8000) })));
+  for (let i = 0; i < 10; i++) assertAppended(store.append(testMessage({ body: Buffer.alloc(8000) })));
   store.writeNow();
   held.done.length = 0;
   store.truncateTo(first.endOffset);
@@ -76,7 +76,7 @@ test('safeOffset is the written offset with ASYNC_FLUSH and the flushed offset w
     const options = storeOptions(join(temporaryFolder(t), 'store'), { flushDiskType });
     const store = await openStore({ ...options, disk: held.disk });
     held.held = true;
-    placed(store.append(message()));
+    assertAppended(store.append(testMessage()));
     store.writeNow();
     assert.equal(store.safeOffset, flushDiskType === 'SYNC_FLUSH' ? 0 : store.writtenOffset);
     held.release();
@@ -95,7 +95,7 @@ test('the periodic flush still runs after the clock is set back', async (t) => {
     every: (periodMs, run, firstMs) => held.every(periodMs, run, firstMs),
   };
   const store = await openStore(storeOptions(join(temporaryFolder(t), 'store'), { clock }));
-  const { endOffset } = placed(store.append(message()));
+  const { endOffset } = assertAppended(store.append(testMessage()));
   store.writeNow();
   aheadMs = 0;
   held.advance(20_000);
@@ -109,7 +109,7 @@ test('a checkpoint syncs the directories of new queues', async (t) => {
   const root = join(temporaryFolder(t), 'store');
   const held = new StallableDisk();
   const store = await openStore({ ...storeOptions(root), disk: held.disk });
-  placed(store.append(message({ topic: 'TopicA', queueId: 1 })));
+  assertAppended(store.append(testMessage({ topic: 'TopicA', queueId: 1 })));
   await store.close();
   const queues = join(root, 'consumequeue');
   for (const directory of [join(queues, 'TopicA', '1'), join(queues, 'TopicA'), queues, root]) {
@@ -128,7 +128,7 @@ test('directory syncs for many new queues are spread over several event loop tur
     },
   };
   const store = await openStore({ ...storeOptions(join(temporaryFolder(t), 'store')), disk });
-  for (let i = 0; i < 30; i++) placed(store.append(message({ topic: `Topic${i}` })));
+  for (let i = 0; i < 30; i++) assertAppended(store.append(testMessage({ topic: `Topic${i}` })));
   await store.close();
   assert.ok(most < 10, `${most} directories`);
 });
@@ -138,13 +138,13 @@ test('a closing store accepts no writes after its final checkpoint has started',
   const held = new StallableDisk();
   const options = { ...storeOptions(root, { confirmOffsetLimitsDispatch: true }), disk: held.disk };
   const store = await openStore(options);
-  for (const queueId of [0, 1]) for (let i = 0; i < 3; i++) placed(store.append(message({ queueId })));
+  for (const queueId of [0, 1]) for (let i = 0; i < 3; i++) assertAppended(store.append(testMessage({ queueId })));
   store.writeNow();
   const end = store.writtenOffset;
   held.held = true;
   const closed = store.close();
   assert.equal(store.writeable, false);
-  assert.equal(store.append(message()), 'SERVICE_NOT_AVAILABLE');
+  assert.equal(store.append(testMessage()), 'SERVICE_NOT_AVAILABLE');
   assert.throws(() => store.appendRaw(end, Buffer.from('more')), { code: 'STORE_CLOSED' });
   // A closing store no longer dispatches, so the next start must dispatch these messages to every queue.
   store.setConfirmOffset(end);

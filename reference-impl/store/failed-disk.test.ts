@@ -3,7 +3,7 @@ import { rmSync } from 'node:fs';
 import { type TestContext, test } from 'node:test';
 import { type Log, silentLog } from '../base/log.ts';
 import { openStore } from './open.ts';
-import { message, placed, storeOptions, temporaryFolder } from './store.fixture.ts';
+import { testMessage, assertAppended, storeOptions, temporaryFolder } from './store.fixture.ts';
 import type { MessageStore, StoreOptions } from './types.ts';
 
 interface LogLine {
@@ -30,7 +30,7 @@ async function openVanishing(t: TestContext, overrides: Partial<StoreOptions>): 
 function enterNextSegment(store: MessageStore): void {
   const segmentEnd = store.maxPhyOffset - (store.maxPhyOffset % store.segmentSize) + store.segmentSize;
   while (store.maxPhyOffset <= segmentEnd) {
-    if (typeof store.append(message({ body: Buffer.alloc(4000) })) === 'string') return;
+    if (typeof store.append(testMessage({ body: Buffer.alloc(4000) })) === 'string') return;
     store.writeNow();
   }
 }
@@ -38,7 +38,7 @@ function enterNextSegment(store: MessageStore): void {
 /** Asserts that the store rejects writes and has logged exactly one error that names its directory. */
 async function assertStopped({ root, store, errors }: Vanishing): Promise<void> {
   assert.equal(store.writeable, false);
-  assert.equal(store.append(message()), 'SERVICE_NOT_AVAILABLE');
+  assert.equal(store.append(testMessage()), 'SERVICE_NOT_AVAILABLE');
   assert.equal(errors.length, 1);
   assert.equal(errors[0]!.text, 'the disk failed: nothing more is stored');
   assert.partialDeepStrictEqual(errors[0]!.fields, { storePathRootDir: root });
@@ -51,7 +51,7 @@ for (const flushDiskType of ['ASYNC_FLUSH', 'SYNC_FLUSH'] as const) {
   test(`${flushDiskType}: the store stops if its directory is deleted before a new segment is flushed`, async (t) => {
     const vanishing = await openVanishing(t, { flushDiskType, flushIntervalCommitLog: 3_600_000 });
     const { root, store } = vanishing;
-    const { endOffset } = placed(store.append(message()));
+    const { endOffset } = assertAppended(store.append(testMessage()));
     store.writeNow();
     await store.flush();
     enterNextSegment(store);
@@ -64,7 +64,7 @@ for (const flushDiskType of ['ASYNC_FLUSH', 'SYNC_FLUSH'] as const) {
   test(`${flushDiskType}: the store stops if its directory is deleted and no new segment can be created`, async (t) => {
     const vanishing = await openVanishing(t, { flushDiskType, flushIntervalCommitLog: 3_600_000 });
     const { root, store } = vanishing;
-    placed(store.append(message()));
+    assertAppended(store.append(testMessage()));
     store.writeNow();
     await store.flush();
     rmSync(root, { recursive: true });

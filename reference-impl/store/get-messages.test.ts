@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { viewOf } from '../base/bytes.ts';
 import type { CommitLog } from './commit-log.ts';
-import { unitSize } from './consume-queue.ts';
+import { consumeQueueUnitSize } from './consume-queue.ts';
 import { getMessages } from './get-messages.ts';
 import type { AnyQueue } from './queue-table.ts';
 
@@ -17,8 +17,8 @@ const limits = {
 
 test('a pull reads only one queue unit more than it needs, unless a filter skips messages', () => {
   const record = Buffer.alloc(10);
-  const view = viewOf(Buffer.alloc(800 * unitSize));
-  for (let i = 0; i < 800; i++) view.setInt32(i * unitSize + 8, record.length);
+  const view = viewOf(Buffer.alloc(800 * consumeQueueUnitSize));
+  for (let i = 0; i < 800; i++) view.setInt32(i * consumeQueueUnitSize + 8, record.length);
   const reads: number[] = [];
   const units = (_offset: number, count: number) => {
     reads.push(count);

@@ -151,7 +151,7 @@ export class IndexFile {
    * Allows messages from `offset` on to be indexed again after a log truncation. The header is written so that this
    * survives a crash.
    */
-  forgetBehind(offset: number): void {
+  reindexFrom(offset: number): void {
     if (this.endPhyOffset < offset) return;
     writeInt64(this.#headerView, 24, offset - 1);
     if (this.#slots === null) writeFully(this.#file, this.#header, 0, headerSize, 0);

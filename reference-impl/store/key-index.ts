@@ -16,7 +16,7 @@ export interface KeyIndexOptions {
 }
 
 /** A snapshot of the key index: the name and header of its last file. */
-export interface IndexMark {
+export interface KeyIndexSnapshot {
   readonly name: string;
   /** The header, hex-encoded. */
   readonly header: string;
@@ -96,8 +96,8 @@ export class KeyIndex {
   }
 
   /** Allows messages from `offset` on to be indexed again after a log truncation. */
-  forgetBehind(offset: number): void {
-    this.#files.at(-1)?.forgetBehind(offset);
+  reindexFrom(offset: number): void {
+    this.#files.at(-1)?.reindexFrom(offset);
   }
 
   /**
@@ -128,13 +128,13 @@ export class KeyIndex {
   }
 
   /** Takes a snapshot for `rewind`. Returns null if the index has no files. */
-  snapshot(): IndexMark | null {
+  snapshot(): KeyIndexSnapshot | null {
     const last = this.#files.at(-1);
     return last === undefined ? null : { name: basename(last.path), header: last.snapshot().toString('hex') };
   }
 
   /** Restores the index to the snapshot `mark` and deletes newer files. */
-  rewind(mark: IndexMark | null): void {
+  rewind(mark: KeyIndexSnapshot | null): void {
     for (const name of this.#names()) {
       if (mark === null || name > mark.name) this.#disk.remove(join(this.#directory, name));
     }

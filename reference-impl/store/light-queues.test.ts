@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { decodeProperties, encodeProperties } from '../message/properties.ts';
 import { decodeRecord } from '../message/record.ts';
 import { openStore } from './open.ts';
-import { message, placed, storeOptions, temporaryFolder } from './store.fixture.ts';
+import { testMessage, assertAppended, storeOptions, temporaryFolder } from './store.fixture.ts';
 import type { MessageStore } from './types.ts';
 
 const open = (root: string) => openStore(storeOptions(root, { lightQueues: true }));
@@ -17,7 +17,7 @@ function bodies(store: MessageStore, queue: string): string[] {
 
 function put(store: MessageStore, body: string, properties: Readonly<Record<string, string>>, more = {}) {
   const text = encodeProperties(Object.entries(properties), 'new');
-  return placed(store.append({ ...message(), body: Buffer.from(body), properties: text, ...more }));
+  return assertAppended(store.append({ ...testMessage(), body: Buffer.from(body), properties: text, ...more }));
 }
 
 test('a message appears in every light queue that it names, including after a restart and a truncation', async (t) => {
@@ -32,7 +32,7 @@ test('a message appears in every light queue that it names, including after a re
     Object.entries({ INNER_MULTI_DISPATCH: '%LMQ%b', INNER_MULTI_QUEUE_OFFSET: '0' }),
     'new',
   );
-  store.appendBatch([{ ...message(), properties: text }]);
+  store.appendBatch([{ ...testMessage(), properties: text }]);
   store.writeNow();
   assert.deepEqual(
     [bodies(store, '%LMQ%a'), bodies(store, '%LMQ%b')],

@@ -22,7 +22,7 @@ export interface LightMessage {
 }
 
 /** A message's offset in one light queue. */
-export interface LightPlace {
+export interface LightQueueOffset {
   readonly queue: string;
   readonly offset: number;
 }
@@ -32,13 +32,13 @@ export function isLightQueue(name: string): boolean {
 }
 
 /** Assigns the message's light queue offsets, and drops names that are not valid light queues. */
-export function withLightPlaces(message: MessageToStore, table: QueueTable, release: Release): LightMessage {
+export function withLightQueueOffsets(message: MessageToStore, table: QueueTable, release: Release): LightMessage {
   const given =
     isAllowed(message.topic) && hasConsumeQueueEntry(message.sysFlag)
       ? propertyOf(message.properties, names)
       : undefined;
   const queues = [...new Set(given?.split(','))].filter((name) => isLightQueue(name) && table.topic(name).isStorable);
-  if (queues.length === 0) return { message: withoutPlaces(message, release), queues };
+  if (queues.length === 0) return { message: withoutLightQueueOffsets(message, release), queues };
   const properties = decodeProperties(message.properties);
   properties.set(NAMES, queues.join(','));
   properties.set(PLACES, queues.map((name) => table.find(name, 0)?.nextOffset ?? 0).join(','));
@@ -46,7 +46,7 @@ export function withLightPlaces(message: MessageToStore, table: QueueTable, rele
 }
 
 /** Removes INNER_MULTI_QUEUE_OFFSET, which only the broker may set. */
-export function withoutPlaces(message: MessageToStore, release: Release): MessageToStore {
+export function withoutLightQueueOffsets(message: MessageToStore, release: Release): MessageToStore {
   if (!message.properties.includes(PLACES)) return message;
   const properties = decodeProperties(message.properties);
   properties.delete(PLACES);
@@ -54,7 +54,7 @@ export function withoutPlaces(message: MessageToStore, release: Release): Messag
 }
 
 /** Reads a record's light queue offsets from its properties. */
-export function lightPlaces(topic: string, properties: string): readonly LightPlace[] {
+export function lightQueueOffsets(topic: string, properties: string): readonly LightQueueOffset[] {
   if (!isAllowed(topic)) return [];
   const queues = propertyOf(properties, names)?.split(',') ?? [];
   const offsets = propertyOf(properties, places)?.split(',') ?? [];

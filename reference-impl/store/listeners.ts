@@ -11,7 +11,7 @@ export class Listeners {
     this.#all.push(listener);
   }
 
-  tell(): void {
+  notify(): void {
     this.#again = true;
     if (this.#telling) return;
     this.#telling = true;

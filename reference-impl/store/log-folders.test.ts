@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { systemDisk } from '../base/disk.ts';
 import { logFolders } from './log-folders.ts';
 import { openStore } from './open.ts';
-import { message, placed, storeOptions, temporaryFolder } from './store.fixture.ts';
+import { testMessage, assertAppended, storeOptions, temporaryFolder } from './store.fixture.ts';
 import type { MessageStore } from './types.ts';
 
 test('read-only paths apply only with several commit log paths, and are excluded from the writable ones', () => {
@@ -22,7 +22,7 @@ test('segments rotate over several directories and are also read from read-only 
   const open = () =>
     openStore(storeOptions(root, { disk, storePathCommitLog: `${a},${b}`, readOnlyCommitLogStorePaths: old }));
   const fill = async (store: MessageStore) => {
-    for (let i = 0; i < 32; i++) placed(store.append(message({ body: Buffer.alloc(4000, 1) })));
+    for (let i = 0; i < 32; i++) assertAppended(store.append(testMessage({ body: Buffer.alloc(4000, 1) })));
     await store.flush();
   };
   const names = (folder: string) => readdirSync(folder).map((name) => Number(name) / 32_768);
@@ -51,7 +51,7 @@ test('segments rotate over several directories and are also read from read-only 
   assert.equal(second.getMessages('TopicA', 0, 0, 32, null).status, 'FOUND');
   assert.equal(second.maxOffsetInQueue('TopicA', 0), 32);
   full.add(a);
-  second.oldFiles.passOver(85);
+  second.oldFiles.skipFullDirectories(85);
   assert.deepEqual(second.oldFiles.usedPercent(), { log: 20, queues: 20 });
   await fill(second);
   assert.deepEqual([names(a), names(b), names(old)], [[2, 4], [3, 5, 6, 7, 8, 9].slice(0, names(b).length), [0, 1]]);

@@ -4,7 +4,7 @@ import { fc } from '../base/fast-check.fixture.ts';
 import { decodeRecord } from '../message/record.ts';
 import type { MessageToStore } from '../message/types.ts';
 import { openStore } from './open.ts';
-import { copyOf, message, storeOptions, temporaryFolder } from './store.fixture.ts';
+import { crashCopyOf, testMessage, storeOptions, temporaryFolder } from './store.fixture.ts';
 import type { MessageStore } from './types.ts';
 
 // Model-based test: after any appends, replication, truncations, restarts and crashes, the log, queues and index must
@@ -135,7 +135,7 @@ class Subject {
 
   #message(queueId: number, length: number): MessageToStore {
     const key = `key${this.#counter++}`;
-    return message({ queueId, body: Buffer.from(key.padEnd(length, '.')), properties: `KEYS\u0001${key}\u0002` });
+    return testMessage({ queueId, body: Buffer.from(key.padEnd(length, '.')), properties: `KEYS\u0001${key}\u0002` });
   }
 
   #append(queueId: number, sizes: readonly number[]): void {
@@ -156,7 +156,7 @@ class Subject {
   /** Replicates new records from a copy of the store, in several pieces that may end inside a record. */
   async #replicate(bytes: number, pieces: number): Promise<void> {
     await this.store.flush();
-    const source = await openStore(storeOptions(copyOf(this.#t, this.#root)));
+    const source = await openStore(storeOptions(crashCopyOf(this.#t, this.#root)));
     const messages = Array.from({ length: 5 }, (_, i) => this.#message(i % 3, bytes % 7000));
     const results = messages.map((sent) => source.append(sent));
     source.writeNow();
@@ -178,7 +178,7 @@ class Subject {
   async #kill(): Promise<void> {
     this.store.writeNow();
     const killed = this.store;
-    this.#root = copyOf(this.#t, this.#root);
+    this.#root = crashCopyOf(this.#t, this.#root);
     await killed.close();
     await this.open();
   }

@@ -6,7 +6,7 @@ import { SwitchlabError } from '../base/errors.ts';
 import { OpenFiles } from '../base/open-files.ts';
 import { Segments } from '../base/segments.ts';
 import { createAbortFile, wasAborted } from './abort-file.ts';
-import { Checkpoint } from './checkpoint.ts';
+import { StoreCheckpoint } from './checkpoint.ts';
 import { CommitLog } from './commit-log.ts';
 import { parseDelayLevels } from './delay-levels.ts';
 import { Dispatcher } from './dispatcher.ts';
@@ -18,7 +18,7 @@ import { KeyIndex } from './key-index.ts';
 import { type LogFolders, logFolders } from './log-folders.ts';
 import { LocalMessageStore } from './message-store.ts';
 import { QueueTable } from './queue-table.ts';
-import { recover, type StoreParts } from './recovery.ts';
+import { recoverStore, type StoreParts } from './recovery.ts';
 import type { MessageStore, StoreOptions } from './types.ts';
 
 /**
@@ -48,7 +48,12 @@ export async function openStore(options: StoreOptions): Promise<MessageStore> {
     const confirmed = dledgerLog?.committedPosition() ?? parts.checkpoint.confirmPhyOffset;
     const limit = options.confirmOffsetLimitsDispatch ? confirmed : Infinity;
     const { checkCRCOnRecover } = options;
-    const flushedOffset = recover(parts, { aborted, checkCRCOnRecover, confirmOffset: limit, dledger: dledgerLog });
+    const flushedOffset = recoverStore(parts, {
+      aborted,
+      checkCRCOnRecover,
+      confirmOffset: limit,
+      dledger: dledgerLog,
+    });
     // Dispatched messages were confirmed, even if the checkpoint is older.
     const known = dledgerLog === null ? limit : Math.max(limit, parts.dispatcher.offset);
     const confirmOffset = Math.max(Math.min(known, parts.log.maxOffset), parts.log.minOffset);
@@ -66,7 +71,7 @@ function load(options: StoreOptions, disk: Disk, folders: LogFolders, framing: F
   const log = new CommitLog(disk, folders, options.mappedFileSizeCommitLog, framing);
   const queues = new QueueTable(disk, options);
   queues.load();
-  const checkpoint = new Checkpoint(disk, join(rootDir, 'checkpoint'));
+  const checkpoint = new StoreCheckpoint(disk, join(rootDir, 'checkpoint'));
   const index = new KeyIndex(disk, options);
   index.load();
   const delayLevels = parseDelayLevels(options.messageDelayLevel);

@@ -5,7 +5,7 @@ import { type SimulatedBoot, throughPowerFailures } from '../simulation/power-fa
 import { CommitLog } from './commit-log.ts';
 import { logFolders } from './log-folders.ts';
 import { openStore } from './open.ts';
-import { message, placed, storeOptions } from './store.fixture.ts';
+import { testMessage, assertAppended, storeOptions } from './store.fixture.ts';
 import type { MessageStore, StoreOptions } from './types.ts';
 
 function open({ disk, clock }: SimulatedBoot, overrides: Partial<StoreOptions> = {}): Promise<MessageStore> {
@@ -17,7 +17,7 @@ test('the first flushed message of a new store survives a power failure', async 
   await throughPowerFailures(
     async (life) => {
       const store = await open(life);
-      placed(store.append(message()));
+      assertAppended(store.append(testMessage()));
       store.writeNow();
       await store.flush();
     },
@@ -26,12 +26,12 @@ test('the first flushed message of a new store survives a power failure', async 
 });
 
 test('checkpointed messages can be queried by key after a power failure', async () => {
-  const keyed = message({ properties: 'KEYS\u0001k\u0002' });
+  const keyed = testMessage({ properties: 'KEYS\u0001k\u0002' });
   const sizes = { mappedFileSizeCommitLog: 4096, maxIndexNum: 20 };
   await throughPowerFailures(
     async (life) => {
       const store = await open(life, sizes);
-      for (let i = 0; i < 60; i++) placed(store.append(keyed));
+      for (let i = 0; i < 60; i++) assertAppended(store.append(keyed));
       await store.close();
     },
     async (life) => {
@@ -47,13 +47,13 @@ for (const type of ['SimpleCQ', 'BatchCQ'] as const) {
     await throughPowerFailures(
       async (life) => {
         const store = await open(life, small);
-        placed(store.append(message({ topic: 'TopicB' })));
+        assertAppended(store.append(testMessage({ topic: 'TopicB' })));
         await store.close();
         const again = await open(life, small);
-        placed(again.append(message()));
+        assertAppended(again.append(testMessage()));
         // Write enough later segments that recovery starts after the TopicA message.
         for (let i = 0; i < 8; i++) {
-          placed(again.append(message({ topic: 'TopicB', body: Buffer.alloc(1500, 1) })));
+          assertAppended(again.append(testMessage({ topic: 'TopicB', body: Buffer.alloc(1500, 1) })));
           await new Promise<void>((resolve) => void life.clock.after(1500, resolve));
         }
         return 'KEPT' as const;

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { decodeRecord } from '../message/record.ts';
 import { openStore } from './open.ts';
-import { message, storeOptions, temporaryFolder } from './store.fixture.ts';
+import { testMessage, storeOptions, temporaryFolder } from './store.fixture.ts';
 
 test('reads from disk return the right messages, and retained records are not overwritten by later reads', async (t) => {
   const sizes = { mappedFileSizeCommitLog: 5_000_000, mappedFileSizeConsumeQueue: 6000 };
@@ -12,7 +12,7 @@ test('reads from disk return the right messages, and retained records are not ov
   const written = await openStore(options);
   for (let i = 0; i < queues * perQueue; i++) {
     const [queueId, offset] = [i % queues, Math.floor(i / queues)];
-    assert.equal(typeof written.append(message({ queueId, body: bodyOf(queueId, offset) })), 'object');
+    assert.equal(typeof written.append(testMessage({ queueId, body: bodyOf(queueId, offset) })), 'object');
   }
   await written.close();
 

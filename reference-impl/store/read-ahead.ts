@@ -8,7 +8,7 @@ const windowsMost = 8;
 
 type Room = Pick<LogWindow, 'bytes' | 'view'>;
 
-export function newRoom(size: number): Room {
+export function allocateWindowBuffer(size: number): Room {
   const bytes = Buffer.allocUnsafeSlow(size);
   return { bytes, view: viewOf(bytes) };
 }
@@ -71,7 +71,7 @@ export class ReadAhead {
   /** Returns a buffer for `size` bytes, reusing the spare one if it fits. */
   room(size: number): Room {
     const spare = this.#spare;
-    if (spare === null || size > mostBytes || size <= mostBytes / 2) return newRoom(size);
+    if (spare === null || size > mostBytes || size <= mostBytes / 2) return allocateWindowBuffer(size);
     this.#spare = null;
     return spare;
   }

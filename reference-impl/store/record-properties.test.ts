@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { fc } from '../base/fast-check.fixture.ts';
 import { javaHashCode, viewOf } from '../base/bytes.ts';
 import { propertyOf, propertyPattern } from '../message/properties.ts';
-import { eachWord, hashOfBytes, RecordProperties, type Span } from './record-properties.ts';
+import { eachWord, hashOfBytes, RecordProperties, type ByteSpan } from './record-properties.ts';
 
 const names = { tags: propertyPattern('TAGS'), keys: propertyPattern('KEYS'), uniqKey: propertyPattern('UNIQ_KEY') };
 const pieces = [
@@ -48,7 +48,7 @@ test('the byte scanner declines non-ASCII properties', () => {
   assert.equal(new RecordProperties().read(bytes, viewOf(bytes), 0, bytes.length), false);
 });
 
-function words(bytes: Buffer, span: Span): string[] {
+function words(bytes: Buffer, span: ByteSpan): string[] {
   const found: string[] = [];
   eachWord(bytes, span, (from, to) => found.push(bytes.toString('latin1', from, to)));
   return found;

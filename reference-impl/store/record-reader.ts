@@ -5,7 +5,7 @@ import type { GetMessageResult, GetMessageStatus, MessageFilter } from './types.
 
 // The host's total memory, used to estimate which messages are still in the page cache.
 
-export const machineBytes = totalmem();
+export const totalMemoryBytes = totalmem();
 
 /** Applies the tag filter. A message with an unknown hash passes, because consumers filter by tag again anyway. */
 export function matchesTagsCode(filter: MessageFilter, tagsCode: number | null): boolean {
@@ -37,7 +37,7 @@ export class RecordReader {
   }
 }
 
-export function empty(
+export function emptyGetMessageResult(
   status: GetMessageStatus,
   nextBeginOffset: number,
   minOffset: number,

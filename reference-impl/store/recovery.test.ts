@@ -6,7 +6,7 @@ import { systemClock } from '../base/clock.ts';
 import { type Disk, systemDisk } from '../base/disk.ts';
 import { decodeRecord } from '../message/record.ts';
 import { openStore } from './open.ts';
-import { copyOf, message, placed, storeOptions, temporaryFolder } from './store.fixture.ts';
+import { crashCopyOf, testMessage, assertAppended, storeOptions, temporaryFolder } from './store.fixture.ts';
 
 function overwrite(path: string, position: number, bytes: Uint8Array): void {
   const fd = openSync(path, 'r+');
@@ -17,13 +17,13 @@ function overwrite(path: string, position: number, bytes: Uint8Array): void {
 test('crash recovery truncates the log at a corrupt body, unless checkCRCOnRecover is off', async (t) => {
   const root = temporaryFolder(t);
   const store = await openStore(storeOptions(root));
-  const results = Array.from({ length: 10 }, () => placed(store.append(message())));
+  const results = Array.from({ length: 10 }, () => assertAppended(store.append(testMessage())));
   store.writeNow();
-  const killed = copyOf(t, root);
+  const killed = crashCopyOf(t, root);
   await store.close();
   const damaged = results[6]!;
   overwrite(join(killed, 'commitlog', '0'.repeat(20)), damaged.physicalOffset + 88, Buffer.from('?'));
-  const unchecked = await openStore(storeOptions(copyOf(t, killed), { checkCRCOnRecover: false }));
+  const unchecked = await openStore(storeOptions(crashCopyOf(t, killed), { checkCRCOnRecover: false }));
   assert.equal(unchecked.maxPhyOffset, results[9]!.endOffset);
   await unchecked.close();
   const checked = await openStore(storeOptions(killed));
@@ -46,7 +46,7 @@ for (const [what, piece] of Object.entries(lostPieces)) {
     const root = temporaryFolder(t);
     const store = await openStore(storeOptions(root));
     const properties = `LONG\u0001${'x'.repeat(1000)}\u0002`;
-    const results = Array.from({ length: 10 }, () => placed(store.append(message({ properties }))));
+    const results = Array.from({ length: 10 }, () => assertAppended(store.append(testMessage({ properties }))));
     await store.close();
     writeFileSync(join(root, 'abort'), '');
     const { physicalOffset, endOffset } = results[6]!;
@@ -62,8 +62,10 @@ test('properties that start with a zero byte at the end of a sector are not mist
   const root = temporaryFolder(t);
   const store = await openStore(storeOptions(root));
   // The body size puts the first byte of the properties at the end of a sector.
-  placed(store.append(message({ body: Buffer.alloc(sectorBytes - 98, 'x'), properties: '\0k\u0001v\u0002' })));
-  const { endOffset } = placed(store.append(message()));
+  assertAppended(
+    store.append(testMessage({ body: Buffer.alloc(sectorBytes - 98, 'x'), properties: '\0k\u0001v\u0002' })),
+  );
+  const { endOffset } = assertAppended(store.append(testMessage()));
   await store.close();
   writeFileSync(join(root, 'abort'), '');
   const again = await openStore(storeOptions(root));
@@ -74,7 +76,7 @@ test('properties that start with a zero byte at the end of a sector are not mist
 test('crash recovery repairs a partially written queue unit from the log', async (t) => {
   const root = temporaryFolder(t);
   const store = await openStore(storeOptions(root));
-  for (let i = 0; i < 10; i++) store.append(message({ properties: 'TAGS\u0001TagA\u0002' }));
+  for (let i = 0; i < 10; i++) store.append(testMessage({ properties: 'TAGS\u0001TagA\u0002' }));
   await store.close();
   // Simulate a torn write: the last unit lacks its tag hash.
   overwrite(join(root, 'consumequeue/TopicA/0', '0'.repeat(20)), 9 * 20 + 12, Buffer.alloc(8));
@@ -91,7 +93,7 @@ test('recovery fills a hole in a consume queue from the log', async (t) => {
   const root = temporaryFolder(t);
   const options = storeOptions(root, { mappedFileSizeConsumeQueue: 400 });
   const store = await openStore(options);
-  for (let i = 0; i < 90; i++) placed(store.append(message()));
+  for (let i = 0; i < 90; i++) assertAppended(store.append(testMessage()));
   await store.close();
   const expected = Array.from({ length: 90 }, (_, i) => i);
   // Simulate a power failure before any checkpoint, in which only the first queue segment was lost.
@@ -113,10 +115,10 @@ test('crash recovery starts at the segment that the checkpoint covers', async (t
   let nowMs = 1_000_000;
   const options = storeOptions(root, { clock: { ...systemClock, nowMs: () => nowMs } });
   const store = await openStore(options);
-  for (let i = 0; i < 20; i++, nowMs += 1000) store.append(message({ body: Buffer.alloc(8000) }));
+  for (let i = 0; i < 20; i++, nowMs += 1000) store.append(testMessage({ body: Buffer.alloc(8000) }));
   await store.close();
   // Corruption before that segment is not scanned, so it does not truncate the log.
-  const killed = copyOf(t, root);
+  const killed = crashCopyOf(t, root);
   writeFileSync(join(killed, 'abort'), '');
   overwrite(join(killed, 'commitlog', '0'.repeat(20)), 500, Buffer.from('?'));
   const reopened = await openStore({ ...storeOptions(killed) });
@@ -128,12 +130,12 @@ test('crash recovery starts at the segment that the checkpoint covers', async (t
 test('after a crash, a deleted and recreated topic has only its new messages', async (t) => {
   const root = temporaryFolder(t);
   const store = await openStore(storeOptions(root));
-  for (let i = 0; i < 100; i++) placed(store.append(message()));
+  for (let i = 0; i < 100; i++) assertAppended(store.append(testMessage()));
   store.writeNow();
   store.deleteTopic('TopicA');
-  const kept = Array.from({ length: 10 }, () => placed(store.append(message())));
+  const kept = Array.from({ length: 10 }, () => assertAppended(store.append(testMessage())));
   store.writeNow();
-  const again = await openStore(storeOptions(copyOf(t, root)));
+  const again = await openStore(storeOptions(crashCopyOf(t, root)));
   await store.close();
   assert.equal(again.minOffsetInQueue('TopicA', 0), 0);
   const { records } = again.getMessages('TopicA', 0, 0, 32, null);
@@ -141,21 +143,21 @@ test('after a crash, a deleted and recreated topic has only its new messages', a
     records.map((record) => decodeRecord(record).physicalOffset),
     kept.map(({ physicalOffset }) => physicalOffset),
   );
-  assert.equal(placed(again.append(message())).queueOffset, 10);
+  assert.equal(assertAppended(again.append(testMessage())).queueOffset, 10);
   await again.close();
 });
 
 test('queues are dropped if the commit log is missing', async (t) => {
   const root = temporaryFolder(t);
   const store = await openStore(storeOptions(root));
-  store.append(message({ properties: 'KEYS\u0001k\u0002' }));
+  store.append(testMessage({ properties: 'KEYS\u0001k\u0002' }));
   await store.close();
   const commitLog = temporaryFolder(t);
   const emptied = await openStore(storeOptions(root, { storePathCommitLog: commitLog }));
   assert.equal(emptied.maxPhyOffset, 0);
   assert.deepEqual([...emptied.queues()], []);
   assert.ok(!readdirSync(join(root)).includes('index'));
-  assert.equal(placed(emptied.append(message({ properties: 'KEYS\u0001k\u0002' }))).queueOffset, 0);
+  assert.equal(assertAppended(emptied.append(testMessage({ properties: 'KEYS\u0001k\u0002' }))).queueOffset, 0);
   emptied.writeNow();
   assert.equal(emptied.queryByKey('TopicA', 'k', 10, 0, Infinity).length, 1);
   await emptied.close();
@@ -165,7 +167,9 @@ test('a truncation that a crash interrupted is completed at the next start', asy
   const root = temporaryFolder(t);
   const options = storeOptions(root, { mappedFileSizeCommitLog: 1 << 20 });
   const store = await openStore(options);
-  const results = Array.from({ length: 100 }, () => placed(store.append(message({ body: Buffer.alloc(8000, 'x') }))));
+  const results = Array.from({ length: 100 }, () =>
+    assertAppended(store.append(testMessage({ body: Buffer.alloc(8000, 'x') }))),
+  );
   await store.close();
   writeFileSync(join(root, 'abort'), '');
   const segment = join(root, 'commitlog', '0'.repeat(20));
@@ -186,17 +190,17 @@ test('crash recovery loses no queue entries after the clock was set back', async
   let nowMs = 1_000_000;
   const clock = { ...systemClock, nowMs: () => nowMs };
   const first = await openStore(storeOptions(root, { clock }));
-  placed(first.append(message()));
+  assertAppended(first.append(testMessage()));
   await first.close();
   nowMs = 500_000;
   const store = await openStore(storeOptions(root, { clock }));
   let count = 1;
   while (store.maxPhyOffset < store.segmentSize + 1000) {
-    placed(store.append(message({ body: Buffer.alloc(1000) })));
+    assertAppended(store.append(testMessage({ body: Buffer.alloc(1000) })));
     count++;
   }
   store.writeNow();
-  const again = await openStore(storeOptions(copyOf(t, root), { clock }));
+  const again = await openStore(storeOptions(crashCopyOf(t, root), { clock }));
   await store.close();
   assert.equal(again.maxOffsetInQueue('TopicA', 0), count);
   await again.close();
@@ -207,16 +211,17 @@ test('crash recovery loses no queue entries if the clock was set back before the
   let nowMs = 1_000_000;
   const options = { clock: { ...systemClock, nowMs: () => nowMs }, confirmOffsetLimitsDispatch: true };
   const first = await openStore(storeOptions(root, options));
-  placed(first.append(message()));
+  assertAppended(first.append(testMessage()));
   first.writeNow();
   first.setConfirmOffset(first.maxPhyOffset);
   await first.close();
   const store = await openStore(storeOptions(root, options));
   nowMs = 500_000;
   let count = 1;
-  for (; store.maxPhyOffset < store.segmentSize + 1000; count++) store.append(message({ body: Buffer.alloc(1000) }));
+  for (; store.maxPhyOffset < store.segmentSize + 1000; count++)
+    store.append(testMessage({ body: Buffer.alloc(1000) }));
   store.writeNow();
-  const again = await openStore(storeOptions(copyOf(t, root), options));
+  const again = await openStore(storeOptions(crashCopyOf(t, root), options));
   await store.close();
   again.setConfirmOffset(again.maxPhyOffset);
   assert.equal(again.maxOffsetInQueue('TopicA', 0), count);
@@ -227,7 +232,7 @@ test('messages that were visible before a crash stay visible, even if the checkp
   const root = temporaryFolder(t);
   const options = storeOptions(root, { confirmOffsetLimitsDispatch: true });
   const store = await openStore(options);
-  const results = Array.from({ length: 10 }, () => placed(store.append(message())));
+  const results = Array.from({ length: 10 }, () => assertAppended(store.append(testMessage())));
   store.writeNow();
   store.setConfirmOffset(results[5]!.endOffset);
   await store.close();
@@ -236,7 +241,7 @@ test('messages that were visible before a crash stay visible, even if the checkp
   const again = await openStore(options);
   assert.equal(again.confirmOffset, 0);
   assert.equal(again.maxOffsetInQueue('TopicA', 0), 6);
-  assert.equal(placed(again.append(message())).queueOffset, 10);
+  assert.equal(assertAppended(again.append(testMessage())).queueOffset, 10);
   await again.close();
 });
 
@@ -244,14 +249,14 @@ test('after a crash, messages are found by key even if a new index file had just
   const root = temporaryFolder(t);
   let nowMs = 1_000_000;
   const options = { clock: { ...systemClock, nowMs: () => nowMs } };
-  const keyed = () => message({ body: Buffer.alloc(1000), properties: 'KEYS\u0001k\u0002' });
+  const keyed = () => testMessage({ body: Buffer.alloc(1000), properties: 'KEYS\u0001k\u0002' });
   const first = await openStore(storeOptions(root, options));
-  for (let i = 0; i < 100; i++, nowMs += 1000) placed(first.append(keyed()));
+  for (let i = 0; i < 100; i++, nowMs += 1000) assertAppended(first.append(keyed()));
   await first.close();
   const store = await openStore(storeOptions(root, options));
-  for (let i = 0; i < 400; i++, nowMs += 1000) placed(store.append(keyed()));
+  for (let i = 0; i < 400; i++, nowMs += 1000) assertAppended(store.append(keyed()));
   store.writeNow();
-  const again = await openStore(storeOptions(copyOf(t, root), options));
+  const again = await openStore(storeOptions(crashCopyOf(t, root), options));
   await store.close();
   assert.equal(again.queryByKey('TopicA', 'k', 1000, 0, Infinity).length, 500);
   await again.close();
@@ -260,7 +265,7 @@ test('after a crash, messages are found by key even if a new index file had just
 test('the abort file is created before recovery modifies any other file', async (t) => {
   const root = temporaryFolder(t);
   const store = await openStore(storeOptions(root));
-  placed(store.append(message()));
+  assertAppended(store.append(testMessage()));
   await store.close();
   rmSync(join(root, 'consumequeue'), { recursive: true });
   const touched: string[] = [];

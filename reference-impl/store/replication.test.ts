@@ -7,7 +7,15 @@ import { seededRandom, type Random } from '../base/random.ts';
 import { testVariants } from '../base/repeated.fixture.ts';
 import { decodeRecord } from '../message/record.ts';
 import { openStore } from './open.ts';
-import { copyOf, freshStore, goldenStore, message, placed, storeOptions, temporaryFolder } from './store.fixture.ts';
+import {
+  crashCopyOf,
+  freshStore,
+  goldenStore,
+  testMessage,
+  assertAppended,
+  storeOptions,
+  temporaryFolder,
+} from './store.fixture.ts';
 import type { MessageStore } from './types.ts';
 
 /** The step in bytes between the cut points that the tests try. */
@@ -60,7 +68,7 @@ test('readRaw never crosses a segment boundary and includes the padding after a 
 
 test('a partially replicated record is invisible and is truncated before a promotion', async (t) => {
   const master = await freshStore(t);
-  for (let i = 0; i < 3; i++) master.append(message({ properties: 'KEYS\u0001k\u0002' }));
+  for (let i = 0; i < 3; i++) master.append(testMessage({ properties: 'KEYS\u0001k\u0002' }));
   master.writeNow();
   const all = master.readRaw(0, 100_000)!;
   const second = decodeRecord(all).size * 2;
@@ -72,14 +80,14 @@ test('a partially replicated record is invisible and is truncated before a promo
     assert.equal(slave.maxPhyOffset, cut);
     assert.equal(slave.truncateIncompleteTail(), second);
     assert.equal(slave.maxPhyOffset, second);
-    assert.equal(placed(slave.append(message())).queueOffset, 2);
+    assert.equal(assertAppended(slave.append(testMessage())).queueOffset, 2);
   }
 });
 
 test('a slave killed with a partial last record recovers to the previous record, for any cut point', async (t) => {
   const master = await freshStore(t);
   for (let i = 0; i < 2; i++)
-    master.append(message({ body: Buffer.from('x'), properties: 'KEYS\u0001key\u0002TAGS\u0001t\u0002' }));
+    master.append(testMessage({ body: Buffer.from('x'), properties: 'KEYS\u0001key\u0002TAGS\u0001t\u0002' }));
   master.writeNow();
   const all = master.readRaw(0, 100_000)!;
   const size = all.length / 2;
@@ -89,7 +97,7 @@ test('a slave killed with a partial last record recovers to the previous record,
     if (cut > size) slave.appendRaw(slave.maxPhyOffset, all.subarray(cut - cutStep, cut));
     else slave.appendRaw(0, all.subarray(0, size));
     slave.writeNow();
-    const copy = await openStore(storeOptions(copyOf(t, root)));
+    const copy = await openStore(storeOptions(crashCopyOf(t, root)));
     assert.equal(copy.maxPhyOffset, size, `cut at ${cut}`);
     await copy.close();
   }
@@ -99,7 +107,7 @@ test('a slave killed with a partial last record recovers to the previous record,
 test('with readUnCommitted, consumers see messages beyond the confirm offset', async (t) => {
   const options = storeOptions(temporaryFolder(t), { confirmOffsetLimitsDispatch: true, readUnCommitted: true });
   const store = await openStore(options);
-  store.append(message());
+  store.append(testMessage());
   store.writeNow();
   assert.deepEqual([store.confirmOffset, store.maxOffsetInQueue('TopicA', 0)], [0, 1]);
   await store.close();
@@ -109,7 +117,7 @@ test('confirmOffset limits what consumers see, but not what is stored', async (t
   const root = temporaryFolder(t);
   const options = storeOptions(root, { confirmOffsetLimitsDispatch: true });
   const store = await openStore(options);
-  const ends = [0, 1, 2].map(() => placed(store.append(message())).endOffset);
+  const ends = [0, 1, 2].map(() => assertAppended(store.append(testMessage())).endOffset);
   store.writeNow();
   assert.equal(store.writtenOffset, ends[2]);
   assert.equal(store.maxOffsetInQueue('TopicA', 0), 0);
@@ -117,18 +125,18 @@ test('confirmOffset limits what consumers see, but not what is stored', async (t
   assert.equal(store.maxOffsetInQueue('TopicA', 0), 1);
   store.setConfirmOffset(ends[1]!);
   assert.equal(store.maxOffsetInQueue('TopicA', 0), 2);
-  assert.equal(placed(store.append(message())).queueOffset, 3);
+  assert.equal(assertAppended(store.append(testMessage())).queueOffset, 3);
   store.writeNow();
   for (const isCrash of [true, false]) {
     if (!isCrash) await store.close();
     const again = await openStore(
-      storeOptions(isCrash ? copyOf(t, root) : root, { confirmOffsetLimitsDispatch: true }),
+      storeOptions(isCrash ? crashCopyOf(t, root) : root, { confirmOffsetLimitsDispatch: true }),
     );
     // After a crash, the confirm offset falls back to the checkpointed value. It never moves ahead.
     assert.equal(again.confirmOffset, isCrash ? 0 : ends[1]);
     assert.equal(again.maxOffsetInQueue('TopicA', 0), isCrash ? 0 : 2);
     assert.equal(again.maxPhyOffset, store.maxPhyOffset);
-    assert.equal(placed(again.append(message())).queueOffset, 4);
+    assert.equal(assertAppended(again.append(testMessage())).queueOffset, 4);
     again.writeNow();
     again.setConfirmOffset(again.maxPhyOffset);
     assert.equal(again.maxOffsetInQueue('TopicA', 0), 5);
@@ -145,10 +153,10 @@ test('a slave resets the queues of a topic that its master deleted and recreated
     slave.appendRaw(from, master.readRaw(from, 1 << 20)!);
     slave.writeNow();
   };
-  for (let i = 0; i < 100; i++) placed(master.append(message()));
+  for (let i = 0; i < 100; i++) assertAppended(master.append(testMessage()));
   copy();
   master.deleteTopic('TopicA');
-  const kept = Array.from({ length: 10 }, () => placed(master.append(message())));
+  const kept = Array.from({ length: 10 }, () => assertAppended(master.append(testMessage())));
   copy();
   assert.equal(slave.maxOffsetInQueue('TopicA', 0), 10);
   const { records } = slave.getMessages('TopicA', 0, 0, 32, null);
@@ -157,15 +165,15 @@ test('a slave resets the queues of a topic that its master deleted and recreated
     kept.map(({ physicalOffset }) => physicalOffset),
   );
   slave.truncateIncompleteTail();
-  assert.equal(placed(slave.append(message())).queueOffset, 10);
+  assert.equal(assertAppended(slave.append(testMessage())).queueOffset, 10);
 });
 
 test('truncation removes messages from the log, queues and index, and lowers the progress offsets', async (t) => {
   const root = temporaryFolder(t);
   const store = await openStore(storeOptions(root));
   const results = Array.from({ length: 400 }, (_, i) => {
-    return placed(
-      store.append(message({ queueId: i % 3, body: Buffer.alloc(200), properties: `KEYS\u0001k${i}\u0002` })),
+    return assertAppended(
+      store.append(testMessage({ queueId: i % 3, body: Buffer.alloc(200), properties: `KEYS\u0001k${i}\u0002` })),
     );
   });
   store.writeNow();
@@ -185,10 +193,10 @@ test('truncation removes messages from the log, queues and index, and lowers the
   };
   check(store);
   assert.ok(store.flushedOffset <= endOffset);
-  const crashed = await openStore(storeOptions(copyOf(t, root)));
+  const crashed = await openStore(storeOptions(crashCopyOf(t, root)));
   check(crashed);
   await crashed.close();
-  const again = placed(store.append(message({ queueId: 1, properties: 'KEYS\u0001again\u0002' })));
+  const again = assertAppended(store.append(testMessage({ queueId: 1, properties: 'KEYS\u0001again\u0002' })));
   assert.equal(again.physicalOffset, endOffset);
   assert.equal(again.queueOffset, 33);
   store.writeNow();
@@ -198,11 +206,11 @@ test('truncation removes messages from the log, queues and index, and lowers the
 
 test('a record that a reader holds does not change when the log is truncated and rewritten', async (t) => {
   const store = await freshStore(t);
-  const { physicalOffset } = placed(store.append(message({ body: Buffer.from('before') })));
+  const { physicalOffset } = assertAppended(store.append(testMessage({ body: Buffer.from('before') })));
   store.writeNow();
   const held = store.lookMessage(physicalOffset)!;
   store.truncateTo(0);
-  store.append(message({ body: Buffer.from('behind') }));
+  store.append(testMessage({ body: Buffer.from('behind') }));
   store.writeNow();
   assert.equal(decodeRecord(held).body.toString(), 'before');
   assert.equal(decodeRecord(store.lookMessage(0)!).body.toString(), 'behind');
@@ -237,7 +245,7 @@ test("a slave killed while writing a queue's filler units rebuilds the queue", a
   const first = await openStore(storeOptions(slaveRoot));
   first.appendRaw(32768, data);
   first.writeNow();
-  const killed = copyOf(t, slaveRoot);
+  const killed = crashCopyOf(t, slaveRoot);
   await first.close();
   const queue = join(killed, 'consumequeue/TopicA/0', '0'.repeat(20));
   truncateSync(queue, 2 * 20);
@@ -260,7 +268,7 @@ test("a deleted queue's files are removed newest first, so that a crash leaves n
   };
   const options = storeOptions(root, { disk, mappedFileSizeConsumeQueue: 100 });
   const first = await openStore(options);
-  for (let i = 0; i < 12; i++) placed(first.append(message()));
+  for (let i = 0; i < 12; i++) assertAppended(first.append(testMessage()));
   await first.close();
   const store = await openStore(options);
   const files = readdirSync(join(root, 'consumequeue/TopicA/0')).sort();

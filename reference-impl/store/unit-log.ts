@@ -13,13 +13,13 @@ export interface Units {
 }
 
 /** A predicate on the unit at `at`, for example whether it is valid rather than zeros or a torn write. */
-export type IsUnit = (view: DataView, at: number) => boolean;
+export type UnitPredicate = (view: DataView, at: number) => boolean;
 
 /**
  * Returns the size of the entry at `at`, or 0 if there is none. At the end of a segment, `view` may hold less than one
  * unit.
  */
-export type LengthAt = (view: DataView, at: number, position: number) => number;
+export type UnitLengthReader = (view: DataView, at: number, position: number) => number;
 
 export interface UnitLogOptions {
   readonly segments: Segments;
@@ -93,7 +93,7 @@ export class UnitLog {
   }
 
   /** Binary search: returns the position of the first unit from `from` on for which `isBefore` is false. */
-  search(isBefore: IsUnit, from = this.start): number {
+  search(isBefore: UnitPredicate, from = this.start): number {
     let low = 0;
     let high = (this.end - from) / this.#unitBytes;
     while (low < high) {
@@ -106,7 +106,7 @@ export class UnitLog {
   }
 
   /** Scans the files from the unit at `from` and truncates them after the last valid unit. */
-  recover(from: number, lengthAt: LengthAt): void {
+  recover(from: number, lengthAt: UnitLengthReader): void {
     this.#goOnAt(this.walk(from, lengthAt));
     this.segments.cut(this.end);
   }
@@ -115,14 +115,14 @@ export class UnitLog {
    * Like `recover`, starting at the third-last segment as Apache RocketMQ does. Earlier segments are assumed to be
    * full.
    */
-  recoverEnd(isUnit: IsUnit): void {
+  recoverEnd(isUnit: UnitPredicate): void {
     const { all } = this.segments;
     const first = all.at(-3) ?? all[0];
     if (first !== undefined) this.recover(first.startOffset, (view, at) => (isUnit(view, at) ? this.#unitBytes : 0));
   }
 
   /** Calls `lengthAt` for each unit in the files from `from` on, and returns the position after the last valid one. */
-  walk(from: number, lengthAt: LengthAt): number {
+  walk(from: number, lengthAt: UnitLengthReader): number {
     let position = from;
     for (;;) {
       const bytes = this.segments.read(position, walkUnits * this.#unitBytes);
@@ -168,7 +168,7 @@ export class UnitLog {
    * Deletes the files that end at or before `position`, as long as the next file starts with a durable unit. Returns
    * whether any were deleted.
    */
-  dropBefore(position: number, isDurable: IsUnit): boolean {
+  dropBefore(position: number, isDurable: UnitPredicate): boolean {
     for (let count = 0; ; count++) {
       const next = this.segments.all[1]?.startOffset ?? Infinity;
       if (next > position || next === this.end) return count > 0;

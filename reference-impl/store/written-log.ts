@@ -4,7 +4,7 @@ import { readFully } from '../base/file-io.ts';
 import type { Segment, Segments } from '../base/segments.ts';
 import { storeTimestampOf } from '../message/record.ts';
 import type { Arena, LogWindow } from './arena.ts';
-import { newRoom, ReadAhead } from './read-ahead.ts';
+import { allocateWindowBuffer, ReadAhead } from './read-ahead.ts';
 
 const scanWindowSize = 1048576;
 
@@ -112,7 +112,7 @@ export class WrittenLog {
   }
 
   /** Reads the written bytes from `from` up to `to`, stopping at the end of the segment. */
-  #diskWindow(from: number, to: number, room = newRoom): LogWindow | null {
+  #diskWindow(from: number, to: number, room = allocateWindowBuffer): LogWindow | null {
     const segment = this.#segmentAt(from);
     const size = Math.min(to, segment.endOffset, this.endOffset) - from;
     const { bytes, view } = room(size);

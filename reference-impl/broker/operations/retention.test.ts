@@ -9,7 +9,7 @@ import { silentLog } from '../../base/log.ts';
 import { type BrokerConfig, brokerConfig } from '../../config/broker.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import type { Connection, RemotingCommand } from '../../remoting/types.ts';
-import { message, temporaryFolder } from '../../store/store.fixture.ts';
+import { testMessage, temporaryFolder } from '../../store/store.fixture.ts';
 import type { Broker } from '../broker.ts';
 import { createBroker } from '../create.ts';
 import { startTestBroker, testBrokerSettings, until } from '../lab.ts';
@@ -135,8 +135,8 @@ test('cleanUnusedTopic deletes the queues of unknown topics, and cleanExpiredCQ 
   const ask = (code: number) => handlers[code]!({} as RemotingCommand, {} as Connection);
   const queues = () => Array.from(store.queues(), ({ topic }) => topic).toSorted();
   broker.topics.put({ ...broker.topics.get('BenchmarkTest')!, topicName: 'Quiet' });
-  for (const topic of ['Quiet', 'Unknown', 'BenchmarkTest', 'rmq_sys_other']) store.append(message({ topic }));
-  for (let i = 0; i < 30; i++) store.append(message({ topic: 'SELF_TEST_TOPIC', body: Buffer.alloc(8000) }));
+  for (const topic of ['Quiet', 'Unknown', 'BenchmarkTest', 'rmq_sys_other']) store.append(testMessage({ topic }));
+  for (let i = 0; i < 30; i++) store.append(testMessage({ topic: 'SELF_TEST_TOPIC', body: Buffer.alloc(8000) }));
   await store.flush();
   await ask(RequestCode.CLEAN_EXPIRED_CONSUMEQUEUE);
   assert.equal(queues().length, 5);
@@ -145,7 +145,7 @@ test('cleanUnusedTopic deletes the queues of unknown topics, and cleanExpiredCQ 
   store.oldFiles.deleteFirstSegment();
   await ask(RequestCode.CLEAN_EXPIRED_CONSUMEQUEUE);
   assert.deepEqual(queues(), ['BenchmarkTest', 'SELF_TEST_TOPIC', 'rmq_sys_other']);
-  const again = store.append(message({ topic: 'Quiet' }));
+  const again = store.append(testMessage({ topic: 'Quiet' }));
   assert.equal(typeof again === 'object' && again.queueOffset, 0);
 });
 
@@ -156,7 +156,7 @@ test('segments that a connected slave still needs are kept until the disk is nea
   const deleteWhen = Array.from({ length: 24 }, (_, hour) => hour).join(';');
   const broker = await openBroker(t, clock, { fileReservedTime: 0, deleteWhen, cleanFileForciblyEnable: true });
   const { store, config } = broker;
-  for (let i = 0; i < 60; i++) store.append(message({ body: Buffer.alloc(8000) }));
+  for (let i = 0; i < 60; i++) store.append(testMessage({ body: Buffer.alloc(8000) }));
   await store.flush();
   const slave = {
     brokerId: -1,

@@ -26,7 +26,7 @@ export function retentionBrokerService(broker: Broker): BrokerService {
         return done;
       },
       [RequestCode.DELETE_EXPIRED_COMMITLOG]() {
-        service.ask();
+        service.requestCleanup();
         return done;
       },
     },

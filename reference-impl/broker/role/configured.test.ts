@@ -11,7 +11,7 @@ import { type BrokerConfig, brokerConfig } from '../../config/broker.ts';
 import { createRemotingClient } from '../../remoting/client.ts';
 import type { ExtFields, RemotingCommand } from '../../remoting/types.ts';
 import { openStore } from '../../store/open.ts';
-import { message, storeOptions } from '../../store/store.fixture.ts';
+import { testMessage, storeOptions } from '../../store/store.fixture.ts';
 import type { MessageStore } from '../../store/types.ts';
 import { until } from '../lab.ts';
 import { ConfiguredRole } from './configured.ts';
@@ -56,7 +56,7 @@ async function roleOf(t: TestContext, given: RoleDependencies): Promise<Configur
 }
 
 function put(store: MessageStore): number {
-  const result = store.append(message());
+  const result = store.append(testMessage());
   assert.ok(typeof result === 'object');
   store.writeNow();
   return result.endOffset;

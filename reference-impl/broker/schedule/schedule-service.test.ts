@@ -6,9 +6,9 @@ import { ManualClock } from '../../base/held-clock.fixture.ts';
 import { silentLog } from '../../base/log.ts';
 import { openStore } from '../../store/open.ts';
 import {
-  copyOf,
-  message,
-  placed,
+  crashCopyOf,
+  testMessage,
+  assertAppended,
   replaceByFullDevice,
   storeOptions,
   temporaryFolder,
@@ -34,9 +34,9 @@ async function scheduled(t: TestContext, overrides: Partial<StoreOptions> = {}, 
   });
   service.start();
   const put = (text = properties) => {
-    const result = store.append(message({ topic: 'SCHEDULE_TOPIC_XXXX', queueId: 0, properties: text }));
+    const result = store.append(testMessage({ topic: 'SCHEDULE_TOPIC_XXXX', queueId: 0, properties: text }));
     store.writeNow();
-    return placed(result);
+    return assertAppended(result);
   };
   return { root, store, service, put, tick: () => clock.advance(1000) };
 }
@@ -104,7 +104,7 @@ test('after a kill, deliveries since the last saved progress are not repeated', 
   const killed = await scheduled(t);
   for (const key of ['a', 'b', 'b']) killed.put(`${properties}UNIQ_KEY\u0001${key}\u0002`);
   killed.tick();
-  const root = copyOf(t, killed.root);
+  const root = crashCopyOf(t, killed.root);
   await killed.store.close();
   const { store, service, put, tick } = await scheduled(t, {}, root);
   assert.deepEqual(service.progress(), []);

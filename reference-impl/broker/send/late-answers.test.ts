@@ -8,7 +8,7 @@ import { silentLog } from '../../base/log.ts';
 import { brokerConfig } from '../../config/broker.ts';
 import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
 import type { Connection, RemotingCommand, ResponseInit } from '../../remoting/types.ts';
-import { message } from '../../store/store.fixture.ts';
+import { testMessage } from '../../store/store.fixture.ts';
 import type { Broker, Handlers } from '../broker.ts';
 import { createBroker } from '../create.ts';
 import { testBrokerSettings, sendFields } from '../lab.ts';
@@ -78,7 +78,7 @@ for (const [whom, majority] of Object.entries(majorities))
     Object.assign(changed, { majority, replicatedOffset: 0 });
     const path = new SendPath(broker);
     broker.groups.findOrCreate('G');
-    const first = broker.store.append(message());
+    const first = broker.store.append(testMessage());
     assert.ok(typeof first === 'object');
     broker.store.writeNow();
     const fields = { offset: String(first.physicalOffset), group: 'G', delayLevel: '0', unitMode: 'false' };

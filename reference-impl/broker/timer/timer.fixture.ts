@@ -8,7 +8,7 @@ import { type BrokerConfig, brokerConfig } from '../../config/broker.ts';
 import { decodeProperties } from '../../message/properties.ts';
 import { decodeRecord } from '../../message/record.ts';
 import { openStore } from '../../store/open.ts';
-import { message, placed, storeOptions, temporaryFolder } from '../../store/store.fixture.ts';
+import { testMessage, assertAppended, storeOptions, temporaryFolder } from '../../store/store.fixture.ts';
 import type { MessageStore, StoreOptions } from '../../store/types.ts';
 import { dueTime } from './due-time.ts';
 import { TimerService } from './timer-service.ts';
@@ -98,9 +98,9 @@ export class TestTimer {
     const deliverMs = String(this.clock.nowMs() + delayMs);
     const properties = new Map(Object.entries({ UNIQ_KEY: key, TIMER_DELIVER_MS: deliverMs, ...more }));
     const limits = { timerPrecisionMs: this.timer.precisionMs, timerMaxDelaySec: 259_200 };
-    const sent = message();
+    const sent = testMessage();
     const outMs = dueTime(sent, properties, this.clock.nowMs(), limits) as number;
-    return placed(this.store.append(toTimerMessage(sent, properties, outMs, 'new'))).endOffset;
+    return assertAppended(this.store.append(toTimerMessage(sent, properties, outMs, 'new'))).endOffset;
   }
 
   /** Advances the clock in steps, so that the timer ticks along the way. */

@@ -7,7 +7,7 @@ import { decodeProperties, encodeProperties } from '../../message/properties.ts'
 import { decodeRecord } from '../../message/record.ts';
 import { TRANS_CHECK_MAX_TIME_TOPIC, HALF_TOPIC } from '../../message/transaction-topics.ts';
 import type { StoredMessage } from '../../message/types.ts';
-import { freshStore, loopback, message, placed } from '../../store/store.fixture.ts';
+import { freshStore, loopback, testMessage, assertAppended } from '../../store/store.fixture.ts';
 import type { MessageStore } from '../../store/types.ts';
 import { finalMessage, givenUpMessage, halfMessage } from './half-message.ts';
 import type { TransactionMetrics } from './transaction-metrics.ts';
@@ -52,7 +52,7 @@ function master(store: MessageStore, clock: ManualClock, offsets = new Map<strin
 
 function half(key: string, bornTimestamp: number, more: Readonly<Record<string, string>> = {}) {
   const properties = { UNIQ_KEY: key, PGROUP: 'PG', TRAN_MSG: 'true', ...more };
-  const sent = message({ bornTimestamp, properties: encodeProperties(Object.entries(properties), 'new') });
+  const sent = testMessage({ bornTimestamp, properties: encodeProperties(Object.entries(properties), 'new') });
   return halfMessage(sent, undefined, 'new');
 }
 
@@ -95,9 +95,9 @@ test('a new master with stale offsets checks each open message once, and none th
   assert.equal(copies.length, 8);
   const [, rolledBack, committed, silent] = copies as [StoredMessage, StoredMessage, StoredMessage, StoredMessage];
   first.transactions.end(rolledBack, 'ROLLBACK');
-  placed(store.append(finalMessage(committed, loopback)!));
+  assertAppended(store.append(finalMessage(committed, loopback)!));
   first.transactions.end(committed, 'COMMIT');
-  placed(store.append(finalMessage(silent, loopback)!));
+  assertAppended(store.append(finalMessage(silent, loopback)!));
   store.writeNow();
 
   const second = master(store, clock);
@@ -124,7 +124,7 @@ test('an offset that is ahead of the log loses no half message, and revives none
   first.transactions.place(half('given up', startMs));
   store.writeNow();
   first.transactions.stop();
-  placed(store.append(givenUpMessage(stored(store, HALF_TOPIC)[1]!)));
+  assertAppended(store.append(givenUpMessage(stored(store, HALF_TOPIC)[1]!)));
   store.writeNow();
   const second = master(store, clock, new Map([[HALF_TOPIC, 2]]));
   second.round();

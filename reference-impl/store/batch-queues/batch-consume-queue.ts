@@ -87,7 +87,7 @@ export class BatchConsumeQueue {
   /** Returns the unit that contains `queueOffset`, or null. */
   unitAt(queueOffset: number): BatchUnit | null {
     const units = this.units(queueOffset);
-    return units === null || baseOf(units.view, units.at) > queueOffset ? null : readUnit(units.view, units.at);
+    return units === null || baseOf(units.view, units.at) > queueOffset ? null : readBatchUnit(units.view, units.at);
   }
 
   /** Returns the commit log offset of the record that contains `queueOffset`, or -1. */
@@ -167,7 +167,7 @@ export class BatchConsumeQueue {
   }
 }
 
-export function readUnit(view: DataView, at: number): BatchUnit {
+export function readBatchUnit(view: DataView, at: number): BatchUnit {
   return {
     physicalOffset: readInt64(view, at),
     size: view.getInt32(at + 8),

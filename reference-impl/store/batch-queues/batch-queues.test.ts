@@ -5,7 +5,14 @@ import { test } from 'node:test';
 import { decodeProperties } from '../../message/properties.ts';
 import { decodeRecord } from '../../message/record.ts';
 import { openStore } from '../open.ts';
-import { copyOf, goldenStore, message, placed, storeOptions, temporaryFolder } from '../store.fixture.ts';
+import {
+  crashCopyOf,
+  goldenStore,
+  testMessage,
+  assertAppended,
+  storeOptions,
+  temporaryFolder,
+} from '../store.fixture.ts';
 import type { MessageStore, QueueType, StoreOptions } from '../types.ts';
 import { innerBatch } from './inner-batch.ts';
 
@@ -38,8 +45,8 @@ const mixed = [3, 0, 2, 1, 0, 4, 5, 1, 0, 0, 7, 2, 2, 1];
 
 function fill(store: MessageStore, counts: readonly number[], topic = 'BT'): void {
   for (const count of counts) {
-    const one = message({ topic, properties: 'UNIQ_KEY\u0001U\u0002' });
-    placed(store.append(count === 0 ? one : innerBatch(one, count)));
+    const one = testMessage({ topic, properties: 'UNIQ_KEY\u0001U\u0002' });
+    assertAppended(store.append(count === 0 ? one : innerBatch(one, count)));
   }
   store.writeNow();
 }
@@ -94,7 +101,7 @@ test('inner batches and single messages share a queue, before and after a restar
   for (const stop of ['exit', 'crash', 'exit'] as const) {
     assert.equal(store.maxOffsetInQueue('BT', 0), end);
     assertWhole(store);
-    const left = stop === 'crash' ? copyOf(t, root) : root;
+    const left = stop === 'crash' ? crashCopyOf(t, root) : root;
     await store.close();
     store = await open(left);
   }
@@ -135,6 +142,6 @@ test("a slave that learns a topic's queue type late ends up with the same queue 
 test('an inner batch is rejected for an ordinary topic or if it has more than 32767 messages', async (t) => {
   const store = await open(temporaryFolder(t));
   t.after(() => store.close());
-  assert.equal(store.append(innerBatch(message(), 2)), 'MESSAGE_ILLEGAL');
-  assert.equal(store.append(innerBatch(message({ topic: 'BT' }), 32768)), 'MESSAGE_ILLEGAL');
+  assert.equal(store.append(innerBatch(testMessage(), 2)), 'MESSAGE_ILLEGAL');
+  assert.equal(store.append(innerBatch(testMessage({ topic: 'BT' }), 32768)), 'MESSAGE_ILLEGAL');
 });

@@ -1,7 +1,7 @@
 import type { CommitLog } from '../commit-log.ts';
-import { empty, machineBytes, matchesTagsCode, RecordReader } from '../record-reader.ts';
+import { emptyGetMessageResult, totalMemoryBytes, matchesTagsCode, RecordReader } from '../record-reader.ts';
 import type { GetMessageResult, GetMessageStatus, MessageFilter, TransferLimits } from '../types.ts';
-import { type BatchConsumeQueue, batchUnitSize, readUnit } from './batch-consume-queue.ts';
+import { type BatchConsumeQueue, batchUnitSize, readBatchUnit } from './batch-consume-queue.ts';
 
 /**
  * Reads records starting at the one that contains `offset`. Inner batches are never split, and the first is returned
@@ -16,7 +16,7 @@ export function getBatchMessages(
   limits: TransferLimits,
   isKept: boolean,
 ): GetMessageResult {
-  const memoryBytes = machineBytes * (limits.accessMessageInMemoryMaxRatio / 100);
+  const memoryBytes = totalMemoryBytes * (limits.accessMessageInMemoryMaxRatio / 100);
   const { maxTransferCountOnMessageInDisk: diskCount, maxTransferCountOnMessageInMemory: memoryCount } = limits;
   const { maxTransferBytesOnMessageInDisk: diskBytes, maxTransferBytesOnMessageInMemory: memoryBytesMax } = limits;
   const reader = new RecordReader(log, isKept);
@@ -29,7 +29,7 @@ export function getBatchMessages(
     const units = queue.units(next);
     if (units === null) break;
     for (let i = 0; i < units.count; i++) {
-      const { physicalOffset, size, tagsCode, msgBaseOffset, batchNum } = readUnit(
+      const { physicalOffset, size, tagsCode, msgBaseOffset, batchNum } = readBatchUnit(
         units.view,
         units.at + i * batchUnitSize,
       );
@@ -53,7 +53,7 @@ export function getBatchMessages(
       lastPhysicalOffset = physicalOffset;
     }
   }
-  if (next === offset) return empty('OFFSET_FOUND_NULL', offset, queue.minOffset, queue.maxOffset);
+  if (next === offset) return emptyGetMessageResult('OFFSET_FOUND_NULL', offset, queue.minOffset, queue.maxOffset);
   const { minOffset, maxOffset } = queue;
   const suggestPullingFromSlave = log.maxOffset - lastPhysicalOffset > memoryBytes;
   return { status, records, nextBeginOffset: next, minOffset, maxOffset, suggestPullingFromSlave };

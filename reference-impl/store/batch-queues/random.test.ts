@@ -5,7 +5,7 @@ import { testVariants } from '../../base/repeated.fixture.ts';
 import { decodeProperties } from '../../message/properties.ts';
 import { decodeRecord } from '../../message/record.ts';
 import { openStore } from '../open.ts';
-import { copyOf, message, placed, storeOptions, temporaryFolder } from '../store.fixture.ts';
+import { crashCopyOf, testMessage, assertAppended, storeOptions, temporaryFolder } from '../store.fixture.ts';
 import type { MessageStore } from '../types.ts';
 import { innerBatch } from './inner-batch.ts';
 
@@ -49,8 +49,10 @@ for (const seed of testVariants([...Array.from({ length: 10 }).keys()])) {
       if (choice < 7) {
         for (let i = random.int(60); i >= 0; i--) {
           const count = random.int(6);
-          const one = message({ topic: 'BT', properties: 'UNIQ_KEY\u0001U\u0002' });
-          const { physicalOffset, queueOffset } = placed(store.append(count === 0 ? one : innerBatch(one, count)));
+          const one = testMessage({ topic: 'BT', properties: 'UNIQ_KEY\u0001U\u0002' });
+          const { physicalOffset, queueOffset } = assertAppended(
+            store.append(count === 0 ? one : innerBatch(one, count)),
+          );
           expected.push({ physicalOffset, base: queueOffset, count: count || 1 });
         }
         store.writeNow();
@@ -59,7 +61,7 @@ for (const seed of testVariants([...Array.from({ length: 10 }).keys()])) {
         store.truncateTo(expected[kept]!.physicalOffset);
         expected = expected.slice(0, kept);
       } else {
-        const left = choice === 8 ? copyOf(t, root) : root;
+        const left = choice === 8 ? crashCopyOf(t, root) : root;
         await store.close();
         root = left;
         store = await open(root);

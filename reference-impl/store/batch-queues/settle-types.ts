@@ -3,7 +3,7 @@ import { lookMessage } from '../queries.ts';
 import type { StoreParts } from '../recovery.ts';
 
 /** Rebuilds ordinary consume queues as batch queues, for topics whose configuration turns out to be BatchCQ. */
-export function settleQueueTypes({ log, queues, dispatcher }: StoreParts): void {
+export function convertMistypedQueues({ log, queues, dispatcher }: StoreParts): void {
   for (const topic of queues.mistyped()) {
     queues.beginBatchQueues(topic, (old) => {
       for (const queue of old) {

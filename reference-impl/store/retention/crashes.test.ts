@@ -6,7 +6,7 @@ import { SimulatedDisk } from '../../simulation/disk.ts';
 import { type SimulatedProcess, VirtualTime } from '../../simulation/virtual-time.ts';
 import { decodeRecord } from '../../message/record.ts';
 import { openStore } from '../open.ts';
-import { message, placed, storeOptions } from '../store.fixture.ts';
+import { testMessage, assertAppended, storeOptions } from '../store.fixture.ts';
 import type { MessageStore } from '../types.ts';
 
 interface Stored {
@@ -68,7 +68,7 @@ class Mortal {
       const body = Buffer.alloc(1 + this.#random.int(400), 1);
       const key = `k${++this.#keys}`;
       const properties = `KEYS\u0001${key}\u0002`;
-      const result = placed(this.#store.append(message({ topic, queueId, body, properties })));
+      const result = assertAppended(this.#store.append(testMessage({ topic, queueId, body, properties })));
       // The process died during the append, so this message was never acknowledged.
       if (!this.#process.alive) return;
       this.#stored.push({ topic, queueId, key, ...result });
@@ -82,7 +82,7 @@ class Mortal {
   }
 
   #followOn(): void {
-    const queues = (this.#follow ??= this.#store.oldFiles.follow());
+    const queues = (this.#follow ??= this.#store.oldFiles.deleteStaleQueueFiles());
     for (let left = this.#random.int(4); left >= 0 && this.#follow !== null; left--) {
       if (queues.next().done === true) this.#follow = null;
     }

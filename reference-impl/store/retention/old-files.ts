@@ -3,16 +3,16 @@ import type { AnyQueue } from '../queue-table.ts';
 import type { Checkpointer } from '../checkpointer.ts';
 import type { DLedgerLog } from '../dledger-log.ts';
 import type { StoreParts } from '../recovery.ts';
-import type { OldFiles } from './types.ts';
+import type { RetentionTarget } from './types.ts';
 
 type Parts = Pick<StoreParts, 'log' | 'queues' | 'index'> & { readonly dledger: DLedgerLog | null };
 
-export function oldFiles(
+export function createRetentionTarget(
   { log, queues, index, dledger }: Parts,
   disk: Disk,
   rootDir: string,
   checkpointer: Pick<Checkpointer, 'durableOffset' | 'start'>,
-): OldFiles {
+): RetentionTarget {
   /** Whether all of a queue's messages have been deleted from the log and none awaits dispatch. */
   const isEmpty = ({ maxPhysicOffset, nextOffset, maxOffset }: AnyQueue) =>
     maxPhysicOffset > 0 && maxPhysicOffset <= log.minOffset && nextOffset === maxOffset;
@@ -21,11 +21,11 @@ export function oldFiles(
       const folders = log.directories.map((directory) => disk.usedPercent(directory));
       return { log: Math.min(...folders), queues: disk.usedPercent(rootDir) };
     },
-    passOver(usedPercent) {
+    skipFullDirectories(usedPercent) {
       if (log.directories.length === 1) return;
       log.fullDirectories = log.directories.filter((directory) => disk.usedPercent(directory) > usedPercent);
     },
-    shareOfPart(replicas) {
+    diskShareUsed(replicas) {
       const partBytes = disk.totalBytes(log.directories[0]!) / replicas;
       return (log.fileBytes + queues.fileBytes + index.fileBytes) / partBytes;
     },
@@ -45,7 +45,7 @@ export function oldFiles(
       log.deleteFirstSegment();
       dledger?.shortened();
     },
-    *follow() {
+    *deleteStaleQueueFiles() {
       index.forgetBefore(log.minOffset);
       for (const queue of queues.all()) yield queue.forgetBefore(log.minOffset, checkpointer.durableOffset);
     },

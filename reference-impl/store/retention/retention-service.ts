@@ -6,11 +6,11 @@ import type { MessageStore } from '../types.ts';
 import {
   type DiskState,
   diskState,
-  forcedPercent,
-  hoursOf,
-  isDue,
-  mayGo,
-  type Pass,
+  forcedDeletionPercent,
+  parseDeleteWhen,
+  isRetentionDue,
+  mayDeleteSegment,
+  type RetentionPass,
   type RetentionLimits,
   sharedDiskStates,
 } from './rules.ts';
@@ -73,7 +73,7 @@ export class RetentionService {
   start(): void {
     const { clock, release, config, log } = this.#options;
     const { deleteWhen } = config();
-    if (hoursOf(deleteWhen).length === 0) {
+    if (parseDeleteWhen(deleteWhen).length === 0) {
       log.warn({ deleteWhen }, 'names no hour, such as 04: old messages are deleted only when the disk is filling up');
     }
     this.#timers = [
@@ -96,7 +96,7 @@ export class RetentionService {
   }
 
   /** Makes the next passes delete expired segments regardless of `deleteWhen`. */
-  ask(): void {
+  requestCleanup(): void {
     this.#askedPasses = askedPasses;
   }
 
@@ -121,23 +121,23 @@ export class RetentionService {
     const { release, clock, config } = this.#options;
     const pass = { nowMs: clock.nowMs(), disks: this.#look(), neededFrom: 0 };
     const isAsked = this.#askedPasses > 0;
-    if (!isDue(release, pass, config(), isAsked)) return;
+    if (!isRetentionDue(release, pass, config(), isAsked)) return;
     if (isAsked) this.#askedPasses--;
     this.#isRunning = true;
     this.#deleteSegments(pass, config().deleteFileBatchMax, false);
   }
 
   /** Deletes one segment and schedules the next after a pause, because deleting large files is slow. */
-  #deleteSegments(pass: Pass, left: number, isShorter: boolean): void {
+  #deleteSegments(pass: RetentionPass, left: number, isShorter: boolean): void {
     const { store, log, clock, neededFrom } = this.#options;
     const config = () => this.#limits();
     const deleted = this.#tried(() => {
       const first = left > 0 ? store.oldFiles.firstSegment() : null;
-      if (first === null || !mayGo(first, { ...pass, neededFrom: neededFrom() }, config())) return false;
+      if (first === null || !mayDeleteSegment(first, { ...pass, neededFrom: neededFrom() }, config())) return false;
       store.oldFiles.deleteFirstSegment();
       return true;
     });
-    if (!deleted) return isShorter ? this.#follow(store.oldFiles.follow()) : this.#end(nearlyFullMs);
+    if (!deleted) return isShorter ? this.#follow(store.oldFiles.deleteStaleQueueFiles()) : this.#end(nearlyFullMs);
     log.info({ minPhyOffset: store.minPhyOffset }, 'deleted the oldest file of the commit log');
     this.#next = clock.after(config().deleteCommitLogFilesInterval, () => this.#deleteSegments(pass, left - 1, true));
   }
@@ -189,7 +189,7 @@ export class RetentionService {
     let used: ReturnType<typeof store.oldFiles.usedPercent>;
     try {
       used = store.oldFiles.usedPercent();
-      store.oldFiles.passOver(forcedPercent(release, limits));
+      store.oldFiles.skipFullDirectories(forcedDeletionPercent(release, limits));
     } catch (thrown) {
       log.error({ reason: errorText(thrown) }, 'nobody knows how full the disk is');
       return [];
@@ -206,6 +206,6 @@ export class RetentionService {
     }
     const disks = [logDisk, queuesDisk];
     const replicas = release === 'new' ? limits.replicasPerDiskPartition : 1;
-    return replicas > 1 ? sharedDiskStates(disks, store.oldFiles.shareOfPart(replicas), limits) : disks;
+    return replicas > 1 ? sharedDiskStates(disks, store.oldFiles.diskShareUsed(replicas), limits) : disks;
   }
 }

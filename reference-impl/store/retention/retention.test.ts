@@ -8,7 +8,7 @@ import { silentLog } from '../../base/log.ts';
 import type { Release } from '../../base/release.ts';
 import { until } from '../../broker/lab.ts';
 import { openStore } from '../open.ts';
-import { message, placed, storeOptions, temporaryFolder } from '../store.fixture.ts';
+import { testMessage, assertAppended, storeOptions, temporaryFolder } from '../store.fixture.ts';
 import type { MessageStore, QueueType } from '../types.ts';
 import { type RetentionConfig, RetentionService } from './retention-service.ts';
 
@@ -66,9 +66,11 @@ class Retained {
 
   /** Appends one message to TopicB and `count` messages of 4000 bytes to TopicA, about eight per segment. */
   async fill(count: number): Promise<void> {
-    placed(this.store.append(message({ topic: 'TopicB', properties: 'KEYS\u0001first\u0002' })));
+    assertAppended(this.store.append(testMessage({ topic: 'TopicB', properties: 'KEYS\u0001first\u0002' })));
     for (let i = 0; i < count; i++) {
-      placed(this.store.append(message({ body: Buffer.alloc(4000, 1), properties: `KEYS\u0001k${i}\u0002` })));
+      assertAppended(
+        this.store.append(testMessage({ body: Buffer.alloc(4000, 1), properties: `KEYS\u0001k${i}\u0002` })),
+      );
     }
     await this.store.flush();
     for (const name of this.segments) utimesSync(join(this.root, 'commitlog', name), startMs / 1000, startMs / 1000);
@@ -121,7 +123,7 @@ test('queues, key index and reads reflect deleted segments, including after a re
   await lab.fill(60);
   const end = lab.store.maxPhyOffset;
   lab.config = { ...defaults, fileReservedTime: 0 };
-  lab.service.ask();
+  lab.service.requestCleanup();
   assert.equal(lab.store.minPhyOffset, 0);
   lab.pass();
   const check = ({ store }: Retained) => {
@@ -142,15 +144,15 @@ test('queues, key index and reads reflect deleted segments, including after a re
   await lab.close();
   await lab.open();
   check(lab);
-  assert.equal(placed(lab.store.append(message())).queueOffset, 60);
-  assert.equal(placed(lab.store.append(message({ topic: 'TopicB' }))).queueOffset, 1);
+  assert.equal(assertAppended(lab.store.append(testMessage())).queueOffset, 60);
+  assert.equal(assertAppended(lab.store.append(testMessage({ topic: 'TopicB' }))).queueOffset, 1);
 });
 
 test('batch queue files are deleted along with the log', async (t) => {
   const lab = await retained(t, 'new', () => 'BatchCQ');
   await lab.fill(60);
   lab.config = { ...defaults, fileReservedTime: 0 };
-  lab.service.ask();
+  lab.service.requestCleanup();
   lab.pass();
   const first = lab.store.minOffsetInQueue('TopicA', 0);
   assert.ok(first > 50);
@@ -162,7 +164,7 @@ test('a pass deletes at most deleteFileBatchMax segments, one at a time, and kee
   const lab = await retained(t);
   await lab.fill(60);
   lab.config = { ...defaults, fileReservedTime: 0, deleteFileBatchMax: 2 };
-  lab.service.ask();
+  lab.service.requestCleanup();
   lab.clock.advance(60_000);
   assert.equal(lab.segments.length, 8);
   lab.clock.advance(100);
@@ -183,18 +185,18 @@ for (const release of ['old', 'new'] as const) {
     await lab.fill(60);
     lab.usedPercent = 91;
     lab.clock.advance(10_000);
-    assert.equal(lab.store.append(message()), 'SERVICE_NOT_AVAILABLE');
-    assert.equal(lab.store.appendBatch([message()]), 'SERVICE_NOT_AVAILABLE');
+    assert.equal(lab.store.append(testMessage()), 'SERVICE_NOT_AVAILABLE');
+    assert.equal(lab.store.appendBatch([testMessage()]), 'SERVICE_NOT_AVAILABLE');
     // Replication can still write.
     assert.equal(lab.store.writeable, true);
     lab.pass();
     assert.equal(lab.segments.length, 1);
     lab.usedPercent = 88;
     lab.clock.advance(10_000);
-    assert.equal(typeof lab.store.append(message()), release === 'old' ? 'object' : 'string');
+    assert.equal(typeof lab.store.append(testMessage()), release === 'old' ? 'object' : 'string');
     lab.usedPercent = 85;
     lab.clock.advance(10_000);
-    placed(lab.store.append(message()));
+    assertAppended(lab.store.append(testMessage()));
   });
 }
 
@@ -202,7 +204,7 @@ test('a disk that fills up between passes is detected at the next segment', asyn
   const lab = await retained(t);
   await lab.fill(60);
   lab.usedPercent = 91;
-  const appended = () => typeof lab.store.append(message({ body: Buffer.alloc(4000, 1) })) === 'object';
+  const appended = () => typeof lab.store.append(testMessage({ body: Buffer.alloc(4000, 1) })) === 'object';
   let count = 0;
   while (appended() && count++ < 20) lab.store.writeNow();
   assert.ok(count < 10, `${count} messages were taken`);

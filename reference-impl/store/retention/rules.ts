@@ -29,7 +29,7 @@ export interface DiskState {
 }
 
 /** The inputs for the decisions of one retention pass. */
-export interface Pass {
+export interface RetentionPass {
   readonly nowMs: number;
   readonly disks: readonly DiskState[];
   /** The lowest log offset that an in-sync replica still needs, or Infinity. */
@@ -43,7 +43,7 @@ const hourMs = 3_600_000;
  * @param wasFull the previous `isFull`; in release 5 a disk stays full until usage drops to the forced-deletion ratio
  */
 export function diskState(release: Release, usedPercent: number, wasFull: boolean, limits: RetentionLimits): DiskState {
-  const forced = forcedPercent(release, limits);
+  const forced = forcedDeletionPercent(release, limits);
   const warning = release === 'old' ? 90 : clamp(limits.diskSpaceWarningLevelRatio, 35, 90);
   return {
     isTight: usedPercent > tightPercent(limits),
@@ -57,7 +57,7 @@ function tightPercent({ diskMaxUsedSpaceRatio }: RetentionLimits): number {
 }
 
 /** Returns the disk usage above which segments are deleted regardless of age. */
-export function forcedPercent(release: Release, limits: RetentionLimits): number {
+export function forcedDeletionPercent(release: Release, limits: RetentionLimits): number {
   return release === 'old' ? 85 : clamp(limits.diskSpaceCleanForciblyRatio, 30, 85);
 }
 
@@ -82,14 +82,23 @@ export function sharedDiskStates(
  * Whether a pass should delete anything now. In release 4.9, a nearly full disk counts only if it is also tight.
  * @param isAsked whether an admin tool requested the deletion
  */
-export function isDue(release: Release, { nowMs, disks }: Pass, limits: RetentionLimits, isAsked: boolean): boolean {
+export function isRetentionDue(
+  release: Release,
+  { nowMs, disks }: RetentionPass,
+  limits: RetentionLimits,
+  isAsked: boolean,
+): boolean {
   const hour = new Date(nowMs).getHours();
-  const isHour = hoursOf(limits.deleteWhen).includes(hour);
+  const isHour = parseDeleteWhen(limits.deleteWhen).includes(hour);
   return isAsked || isHour || disks.some(({ isTight, isNearlyFull }) => isTight || (release === 'new' && isNearlyFull));
 }
 
 /** Whether the oldest segment may be deleted. If not, all later segments are kept too. */
-export function mayGo(segment: OldSegment, { nowMs, disks, neededFrom }: Pass, limits: RetentionLimits): boolean {
+export function mayDeleteSegment(
+  segment: OldSegment,
+  { nowMs, disks, neededFrom }: RetentionPass,
+  limits: RetentionLimits,
+): boolean {
   const isNearlyFull = disks.some((disk) => disk.isNearlyFull);
   if (segment.endOffset > neededFrom && !isNearlyFull) return false;
   const isExpired = segment.modifiedMs + limits.fileReservedTime * hourMs <= nowMs;
@@ -97,7 +106,7 @@ export function mayGo(segment: OldSegment, { nowMs, disks, neededFrom }: Pass, l
 }
 
 /** Parses `deleteWhen`, such as `04;16`, skipping items that are not numbers. */
-export function hoursOf(deleteWhen: string): number[] {
+export function parseDeleteWhen(deleteWhen: string): number[] {
   const words = deleteWhen.split(';').map((word) => word.trim());
   return words.filter((word) => /^\d+$/.test(word)).map(Number);
 }

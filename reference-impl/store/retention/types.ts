@@ -5,15 +5,15 @@ export interface OldSegment {
 }
 
 /** The operations that retention performs on an open store. They throw I/O errors, which do not stop the store. */
-export interface OldFiles {
+export interface RetentionTarget {
   /**
    * Returns the usage in percent of the commit log's disk (the emptiest, if there are several) and of the queues' disk.
    */
   usedPercent(): { readonly log: number; readonly queues: number };
   /** Stops creating segments in directories whose disk usage exceeds `usedPercent`, as long as others remain. */
-  passOver(usedPercent: number): void;
+  skipFullDirectories(usedPercent: number): void;
   /** Returns the store's size as a fraction of its share of a disk that `replicas` stores use. 1 is a full share. */
-  shareOfPart(replicas: number): number;
+  diskShareUsed(replicas: number): number;
   /**
    * Returns the oldest segment if it can be deleted: it is not the last one, and a checkpoint covers it. Starts a
    * checkpoint if that is all that is missing.
@@ -24,7 +24,7 @@ export interface OldFiles {
    * Deletes the index and queue files of deleted segments. Each step handles one queue and yields whether it deleted a
    * file.
    */
-  follow(): Iterator<boolean>;
+  deleteStaleQueueFiles(): Iterator<boolean>;
   /** Deletes the queues that have no messages left in the log and that `mayGo` allows. Returns their number. */
   deleteEmptyQueues(mayGo: (topic: string, queueId: number) => boolean): number;
 }

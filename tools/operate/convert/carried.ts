@@ -5,7 +5,7 @@ import { systemDisk } from '../../../reference-impl/base/disk.ts';
 import { errorText } from '../../../reference-impl/base/errors.ts';
 import { silentLog } from '../../../reference-impl/base/log.ts';
 import { ConfigFile } from '../../../reference-impl/base/config-file.ts';
-import { unitSize } from '../../../reference-impl/store/consume-queue.ts';
+import { consumeQueueUnitSize } from '../../../reference-impl/store/consume-queue.ts';
 import { SetupError } from '../../base/errors.ts';
 
 /** Offsets by a name, such as `TopicA@GroupA`, and by queue or delay level. */
@@ -119,10 +119,12 @@ function lastUnit(folder: string): Omit<QueueEnd, 'topic' | 'queueId'> | null {
     const file = path.join(folder, name);
     const fd = openSync(file, 'r');
     try {
-      const bytes = Buffer.alloc(unitSize);
-      const sizeAt = (unit: number) => (readSync(fd, bytes, 0, unitSize, unit * unitSize), bytes.readInt32BE(8));
+      const bytes = Buffer.alloc(consumeQueueUnitSize);
+      const sizeAt = (unit: number) => (
+        readSync(fd, bytes, 0, consumeQueueUnitSize, unit * consumeQueueUnitSize), bytes.readInt32BE(8)
+      );
       let low = 0;
-      let high = Math.floor(statSync(file).size / unitSize);
+      let high = Math.floor(statSync(file).size / consumeQueueUnitSize);
       while (low < high) {
         const middle = Math.floor((low + high) / 2);
         if (sizeAt(middle) > 0) low = middle + 1;
@@ -130,7 +132,7 @@ function lastUnit(folder: string): Omit<QueueEnd, 'topic' | 'queueId'> | null {
       }
       if (low === 0) continue;
       const size = sizeAt(low - 1);
-      return { next: Number(name) / unitSize + low, physicalOffset: readInt64(viewOf(bytes), 0), size };
+      return { next: Number(name) / consumeQueueUnitSize + low, physicalOffset: readInt64(viewOf(bytes), 0), size };
     } finally {
       closeSync(fd);
     }

@@ -3,13 +3,13 @@ import path from 'node:path';
 import { systemDisk } from '../../../reference-impl/base/disk.ts';
 import { silentLog } from '../../../reference-impl/base/log.ts';
 import { positionFor } from '../../../reference-impl/raft/entry.ts';
-import { Checkpoint } from '../../../reference-impl/store/checkpoint.ts';
+import { StoreCheckpoint } from '../../../reference-impl/store/checkpoint.ts';
 import { logFolders } from '../../../reference-impl/store/log-folders.ts';
 import { CommitLog } from '../../../reference-impl/store/commit-log.ts';
 import { parseDelayLevels } from '../../../reference-impl/store/delay-levels.ts';
 import { Dispatcher } from '../../../reference-impl/store/dispatcher.ts';
 import { plainFraming } from '../../../reference-impl/store/framing.ts';
-import { type IndexMark, KeyIndex } from '../../../reference-impl/store/key-index.ts';
+import { type KeyIndexSnapshot, KeyIndex } from '../../../reference-impl/store/key-index.ts';
 import { QueueTable } from '../../../reference-impl/store/queue-table.ts';
 import type { QueueEnd } from './carried.ts';
 import { LogCursor, type LogFile } from './log-cursor.ts';
@@ -19,7 +19,7 @@ import { ProofFailure } from './proof-failure.ts';
 /** A checkpoint of a new store. Data written after it is discarded on resume. */
 export interface StoreMark {
   readonly end: number;
-  readonly index: IndexMark | null;
+  readonly index: KeyIndexSnapshot | null;
   /** Store time of the last record, ms. */
   readonly storeTimestamp: number;
 }
@@ -140,7 +140,7 @@ export class NewStore {
   finish(): void {
     this.mark();
     this.#index.write();
-    const checkpoint = new Checkpoint(systemDisk, path.join(this.#folder, 'checkpoint'));
+    const checkpoint = new StoreCheckpoint(systemDisk, path.join(this.#folder, 'checkpoint'));
     const { storeTimestamp } = this.#dispatcher;
     checkpoint.physicMsgTimestamp = storeTimestamp;
     checkpoint.logicsMsgTimestamp = storeTimestamp;

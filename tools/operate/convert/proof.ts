@@ -1,7 +1,7 @@
 import { readInt64 } from '../../../reference-impl/base/bytes.ts';
 import { physicalOffsetOf, propertiesLengthPosition, recordPosition } from '../../../reference-impl/message/record.ts';
 import { hasConsumeQueueEntry } from '../../../reference-impl/message/types.ts';
-import { type ConsumeQueue, unitSize } from '../../../reference-impl/store/consume-queue.ts';
+import { type ConsumeQueue, consumeQueueUnitSize } from '../../../reference-impl/store/consume-queue.ts';
 import type { Units } from '../../../reference-impl/store/unit-log.ts';
 import { LogCursor, type LogFile } from './log-cursor.ts';
 import type { NewStore } from './new-store.ts';
@@ -95,7 +95,7 @@ export class Proof {
       this.#ahead.set(queue, ahead);
     }
     const { view, at } = ahead.units;
-    const unitAt = at + (queueOffset - ahead.from) * unitSize;
+    const unitAt = at + (queueOffset - ahead.from) * consumeQueueUnitSize;
     return { offset: readInt64(view, unitAt), size: view.getInt32(unitAt + 8) };
   }
 }
