@@ -4,7 +4,7 @@ import { type Clock, systemClock } from '../base/clock.ts';
 import { errorText, SwitchlabError } from '../base/errors.ts';
 import type { Log } from '../base/log.ts';
 import { nodeTls } from './node-tls.ts';
-import { readPemFiles, stampOf } from './pem-files.ts';
+import { readPemFiles, pemFilesFingerprint } from './pem-files.ts';
 import type { TlsSettings } from './settings.ts';
 import { createCertificate } from './x509.ts';
 
@@ -15,7 +15,7 @@ export type ServerCertificate = () => SecureContextOptions;
 const lookMs = 500;
 
 /** Returns a provider of a self-signed certificate, which is generated on first use. */
-export function ownCertificate(): ServerCertificate {
+export function selfSignedCertificate(): ServerCertificate {
   let made: SecureContextOptions | null = null;
   return () => {
     if (made !== null) return made;
@@ -37,7 +37,7 @@ export function certificateFiles(settings: TlsSettings, log: Log, clock: Clock =
   let lookedMs = -Infinity;
   const look = () => {
     lookedMs = clock.nowMs();
-    const now = stampOf(files);
+    const now = pemFilesFingerprint(files);
     if (now === stamp) return;
     stamp = now;
     try {

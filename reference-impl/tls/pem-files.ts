@@ -13,7 +13,7 @@ export function readPemFiles({ keyPath, keyPassword, certPath, trustCertPath }: 
 }
 
 /** Returns a fingerprint of the files' metadata, which changes when any of them does. */
-export function stampOf({ keyPath, certPath, trustCertPath }: TlsFiles): string {
+export function pemFilesFingerprint({ keyPath, certPath, trustCertPath }: TlsFiles): string {
   const stamps = [keyPath, certPath, trustCertPath].map((path) => {
     const stat = statSync(path, { throwIfNoEntry: false });
     return stat === undefined ? '' : `${stat.mtimeMs} ${stat.size} ${stat.ino}`;

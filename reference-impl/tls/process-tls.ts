@@ -4,7 +4,7 @@ import type { Release } from '../base/release.ts';
 import type { ProcessTls } from '../remoting/types.ts';
 import { clientTls } from './client-tls.ts';
 import { serverTls } from './server-tls.ts';
-import { asksByTls, readTlsSettings } from './settings.ts';
+import { usesTlsAsClient, readTlsSettings } from './settings.ts';
 
 export interface TlsRole {
   readonly release: Release;
@@ -19,6 +19,6 @@ export interface TlsRole {
  */
 export function processTls(properties: JavaProperties, { release, log, isBroker, useTLS }: TlsRole): ProcessTls {
   const settings = readTlsSettings(properties, release);
-  const asks = useTLS || asksByTls(settings, isBroker);
+  const asks = useTLS || usesTlsAsClient(settings, isBroker);
   return { server: serverTls(settings, log), client: asks ? clientTls(settings) : null };
 }

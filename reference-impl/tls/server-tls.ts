@@ -2,7 +2,7 @@ import type { Socket } from 'node:net';
 import type { SecureContextOptions, Server, TLSSocket } from 'node:tls';
 import type { Log } from '../base/log.ts';
 import type { ServerTls } from '../remoting/types.ts';
-import { certificateFiles, ownCertificate } from './certificates.ts';
+import { certificateFiles, selfSignedCertificate } from './certificates.ts';
 import { nodeTls } from './node-tls.ts';
 import type { TlsSettings } from './settings.ts';
 
@@ -16,7 +16,7 @@ const handshakeMs = 10_000;
 export function serverTls(settings: TlsSettings, log: Log): ServerTls | null {
   const { mode, testMode, server: files } = settings;
   if (mode === 'disabled') return null;
-  const certificate = testMode ? ownCertificate() : certificateFiles(settings, log);
+  const certificate = testMode ? selfSignedCertificate() : certificateFiles(settings, log);
   // In test mode a client certificate is optional, but one that is presented must be trusted by the system.
   const needs = testMode ? 'optional' : files.needClientAuth;
   const checks = testMode || files.authClient;

@@ -70,6 +70,6 @@ export function readTlsSettings(properties: JavaProperties, release: Release): T
  * Whether a process uses TLS for outgoing connections. In release 4.9, only a broker derives this from its own server
  * mode.
  */
-export function asksByTls({ release, enable, mode }: TlsSettings, isBroker: boolean): boolean {
+export function usesTlsAsClient({ release, enable, mode }: TlsSettings, isBroker: boolean): boolean {
   return enable ?? (mode === 'enforcing' && (isBroker || release === 'new'));
 }

@@ -34,7 +34,7 @@ export function tlsSettings(properties: Readonly<Record<string, string>>, releas
 }
 
 /** Starts a server that responds to request code 1, and returns its address. */
-export async function listen(t: TestContext, settings: TlsSettings): Promise<string> {
+export async function startTlsServer(t: TestContext, settings: TlsSettings): Promise<string> {
   const basis = { release: settings.release, log: silentLog, bindAddress: '127.0.0.1', port: 0 };
   const server = createRemotingServer({ ...basis, tls: serverTls(settings, silentLog) });
   server.handle(1, () => ({ code: 0 }));
@@ -44,7 +44,7 @@ export async function listen(t: TestContext, settings: TlsSettings): Promise<str
 }
 
 /** Sends one request and reports whether it got a response or the connection failed. */
-export async function ask(address: string, tls: ClientTls | null): Promise<'answer' | 'closed'> {
+export async function probeTlsServer(address: string, tls: ClientTls | null): Promise<'answer' | 'closed'> {
   const client = createRemotingClient({ release: 'new', log: silentLog, addressBook: directDial, tls });
   try {
     const { code } = await client.invoke(address, { code: 1 }, 10_000);

@@ -12,8 +12,8 @@ import type { ClientTls } from '../remoting/types.ts';
 import { certificateFiles } from './certificates.ts';
 import { clientTls } from './client-tls.ts';
 import { serverTls } from './server-tls.ts';
-import { asksByTls, readTlsSettings } from './settings.ts';
-import { ask, certificateFolder, listen, tlsSettings } from './tls.fixture.ts';
+import { usesTlsAsClient, readTlsSettings } from './settings.ts';
+import { probeTlsServer, certificateFolder, startTlsServer, tlsSettings } from './tls.fixture.ts';
 
 const folder = certificateFolder();
 const at = (name: string) => join(folder, name);
@@ -83,10 +83,10 @@ for (const [version, release] of [
     const properties = settings[setting!];
     if (properties === undefined) continue;
     test(`${setting}: the server accepts the same clients as ${version}`, async (t) => {
-      const address = await listen(t, tlsSettings(properties, release));
+      const address = await startTlsServer(t, tlsSettings(properties, release));
       for (const [client, outcome] of Object.entries(recorded)) {
         const expected = outcome.startsWith('answer') ? 'answer' : 'closed';
-        assert.equal(await ask(address, clients[client]!), expected, client);
+        assert.equal(await probeTlsServer(address, clients[client]!), expected, client);
       }
     });
   }
@@ -129,17 +129,17 @@ test("a TLS client presents its certificate and verifies the server's", async (t
   const checks = { 'tls.client.authServer': 'true', 'tls.client.trustCertPath': at('authority.pem') };
   const client = (properties: Record<string, string>) =>
     clientTls(tlsSettings({ 'tls.test.mode.enable': 'false', ...properties }));
-  const address = await listen(t, tlsSettings({ ...required, 'tls.server.authClient': 'true' }));
-  assert.equal(await ask(address, client({ ...mine, ...checks })), 'answer');
-  assert.equal(await ask(address, client(checks)), 'closed');
+  const address = await startTlsServer(t, tlsSettings({ ...required, 'tls.server.authClient': 'true' }));
+  assert.equal(await probeTlsServer(address, client({ ...mine, ...checks })), 'answer');
+  assert.equal(await probeTlsServer(address, client(checks)), 'closed');
   const strange = { ...mine, ...checks, 'tls.client.trustCertPath': at('stranger.pem') };
-  assert.equal(await ask(address, client(strange)), 'closed');
-  assert.equal(await ask(address, client({ ...mine, 'tls.client.keyPath': at('none.key') })), 'closed');
+  assert.equal(await probeTlsServer(address, client(strange)), 'closed');
+  assert.equal(await probeTlsServer(address, client({ ...mine, 'tls.client.keyPath': at('none.key') })), 'closed');
 });
 
 test('a process connects with TLS if tls.enable is set or its server mode is enforcing', () => {
   const asks = (properties: Record<string, string>, release: Release, isBroker: boolean) =>
-    asksByTls(tlsSettings(properties, release), isBroker);
+    usesTlsAsClient(tlsSettings(properties, release), isBroker);
   const enforcing = { 'tls.server.mode': 'enforcing' };
   assert.deepEqual([asks({}, 'new', true), asks({ 'tls.enable': 'true' }, 'old', false)], [false, true]);
   assert.deepEqual([asks(enforcing, 'old', true), asks(enforcing, 'old', false)], [true, false]);

@@ -3,7 +3,7 @@ import path from 'node:path';
 import type { JavaProperties } from '../../../reference-impl/base/java-options.ts';
 import type { ClientTls } from '../../../reference-impl/remoting/types.ts';
 import { clientTls } from '../../../reference-impl/tls/client-tls.ts';
-import { asksByTls, readTlsSettings, type TlsSettings } from '../../../reference-impl/tls/settings.ts';
+import { usesTlsAsClient, readTlsSettings, type TlsSettings } from '../../../reference-impl/tls/settings.ts';
 import { createCertificate } from '../../../reference-impl/tls/x509.ts';
 import { propertiesText } from '../../base/text/properties-text.ts';
 import type { Settings } from '../../base/input/settings-file.ts';
@@ -37,7 +37,7 @@ export function prepareTls<P>(given: ReadonlyMap<P, JavaProperties>, folder: str
     const enable = one.enable === null ? [] : [`-Dtls.enable=${one.enable}`];
     options.set(process, [`-Dtls.server.mode=${one.mode}`, ...enable, `-Dtls.config.file=${file}`]);
   }
-  const asks = [...settings.values()].some((one) => one.mode === 'enforcing' || asksByTls(one, true));
+  const asks = [...settings.values()].some((one) => one.mode === 'enforcing' || usesTlsAsClient(one, true));
   const ofClients = readTlsSettings(new Map([['tls.config.file', path.join(folder, '0.properties')]]), 'new');
   return { client: asks ? clientTls(ofClients) : null, optionsOf: (process) => options.get(process) ?? [], unusable };
 }
