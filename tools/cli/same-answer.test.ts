@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { stateIn } from '../lab/cluster/group-state.ts';
 import type { ConditionContext } from '../lab/upgrade/condition-context.ts';
 import { checkCondition } from '../lab/upgrade/conditions.ts';
-import { addressOf, gone, healthy, replica } from '../model/cluster/snapshot.fixture.ts';
+import { addressOf, stoppedServerFields, healthySnapshot, replica } from '../model/cluster/snapshot.fixture.ts';
 import { Deployment } from '../model/deployment/deployment.ts';
 import { diagnose } from '../operate/doctor/diagnose.ts';
 import type { Step } from '../operate/upgrade/follow/expected-state.ts';
@@ -13,8 +13,12 @@ import { renderSnapshot } from '../operate/watch/render-snapshot.ts';
 const [servers, groups] = [[addressOf(0)], ['broker-a']];
 
 for (const [title, now, isWell] of [
-  ['a healthy master is online and in sync', healthy(), true],
-  ['a dead master that is still listed is neither', healthy({ brokers: [replica(0, gone), replica(1)] }), false],
+  ['a healthy master is online and in sync', healthySnapshot(), true],
+  [
+    'a dead master that is still listed is neither',
+    healthySnapshot({ brokers: [replica(0, stoppedServerFields), replica(1)] }),
+    false,
+  ],
 ] as const)
   test(`${title}, for scenarios, rehearsals, follow, watch and the doctor`, async () => {
     const site = { observer: { snapshot: () => Promise.resolve(now) } };

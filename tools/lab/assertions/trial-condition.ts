@@ -2,7 +2,7 @@
 import { ConditionFailure, NotYet } from '../../base/errors.ts';
 import { listText } from '../../base/text/list.ts';
 import { type Deadline, type Span, throughout, until } from '../../base/waiting/until.ts';
-import type { Answer, Scope } from '../../model/cluster/conditions/answer.ts';
+import type { ConditionAnswer, ConditionScope } from '../../model/cluster/conditions/answer.ts';
 import { type ClusterCondition, evaluate, sourcesOf } from '../../model/cluster/conditions/conditions.ts';
 import { responds, type Snapshot } from '../../model/cluster/snapshot.ts';
 import type { PlannedServer } from '../cluster/plan-servers.ts';
@@ -13,9 +13,14 @@ import { topic, type Trial } from '../trial/trial.ts';
 export class TrialCondition {
   readonly #trial: Trial;
   readonly #condition: ClusterCondition;
-  readonly #scope: Scope;
+  readonly #scope: ConditionScope;
 
-  constructor(trial: Trial, condition: ClusterCondition, servers: readonly PlannedServer[] = [], scope: Scope = {}) {
+  constructor(
+    trial: Trial,
+    condition: ClusterCondition,
+    servers: readonly PlannedServer[] = [],
+    scope: ConditionScope = {},
+  ) {
     this.#trial = trial;
     this.#condition = condition;
     this.#scope = { servers: servers.map(({ name }) => name), groups: [trial.group], ...scope };
@@ -49,13 +54,13 @@ export class TrialCondition {
       throw new ConditionFailure(`${message}: ${reasonsText(answer)}.`, { seen: reasonsText(answer) });
   }
 
-  async #knownAnswer(): Promise<Answer> {
+  async #knownAnswer(): Promise<ConditionAnswer> {
     const { answer } = await this.#poll();
     if (answer.value === 'unknown') throw new NotYet(reasonsText(answer));
     return answer;
   }
 
-  async #poll(): Promise<{ snapshot: Snapshot; answer: Answer }> {
+  async #poll(): Promise<{ snapshot: Snapshot; answer: ConditionAnswer }> {
     const { cluster } = this.#trial;
     const sources = sourcesOf(this.#condition);
     const snapshot = await cluster.observer.snapshot(sources, [topic]);
@@ -66,5 +71,5 @@ export class TrialCondition {
   }
 }
 
-const isYes = ({ value }: Answer) => value === 'yes';
-const reasonsText = ({ reasons }: Answer) => listText(reasons);
+const isYes = ({ value }: ConditionAnswer) => value === 'yes';
+const reasonsText = ({ reasons }: ConditionAnswer) => listText(reasons);

@@ -1,6 +1,6 @@
 import { evaluate } from '../../model/cluster/conditions/conditions.ts';
 import { electableReplicas, groupOf } from '../../model/cluster/groups.ts';
-import { isElected, responds, type Snapshot } from '../../model/cluster/snapshot.ts';
+import { runsInControllerMode, responds, type Snapshot } from '../../model/cluster/snapshot.ts';
 import type { Observer } from './observer.ts';
 
 /** The summary of a broker group in a snapshot, with brokers by name. `cluster status --json` prints it, so its fields are public. */
@@ -60,7 +60,7 @@ export function stateIn(snapshot: Snapshot, name: string): GroupState {
       .sort(),
     syncStateSet: known?.inSyncReplicas.map(({ brokerAddress }) => nameOf(brokerAddress)).sort() ?? null,
     masterEpoch: known?.masterEpoch ?? null,
-    elected: replicas.some(isElected),
+    elected: replicas.some(runsInControllerMode),
     stopped: replicas.filter((replica) => !responds(replica)).map((replica) => replica.name),
     isListed: online.value === 'yes',
     outOfSync,

@@ -1,5 +1,5 @@
 import { MASTER_ID } from '../../../reference-impl/remoting/bodies/broker-data.ts';
-import type { Scope } from '../../model/cluster/conditions/answer.ts';
+import type { ConditionScope } from '../../model/cluster/conditions/answer.ts';
 import { type ClusterCondition, evaluate, sourcesOf } from '../../model/cluster/conditions/conditions.ts';
 import { groupOf } from '../../model/cluster/groups.ts';
 import {
@@ -132,7 +132,7 @@ function all(members: readonly SiteMember[], holds: (member: SiteMember) => bool
   return resultWith(not.length === 0 ? '' : `${not.join(', ')} ${otherwise}`);
 }
 
-function resultOf(condition: ClusterCondition, snapshot: Snapshot, scope: Scope): CheckResult {
+function resultOf(condition: ClusterCondition, snapshot: Snapshot, scope: ConditionScope): CheckResult {
   const { value, reasons } = evaluate(condition, snapshot, scope);
   return value === 'yes' ? resultWith('') : { holds: false, seen: reasons.join('; ') };
 }

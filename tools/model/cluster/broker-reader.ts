@@ -1,10 +1,10 @@
 import { createConfigCalls } from '../../../reference-impl/client/config-calls.ts';
 import { replicationStatus, runtimeInfo, sendRate } from './broker-state.ts';
-import { copiedTables, settledTables } from './copied-tables.ts';
+import { fetchReplicatedTables, settledTables } from './copied-tables.ts';
 import type { ReadOnlyClient } from './read-only-client.ts';
 import type { ServerPoll } from './server-poll.ts';
 import { type BrokerSnapshot, isEnabled, nextLogEnd, noBrokerState, responds } from './snapshot.ts';
-import { unreadMessages } from './unread-messages.ts';
+import { fetchConsumerLag } from './unread-messages.ts';
 
 /**
  * How much a poll requests.
@@ -12,7 +12,7 @@ import { unreadMessages } from './unread-messages.ts';
  * - `progress`: the settings and log ends of brokers in every poll, and their start times.
  * - `full`: everything, including tables and consumer lag. Nothing is carried over from earlier polls.
  */
-export type Detail = 'status' | 'progress' | 'full';
+export type PollDetail = 'status' | 'progress' | 'full';
 
 export type ListedBroker = Pick<BrokerSnapshot, 'address' | 'cluster' | 'brokerName' | 'brokerId'>;
 
@@ -24,13 +24,13 @@ const offsetsMax = 1000;
 /** Polls one broker repeatedly, and caches the data that need not be requested again. */
 export class BrokerReader {
   readonly #client: ReadOnlyClient;
-  readonly #detail: Detail;
+  readonly #detail: PollDetail;
   #previous: BrokerSnapshot | null = null;
   /** The ids of the connections on which the cached data arrived. A broker restart always changes the connection. */
   readonly #receivedOn: { settings?: number; runtime?: number } = {};
   #sendRate: { readonly value: number; readonly atMs: number } | null = null;
 
-  constructor(client: ReadOnlyClient, detail: Detail) {
+  constructor(client: ReadOnlyClient, detail: PollDetail) {
     [this.#client, this.#detail] = [client, detail];
   }
 
@@ -99,14 +99,14 @@ export class BrokerReader {
     broker: BrokerSnapshot,
   ): Promise<Pick<BrokerSnapshot, 'tables' | 'settled' | 'unread'>> {
     const { remoting } = this.#client;
-    const copied = await poll.request('its tables', () => copiedTables(remoting, broker.address));
+    const copied = await poll.request('its tables', () => fetchReplicatedTables(remoting, broker.address));
     const tables = copied?.tables ?? null;
     const settled = settledTables(tables, this.#previous?.tables ?? tables);
     if (broker.brokerId !== 0) return { tables, settled, unread: null };
     const [what, cost] = ['the lag of its consumer groups', costOfLag(broker, copied?.queueOffsets)];
     const unread =
       cost === null
-        ? await poll.request(what, () => unreadMessages(remoting, broker.address))
+        ? await poll.request(what, () => fetchConsumerLag(remoting, broker.address))
         : poll.skip(what, `not requested, because ${cost}`);
     return { tables, settled, unread };
   }

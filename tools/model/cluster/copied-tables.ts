@@ -2,13 +2,13 @@ import { createBrokerCalls } from '../../../reference-impl/client/broker-calls.t
 import { createGroupCalls } from '../../../reference-impl/client/group-calls.ts';
 import { createOffsetCalls } from '../../../reference-impl/client/offset-calls.ts';
 import type { RemotingClient } from '../../../reference-impl/remoting/types.ts';
-import type { CopiedTables } from './snapshot.ts';
+import type { ReplicatedTables } from './snapshot.ts';
 
 /** A broker's copy of the tables that slaves replicate, and the number of queue offsets in them. */
-export async function copiedTables(
+export async function fetchReplicatedTables(
   remoting: RemotingClient,
   address: string,
-): Promise<{ readonly tables: CopiedTables; readonly queueOffsets: number }> {
+): Promise<{ readonly tables: ReplicatedTables; readonly queueOffsets: number }> {
   const topics = await createBrokerCalls(remoting).topicConfigs(address);
   const groups = await createGroupCalls(remoting, 'new').subscriptionGroups(address);
   const offsets = await createOffsetCalls(remoting).consumerOffsets(address);
@@ -18,8 +18,8 @@ export async function copiedTables(
 }
 
 /** The entries present in both polls, which slaves have had time to replicate. */
-export function settledTables(now: CopiedTables | null, before: CopiedTables | null): CopiedTables | null {
+export function settledTables(now: ReplicatedTables | null, before: ReplicatedTables | null): ReplicatedTables | null {
   if (now === null || before === null) return null;
-  const both = (kind: keyof CopiedTables) => new Set([...now[kind]].filter((name) => before[kind].has(name)));
+  const both = (kind: keyof ReplicatedTables) => new Set([...now[kind]].filter((name) => before[kind].has(name)));
   return { topics: both('topics'), groups: both('groups'), offsets: both('offsets') };
 }

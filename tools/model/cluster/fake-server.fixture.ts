@@ -10,7 +10,7 @@ import { ReadOnlyClient, type ClientOptions } from './read-only-client.ts';
 /**
  * A fake server's response by request code. `null` never responds, `close` disconnects, and other codes are rejected.
  */
-export type Answers = Map<number, ResponseInit | 'close' | null>;
+export type CannedResponses = Map<number, ResponseInit | 'close' | null>;
 
 /** A successful response whose body is the string, or the object as JSON. */
 export function response(body: string | object): ResponseInit {
@@ -19,7 +19,7 @@ export function response(body: string | object): ResponseInit {
 
 export interface FakeServer {
   readonly address: string;
-  readonly answers: Answers;
+  readonly answers: CannedResponses;
   /** Codes of the requests received, in order. */
   readonly reached: number[];
   /** The header fields of the latest request with each code. */
@@ -27,7 +27,7 @@ export interface FakeServer {
 }
 
 /** Starts a server with canned responses on a free port. */
-export async function fakeServer(t: TestContext, answers: Answers = new Map()): Promise<FakeServer> {
+export async function fakeServer(t: TestContext, answers: CannedResponses = new Map()): Promise<FakeServer> {
   const reached: number[] = [];
   const fields = new Map<number, ExtFields | null>();
   const server = createRemotingServer({ release: 'new', log: silentLog, bindAddress: '127.0.0.1', port: 0 });
@@ -45,7 +45,7 @@ export async function fakeServer(t: TestContext, answers: Answers = new Map()): 
 }
 
 /** Starts a proxy to `address` that replaces each response containing `marker` with the header of an 18 MB frame. */
-export async function oversizing(t: TestContext, address: string, marker: string): Promise<string> {
+export async function startOversizingProxy(t: TestContext, address: string, marker: string): Promise<string> {
   const relay = createServer((client) => {
     const server = connect(Number(address.split(':')[1]), '127.0.0.1');
     client.pipe(server);
@@ -74,7 +74,7 @@ export function clusterInfo(groups: Readonly<Record<string, readonly string[]>>)
 }
 
 /** The responses of a broker with one topic and one consumer group. */
-export function brokerAnswers(settings: Readonly<Record<string, string>> = {}): Answers {
+export function brokerAnswers(settings: Readonly<Record<string, string>> = {}): CannedResponses {
   const lines = Object.entries(settings).map(([key, value]) => `${key}=${value}\n`);
   return new Map([
     [RequestCode.GET_BROKER_CONFIG, response(lines.join(''))],
@@ -92,7 +92,9 @@ export function brokerAnswers(settings: Readonly<Record<string, string>> = {}): 
 }
 
 /** The responses of a controller leader that records the given master and epoch for each group. */
-export function leaderAnswers(records: Readonly<Record<string, readonly [master: string, epoch: number]>>): Answers {
+export function leaderAnswers(
+  records: Readonly<Record<string, readonly [master: string, epoch: number]>>,
+): CannedResponses {
   const replicasInfoTable = Object.entries(records).map(([brokerName, [masterAddress, masterEpoch]]) => {
     const inSyncReplicas = [{ brokerName, brokerId: 1, brokerAddress: masterAddress, alive: true }];
     return [brokerName, { masterAddress, masterEpoch, syncStateSetEpoch: 1, inSyncReplicas, notInSyncReplicas: [] }];

@@ -1,5 +1,12 @@
 import { MASTER_ID } from '../../../reference-impl/remoting/bodies/broker-data.ts';
-import { type BrokerSnapshot, isElected, isEnabled, type ReplicasInfo, responds, type Snapshot } from './snapshot.ts';
+import {
+  type BrokerSnapshot,
+  runsInControllerMode,
+  isEnabled,
+  type ReplicasInfo,
+  responds,
+  type Snapshot,
+} from './snapshot.ts';
 
 /** The part of a snapshot that concerns one broker group. */
 export interface BrokerGroup {
@@ -64,7 +71,9 @@ function claimsMaster(broker: BrokerSnapshot): boolean {
 
 /** The replicas that belong in the SyncStateSet: running, in controller mode, and not learners. */
 export function electableReplicas({ replicas }: BrokerGroup): BrokerSnapshot[] {
-  return replicas.filter((broker) => responds(broker) && isElected(broker) && !isEnabled(broker, 'asyncLearner'));
+  return replicas.filter(
+    (broker) => responds(broker) && runsInControllerMode(broker) && !isEnabled(broker, 'asyncLearner'),
+  );
 }
 
 /** Bytes of the master's commit log that a replica lacks; null unless both reported their offset in this snapshot. */

@@ -4,7 +4,7 @@ import { silentLog } from '../../../reference-impl/base/log.ts';
 import { RequestCode } from '../../../reference-impl/remoting/codes.ts';
 import { createRemotingServer } from '../../../reference-impl/remoting/server.ts';
 import { ReadOnlyClient, type ClientOptions } from './read-only-client.ts';
-import { harmless } from './requests.ts';
+import { readOnlyRequests } from './requests.ts';
 
 /** Starts a server that records its requests, and a client for it. */
 async function site(t: TestContext, options: Partial<ClientOptions> = {}) {
@@ -35,7 +35,7 @@ test('only allow-listed requests reach a server, one at a time', async (t) => {
   const { client, address, ask, reached, openMost } = await site(t);
   client.admit([address]);
   const answers = await Promise.allSettled(Object.values(RequestCode).map(ask));
-  const listed = harmless.map(({ code }) => code);
+  const listed = readOnlyRequests.map(({ code }) => code);
   assert.equal(answers.filter(({ status }) => status === 'fulfilled').length, listed.length);
   assert.deepEqual(new Set(reached), new Set<number>(listed));
   assert.equal(openMost(), 1);
@@ -44,7 +44,7 @@ test('only allow-listed requests reach a server, one at a time', async (t) => {
 });
 
 test('every allow-listed request has a GET or VIEW name', () => {
-  for (const { code } of harmless) {
+  for (const { code } of readOnlyRequests) {
     const [name] = Object.entries(RequestCode).find(([, known]) => known === code)!;
     assert.match(name, /^(CONTROLLER_)?GET_|^VIEW_/);
   }

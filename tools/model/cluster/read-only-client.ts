@@ -4,7 +4,7 @@ import { assert, AssertionFailure } from '../../../reference-impl/base/assert.ts
 import { silentLog } from '../../../reference-impl/base/log.ts';
 import { createRemotingClient } from '../../../reference-impl/remoting/client.ts';
 import type { Account, ClientTls, RemotingClient } from '../../../reference-impl/remoting/types.ts';
-import { isHarmless } from './requests.ts';
+import { isReadOnlyRequest } from './requests.ts';
 import { withDeadline } from './tls-deadline.ts';
 
 export interface ClientOptions {
@@ -55,7 +55,7 @@ export class ReadOnlyClient implements AsyncDisposable {
       connect: refuse,
       invokeOneway: refuse,
       invoke: async (address, request, timeoutMs) => {
-        assert(isHarmless(request.code), `request ${request.code} is not a read-only request`);
+        assert(isReadOnlyRequest(request.code), `request ${request.code} is not a read-only request`);
         assert(this.#admitted.has(address), `neither the user nor the cluster named ${address}`);
         return await this.#inTurn(address, async () => {
           const limitMs = Math.min(timeoutMs, answerMs);

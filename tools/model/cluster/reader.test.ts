@@ -5,27 +5,27 @@ import { test, type TestContext } from 'node:test';
 import { toolTls } from '../../../reference-impl/admin/credentials.ts';
 import { RequestCode } from '../../../reference-impl/remoting/codes.ts';
 import {
-  type Answers,
+  type CannedResponses,
   fakeServer,
   clientFor,
   brokerAnswers,
   clusterInfo,
   leaderAnswers,
-  oversizing,
+  startOversizingProxy,
   response,
 } from './fake-server.fixture.ts';
 import { ReadOnlyClient } from './read-only-client.ts';
 import { Probe } from '../../operate/watch/probe.ts';
 import { isAddress, resolvedAddress } from './same-server.ts';
-import type { Detail } from './broker-reader.ts';
+import type { PollDetail } from './broker-reader.ts';
 import { ClusterReader } from './reader.ts';
 import { uncheckedAt } from './unchecked.ts';
 
-const readerOf = (client: ReadOnlyClient, address: string, detail: Detail = 'full') =>
+const readerOf = (client: ReadOnlyClient, address: string, detail: PollDetail = 'full') =>
   new ClusterReader({ client, namesrvAddrs: [address], detail, announce: () => undefined });
 
 /** Polls one fake server that is both NameServer and broker. `others` overrides its default responses. */
-async function seen(t: TestContext, others: Answers = new Map(), detail: Detail = 'full') {
+async function seen(t: TestContext, others: CannedResponses = new Map(), detail: PollDetail = 'full') {
   const { address, answers, reached } = await fakeServer(t, new Map([...brokerAnswers(), ...others]));
   answers.set(RequestCode.GET_BROKER_CLUSTER_INFO, clusterInfo({ 'broker-a': [address] }));
   // Shorten the timeout only if a response is withheld: on a busy machine it could hit the other responses.
@@ -88,7 +88,7 @@ test('a repeated poll requests the expensive runtime information only when the b
 
 test('a response above the frame limit is reported as unchecked, and its broker stays reachable', async (t) => {
   const server = await fakeServer(t, brokerAnswers());
-  const address = await oversizing(t, server.address, 'subscriptionGroupTable');
+  const address = await startOversizingProxy(t, server.address, 'subscriptionGroupTable');
   server.answers.set(RequestCode.GET_BROKER_CLUSTER_INFO, clusterInfo({ 'broker-a': [address] }));
   const { brokers, unchecked } = await readerOf(clientFor(t), address).poll();
   assert.equal(brokers[0]!.unreachable, null);

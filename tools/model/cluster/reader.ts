@@ -4,17 +4,17 @@ import { createNamesrvCalls } from '../../../reference-impl/client/namesrv-calls
 import { SetupError } from '../../base/errors.ts';
 import { oneLine } from '../../base/text/one-line.ts';
 import { withoutAliases } from './aliases.ts';
-import { BrokerReader, type Detail, type ListedBroker } from './broker-reader.ts';
+import { BrokerReader, type PollDetail, type ListedBroker } from './broker-reader.ts';
 import { groupsOf, newestRecords } from './groups.ts';
 import type { ReadOnlyClient } from './read-only-client.ts';
-import { Addresses, invalidAddressesIn } from './same-server.ts';
+import { ServerAddressSet, invalidAddressesIn } from './same-server.ts';
 import { ServerPoll } from './server-poll.ts';
 import type { ServerRole } from './server.ts';
 import {
   type BrokerSnapshot,
   type ControllerSnapshot,
   emptySnapshot,
-  isElected,
+  runsInControllerMode,
   isEnabled,
   type NamesrvSnapshot,
   responds,
@@ -32,7 +32,7 @@ export interface ReaderOptions {
   readonly brokers?: readonly Pick<ListedBroker, 'address' | 'brokerName'>[];
   /** Groups to ask the controllers about even if no NameServer lists them: a broker registers only once its group has a master. */
   readonly groups?: readonly string[];
-  readonly detail: Detail;
+  readonly detail: PollDetail;
   /** Receives a line before a server is contacted for the first time. */
   readonly announce: (line: string) => void;
 }
@@ -60,7 +60,7 @@ export class ClusterReader {
   async poll(): Promise<Snapshot> {
     const atMs = Date.now();
     this.#polls.clear();
-    const found = new Addresses();
+    const found = new ServerAddressSet();
     const { namesrvs, brokers: listed } = await this.#discover(found);
     const remembered = this.#previous.brokers.map(({ address, cluster, brokerName }) => ({
       address,
@@ -90,9 +90,9 @@ export class ClusterReader {
   }
 
   /** NameServers list brokers, and the settings of brokers name more NameServers. */
-  async #discover(found: Addresses): Promise<{ namesrvs: NamesrvSnapshot[]; brokers: BrokerSnapshot[] }> {
+  async #discover(found: ServerAddressSet): Promise<{ namesrvs: NamesrvSnapshot[]; brokers: BrokerSnapshot[] }> {
     const [polled, brokers] = [[] as NamesrvSnapshot[], [] as BrokerSnapshot[]];
-    const seen = new Addresses();
+    const seen = new ServerAddressSet();
     const unseen = (addresses: readonly string[]) => seen.add(addresses.filter((one) => !this.#aliases.has(one)));
     let next = await unseen([...this.#previous.namesrvs.map(({ address }) => address), ...this.#options.namesrvAddrs]);
     while (next.length > 0) {
@@ -120,7 +120,7 @@ export class ClusterReader {
   }
 
   /** Reads the settings of the candidates that are not in `found` yet. */
-  async #readBrokers(candidates: readonly ListedBroker[], found: Addresses): Promise<BrokerSnapshot[]> {
+  async #readBrokers(candidates: readonly ListedBroker[], found: ServerAddressSet): Promise<BrokerSnapshot[]> {
     const fresh = new Set(await found.add(candidates.map(({ address }) => address)));
     this.#admit('broker', [...fresh]);
     const brokers = candidates.filter(({ address }) => fresh.delete(address));
@@ -131,7 +131,7 @@ export class ClusterReader {
 
   async #readControllers(brokers: readonly BrokerSnapshot[]): Promise<ControllerSnapshot[]> {
     const controllers: ControllerSnapshot[] = [];
-    const seen = new Addresses();
+    const seen = new ServerAddressSet();
     const calls = createControllerCalls(this.#options.client.remoting);
     const read = async (address: string): Promise<ControllerSnapshot> => {
       const poll = this.#pollOf('controller', address);
@@ -141,7 +141,7 @@ export class ClusterReader {
     };
     let next = await seen.add([
       ...this.#previous.controllers.map(({ address }) => address),
-      ...addressesIn(brokers.filter(isElected), 'controllerAddr'),
+      ...addressesIn(brokers.filter(runsInControllerMode), 'controllerAddr'),
       ...(this.#options.controllerAddrs ?? []),
     ]);
     while (next.length > 0) {
@@ -225,7 +225,7 @@ export function assertListed({ namesrvs, unchecked }: Snapshot): void {
 function isReplaced(broker: BrokerSnapshot, listed: readonly BrokerSnapshot[], records: Snapshot['records']): boolean {
   const record = records?.get(broker.brokerName);
   // Controllers keep dead replicas on record too, so an address missing from the record was replaced.
-  if (isElected(broker))
+  if (runsInControllerMode(broker))
     return (
       record !== undefined &&
       ![...record.inSyncReplicas, ...record.notInSyncReplicas].some((one) => one.brokerAddress === broker.address)
@@ -236,7 +236,8 @@ function isReplaced(broker: BrokerSnapshot, listed: readonly BrokerSnapshot[], r
     id !== undefined &&
     !responds(broker) &&
     listed.some(
-      (other) => other.brokerName === broker.brokerName && !isElected(other) && other.settings?.get(key) === id,
+      (other) =>
+        other.brokerName === broker.brokerName && !runsInControllerMode(other) && other.settings?.get(key) === id,
     )
   );
 }

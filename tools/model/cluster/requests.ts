@@ -1,13 +1,13 @@
 import { RequestCode } from '../../../reference-impl/remoting/codes.ts';
 
 /** A request that may be sent to a production cluster, with the reason why it is safe on every release. */
-export interface Harmless {
+export interface ReadOnlyRequest {
   readonly code: RequestCode;
   readonly because: string;
 }
 
 /** The allow list of requests to a user's servers. `ReadOnlyClient` rejects all others. */
-export const harmless: readonly Harmless[] = [
+export const readOnlyRequests: readonly ReadOnlyRequest[] = [
   { code: RequestCode.GET_BROKER_CLUSTER_INFO, because: 'A NameServer copies its tables of brokers into the answer.' },
   { code: RequestCode.GET_NAMESRV_CONFIG, because: 'A NameServer copies its settings into the answer.' },
   { code: RequestCode.GET_CONTROLLER_CONFIG, because: 'A controller copies its settings into the answer.' },
@@ -44,8 +44,8 @@ export const harmless: readonly Harmless[] = [
   },
 ];
 
-const codes = new Set<number>(harmless.map(({ code }) => code));
+const codes = new Set<number>(readOnlyRequests.map(({ code }) => code));
 
-export function isHarmless(code: number): boolean {
+export function isReadOnlyRequest(code: number): boolean {
   return codes.has(code);
 }

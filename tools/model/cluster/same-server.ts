@@ -25,7 +25,7 @@ async function ipOf(host: string): Promise<string> {
 }
 
 /** A set of servers in which two addresses of one server count as one. */
-export class Addresses {
+export class ServerAddressSet {
   readonly #byPlace = new Map<string, string>();
 
   /** Adds the addresses and returns those of servers not seen before. Invalid ones are ignored. */

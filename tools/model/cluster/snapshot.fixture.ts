@@ -14,7 +14,7 @@ const responding = (role: ServerSnapshot['role'], address: string): ServerSnapsh
   return { name: address, role, address, release, unreachable: null, settings: new Map() };
 };
 /** Snapshot fields of a stopped server. */
-export const gone = { unreachable: { kind: 'stopped' }, release: null, settings: null } as const;
+export const stoppedServerFields = { unreachable: { kind: 'stopped' }, release: null, settings: null } as const;
 
 export const addressOf = (number: number) => `10.0.1.${number + 1}:10911`;
 
@@ -81,7 +81,7 @@ export function recordWithNewId(brokerAddress: string, alive = true): ReadonlyMa
 }
 
 /** A healthy snapshot with two replicas, three controllers and a NameServer. */
-export function healthy(facts: Partial<Snapshot> = {}): Snapshot {
+export function healthySnapshot(facts: Partial<Snapshot> = {}): Snapshot {
   return {
     atMs: 0,
     namesrvs: [namesrvWith([addressOf(0), addressOf(1)])],

@@ -64,10 +64,10 @@ export interface BrokerSnapshot extends ServerSnapshot {
   /** A master's send rate, averaged over the last minute. */
   readonly sendsPerSecond: number | null;
   /** The lag of each consumer group. Requested from masters only. */
-  readonly unread: readonly Unread[] | null;
-  readonly tables: CopiedTables | null;
+  readonly unread: readonly ConsumerLag[] | null;
+  readonly tables: ReplicatedTables | null;
   /** The entries of `tables` that were also in the previous snapshot. */
-  readonly settled: CopiedTables | null;
+  readonly settled: ReplicatedTables | null;
 }
 
 export interface LogEnd {
@@ -78,7 +78,7 @@ export interface LogEnd {
 }
 
 /** The keys of the metadata tables that a slave replicates from its master. */
-export interface CopiedTables {
+export interface ReplicatedTables {
   readonly topics: ReadonlySet<string>;
   readonly groups: ReadonlySet<string>;
   /** `topic@group` of each offset. */
@@ -86,7 +86,7 @@ export interface CopiedTables {
 }
 
 /** The lag of a consumer group. */
-export interface Unread {
+export interface ConsumerLag {
   readonly group: string;
   readonly messages: number;
   /** The store time of the last message that the group has consumed, in ms since the epoch. */
@@ -145,7 +145,7 @@ export const isEnabled = ({ settings }: Pick<ServerSnapshot, 'settings'>, key: s
   settings?.get(key) === 'true';
 
 /** Whether the broker runs in controller mode. */
-export const isElected = (broker: Pick<ServerSnapshot, 'settings'>): boolean =>
+export const runsInControllerMode = (broker: Pick<ServerSnapshot, 'settings'>): boolean =>
   isEnabled(broker, 'enableControllerMode');
 
 /** The write bit in `brokerPermission` and in a queue's permission. */

@@ -3,7 +3,7 @@ import { call, jsonBody } from '../../../reference-impl/client/call.ts';
 import type { MessageQueue } from '../../../reference-impl/client/queues.ts';
 import { getBrokerConsumeStats } from '../../../reference-impl/remoting/commands/get-broker-consume-stats.ts';
 import type { RemotingClient } from '../../../reference-impl/remoting/types.ts';
-import type { Unread } from './snapshot.ts';
+import type { ConsumerLag } from './snapshot.ts';
 
 interface Place {
   readonly brokerOffset: number;
@@ -18,7 +18,7 @@ interface Stats {
 }
 
 /** The lag of each consumer group, counting only queues whose last consumed message is still stored. */
-export async function unreadMessages(remoting: RemotingClient, address: string): Promise<Unread[]> {
+export async function fetchConsumerLag(remoting: RemotingClient, address: string): Promise<ConsumerLag[]> {
   const { body } = await call(remoting, address, getBrokerConsumeStats, { isOrder: false });
   const groups = (jsonBody(body) as Stats).consumeStatsList.flatMap((one) => Object.entries(one));
   return groups.flatMap(([group, topics]) => {

@@ -7,7 +7,7 @@ import { type BrokerGroup, groupsOf, lagOf } from '../../model/cluster/groups.ts
 import {
   type BrokerSnapshot,
   type ControllerSnapshot,
-  isElected,
+  runsInControllerMode,
   responds,
   type ServerSnapshot,
   type Snapshot,
@@ -86,7 +86,8 @@ const syncTexts = { yes: 'in sync', no: 'NOT IN SYNC', unknown: 'sync unknown' }
 function roleText(now: Snapshot, { master, record }: BrokerGroup, broker: BrokerSnapshot): string {
   if (!responds(broker)) return 'SILENT';
   if (broker === master) return record === undefined ? 'master' : `master, epoch ${record.masterEpoch}`;
-  if (record === undefined) return broker.settings === null || isElected(broker) ? syncTexts.unknown : 'slave';
+  if (record === undefined)
+    return broker.settings === null || runsInControllerMode(broker) ? syncTexts.unknown : 'slave';
   return syncTexts[evaluate('in the SyncStateSet', now, { servers: [broker.name] }).value];
 }
 

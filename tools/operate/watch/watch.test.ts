@@ -4,7 +4,14 @@ import { stripVTControlCharacters } from 'node:util';
 import { RequestCode } from '../../../reference-impl/remoting/codes.ts';
 import { until } from '../../base/waiting/until.ts';
 import { fakeServer, clientFor, clusterInfo } from '../../model/cluster/fake-server.fixture.ts';
-import { controllerAt, gone, healthy, namesrvWith, recordOf, replica } from '../../model/cluster/snapshot.fixture.ts';
+import {
+  controllerAt,
+  stoppedServerFields,
+  healthySnapshot,
+  namesrvWith,
+  recordOf,
+  replica,
+} from '../../model/cluster/snapshot.fixture.ts';
 import { type BrokerSnapshot, emptySnapshot, type Snapshot } from '../../model/cluster/snapshot.ts';
 import type { Attempt } from './probe.ts';
 import { eventJson, eventsBetween, type WatchEvent } from './events.ts';
@@ -43,7 +50,7 @@ function snapshot(group: Group = {}, more: Partial<Snapshot> = {}): Snapshot {
     alive: true,
   }));
   const record = { ...recordOf(0).get('broker-a')!, masterAddress: master, masterEpoch: epoch, inSyncReplicas };
-  return healthy({
+  return healthySnapshot({
     namesrvs: [namesrvWith([master])],
     controllers: [controllerAt(0)],
     brokers: brokers.map((each) => Object.assign({}, each, { brokerName: name })),
@@ -61,7 +68,7 @@ const texts = (before: Snapshot, now: Snapshot) =>
   eventsBetween(before, now).map(({ about, text }) => `${about}: ${text}`);
 
 test('the events of a failover are reported in causal order', () => {
-  const brokers = [broker(one, gone), broker(other)];
+  const brokers = [broker(one, stoppedServerFields), broker(other)];
   assert.deepEqual(texts(snapshot(), snapshot({ master: other, epoch: 7, inSync: [other], brokers })), [
     `broker-a: ${one} is not running (connection refused)`,
     `broker-a: ${other} is master, epoch 7; previously ${one}`,
@@ -96,7 +103,7 @@ test('a master that is re-elected is reported with its new epoch', () => {
 });
 
 test('the screen shows the master, lagging slaves and unresponsive brokers within 80 columns', () => {
-  const brokers = [broker(one), broker(other, endingAt(0)), broker('10.0.1.3:10911', gone)];
+  const brokers = [broker(one), broker(other, endingAt(0)), broker('10.0.1.3:10911', stoppedServerFields)];
   const lines = renderSnapshot(snapshot({ brokers, inSync: [one] }), { columns: 80, rows: 24 });
   assert.match(lines[1]!, /^broker-a +10\.0\.1\.1:10911 +master, epoch 6 +812$/);
   assert.match(lines[2]!, /^ +10\.0\.1\.2:10911 +NOT IN SYNC +2\.9 MiB$/);
@@ -174,8 +181,10 @@ test('a cluster too large for the screen still leaves room for events, NameServe
 
 test('long names are shortened so that the other columns stay visible', () => {
   const name = (number: number) => `broker-a-${number}.broker.rocketmq-production.svc.cluster.local:10911`;
-  const brokers = [broker(name(0)), broker(name(1), gone)];
-  const controllers = [7, 8, 9].map((number) => controllerAt(0, { ...gone, address: name(number), metadata: null }));
+  const brokers = [broker(name(0)), broker(name(1), stoppedServerFields)];
+  const controllers = [7, 8, 9].map((number) =>
+    controllerAt(0, { ...stoppedServerFields, address: name(number), metadata: null }),
+  );
   const { lines } = shownOn(80, 24, snapshot({ master: name(0), brokers }, { controllers }));
   assert.ok(lines.every(({ length }) => length <= 80));
   assert.match(lines[1]!, /^broker-a  broker-a-0\..*…\S+:10911  master, epoch 6  +812$/);

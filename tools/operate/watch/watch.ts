@@ -6,7 +6,7 @@ import { errorText } from '../../../reference-impl/base/errors.ts';
 import type { ReadOnlyClient, ClientOptions } from '../../model/cluster/read-only-client.ts';
 import { groupsOf } from '../../model/cluster/groups.ts';
 import { assertListed, ClusterReader } from '../../model/cluster/reader.ts';
-import { emptySnapshot, isElected, type Snapshot } from '../../model/cluster/snapshot.ts';
+import { emptySnapshot, runsInControllerMode, type Snapshot } from '../../model/cluster/snapshot.ts';
 import type { Unchecked } from '../../model/cluster/unchecked.ts';
 import { Probe } from './probe.ts';
 import { eventsBetween, type WatchEvent } from './events.ts';
@@ -89,6 +89,6 @@ export async function watch({
 
 function unknownSyncStates(snapshot: Snapshot): Unchecked[] {
   return groupsOf(snapshot)
-    .filter(({ record, replicas }) => record === undefined && replicas.some(isElected))
+    .filter(({ record, replicas }) => record === undefined && replicas.some(runsInControllerMode))
     .map(({ name }) => ({ subject: name, what: 'its SyncStateSet', reason: 'no controller leader reports it' }));
 }

@@ -1,7 +1,7 @@
 import type { ReplicasInfo, Snapshot } from '../snapshot.ts';
 
 /** The servers, groups and baselines that a condition applies to. */
-export interface Scope {
+export interface ConditionScope {
   /** Server names. */
   readonly servers?: readonly string[];
   readonly groups?: readonly string[];
@@ -16,7 +16,7 @@ export interface Scope {
 }
 
 /** The result of evaluating a condition. */
-export interface Answer {
+export interface ConditionAnswer {
   readonly value: 'yes' | 'no' | 'unknown';
   /** Human-readable reasons why the value is not `yes`. */
   readonly reasons: readonly string[];
@@ -24,13 +24,13 @@ export interface Answer {
   readonly isFinal: boolean;
 }
 
-export const yes: Answer = { value: 'yes', reasons: [], isFinal: false };
-export const no = (...reasons: string[]): Answer => ({ value: 'no', reasons, isFinal: false });
-export const unknown = (...reasons: string[]): Answer => ({ value: 'unknown', reasons, isFinal: false });
-export const final = (answer: Answer): Answer => ({ ...answer, isFinal: true });
+export const yes: ConditionAnswer = { value: 'yes', reasons: [], isFinal: false };
+export const no = (...reasons: string[]): ConditionAnswer => ({ value: 'no', reasons, isFinal: false });
+export const unknown = (...reasons: string[]): ConditionAnswer => ({ value: 'unknown', reasons, isFinal: false });
+export const final = (answer: ConditionAnswer): ConditionAnswer => ({ ...answer, isFinal: true });
 
 /** The conjunction: `no` outweighs `unknown`, which outweighs `yes`. */
-export function allOf(answers: readonly Answer[]): Answer {
+export function allOf(answers: readonly ConditionAnswer[]): ConditionAnswer {
   for (const value of ['no', 'unknown'] as const) {
     const own = answers.filter((answer) => answer.value === value);
     if (own.length === 0) continue;

@@ -2,9 +2,17 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ReplicaIdentity } from '../../../../reference-impl/client/controller-calls.ts';
 import type { TopicRouteData } from '../../../../reference-impl/remoting/commands/get-routeinfo-by-topic.ts';
-import type { Scope } from './answer.ts';
+import type { ConditionScope } from './answer.ts';
 import { type ClusterCondition, evaluate } from './conditions.ts';
-import { addressOf, controllerAt, gone, healthy, namesrvWith, recordOf, replica } from '../snapshot.fixture.ts';
+import {
+  addressOf,
+  controllerAt,
+  stoppedServerFields,
+  healthySnapshot,
+  namesrvWith,
+  recordOf,
+  replica,
+} from '../snapshot.fixture.ts';
 import type { ReplicasInfo, Snapshot } from '../snapshot.ts';
 
 const [master, slave] = [addressOf(0), addressOf(1)];
@@ -12,11 +20,11 @@ const now = 90_000;
 const endingAt = (offset: number, atMs = now, sinceMs = atMs) => ({ logEnd: { offset, atMs, sinceMs } });
 const brokers = (...facts: Parameters<typeof replica>[1][]) => ({ brokers: facts.map((one, i) => replica(i, one)) });
 const refusing = { namesrvs: [namesrvWith([], { groups: null })] };
-const deadLeader = [controllerAt(0, { ...gone, metadata: null }), controllerAt(1), controllerAt(2)];
-const earlier = healthy(brokers(endingAt(10, 0), endingAt(5, 0)));
+const deadLeader = [controllerAt(0, { ...stoppedServerFields, metadata: null }), controllerAt(1), controllerAt(2)];
+const earlier = healthySnapshot(brokers(endingAt(10, 0), endingAt(5, 0)));
 const listing = (...addresses: string[]) => ({ namesrvs: [namesrvWith(addresses)] });
 const ofMaster = { servers: [master] };
-const record = healthy().records!.get('broker-a')!;
+const record = healthySnapshot().records!.get('broker-a')!;
 const [first, second] = record.inSyncReplicas as [ReplicaIdentity, ReplicaIdentity];
 const recording = (facts: Partial<ReplicasInfo>) => ({ records: new Map([['broker-a', { ...record, ...facts }]]) });
 const deadSlave = recording({ inSyncReplicas: [first], notInSyncReplicas: [{ ...second, alive: false }] });
@@ -51,20 +59,26 @@ const jraftMetadata = { ...naming(0).controllers[0]!.metadata!, peers: addresses
 const underJraft = { controllers: [0, 1, 2].map((i) => controllerAt(i, { metadata: jraftMetadata })) };
 const third = { servers: [controllerAt(2).address] };
 
-const rows: readonly [ClusterCondition, string, expected: string, Partial<Snapshot>, Scope?][] = [
+const rows: readonly [ClusterCondition, string, expected: string, Partial<Snapshot>, ConditionScope?][] = [
   ['online', 'a healthy group', 'yes', {}],
   ['online', 'a slave that is not listed', 'no', { namesrvs: [namesrvWith([master])] }],
-  ['online', 'dead brokers that are still listed', 'no', brokers(gone, gone)],
+  ['online', 'dead brokers that are still listed', 'no', brokers(stoppedServerFields, stoppedServerFields)],
   ['online', 'a NameServer that refuses', 'unknown', refusing],
   ['not online', 'a NameServer that refuses', 'unknown', refusing],
   ['not online', 'a listed group', 'no', {}],
   ['stopped', 'a frozen server', 'no', brokers({}, { unreachable: { kind: 'timeout' } })],
-  ['stopped', 'a refused connection', 'yes', brokers({}, gone)],
+  ['stopped', 'a refused connection', 'yes', brokers({}, stoppedServerFields)],
   ['in the SyncStateSet', 'a member', 'yes', {}],
   ['in the SyncStateSet', 'a replica outside', 'no', { records: recordOf(0) }],
   ['in the SyncStateSet', 'no leading controller', 'unknown', { records: null }],
   ['elected', 'another master', 'no', {}],
-  ['has successor', 'a dead slave that is still in the set', 'no', brokers({}, gone), { servers: [master] }],
+  [
+    'has successor',
+    'a dead slave that is still in the set',
+    'no',
+    brokers({}, stoppedServerFields),
+    { servers: [master] },
+  ],
   [
     'stopped',
     'an unreachable host',
@@ -78,7 +92,7 @@ const rows: readonly [ClusterCondition, string, expected: string, Partial<Snapsh
     'has successor',
     'dead controllers',
     'no',
-    { records: null, controllers: [controllerAt(0, { ...gone, metadata: null })] },
+    { records: null, controllers: [controllerAt(0, { ...stoppedServerFields, metadata: null })] },
     ofMaster,
   ],
   ['has successor', 'controllers without a leader', 'no', { records: null, ...naming(null, null, null) }, ofMaster],
@@ -151,8 +165,13 @@ const rows: readonly [ClusterCondition, string, expected: string, Partial<Snapsh
   ['aligned', 'equal logs', 'yes', brokers(endingAt(7), endingAt(7))],
   ['aligned', 'an offset from an earlier poll', 'unknown', brokers(endingAt(7, 0), endingAt(7))],
   ['aligned', 'a running slave that is behind', 'no', brokers(endingAt(9), endingAt(7))],
-  ['aligned', 'a stopped slave that is behind', 'no for good', brokers(endingAt(9), { ...gone, ...endingAt(7, 0) })],
-  ['aligned', 'a stopped slave that never reported', 'unknown for good', brokers(endingAt(9), gone)],
+  [
+    'aligned',
+    'a stopped slave that is behind',
+    'no for good',
+    brokers(endingAt(9), { ...stoppedServerFields, ...endingAt(7, 0) }),
+  ],
+  ['aligned', 'a stopped slave that never reported', 'unknown for good', brokers(endingAt(9), stoppedServerFields)],
   ['caught up', "a slave at the master's earlier offset", 'yes', brokers(endingAt(20), endingAt(10)), { earlier }],
   ['caught up', 'a slave before it', 'no', brokers(endingAt(20), endingAt(9)), { earlier }],
   ['caught up', 'a slave that has not reported', 'unknown', brokers(endingAt(20), {}), { earlier }],
@@ -162,7 +181,7 @@ const rows: readonly [ClusterCondition, string, expected: string, Partial<Snapsh
 
 for (const [condition, situation, expected, facts, scope] of rows)
   test(`${condition} is ${expected} with ${situation}`, () => {
-    const snapshot = healthy({ atMs: now, ...facts });
+    const snapshot = healthySnapshot({ atMs: now, ...facts });
     const { value, reasons, isFinal } = evaluate(condition, snapshot, {
       servers: [slave],
       groups: ['broker-a'],

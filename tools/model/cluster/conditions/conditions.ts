@@ -1,26 +1,26 @@
-import { allOf, type Answer, final, no, type Scope, unknown, yes } from './answer.ts';
+import { allOf, type ConditionAnswer, final, no, type ConditionScope, unknown, yes } from './answer.ts';
 import { type BrokerGroup, groupOf } from '../groups.ts';
-import { accountedFor, everyNamesrvReported, masterKnown, noRecords } from './known.ts';
+import { respondingOrStopped, everyNamesrvReported, masterKnown, noRecords } from './known.ts';
 import * as leader from './leader-conditions.ts';
 import * as listing from './listing-conditions.ts';
 import { aligned, caughtUp, notAligned, notWritten, written } from './log-conditions.ts';
 import * as recorded from './record-conditions.ts';
 import { routedAsMaster, sameRoutes, writesForbidden } from './route-conditions.ts';
-import { allServers, brokerNamed, isElected, responds, serverNamed, type Snapshot } from '../snapshot.ts';
+import { allServers, brokerNamed, runsInControllerMode, responds, serverNamed, type Snapshot } from '../snapshot.ts';
 import { isStopped, unreachableText } from '../unreachable.ts';
 
 /** The parts of a snapshot for which the lab's observer must send extra requests. */
 export type Source = 'listings' | 'routes' | 'records' | 'leaders';
 
-type Check = (now: Snapshot, scope: Scope) => Answer;
+type Check = (now: Snapshot, scope: ConditionScope) => ConditionAnswer;
 
 const eachServer =
-  (check: (now: Snapshot, name: string, scope: Scope) => Answer): Check =>
+  (check: (now: Snapshot, name: string, scope: ConditionScope) => ConditionAnswer): Check =>
   (now, scope) =>
     allOf((scope.servers ?? []).map((name) => check(now, name, scope)));
 
 const eachGroup =
-  (check: (now: Snapshot, group: BrokerGroup, scope: Scope) => Answer): Check =>
+  (check: (now: Snapshot, group: BrokerGroup, scope: ConditionScope) => ConditionAnswer): Check =>
   (now, scope) =>
     allOf((scope.groups ?? []).map((name) => check(now, groupOf(now, name), scope)));
 
@@ -62,8 +62,8 @@ const conditions = {
   'one broker id': { reads: ['records'], check: eachGroup(recorded.oneBrokerId) },
   'new broker id': { reads: ['records'], check: eachGroup(recorded.newBrokerId) },
   'same broker id': { reads: ['records'], check: eachGroup(recorded.sameBrokerId) },
-  led: { reads: ['leaders'], check: (now) => leader.led(now, {}) },
-  'led by it': { reads: ['leaders'], check: leader.led },
+  led: { reads: ['leaders'], check: (now) => leader.hasAgreedLeader(now, {}) },
+  'led by it': { reads: ['leaders'], check: leader.hasAgreedLeader },
   'one group': { reads: ['leaders'], check: leader.oneGroup },
   'no leader': { reads: ['leaders'], check: leader.noLeader },
   'outside the group': { reads: ['leaders'], check: eachServer(leader.outsideTheGroup) },
@@ -80,7 +80,7 @@ export type ClusterCondition = keyof typeof conditions;
 
 export const clusterConditions = Object.keys(conditions) as readonly ClusterCondition[];
 
-export function evaluate(condition: ClusterCondition, snapshot: Snapshot, scope: Scope = {}): Answer {
+export function evaluate(condition: ClusterCondition, snapshot: Snapshot, scope: ConditionScope = {}): ConditionAnswer {
   const answer = conditions[condition].check(snapshot, scope);
   if (answer.value !== 'yes') return answer;
   const absent = (scope.servers ?? []).filter((name) => serverNamed(snapshot, name) === undefined);
@@ -96,13 +96,13 @@ export function isClusterCondition(name: string): name is ClusterCondition {
   return Object.hasOwn(conditions, name);
 }
 
-function serves(now: Snapshot, name: string): Answer {
+function serves(now: Snapshot, name: string): ConditionAnswer {
   const server = serverNamed(now, name);
   if (server === undefined) return no(`${name} is not known to the cluster`);
   return server.unreachable === null ? yes : no(`${name} ${unreachableText(server.unreachable)}`);
 }
 
-function stopped(now: Snapshot, name: string): Answer {
+function stopped(now: Snapshot, name: string): ConditionAnswer {
   const server = serverNamed(now, name);
   if (server === undefined) return unknown(`${name} is not known to the cluster`);
   if (server.unreachable === null) return no(`${name} is still running`);
@@ -112,13 +112,13 @@ function stopped(now: Snapshot, name: string): Answer {
   return isRunning ? no(reason) : unknown(`${reason}, and may still be running`);
 }
 
-function anotherServes(now: Snapshot, { servers = [] }: Scope): Answer {
+function anotherServes(now: Snapshot, { servers = [] }: ConditionScope): ConditionAnswer {
   const role = serverNamed(now, servers[0] ?? '')?.role;
   const others = allServers(now).filter((server) => server.role === role && !servers.includes(server.name));
   return others.some(responds) ? yes : no('no other server of its kind responds');
 }
 
-function hasMaster(now: Snapshot, group: BrokerGroup): Answer {
+function hasMaster(now: Snapshot, group: BrokerGroup): ConditionAnswer {
   const { name, master, record, listings } = group;
   if (master !== undefined) return allOf([serves(now, master.name), masterKnown(now, group)]);
   return record === undefined && listings.length === 0 ? everyNamesrvReported(now) : no(`${name} has no master`);
@@ -128,7 +128,7 @@ function hasMaster(now: Snapshot, group: BrokerGroup): Answer {
  * Controllers keep a dead replica in the SyncStateSet for a while, and a dead master until failover, so check liveness
  * too.
  */
-function inSyncStateSet(now: Snapshot, name: string): Answer {
+function inSyncStateSet(now: Snapshot, name: string): ConditionAnswer {
   const broker = brokerNamed(now, name);
   if (broker === undefined || !responds(broker)) return serves(now, name);
   if (now.records === null) return noRecords;
@@ -141,11 +141,11 @@ function inSyncStateSet(now: Snapshot, name: string): Answer {
  * In controller mode, requires a controller leader and, if the broker is a master with slaves, a slave that can take
  * over.
  */
-function hasSuccessor(now: Snapshot, name: string): Answer {
+function hasSuccessor(now: Snapshot, name: string): ConditionAnswer {
   const broker = brokerNamed(now, name);
   if (broker === undefined || broker.release?.startsWith('4.')) return yes;
   if (broker.settings === null) return unknown(`${name} has not reported whether it is in controller mode`);
-  if (!isElected(broker)) return yes;
+  if (!runsInControllerMode(broker)) return yes;
   if (now.records === null) return withoutLeader(now);
   const { name: group, record, replicas } = groupOf(now, broker.brokerName);
   if (record === undefined) return unknown(`no controller leader reports the SyncStateSet of ${group}`);
@@ -158,17 +158,17 @@ function hasSuccessor(now: Snapshot, name: string): Answer {
   return no(`no other replica of ${group} is in the SyncStateSet, so none could take over from ${name}`);
 }
 
-function withoutLeader(now: Snapshot): Answer {
+function withoutLeader(now: Snapshot): ConditionAnswer {
   if (leader.noLeader(now).value !== 'yes') return noRecords;
   const cause = now.controllers.some(responds) ? 'the controllers have no leader' : 'no controller is running';
   return no(`${cause}, so no other master could be elected`);
 }
 
 /** From 5.0.0 on, a slave refuses consumers unless `slaveReadEnable` is set. */
-function slavesServeReads(now: Snapshot, group: BrokerGroup): Answer {
+function slavesServeReads(now: Snapshot, group: BrokerGroup): ConditionAnswer {
   if (group.replicas.length === 0) return unknown(`no broker of ${group.name} is known`);
   const slaves = group.replicas.filter((broker) => broker !== group.master);
-  const known = allOf([masterKnown(now, group), accountedFor(slaves)]);
+  const known = allOf([masterKnown(now, group), respondingOrStopped(slaves)]);
   if (known.value !== 'yes') return known;
   return allOf(
     slaves.filter(responds).map(({ name, release, settings }) => {

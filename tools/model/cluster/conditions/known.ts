@@ -2,12 +2,12 @@
 import type { BrokerGroup } from '../groups.ts';
 import { responds, type ServerSnapshot, type Snapshot } from '../snapshot.ts';
 import { isStopped, unreachableText } from '../unreachable.ts';
-import { allOf, type Answer, unknown, yes } from './answer.ts';
+import { allOf, type ConditionAnswer, unknown, yes } from './answer.ts';
 
 export const noRecords = unknown('no controller leader reports the SyncStateSets');
 
 /** Requires each server to respond or be known to have stopped. Otherwise it may be running in an unknown state. */
-export function accountedFor(servers: readonly ServerSnapshot[]): Answer {
+export function respondingOrStopped(servers: readonly ServerSnapshot[]): ConditionAnswer {
   return allOf(
     servers.map(({ name, unreachable }) =>
       unreachable === null || isStopped({ unreachable }) ? yes : unknown(`${name} ${unreachableText(unreachable)}`),
@@ -16,29 +16,29 @@ export function accountedFor(servers: readonly ServerSnapshot[]): Answer {
 }
 
 /** Requires at least one running NameServer, and a broker list from each one that may be running. */
-export function everyNamesrvReported(now: Snapshot): Answer {
+export function everyNamesrvReported(now: Snapshot): ConditionAnswer {
   return now.namesrvs.every(isStopped) ? unknown('no NameServer is running') : noListMissing(now);
 }
 
-function noListMissing({ namesrvs, unchecked }: Snapshot): Answer {
+function noListMissing({ namesrvs, unchecked }: Snapshot): ConditionAnswer {
   const refusals = namesrvs
     .filter((one) => responds(one) && one.groups === null)
     .map(({ address }) =>
       unknown(unchecked.find(({ subject }) => subject === address)?.reason ?? `${address} has not listed its brokers`),
     );
-  return allOf([accountedFor(namesrvs), ...refusals]);
+  return allOf([respondingOrStopped(namesrvs), ...refusals]);
 }
 
 /** Requires the group's `master` to come from the best running source: controllers, else NameServers, else brokers. */
-export function masterKnown(now: Snapshot, { record, listings, replicas }: BrokerGroup): Answer {
+export function masterKnown(now: Snapshot, { record, listings, replicas }: BrokerGroup): ConditionAnswer {
   if (record?.masterAddress) return yes;
   if (now.records === null && !now.controllers.every(isStopped)) return noRecords;
-  const sources = [accountedFor(now.controllers), noListMissing(now)];
+  const sources = [respondingOrStopped(now.controllers), noListMissing(now)];
   if (listings.some(({ master }) => master !== null)) return allOf(sources);
   const mute = replicas.filter((one) => responds(one) && one.brokerId === null && one.settings === null);
   return allOf([
     ...sources,
-    accountedFor(replicas),
+    respondingOrStopped(replicas),
     ...mute.map(({ name }) => unknown(`${name} has not reported its role`)),
   ]);
 }

@@ -1,16 +1,16 @@
 // Conditions on the controller leader. `conditions.ts` registers them.
 import type { ControllerMetadata } from '../../../../reference-impl/client/controller-calls.ts';
-import { type Answer, no, type Scope, unknown } from './answer.ts';
+import { type ConditionAnswer, no, type ConditionScope, unknown } from './answer.ts';
 import { addressNamed, type ControllerSnapshot, responds, type Snapshot } from '../snapshot.ts';
 import { isOutOfReach } from '../unreachable.ts';
-import { accountedFor } from './known.ts';
+import { respondingOrStopped } from './known.ts';
 
 export function leadersIn({ controllers }: Snapshot): (string | null)[] {
   return controllers.flatMap(({ metadata }) => (metadata === null ? [] : [metadata.controllerLeaderAddress]));
 }
 
 /** Checks that the controllers agree on a running leader, which must be one of `servers` if given. */
-export function led(now: Snapshot, { servers }: Scope): Answer {
+export function hasAgreedLeader(now: Snapshot, { servers }: ConditionScope): ConditionAnswer {
   const leaders = new Set(leadersIn(now));
   if (leaders.size > 1 || leaders.has(null)) return no('the controllers do not agree on a leader');
   const mute = now.controllers.filter((one) => responds(one) && one.metadata === null);
@@ -24,18 +24,18 @@ export function led(now: Snapshot, { servers }: Scope): Answer {
   // The leader can be in the snapshot under another of its addresses.
   if (leader === undefined && !now.controllers.some(({ metadata }) => metadata?.isLeader))
     return unknown(`the leader ${[...leaders][0]} has not responded`);
-  return accountedFor(now.controllers);
+  return respondingOrStopped(now.controllers);
 }
 
 type Reporting = ControllerSnapshot & { readonly metadata: ControllerMetadata };
 
 /** Evaluates `holds` on the running controllers. Unknown until each one that may be running has reported its leader. */
-function byRunning({ controllers }: Snapshot, holds: (running: readonly Reporting[]) => boolean): Answer {
+function byRunning({ controllers }: Snapshot, holds: (running: readonly Reporting[]) => boolean): ConditionAnswer {
   if (controllers.length === 0) return unknown('no controller is known');
   const mute = controllers.filter((one) => responds(one) && one.metadata === null);
   if (mute.length > 0) return unknown(...mute.map(({ name }) => `${name} has not reported its leader`));
   const running = controllers.filter((one): one is Reporting => responds(one));
-  if (holds(running)) return accountedFor(controllers);
+  if (holds(running)) return respondingOrStopped(controllers);
   return running.length === 0 ? no('no controller responds') : no(...running.map(reportText));
 }
 
@@ -44,7 +44,7 @@ function reportText({ name, metadata: { controllerLeaderAddress: leader, peers }
 }
 
 /** Every running controller names the same group and the same running leader, and has all controllers as peers. */
-export function oneGroup(now: Snapshot): Answer {
+export function oneGroup(now: Snapshot): ConditionAnswer {
   return byRunning(now, (running) => {
     if (running.length === 0) return false;
     const { group, controllerLeaderId: id, controllerLeaderAddress: leader } = running[0]!.metadata;
@@ -59,12 +59,12 @@ export function oneGroup(now: Snapshot): Answer {
   });
 }
 
-export function noLeader(now: Snapshot): Answer {
+export function noLeader(now: Snapshot): ConditionAnswer {
   return byRunning(now, (running) => running.every(({ metadata }) => metadata.controllerLeaderAddress === null));
 }
 
 /** Checks that `outsider` has no leader, while every other controller has a leader other than `outsider`. */
-export function outsideTheGroup(now: Snapshot, outsider: string): Answer {
+export function outsideTheGroup(now: Snapshot, outsider: string): ConditionAnswer {
   const agrees = ({ name, metadata: { controllerLeaderAddress: leader } }: Reporting) =>
     leader !== addressNamed(now, outsider) && (name === outsider) === (leader === null);
   return byRunning(now, (running) => running.every(agrees));

@@ -1,13 +1,13 @@
 // Conditions on the brokers that NameServers list. `conditions.ts` registers them.
-import { allOf, type Answer, no, type Scope, yes } from './answer.ts';
+import { allOf, type ConditionAnswer, no, type ConditionScope, yes } from './answer.ts';
 import type { BrokerGroup, Listing } from '../groups.ts';
 import { addressNamed, responds, type Snapshot } from '../snapshot.ts';
-import { accountedFor, everyNamesrvReported } from './known.ts';
+import { respondingOrStopped, everyNamesrvReported } from './known.ts';
 
 /**
  * Every NameServer must list all running replicas and a running master. A fully stopped, unlisted group also passes.
  */
-export function online(now: Snapshot, { name, replicas, listings }: BrokerGroup): Answer {
+export function online(now: Snapshot, { name, replicas, listings }: BrokerGroup): ConditionAnswer {
   if (replicas.length === 0) return no(`no NameServer lists ${name}`);
   const running = replicas.filter(responds);
   const problems = listings.flatMap(({ namesrv, master, brokers }) => {
@@ -20,10 +20,10 @@ export function online(now: Snapshot, { name, replicas, listings }: BrokerGroup)
         .map((one) => `${namesrv} does not list ${one.name}`),
     ];
   });
-  return problems.length > 0 ? no(...problems) : allOf([everyNamesrvReported(now), accountedFor(replicas)]);
+  return problems.length > 0 ? no(...problems) : allOf([everyNamesrvReported(now), respondingOrStopped(replicas)]);
 }
 
-export function notOnline(now: Snapshot, { name, listings }: BrokerGroup): Answer {
+export function notOnline(now: Snapshot, { name, listings }: BrokerGroup): ConditionAnswer {
   const problems = listings
     .filter(({ brokers }) => brokers.length > 0)
     .map(({ namesrv, brokers }) => `${namesrv} lists ${brokers.join(', ')} of ${name}`);
@@ -38,7 +38,7 @@ export function listingText({ namesrv, master, slaves }: Listing): string {
 /** A condition that must hold on every NameServer for each of the scope's servers. */
 const onEveryNamesrv =
   (holds: (listing: Listing, address: string) => boolean) =>
-  (now: Snapshot, { listings }: BrokerGroup, { servers = [] }: Scope): Answer => {
+  (now: Snapshot, { listings }: BrokerGroup, { servers = [] }: ConditionScope): ConditionAnswer => {
     const reported = everyNamesrvReported(now);
     if (reported.value !== 'yes') return reported;
     const wrong = listings.filter((listing) => !servers.every((name) => holds(listing, addressNamed(now, name))));

@@ -1,13 +1,13 @@
 // Conditions that compare commit log end offsets. `conditions.ts` registers them.
 import { secondsText } from '../../../base/text/units.ts';
-import { allOf, type Answer, final, no, type Scope, unknown, yes } from './answer.ts';
+import { allOf, type ConditionAnswer, final, no, type ConditionScope, unknown, yes } from './answer.ts';
 import { type BrokerGroup, groupOf } from '../groups.ts';
 import { brokerNamed, type BrokerSnapshot, responds, type Snapshot } from '../snapshot.ts';
 import { isStopped } from '../unreachable.ts';
-import { accountedFor, masterKnown } from './known.ts';
+import { respondingOrStopped, masterKnown } from './known.ts';
 
 /** A broker that may be running must have reported its offset in this poll. A stopped broker keeps its last offset. */
-function hasLogEnd({ atMs }: Snapshot, broker: BrokerSnapshot): Answer {
+function hasLogEnd({ atMs }: Snapshot, broker: BrokerSnapshot): ConditionAnswer {
   const missing = unknown(`${broker.name} has not reported where its commit log ends`);
   if (broker.logEnd?.atMs === atMs) return yes;
   if (!isStopped(broker)) return missing;
@@ -18,7 +18,11 @@ const endsText = (replicas: readonly BrokerSnapshot[]) =>
   replicas.map(({ name, logEnd }) => `${name} ends at ${logEnd!.offset}`).join(', ');
 
 /** Checks that all replicas' logs end at the same offset. Unknown if one of `servers` is missing from the snapshot. */
-export function aligned(now: Snapshot, { name, replicas }: BrokerGroup, { servers = [] }: Scope): Answer {
+export function aligned(
+  now: Snapshot,
+  { name, replicas }: BrokerGroup,
+  { servers = [] }: ConditionScope,
+): ConditionAnswer {
   const absent = servers.filter((server) => brokerNamed(now, server) === undefined);
   const known = allOf([
     ...replicas.map((broker) => hasLogEnd(now, broker)),
@@ -33,14 +37,18 @@ export function aligned(now: Snapshot, { name, replicas }: BrokerGroup, { server
   return behind.some(isStopped) ? final(answer) : answer;
 }
 
-export function notAligned(now: Snapshot, { groups = [] }: Scope): Answer {
+export function notAligned(now: Snapshot, { groups = [] }: ConditionScope): ConditionAnswer {
   const all = groups.map((name) => groupOf(now, name));
   const answer = allOf(all.map((group) => aligned(now, group, {})));
   if (answer.value === 'unknown') return answer;
   return answer.value === 'no' ? yes : no(endsText(all.flatMap(({ replicas }) => replicas)));
 }
 
-function withMaster(now: Snapshot, group: BrokerGroup, check: (master: BrokerSnapshot) => Answer): Answer {
+function withMaster(
+  now: Snapshot,
+  group: BrokerGroup,
+  check: (master: BrokerSnapshot) => ConditionAnswer,
+): ConditionAnswer {
   const { name, master } = group;
   if (master === undefined || !responds(master)) return no(`${name} has no master that responds`);
   const known = hasLogEnd(now, master);
@@ -54,13 +62,13 @@ function offsetIn(earlier: Snapshot | undefined, { name, logEnd }: BrokerSnapsho
 }
 
 /** Compares with the master's earlier offset, because under load the logs never end at the same offset for long. */
-export function caughtUp(now: Snapshot, group: BrokerGroup, { earlier }: Scope): Answer {
+export function caughtUp(now: Snapshot, group: BrokerGroup, { earlier }: ConditionScope): ConditionAnswer {
   return withMaster(now, group, (master) => {
     const wanted = Math.min(offsetIn(earlier, master), master.logEnd!.offset);
     const slaves = group.replicas.filter((broker) => broker !== master && !isStopped(broker));
     return allOf(
       slaves.map((slave) => {
-        const known = responds(slave) ? hasLogEnd(now, slave) : accountedFor([slave]);
+        const known = responds(slave) ? hasLogEnd(now, slave) : respondingOrStopped([slave]);
         if (known.value !== 'yes') return known;
         return slave.logEnd!.offset >= wanted
           ? yes
@@ -71,13 +79,13 @@ export function caughtUp(now: Snapshot, group: BrokerGroup, { earlier }: Scope):
 }
 
 /** Checks that the master's log has grown. If not, the answer is unknown, because the producers may be idle. */
-export function written(now: Snapshot, group: BrokerGroup, { earlier }: Scope): Answer {
+export function written(now: Snapshot, group: BrokerGroup, { earlier }: ConditionScope): ConditionAnswer {
   return withMaster(now, group, (master) =>
     master.logEnd!.offset > offsetIn(earlier, master) ? yes : unknown(`${group.name} has stored no message yet`),
   );
 }
 
-export function notWritten(now: Snapshot, group: BrokerGroup, { quietMs = 0 }: Scope): Answer {
+export function notWritten(now: Snapshot, group: BrokerGroup, { quietMs = 0 }: ConditionScope): ConditionAnswer {
   return withMaster(now, group, ({ name, logEnd }) => {
     const { offset, sinceMs, atMs } = logEnd!;
     if (atMs - sinceMs >= quietMs) return yes;

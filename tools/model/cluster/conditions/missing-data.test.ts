@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { fc } from '../../../../reference-impl/base/fast-check.fixture.ts';
 import type { TopicRouteData } from '../../../../reference-impl/remoting/commands/get-routeinfo-by-topic.ts';
-import { addressOf, controllerAt, gone, namesrvWith, replica } from '../snapshot.fixture.ts';
+import { addressOf, controllerAt, stoppedServerFields, namesrvWith, replica } from '../snapshot.fixture.ts';
 import {
   allServers,
   emptySnapshot,
@@ -12,7 +12,7 @@ import {
   type Snapshot,
 } from '../snapshot.ts';
 import type { Unreachable } from '../unreachable.ts';
-import type { Scope } from './answer.ts';
+import type { ConditionScope } from './answer.ts';
 import { clusterConditions, evaluate } from './conditions.ts';
 
 const atMs = 90_000;
@@ -79,14 +79,14 @@ const complete = fc
           release,
           settings: new Map(Object.entries(settings)),
           logEnd: { offset, sinceMs, atMs: isUp ? atMs : 0 },
-          ...(!isUp && { unreachable: gone.unreachable }),
+          ...(!isUp && { unreachable: stoppedServerFields.unreachable }),
         }),
       ),
       namesrvs: namesrvs.map(({ runs: isUp, lists, perm }, i) => {
         const server = namesrvWith(lists.map(addressOf), { address: `10.0.2.${i}:9876` });
         const route = { brokerDatas: [...server.groups!.values()], queueDatas: [{ brokerName: 'broker-a', perm }] };
         const routes = isUp ? new Map([['t', route as unknown as TopicRouteData]]) : null;
-        return Object.assign(server, hasRoutes && { routes }, !isUp && { ...gone, groups: null });
+        return Object.assign(server, hasRoutes && { routes }, !isUp && { ...stoppedServerFields, groups: null });
       }),
       controllers: controllers.map(({ runs: isUp, leader }, i) => {
         const controllerLeaderAddress = leader === null ? null : controllerAt(leader).address;
@@ -97,7 +97,7 @@ const complete = fc
           isLeader: leader === i,
           peers,
         };
-        return controllerAt(i, isUp ? { metadata } : { ...gone, metadata: null });
+        return controllerAt(i, isUp ? { metadata } : { ...stoppedServerFields, metadata: null });
       }),
     };
   });
@@ -120,10 +120,10 @@ const unreachables: readonly Unreachable[] = [
   { kind: 'no-route', detail: 'EHOSTUNREACH' },
 ];
 
-type Case = readonly [what: string, snapshot: Snapshot, scope: Scope];
+type Case = readonly [what: string, snapshot: Snapshot, scope: ConditionScope];
 
 /** All variants of the snapshot that lack one piece of data. */
-function lossesOf(now: Snapshot, scope: Scope, unreachable: Unreachable): Case[] {
+function lossesOf(now: Snapshot, scope: ConditionScope, unreachable: Unreachable): Case[] {
   const mapped = (change: <S extends ServerSnapshot>(servers: readonly S[]) => S[]): Snapshot => {
     return {
       ...now,

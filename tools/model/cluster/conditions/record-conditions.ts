@@ -1,12 +1,16 @@
 // Conditions on the controller leader's record of a broker group. `conditions.ts` registers them.
 import type { ReplicaIdentity } from '../../../../reference-impl/client/controller-calls.ts';
-import { type Answer, no, type Scope, unknown, yes } from './answer.ts';
+import { type ConditionAnswer, no, type ConditionScope, unknown, yes } from './answer.ts';
 import type { BrokerGroup } from '../groups.ts';
 import { addressNamed, type ReplicasInfo, type Snapshot } from '../snapshot.ts';
-import { accountedFor, noRecords } from './known.ts';
+import { respondingOrStopped, noRecords } from './known.ts';
 
 /** Checks that the controllers report a master, which must be one of `servers` if given. */
-export function elected({ records }: Snapshot, { name, record, master }: BrokerGroup, { servers }: Scope): Answer {
+export function elected(
+  { records }: Snapshot,
+  { name, record, master }: BrokerGroup,
+  { servers }: ConditionScope,
+): ConditionAnswer {
   if (records === null) return noRecords;
   if (!record?.masterAddress) return no(`the controllers report no master of ${name}`);
   const actual = master?.name ?? record.masterAddress;
@@ -14,11 +18,11 @@ export function elected({ records }: Snapshot, { name, record, master }: BrokerG
   return no(`the controllers report ${actual} as master of ${name}, not ${servers.join(' or ')}`);
 }
 
-export function groupUnknown({ records, controllers }: Snapshot, { name, record }: BrokerGroup): Answer {
+export function groupUnknown({ records, controllers }: Snapshot, { name, record }: BrokerGroup): ConditionAnswer {
   if (records === null) return noRecords;
   const count = record === undefined ? 0 : record.inSyncReplicas.length + record.notInSyncReplicas.length;
   // Several clusters can each have their own leader.
-  return count === 0 ? accountedFor(controllers) : no(`the controllers know ${count} of the brokers of ${name}`);
+  return count === 0 ? respondingOrStopped(controllers) : no(`the controllers know ${count} of the brokers of ${name}`);
 }
 
 interface Subject {
@@ -33,7 +37,7 @@ interface Subject {
  */
 const ofRecord =
   (holds: (subject: Subject) => boolean, text: (record: ReplicasInfo) => string = rolesText) =>
-  (now: Snapshot, { name, record }: BrokerGroup, { servers = [], brokerId }: Scope): Answer => {
+  (now: Snapshot, { name, record }: BrokerGroup, { servers = [], brokerId }: ConditionScope): ConditionAnswer => {
     if (now.records === null) return noRecords;
     if (record === undefined) return unknown(`the controllers do not know the group ${name}`);
     const addresses = servers.map((server) => addressNamed(now, server));
@@ -106,7 +110,7 @@ export const sameBrokerId = ofRecord(
 /** Builds a condition that compares the group's record with the scope's `earlierRecord`. */
 const sinceEarlier =
   (holds: (record: ReplicasInfo, earlier: ReplicasInfo) => boolean) =>
-  (now: Snapshot, group: BrokerGroup, { earlierRecord }: Scope): Answer =>
+  (now: Snapshot, group: BrokerGroup, { earlierRecord }: ConditionScope): ConditionAnswer =>
     earlierRecord === undefined
       ? unknown(`there is no earlier record of ${group.name}`)
       : ofRecord(({ record }) => holds(record, earlierRecord))(now, group, {});

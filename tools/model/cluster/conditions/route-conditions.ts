@@ -1,8 +1,8 @@
 // Conditions on topic routes. `conditions.ts` registers them.
 import type { TopicRouteData } from '../../../../reference-impl/remoting/commands/get-routeinfo-by-topic.ts';
-import { allOf, type Answer, no, type Scope, unknown, yes } from './answer.ts';
+import { allOf, type ConditionAnswer, no, type ConditionScope, unknown, yes } from './answer.ts';
 import { type BrokerGroup, listingOf } from '../groups.ts';
-import { accountedFor } from './known.ts';
+import { respondingOrStopped } from './known.ts';
 import { listingText } from './listing-conditions.ts';
 import { addressNamed, responds, serverNamed, type Snapshot, takesWrites, writable } from '../snapshot.ts';
 
@@ -15,8 +15,8 @@ interface Route {
 }
 
 /** Unknown until every NameServer that may be running has returned its routes. */
-function withRoutes({ namesrvs }: Snapshot, check: (routes: readonly Route[]) => Answer): Answer {
-  const known = accountedFor(namesrvs);
+function withRoutes({ namesrvs }: Snapshot, check: (routes: readonly Route[]) => ConditionAnswer): ConditionAnswer {
+  const known = respondingOrStopped(namesrvs);
   if (known.value !== 'yes') return known;
   const running = namesrvs.filter(responds);
   if (running.length === 0) return unknown('no NameServer is running');
@@ -30,7 +30,7 @@ function withRoutes({ namesrvs }: Snapshot, check: (routes: readonly Route[]) =>
 }
 
 /** Like `withRoutes`, but also unknown while a NameServer has no route for a topic. */
-function withKnownRoutes(now: Snapshot, check: (routes: readonly Route[]) => Answer): Answer {
+function withKnownRoutes(now: Snapshot, check: (routes: readonly Route[]) => ConditionAnswer): ConditionAnswer {
   return withRoutes(now, (routes) => {
     const missing = routes.filter(({ data }) => data === undefined);
     return missing.length === 0
@@ -40,7 +40,11 @@ function withKnownRoutes(now: Snapshot, check: (routes: readonly Route[]) => Ans
 }
 
 /** Checks routes, not the broker list: an acting master (a slave) appears as master only in routes. */
-export function routedAsMaster(now: Snapshot, { name }: BrokerGroup, { servers = [] }: Scope): Answer {
+export function routedAsMaster(
+  now: Snapshot,
+  { name }: BrokerGroup,
+  { servers = [] }: ConditionScope,
+): ConditionAnswer {
   const addresses = new Set<string | null>(servers.map((server) => addressNamed(now, server)));
   return withRoutes(now, (routes) => {
     const wrong = routes
@@ -56,7 +60,7 @@ export function routedAsMaster(now: Snapshot, { name }: BrokerGroup, { servers =
  * Checks the routes, which producers obey. If the snapshot has none, checks `brokerPermission` on the scope's servers.
  * Without `groups` in the scope, no group may have a writable queue.
  */
-export function writesForbidden(now: Snapshot, { servers = [], groups }: Scope): Answer {
+export function writesForbidden(now: Snapshot, { servers = [], groups }: ConditionScope): ConditionAnswer {
   if (servers.length > 0 && now.namesrvs.every(({ routes }) => routes === undefined))
     return allOf(servers.map((name) => lacksWritePermission(now, name)));
   return withKnownRoutes(now, (routes) =>
@@ -70,20 +74,20 @@ export function writesForbidden(now: Snapshot, { servers = [], groups }: Scope):
   );
 }
 
-function lacksWritePermission(now: Snapshot, name: string): Answer {
+function lacksWritePermission(now: Snapshot, name: string): ConditionAnswer {
   const broker = serverNamed(now, name);
   const isWritable = takesWrites(broker);
   if (isWritable === null) return unknown(`${name} has not reported its brokerPermission`);
-  return isWritable ? no(`${name} accepts writes`) : accountedFor([broker!]);
+  return isWritable ? no(`${name} accepts writes`) : respondingOrStopped([broker!]);
 }
 
-export function sameRoutes(now: Snapshot): Answer {
+export function sameRoutes(now: Snapshot): ConditionAnswer {
   return withKnownRoutes(now, (routes) =>
     allOf(routes.map((route) => sameRoute(routes.find(({ topic }) => topic === route.topic)!, route))),
   );
 }
 
-function sameRoute(first: Route, other: Route): Answer {
+function sameRoute(first: Route, other: Route): ConditionAnswer {
   const [ours, theirs] = [comparedLines(first.data!), comparedLines(other.data!)];
   const at = ours.findIndex((line, i) => line !== theirs[i]);
   if (at < 0) return yes;

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { addressOf, healthy, namesrvWith, recordOf, replica } from '../../../model/cluster/snapshot.fixture.ts';
+import { addressOf, healthySnapshot, namesrvWith, recordOf, replica } from '../../../model/cluster/snapshot.fixture.ts';
 import type { Snapshot } from '../../../model/cluster/snapshot.ts';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { Deployment } from '../../../model/deployment/deployment.ts';
@@ -16,7 +16,7 @@ function findingsOf(id: string, running: Snapshot, kept: readonly ConfFile[] = [
 }
 
 const alone = (settings: Record<string, string>, release = '5.3.3') =>
-  healthy({
+  healthySnapshot({
     brokers: [replica(0, { release, settings: new Map(Object.entries({ brokerName: 'broker-a', ...settings })) })],
     namesrvs: [namesrvWith([addressOf(0)])],
     controllers: [],
@@ -30,7 +30,7 @@ test('the operator is not told to wait for a slave that copied nothing between t
       { offset: 706, sinceMs, atMs: 6000 },
     ];
     const brokers = ends.map((logEnd, i) => replica(i, { logEnd }));
-    return findingsOf('D54', healthy({ atMs: 6000, brokers, records: recordOf(0) }))[0]!.about.remedy;
+    return findingsOf('D54', healthySnapshot({ atMs: 6000, brokers, records: recordOf(0) }))[0]!.about.remedy;
   };
   assert.match(remedyWith(6000), /^Wait until/);
   assert.match(remedyWith(0), /waiting will not help.*procedure resync-replica/);

@@ -3,7 +3,7 @@ import { test, type TestContext } from 'node:test';
 import { RequestCode } from '../../../../reference-impl/remoting/codes.ts';
 import type { ResponseInit } from '../../../../reference-impl/remoting/types.ts';
 import {
-  type Answers,
+  type CannedResponses,
   fakeServer,
   clientFor,
   brokerAnswers,
@@ -14,12 +14,18 @@ import {
 import { Deployment } from '../../../model/deployment/deployment.ts';
 import { diagnose, kindsOf, placesOf } from '../diagnose.ts';
 import { examine, patienceMs } from './examine.ts';
-import { gone, healthy, namesrvWith, recordOf, replica } from '../../../model/cluster/snapshot.fixture.ts';
+import {
+  stoppedServerFields,
+  healthySnapshot,
+  namesrvWith,
+  recordOf,
+  replica,
+} from '../../../model/cluster/snapshot.fixture.ts';
 
 const remark = 'no permission\u001B[2J\n\tat Broker.java';
 
 /** Examines one fake server that is both NameServer and broker. `others` overrides its default responses. */
-async function examined(t: TestContext, name: string, others: Answers) {
+async function examined(t: TestContext, name: string, others: CannedResponses) {
   const { address, answers } = await fakeServer(t, new Map([...brokerAnswers(), ...others]));
   answers.set(RequestCode.GET_BROKER_CLUSTER_INFO, clusterInfo({ [name]: [address] }));
   const say = () => undefined;
@@ -37,7 +43,7 @@ test('terminal control characters in server responses are escaped', async (t) =>
   assert.match(wording, /its tables: .*no permission\\u001b\[2J/);
   assert.match(wording, /broker\\u001b\[2J has 3 timer messages pending/);
   assert.doesNotMatch(wording, /\p{Cc}/u);
-  const refusing: Answers = new Map([[RequestCode.GET_BROKER_CONFIG, { code: 1, remark }]]);
+  const refusing: CannedResponses = new Map([[RequestCode.GET_BROKER_CONFIG, { code: 1, remark }]]);
   await assert.rejects(examined(t, 'broker-a', refusing), ({ message }: Error) => !/\p{Cc}/u.test(message));
 });
 
@@ -45,9 +51,9 @@ test('terminal control characters in server responses are escaped', async (t) =>
 function newTopic(facts: Parameters<typeof replica>[1] = {}) {
   const tables = { ...replica(0).tables!, topics: new Set(['Orders']) };
   const brokers = [replica(0, { ...facts, tables, settled: tables }), replica(1, facts), replica(2, facts)];
-  return healthy({ brokers, records: recordOf(0, 1, 2) });
+  return healthySnapshot({ brokers, records: recordOf(0, 1, 2) });
 }
-const foundIn = (running: ReturnType<typeof healthy>) => diagnose(new Deployment([], [], [], [], running));
+const foundIn = (running: ReturnType<typeof healthySnapshot>) => diagnose(new Deployment([], [], [], [], running));
 
 test('the second poll waits for slaves to sync their tables, which takes a minute with fixed roles since 5.0', () => {
   const fixed = { settings: new Map([['brokerRole', 'SLAVE']]) };
@@ -61,9 +67,9 @@ test('the second poll waits for slaves to sync their tables, which takes a minut
 
 test('the second poll of a newly started NameServer waits for brokers to register again', () => {
   const started = namesrvWith([], { address: '10.0.0.8:9876', groups: new Map() });
-  const running = healthy({ namesrvs: [...healthy().namesrvs, started] });
+  const running = healthySnapshot({ namesrvs: [...healthySnapshot().namesrvs, started] });
   assert.ok(patienceMs(foundIn(running), running) > 30_000);
-  const dead = healthy({ brokers: [replica(0), replica(1, gone)] });
+  const dead = healthySnapshot({ brokers: [replica(0), replica(1, stoppedServerFields)] });
   assert.ok(patienceMs(foundIn(dead), dead) < 10_000);
 });
 
@@ -80,11 +86,12 @@ test('a finding that persists at only one of several servers is reported only th
 test('a refusal of the leading controller, a malformed answer and a missing figure are listed as not checked', async (t) => {
   const { address, answers } = await fakeServer(t, leaderAnswers({}));
   answers.set(RequestCode.CONTROLLER_GET_SYNC_STATE_DATA, { code: 16, remark: 'no permission' });
-  const reasonsWith = async (others: Answers) =>
+  const reasonsWith = async (others: CannedResponses) =>
     (await examined(t, 'broker-a', others)).read.leftOut.map(({ why }) => why).join();
   const elected = brokerAnswers({ enableControllerMode: 'true', controllerAddr: address });
   assert.match(await reasonsWith(elected), /its SyncStateSets: .*no permission/);
-  const runtime = (table: unknown): Answers => new Map([[RequestCode.GET_BROKER_RUNTIME_INFO, response({ table })]]);
+  const runtime = (table: unknown): CannedResponses =>
+    new Map([[RequestCode.GET_BROKER_RUNTIME_INFO, response({ table })]]);
   assert.match(await reasonsWith(runtime(7)), /its state: .* without a table/);
   assert.match(await reasonsWith(runtime({})), /its disk usage/);
   assert.match(await reasonsWith(new Map([[RequestCode.GET_BROKER_CONFIG, 'close']])), /it closes the connection/);

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { ReadOnlyClient } from '../../../model/cluster/read-only-client.ts';
 import { assertListed, ClusterReader } from '../../../model/cluster/reader.ts';
-import { type BrokerSnapshot, isElected, type Snapshot } from '../../../model/cluster/snapshot.ts';
+import { type BrokerSnapshot, runsInControllerMode, type Snapshot } from '../../../model/cluster/snapshot.ts';
 import { SetupError } from '../../../base/errors.ts';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { Deployment, inControllerMode } from '../../../model/deployment/deployment.ts';
@@ -47,7 +47,7 @@ export function patienceMs(findings: readonly Finding[], { brokers }: Snapshot):
 
 function copiesRarely(slave: BrokerSnapshot): boolean {
   const isOld = slave.release?.startsWith('4.') === true;
-  return !isOld && !isElected(slave) && slave.settings?.get('enableDLegerCommitLog') !== 'true';
+  return !isOld && !runsInControllerMode(slave) && slave.settings?.get('enableDLegerCommitLog') !== 'true';
 }
 
 /** Diagnoses a running cluster. A finding that could be transient counts only if a second poll confirms it. */

@@ -6,7 +6,13 @@ import { parseAllProperties, readProperties } from '../../../../reference-impl/c
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import { Deployment } from '../../../model/deployment/deployment.ts';
 import { diagnose } from '../diagnose.ts';
-import { controllerAt, gone, healthy, namesrvWith, replica } from '../../../model/cluster/snapshot.fixture.ts';
+import {
+  controllerAt,
+  stoppedServerFields,
+  healthySnapshot,
+  namesrvWith,
+  replica,
+} from '../../../model/cluster/snapshot.fixture.ts';
 import { confOf, runningFiles } from './running-files.ts';
 import { settingsLines } from './settings-lines.ts';
 import type { Unreachable } from '../../../model/cluster/unreachable.ts';
@@ -20,7 +26,7 @@ test('the live settings of the production sample yield no findings', () => {
     readdirSync(folder)
       .filter((name) => name.startsWith(role))
       .map((name) => settingsIn(path.join(folder, name)));
-  const running = healthy({
+  const running = healthySnapshot({
     namesrvs: read('namesrv').map((settings, i) => namesrvWith([], { address: `10.0.0.${i + 1}:9876`, settings })),
     controllers: read('controller').map((settings, i) => controllerAt(i, { settings })),
     brokers: read('broker').map((settings) => {
@@ -40,10 +46,10 @@ test('the live settings of the production sample yield no findings', () => {
 test('a server without a route from this machine is not reported as dead', () => {
   const noRoute = { kind: 'no-route', detail: 'not connected in 3000 ms' } as const;
   const toldOf = (unreachable: Unreachable) => {
-    const running = healthy({ brokers: [replica(0, { ...gone, unreachable }), replica(1)] });
+    const running = healthySnapshot({ brokers: [replica(0, { ...stoppedServerFields, unreachable }), replica(1)] });
     return diagnose(new Deployment([], [], [], [], running)).map(({ about }) => about.consequence);
   };
-  assert.match(toldOf(gone.unreachable).join(), /^Requests for its queues fail/);
+  assert.match(toldOf(stoppedServerFields.unreachable).join(), /^Requests for its queues fail/);
   assert.match(toldOf(noRoute).join(), /^Programs on this machine cannot reach it/);
 });
 

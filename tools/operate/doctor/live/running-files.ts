@@ -1,4 +1,4 @@
-import { isElected, type ServerSnapshot, type Snapshot } from '../../../model/cluster/snapshot.ts';
+import { runsInControllerMode, type ServerSnapshot, type Snapshot } from '../../../model/cluster/snapshot.ts';
 import { ConfFile } from '../../../model/deployment/conf-file.ts';
 import type { Role } from '../../../model/deployment/role.ts';
 import type { Setting } from '../rule.ts';
@@ -32,7 +32,7 @@ export function runningFiles(running: Snapshot, kept: readonly ConfFile[] = []):
     const isConfigured = ([key, value]: Setting) =>
       kept.some((file) => file.given(key)?.value.trim() === value && isOnlyOf(server, file, running));
     const doubtful = new Map([...possibleDefaults(role, release, settings)].filter((one) => !isConfigured(one)));
-    const configuredRole = isElected(server) ? undefined : settings.get('brokerRole');
+    const configuredRole = runsInControllerMode(server) ? undefined : settings.get('brokerRole');
     const lines = settingsLines(role, release, asConfigured(settings, release, configuredRole)).filter(
       ([key]) => !doubtful.has(key),
     );

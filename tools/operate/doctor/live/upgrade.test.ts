@@ -12,7 +12,7 @@ import { Deployment } from '../../../model/deployment/deployment.ts';
 import { diagnose } from '../diagnose.ts';
 import { assumedRelease } from './assumed-release.ts';
 import { notChecked } from './not-checked.ts';
-import { controllerAt, healthy, replica } from '../../../model/cluster/snapshot.fixture.ts';
+import { controllerAt, healthySnapshot, replica } from '../../../model/cluster/snapshot.fixture.ts';
 import { confOf, runningFiles } from './running-files.ts';
 import { saveSite } from './save-site.ts';
 
@@ -30,7 +30,7 @@ function upgradeErrors(running: Snapshot, kept: readonly ConfFile[] = []): strin
 
 function withBroker(release: string, settings: Readonly<Record<string, string>>): Snapshot {
   const brokers = [replica(0, { release, settings: new Map(Object.entries(settings)) })];
-  return healthy({ brokers, controllers: [], records: null });
+  return healthySnapshot({ brokers, controllers: [], records: null });
 }
 
 const moved = { storePathRootDir: '/data/mq', storePathCommitLog: '/home/mq/store/commitlog' };
@@ -60,7 +60,7 @@ test('a saved file has a possible default only as a comment', (t) => {
 function withController(release: string): Snapshot {
   const settings = new Map(Array.from(keysAt('controller', release).keys(), (key) => [key, '']));
   settings.set('controllerStorePath', '/home/mq/DledgerController');
-  return healthy({ controllers: [controllerAt(0, { release: null, settings })] });
+  return healthySnapshot({ controllers: [controllerAt(0, { release: null, settings })] });
 }
 
 test('the release of a standalone controller is inferred from its keys, and reported as an assumption', () => {

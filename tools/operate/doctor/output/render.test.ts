@@ -9,7 +9,7 @@ import { renderGithub, renderJson } from './render-machine.ts';
 import { renderSarif } from './render-sarif.ts';
 import { renderText } from './render-text.ts';
 import { severities } from '../rule.ts';
-import { addressOf, gone, healthy, replica } from '../../../model/cluster/snapshot.fixture.ts';
+import { addressOf, stoppedServerFields, healthySnapshot, replica } from '../../../model/cluster/snapshot.fixture.ts';
 
 const references: References = {
   requirement: (id) => ({ id, text: 'what it says', page: 'deploy', url: 'https://example.com/deploy' }),
@@ -105,7 +105,7 @@ test('JSON has every finding with its requirement and its proof', () => {
 });
 
 test('SARIF names a server without a URI scheme, and lists what was not checked', () => {
-  const running = healthy({ brokers: [replica(0, gone), replica(1)] });
+  const running = healthySnapshot({ brokers: [replica(0, stoppedServerFields), replica(1)] });
   const leftOut = [{ path: addressOf(1), line: 1, why: 'its tables: refused' }];
   const [run] = (JSON.parse(renderSarif(diagnose(new Deployment([], [], [], [], running)), references, leftOut)) as Log)
     .runs;

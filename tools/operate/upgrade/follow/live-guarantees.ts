@@ -3,7 +3,7 @@ import { groupOf } from '../../../model/cluster/groups.ts';
 import {
   type BrokerSnapshot,
   brokerNamed,
-  isElected,
+  runsInControllerMode,
   responds,
   type Snapshot,
 } from '../../../model/cluster/snapshot.ts';
@@ -75,7 +75,7 @@ export function withBaseline(runbook: StepsFile, progress: Progress, now: Snapsh
  */
 function lastingEnd(now: Snapshot, broker: BrokerSnapshot | undefined): number | null {
   if (broker?.logEnd?.atMs !== now.atMs) return null;
-  const replicas = isElected(broker) ? groupOf(now, broker.brokerName).replicas : [broker];
+  const replicas = runsInControllerMode(broker) ? groupOf(now, broker.brokerName).replicas : [broker];
   return Math.min(...replicas.flatMap(({ logEnd }) => logEnd?.offset ?? []));
 }
 

@@ -9,7 +9,7 @@ import {
 import {
   type BrokerSnapshot,
   brokerNamed,
-  isElected,
+  runsInControllerMode,
   isEnabled,
   type Snapshot,
 } from '../../../model/cluster/snapshot.ts';
@@ -100,7 +100,7 @@ export function lostStore(name: string, restart: Restart & { readonly restartedL
  * identify it by an id kept in that store.
  */
 function identityAdvice(broker: BrokerSnapshot): string {
-  if (!isElected(broker) || (valid(broker.release) !== null && lt(broker.release!, '5.1.1'))) return '';
+  if (!runsInControllerMode(broker) || (valid(broker.release) !== null && lt(broker.release!, '5.1.1'))) return '';
   const text =
     ' Before that start, run mqadmin getSyncStateSet. If this broker is the only InSyncReplica, the controllers elect only the broker id of the wrong store: start no other broker of the group first, and never start the wrong store again. Messages that it has acknowledged since this restart are only in the wrong store.';
   const references = { 'restore-file': 'To give the old store the brokerIdentity of the wrong one' };

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { gone, healthy, namesrvWith, replica } from '../../../model/cluster/snapshot.fixture.ts';
+import { stoppedServerFields, healthySnapshot, namesrvWith, replica } from '../../../model/cluster/snapshot.fixture.ts';
 import type { BrokerSnapshot } from '../../../model/cluster/snapshot.ts';
 import type { StepsFile } from '../runbook/steps-file.ts';
 import { ServerNames } from './server-names.ts';
@@ -22,7 +22,7 @@ async function namesOf(names: ServerNames, done: number, ...brokers: BrokerSnaps
       { address: '127.0.0.1:9876' },
     ),
   ];
-  const named = await names.apply(healthy({ namesrvs, controllers: [], records: null, brokers }), done);
+  const named = await names.apply(healthySnapshot({ namesrvs, controllers: [], records: null, brokers }), done);
   return [...named.namesrvs, ...named.brokers].map(({ name }) => name);
 }
 
@@ -30,8 +30,11 @@ test('pods are matched by group and broker id, even when they restart with other
   const names = new ServerNames(onLoopback(storedRunbook('kubernetes')), () => undefined);
   const all = ['namesrv', 'broker-a-master-0', 'broker-a-slave-0'];
   assert.deepEqual(await namesOf(names, 0, pod(7, 0), pod(3, 1)), all);
-  assert.deepEqual(await namesOf(names, 4, pod(7, 0), pod(3, 1, gone)), all);
-  assert.deepEqual(await namesOf(names, 4, pod(7, 0), pod(9, 1), pod(3, 1, gone)), [...all, '127.0.1.3:10911']);
+  assert.deepEqual(await namesOf(names, 4, pod(7, 0), pod(3, 1, stoppedServerFields)), all);
+  assert.deepEqual(await namesOf(names, 4, pod(7, 0), pod(9, 1), pod(3, 1, stoppedServerFields)), [
+    ...all,
+    '127.0.1.3:10911',
+  ]);
   assert.deepEqual(await namesOf(names, 10, pod(9, 0), pod(7, 1)), all);
 });
 

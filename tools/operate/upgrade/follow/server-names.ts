@@ -2,7 +2,7 @@ import { resolvedAddress } from '../../../model/cluster/same-server.ts';
 import {
   allServers,
   type BrokerSnapshot,
-  isElected,
+  runsInControllerMode,
   responds,
   type ServerSnapshot,
   type Snapshot,
@@ -126,7 +126,7 @@ const groupNameOf = (server: ServerSnapshot) =>
 /** The id that a broker keeps across restarts, as long as its mode stays the same. */
 function idOf(server: ServerSnapshot, { records }: Snapshot): string | null {
   if (server.role !== 'broker') return null;
-  if (!isElected(server)) {
+  if (!runsInControllerMode(server)) {
     const id = server.settings?.get('brokerId');
     return id === undefined ? null : `configured ${id}`;
   }

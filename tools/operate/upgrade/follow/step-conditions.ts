@@ -1,5 +1,5 @@
 import { type Condition, conditionMeanings } from '../../../lab/upgrade/condition.ts';
-import { type Answer, final, yes } from '../../../model/cluster/conditions/answer.ts';
+import { type ConditionAnswer, final, yes } from '../../../model/cluster/conditions/answer.ts';
 import { type ClusterCondition, evaluate, isClusterCondition } from '../../../model/cluster/conditions/conditions.ts';
 import { brokerNamed, type Snapshot } from '../../../model/cluster/snapshot.ts';
 import type { StepsFile } from '../runbook/steps-file.ts';
@@ -12,7 +12,7 @@ export interface Requirement {
 }
 
 export interface Result extends Requirement {
-  readonly answer: Answer;
+  readonly answer: ConditionAnswer;
 }
 
 /** The snapshots that requirements are evaluated on. */
@@ -64,7 +64,7 @@ export function check(requirement: Requirement, observation: Observation): Resul
   return { ...requirement, answer: answerTo(requirement, observation) };
 }
 
-function answerTo({ condition, step }: Requirement, observation: Observation): Answer {
+function answerTo({ condition, step }: Requirement, observation: Observation): ConditionAnswer {
   const { now, previous, begun, executed, isSettled, quietMs } = observation;
   const row = rowFor(condition);
   if (row === null) return { value: 'unknown', reasons: [], isFinal: true };

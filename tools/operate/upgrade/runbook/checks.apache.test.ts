@@ -14,7 +14,7 @@ import { readProfile } from '../../../lab/settings/profile.ts';
 import type { BrokerGroup } from '../../../lab/settings/topology.ts';
 import { apacheTarget } from '../../../lab/targets/apache.ts';
 import { parseTargets } from '../../../lab/targets/targets.ts';
-import type { Scope } from '../../../model/cluster/conditions/answer.ts';
+import type { ConditionScope } from '../../../model/cluster/conditions/answer.ts';
 import { type ClusterCondition, evaluate, sourcesOf } from '../../../model/cluster/conditions/conditions.ts';
 import { CheckRunner, type Group } from './testing/check-runner.fixture.ts';
 import { user } from './testing/expectations.fixture.ts';
@@ -279,7 +279,7 @@ async function commit({ observer }: Cluster, broker: PlannedServer, offset: numb
 }
 
 /** Waits until the lab's own client confirms a condition, so that mqadmin is tested against a known state. */
-async function reaches({ observer }: Cluster, condition: ClusterCondition, scope: Scope = {}): Promise<void> {
+async function reaches({ observer }: Cluster, condition: ClusterCondition, scope: ConditionScope = {}): Promise<void> {
   const answer = async () => evaluate(condition, await observer.snapshot(sourcesOf(condition), [topic]), scope);
   await until(condition, answer, ({ value }) => value === 'yes', deadline);
 }

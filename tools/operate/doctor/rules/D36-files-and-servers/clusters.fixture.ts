@@ -1,12 +1,12 @@
 import { type CaseOfClusters, file } from '../../testing/cluster.fixture.ts';
-import { controllerAt, healthy, replica } from '../../../../model/cluster/snapshot.fixture.ts';
+import { controllerAt, healthySnapshot, replica } from '../../../../model/cluster/snapshot.fixture.ts';
 
 const keys = { brokerName: 'broker-a', listenPort: 10911, brokerIP1: '10.0.1.1', fileReservedTime: 48 };
 const kept = [file('broker-a.conf', 'broker', keys)];
 const runs = (more: Readonly<Record<string, string>>) => {
   const all = { ...keys, enableControllerMode: 'true', ...more };
   const settings = new Map(Object.entries(all).map(([key, value]) => [key, String(value)]));
-  return healthy({ brokers: [replica(0, { settings }), replica(1)] });
+  return healthySnapshot({ brokers: [replica(0, { settings }), replica(1)] });
 };
 const usual = { enableControllerMode: 'false' };
 
@@ -46,8 +46,8 @@ export const cases: readonly CaseOfClusters[] = [
     kept: controllerFile,
     // A server that does not return its settings could be using any file.
     running: [
-      healthy({ controllers: [controllerAt(0, { settings: known })] }),
-      healthy({ controllers: [controllerAt(0, { settings: null })] }),
+      healthySnapshot({ controllers: [controllerAt(0, { settings: known })] }),
+      healthySnapshot({ controllers: [controllerAt(0, { settings: null })] }),
     ],
   },
 ];

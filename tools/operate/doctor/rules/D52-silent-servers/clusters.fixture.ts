@@ -1,18 +1,32 @@
 import type { CaseOfClusters } from '../../testing/cluster.fixture.ts';
-import { controllerAt, gone, healthy, namesrvWith, replica } from '../../../../model/cluster/snapshot.fixture.ts';
+import {
+  controllerAt,
+  stoppedServerFields,
+  healthySnapshot,
+  namesrvWith,
+  replica,
+} from '../../../../model/cluster/snapshot.fixture.ts';
 
 const cases_ = [
-  ['master', { brokers: [replica(0, gone), replica(1)] }],
-  ['slave', { brokers: [replica(0), replica(1, gone)] }],
-  ['controller', { controllers: [controllerAt(0), controllerAt(1), controllerAt(2, { ...gone, metadata: null })] }],
+  ['master', { brokers: [replica(0, stoppedServerFields), replica(1)] }],
+  ['slave', { brokers: [replica(0), replica(1, stoppedServerFields)] }],
+  [
+    'controller',
+    { controllers: [controllerAt(0), controllerAt(1), controllerAt(2, { ...stoppedServerFields, metadata: null })] },
+  ],
   [
     'namesrv',
-    { namesrvs: [...healthy().namesrvs, namesrvWith([], { ...gone, address: '10.0.0.8:9876', groups: null })] },
+    {
+      namesrvs: [
+        ...healthySnapshot().namesrvs,
+        namesrvWith([], { ...stoppedServerFields, address: '10.0.0.8:9876', groups: null }),
+      ],
+    },
   ],
 ] as const;
 
 /** A server that rejects a request still counts as responding. */
-const refusing = healthy({
+const refusing = healthySnapshot({
   brokers: [replica(0), replica(1, { settings: null })],
   unchecked: [{ subject: replica(1).address, what: 'its settings', reason: 'no permission' }],
 });
@@ -24,12 +38,12 @@ const members = (...numbers: readonly number[]) => {
     const settings = { enableDLegerCommitLog: 'true', dLegerPeers, dLegerSelfId: `n${number}` };
     return replica(number, { settings: new Map(Object.entries(settings)) });
   });
-  return healthy({ brokers, controllers: [], records: null });
+  return healthySnapshot({ brokers, controllers: [], records: null });
 };
 
 export const cases: readonly CaseOfClusters[] = [
   ...cases_.map(([name, facts]): CaseOfClusters => {
-    return { finds: [`D52/${name}`], bad: [], nearMiss: [], running: [healthy(facts), refusing] };
+    return { finds: [`D52/${name}`], bad: [], nearMiss: [], running: [healthySnapshot(facts), refusing] };
   }),
   { finds: ['D52/member'], bad: [], nearMiss: [], running: [members(0, 2), members(0, 1, 2)] },
 ];

@@ -1,7 +1,7 @@
 import type { CaseOfClusters } from '../../testing/cluster.fixture.ts';
-import { controllerAt, gone, healthy } from '../../../../model/cluster/snapshot.fixture.ts';
+import { controllerAt, stoppedServerFields, healthySnapshot } from '../../../../model/cluster/snapshot.fixture.ts';
 
-const silent = { ...gone, metadata: null };
+const silent = { ...stoppedServerFields, metadata: null };
 const lost = { ...controllerAt(1).metadata!, controllerLeaderAddress: null, controllerLeaderId: null };
 
 /** A controller of another cluster that shares the NameServers. */
@@ -18,11 +18,11 @@ export const cases: readonly CaseOfClusters[] = [
     bad: [],
     nearMiss: [],
     running: [
-      healthy({
+      healthySnapshot({
         controllers: [controllerAt(0, silent), controllerAt(1, { metadata: lost }), controllerAt(2, silent)],
         records: null,
       }),
-      healthy({ controllers: [controllerAt(0), controllerAt(1, { metadata: lost }), controllerAt(2)] }),
+      healthySnapshot({ controllers: [controllerAt(0), controllerAt(1, { metadata: lost }), controllerAt(2)] }),
     ],
   },
   {
@@ -30,9 +30,11 @@ export const cases: readonly CaseOfClusters[] = [
     bad: [],
     nearMiss: [],
     running: [
-      healthy({ controllers: [controllerAt(0), other(0, { metadata: { ...lost, peers: ['n0:10.0.2.1:9878'] } })] }),
+      healthySnapshot({
+        controllers: [controllerAt(0), other(0, { metadata: { ...lost, peers: ['n0:10.0.2.1:9878'] } })],
+      }),
       // Near miss: the follower's leader may be known here under another address.
-      healthy({ controllers: [controllerAt(1, { metadata: follower })] }),
+      healthySnapshot({ controllers: [controllerAt(1, { metadata: follower })] }),
     ],
   },
   {
@@ -40,8 +42,10 @@ export const cases: readonly CaseOfClusters[] = [
     bad: [],
     nearMiss: [],
     running: [
-      healthy({ controllers: [controllerAt(0), controllerAt(1, { release: '5.5.0' })] }),
-      healthy({ controllers: [controllerAt(0), controllerAt(1, { release: null }), other(0, { release: '5.5.0' })] }),
+      healthySnapshot({ controllers: [controllerAt(0), controllerAt(1, { release: '5.5.0' })] }),
+      healthySnapshot({
+        controllers: [controllerAt(0), controllerAt(1, { release: null }), other(0, { release: '5.5.0' })],
+      }),
     ],
   },
 ];

@@ -1,7 +1,7 @@
 import type { CaseOfClusters } from '../../testing/cluster.fixture.ts';
 import {
   addressOf,
-  healthy,
+  healthySnapshot,
   namesrvWith,
   recordOf,
   recordWithNewId,
@@ -16,8 +16,8 @@ export const cases: readonly CaseOfClusters[] = [
     bad: [],
     nearMiss: [],
     running: [
-      healthy({ records: recordOf(0) }),
-      healthy({ records: recordOf(0), brokers: [replica(0), replica(1, { settings: learner })] }),
+      healthySnapshot({ records: recordOf(0) }),
+      healthySnapshot({ records: recordOf(0), brokers: [replica(0), replica(1, { settings: learner })] }),
     ],
   },
   {
@@ -25,12 +25,12 @@ export const cases: readonly CaseOfClusters[] = [
     bad: [],
     nearMiss: [],
     running: [
-      healthy({
+      healthySnapshot({
         records: recordWithNewId(addressOf(0)),
         namesrvs: [namesrvWith([], { groups: new Map() })],
         brokers: [replica(0, { brokerId: null })],
       }),
-      healthy(),
+      healthySnapshot(),
     ],
   },
   {
@@ -38,13 +38,13 @@ export const cases: readonly CaseOfClusters[] = [
     bad: [],
     nearMiss: [],
     running: [
-      healthy({
+      healthySnapshot({
         records: null,
         namesrvs: [namesrvWith([], { groups: new Map() })],
         brokers: [replica(1), replica(2)],
       }),
       // Near miss: the controllers have elected a new master.
-      healthy({
+      healthySnapshot({
         records: recordOf(1, 2),
         namesrvs: [namesrvWith([addressOf(1), addressOf(2)])],
         brokers: [replica(1), replica(2)],

@@ -1,8 +1,8 @@
 import type { CaseOfClusters } from '../../testing/cluster.fixture.ts';
-import { addressOf, healthy, namesrvWith } from '../../../../model/cluster/snapshot.fixture.ts';
+import { addressOf, healthySnapshot, namesrvWith } from '../../../../model/cluster/snapshot.fixture.ts';
 
 const other = { address: '10.0.0.8:9876' };
-const [first] = healthy().namesrvs;
+const [first] = healthySnapshot().namesrvs;
 
 export const cases: readonly CaseOfClusters[] = [
   {
@@ -10,8 +10,8 @@ export const cases: readonly CaseOfClusters[] = [
     bad: [],
     nearMiss: [],
     running: [
-      healthy({ namesrvs: [first!, namesrvWith([], { ...other, groups: new Map() })] }),
-      healthy({
+      healthySnapshot({ namesrvs: [first!, namesrvWith([], { ...other, groups: new Map() })] }),
+      healthySnapshot({
         namesrvs: [first!, namesrvWith([], { ...other, groups: null })],
       }),
     ],
@@ -21,14 +21,17 @@ export const cases: readonly CaseOfClusters[] = [
     bad: [],
     nearMiss: [],
     running: [
-      healthy({ namesrvs: [first!, namesrvWith([addressOf(1), addressOf(0)], other)] }),
-      healthy({ namesrvs: [first!, namesrvWith([addressOf(0), addressOf(1)], other)] }),
+      healthySnapshot({ namesrvs: [first!, namesrvWith([addressOf(1), addressOf(0)], other)] }),
+      healthySnapshot({ namesrvs: [first!, namesrvWith([addressOf(0), addressOf(1)], other)] }),
     ],
   },
   {
     finds: ['D55/no-broker'],
     bad: [],
     nearMiss: [],
-    running: [healthy({ namesrvs: [namesrvWith([], { groups: new Map() })], brokers: [], records: null }), healthy()],
+    running: [
+      healthySnapshot({ namesrvs: [namesrvWith([], { groups: new Map() })], brokers: [], records: null }),
+      healthySnapshot(),
+    ],
   },
 ];

@@ -1,10 +1,10 @@
 import type { CaseOfClusters } from '../../testing/cluster.fixture.ts';
-import { healthy, replica } from '../../../../model/cluster/snapshot.fixture.ts';
+import { healthySnapshot, replica } from '../../../../model/cluster/snapshot.fixture.ts';
 
 const tables = replica(0).tables!;
 const onMaster = (more: Partial<typeof tables>, isNew = false) => {
   const grown = { ...tables, ...more };
-  return healthy({ brokers: [replica(0, { tables: grown, settled: isNew ? tables : grown }), replica(1)] });
+  return healthySnapshot({ brokers: [replica(0, { tables: grown, settled: isNew ? tables : grown }), replica(1)] });
 };
 
 export const cases: readonly CaseOfClusters[] = [

@@ -1,4 +1,4 @@
-import type { CopiedTables, BrokerSnapshot } from '../../../../model/cluster/snapshot.ts';
+import type { ReplicatedTables, BrokerSnapshot } from '../../../../model/cluster/snapshot.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
 import { atServer, some } from '../../live/at-server.ts';
@@ -8,7 +8,7 @@ import { counted } from '../../../../base/text/units.ts';
 /** System topics and groups, which each broker maintains for itself. */
 const ofSystem = /^(rmq_sys_|RMQ_SYS_|CID_RMQ_SYS_|%LMQ%)|@(CID_RMQ_SYS_|%LMQ%)/;
 
-function lackedBy(slave: BrokerSnapshot, master: BrokerSnapshot, kind: keyof CopiedTables): string[] {
+function lackedBy(slave: BrokerSnapshot, master: BrokerSnapshot, kind: keyof ReplicatedTables): string[] {
   const [own, masters] = [slave.tables?.[kind], master.settled?.[kind]];
   if (own === undefined || masters === undefined) return [];
   return [...masters].filter((name) => !own.has(name) && !ofSystem.test(name));

@@ -1,14 +1,14 @@
 import type { CaseOfClusters } from '../../testing/cluster.fixture.ts';
-import { healthy, replica } from '../../../../model/cluster/snapshot.fixture.ts';
+import { healthySnapshot, replica } from '../../../../model/cluster/snapshot.fixture.ts';
 
 const filled = (ratio: string, ...settings: readonly (readonly [string, string])[]) =>
-  healthy({
+  healthySnapshot({
     brokers: [replica(0, { runtime: { commitLogDiskRatio: ratio }, settings: new Map(settings) }), replica(1)],
   });
 
 const inQueues = (ratio: string) => {
   const runtime = { commitLogDiskRatio: '0.4', consumeQueueDiskRatio: ratio };
-  return healthy({ brokers: [replica(0, { runtime }), replica(1)] });
+  return healthySnapshot({ brokers: [replica(0, { runtime }), replica(1)] });
 };
 
 export const cases: readonly CaseOfClusters[] = [

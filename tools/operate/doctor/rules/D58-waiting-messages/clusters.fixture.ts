@@ -1,10 +1,10 @@
 import type { CaseOfClusters } from '../../testing/cluster.fixture.ts';
-import { healthy, replica } from '../../../../model/cluster/snapshot.fixture.ts';
+import { healthySnapshot, replica } from '../../../../model/cluster/snapshot.fixture.ts';
 
 const waiting = { runtime: { ...replica(0).runtime, scheduleMessageOffset_1: '4,6', timerCongestNum: '1' } };
 
 const behind = (messages: number) =>
-  healthy({ brokers: [replica(0, { unread: [{ group: 'billing', messages, readUntilMs: 0 }] }), replica(1)] });
+  healthySnapshot({ brokers: [replica(0, { unread: [{ group: 'billing', messages, readUntilMs: 0 }] }), replica(1)] });
 
 export const cases: readonly CaseOfClusters[] = [
   {
@@ -13,8 +13,8 @@ export const cases: readonly CaseOfClusters[] = [
     nearMiss: [],
     // A slave's counters are ignored: it delivers nothing, and does not know its master's progress.
     running: [
-      healthy({ brokers: [replica(0, waiting), replica(1)] }),
-      healthy({ brokers: [replica(0), replica(1, waiting)] }),
+      healthySnapshot({ brokers: [replica(0, waiting), replica(1)] }),
+      healthySnapshot({ brokers: [replica(0), replica(1, waiting)] }),
     ],
   },
   {

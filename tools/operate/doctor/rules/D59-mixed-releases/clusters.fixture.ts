@@ -1,8 +1,8 @@
 import { broker, type CaseOfClusters } from '../../testing/cluster.fixture.ts';
-import { healthy, replica } from '../../../../model/cluster/snapshot.fixture.ts';
+import { healthySnapshot, replica } from '../../../../model/cluster/snapshot.fixture.ts';
 
 const running = (older: string, newer: string, second: Parameters<typeof replica>[1] = {}) =>
-  healthy({ brokers: [replica(0, { release: older }), replica(1, { release: newer, ...second })] });
+  healthySnapshot({ brokers: [replica(0, { release: older }), replica(1, { release: newer, ...second })] });
 const ofItsOwn = { brokerName: 'broker-b', brokerId: 0 };
 /** A broker of another cluster that only shares the NameServers. */
 const ofOtherCluster = { ...ofItsOwn, cluster: 'test' };
