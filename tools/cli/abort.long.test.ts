@@ -5,7 +5,7 @@ import path from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { execa } from 'execa';
 import { until } from '../base/waiting/until.ts';
-import { processesThatName } from './live-processes.fixture.ts';
+import { processesMentioning } from './live-processes.fixture.ts';
 import { projectRoot } from '../base/paths/project-root.ts';
 
 function conformance(t: TestContext, name: string) {
@@ -29,7 +29,7 @@ function conformance(t: TestContext, name: string) {
 const foldersOf = (pid: number) => globSync(path.join(tmpdir(), `switchlab-${pid}-*`));
 
 async function serversOf(name: string): Promise<void> {
-  const poll = () => processesThatName(path.join('test-results', name, 'scenarios')).length;
+  const poll = () => processesMentioning(path.join('test-results', name, 'scenarios')).length;
   await until('NameServer, controller and brokers run', poll, (count) => count >= 4, { deadlineMs: 60_000 });
 }
 
@@ -40,7 +40,7 @@ test('an interrupted run stops all its processes and removes its temporary folde
   run.kill('SIGINT');
   const { exitCode, all } = await run;
   assert.equal(exitCode, 130, all);
-  assert.deepEqual(processesThatName(path.join('test-results', name)), []);
+  assert.deepEqual(processesMentioning(path.join('test-results', name)), []);
   assert.deepEqual(foldersOf(run.pid!), []);
 });
 
@@ -51,6 +51,6 @@ test('a run killed with SIGKILL leaves no processes or temporary folders behind'
   assert.equal(foldersOf(run.pid!).length, 1);
   run.kill('SIGKILL');
   await run;
-  const poll = () => [...processesThatName(path.join('test-results', name)), ...foldersOf(run.pid!)];
+  const poll = () => [...processesMentioning(path.join('test-results', name)), ...foldersOf(run.pid!)];
   await until('nothing is left', poll, (left) => left.length === 0, { deadlineMs: 10_000 });
 });

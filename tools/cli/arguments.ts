@@ -9,7 +9,7 @@ export function positiveInteger(text: string): number {
 }
 
 /** Parses a shard such as `2/4`, the second of four parts. */
-export function shardOf(text: string): Shard {
+export function parseShard(text: string): Shard {
   const [index, of] = (/^(\d{1,4})\/(\d{1,4})$/.exec(text) ?? []).slice(1).map(Number);
   if (index === undefined || of === undefined || index < 1 || index > of)
     throw new InvalidArgumentError('must be written as i/n, such as 2/4');
@@ -20,7 +20,7 @@ export function shardOf(text: string): Shard {
 const longestSeconds = 24 * 24 * 3600;
 
 /** Parses a duration such as `10m`, `90s` or `1h` into seconds. */
-export function durationOf(text: string): number {
+export function parseDurationSeconds(text: string): number {
   const [, count, unit] = /^(\d{1,7})([smh])$/.exec(text) ?? [];
   if (count === undefined || unit === undefined)
     throw new InvalidArgumentError('must be a duration such as 90s, 10m or 1h');

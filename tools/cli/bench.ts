@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import { positiveInteger } from './arguments.ts';
-import { ownProgram, printError } from './program.ts';
+import { createProgram, printError } from './program.ts';
 import { exitWhenInterrupted } from '../lab/machine/interrupts.ts';
 import { prepareTargets } from '../lab/cluster/prepare-targets.ts';
 import { resolveTargets } from '../lab/targets/settle-targets.ts';
@@ -14,7 +14,7 @@ import { benchSend } from '../suite/bench/send-bench.ts';
 
 const targetForms = 'reference, apache:latest, apache:5.5.0 …';
 
-const program = ownProgram('bench').description(
+const program = createProgram('bench').description(
   'Measures throughput, start-up time and failover time, to compare releases.',
 );
 

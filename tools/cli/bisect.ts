@@ -22,7 +22,7 @@ import { CellCache, cacheableVerdicts } from '../suite/matrix/cache.ts';
 import { byFileAndLine, type NamedScenario } from '../suite/report/scenario-names.ts';
 import { stockClientNames } from '../lab/stock-clients/stock-client.ts';
 import { positiveInteger } from './arguments.ts';
-import { ownCommandForPrograms, ownProgram, printError } from './program.ts';
+import { silentCommandLine, createProgram, printError } from './program.ts';
 
 interface Options {
   readonly from: string;
@@ -39,7 +39,7 @@ interface Options {
 const firstRelease = '5.0.0';
 const interrupted = interruptSignal();
 
-const program = ownProgram('bisect')
+const program = createProgram('bisect')
   .description(
     'Finds the first release of Apache RocketMQ on which a scenario fails, and the first on which it passes again.',
   )
@@ -58,7 +58,7 @@ const program = ownProgram('bisect')
     new Option('--client-target <client>', 'also use a published client, as in conformance').choices(stockClientNames),
   )
   .option('--no-cache', 'do not reuse the results of earlier runs')
-  .option('--json', `print only the result, as JSON: ${ownCommandForPrograms('bisect', '--json')}`)
+  .option('--json', `print only the result, as JSON: ${silentCommandLine('bisect', '--json')}`)
   .addHelpText(
     'after',
     '\nA known issue counts as a failure.\nAfter Ctrl-C, run the same command to resume.\nExit codes: 0 success, 2 no release passed or failed, 3 usage or setup error.',

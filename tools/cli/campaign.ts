@@ -13,8 +13,8 @@ import { switchlabCommand, shellQuoted } from '../base/text/own-command.ts';
 import { resolveTargets } from '../lab/targets/settle-targets.ts';
 import { whyNoRollingUpgrade } from '../lab/targets/support.ts';
 import { absoluteTargets, parseOneTarget, parseTargets } from '../lab/targets/targets.ts';
-import { durationOf, positiveInteger } from './arguments.ts';
-import { ownProgram, printError } from './program.ts';
+import { parseDurationSeconds, positiveInteger } from './arguments.ts';
+import { createProgram, printError } from './program.ts';
 import { holdCampaign } from '../lab/machine/held-folder.ts';
 import { runFolderOf } from '../suite/conformance/finish.ts';
 import { outputArguments } from '../base/paths/user-folder.ts';
@@ -34,7 +34,7 @@ interface Options {
 
 const interrupted = interruptSignal();
 
-const program = ownProgram('campaign')
+const program = createProgram('campaign')
   .description(
     'Looks for data loss that no scenario covers: injects random faults, clears them, and checks the result.',
   )
@@ -43,7 +43,7 @@ const program = ownProgram('campaign')
     '--from <target>',
     'an earlier release: every schedule starts on it, and upgrades the cluster while faults are injected',
   )
-  .option('--for <time>', 'how long to run, such as 90s, 10m or 2h', durationOf, durationOf('10m'))
+  .option('--for <time>', 'how long to run, such as 90s, 10m or 2h', parseDurationSeconds, parseDurationSeconds('10m'))
   .option('--seed <number>', 'random seed for the schedules', positiveInteger, 1)
   .option(
     '--conf <folder>',

@@ -13,7 +13,7 @@ import { switchlabCommand } from '../base/text/own-command.ts';
 import { until } from '../base/waiting/until.ts';
 import { readProfile } from '../lab/settings/profile.ts';
 import { type ClientFeature, clientFeatures, runClientFeatures } from '../lab/stock-clients/feature-run.ts';
-import { attempt, ownProgram } from './program.ts';
+import { runWithExitCode, createProgram } from './program.ts';
 import { tableLines } from '../base/text/table.ts';
 
 interface Options {
@@ -31,7 +31,7 @@ const featureLines = () =>
     { indent: '  ' },
   );
 
-const program = ownProgram('clients')
+const program = createProgram('clients')
   .description("Sends and consumes through Apache's own Java clients, on a cluster that `cluster up` has started.")
   .argument('[features...]', 'features to test (default: all that the cluster supports)')
   .option('--name <name>', 'name of the cluster')
@@ -42,7 +42,7 @@ const program = ownProgram('clients')
     () => `\nFeatures:\n${featureLines().join('\n')}
 \nExit codes: 0 every feature works, 1 a feature does not work.`,
   )
-  .action((features: string[], options: Options) => attempt(() => run(features, options)));
+  .action((features: string[], options: Options) => runWithExitCode(() => run(features, options)));
 
 async function run(typed: readonly string[], { failover, messages, ...options }: Options): Promise<number> {
   const name = options.name ?? null;

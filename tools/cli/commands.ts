@@ -2,7 +2,7 @@ import path from 'node:path';
 import { switchlabCommand } from '../base/text/own-command.ts';
 import { projectRoot } from '../base/paths/project-root.ts';
 import { samplePath } from '../base/paths/user-folder.ts';
-import { helpColumns, ownCommandForPrograms } from './program.ts';
+import { helpColumns, silentCommandLine } from './program.ts';
 import { tableLines } from '../base/text/table.ts';
 
 /** One subcommand of `switchlab`. Each also has an npm script of the same name. */
@@ -282,7 +282,7 @@ export const commands: readonly SwitchlabCommand[] = commandGroups.flatMap((grou
 /** Formats the examples at the end of a command's help. */
 export function renderExamples({ name, examples }: SwitchlabCommand): string {
   const lines = examples.map(([line, what, output]) => {
-    return [output === undefined ? switchlabCommand(name, line) : ownCommandForPrograms(name, line), what] as const;
+    return [output === undefined ? switchlabCommand(name, line) : silentCommandLine(name, line), what] as const;
   });
   const width = Math.max(...lines.map(([line]) => line.length));
   const isWide = lines.some(([, what]) => width + what.length + 4 > helpColumns);

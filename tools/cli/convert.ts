@@ -10,7 +10,7 @@ import { SetupError } from '../base/errors.ts';
 import { resolveUserPath } from '../base/paths/user-folder.ts';
 import type { ConversionSummary } from '../lab/upgrade/store-conversion.ts';
 import { positiveInteger } from './arguments.ts';
-import { attempt, ownProgram } from './program.ts';
+import { runWithExitCode, createProgram } from './program.ts';
 
 // Each record creates short-lived strings. Without this flag, V8's young generation grows with the log, by 100 MB.
 setFlagsFromString('--semi-space-growth-factor=1');
@@ -25,7 +25,7 @@ interface Options {
   readonly inPlace?: true;
 }
 
-const program = ownProgram('convert')
+const program = createProgram('convert')
   .description(
     'Converts the stores of a stopped DLedger group (enableDLegerCommitLog) for controller mode, and verifies that every message is kept.',
   )
@@ -47,7 +47,7 @@ const program = ownProgram('convert')
   );
 
 program.action((stores: string[], options: Options) =>
-  attempt(async () => {
+  runWithExitCode(async () => {
     try {
       // `--lines` is variadic, so it also consumes store folders that follow it.
       const lines = options.lines ?? [];

@@ -21,7 +21,7 @@ interface LiveOptions {
  * @param kept configuration files to compare with the running servers
  */
 export async function examineLive(live: string, kept: readonly ConfFile[], options: LiveOptions): Promise<Examined> {
-  const namesrvAddrs = addressesIn('--live', live);
+  const namesrvAddrs = parseNamesrvAddresses('--live', live);
   const { save, from } = options;
   if (from !== undefined) throw new SetupError('--from cannot be used with --live: the servers report their release.');
   const folder = save === undefined ? null : resolveUserPath(save);
@@ -38,7 +38,7 @@ export async function examineLive(live: string, kept: readonly ConfFile[], optio
 }
 
 /** Parses a list of addresses in the format of `mqadmin -n`. Throws `SetupError`. */
-export function addressesIn(option: string, text: string): string[] {
+export function parseNamesrvAddresses(option: string, text: string): string[] {
   const addresses = text.split(/[;,\s]+/).filter((address) => address !== '');
   const wrong = addresses.find((address) => !isAddress(address));
   if (addresses.length > 0 && wrong === undefined) return addresses;

@@ -6,9 +6,9 @@ import { incidentJson } from '../operate/explain/output/json.ts';
 import { incidentText } from '../operate/explain/output/text.ts';
 import { SetupError } from '../base/errors.ts';
 import { resolveUserPath } from '../base/paths/user-folder.ts';
-import { attempt, ownProgram } from './program.ts';
+import { runWithExitCode, createProgram } from './program.ts';
 
-const program = ownProgram('explain')
+const program = createProgram('explain')
   .description(
     'Reads RocketMQ logs, stack traces or pasted lines, and explains what is wrong and why the master changed.',
   )
@@ -30,7 +30,7 @@ function isRedirected(): boolean {
 }
 
 program.action((typed: string[], { version = null, json = false }: { version?: string | null; json?: boolean }) =>
-  attempt(async () => {
+  runWithExitCode(async () => {
     if (version !== null && valid(version) === null)
       throw new SetupError(`--version takes a release such as 5.3.3, not "${version}".`);
     if (typed.length === 0 && !isRedirected())

@@ -14,8 +14,8 @@ import { accessOf } from '../model/cluster/access.ts';
 import { ReadOnlyClient } from '../model/cluster/read-only-client.ts';
 import { timeText } from '../operate/watch/events.ts';
 import { positiveInteger } from './arguments.ts';
-import { addressesIn } from './doctor-live.ts';
-import { attempt, ownProgram } from './program.ts';
+import { parseNamesrvAddresses } from './doctor-live.ts';
+import { runWithExitCode, createProgram } from './program.ts';
 
 interface Options {
   readonly live?: string;
@@ -23,7 +23,7 @@ interface Options {
   readonly back?: true;
 }
 
-const program = ownProgram('follow')
+const program = createProgram('follow')
   .description(
     'Guides you through a real upgrade: prints the next step, and polls the cluster until it is done. It runs no step itself, and sends only read-only requests.',
   )
@@ -39,7 +39,7 @@ const program = ownProgram('follow')
 const print = (text: string) => console.log(folded(text, process.stdout.columns));
 
 program.action((runbookFolder: string, { live, done, back }: Options) =>
-  attempt(async () => {
+  runWithExitCode(async () => {
     const folder = resolveUserPath(runbookFolder);
     const runbook = readRunbook(folder, runbookFolder);
     const total = runbook.steps.length;
@@ -52,7 +52,7 @@ program.action((runbookFolder: string, { live, done, back }: Options) =>
     }
     if (live === undefined)
       throw new SetupError('--live is missing. Specify a NameServer, such as --live 127.0.0.1:9876.');
-    const namesrvAddrs = addressesIn('--live', live);
+    const namesrvAddrs = parseNamesrvAddresses('--live', live);
     writeProgress(folder, progress);
     await using client = new ReadOnlyClient({ ...accessOf(process.env), answerMs: 2000 });
     // With `terminal: false`, Ctrl-C still sends a signal.

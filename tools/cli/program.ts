@@ -2,18 +2,18 @@ import { Command } from 'commander';
 import { ConditionFailure, Inconclusive, NotYet, ProcessExit, SetupError, Unsupported } from '../base/errors.ts';
 import { errorText } from '../../reference-impl/base/errors.ts';
 import { switchlabCommand } from '../base/text/own-command.ts';
-import { takeBack } from './taken-by-npm.ts';
+import { restoreNpmConsumedOptions } from './taken-by-npm.ts';
 import { fullDiskText, systemErrorText } from '../base/system-errors.ts';
 
 class OwnProgram extends Command {
   override parseAsync(): Promise<this> {
-    takeBack(this);
+    restoreNpmConsumedOptions(this);
     return super.parseAsync();
   }
 }
 
 /** Creates a command's parser. Its help shows the invocation for this installation, and usage errors exit with 3. */
-export function ownProgram(name: string): Command {
+export function createProgram(name: string): Command {
   return (
     new OwnProgram(name)
       .configureHelp({ commandUsage: usageOf, helpWidth: helpColumns })
@@ -45,7 +45,7 @@ function usageOf(command: Command): string {
 }
 
 /** The invocation for machine-readable output: `npm run -s` keeps npm's own lines out of it. */
-export function ownCommandForPrograms(command: string, args: string): string {
+export function silentCommandLine(command: string, args: string): string {
   return switchlabCommand(command, args).replace(/^(npm\b.*?) run /, '$1 run -s ');
 }
 
@@ -53,7 +53,7 @@ export function ownCommandForPrograms(command: string, args: string): string {
 const printedAsMessage = [SetupError, ConditionFailure, Inconclusive, NotYet, ProcessExit, Unsupported];
 
 /** Runs the work of a command, and sets its exit code. */
-export async function attempt(work: () => number | Promise<number>): Promise<void> {
+export async function runWithExitCode(work: () => number | Promise<number>): Promise<void> {
   try {
     process.exitCode = await work();
   } catch (thrown) {

@@ -3,7 +3,7 @@ import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { temporaryFolder } from '../lab/machine/folders.ts';
-import { rehearse, stateOf, type UsersCluster, writeCluster } from './rehearse.fixture.ts';
+import { rehearse, fileFingerprints, type UsersCluster, writeCluster } from './rehearse.fixture.ts';
 import { onlyInFullRun } from '../../reference-impl/base/repeated.fixture.ts';
 
 const files = [
@@ -51,12 +51,12 @@ async function guarded(
     const file = path.join(folder.path, 'broker-a-0.conf');
     writeFileSync(file, readFileSync(file, 'utf8').replace('SYNC_MASTER', 'ASYNC_MASTER'));
   }
-  const before = stateOf(folder.path);
+  const before = fileFingerprints(folder.path);
   const { run } = rehearse(t, folder.path, cluster, { more });
   const { exitCode: code, all, stdout } = await run;
   assert.equal(code, exitCode, all);
   for (const text of says) assert.match(all, text);
-  assert.deepEqual(stateOf(folder.path), before);
+  assert.deepEqual(fileFingerprints(folder.path), before);
   return stdout;
 }
 

@@ -4,8 +4,8 @@ import path from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { temporaryFolder } from '../lab/machine/folders.ts';
 import { until } from '../base/waiting/until.ts';
-import { processesThatName } from './live-processes.fixture.ts';
-import { rehearse, stateOf, type UsersCluster, writeCluster } from './rehearse.fixture.ts';
+import { processesMentioning } from './live-processes.fixture.ts';
+import { rehearse, fileFingerprints, type UsersCluster, writeCluster } from './rehearse.fixture.ts';
 
 const small: UsersCluster = {
   plan: 'nameservers-one-by-one',
@@ -33,7 +33,7 @@ async function interrupt(t: TestContext, cluster: UsersCluster, interruption: In
   const { signal, at, toScript, toGroup } = interruption;
   await using folder = await temporaryFolder();
   await writeCluster(folder.path, cluster);
-  const before = stateOf(folder.path);
+  const before = fileFingerprints(folder.path);
   const script = [...(toScript ? ['tools/cli/prelude.mjs'] : []), 'tools/cli/rehearse.ts'];
   const { run, name, results } = rehearse(t, folder.path, cluster, { script });
   let printed = '';
@@ -47,7 +47,7 @@ async function interrupt(t: TestContext, cluster: UsersCluster, interruption: In
   process.kill(toGroup ? -run.pid! : run.pid!, signal);
   const { exitCode } = await run;
   const left = () => [
-    ...processesThatName(path.join('test-results', name)),
+    ...processesMentioning(path.join('test-results', name)),
     ...readdirSync(results).filter((entry) => entry.startsWith('site-')),
   ];
   // After SIGKILL the rehearsal cannot clean up. The watcher process does it, asynchronously.
@@ -66,7 +66,7 @@ async function interrupt(t: TestContext, cluster: UsersCluster, interruption: In
       assert.ok(printed.includes(text), printed);
     assert.doesNotMatch(printed, /Failed: |exited unexpectedly/);
   }
-  assert.deepEqual(stateOf(folder.path), before);
+  assert.deepEqual(fileFingerprints(folder.path), before);
 }
 
 const few: Interruption[] = [

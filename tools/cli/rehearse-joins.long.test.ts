@@ -6,7 +6,7 @@ import { propertiesText } from '../base/text/properties-text.ts';
 import { temporaryFolder } from '../lab/machine/folders.ts';
 import type { Settings } from '../base/input/settings-file.ts';
 import { type StepsFile, stepsFileName } from '../operate/upgrade/runbook/steps-file.ts';
-import { type RehearsalJson, rehearse, stateOf } from './rehearse.fixture.ts';
+import { type RehearsalJson, rehearse, fileFingerprints } from './rehearse.fixture.ts';
 
 /** These tests rehearse the plans that add or relocate servers, on a cluster with one broker group. */
 const namesrvAddr = 'ns-1:9876;ns-2:9876';
@@ -64,7 +64,7 @@ async function rehearsed(t: TestContext, options: Rehearsed): Promise<void> {
     mkdirSync(path.dirname(place), { recursive: true });
     writeFileSync(place, propertiesText(config));
   }
-  const before = stateOf(folder.path);
+  const before = fileFingerprints(folder.path);
   const more = ['--from', from, '--profile', 'compressed', '--json'];
   const { run, results } = rehearse(t, folder.path, { plan, stores: {} }, { more, wayBack: true });
   const { exitCode, all, stdout } = await run;
@@ -85,7 +85,7 @@ async function rehearsed(t: TestContext, options: Rehearsed): Promise<void> {
     texts.join('\n'),
   );
   assert.doesNotMatch(read('runbook.md'), /127\.0\.0\.1/);
-  assert.deepEqual(stateOf(folder.path), before);
+  assert.deepEqual(fileFingerprints(folder.path), before);
 }
 
 test('a rehearsal grows a controller group from one member to three', (t) => {

@@ -9,7 +9,7 @@ import { entersControllerMode, inControllerMode } from '../operate/upgrade/plan/
 import { SetupError } from '../base/errors.ts';
 import { switchlabCommand } from '../base/text/own-command.ts';
 import { samplePath, userFolder } from '../base/paths/user-folder.ts';
-import { attempt, ownProgram } from './program.ts';
+import { runWithExitCode, createProgram } from './program.ts';
 
 interface Options {
   readonly from: string;
@@ -50,7 +50,7 @@ function releases(paths: readonly string[], { from, goal, hostsByFolder = false,
   return JSON.stringify({ take: best.version, settings: best.settings, releases: listed, leftOut }, null, 1);
 }
 
-await ownProgram('releases')
+await createProgram('releases')
   .description('Recommends the RocketMQ release with the fewest serious known issues for your configuration files.')
   .argument('<paths...>', 'configuration files or folders, as for doctor')
   .option('--from <version>', 'the current release', defaultVersion)
@@ -62,7 +62,7 @@ await ownProgram('releases')
   .option('--json', 'print the result as JSON')
   .addHelpText('after', '\nExit codes: 0 success, 3 usage error.')
   .action((paths: string[], options: Options) =>
-    attempt(() => {
+    runWithExitCode(() => {
       console.log(releases(paths, options));
       return 0;
     }),

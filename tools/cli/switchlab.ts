@@ -4,7 +4,7 @@ import { tolerateClosedOutput } from '../lab/machine/closed-output.ts';
 import { switchlabCommand } from '../base/text/own-command.ts';
 import { moduleExtension } from '../base/paths/project-root.ts';
 import { commandGroups, commands, renderExamples, type SwitchlabCommand } from './commands.ts';
-import { refuseTaken } from './taken-by-npm.ts';
+import { rejectNpmConsumedOptions } from './taken-by-npm.ts';
 import { versionText } from './version.ts';
 import { exitOnSystemErrors } from '../lab/machine/uncaught-errors.ts';
 
@@ -34,7 +34,7 @@ async function dispatch(command: SwitchlabCommand, args: readonly string[]): Pro
       if (code === 0) console.log(renderExamples(command));
     });
   }
-  if (command.script.includes('/reference-impl/bin/')) refuseTaken(command.name);
+  if (command.script.includes('/reference-impl/bin/')) rejectNpmConsumedOptions(command.name);
   // The reference server's programs keep their own exit codes.
   else exitOnSystemErrors();
   process.argv.splice(1, process.argv.length, script, ...(command.mute ? args : withoutCommonOptions(args)));

@@ -38,7 +38,7 @@ interface Taken {
 }
 
 /** Restores the `shared` options that npm consumed. Exits with 3 if npm consumed any other option of the command. */
-export function takeBack(program: Command): void {
+export function restoreNpmConsumedOptions(program: Command): void {
   const typed = typedForNpm();
   if (typed.get('offline') === 'true') process.env.SWITCHLAB_OFFLINE = '1';
   const obeyed = shared.filter((key) => typed.get(key) === 'true');
@@ -53,7 +53,7 @@ export function takeBack(program: Command): void {
 }
 
 /** Exits with 3 if npm consumed options of a command that parses its own arguments. */
-export function refuseTaken(command: string): void {
+export function rejectNpmConsumedOptions(command: string): void {
   // npx has some of these options itself, and they precede the command's name.
   if (process.env.npm_command === 'exec') return;
   const typed = typedForNpm();

@@ -3,10 +3,10 @@ import { accessOf } from '../model/cluster/access.ts';
 import { ReadOnlyClient } from '../model/cluster/read-only-client.ts';
 import { lines, screen } from '../operate/watch/view.ts';
 import { watch } from '../operate/watch/watch.ts';
-import { addressesIn } from './doctor-live.ts';
-import { attempt, ownProgram } from './program.ts';
+import { parseNamesrvAddresses } from './doctor-live.ts';
+import { runWithExitCode, createProgram } from './program.ts';
 
-const program = ownProgram('watch')
+const program = createProgram('watch')
   .description('Shows what happens in a running cluster. It sends only read-only requests, unless --probe is given.')
   .argument('<namesrvAddr>', 'NameServer addresses, separated by semicolons')
   .option('--json', 'print one line of JSON per event')
@@ -14,8 +14,8 @@ const program = ownProgram('watch')
   .addHelpText('after', '\nCtrl-C stops it and prints a summary. Exit codes: 0, or 3 if it cannot start.');
 
 program.action((namesrvAddr: string, { json = false, probe = null }: { json?: boolean; probe?: string | null }) =>
-  attempt(async () => {
-    const namesrvAddrs = addressesIn('watch', namesrvAddr);
+  runWithExitCode(async () => {
+    const namesrvAddrs = parseNamesrvAddresses('watch', namesrvAddr);
     const access = accessOf(process.env);
     // A healthy but busy broker can take 2 s to respond.
     await using client = new ReadOnlyClient({ ...access, answerMs: 3000 });

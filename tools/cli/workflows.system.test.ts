@@ -4,7 +4,7 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { execa } from 'execa';
 import { parse } from 'yaml';
-import { shardOf } from './arguments.ts';
+import { parseShard } from './arguments.ts';
 import { projectRoot } from '../base/paths/project-root.ts';
 import { temporaryFolder } from '../lab/machine/folders.ts';
 import { runInProcess } from './in-process.fixture.ts';
@@ -91,7 +91,7 @@ test('each action declares exactly the inputs it reads, and workflows pass it no
 test('each job matrix covers all shards of one run, and the report job depends on it', () => {
   const { jobs } = workflows.get('.github/workflows/ci.yml')!;
   for (const sharded of ['conformance', 'matrix']) {
-    const shards = jobs[sharded]!.strategy!.matrix.shard!.map(shardOf);
+    const shards = jobs[sharded]!.strategy!.matrix.shard!.map(parseShard);
     assert.deepEqual(
       shards.map(({ index, of }) => [index, of]),
       shards.map((_, i) => [i + 1, shards.length]),
