@@ -1,24 +1,24 @@
 import { gte } from 'semver';
 import { yaml11Text } from '../../../reference-impl/base/yaml11.ts';
 import type { ConfFile } from './conf-file.ts';
-import type { Word } from './auxiliary-files/auxiliary-file.ts';
+import type { ScalarAtLine } from './auxiliary-files/auxiliary-file.ts';
 
-/** The first release without ACL 1.0 (`aclEnable`). `withUsers` is the first release with its successor, ACL 2.0. */
-export const withoutAccountsFile = '5.3.3';
-export const withUsers = '5.3.0';
+/** The first release without ACL 1.0 (`aclEnable`). `firstReleaseWithAcl2` is the first release with its successor, ACL 2.0. */
+export const firstReleaseWithoutAcl1 = '5.3.3';
+export const firstReleaseWithAcl2 = '5.3.0';
 
 /** How a broker authenticates requests: by accounts in `plain_acl.yml`, by users in its own database, or not at all. */
 export type AccessControl = 'accounts' | 'users' | 'nothing';
 
 /** Only brokers authenticate requests, and only keys that their release supports take effect. */
 export function accessControlOf(broker: ConfFile): AccessControl {
-  if (gte(broker.version, withUsers) && broker.flag('authenticationEnabled')) return 'users';
-  return !gte(broker.version, withoutAccountsFile) && broker.flag('aclEnable') ? 'accounts' : 'nothing';
+  if (gte(broker.version, firstReleaseWithAcl2) && broker.flag('authenticationEnabled')) return 'users';
+  return !gte(broker.version, firstReleaseWithoutAcl1) && broker.flag('aclEnable') ? 'accounts' : 'nothing';
 }
 
 /** Whether the broker signs its requests to other brokers. */
-export function signs(broker: ConfFile): boolean {
-  return gte(broker.version, withUsers) && broker.text('innerClientAuthenticationCredentials').trim() !== '';
+export function signsRequests(broker: ConfFile): boolean {
+  return gte(broker.version, firstReleaseWithAcl2) && broker.text('innerClientAuthenticationCredentials').trim() !== '';
 }
 
 /** An account in a setting, such as `{"accessKey":"..","secretKey":".."}`. */
@@ -29,7 +29,9 @@ export interface Credentials {
 
 /** The credentials with which the broker signs its requests; null if it does not sign, or they are not valid JSON. */
 export function signerOf(broker: ConfFile): Credentials | null {
-  return signs(broker) ? credentialsIn(broker, 'innerClientAuthenticationCredentials', 'accessKey', 'secretKey') : null;
+  return signsRequests(broker)
+    ? credentialsIn(broker, 'innerClientAuthenticationCredentials', 'accessKey', 'secretKey')
+    : null;
 }
 
 /** The user that the broker creates at its first start; null if the setting is missing or not valid JSON. */
@@ -47,6 +49,6 @@ function credentialsIn(broker: ConfFile, key: string, name: string, secret: stri
 }
 
 /** Whether releases up to 5.1.0 parse this unquoted text in an accounts file as a number or date, which changes it. */
-export function isOtherValue({ text, isQuoted }: Word): boolean {
+export function isCoercedByYaml({ text, isQuoted }: ScalarAtLine): boolean {
   return !isQuoted && (yaml11Text(text) !== text || /^\d{4}-\d\d?-\d\d?([Tt\s]|$)/.test(text));
 }

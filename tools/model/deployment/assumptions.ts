@@ -1,9 +1,9 @@
 // A fact of a deployment is read from a file or an option, is a default of RocketMQ, or is assumed. This module lists the assumed ones.
 import path from 'node:path';
-import { type ConfFacts, ConfFile, type Origin } from './conf-file.ts';
+import { type ConfFacts, ConfFile, type FactOrigin } from './conf-file.ts';
 import { type Deployment, isHostInferred } from './deployment.ts';
 import { javaOptions } from './platforms/docker/container-program.ts';
-import { isApaches, releaseOf } from './platforms/image.ts';
+import { isApacheImage, releaseOfImage } from './platforms/image.ts';
 import type { Mount, Workload } from './platforms/workload.ts';
 
 /** A fact that the files do not state and that is assumed to be true. */
@@ -17,7 +17,7 @@ export interface Assumption {
 }
 
 /** The origins of a file's release and host; `ConfFile.origin` has those of its settings. Null: the host is unknown. */
-export function originsOf(deployment: Deployment, file: ConfFile): { version: Origin; host: Origin | null } {
+export function originsOf(deployment: Deployment, file: ConfFile): { version: FactOrigin; host: FactOrigin | null } {
   const host = isHostInferred(file) ? 'assumed' : 'read';
   return {
     version: file.facts.versionGiven ? 'read' : 'assumed',
@@ -37,13 +37,13 @@ const imageOf = ({ docker, pods }: Workload) => docker?.image ?? pods?.image ?? 
 /** Whether the container's home folder is assumed to be that of Apache's image, only because the images look alike. */
 export function isHomeAssumed(workload: Workload): boolean {
   const { kind, docker, pods, environment } = workload;
-  if (kind === 'operator' || isApaches(imageOf(workload))) return false;
+  if (kind === 'operator' || isApacheImage(imageOf(workload))) return false;
   const isSet = environment.some(({ key, value }) => javaOptions.test(key) && value.includes('-Duser.home='));
   return !isSet && (docker ?? pods)?.home === '/home/rocketmq';
 }
 
 function isContentAssumed(workload: Workload): boolean {
-  return !isApaches(imageOf(workload)) && ['image', 'missing'].includes(workload.docker?.reads.from ?? '');
+  return !isApacheImage(imageOf(workload)) && ['image', 'missing'].includes(workload.docker?.reads.from ?? '');
 }
 
 function imageLayout(deployment: Deployment): Assumption | null {
@@ -131,7 +131,7 @@ function noContainer(deployment: Deployment): Assumption | null {
   const alternative = changed(deployment, (file) => {
     const container = readerOf(file);
     if (container === undefined) return null;
-    const release = file.facts.versionGiven ? null : releaseOf(imageOf(container));
+    const release = file.facts.versionGiven ? null : releaseOfImage(imageOf(container));
     return { host: ownHost(file), version: release ?? file.version };
   });
   return {

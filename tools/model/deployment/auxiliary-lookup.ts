@@ -12,7 +12,7 @@ export function accountsOf(
 }
 
 /** The given `tools.yml` files in a broker's home folder. */
-export function toolsOf(broker: ConfFile, deployment: Deployment): readonly ToolsFile[] {
+export function toolsFilesOf(broker: ConfFile, deployment: Deployment): readonly ToolsFile[] {
   return nearest(broker, deployment.auxiliaryFiles, 'tools');
 }
 

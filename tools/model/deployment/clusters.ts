@@ -1,10 +1,10 @@
 import path from 'node:path';
 import { splitAddresses } from '../../../reference-impl/base/address.ts';
-import { connected } from './connected-components.ts';
+import { connectedComponents } from './connected-components.ts';
 import type { ConfFile } from './conf-file.ts';
 import { memberAddresses, ownAddress, readPeers } from './controllers.ts';
-import { isEmbedded } from './deployment.ts';
-import { endpoint, isLoopback, sameAddress } from './host.ts';
+import { hasEmbeddedController } from './deployment.ts';
+import { parseEndpoint, isLoopback, normalizedAddress } from './host.ts';
 import { announcedAddress } from './ports.ts';
 
 /**
@@ -67,7 +67,7 @@ function versionsAmong(parts: readonly ConfFile[][]): Set<ConfFile[]> {
 
 /** Joins parts that have an address in common. */
 function joined(parts: readonly ConfFile[][]): ConfFile[][] {
-  return connected(parts, (part) => part.flatMap(addressesOf)).map((same) => same.flat());
+  return connectedComponents(parts, (part) => part.flatMap(addressesOf)).map((same) => same.flat());
 }
 
 /**
@@ -96,8 +96,8 @@ function identityOf(file: ConfFile): string[] {
     const id = file.text('brokerRole') === 'SLAVE' ? file.text('brokerId') : '0';
     return isElected || file.given('brokerName') === undefined ? [] : [`${groupOf(file)[0]}#${id}`];
   }
-  const own = file.role === 'controller' || isEmbedded(file) ? ownAddress(file) : null;
-  return own === null ? [] : [sameAddress(own)];
+  const own = file.role === 'controller' || hasEmbeddedController(file) ? ownAddress(file) : null;
+  return own === null ? [] : [normalizedAddress(own)];
 }
 
 function groupOf(file: ConfFile): string[] {
@@ -112,13 +112,13 @@ function groupOf(file: ConfFile): string[] {
 function addressesOf(file: ConfFile): string[] {
   const lists = ['namesrvAddr', 'controllerAddr', 'haMasterAddress'].map((key) => file.given(key)?.value ?? '');
   const peers = readPeers(file.given('dLegerPeers')?.value ?? '').peers.map(({ address }) => address);
-  const members = file.role === 'controller' || isEmbedded(file) ? memberAddresses(file) : [];
+  const members = file.role === 'controller' || hasEmbeddedController(file) ? memberAddresses(file) : [];
   const network = file.facts.workload?.network ?? file.facts.workload?.path;
   const named = lists
     .flatMap(splitAddresses)
     .concat(peers, members)
-    .filter((address) => !isLoopback(endpoint(address)?.host ?? 'localhost'))
-    .map(sameAddress)
+    .filter((address) => !isLoopback(parseEndpoint(address)?.host ?? 'localhost'))
+    .map(normalizedAddress)
     .map((address) => (network === undefined || address.includes('.') ? address : `${network} ${address}`));
   return network === undefined ? named : [...named, network];
 }

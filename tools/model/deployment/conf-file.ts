@@ -11,7 +11,7 @@ import {
 } from '../../../reference-impl/config/keys-at.ts';
 import type { PropertyLine } from '../../../reference-impl/config/properties.ts';
 import type { Role } from './role.ts';
-import type { Place, PlacedLine, Start, Workload } from './platforms/workload.ts';
+import type { FileLocation, PlacedLine, StartCommand, Workload } from './platforms/workload.ts';
 import type { BrokerStore, ControllerStore } from './store/store-facts.ts';
 
 /** Every key that a file of a role may set, whatever its release. */
@@ -25,7 +25,7 @@ export const keysOfRole: Readonly<Record<Role, KeyTable>> = {
 /**
  * The source of a fact: a file or option, a RocketMQ default, or a guess for which `assumptions.ts` has alternatives.
  */
-export type Origin = 'read' | 'default' | 'assumed';
+export type FactOrigin = 'read' | 'default' | 'assumed';
 
 /** What is known of one configuration file before any rule runs. */
 export interface ConfFacts {
@@ -52,7 +52,7 @@ export interface ConfFacts {
   /** The container that reads the file, if known. */
   readonly workload?: Workload | null;
   /** The script command that starts the process, if known. */
-  readonly start?: Start;
+  readonly start?: StartCommand;
   /** True if a BrokerContainer (`mqbrokercontainer`) lists the file. */
   readonly isContained?: boolean;
   readonly store?: BrokerStore;
@@ -138,7 +138,7 @@ export class ConfFile {
     return pair === undefined ? this.facts.isPartial === true : pair.isUnresolved === true;
   }
 
-  origin(key: string): Origin {
+  origin(key: string): FactOrigin {
     if (this.keys.has(key) && this.isUnresolved(key)) return 'assumed';
     return Object.hasOwn(this.#applied.values, key) ? 'read' : 'default';
   }
@@ -149,7 +149,7 @@ export class ConfFile {
   }
 
   /** The location to report for `key`: its line, or the start of the configuration if it is unset. */
-  place(key: string): Place {
+  place(key: string): FileLocation {
     const { path, begins = 1 } = this.facts;
     const pair = this.#last.get(key);
     if (pair !== undefined) return { path: pair.path ?? path, line: pair.line };

@@ -1,5 +1,5 @@
 /** Groups items that share a key from `signsOf`, directly or transitively (union-find). Preserves their order. */
-export function connected<T>(items: readonly T[], signsOf: (item: T) => Iterable<string>): T[][] {
+export function connectedComponents<T>(items: readonly T[], signsOf: (item: T) => Iterable<string>): T[][] {
   const joins = items.map((_, i) => i);
   const first = (i: number): number => {
     let at = i;

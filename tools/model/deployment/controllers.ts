@@ -1,6 +1,6 @@
-import { connected } from './connected-components.ts';
+import { connectedComponents } from './connected-components.ts';
 import type { ConfFile } from './conf-file.ts';
-import { endpoint, sameAddress } from './host.ts';
+import { parseEndpoint, normalizedAddress } from './host.ts';
 
 /** One entry of `controllerDLegerPeers`. */
 export interface Peer {
@@ -18,7 +18,7 @@ export function readPeers(list: string): { readonly peers: readonly Peer[]; read
     const item = raw.trim();
     const dash = item.indexOf('-');
     const address = item.slice(dash + 1);
-    const parts = dash < 1 ? null : endpoint(address);
+    const parts = dash < 1 ? null : parseEndpoint(address);
     // RocketMQ treats surrounding spaces as part of the id or port.
     if (parts === null || item !== raw) bad.push(raw);
     if (parts !== null) peers.push({ id: item.slice(0, dash), address, ...parts });
@@ -58,5 +58,5 @@ export function ownAddress(controller: ConfFile): string | null {
 
 /** Groups the controllers whose member lists share an address. */
 export function controllerGroups(controllers: readonly ConfFile[]): ConfFile[][] {
-  return connected(controllers, (file) => memberAddresses(file).map(sameAddress));
+  return connectedComponents(controllers, (file) => memberAddresses(file).map(normalizedAddress));
 }

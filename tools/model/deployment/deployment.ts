@@ -4,12 +4,12 @@ import { controllerGroups, ownAddress } from './controllers.ts';
 import type { ConfFile } from './conf-file.ts';
 import type { AuxiliaryFile } from './auxiliary-files/auxiliary-file.ts';
 import type { Workload } from './platforms/workload.ts';
-import { announcedHost, endpoint, isLoopback, isWildcard, sameName } from './host.ts';
+import { announcedHost, parseEndpoint, isLoopback, isWildcard, normalizedHost } from './host.ts';
 import { isPlaceholder } from './text/placeholder.ts';
 import { membersOf, ownMember } from './raft-members.ts';
 
 /** The brokers with the same `brokerName` in one cluster. */
-export interface BrokerGroup {
+export interface ConfiguredGroup {
   readonly cluster: string;
   readonly name: string;
   readonly replicas: readonly ConfFile[];
@@ -25,7 +25,7 @@ export class Deployment {
   /** Standalone controllers, and NameServers with an embedded controller. */
   readonly controllers: readonly ConfFile[];
   readonly controllerGroups: readonly (readonly ConfFile[])[];
-  readonly groups: readonly BrokerGroup[];
+  readonly groups: readonly ConfiguredGroup[];
   /** Containers that run a program of RocketMQ, also those without a configuration file. */
   readonly workloads: readonly Workload[];
   #declaredHosts: Map<ConfFile, string | null> | undefined;
@@ -57,7 +57,7 @@ export class Deployment {
     this.probes = probes;
     this.brokers = files.filter(({ role, reader }) => role === 'broker' && reader !== 'container');
     this.namesrvs = files.filter(({ role }) => role === 'namesrv');
-    this.controllers = files.filter((file) => file.role === 'controller' || isEmbedded(file));
+    this.controllers = files.filter((file) => file.role === 'controller' || hasEmbeddedController(file));
     this.controllerGroups = controllerGroups(this.controllers);
     this.groups = groupsOf(this.brokers, (file) => this.hostOf(file) ?? file.path);
   }
@@ -67,7 +67,7 @@ export class Deployment {
     return new Deployment(files, this.probes, workloads, this.auxiliaryFiles, this.running, this.kept);
   }
 
-  get switchingBrokers(): ConfFile[] {
+  get controllerModeBrokers(): ConfFile[] {
     return this.brokers.filter(inControllerMode);
   }
 
@@ -79,9 +79,9 @@ export class Deployment {
   }
 
   /** A host other than `file`'s own that any file names; null if everything runs on one machine. */
-  elsewhere(file: ConfFile): string | null {
+  otherHostThan(file: ConfFile): string | null {
     this.#namedHosts ??= namedHosts(this.files);
-    const own = file.facts.host === null ? null : sameName(file.facts.host);
+    const own = file.facts.host === null ? null : normalizedHost(file.facts.host);
     for (const { host, by } of this.#namedHosts.values()) if (host !== own && by !== file) return host;
     return null;
   }
@@ -130,14 +130,14 @@ export function inControllerMode(broker: ConfFile): boolean {
 }
 
 /** Whether the file is that of a NameServer with an embedded controller. */
-export function isEmbedded(file: ConfFile): boolean {
+export function hasEmbeddedController(file: ConfFile): boolean {
   return file.role === 'namesrv' && file.release === 'new' && file.flag('enableControllerInNamesrv');
 }
 
 function declaredHost(file: ConfFile): string | null {
-  if (file.facts.host !== null) return sameName(file.facts.host);
+  if (file.facts.host !== null) return normalizedHost(file.facts.host);
   const named = ownHost(file);
-  if (named !== null && named !== '' && !isWildcard(named)) return sameName(named);
+  if (named !== null && named !== '' && !isWildcard(named)) return normalizedHost(named);
   // A broker that reaches all other servers by loopback runs on their machine.
   const others = contacted(file);
   return others.length > 0 && others.every(isLoopback) ? '127.0.0.1' : null;
@@ -152,9 +152,9 @@ export function isHostInferred(file: ConfFile): boolean {
 function ownHost(file: ConfFile): string | null {
   if (file.role === 'broker') return announcedHost(file) ?? raftHost(file) ?? boundHost(file);
   if (file.role === 'proxy') return null;
-  const address = file.role === 'controller' || isEmbedded(file) ? ownAddress(file) : null;
+  const address = file.role === 'controller' || hasEmbeddedController(file) ? ownAddress(file) : null;
   const bound = file.given('bindAddress')?.value.trim() ?? null;
-  return address === null ? bound : (endpoint(address)?.host ?? null);
+  return address === null ? bound : (parseEndpoint(address)?.host ?? null);
 }
 
 /** A broker's host according to `bindAddress`. A loopback address identifies no host. */
@@ -176,15 +176,15 @@ function contacted(file: ConfFile): string[] {
   if (file.role !== 'broker') return [];
   const lists = [file.text('controllerAddr'), file.text('namesrvAddr')].flatMap(splitAddresses);
   const members = file.flag('enableDLegerCommitLog') ? membersOf(file).map(({ address }) => address) : [];
-  return [...lists, ...members].flatMap((address) => sameName(endpoint(address)?.host ?? '') || []);
+  return [...lists, ...members].flatMap((address) => normalizedHost(parseEndpoint(address)?.host ?? '') || []);
 }
 
 /** A cap on the pods counted per configuration, above the size of any real group. */
 const podsMax = 16;
 
 /** Groups brokers by cluster and name. Without a `brokerName`, a broker is named after its host. */
-function groupsOf(brokers: readonly ConfFile[], machineOf: (file: ConfFile) => string): BrokerGroup[] {
-  const groups = new Map<string, BrokerGroup & { replicas: ConfFile[] }>();
+function groupsOf(brokers: readonly ConfFile[], machineOf: (file: ConfFile) => string): ConfiguredGroup[] {
+  const groups = new Map<string, ConfiguredGroup & { replicas: ConfFile[] }>();
   for (const broker of brokers) {
     const cluster = broker.text('brokerClusterName');
     const name = broker.given('brokerName') === undefined ? machineOf(broker) : broker.text('brokerName');

@@ -1,5 +1,5 @@
 import type { ConfFile } from './conf-file.ts';
-import { type BrokerGroup, inControllerMode } from './deployment.ts';
+import { type ConfiguredGroup, inControllerMode } from './deployment.ts';
 
 /** Whether the broker's role comes from its file instead of an election. */
 export function hasFixedRole(broker: ConfFile): boolean {
@@ -15,7 +15,7 @@ export function isFixedMaster(broker: ConfFile): boolean {
 }
 
 /** Fixed-role slaves whose `brokerName` has no master in any cluster. */
-export function slavesWithoutMaster(groups: readonly BrokerGroup[]): ConfFile[] {
+export function slavesWithoutMaster(groups: readonly ConfiguredGroup[]): ConfFile[] {
   const mastered = new Set(groups.filter(({ replicas }) => !replicas.every(isFixedSlave)).map(({ name }) => name));
   return groups.flatMap(({ name, replicas }) => (mastered.has(name) ? [] : replicas));
 }

@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { dir } from 'tmp-promise';
-import { type Read, readDeployment, type Request } from './read/read-deployment.ts';
+import { type DeploymentReading, readDeployment, type DeploymentRequest } from './read/read-deployment.ts';
 
 /** A temporary folder with these files. */
 export async function folderWith(files: Readonly<Record<string, string | Uint8Array>>) {
@@ -13,6 +13,6 @@ export async function folderWith(files: Readonly<Record<string, string | Uint8Ar
   return { base, [Symbol.asyncDispose]: cleanup };
 }
 
-export function read(base: string, asked: Partial<Request>): Read {
+export function readDeploymentIn(base: string, asked: Partial<DeploymentRequest>): DeploymentReading {
   return readDeployment({ base, ...asked });
 }

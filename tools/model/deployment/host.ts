@@ -10,7 +10,7 @@ export { parseAddress };
  * Normalizes a host name: lower case, with localhost and ::1 as 127.0.0.1. Other loopback addresses stay distinct,
  * because a separate process can listen on each.
  */
-export function sameName(host: string): string {
+export function normalizedHost(host: string): string {
   const lower = host.trim().toLowerCase();
   return /^(localhost|::1|\[::1\])$/.test(lower) ? '127.0.0.1' : lower;
 }
@@ -29,7 +29,7 @@ export function isIpAddress(host: string): boolean {
 }
 
 /** Parses `host:port`; null if it is malformed. */
-export function endpoint(address: string): Endpoint | null {
+export function parseEndpoint(address: string): Endpoint | null {
   try {
     const parts = parseAddress(address);
     return /[\s,;/]/.test(parts.host) ? null : parts;
@@ -40,9 +40,9 @@ export function endpoint(address: string): Endpoint | null {
 }
 
 /** Normalizes `host:port` for comparison. */
-export function sameAddress(address: string): string {
-  const parts = endpoint(address);
-  return parts === null ? address.trim() : `${sameName(parts.host)}:${parts.port}`;
+export function normalizedAddress(address: string): string {
+  const parts = parseEndpoint(address);
+  return parts === null ? address.trim() : `${normalizedHost(parts.host)}:${parts.port}`;
 }
 
 /** The broker's `brokerIP1`; null if it is unset or a placeholder, which would be the same on many machines. */

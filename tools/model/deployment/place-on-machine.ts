@@ -2,14 +2,14 @@ import path from 'node:path';
 import type { Mount } from './platforms/workload.ts';
 
 /** The persistent location of a container's folder. */
-export interface Kept {
+export interface PersistentLocation {
   readonly mount: Mount;
   /** The folder on the host, or its path below a volume's name; empty for an anonymous volume. */
   readonly source: string;
 }
 
 /** Where a container's folder is persisted; null if it is deleted with the container. */
-export function placeOnMachine(folder: string, mounts: readonly Mount[]): Kept | null {
+export function persistentLocationOf(folder: string, mounts: readonly Mount[]): PersistentLocation | null {
   const mount = mountAbove(folder, mounts);
   if (mount === undefined || mount.kind === 'scratch') return null;
   const { source, target } = mount;

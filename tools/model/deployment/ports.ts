@@ -1,7 +1,7 @@
 import { commaList, isJRaft, ownAddress } from './controllers.ts';
 import type { ConfFile } from './conf-file.ts';
-import { isEmbedded } from './deployment.ts';
-import { announcedHost, endpoint, isLoopback, isWildcard, sameName } from './host.ts';
+import { hasEmbeddedController } from './deployment.ts';
+import { announcedHost, parseEndpoint, isLoopback, isWildcard, normalizedHost } from './host.ts';
 import { ownMember } from './raft-members.ts';
 
 /** A port that a process listens on. */
@@ -23,12 +23,12 @@ export function portsOf(file: ConfFile): Port[] {
     return [grpc, remoting, ...metricsPort(file)];
   }
   const routes = { port: listenPort(file, 9876), use: 'NameServer port', key: 'listenPort' };
-  return isEmbedded(file) ? [routes, ...controllerPorts(file), ...metricsPort(file)] : [routes];
+  return hasEmbeddedController(file) ? [routes, ...controllerPorts(file), ...metricsPort(file)] : [routes];
 }
 
 /** `brokerIP1:listenPort`; null for a container, or if the file has no address that other machines can reach. */
 export function announcedAddress(broker: ConfFile): string | null {
-  const host = broker.role === 'broker' ? sameName(announcedHost(broker) ?? '') : '';
+  const host = broker.role === 'broker' ? normalizedHost(announcedHost(broker) ?? '') : '';
   if (host === '' || isLoopback(host) || isWildcard(host) || broker.facts.workload != null) return null;
   return `${host}:${listenPort(broker, 10911)}`;
 }
@@ -61,10 +61,10 @@ function raftPort(broker: ConfFile): Port[] {
 }
 
 function controllerPorts(file: ConfFile): Port[] {
-  const own = endpoint(ownAddress(file) ?? '');
+  const own = parseEndpoint(ownAddress(file) ?? '');
   const key = isJRaft(file) ? 'jRaftControllerRPCAddr' : 'controllerDLegerPeers';
   const ports = own === null ? [] : [{ port: own.port, use: 'controller port', key }];
-  const raft = isJRaft(file) ? endpoint(commaList(file.text('jRaftServerId'))[0]!) : null;
+  const raft = isJRaft(file) ? parseEndpoint(commaList(file.text('jRaftServerId'))[0]!) : null;
   return raft === null ? ports : [...ports, { port: raft.port, use: 'Raft port', key: 'jRaftServerId' }];
 }
 

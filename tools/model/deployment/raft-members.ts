@@ -1,6 +1,6 @@
 import { commaList, isJRaft, type Peer, readPeers } from './controllers.ts';
 import type { ConfFile } from './conf-file.ts';
-import { endpoint } from './host.ts';
+import { parseEndpoint } from './host.ts';
 
 /** The names of the keys that configure a Raft group, its members and the member's own id. */
 export interface RaftKeys {
@@ -28,7 +28,7 @@ export function membersOf(file: ConfFile): readonly Peer[] {
   const { members } = raftKeys(file);
   if (members !== 'jRaftInitConf') return readPeers(file.text(members)).peers;
   return commaList(file.text(members)).flatMap((address) => {
-    const parts = endpoint(address);
+    const parts = parseEndpoint(address);
     return parts === null ? [] : [{ id: address, address, ...parts }];
   });
 }

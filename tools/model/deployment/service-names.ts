@@ -46,8 +46,8 @@ function namesOf(workloads: readonly Workload[]): Names {
 const none: readonly Service[] = [];
 
 /** Resolves a host name to a Service and its workloads; null unless the Service selects containers of this role. */
-export function behind(host: string, role: Role, workloads: readonly Workload[]): Behind | null {
-  const own = (namesOf(workloads).behind.get(partsOf(host)[0]!) ?? []).filter((workload) => workload.role === role);
+export function backendsOfService(host: string, role: Role, workloads: readonly Workload[]): Behind | null {
+  const own = (namesOf(workloads).behind.get(dnsLabelsOf(host)[0]!) ?? []).filter((workload) => workload.role === role);
   const reached = own.filter(({ pods }) => pods!.services.some((service) => isNamed(service, host)));
   const service = reached[0]?.pods?.services.find((one) => isNamed(one, host));
   if (service === undefined) return null;
@@ -57,16 +57,16 @@ export function behind(host: string, role: Role, workloads: readonly Workload[])
 
 /** All Services in the manifests that match the host name. */
 export function servicesNamed(host: string, workloads: readonly Workload[]): Service[] {
-  return (namesOf(workloads).services.get(partsOf(host)[0]!) ?? []).filter((service) => isNamed(service, host));
+  return (namesOf(workloads).services.get(dnsLabelsOf(host)[0]!) ?? []).filter((service) => isNamed(service, host));
 }
 
 /** Whether a Service selects no pod of the manifests. */
-export function isIdle(service: Service, workloads: readonly Workload[]): boolean {
+export function selectsNoPod(service: Service, workloads: readonly Workload[]): boolean {
   return namesOf(workloads).idle.has(service);
 }
 
 function isNamed({ name, namespace }: Service, host: string): boolean {
-  const [asked, inNamespace, ...more] = partsOf(host);
+  const [asked, inNamespace, ...more] = dnsLabelsOf(host);
   return (
     name === asked &&
     more.length === 0 &&
@@ -75,7 +75,7 @@ function isNamed({ name, namespace }: Service, host: string): boolean {
 }
 
 /** The labels of a host name before the optional `.svc…` suffix. */
-export function partsOf(host: string): string[] {
+export function dnsLabelsOf(host: string): string[] {
   return host
     .toLowerCase()
     .replace(/\.$/, '')
@@ -84,8 +84,8 @@ export function partsOf(host: string): string[] {
 }
 
 /** The StatefulSet pod that a host name refers to; null if the manifests have no such set. */
-export function podMeant(host: string, workloads: readonly Workload[]) {
-  const [pod = '', service, namespace] = partsOf(host);
+export function podOfHostName(host: string, workloads: readonly Workload[]) {
+  const [pod = '', service, namespace] = dnsLabelsOf(host);
   const set = /^(.+)-\d+$/.exec(pod)?.[1];
   if (set === undefined || service === undefined) return null;
   const own = namesOf(workloads)

@@ -2,23 +2,23 @@ import { javaTrim } from '../../../reference-impl/config/convert.ts';
 import { isSecret, mask } from '../../base/secrets.ts';
 import { oneLine } from '../../base/text/one-line.ts';
 import type { ConfFile } from './conf-file.ts';
-import { readable } from './text/readable.ts';
+import { decodedForDisplay } from './text/readable.ts';
 
 /** Formats `key = value` for a finding: decoded for display, on one line, with secrets masked. */
-export function shown(key: string, value: string): string {
-  return `${readable(key)} = ${isSecret(key) ? mask : oneLine(readable(value))}`;
+export function settingText(key: string, value: string): string {
+  return `${decodedForDisplay(key)} = ${isSecret(key) ? mask : oneLine(decodedForDisplay(value))}`;
 }
 
 /**
  * Returns a function that replaces raw values in a sentence with their display form. Rules see values as RocketMQ does,
  * decoded as Latin-1 and possibly with terminal control characters.
  */
-export function legibly(files: readonly ConfFile[]): (sentence: string) => string {
+export function displayDecoderFor(files: readonly ConfFile[]): (sentence: string) => string {
   const signs = new Map<string, string>();
   for (const { role, facts } of files)
     for (const { value } of facts.pairs) {
       const raw = javaTrim(value);
-      if (/[^ -~]/.test(raw)) signs.set(raw, oneLine(role === 'proxy' ? raw : readable(raw)));
+      if (/[^ -~]/.test(raw)) signs.set(raw, oneLine(role === 'proxy' ? raw : decodedForDisplay(raw)));
     }
   const longestFirst = [...signs].sort(([a], [b]) => b.length - a.length);
   return (sentence) => longestFirst.reduce((text, [raw, written]) => text.replaceAll(raw, () => written), sentence);

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { folderWith } from '../../model/deployment/folder.fixture.ts';
-import { readDeployment, type Request } from '../../model/deployment/read/read-deployment.ts';
+import { readDeployment, type DeploymentRequest } from '../../model/deployment/read/read-deployment.ts';
 import { readReferences } from '../../cli/doctor-references.ts';
 import { diagnose } from './diagnose.ts';
 import { renderJson } from './output/render-machine.ts';
@@ -12,7 +12,7 @@ import { notCheckedLines } from './output/not-checked.ts';
 
 const sample = (file: string) => readFileSync(path.join(import.meta.dirname, 'testing/cases', file), 'utf8');
 
-async function check(files: Record<string, string>, request: Partial<Request> = {}) {
+async function check(files: Record<string, string>, request: Partial<DeploymentRequest> = {}) {
   await using folder = await folderWith(files);
   const all = { base: folder.base, paths: ['.'], ...request };
   const read = withUnresolved(readDeployment(all));

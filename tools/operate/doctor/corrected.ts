@@ -1,13 +1,13 @@
 import { ConfFile } from '../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../model/deployment/deployment.ts';
 import type { Setting } from './rule.ts';
-import type { Place, PlacedLine } from '../../model/deployment/platforms/workload.ts';
+import type { FileLocation, PlacedLine } from '../../model/deployment/platforms/workload.ts';
 import { meantLines } from './text/meant.ts';
 
 /** Lines that do not have their intended effect, or a setting that is missing. */
 export interface Mistake {
   readonly lacks: Setting | null;
-  readonly places: readonly Place[];
+  readonly places: readonly FileLocation[];
 }
 
 /** The deployment with these mistakes corrected; null if nothing changes, or the intended values are unknown. */

@@ -7,10 +7,10 @@ import { placeText } from './place-text.ts';
 import { independentOfUnresolved } from './unresolved-values.ts';
 import { type Case, harms, type KnownRule, severities, type Setting, type Severity, type Diagnostic } from './rule.ts';
 import { rules } from './rules/index.ts';
-import { legibly } from '../../model/deployment/shown.ts';
+import { displayDecoderFor } from '../../model/deployment/shown.ts';
 import { withoutSecrets } from '../../base/secrets.ts';
 import { oneLine } from '../../base/text/one-line.ts';
-import type { Place } from '../../model/deployment/platforms/workload.ts';
+import type { FileLocation } from '../../model/deployment/platforms/workload.ts';
 import { type Instructions, unknownScope } from '../../model/procedures/instructions.ts';
 import { withProcedures } from '../../model/procedures/references.ts';
 import { scopeAt } from './procedure-scope.ts';
@@ -25,7 +25,7 @@ export interface Finding {
   readonly file: string;
   readonly line: number;
   /** Other locations with the same problem. */
-  readonly places: readonly Place[];
+  readonly places: readonly FileLocation[];
   readonly text: string;
   readonly about: Case;
   /** The procedures that the remedy refers to, tailored to the server's mode and release. */
@@ -39,7 +39,7 @@ export interface Finding {
 }
 
 /** All locations of a finding, the primary one first. */
-export function placesOf({ file, line, places }: Finding): Place[] {
+export function placesOf({ file, line, places }: Finding): FileLocation[] {
   return [{ path: file, line }, ...places];
 }
 
@@ -70,7 +70,7 @@ export function kindsOf(finding: Finding): string[] {
 function runRules(deployment: Deployment, assumptionOf?: ReturnType<typeof assumptionFinder>): Finding[] {
   const order = new Map(deployment.files.map(({ path }, i) => [path, i]));
   const stands = independentOfUnresolved(deployment);
-  const legible = legibly(deployment.files);
+  const legible = displayDecoderFor(deployment.files);
   const said = (text: string) => oneLine(withoutSecrets(legible(text)));
   const findings = rules.flatMap((rule) =>
     rule

@@ -1,5 +1,5 @@
 import { oneLine } from '../../base/text/one-line.ts';
-import type { Place } from '../../model/deployment/platforms/workload.ts';
+import type { FileLocation } from '../../model/deployment/platforms/workload.ts';
 
 /** Whether a finding's path is the address of a running server, which has no line numbers. */
 export function isServer(path: string): boolean {
@@ -7,6 +7,6 @@ export function isServer(path: string): boolean {
 }
 
 /** Formats a location as `path:line`, or as a server's address. */
-export function placeText({ path, line }: Place): string {
+export function placeText({ path, line }: FileLocation): string {
   return isServer(path) ? path : `${oneLine(path)}:${line}`;
 }

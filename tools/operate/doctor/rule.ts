@@ -1,6 +1,6 @@
 import type { ConfFile } from '../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../model/deployment/deployment.ts';
-import type { Place, PlacedLine } from '../../model/deployment/platforms/workload.ts';
+import type { FileLocation, PlacedLine } from '../../model/deployment/platforms/workload.ts';
 import type { ProcedureReferences } from '../../model/procedures/procedure.ts';
 
 /** `error`: something fails or loses messages. `warning`: it may do so later. `note`: worth knowing. */
@@ -77,7 +77,7 @@ export interface Diagnostic {
   /** Overrides the case's consequence with a more specific one. */
   readonly consequence?: string;
   /** Other locations with the same problem. Diagnostics with identical text are merged anyway. */
-  readonly places?: readonly Place[];
+  readonly places?: readonly FileLocation[];
   /** The setting that the file is missing. Findings that it would resolve count as consequences of this one. */
   readonly lacks?: Setting | undefined;
 }

@@ -1,7 +1,7 @@
 import { keysOfRole } from '../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../model/deployment/deployment.ts';
 import type { LeftOut } from '../../model/deployment/platforms/workload.ts';
-import type { Read } from '../../model/deployment/read/read-deployment.ts';
+import type { DeploymentReading } from '../../model/deployment/read/read-deployment.ts';
 import { abridged } from './output/not-checked.ts';
 import type { Diagnostic } from './rule.ts';
 
@@ -31,7 +31,7 @@ export function independentOfUnresolved({ files }: Deployment): (diagnostic: Dia
 }
 
 /** Adds what could not be resolved to the list of what was not checked: one entry for each file. */
-export function withUnresolved(read: Read): Read {
+export function withUnresolved(read: DeploymentReading): DeploymentReading {
   const entries = read.deployment.files.flatMap((file) => {
     const { pairs, isPartial, begins = 1 } = file.facts;
     const values = pairs

@@ -1,4 +1,9 @@
-import { type BrokerGroup, type Deployment, inControllerMode, isEmbedded } from '../../model/deployment/deployment.ts';
+import {
+  type ConfiguredGroup,
+  type Deployment,
+  inControllerMode,
+  hasEmbeddedController,
+} from '../../model/deployment/deployment.ts';
 import { readDeployment } from '../../model/deployment/read/read-deployment.ts';
 import { SetupError } from '../../base/errors.ts';
 import { switchlabCommand } from '../../base/text/own-command.ts';
@@ -35,9 +40,11 @@ export function readUserConfig(typed: string): UserConfigParts {
 }
 
 /** The built-in group that is most similar to the user's. */
-function shapeOf({ replicas }: BrokerGroup, { controllers }: Deployment): string {
+function shapeOf({ replicas }: ConfiguredGroup, { controllers }: Deployment): string {
   if (controllers.length > 1)
     return replicas.length > 2 ? '3 replicas under three controllers' : 'a group under three controllers';
   if (replicas.length > 2) return '3 replicas under an embedded controller';
-  return controllers.some(isEmbedded) ? '2 replicas under an embedded controller' : 'a group under one controller';
+  return controllers.some(hasEmbeddedController)
+    ? '2 replicas under an embedded controller'
+    : 'a group under one controller';
 }

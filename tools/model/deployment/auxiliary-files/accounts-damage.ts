@@ -50,7 +50,7 @@ export function damageOfAccounts(root: YamlTree): Damage | null {
     ) ??
     firstOf(members, (account) => noList(account, permissionKeys)) ??
     firstOf(
-      members.flatMap((account) => permissionKeys.flatMap((key) => keyOf(account, key).items)),
+      members.flatMap((account) => permissionKeys.flatMap((key) => accountField(account, key).items)),
       ({ text, line }) =>
         /^[^=]+=[^=]+$/.test(text ?? '') ? null : { line, why: 'a permission that is not in the form name=PUB|SUB' },
     )
@@ -72,7 +72,7 @@ export function strictDamageOf(root: YamlTree): Damage | null {
 }
 
 /** Looks up a key of an account. Releases up to 5.1.0 also accept `access-key` and `access_key` for `accessKey`. */
-export function keyOf(account: YamlTree, key: string): YamlTree {
+export function accountField(account: YamlTree, key: string): YamlTree {
   const exact = account.at(key);
   if (exact.exists) return exact;
   return (

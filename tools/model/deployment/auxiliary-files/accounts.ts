@@ -2,15 +2,15 @@
 //                 accounts: [{accessKey, secretKey, whiteRemoteAddress, admin, defaultTopicPerm, topicPerms, ..}]
 import { compileAddressPattern } from '../../../../reference-impl/access/accounts/white-address.ts';
 import { decodeText } from '../../../base/input/decoded.ts';
-import { damageOfAccounts, damageOfText, keyOf, strictDamageOf } from './accounts-damage.ts';
-import type { Account, AccountsFile, Damage, Word } from './auxiliary-file.ts';
+import { damageOfAccounts, damageOfText, accountField, strictDamageOf } from './accounts-damage.ts';
+import type { Account, AccountsFile, Damage, ScalarAtLine } from './auxiliary-file.ts';
 import type { Resource } from '../platforms/kubernetes/manifests.ts';
 import type { SourceReader } from '../platforms/reader.ts';
 import type { SourceText } from '../platforms/workload.ts';
 import { readYamlTrees, type YamlTree } from '../platforms/yaml-tree.ts';
 
 /** Reads ACL 1.0 accounts files (`aclEnable`). */
-export const accounts: SourceReader = {
+export const accountsFileReader: SourceReader = {
   accepts: hasAccounts,
   read: (files) => ({ confs: [], workloads: [], leftOut: [], auxiliaryFiles: files.map(readAccounts) }),
 };
@@ -74,8 +74,8 @@ export function readAccounts({ path, text }: SourceText): AccountsFile {
 }
 
 function accountOf(tree: YamlTree): Account {
-  const word = (key: string) => wordOf(keyOf(tree, key));
-  const has = (key: string) => keyOf(tree, key).items.length > 0;
+  const word = (key: string) => wordOf(accountField(tree, key));
+  const has = (key: string) => accountField(tree, key).items.length > 0;
   return {
     line: tree.line,
     accessKey: word('accessKey'),
@@ -87,7 +87,7 @@ function accountOf(tree: YamlTree): Account {
   };
 }
 
-function wordOf(tree: YamlTree): Word | null {
+function wordOf(tree: YamlTree): ScalarAtLine | null {
   const { text, line, scalar } = tree;
   return text === null ? null : { line, text, isQuoted: scalar?.type !== 'PLAIN' || scalar.tag !== undefined };
 }
@@ -103,7 +103,7 @@ function shortKeys({ accessKey, secretKey, line }: Account): AccountsFile['illeg
   });
 }
 
-function badAddresses(entries: readonly Word[], read: readonly Account[]): AccountsFile['illegal'] {
+function badAddresses(entries: readonly ScalarAtLine[], read: readonly Account[]): AccountsFile['illegal'] {
   const all = [...entries, ...read.flatMap(({ whiteRemoteAddress }) => whiteRemoteAddress ?? [])];
   return all
     .filter(({ text }) => compileAddressPattern(text) === null)

@@ -11,7 +11,7 @@ export interface AccountsFile {
   /** The full text. It contains secrets and must never be shown. */
   readonly text: string;
   /** The global allow list: addresses that need no account. */
-  readonly white: { readonly line: number; readonly entries: readonly Word[] };
+  readonly white: { readonly line: number; readonly entries: readonly ScalarAtLine[] };
   readonly accounts: readonly Account[];
   /** An error that stops every broker from starting; null if there is none. */
   readonly damage: Damage | null;
@@ -31,9 +31,9 @@ export interface Damage {
 
 export interface Account {
   readonly line: number;
-  readonly accessKey: Word | null;
-  readonly secretKey: Word | null;
-  readonly whiteRemoteAddress: Word | null;
+  readonly accessKey: ScalarAtLine | null;
+  readonly secretKey: ScalarAtLine | null;
+  readonly whiteRemoteAddress: ScalarAtLine | null;
   readonly admin: boolean;
   /** Whether the account has topic or group permissions. Up to 5.1.0 they restrict an admin too. */
   readonly isBound: boolean;
@@ -42,7 +42,7 @@ export interface Account {
 }
 
 /** A YAML scalar with its line number. The text of an accessKey or secretKey is secret. */
-export interface Word {
+export interface ScalarAtLine {
   readonly line: number;
   readonly text: string;
   /** Older releases parse some unquoted values as numbers. */

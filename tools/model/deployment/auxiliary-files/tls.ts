@@ -3,10 +3,10 @@ import type { PropertyLine } from '../../../../reference-impl/config/properties.
 import { readTlsSettings } from '../../../../reference-impl/tls/settings.ts';
 import { certificateFaults } from './certificates.ts';
 import type { TlsFile } from './auxiliary-file.ts';
-import type { SourceReader, Surroundings } from '../platforms/reader.ts';
+import type { SourceReader, FileAccess } from '../platforms/reader.ts';
 
 /** Reads the file that `-Dtls.config.file` names. */
-export const tls: SourceReader = {
+export const tlsFileReader: SourceReader = {
   accepts: (name, text) => name.endsWith('.properties') && /^\s*tls\./m.test(text),
   read: (files, around) => ({
     confs: [],
@@ -16,7 +16,7 @@ export const tls: SourceReader = {
   }),
 };
 
-function readFile(file: string, around: Surroundings): TlsFile {
+function readFile(file: string, around: FileAccess): TlsFile {
   const pairs = around.pairs(file) ?? [];
   const faults = certificateFaults(settingsOf(pairs), (named) => textBeside(file, named, around));
   return {
@@ -33,7 +33,7 @@ function settingsOf(pairs: readonly PropertyLine[]) {
 }
 
 /** Reads a file that the TLS settings name. If it was copied from another machine, it may be next to or near them. */
-function textBeside(file: string, named: string, around: Surroundings): string | null {
+function textBeside(file: string, named: string, around: FileAccess): string | null {
   const folder = path.dirname(file);
   const [name, within] = [path.basename(named), path.basename(path.dirname(named))];
   const places = [

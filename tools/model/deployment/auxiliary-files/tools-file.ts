@@ -7,7 +7,7 @@ import type { SourceText } from '../platforms/workload.ts';
 import { readYamlTrees } from '../platforms/yaml-tree.ts';
 
 /** Reads mqadmin's credentials file. */
-export const tools: SourceReader = {
+export const toolsFileReader: SourceReader = {
   accepts: (name) => /^tools\.ya?ml$/.test(name),
   read: (files) => ({ confs: [], workloads: [], leftOut: [], auxiliaryFiles: files.map(readToolsFile) }),
 };

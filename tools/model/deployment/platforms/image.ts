@@ -10,18 +10,20 @@ export function isRocketMqImage(image: string): boolean {
 }
 
 /** Matches Apache's images in any registry. They have no default command, and use the distribution's folder layout. */
-export function isApaches(image: string): boolean {
+export function isApacheImage(image: string): boolean {
   return /(^|\/)(apache|apacherocketmq)\/rocketmq([:@]|$)/.test(image);
 }
 
 /** Matches Apache's images and their mirrors in private registries, which are recognized by a release in the tag. */
-export function isOfficial(image: string): boolean {
+export function isApacheImageOrMirror(image: string): boolean {
   const isOther = /(^|\/)rocketmqinc\//.test(image);
-  return isApaches(image) || (!isOther && /(^|\/)(apache[-_])?rocketmq:v?\d+\.\d+\.\d+(-[\w.-]+)?(@|$)/.test(image));
+  return (
+    isApacheImage(image) || (!isOther && /(^|\/)(apache[-_])?rocketmq:v?\d+\.\d+\.\d+(-[\w.-]+)?(@|$)/.test(image))
+  );
 }
 
 /** The release in the image's tag, such as `5.3.3`; null for `latest` and for images that are not RocketMQ. */
-export function releaseOf(image: string): string | null {
+export function releaseOfImage(image: string): string | null {
   const tag = /:([^/:@]+)(@.*)?$/.exec(image)?.[1] ?? 'latest';
   // 4.4.0 is the last release published under this name.
   if (/(^|\/)rocketmqinc\/rocketmq([:@]|$)/.test(image) && tag === 'latest') return '4.4.0';
@@ -37,7 +39,7 @@ export function releaseIn(image: string, words: readonly string[], targets: read
   const paths = words.flatMap((word) => word.match(/[^\s"'=]*rocketmq-(?:all-)?\d+\.\d+\.\d+[^\s"';&|]*/g) ?? []);
   const isMounted = (file: string) => targets.some((target) => `${file}/`.startsWith(`${target.replace(/\/$/, '')}/`));
   const own = paths.find((file) => isProgram(file) || !isMounted(file));
-  return releaseOf(image) ?? releaseOfFolder(own ?? '');
+  return releaseOfImage(image) ?? releaseOfFolder(own ?? '');
 }
 
 const isProgram = (file: string) => /\/mq[a-z]+(\.sh|\.cmd)?$/.test(file);

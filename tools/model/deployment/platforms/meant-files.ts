@@ -1,12 +1,12 @@
 import path from 'node:path';
-import type { Surroundings } from './reader.ts';
+import type { FileAccess } from './reader.ts';
 
 /**
  * Finds the local files that correspond to a path on another machine. Users copy files with or without their parent
  * folders, so the file with the longest matching path suffix wins. A variable in the name can match several files.
  * @param reader the file that contains the path
  */
-export function filesMeant(asked: string, reader: string, around: Surroundings): string[] {
+export function localFilesForPath(asked: string, reader: string, around: FileAccess): string[] {
   const unix = asked.replaceAll('\\', '/');
   const parts = unix.split('/').filter((part) => !/^(|\.\.?|[A-Za-z]:|\$\w+|\$\{\w+\}|~)$/.test(part));
   if (parts.length === 0) return [];
@@ -41,7 +41,7 @@ function patternOf(part: string): RegExp {
 }
 
 /** The files in the folders near `reader` that match a suffix of the path. */
-function besides(parts: readonly string[], asked: string, reader: string, around: Surroundings): string[] {
+function besides(parts: readonly string[], asked: string, reader: string, around: FileAccess): string[] {
   const folder = path.dirname(reader);
   const isBelow = asked.startsWith('..') || path.basename(path.resolve(folder)) === 'bin';
   const folders = (isBelow ? [folder, path.join(folder, '..')] : [folder]).flatMap((base) =>

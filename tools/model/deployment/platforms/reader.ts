@@ -1,8 +1,8 @@
 import type { PropertyLine } from '../../../../reference-impl/config/properties.ts';
-import type { FolderOwner, Found, SourceText } from './workload.ts';
+import type { FolderOwner, ReaderResult, SourceText } from './workload.ts';
 
 /** A reader's access to the file system. Relative paths start at the user's working folder. */
-export interface Surroundings {
+export interface FileAccess {
   /** The configuration files that the user gave, directly or in a folder. */
   readonly given: readonly string[];
   /** A file's text; null if it does not exist. */
@@ -20,5 +20,5 @@ export interface SourceReader {
   /** Must be cheap: it is called for every candidate file in a folder. */
   accepts(name: string, text: string): boolean;
   /** Reads all accepted files at once, in the given order, because some refer to each other. */
-  read(files: readonly SourceText[], around: Surroundings): Found;
+  read(files: readonly SourceText[], around: FileAccess): ReaderResult;
 }

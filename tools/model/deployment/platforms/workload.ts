@@ -3,7 +3,7 @@ import type { Role } from '../role.ts';
 import type { AuxiliaryFile } from '../auxiliary-files/auxiliary-file.ts';
 
 /** A line in one of the user's files. */
-export interface Place {
+export interface FileLocation {
   /** The path as the user gave it. */
   readonly path: string;
   readonly line: number;
@@ -37,11 +37,11 @@ export interface FoundConf {
   /** The host to which an Ansible inventory assigns the configuration. */
   readonly host?: string;
   /** The script command that starts the process. */
-  readonly start?: Start;
+  readonly start?: StartCommand;
 }
 
 /** A command in a start script or systemd unit that runs a RocketMQ program directly on the host. */
-export interface Start extends Place {
+export interface StartCommand extends FileLocation {
   readonly role: Role;
   /** The program's name, such as `mqbroker`. */
   readonly name: string;
@@ -56,19 +56,19 @@ export interface Start extends Place {
   /** Arguments that the program does not recognize. */
   readonly others: readonly string[];
   /** The location of the `mqshutdown` call that stops the process. */
-  readonly shutdown?: Place;
+  readonly shutdown?: FileLocation;
   /** A configuration file next to the script that the process does not read, because `-c` is missing. */
   readonly ignored?: string;
 }
 
 /** The containers that run one RocketMQ program, as a deployment file describes them. */
-export interface Workload extends Place {
+export interface Workload extends FileLocation {
   readonly kind: 'compose' | 'kubernetes' | 'operator';
   /** Name of the service, StatefulSet or resource. */
   readonly name: string;
   readonly role: Role;
   /** The location of the image name, if any. */
-  readonly imageAt?: Place;
+  readonly imageAt?: FileLocation;
   /** The number of containers that share the configuration. */
   readonly replicas: number;
   /** Ports that can be reached from outside of the containers' network. */
@@ -76,7 +76,7 @@ export interface Workload extends Place {
   readonly mounts: readonly Mount[];
   readonly environment: readonly PlacedLine[];
   /** The container's command; null if the image's default applies. */
-  readonly command: (Place & { readonly words: readonly string[] }) | null;
+  readonly command: (FileLocation & { readonly words: readonly string[] }) | null;
   /** True if the container uses the host's network, and so the host's ports and addresses. */
   readonly onHostNetwork: boolean;
   /** Containers with the same network resolve each other's names. If absent, those of one file do. */
@@ -97,7 +97,7 @@ export interface ComposeCall {
   /** A file in the working folder, which identifies it when `folder` is null. */
   readonly beside: string;
   /** The script that has the call; null when none was found, and Compose's defaults are assumed. */
-  readonly script: Place | null;
+  readonly script: FileLocation | null;
   /** True if the call depends on values that are known only when the script runs. */
   readonly isUnresolved: boolean;
 }
@@ -127,7 +127,7 @@ export interface DockerFacts {
   readonly dropped: string;
   readonly reads: ConfReading;
   /** The other containers in the network that produce, consume or inspect messages. */
-  readonly clients: readonly Client[];
+  readonly clients: readonly ClientContainer[];
   /** The container's memory limit; null if it has none, or is started by a script. */
   readonly memory?: Pods['memory'];
   /** The process's home folder, which holds the store by default; null if only the image knows it. */
@@ -140,7 +140,7 @@ export interface Subnet {
   readonly gateway: string | null;
 }
 
-export interface Client extends Place {
+export interface ClientContainer extends FileLocation {
   readonly name: string;
   /** True for a dashboard or an exporter, whose connection failures lose no messages. */
   readonly isTool: boolean;
@@ -180,9 +180,9 @@ export interface Pods {
   /** True if a recreated pod runs on the same node. */
   readonly keepsNode: boolean;
   /** Where `whenScaled: Delete` is written: scaling down deletes the claims of `volumeClaimTemplates`. */
-  readonly deletesClaims?: Place;
+  readonly deletesClaims?: FileLocation;
   /** The location of the replica count, or else of the resource. */
-  readonly size: Place;
+  readonly size: FileLocation;
   /** The pod names, if they are known in advance, as for a StatefulSet. */
   readonly names: readonly string[];
   /** The Service that gives each pod a DNS name; null without one. */
@@ -191,7 +191,7 @@ export interface Pods {
   /** The process's home folder, which holds its data by default; null if only the image knows it. */
   readonly home: string | null;
   /** The pod's memory limit; null without one. */
-  readonly memory: (Place & { readonly bytes: number; readonly text: string }) | null;
+  readonly memory: (FileLocation & { readonly bytes: number; readonly text: string }) | null;
   /** True if the pod's DNS resolves Service names. With `hostNetwork`, that requires a suitable `dnsPolicy`. */
   readonly knowsServices: boolean;
   /** True if an update starts a new pod before the old one has stopped. */
@@ -201,14 +201,14 @@ export interface Pods {
   /** The Services in the same manifests that select no pod. */
   readonly idleServices: readonly Service[];
   /** The location of `allowRestart`, which lets the operator restart brokers when the NameServers change. */
-  readonly restarts?: Place;
+  readonly restarts?: FileLocation;
   /** The user's settings that the operator overrides. */
   readonly replaced?: readonly PlacedLine[];
   /** The ports of the container's health probes. */
-  readonly probes: readonly (Place & { readonly port: number })[];
+  readonly probes: readonly (FileLocation & { readonly port: number })[];
 }
 
-export interface Service extends Place {
+export interface Service extends FileLocation {
   readonly name: string;
   readonly namespace: string | null;
   /** The Service's ports. A headless Service reaches every port of its pods. */
@@ -220,7 +220,7 @@ export interface Service extends Place {
   readonly isHeadless: boolean;
 }
 
-export interface PublishedPort extends Place {
+export interface PublishedPort extends FileLocation {
   readonly published: number;
   readonly target: number;
   /** The host address that the port is bound to; absent for all addresses. */
@@ -235,7 +235,7 @@ export type FolderOwner =
   | 'unknown'
   | { readonly user: number; readonly group: number; readonly mode: number };
 
-export interface Mount extends Place {
+export interface Mount extends FileLocation {
   /** A host path, or the name of a volume or ConfigMap. */
   readonly source: string;
   /** Path in the container. */
@@ -263,17 +263,17 @@ export interface SourceText {
 }
 
 /** The result of a `SourceReader`. */
-export interface Found {
+export interface ReaderResult {
   /** Files that processes read in addition to their configuration. */
   readonly auxiliaryFiles?: readonly AuxiliaryFile[];
   readonly confs: readonly FoundConf[];
   readonly workloads: readonly Workload[];
-  readonly starts?: readonly Start[];
+  readonly starts?: readonly StartCommand[];
   /** The inputs that were recognized but skipped, each with its reason. */
   readonly leftOut: readonly LeftOut[];
 }
 
 /** A file, or a part of one, that was not checked, and the reason. */
-export interface LeftOut extends Place {
+export interface LeftOut extends FileLocation {
   readonly why: string;
 }

@@ -23,7 +23,7 @@ interface Asked {
   readonly sample?: string;
 }
 
-export interface AskedFile {
+export interface RequestedFile {
   readonly file: string;
   readonly role: Role | null;
   readonly inFolder: boolean;
@@ -35,8 +35,13 @@ export interface AskedFile {
  * Expands the given files and folders into files. Entries that cannot be searched are recorded in `input`. Throws
  * `SetupError` for a path that does not exist or cannot be opened.
  */
-export function filesOf(request: Asked, names: readonly string[], role: Role | null, input: InputFiles): AskedFile[] {
-  return names.flatMap((name): AskedFile[] => {
+export function filesOf(
+  request: Asked,
+  names: readonly string[],
+  role: Role | null,
+  input: InputFiles,
+): RequestedFile[] {
+  return names.flatMap((name): RequestedFile[] => {
     if (!statOfNamed(request, name).isDirectory()) return [{ file: name, role, inFolder: false, asked: name }];
     const found = new FolderSearch(request.base, name, input).filesIn(name, 0);
     if (found.filter((file) => isConf(path.basename(file))).length > inputLimits.configurations)

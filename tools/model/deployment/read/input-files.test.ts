@@ -7,7 +7,7 @@ import { execaSync } from 'execa';
 import { readReferences } from '../../../cli/doctor-references.ts';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import { inputLimits, limitText } from '../../../base/input/input-limits.ts';
-import { folderWith, read } from '../folder.fixture.ts';
+import { folderWith, readDeploymentIn } from '../folder.fixture.ts';
 import { renderGithub, renderJson } from '../../../operate/doctor/output/render-machine.ts';
 import { renderText } from '../../../operate/doctor/output/render-text.ts';
 
@@ -40,13 +40,13 @@ const skipped: Record<string, [file: string, content: string | Uint8Array, why: 
 for (const [what, [file, content, why]] of Object.entries(skipped))
   test(`${what} is skipped in a folder, and rejected when named explicitly`, async () => {
     await using folder = await folderWith({ ...namesrv, [file]: content });
-    const { leftOut } = read(folder.base, { paths: ['.'] });
+    const { leftOut } = readDeploymentIn(folder.base, { paths: ['.'] });
     assert.deepEqual(
       leftOut.map((one) => one.path),
       [file],
     );
     assert.match(leftOut[0]!.why, why);
-    assert.throws(() => read(folder.base, { paths: [file] }), { name: 'SetupError', message: why });
+    assert.throws(() => readDeploymentIn(folder.base, { paths: [file] }), { name: 'SetupError', message: why });
   });
 
 test('entries that a folder search cannot read are reported with the reason', async () => {
@@ -61,7 +61,7 @@ test('entries that a folder search cannot read are reported with the reason', as
   execaSync('mkfifo', ['pipe'], { cwd: folder.base });
   symlinkSync('pipe', path.join(folder.base, 'broker-x.conf'));
   symlinkSync('loop.yaml', path.join(folder.base, 'loop.yaml'));
-  const { deployment, leftOut } = read(folder.base, { paths: ['.'] });
+  const { deployment, leftOut } = readDeploymentIn(folder.base, { paths: ['.'] });
   assert.deepEqual(
     deployment.files.map((file) => file.text('brokerName')),
     ['a'],
@@ -76,7 +76,7 @@ test('entries that a folder search cannot read are reported with the reason', as
 
 test('the summary says that the check is incomplete', async () => {
   await using folder = await folderWith({ ...namesrv, 'all.yaml': `${manifest}x: [` });
-  const found = read(folder.base, { paths: ['.'] });
+  const found = readDeploymentIn(folder.base, { paths: ['.'] });
   const text = renderText(found, [], readReferences(), { colour: false, columns: 120 });
   assert.match(text, /^Not checked: all\.yaml:5 .*\n1 file: no findings\. The check is incomplete: 1 item was not/);
   assert.match(renderGithub([], found.leftOut), /^::warning title=The check is incomplete::Not checked: all\.yaml/);
@@ -85,7 +85,7 @@ test('the summary says that the check is incomplete', async () => {
 
 test('a manifest larger than 2 MB is read completely', async () => {
   await using folder = await folderWith({ 'all.yaml': `#${'x'.repeat(3_000_000)}\n${manifest}` });
-  assert.equal(read(folder.base, { paths: ['.'] }).deployment.files[0]!.text('brokerName'), 'a');
+  assert.equal(readDeploymentIn(folder.base, { paths: ['.'] }).deployment.files[0]!.text('brokerName'), 'a');
 });
 
 test('nested YAML merges and files that include each other repeatedly are read once', async () => {
@@ -94,7 +94,7 @@ test('nested YAML merges and files that include each other repeatedly are read o
     'compose.yaml': `include: [${nine('a/more.yaml')}]\nx-0: &l0 ${service}\n${merges}\nservices:\n  namesrv: *l20`,
     'a/more.yaml': `include: [${nine('../compose.yaml')}, gone.yaml]\nservices:\n  second: ${service}`,
   });
-  const { deployment, leftOut } = read(folder.base, { paths: ['compose.yaml'] });
+  const { deployment, leftOut } = readDeploymentIn(folder.base, { paths: ['compose.yaml'] });
   assert.deepEqual(
     deployment.workloads.map(({ name }) => name),
     ['second', 'namesrv'],
@@ -107,7 +107,7 @@ test('nested YAML merges and files that include each other repeatedly are read o
 
 test('a manifest without a .yaml name is rejected instead of being read as a properties file', async () => {
   await using folder = await folderWith({ stdin: manifest });
-  assert.throws(() => read(folder.base, { paths: ['stdin'] }), /stdin is a manifest or a Compose file/);
+  assert.throws(() => readDeploymentIn(folder.base, { paths: ['stdin'] }), /stdin is a manifest or a Compose file/);
 });
 
 test('a script with CR line endings and no-break spaces is parsed', async () => {
@@ -115,7 +115,7 @@ test('a script with CR line endings and no-break spaces is parsed', async () => 
     'start.sh': 'cd /opt\rsh\u00a0mqbroker -c b.conf\r',
     'b.conf': 'brokerName=a',
   });
-  assert.equal(read(folder.base, { paths: ['.'] }).deployment.files[0]!.facts.start?.line, 2);
+  assert.equal(readDeploymentIn(folder.base, { paths: ['.'] }).deployment.files[0]!.facts.start?.line, 2);
 });
 
 test('the documentation lists every limit', () => {

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import path from 'node:path';
 import { test } from 'node:test';
 import { SetupError } from '../../../base/errors.ts';
-import { folderWith, read } from '../folder.fixture.ts';
-import type { Request } from './read-deployment.ts';
+import { folderWith, readDeploymentIn } from '../folder.fixture.ts';
+import type { DeploymentRequest } from './read-deployment.ts';
 import { readBrokerStore, readControllerStore } from '../store/store-facts.ts';
 
 const broker = 'brokerName = a\nstorePathRootDir = /data/store\n';
@@ -21,7 +21,7 @@ test('roles are inferred from file names, else from keys, else from folder names
     'other/rmq-proxy.json': '{\n "rocketMQClusterName": "c",\n "grpcServerPort": 9081\n}',
     'other/README.md': 'no configuration',
   });
-  const { deployment, leftOut } = read(folder.base, { paths: ['.'] });
+  const { deployment, leftOut } = readDeploymentIn(folder.base, { paths: ['.'] });
   const roles = Object.fromEntries(deployment.files.map((file) => [file.path, file.role]));
   assert.deepEqual(roles, {
     'controllers/four.conf': 'controller',
@@ -42,12 +42,12 @@ test('roles are inferred from file names, else from keys, else from folder names
 test('a template is skipped in a folder, and read when named explicitly', async () => {
   const files = { 'a.conf': broker, 'b.conf.j2': broker, 'nginx.conf.j2': 'worker_processes 1;\n' };
   await using folder = await folderWith(files);
-  const { leftOut } = read(folder.base, { paths: ['.'] });
+  const { leftOut } = readDeploymentIn(folder.base, { paths: ['.'] });
   assert.deepEqual(
     leftOut.map((file) => file.path),
     ['b.conf.j2'],
   );
-  const named = read(folder.base, { paths: ['b.conf.j2'] });
+  const named = readDeploymentIn(folder.base, { paths: ['b.conf.j2'] });
   assert.equal(named.deployment.files[0]!.role, 'broker');
 });
 
@@ -59,7 +59,7 @@ test('versions, hosts and stores are assigned to their files, and the most speci
     'store/brokerIdentity': 'c#a#2',
     'store/epochFileCheckpoint': '2\n0\n1-0\n2-88\n',
   });
-  const { deployment } = read(folder.base, {
+  const { deployment } = readDeploymentIn(folder.base, {
     byRole: { broker: ['a/broker.conf', 'b/broker.conf'], controller: ['c.conf'] },
     versions: ['a/broker.conf=4.9.7', 'broker=5.1.0', '5.5.0'],
     hosts: ['c.conf=mq-3'],
@@ -79,7 +79,7 @@ test('versions, hosts and stores are assigned to their files, and the most speci
     { epoch: 2, startOffset: 88 },
   ]);
   assert.deepEqual(deployment.files[0]!.facts.controllerStore, { path: 'nowhere', exists: false, empty: true });
-  const { deployment: byFolder } = read(folder.base, { paths: ['a/broker.conf'], hostsByFolder: true });
+  const { deployment: byFolder } = readDeploymentIn(folder.base, { paths: ['a/broker.conf'], hostsByFolder: true });
   assert.equal(byFolder.files[0]!.facts.host, 'a');
 });
 
@@ -88,7 +88,8 @@ test('a file that no container reads is checked only when named explicitly', asy
     'compose.yaml': 'services:\n  a:\n    image: apache/rocketmq:5.3.3\n    command: mqbroker',
     'conf/b.conf': broker,
   });
-  const filesOf = (asked: Partial<Request>) => read(folder.base, asked).deployment.files.map((file) => file.path);
+  const filesOf = (asked: Partial<DeploymentRequest>) =>
+    readDeploymentIn(folder.base, asked).deployment.files.map((file) => file.path);
   assert.deepEqual(filesOf({ paths: ['.'] }), ['compose.yaml']);
   assert.deepEqual(filesOf({ paths: ['.'], byRole: { broker: ['conf/b.conf'] } }), ['conf/b.conf', 'compose.yaml']);
   assert.deepEqual(filesOf({ paths: ['compose.yaml', 'conf/b.conf'] }), ['conf/b.conf', 'compose.yaml']);
@@ -101,11 +102,11 @@ test('a systemd or supervisor file is not read as a broker configuration', async
     'mqbroker.service.d/override.conf': '[Service]\nExecStart=/opt/bin/mqbroker\n',
     'supervisor/broker.conf': '[program:mqbroker]\ncommand=/opt/bin/mqbroker\n',
   });
-  const { deployment, leftOut } = read(folder.base, { paths: ['.'] });
+  const { deployment, leftOut } = readDeploymentIn(folder.base, { paths: ['.'] });
   assert.deepEqual([deployment.files.length, leftOut.length], [1, 2]);
 });
 
-const refused: readonly (readonly [Partial<Request>, RegExp])[] = [
+const refused: readonly (readonly [Partial<DeploymentRequest>, RegExp])[] = [
   [{}, /No configuration file/],
   [{ paths: ['nowhere.conf'] }, /nowhere\.conf does not exist/],
   [{ paths: ['odd.conf'] }, /odd\.conf: cannot tell whether/],
@@ -134,7 +135,7 @@ for (const [asked, message] of refused) {
       'damaged.conf': 'brokerName = \\u12',
     });
     assert.throws(
-      () => read(folder.base, asked),
+      () => readDeploymentIn(folder.base, asked),
       (thrown: Error) => thrown instanceof SetupError && message.test(thrown.message),
     );
   });

@@ -10,18 +10,18 @@ import { ConfFile, type ConfFacts } from '../conf-file.ts';
 import { containedFiles } from './contained.ts';
 import { refuseAllDamaged } from './damaged-files.ts';
 import { type Role, roles } from '../role.ts';
-import { Deployment, isEmbedded } from '../deployment.ts';
-import { type AskedFile, filesOf, isTemplateName } from './find-files.ts';
+import { Deployment, hasEmbeddedController } from '../deployment.ts';
+import { type RequestedFile, filesOf, isTemplateName } from './find-files.ts';
 import { isSourceName, readSources } from './read-sources.ts';
 import type { FoundConf, LeftOut, Workload } from '../platforms/workload.ts';
 import { InputFiles } from './input-files.ts';
 import { inferRole } from './roles.ts';
 import { oneLine } from '../../../base/text/one-line.ts';
 import { readBrokerStore, readControllerStore } from '../store/store-facts.ts';
-import { ignoredBy, Readers } from './unread.ts';
+import { confIgnoredBy, ConfConsumers } from './unread.ts';
 
 /** The command-line arguments that describe a deployment. Relative paths start at `base`. */
-export interface Request {
+export interface DeploymentRequest {
   readonly base: string;
   /** Files and folders whose roles are inferred from their names and keys. */
   readonly paths: readonly string[];
@@ -39,7 +39,7 @@ export interface Request {
   readonly sample?: string;
 }
 
-export interface Read {
+export interface DeploymentReading {
   /** All files together. */
   readonly deployment: Deployment;
   /** The same files, split into one deployment per cluster. */
@@ -50,7 +50,7 @@ export interface Read {
 /** The release assumed for a file if none is given. */
 export const defaultVersion = '5.3.3';
 
-const defaults: Omit<Request, 'base'> = {
+const defaults: Omit<DeploymentRequest, 'base'> = {
   paths: [],
   byRole: {},
   stores: [],
@@ -62,14 +62,16 @@ const defaults: Omit<Request, 'base'> = {
 };
 
 /** Reads all requested files without modifying anything. Throws `SetupError` that names the offending argument. */
-export function readDeployment(options: Pick<Request, 'base'> & Partial<Request>): Read {
-  const request: Request = { ...defaults, ...options };
+export function readDeployment(
+  options: Pick<DeploymentRequest, 'base'> & Partial<DeploymentRequest>,
+): DeploymentReading {
+  const request: DeploymentRequest = { ...defaults, ...options };
   const input = new InputFiles(request.base);
   const named = [
     ...filesOf(request, request.paths, null, input),
     ...roles.flatMap((role) => filesOf(request, request.byRole[role] ?? [], role, input)),
   ];
-  const isNamed = ({ role, inFolder }: AskedFile) => !inFolder || role !== null;
+  const isNamed = ({ role, inFolder }: RequestedFile) => !inFolder || role !== null;
   const byName = new Set(named.filter(isNamed).map(({ file }) => path.resolve(request.base, file)));
   const sourced = named.filter(({ file, role }) => role === null || isSourceName(file));
   const sources = readSources(request.base, sourced, input);
@@ -84,7 +86,7 @@ export function readDeployment(options: Pick<Request, 'base'> & Partial<Request>
     if (known.has(file)) throw new SetupError(`${file} was given twice.`);
     known.add(file);
   }
-  const readers = new Readers(sources);
+  const readers = new ConfConsumers(sources);
   const folders = new Map(named.map(({ file, asked }) => [file, asked]));
   const isRead = (file: NamedFile) => {
     const why = readers.whyUnread(file, folders.get(file.path)!);
@@ -134,7 +136,7 @@ function clustersIn({ files, probes, workloads, auxiliaryFiles }: Deployment): D
 const networkOf = ({ network, path: file }: Workload) => network ?? file;
 
 /** Reads a standalone configuration file. Skips any other file found in a folder, and rejects one named explicitly. */
-function readAlone(input: InputFiles, { file, role, inFolder }: AskedFile, leftOut: LeftOut[]): NamedFile[] {
+function readAlone(input: InputFiles, { file, role, inFolder }: RequestedFile, leftOut: LeftOut[]): NamedFile[] {
   const pairs = role === null && isSourceName(path.basename(file)) ? null : input.settings(file, role === 'proxy');
   if (pairs === null) {
     if (inFolder) return [];
@@ -183,7 +185,7 @@ function confFacts({ line, version, ...conf }: FoundConf): NamedFile[] {
 function withIgnored(file: NamedFile, all: readonly NamedFile[]): NamedFile {
   const { start } = file;
   if (start?.reads !== 'nothing') return file;
-  const ignored = ignoredBy(start, all);
+  const ignored = confIgnoredBy(start, all);
   return ignored === undefined ? file : { ...file, start: { ...start, ignored } };
 }
 
@@ -196,7 +198,7 @@ type NamedFile = Pick<
   readonly host?: string;
 };
 
-function withFacts(request: Request, named: readonly NamedFile[]): ConfFile[] {
+function withFacts(request: DeploymentRequest, named: readonly NamedFile[]): ConfFile[] {
   const versions = new Assignments('--version', request.versions, named, { roles: true, all: true });
   const before = new Assignments('--from', request.from ?? [], named, { roles: true, all: true });
   const hosts = new Assignments('--host', request.hosts, named);
@@ -246,7 +248,7 @@ function containerHost(workload: Workload | null, isInSeveral: ReadonlySet<strin
   return isInSeveral.has(workload.name) ? `${workload.name} of ${workload.path}` : workload.name;
 }
 
-function hostOf({ hostsByFolder, base }: Request, given: Assignment | null, file: NamedFile): string | null {
+function hostOf({ hostsByFolder, base }: DeploymentRequest, given: Assignment | null, file: NamedFile): string | null {
   if (given !== null) return given.value;
   return hostsByFolder ? path.basename(path.dirname(path.resolve(base, file.path))) : null;
 }
@@ -268,7 +270,7 @@ function storeFacts(base: string, file: ConfFile, store: Assignment | null, cont
     facts.push({ store: { ...readable('--store', store, () => readBrokerStore(folder, places)), path: store.value } });
   }
   if (controllerStore !== null) {
-    if (file.role !== 'controller' && !isEmbedded(file)) {
+    if (file.role !== 'controller' && !hasEmbeddedController(file)) {
       throw new SetupError(`--controller-store ${controllerStore.text}: ${file.path} runs no controller.`);
     }
     const folder = path.resolve(base, controllerStore.value);

@@ -4,13 +4,13 @@ import { readers } from '../platforms/index.ts';
 import { isJinjaName } from '../platforms/ansible/ansible.ts';
 import { isStartFile, readJavaOptions } from '../auxiliary-files/java-options.ts';
 import type { JavaOptions } from '../auxiliary-files/auxiliary-file.ts';
-import type { Surroundings } from '../platforms/reader.ts';
-import type { Found, FoundConf, SourceText } from '../platforms/workload.ts';
+import type { FileAccess } from '../platforms/reader.ts';
+import type { ReaderResult, FoundConf, SourceText } from '../platforms/workload.ts';
 
 /**
  * The combined results of all source readers, and the files that they account for, so that each is checked only once.
  */
-export interface Sources extends Found {
+export interface Sources extends ReaderResult {
   /** The absolute paths of files that a reader accepted or that a container mounts. */
   readonly taken: ReadonlySet<string>;
 }
@@ -31,7 +31,7 @@ export function readSources(
   files: readonly { readonly file: string; readonly inFolder: boolean }[],
   input: InputFiles,
 ): Sources {
-  const around: Surroundings = {
+  const around: FileAccess = {
     given: files.flatMap(({ file }) => (isSourceName(path.basename(file)) ? [] : [file])),
     text: (file) => input.text(file),
     owner: (folder) => input.owner(folder),

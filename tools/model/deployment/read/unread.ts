@@ -1,11 +1,11 @@
 import path from 'node:path';
 import { containedFiles } from './contained.ts';
 import type { Role } from '../role.ts';
-import type { Found, FoundConf, Place, Start, Workload } from '../platforms/workload.ts';
+import type { ReaderResult, FoundConf, FileLocation, StartCommand, Workload } from '../platforms/workload.ts';
 
 const nouns = { namesrv: 'NameServer', controller: 'controller', broker: 'broker', proxy: 'proxy' };
 
-interface Reader extends Place {
+interface Reader extends FileLocation {
   readonly role: Role;
   /** The folder whose files belong to this process's deployment. */
   readonly folder: string;
@@ -14,11 +14,11 @@ interface Reader extends Place {
 }
 
 /** The processes that containers and scripts start, used to find nearby configurations that none of them reads. */
-export class Readers {
+export class ConfConsumers {
   readonly #readers: readonly Reader[];
   readonly #confs: readonly FoundConf[];
 
-  constructor({ confs, workloads, starts = [] }: Pick<Found, 'confs' | 'workloads' | 'starts'>) {
+  constructor({ confs, workloads, starts = [] }: Pick<ReaderResult, 'confs' | 'workloads' | 'starts'>) {
     this.#confs = confs;
     const containers = workloads.flatMap((workload) => {
       const conf = confs.find((one) => one.workload === workload);
@@ -48,8 +48,8 @@ export class Readers {
 }
 
 /** A nearby configuration that the process would read if its command had `-c`. */
-export function ignoredBy(
-  start: Start,
+export function confIgnoredBy(
+  start: StartCommand,
   files: readonly { readonly path: string; readonly role: Role; readonly within?: string | null }[],
 ): string | undefined {
   const folder = folderOf(start, undefined);
@@ -61,7 +61,7 @@ function mayReadAny({ docker }: Workload): boolean {
 }
 
 /** The closest folder that contains both the script and its configuration. A `bin` folder counts as its parent. */
-function folderOf(reader: Place, conf: FoundConf | undefined): string {
+function folderOf(reader: FileLocation, conf: FoundConf | undefined): string {
   const beside = path.dirname(reader.path);
   const folder = path.basename(beside) === 'bin' ? path.dirname(beside) : beside;
   if (conf === undefined) return folder;

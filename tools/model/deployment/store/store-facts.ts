@@ -4,7 +4,7 @@ import path from 'node:path';
 import { type Epochs, readEpochs } from './store-epochs.ts';
 import { type DamagedTable, readTables } from './store-tables.ts';
 
-export interface Identity {
+export interface StoreIdentity {
   readonly cluster: string;
   readonly broker: string;
   readonly id: number;
@@ -30,7 +30,7 @@ export type SizeKey = keyof typeof parts;
 export interface BrokerStore extends Epochs {
   readonly path: string;
   /** Null if no broker in controller mode has used the store. */
-  readonly identity: Identity | null;
+  readonly identity: StoreIdentity | null;
   /** Name of the folder of a DLedger commit log, null when there is none. */
   readonly dledgerFolder: string | null;
   /** The actual segment sizes. A part that has no files, or is stored elsewhere, is omitted. */
@@ -95,7 +95,7 @@ function readSegments(folder: string, deep = segmentsDeep): Segments | null {
   return null;
 }
 
-function readIdentity(file: string): Identity | null {
+function readIdentity(file: string): StoreIdentity | null {
   // A folder at this path counts as missing: RocketMQ replaces it with the file.
   if (!statSync(file, { throwIfNoEntry: false })?.isFile()) return null;
   const [cluster = '', broker = '', id = ''] = readFileSync(file, 'utf8').trim().split('#');

@@ -1,4 +1,4 @@
-import { readable } from './readable.ts';
+import { decodedForDisplay } from './readable.ts';
 
 /** Placeholders as used in templates and manuals. `$NAME` and `~` are not included: they are meant to be expanded. */
 const patterns: readonly RegExp[] = [
@@ -31,6 +31,6 @@ const hostPatterns: readonly RegExp[] = [
 export function isPlaceholder(key: string, value: string): boolean {
   if (/^[\w./:;~$-]*$/.test(value) && !/x|X|__|your|me|this|it|in|with|ip|todo|fixme|tbd|1\.2\.3\.4/i.test(value))
     return false;
-  const text = readable(value).trim();
+  const text = decodedForDisplay(value).trim();
   return patterns.concat(hostKey.test(key) ? hostPatterns : []).some((pattern) => pattern.test(text));
 }

@@ -8,7 +8,7 @@ const gbk = new TextDecoder('gbk');
 const looksChinese = /^(?:[\xa1-\xa3\xb0-\xd7][\xa1-\xfe])+$/;
 
 /** Decodes configuration text as its author saw it. For display only: rules must check the raw value. */
-export function readable(text: string): string {
+export function decodedForDisplay(text: string): string {
   return text.replaceAll(/[\x80-\xff]+/g, (run) => {
     const bytes = Buffer.from(run, 'latin1');
     try {

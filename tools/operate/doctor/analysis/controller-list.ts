@@ -1,7 +1,7 @@
 import { commaList, isJRaft, memberAddresses } from '../../../model/deployment/controllers.ts';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../model/deployment/deployment.ts';
-import { endpoint, isIpAddress, isLoopback, sameAddress } from '../../../model/deployment/host.ts';
+import { parseEndpoint, isIpAddress, isLoopback, normalizedAddress } from '../../../model/deployment/host.ts';
 
 /** A broker's `controllerAddr`, compared with the controllers in the given files. */
 export interface ControllerList {
@@ -19,18 +19,27 @@ export function controllerList(broker: ConfFile, deployment: Deployment): Contro
   const text = broker.text('controllerAddr');
   const items = text === '' ? [] : text.split(';').filter((item) => item.trim() !== '');
   const group = groupOf(items, deployment.controllerGroups);
-  const wanted = [...new Set(group.flatMap(memberAddresses).map(sameAddress))];
-  const raftOnly = group.filter(isJRaft).flatMap((file) => commaList(file.text('jRaftInitConf')).map(sameAddress));
+  const wanted = [...new Set(group.flatMap(memberAddresses).map(normalizedAddress))];
+  const raftOnly = group
+    .filter(isJRaft)
+    .flatMap((file) => commaList(file.text('jRaftInitConf')).map(normalizedAddress));
   const only = items.length === 1 && !text.includes(',') ? items[0]! : '';
-  const host = (endpoint(only)?.host ?? only).trim();
+  const host = (parseEndpoint(only)?.host ?? only).trim();
   const isName = host !== '' && !isIpAddress(host) && !isLoopback(host);
-  return { items, wanted, isDomain: isName && wanted.length > 1 && !wanted.includes(sameAddress(only)), raftOnly };
+  return {
+    items,
+    wanted,
+    isDomain: isName && wanted.length > 1 && !wanted.includes(normalizedAddress(only)),
+    raftOnly,
+  };
 }
 
 /** The controllers that the entries name, or else the only controller group. */
 function groupOf(items: readonly string[], groups: readonly (readonly ConfFile[])[]): readonly ConfFile[] {
-  const listed = new Set(items.map(sameAddress));
-  const named = groups.filter((files) => files.flatMap(memberAddresses).some((item) => listed.has(sameAddress(item))));
+  const listed = new Set(items.map(normalizedAddress));
+  const named = groups.filter((files) =>
+    files.flatMap(memberAddresses).some((item) => listed.has(normalizedAddress(item))),
+  );
   if (named.length > 0) return named.flat();
   return groups.length === 1 ? groups[0]! : [];
 }

@@ -2,7 +2,12 @@ import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../model/deployment/deployment.ts';
 import { listenPort } from '../../../model/deployment/ports.ts';
 import type { Diagnostic } from '../rule.ts';
-import type { Client, DockerFacts, Place, Workload } from '../../../model/deployment/platforms/workload.ts';
+import type {
+  ClientContainer,
+  DockerFacts,
+  FileLocation,
+  Workload,
+} from '../../../model/deployment/platforms/workload.ts';
 
 /** A broker in a Docker container with its own network, reachable from outside only through published ports. */
 export interface DockerBroker {
@@ -33,16 +38,16 @@ export function confName({ facts: { path, within, workload } }: ConfFile): strin
 /** A diagnostic at a line of a deployment file. */
 export function seen(
   name: string,
-  { path, line }: Place,
+  { path, line }: FileLocation,
   text: string,
   remedy?: string,
-  places: readonly Place[] = [],
+  places: readonly FileLocation[] = [],
 ): Diagnostic {
   return { case: name, file: { path }, line, text, places, ...(remedy !== undefined && { remedy }) };
 }
 
 /** All client containers, without duplicates: every workload of a network lists the same ones. */
-export function clientsIn({ workloads }: Pick<Deployment, 'workloads'>): Client[] {
+export function clientsIn({ workloads }: Pick<Deployment, 'workloads'>): ClientContainer[] {
   const all = workloads.flatMap(({ docker }) => docker?.clients ?? []);
   return [...new Map(all.map((client) => [`${client.path} ${client.name}`, client])).values()];
 }

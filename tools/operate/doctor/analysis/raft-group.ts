@@ -1,6 +1,12 @@
 import type { Peer } from '../../../model/deployment/controllers.ts';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
-import { isIpAddress, isLoopback, isWildcard, sameAddress, sameName } from '../../../model/deployment/host.ts';
+import {
+  isIpAddress,
+  isLoopback,
+  isWildcard,
+  normalizedAddress,
+  normalizedHost,
+} from '../../../model/deployment/host.ts';
 import { membersOf, ownMember, raftKeys } from '../../../model/deployment/raft-members.ts';
 import { at, type Diagnostic } from '../rule.ts';
 
@@ -35,7 +41,7 @@ function membersText(file: ConfFile): string {
   const members = membersOf(file);
   if (raftKeys(file).members === 'jRaftInitConf') return members.map(({ address }) => address).join(',');
   return members
-    .map(({ id, address }) => `${id}-${sameAddress(address)}`)
+    .map(({ id, address }) => `${id}-${normalizedAddress(address)}`)
     .sort()
     .join(';');
 }
@@ -43,14 +49,14 @@ function membersText(file: ConfFile): string {
 /** Reports two ids with the same address, usually from a copied entry. */
 function sharedAddress(file: ConfFile, files: readonly ConfFile[]): Diagnostic[] {
   const members = membersOf(file);
-  const byAddress = Map.groupBy(members, ({ address }) => sameAddress(address));
+  const byAddress = Map.groupBy(members, ({ address }) => normalizedAddress(address));
   const shared = [...byAddress.values()].find((same) => same.length > 1);
   if (shared === undefined) return [];
   const key = raftKeys(file).members;
   const meant = shared.flatMap((member) => {
     const own = files.find((other) => ownMember(other)?.id === member.id);
     const host = own === undefined ? null : statedHost(own);
-    return host === null || host === sameName(member.host) ? [] : [{ member, host, path: own!.path }];
+    return host === null || host === normalizedHost(member.host) ? [] : [{ member, host, path: own!.path }];
   });
   const text = `${key} lists the same address, ${shared[0]!.address}, for ${shared.map(({ id }) => id).join(' and ')}`;
   if (meant.length !== 1) return [at('address', file, key, text)];
@@ -94,7 +100,9 @@ function misplaced(files: readonly ConfFile[]): Diagnostic[] {
     const isClear = own !== null && host !== null && isIpAddress(host) && isIpAddress(own.host);
     // Duplicate addresses and ids are reported separately.
     if (!isClear || byHost.get(host)!.length > 1 || byId.get(own.id)!.length > 1) return [];
-    const shared = membersOf(file).filter(({ address }) => sameAddress(address) === sameAddress(own.address));
+    const shared = membersOf(file).filter(
+      ({ address }) => normalizedAddress(address) === normalizedAddress(own.address),
+    );
     return own.host === host || shared.length > 1 ? [] : [{ file, own, host, other: memberAt(file) }];
   });
   return members.flatMap(({ file, own, host, other }) => {
@@ -121,13 +129,13 @@ function network(address: string): string {
 /** The peer entry on the file's stated host; null unless there is exactly one. */
 function memberAt(file: ConfFile): Peer | null {
   const host = statedHost(file);
-  const members = membersOf(file).filter((member) => sameName(member.host) === host);
+  const members = membersOf(file).filter((member) => normalizedHost(member.host) === host);
   return members.length === 1 ? members[0]! : null;
 }
 
 /** The process's host according to `--host` or its own address key, ignoring the peer list. */
 function statedHost(file: ConfFile): string | null {
   const key = file.role === 'broker' ? 'brokerIP1' : 'bindAddress';
-  const host = sameName(file.facts.host ?? file.given(key)?.value ?? '');
+  const host = normalizedHost(file.facts.host ?? file.given(key)?.value ?? '');
   return host === '' || isWildcard(host) || isLoopback(host) ? null : host;
 }

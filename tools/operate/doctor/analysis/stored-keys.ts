@@ -2,7 +2,7 @@ import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { oneLine } from '../../../base/text/one-line.ts';
 import { isSecret } from '../../../base/secrets.ts';
 import type { SizeKey } from '../../../model/deployment/store/store-facts.ts';
-import { readable } from '../../../model/deployment/text/readable.ts';
+import { decodedForDisplay } from '../../../model/deployment/text/readable.ts';
 
 /** Keys that determine a store's location, file sizes, identity or delay levels. */
 const patterns = [
@@ -32,7 +32,7 @@ export function correctOverStore(file: ConfFile, key: string, value: string): st
   const meant = `${key} = ${isSecret(key) ? 'the same value' : value.trim()}`;
   const onDisk = file.facts.store?.sizes[key as SizeKey]?.bytes;
   if (onDisk !== undefined) return `Check the store first: its files are ${onDisk} bytes long. Set ${key} = ${onDisk}.`;
-  const inForce = file.keys.has(key) ? oneLine(readable(file.text(key))) : '';
+  const inForce = file.keys.has(key) ? oneLine(decodedForDisplay(file.text(key))) : '';
   if (/^mappedFileSize|^max(HashSlot|Index)Num$/.test(key))
     return `Check the store first: an existing store was created with ${inForce}. In that case, remove the line or set ${key} = ${inForce}, because the broker does not start with a different size. Use ${meant} only for a new store.`;
   if (/^(controllerS|s)torePath/.test(key))
@@ -46,7 +46,7 @@ export function correctOverStore(file: ConfFile, key: string, value: string): st
 
 /** The folder that the process has actually used for `key`. */
 function folderInForce(file: ConfFile, key: string): string {
-  const folder = oneLine(readable(file.text(key)));
+  const folder = oneLine(decodedForDisplay(file.text(key)));
   if (folder !== '') return folder;
   if (key === 'controllerStorePath') return `~/${file.text('controllerType')}Controller`;
   return key === 'storePathCommitLog'

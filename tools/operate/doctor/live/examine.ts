@@ -6,7 +6,7 @@ import { SetupError } from '../../../base/errors.ts';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { Deployment, inControllerMode } from '../../../model/deployment/deployment.ts';
 import { diagnose, type Finding, kindsOf, placesOf } from '../diagnose.ts';
-import type { Read } from '../../../model/deployment/read/read-deployment.ts';
+import type { DeploymentReading } from '../../../model/deployment/read/read-deployment.ts';
 import { oneLine } from '../../../base/text/one-line.ts';
 import { notChecked } from './not-checked.ts';
 import { uncheckedAt } from '../../../model/cluster/unchecked.ts';
@@ -28,7 +28,7 @@ export interface ExamineOptions {
 }
 
 export interface Examined {
-  readonly read: Read;
+  readonly read: DeploymentReading;
   readonly findings: readonly Finding[];
 }
 

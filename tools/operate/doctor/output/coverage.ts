@@ -3,7 +3,7 @@ import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import type { Role } from '../../../model/deployment/role.ts';
 import { oneLine } from '../../../base/text/one-line.ts';
 import type { Workload } from '../../../model/deployment/platforms/workload.ts';
-import { type Deployment, inControllerMode, isEmbedded } from '../../../model/deployment/deployment.ts';
+import { type Deployment, inControllerMode, hasEmbeddedController } from '../../../model/deployment/deployment.ts';
 
 /** Further clusters are only counted. */
 const clustersShown = 8;
@@ -67,7 +67,7 @@ function missing(files: readonly ConfFile[], containers: readonly Workload[]): s
   const has = (role: Role) => [...files, ...containers].some((one) => one.role === role);
   const lacks = [
     ...(has('namesrv') ? [] : ['NameServers (no file given)']),
-    ...(has('controller') || files.some(isEmbedded) || !files.some(inControllerMode)
+    ...(has('controller') || files.some(hasEmbeddedController) || !files.some(inControllerMode)
       ? []
       : ['controllers (no file given)']),
     ...(has('broker') ? [] : ['brokers (no file given)']),

@@ -1,16 +1,16 @@
 import { printable } from '../../../base/text/printable.ts';
 import { originsOf } from '../../../model/deployment/assumptions.ts';
-import type { ConfFile, Origin } from '../../../model/deployment/conf-file.ts';
+import type { ConfFile, FactOrigin } from '../../../model/deployment/conf-file.ts';
 import { type Finding, placesOf, remedyOf } from '../diagnose.ts';
 import { notCheckedText } from './not-checked.ts';
 import { isServer } from '../place-text.ts';
-import type { Read } from '../../../model/deployment/read/read-deployment.ts';
+import type { DeploymentReading } from '../../../model/deployment/read/read-deployment.ts';
 import { basisOf, type References } from '../references.ts';
 import { severities } from '../rule.ts';
 
 /** Findings as one JSON object, schema 1. */
 export function renderJson(
-  { clusters, leftOut }: Pick<Read, 'clusters' | 'leftOut'>,
+  { clusters, leftOut }: Pick<DeploymentReading, 'clusters' | 'leftOut'>,
   findings: readonly Finding[],
   references: References,
 ): string {
@@ -64,14 +64,14 @@ export function renderJson(
 
 function settingOrigins(file: ConfFile) {
   const keys = file.facts.pairs.map(({ key }) => key).filter((key) => file.keys.has(key));
-  const otherSettings: Origin = file.facts.isPartial ? 'assumed' : 'default';
+  const otherSettings: FactOrigin = file.facts.isPartial ? 'assumed' : 'default';
   return { settings: Object.fromEntries(keys.map((key) => [key, file.origin(key)])), otherSettings };
 }
 
 const commands = { error: 'error', warning: 'warning', note: 'notice' } as const;
 
 /** Findings as workflow commands of GitHub Actions, which become annotations at their lines. */
-export function renderGithub(findings: readonly Finding[], leftOut: Read['leftOut'] = []): string {
+export function renderGithub(findings: readonly Finding[], leftOut: DeploymentReading['leftOut'] = []): string {
   const skipped = leftOut.map((one) => `::warning title=The check is incomplete::${data(notCheckedText(one))}`);
   return findings
     .flatMap((finding) => {

@@ -6,7 +6,7 @@ import { notCheckedText } from './not-checked.ts';
 import { isServer } from '../place-text.ts';
 import { basisOf, proofText, type References } from '../references.ts';
 import { rules } from '../rules/index.ts';
-import type { LeftOut, Place } from '../../../model/deployment/platforms/workload.ts';
+import type { LeftOut, FileLocation } from '../../../model/deployment/platforms/workload.ts';
 
 const schema = 'https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json';
 
@@ -66,7 +66,7 @@ export function renderSarif(
 }
 
 /** GitHub's code scanning requires a physical location without a scheme other than `file`, so a server gets a relative path. */
-function locationOf({ path: file, line }: Place): Location {
+function locationOf({ path: file, line }: FileLocation): Location {
   if (!isServer(file))
     return { physicalLocation: { artifactLocation: { uri: uriOf(file) }, region: { startLine: line } } };
   return {

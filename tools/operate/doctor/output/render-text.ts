@@ -8,7 +8,7 @@ import { issueCount } from '../releases/known-issues.ts';
 import { abridged, incompleteText, notCheckedLines } from './not-checked.ts';
 import { ownServerLacks } from '../releases/own-server.ts';
 import { isServer, placeText } from '../place-text.ts';
-import type { Read } from '../../../model/deployment/read/read-deployment.ts';
+import type { DeploymentReading } from '../../../model/deployment/read/read-deployment.ts';
 import { basisOf, basisText, type References } from '../references.ts';
 import { type Severity, severities } from '../rule.ts';
 import { oneLine } from '../../../base/text/one-line.ts';
@@ -28,7 +28,7 @@ export interface TextStyle {
  * Renders findings for the terminal: root causes by severity, each with its consequences. Each kind is explained once.
  */
 export function renderText(
-  { clusters, leftOut }: Pick<Read, 'clusters' | 'leftOut'>,
+  { clusters, leftOut }: Pick<DeploymentReading, 'clusters' | 'leftOut'>,
   findings: readonly Finding[],
   references: References,
   style: TextStyle,
@@ -113,7 +113,7 @@ function renderFinding(
   ];
 }
 
-function summary(clusters: Read['clusters'], findings: readonly Finding[], skipped: number): string {
+function summary(clusters: DeploymentReading['clusters'], findings: readonly Finding[], skipped: number): string {
   const files = new Set(
     clusters.flatMap((cluster) => [...cluster.files, ...cluster.workloads].map(({ path }) => path)),
   );

@@ -31,18 +31,18 @@ export function laterReleases(deployment: Deployment, from: string): ReleaseHits
   const listed = listedReleases().filter((version) => gte(version, from));
   // The list omits old releases that are no longer recommended, but the user may still run one.
   const later = listed.includes(from) || !tabledReleases.includes(from) ? listed : [...listed, from];
-  const switches = deployment.switchingBrokers.length > 0;
+  const switches = deployment.controllerModeBrokers.length > 0;
   const fewestReplicas = fewestReplicasOf(deployment);
   return later.flatMap((version) => {
     const read = asRelease(deployment, version);
-    if (switches && read.switchingBrokers.length === 0) return [];
+    if (switches && read.controllerModeBrokers.length === 0) return [];
     const hits = hitsOf(read);
     const settings = Object.assign({}, ...hits.map(({ issue }) => issue.avoid?.settings)) as Settings;
     return [{ version, hits, settings, fewestReplicas }];
   });
 }
 
-function fewestReplicasOf({ groups, switchingBrokers }: Deployment): number {
+function fewestReplicasOf({ groups, controllerModeBrokers: switchingBrokers }: Deployment): number {
   const electable = switchingBrokers.filter((broker) => !broker.flag('asyncLearner'));
   return Math.min(
     ...groups

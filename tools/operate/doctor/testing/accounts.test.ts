@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { isOtherValue } from '../../../model/deployment/access-control.ts';
+import { isCoercedByYaml } from '../../../model/deployment/access-control.ts';
 import { accountsFile, file, fixedBroker, found } from './cluster.fixture.ts';
 import { Deployment } from '../../../model/deployment/deployment.ts';
 import { rule } from '../rules/D68-accounts-file/rule.ts';
 import { readAccounts } from '../../../model/deployment/auxiliary-files/accounts.ts';
-import { kubernetes } from '../../../model/deployment/platforms/kubernetes/kubernetes.ts';
+import { kubernetesReader } from '../../../model/deployment/platforms/kubernetes/kubernetes.ts';
 import { decodeText } from '../../../base/input/decoded.ts';
 
 interface Known {
@@ -45,7 +45,7 @@ test('an accounts file is rejected exactly if real brokers reject it, and otherw
         const wanted: Known = outcome[i]!;
         const reported = { accessKey: accessKey!.text, admin: admin && !isBound };
         assert.deepEqual(reported, { accessKey: wanted.accessKey, admin: wanted.admin }, name);
-        const isOther = version === '4.9.7' && isOtherValue(secretKey!);
+        const isOther = version === '4.9.7' && isCoercedByYaml(secretKey!);
         assert.equal(secretKey!.text !== wanted.secretKey, isOther, `${name}, ${version}`);
       }
     }
@@ -61,7 +61,7 @@ test('accounts in a Secret are read from stringData and from Base64 data', () =>
   };
   for (const [own, line] of Object.entries(data)) {
     const manifest = `apiVersion: v1\nkind: Secret\nmetadata: { name: accounts }\n${own}\n`;
-    const { auxiliaryFiles } = kubernetes.read([{ path: 'acl.yaml', text: manifest }], {
+    const { auxiliaryFiles } = kubernetesReader.read([{ path: 'acl.yaml', text: manifest }], {
       text: () => null,
       pairs: () => null,
       names: () => [],

@@ -4,7 +4,7 @@ import { parseProperties } from '../../../../reference-impl/config/properties.ts
 import { cases } from './cases.fixture.ts';
 import { file, found } from './cluster.fixture.ts';
 import { rules } from '../rules/index.ts';
-import { shown } from '../../../model/deployment/shown.ts';
+import { settingText } from '../../../model/deployment/shown.ts';
 
 /** Findings to ignore unless expected: the advice to leave DLedger mode, and a named release's known issues. */
 const isNoMistake = (kind: string) =>
@@ -20,7 +20,7 @@ for (const { finds, bad, nearMiss, probes, beside, running, kept } of cases) {
 
 test('secret values are masked', () => {
   for (const key of ['metricsGrpcExporterHeader', 'metricsPromExporterHeader', 'socksProxyConfig', 'sslKeyPassword'])
-    assert.equal(shown(key, 'Bearer abc'), `${key} = ****`);
+    assert.equal(settingText(key, 'Bearer abc'), `${key} = ****`);
 });
 
 test('a nested Java class name is not reported as a variable', () => {

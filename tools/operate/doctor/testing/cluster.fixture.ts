@@ -4,7 +4,7 @@ import { ConfFile, type ConfFacts } from '../../../model/deployment/conf-file.ts
 import type { Role } from '../../../model/deployment/role.ts';
 import { Deployment } from '../../../model/deployment/deployment.ts';
 import { diagnose } from '../diagnose.ts';
-import { accounts } from '../../../model/deployment/auxiliary-files/accounts.ts';
+import { accountsFileReader } from '../../../model/deployment/auxiliary-files/accounts.ts';
 import type { AuxiliaryFile } from '../../../model/deployment/auxiliary-files/auxiliary-file.ts';
 import type { Workload } from '../../../model/deployment/platforms/workload.ts';
 import type { BrokerStore } from '../../../model/deployment/store/store-facts.ts';
@@ -142,7 +142,7 @@ export function store(facts: Partial<BrokerStore>): BrokerStore {
 
 /** A `plain_acl.yml` with this text. */
 export function accountsFile(text: string, path = 'plain_acl.yml'): AuxiliaryFile {
-  return accounts.read([{ path, text }], {
+  return accountsFileReader.read([{ path, text }], {
     text: () => null,
     pairs: () => null,
     names: () => [],

@@ -6,7 +6,7 @@ import { SetupError } from '../../../base/errors.ts';
 import { inputLimits } from '../../../base/input/input-limits.ts';
 import { parseYaml } from '../../../base/input/yaml-file.ts';
 import { diagnose } from '../diagnose.ts';
-import { folderWith, read } from '../../../model/deployment/folder.fixture.ts';
+import { folderWith, readDeploymentIn } from '../../../model/deployment/folder.fixture.ts';
 import { readVariables } from '../../../model/deployment/platforms/docker/compose-variables.ts';
 import { readShell } from '../../../model/deployment/platforms/shell/shell-text.ts';
 import { readYamlTrees, type YamlTree } from '../../../model/deployment/platforms/yaml-tree.ts';
@@ -80,7 +80,7 @@ for (const [kind, files] of Object.entries(folders))
       fc.asyncProperty(files, async (contents) => {
         await using folder = await folderWith(contents);
         allowingSetupErrors(() => {
-          const { clusters, deployment } = read(folder.base, { paths: ['.'] });
+          const { clusters, deployment } = readDeploymentIn(folder.base, { paths: ['.'] });
           for (const { facts } of deployment.files) assert(facts.pairs.length <= inputLimits.settings);
           diagnose(...clusters);
         });

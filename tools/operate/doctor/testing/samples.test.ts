@@ -4,7 +4,7 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { cases } from './cases.fixture.ts';
 import { diagnose, placesOf } from '../diagnose.ts';
-import { readDeployment, type Request } from '../../../model/deployment/read/read-deployment.ts';
+import { readDeployment, type DeploymentRequest } from '../../../model/deployment/read/read-deployment.ts';
 import { issueCases } from '../rules/D19-versions/issues.ts';
 import { ruleFolders, rules } from '../rules/index.ts';
 import { projectRoot } from '../../../base/paths/project-root.ts';
@@ -18,7 +18,7 @@ interface Expected {
 const samples = path.join(import.meta.dirname, '../rules');
 const configs = path.join(projectRoot, 'configs/samples');
 
-function read(base: string, args: Partial<Request> = {}) {
+function read(base: string, args: Partial<DeploymentRequest> = {}) {
   const { clusters, leftOut } = readDeployment({ base, paths: ['.'], ...args });
   assert.deepEqual(leftOut, []);
   return diagnose(...clusters)
@@ -32,7 +32,7 @@ const sortKey = ({ rule, case: name, file, line }: Expected['findings'][number])
   `${file}:${String(line).padStart(4, '0')} ${rule}/${name}`;
 
 /** Parses the command-line options that the samples use. */
-function optionsOf(args: readonly string[]): Partial<Request> {
+function optionsOf(args: readonly string[]): Partial<DeploymentRequest> {
   const options: Record<string, string[]> = {};
   let last: string[] = [];
   const names: Record<string, string> = {
@@ -95,7 +95,7 @@ test('the samples for users have no findings', () => {
 test('the production sample is read with the right groups, controllers and NameServers', () => {
   const { deployment } = readDeployment({ base: configs, paths: ['production'] });
   assert.equal(deployment.groups.length, 3);
-  assert.equal(deployment.switchingBrokers.length, 6);
+  assert.equal(deployment.controllerModeBrokers.length, 6);
   assert.equal(deployment.controllerGroups.length, 1);
   assert.equal(deployment.namesrvs.length, 2);
   assert.ok(existsSync(path.join(configs, 'production-4.9/broker-c-1.conf')));

@@ -3,7 +3,7 @@ import { specOf } from '../../../../reference-impl/config/keys-at.ts';
 import type { PropertyLine } from '../../../../reference-impl/config/properties.ts';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { utf16Mark, utf8Mark } from './byte-order-marks.ts';
-import { readable } from '../../../model/deployment/text/readable.ts';
+import { decodedForDisplay } from '../../../model/deployment/text/readable.ts';
 import { strayIn, withoutStrays } from './stray.ts';
 
 /** A textual flaw that makes RocketMQ read a line differently than its author intended. */
@@ -67,11 +67,11 @@ const single =
 
 const detects: readonly Detect[] = [
   function commentedOut(_file, { key }) {
-    const isCommentedOut = /^\s*(#|!|\/\/|;|--|\/\*|\*|<!--|\[)/.test(withoutStrays(readable(key)));
+    const isCommentedOut = /^\s*(#|!|\/\/|;|--|\/\*|\*|<!--|\[)/.test(withoutStrays(decodedForDisplay(key)));
     return isCommentedOut ? { kind: 'put-out', key, what: '', meant: '', isLost: true } : null;
   },
   function strayInKey(file, { key, value }) {
-    const text = readable(key);
+    const text = decodedForDisplay(key);
     const stray = strayIn(text);
     const name = nameAtStart.exec(withoutStrays(text))?.[1];
     if (stray === null || !isKey(file, name)) return null;
@@ -84,7 +84,7 @@ const detects: readonly Detect[] = [
   function quotes(file, { key, value }) {
     const name = key.replaceAll(/^["']|["']$/g, '');
     if (!isKey(file, name)) return null;
-    const text = withoutStrays(readable(value)).trim();
+    const text = withoutStrays(decodedForDisplay(value)).trim();
     const meant = /^(["'`])(.*)\1[,;]?$/s.exec(text)?.[2];
     if (meant === undefined && name === key) return null;
     return { kind: 'quotes', key: name, what: 'quotes', meant: meant ?? text, isLost: name !== key };
@@ -114,7 +114,7 @@ const detects: readonly Detect[] = [
   },
   function strayInValue(file, { key, value }) {
     const spec = specOf(file.reader, key);
-    const text = readable(value);
+    const text = decodedForDisplay(value);
     const stray = strayIn(text);
     if (stray === null || spec === undefined) return null;
     const meant = withoutStrays(text).trim();

@@ -7,7 +7,11 @@ import { synchronousSettings } from '../../../lab/upgrade/synchronous-replicatio
 import { settingsOf } from './fit.ts';
 
 /** Whether the deployment has controllers that no broker uses yet, which indicates a migration to controller mode. */
-export function entersControllerMode({ controllers, brokers, switchingBrokers }: Deployment): boolean {
+export function entersControllerMode({
+  controllers,
+  brokers,
+  controllerModeBrokers: switchingBrokers,
+}: Deployment): boolean {
   return controllers.length > 0 && brokers.length > 0 && switchingBrokers.length === 0;
 }
 

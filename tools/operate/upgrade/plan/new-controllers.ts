@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
-import { endpoint } from '../../../model/deployment/host.ts';
+import { parseEndpoint } from '../../../model/deployment/host.ts';
 import { SetupError } from '../../../base/errors.ts';
 import { propertiesText } from '../../../base/text/properties-text.ts';
 import type { Target } from '../../../lab/targets/target.ts';
@@ -49,7 +49,7 @@ export function writeControllers(list: string, folder: string, brokers: readonly
 }
 
 function addressOf(item: string): string {
-  const address = endpoint(item) === null ? `${item}:${port}` : item;
+  const address = parseEndpoint(item) === null ? `${item}:${port}` : item;
   if (/^[\w.-]+:\d+$/.test(address)) return address;
   throw new SetupError(`--controllers has "${item}", which is not a host name. Use the form mq1,mq2,mq3.`);
 }

@@ -1,8 +1,8 @@
 import { readPeers } from '../../../model/deployment/controllers.ts';
 import { ConfFile } from '../../../model/deployment/conf-file.ts';
-import { Deployment, inControllerMode, isEmbedded } from '../../../model/deployment/deployment.ts';
-import { endpoint, parseAddress } from '../../../model/deployment/host.ts';
-import { partsOf } from '../../../model/deployment/service-names.ts';
+import { Deployment, inControllerMode, hasEmbeddedController } from '../../../model/deployment/deployment.ts';
+import { parseEndpoint, parseAddress } from '../../../model/deployment/host.ts';
+import { dnsLabelsOf } from '../../../model/deployment/service-names.ts';
 import type { Workload } from '../../../model/deployment/platforms/workload.ts';
 import { SetupError } from '../../../base/errors.ts';
 import { splitList } from '../site/namesrvs.ts';
@@ -79,7 +79,7 @@ function containersOf(workload: Workload, file: ConfFile, referenced: readonly s
   });
   if (containers.length < 2) return containers;
   if (file.role === 'broker') assertDistinct(file, workload);
-  if (file.role !== 'namesrv' || isEmbedded(file)) return containers;
+  if (file.role !== 'namesrv' || hasEmbeddedController(file)) return containers;
   const byHost = Map.groupBy(containers, (container) => referencedName(container, referenced));
   if (byHost.size > 1) byHost.delete(null);
   // Several NameServers behind one host name look like a single one to brokers.
@@ -173,9 +173,9 @@ function referencedName(container: Container, referenced: readonly string[]): st
 
 /** Whether `host` is one of `names`, ignoring the namespace: `namesrv.mq.svc.cluster.local` matches `namesrv`. */
 function isOneOf(host: string, names: readonly string[]): boolean {
-  const asked = partsOf(host);
+  const asked = dnsLabelsOf(host);
   return names.some((name) => {
-    const own = partsOf(name);
+    const own = dnsLabelsOf(name);
     return asked.length - own.length <= 1 && own.every((part, i) => part === asked[i]);
   });
 }
@@ -185,7 +185,7 @@ function referencedHosts({ files }: Deployment): string[] {
   const lists = files.flatMap((file) =>
     file.role === 'broker' ? [file.text('namesrvAddr'), file.text('controllerAddr')] : [],
   );
-  const hosts = lists.flatMap(splitList).flatMap((address) => endpoint(address)?.host ?? []);
+  const hosts = lists.flatMap(splitList).flatMap((address) => parseEndpoint(address)?.host ?? []);
   const peers = files.flatMap((file) => file.facts.pairs.filter(({ key }) => key === 'controllerDLegerPeers'));
   return [...new Set([...hosts, ...peers.flatMap(({ value }) => readPeers(value).peers.map(({ host }) => host))])];
 }

@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { placeOnMachine } from '../../../model/deployment/place-on-machine.ts';
+import { persistentLocationOf } from '../../../model/deployment/place-on-machine.ts';
 import type { HostPath } from '../../../lab/upgrade/operations.ts';
 import type { Server } from '../site/server.ts';
 
@@ -9,7 +9,7 @@ import type { Server } from '../site/server.ts';
  */
 export function hostPathOf(folder: string, { container, sources }: Server): HostPath {
   const { workload } = container!;
-  const kept = placeOnMachine(folder, workload.mounts);
+  const kept = persistentLocationOf(folder, workload.mounts);
   const unknown = (where: string): HostPath => ({ path: null, description: where });
   if (folder.startsWith('~')) return unknown('in a home folder that the files do not show');
   if (kept === null) return unknown('on no volume that the files show');

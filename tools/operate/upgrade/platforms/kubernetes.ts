@@ -12,7 +12,7 @@ import type { ServerState } from '../../../lab/upgrade/operations.ts';
 import { adminImage, shutdownInside } from './docker.ts';
 import { containerRelease } from './release-edits.ts';
 import { programOf } from '../../../model/deployment/platforms/program.ts';
-import { sourceOf } from '../../../model/deployment/platforms/docker/container-conf.ts';
+import { mountSourceOf } from '../../../model/deployment/platforms/docker/container-conf.ts';
 import { editBetween, editsFor, withSharedRelease } from './file-edits.ts';
 
 /** Long enough for a first probe after a minute, and for the recovery of a large store. */
@@ -71,7 +71,7 @@ function publishConf({ file, hasFile, container }: Server): InstructionPart[] {
   if (!hasFile || file.facts.within != null) return [];
   const { command: started, mounts } = container!.workload;
   const conf = programOf(started?.words ?? [])?.conf;
-  const mounted = conf == null ? null : sourceOf(mounts, conf);
+  const mounted = conf == null ? null : mountSourceOf(mounts, conf);
   const copy =
     mounted === null
       ? 'a volume'

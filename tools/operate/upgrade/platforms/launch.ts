@@ -1,8 +1,8 @@
 import path from 'node:path';
 import type { Server } from '../site/server.ts';
-import type { SourceText, Start } from '../../../model/deployment/platforms/workload.ts';
+import type { SourceText, StartCommand } from '../../../model/deployment/platforms/workload.ts';
 import type { Target } from '../../../lab/targets/target.ts';
-import { commandsIn, isUnit } from '../../../model/deployment/platforms/shell/script-text.ts';
+import { commandsIn, isSystemdUnit } from '../../../model/deployment/platforms/shell/script-text.ts';
 import { environmentFiles } from './source-texts.ts';
 import { resolveUserPath } from '../../../base/paths/user-folder.ts';
 import { literal } from './file-edits.ts';
@@ -10,7 +10,7 @@ import { programOf } from '../../../model/deployment/platforms/program.ts';
 
 /** The files that start a server on its host. */
 export interface Launch {
-  readonly start: Start;
+  readonly start: StartCommand;
   /** The script or unit that contains the start command, followed by the unit's environment files. */
   readonly files: readonly SourceText[];
   /** The systemd unit; null if a script is run by hand. */
@@ -39,9 +39,9 @@ export function launchOf({ file, sources }: Server): Launch | null {
   const own = { path: start.path, text };
   const runsScript = new RegExp(String.raw`^\s*ExecStart\s*=.*/${literal(path.basename(start.path))}(\s|$)`, 'm');
   const beside = [...sources].find(
-    ([name, unit]) => isUnit(name) && path.dirname(name) === path.dirname(start.path) && runsScript.test(unit),
+    ([name, unit]) => isSystemdUnit(name) && path.dirname(name) === path.dirname(start.path) && runsScript.test(unit),
   );
-  const unit = isUnit(start.path) ? own : beside && { path: beside[0], text: beside[1] };
+  const unit = isSystemdUnit(start.path) ? own : beside && { path: beside[0], text: beside[1] };
   if (unit === undefined) return { start, files: [own], unit: null, missing: [] };
   const named = environmentFiles(unit.path, unit.text).map(({ pathOnHost, candidates }) => ({
     pathOnHost,
@@ -64,7 +64,7 @@ export function launchOf({ file, sources }: Server): Launch | null {
 /**
  * Returns the instance name of a template unit: `a` if the unit reads `broker-%i.conf` and the file is `broker-a.conf`.
  */
-function instanceOf({ conf }: Start, file: string): string {
+function instanceOf({ conf }: StartCommand, file: string): string {
   const [before = '', after = ''] = path.posix.basename(conf ?? '').split(/\$\{\w\}/);
   const own = path.basename(file);
   return own.slice(before.length, own.length - after.length);
@@ -76,11 +76,11 @@ const systemFolders = new Set(['/', '/usr', '/usr/local']);
 export function installationOf({ start, files, unit }: Launch): Installation {
   const [own, ...others] = files as [SourceText, ...SourceText[]];
   const inherited = others.flatMap(({ path: file, text }) =>
-    isUnit(file) ? (text.match(/(?<=^\s*Environment\s*=).*/gm) ?? []) : text.split('\n'),
+    isSystemdUnit(file) ? (text.match(/(?<=^\s*Environment\s*=).*/gm) ?? []) : text.split('\n'),
   );
   const exports = inherited
     .filter((line) => /^\s*"?\w+=/.test(line))
-    .map((line) => `${isUnit(own.path) ? 'Environment=' : 'export '}${line}`);
+    .map((line) => `${isSystemdUnit(own.path) ? 'Environment=' : 'export '}${line}`);
   const commands = commandsIn(own.path, [own.text, ...exports].join('\n'));
   const all = commands.flatMap(({ words }) => words);
   const variables = new Map(
@@ -96,7 +96,7 @@ export function installationOf({ start, files, unit }: Launch): Installation {
       : path.posix.resolve(from ?? '/', place);
   };
   const cd = commands.findLast(
-    ({ words, line }) => words[0]?.text === 'cd' && (isUnit(own.path) || line <= start.line),
+    ({ words, line }) => words[0]?.text === 'cd' && (isSystemdUnit(own.path) || line <= start.line),
   );
   const workingFolder = absolute(cd?.words[1]?.text);
   const call =

@@ -1,5 +1,5 @@
 import { distinct, type FileEdit, manualWork, type InstructionPart } from '../../../lab/upgrade/instruction.ts';
-import type { Place, Workload } from '../../../model/deployment/platforms/workload.ts';
+import type { FileLocation, Workload } from '../../../model/deployment/platforms/workload.ts';
 import { hasAccessControl, type PlatformContext } from './platform.ts';
 import type { Server } from '../site/server.ts';
 import type { Target } from '../../../lab/targets/target.ts';
@@ -84,7 +84,7 @@ export function containerRelease(server: Server, { to, servers }: PlatformContex
   };
 }
 
-interface Replacement extends Place {
+interface Replacement extends FileLocation {
   readonly from: string;
   readonly to: string;
 }

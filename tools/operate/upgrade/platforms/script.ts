@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { installationOf, type Launch, startFolderOf } from './launch.ts';
 import { command, manualWork, type InstructionPart, textPart } from '../../../lab/upgrade/instruction.ts';
-import type { Place } from '../../../model/deployment/platforms/workload.ts';
+import type { FileLocation } from '../../../model/deployment/platforms/workload.ts';
 import type { Platform, PlatformContext } from './platform.ts';
 import type { Server } from '../site/server.ts';
 import { hostPlatform, hostServer } from './host.ts';
@@ -36,7 +36,7 @@ export function scriptPlatform(server: Server, launch: Launch, context: Platform
  */
 export function runScript(
   server: Server,
-  start: Place,
+  start: FileLocation,
   env: Record<string, string>,
   folder: string | null = null,
 ): { parts: InstructionPart[]; questions: string[] } {

@@ -1,7 +1,7 @@
 import path from 'node:path';
 import type { Deployment } from '../../../model/deployment/deployment.ts';
 import { InputFiles } from '../../../model/deployment/read/input-files.ts';
-import { isUnit } from '../../../model/deployment/platforms/shell/script-text.ts';
+import { isSystemdUnit } from '../../../model/deployment/platforms/shell/script-text.ts';
 
 /** The contents of the files that start servers, keyed by their paths as given. */
 export type SourceTexts = ReadonlyMap<string, string>;
@@ -19,7 +19,7 @@ export function readSourceTexts({ files, workloads }: Deployment, base: string):
   );
   const scripts = new Set(files.flatMap(({ facts }) => facts.start?.path ?? []));
   const units = [...new Set([...scripts].map((script) => path.dirname(script)))].flatMap((folder) =>
-    input.names(folder).flatMap((name) => (isUnit(name) ? [path.join(folder, name)] : [])),
+    input.names(folder).flatMap((name) => (isSystemdUnit(name) ? [path.join(folder, name)] : [])),
   );
   const environments = units.flatMap((unit) =>
     environmentFiles(unit, input.text(unit) ?? '').flatMap(({ candidates }) => candidates),

@@ -1,4 +1,4 @@
-import { sameAddress } from '../../../model/deployment/host.ts';
+import { normalizedAddress } from '../../../model/deployment/host.ts';
 import { type LabAddresses, nextPort, peerAddress } from '../site/lab-addresses.ts';
 import type { Server } from '../site/server.ts';
 import { splitList } from '../site/namesrvs.ts';
@@ -41,7 +41,7 @@ function addressesOf({ role, address, controllerAddress, file }: Server): string
  * which is the HA port.
  */
 function pairs(own: string, addresses: LabAddresses): [string, string][] {
-  const lab = addresses.get(sameAddress(own))!;
+  const lab = addresses.get(normalizedAddress(own))!;
   return [
     [nextPort(lab), nextPort(own)],
     [lab, own],

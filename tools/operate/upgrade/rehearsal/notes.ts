@@ -1,5 +1,5 @@
 import { ownServerLacks } from '../../doctor/releases/own-server.ts';
-import type { Read } from '../../../model/deployment/read/read-deployment.ts';
+import type { DeploymentReading } from '../../../model/deployment/read/read-deployment.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import { containerNotes } from '../platforms/container-notes.ts';
 import type { Upgrade } from '../plan/fit.ts';
@@ -24,7 +24,7 @@ export function notesOf(plan: UpgradePlan, { servers }: Pick<Upgrade, 'servers'>
 }
 
 /** Returns notes on files that were given but are not part of the rehearsal. */
-export function leftOutNotes({ deployment, leftOut }: Pick<Read, 'deployment' | 'leftOut'>): string[] {
+export function leftOutNotes({ deployment, leftOut }: Pick<DeploymentReading, 'deployment' | 'leftOut'>): string[] {
   const proxies = deployment.files.filter(({ role }) => role === 'proxy').map((file) => file.path);
   return [
     ...(proxies.length === 0

@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { isBelow, placeOnMachine } from '../../../model/deployment/place-on-machine.ts';
+import { isBelow, persistentLocationOf } from '../../../model/deployment/place-on-machine.ts';
 import { commandsIn } from '../../../model/deployment/platforms/shell/script-text.ts';
 import type { SourceText } from '../../../model/deployment/platforms/workload.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
@@ -48,7 +48,7 @@ function deletingLines({ path: file, text }: SourceText, keeper: Keeper): number
   const volumes = dataMounts(keeper).flatMap(({ kind, source }) => (kind === 'volume' ? [source] : []));
   const folders = dataFolders(keeper).flatMap((folder) => {
     if (mounts === undefined) return [folder];
-    const kept = placeOnMachine(folder, mounts);
+    const kept = persistentLocationOf(folder, mounts);
     return kept?.mount.kind === 'file' ? [kept.source] : [];
   });
   const hasData = (word: string) => {

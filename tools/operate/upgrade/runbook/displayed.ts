@@ -1,4 +1,4 @@
-import { readable } from '../../../model/deployment/text/readable.ts';
+import { decodedForDisplay } from '../../../model/deployment/text/readable.ts';
 import { printable } from '../../../base/text/printable.ts';
 
 /**
@@ -8,7 +8,9 @@ import { printable } from '../../../base/text/printable.ts';
 export function displayed(text: string): string {
   // `printable` may have escaped some bytes of a value already.
   const decoded = text.replaceAll(/(?:[\x80-\xff]|\\u00[89a][\da-f]){2,}/g, (run) => {
-    const written = readable(run.replaceAll(/\\u(\w{4})/g, (_, hex: string) => String.fromCharCode(parseInt(hex, 16))));
+    const written = decodedForDisplay(
+      run.replaceAll(/\\u(\w{4})/g, (_, hex: string) => String.fromCharCode(parseInt(hex, 16))),
+    );
     return written.includes('\ufffd') ? run : written;
   });
   return printable(decoded);

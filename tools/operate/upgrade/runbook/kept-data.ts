@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { isBelow, placeOnMachine } from '../../../model/deployment/place-on-machine.ts';
+import { isBelow, persistentLocationOf } from '../../../model/deployment/place-on-machine.ts';
 import { isConfiguredMaster, operationsOf } from '../../../lab/upgrade/site.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
 import type { Server } from '../site/server.ts';
@@ -54,7 +54,7 @@ function leftOnNode(files: PlannedFiles): string[] {
     const { member, server } = keeper;
     const { pods, mounts = [] } = server.container?.workload ?? {};
     if (pods?.keepsNode !== false) return [];
-    const kept = dataFolders(keeper).map((folder) => placeOnMachine(folder, mounts));
+    const kept = dataFolders(keeper).map((folder) => persistentLocationOf(folder, mounts));
     const onNode = kept.find((one) => one?.mount.kind === 'file');
     return onNode ? [`${member.labels.name} (${onNode.source})`] : [];
   });

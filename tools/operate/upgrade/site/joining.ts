@@ -1,4 +1,4 @@
-import { parseAddress, sameName } from '../../../model/deployment/host.ts';
+import { parseAddress, normalizedHost } from '../../../model/deployment/host.ts';
 import { SetupError } from '../../../base/errors.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import type { Server } from './server.ts';
@@ -90,5 +90,5 @@ export function homesOfControllers(servers: readonly Server[]): Map<Server, Serv
 }
 
 function hostOf({ address }: Server): string {
-  return sameName(parseAddress(address).host);
+  return normalizedHost(parseAddress(address).host);
 }

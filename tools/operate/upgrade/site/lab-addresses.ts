@@ -1,11 +1,11 @@
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
-import { parseAddress, sameAddress } from '../../../model/deployment/host.ts';
+import { parseAddress, normalizedAddress } from '../../../model/deployment/host.ts';
 import { haPort } from '../../../model/deployment/ports.ts';
 import { clusterPorts } from '../../../lab/machine/ports.ts';
 import type { Server } from './server.ts';
 import { splitList } from './namesrvs.ts';
 
-/** Maps each address of the user's cluster, normalized by `sameAddress`, to its local address in the rehearsal. */
+/** Maps each address of the user's cluster, normalized by `normalizedAddress`, to its local address in the rehearsal. */
 export type LabAddresses = ReadonlyMap<string, string>;
 
 /**
@@ -17,14 +17,14 @@ export async function labAddresses(servers: readonly Server[], ports = clusterPo
   const brokerPorts = () => ports.reserveBroker();
   const places = new Map<string, string>();
   const place = async (address: string, reserve: () => Promise<number>) => {
-    const known = sameAddress(address);
+    const known = normalizedAddress(address);
     if (!places.has(known)) places.set(known, `127.0.0.1:${await reserve()}`);
   };
   for (const { role, address, controllerAddress, file } of servers) {
     await place(address, role === 'broker' ? brokerPorts : port);
     if (controllerAddress !== null) await place(controllerAddress, port);
     if (role === 'broker')
-      places.set(sameAddress(haAddressOf(address, file)), nextPort(places.get(sameAddress(address))!));
+      places.set(normalizedAddress(haAddressOf(address, file)), nextPort(places.get(normalizedAddress(address))!));
     if (role === 'broker' && file.flag('enableDLegerCommitLog'))
       for (const peer of splitList(file.text('dLegerPeers'))) await place(peerAddress(peer), port);
   }

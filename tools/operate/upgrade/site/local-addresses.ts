@@ -1,4 +1,4 @@
-import { endpoint, isLoopback, sameAddress } from '../../../model/deployment/host.ts';
+import { parseEndpoint, isLoopback, normalizedAddress } from '../../../model/deployment/host.ts';
 import type { LabAddresses } from './lab-addresses.ts';
 
 /** Matches one item of a value: an address, alone or in a list, or a URL, whose port is optional. */
@@ -12,9 +12,9 @@ const url = /^(?<scheme>[a-z][\w+.-]*:\/\/+)?(?:[^/@]*@)?(?<place>[^/]*)/i;
 export function ledHome(value: string, addresses: LabAddresses, refuse: (place: string) => never): string {
   return value.replaceAll(item, (text) => {
     const { scheme, place = '' } = url.exec(text)?.groups ?? {};
-    const known = addresses.get(sameAddress(place));
+    const known = addresses.get(normalizedAddress(place));
     if (known !== undefined) return text.replace(place, known);
-    const host = endpoint(place)?.host ?? (scheme === undefined ? '' : place);
+    const host = parseEndpoint(place)?.host ?? (scheme === undefined ? '' : place);
     // A time of day such as 04:30 has no host.
     return host === '' || /^\d+$/.test(host) || isLoopback(host) ? text : refuse(place);
   });

@@ -1,6 +1,6 @@
 import { ConfFile } from '../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../model/deployment/deployment.ts';
-import { endpoint, parseAddress, sameAddress, sameName } from '../../../model/deployment/host.ts';
+import { parseEndpoint, parseAddress, normalizedAddress, normalizedHost } from '../../../model/deployment/host.ts';
 import { listenPort } from '../../../model/deployment/ports.ts';
 import { SetupError } from '../../../base/errors.ts';
 
@@ -42,7 +42,7 @@ export function namesrvsOf(deployment: Deployment, namesrvAddrs: readonly string
  * @param exists whether there is a file of that name
  */
 export function namesrvOption(given: readonly string[], exists: (name: string) => boolean) {
-  const isAddress = (text: string) => !exists(text) && splitList(text).every((item) => endpoint(item) !== null);
+  const isAddress = (text: string) => !exists(text) && splitList(text).every((item) => parseEndpoint(item) !== null);
   return {
     files: given.filter((text) => !isAddress(text)),
     addresses: given.filter(isAddress).flatMap(splitList),
@@ -59,7 +59,7 @@ function listedBy({ brokers }: Deployment, namesrvAddrs: readonly string[]): rea
     throw new SetupError(`${silent.broker.path} sets no namesrvAddr: ${remedy}.`);
   }
   for (const { broker, own } of lists) {
-    const illegal = own.find((address) => endpoint(address) === null);
+    const illegal = own.find((address) => parseEndpoint(address) === null);
     const text = `${broker.path}:${broker.line('namesrvAddr')} namesrvAddr`;
     if (illegal !== undefined)
       throw new SetupError(`${text} has "${illegal}", which is not a valid address. Use host:port.`);
@@ -83,7 +83,8 @@ function addressesOf(deployment: Deployment, free: Set<string>): string[] {
     if (found !== undefined) free.delete(found);
     return found;
   };
-  const isOn = (address: string, host: string | null) => host !== null && sameName(parseAddress(address).host) === host;
+  const isOn = (address: string, host: string | null) =>
+    host !== null && normalizedHost(parseAddress(address).host) === host;
   const hosts = namesrvs.map((file) => deployment.hostOf(file));
   const exact = namesrvs.map((file, i) =>
     take((address) => isOn(address, hosts[i]!) && parseAddress(address).port === listenPort(file, 9876)),
@@ -107,7 +108,7 @@ function withoutFile(address: string, version: string): ConfFile {
 }
 
 function sortedText(addresses: readonly string[]): string {
-  return addresses.map(sameAddress).sort().join(';');
+  return addresses.map(normalizedAddress).sort().join(';');
 }
 
 /** Splits a semicolon-separated list into trimmed, non-empty items. */

@@ -1,12 +1,12 @@
 import path from 'node:path';
-import type { Read } from '../../../model/deployment/read/read-deployment.ts';
+import type { DeploymentReading } from '../../../model/deployment/read/read-deployment.ts';
 import { SetupError } from '../../../base/errors.ts';
 import type { Server } from './server.ts';
 
 const namedMost = 3;
 
 /** Calls `read`. If it fails and the files belong to several clusters, reports that as the cause instead. */
-export function ofOneCluster({ clusters }: Pick<Read, 'clusters'>, read: () => Server[]): Server[] {
+export function ofOneCluster({ clusters }: Pick<DeploymentReading, 'clusters'>, read: () => Server[]): Server[] {
   try {
     return read();
   } catch (thrown) {

@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { parseAddress, sameAddress } from '../../../model/deployment/host.ts';
+import { parseAddress, normalizedAddress } from '../../../model/deployment/host.ts';
 import { isSecret } from '../../../base/secrets.ts';
 import { keepAllMessagesSettings } from '../../../lab/settings/kept-messages.ts';
 import type { Settings } from '../../../base/input/settings-file.ts';
@@ -161,7 +161,7 @@ function added(server: Server, config: Readonly<Record<string, string>>, options
 }
 
 function placed({ file }: Server, key: string, address: string, addresses: LabAddresses): string {
-  const place = addresses.get(sameAddress(address));
+  const place = addresses.get(normalizedAddress(address));
   if (place !== undefined) return place;
   throw new SetupError(
     `${file.path}:${file.line(key)} ${key} refers to ${address}, but no configuration file was given for that server. Add the file; without it, the rehearsal would connect to your real cluster.`,

@@ -1,8 +1,8 @@
 import path from 'node:path';
 import { ownAddress } from '../../../model/deployment/controllers.ts';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
-import { type Deployment, isEmbedded } from '../../../model/deployment/deployment.ts';
-import { endpoint, parseAddress, sameAddress } from '../../../model/deployment/host.ts';
+import { type Deployment, hasEmbeddedController } from '../../../model/deployment/deployment.ts';
+import { parseEndpoint, parseAddress, normalizedAddress } from '../../../model/deployment/host.ts';
 import { listenPort } from '../../../model/deployment/ports.ts';
 import { isJinjaName } from '../../../model/deployment/platforms/ansible/ansible.ts';
 import { SetupError } from '../../../base/errors.ts';
@@ -70,7 +70,7 @@ export function serversOf(
   });
   const servers = [
     ...namesrvs.map(({ file, address, hasFile }) => {
-      const controllerAddress = isEmbedded(file) ? controllerOf(file) : null;
+      const controllerAddress = hasEmbeddedController(file) ? controllerOf(file) : null;
       return server(file, { role: 'namesrv', group: null, address, controllerAddress }, hasFile);
     }),
     ...[...apart, ...unfiled].map((file) => {
@@ -93,7 +93,7 @@ function pairedWith(files: readonly ConfFile[], pods: readonly Container[]): [Co
 
 /** Throws `SetupError` if two servers have the same address. */
 function assertApart(servers: readonly Server[]): void {
-  for (const [address, same] of Map.groupBy(servers, (server) => sameAddress(server.address)))
+  for (const [address, same] of Map.groupBy(servers, (server) => normalizedAddress(server.address)))
     if (same.length > 1)
       throw new SetupError(
         `${same.map(({ file }) => file.path).join(' and ')} are both at ${address}: correct the host or the port in one of them.`,
@@ -184,7 +184,7 @@ function nameOfAddress({ role, address }: Own): string {
 
 function controllerOf(file: ConfFile): string {
   const address = ownAddress(file);
-  if (address !== null && endpoint(address) !== null) return address;
+  if (address !== null && parseEndpoint(address) !== null) return address;
   throw new SetupError(
     `${file.path}: controllerDLegerSelfId ${file.text('controllerDLegerSelfId')} is not in controllerDLegerPeers.`,
   );

@@ -1,6 +1,6 @@
 import { ConfFile } from '../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../model/deployment/deployment.ts';
-import { endpoint, parseAddress, sameName } from '../../../model/deployment/host.ts';
+import { parseEndpoint, parseAddress, normalizedHost } from '../../../model/deployment/host.ts';
 import { type Namesrv, splitList } from './namesrvs.ts';
 
 /**
@@ -8,12 +8,12 @@ import { type Namesrv, splitList } from './namesrvs.ts';
  * none if the controllers may run inside NameServers that have no file either, because those are upgraded differently.
  */
 export function controllersWithoutFile(deployment: Deployment, namesrvs: readonly Namesrv[]): ConfFile[] {
-  const { controllers, switchingBrokers } = deployment;
+  const { controllers, controllerModeBrokers: switchingBrokers } = deployment;
   const listing = switchingBrokers.filter((broker) => !broker.flag('fetchControllerAddrByDnsLookup'));
   if (controllers.length > 0 || listing.length === 0) return [];
   const addresses = [...new Set(listing.flatMap((broker) => splitList(broker.text('controllerAddr'))))];
   const unknown = new Set(namesrvs.filter(({ hasFile }) => !hasFile).map(({ address }) => hostOf(address)));
-  if (addresses.some((address) => endpoint(address) === null || unknown.has(hostOf(address)))) return [];
+  if (addresses.some((address) => parseEndpoint(address) === null || unknown.has(hostOf(address)))) return [];
   const isOperated = deployment.workloads.some(({ kind, role }) => kind === 'operator' && role === 'controller');
   const peers = addresses.map((address, i) => `n${i}-${address}`).join(';');
   return addresses.map((address, i) => {
@@ -35,4 +35,4 @@ export function controllersWithoutFile(deployment: Deployment, namesrvs: readonl
   });
 }
 
-const hostOf = (address: string) => sameName(parseAddress(address).host);
+const hostOf = (address: string) => normalizedHost(parseAddress(address).host);

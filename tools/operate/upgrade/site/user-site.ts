@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { gte } from 'semver';
-import { parseAddress, sameAddress } from '../../../model/deployment/host.ts';
+import { parseAddress, normalizedAddress } from '../../../model/deployment/host.ts';
 import { clusterPorts } from '../../../lab/machine/ports.ts';
 import { innerCredentials, labUser } from '../../../lab/access/account.ts';
 import { storedSecretMask } from '../../../base/secrets.ts';
@@ -71,7 +71,7 @@ export async function prepareUserSite(options: UserSiteOptions): Promise<UserSit
   const timeline = createTimeline(path.join(evidenceFolder, 'timeline.ndjson'));
   const labels = labelsOfSite(servers);
   const changes = new Map<Server, readonly Change[]>();
-  const at = (address: string) => addresses.get(sameAddress(address))!;
+  const at = (address: string) => addresses.get(normalizedAddress(address))!;
   const controllers = servers.flatMap(({ controllerAddress }) => controllerAddress ?? []).map(at);
   const namesrvs = servers.filter(({ role }) => role === 'namesrv').map(({ address }) => at(address));
   const groups = Map.groupBy(servers, ({ group }) => group);

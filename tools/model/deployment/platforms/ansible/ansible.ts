@@ -2,7 +2,7 @@ import path from 'node:path';
 import { inferRole } from '../../read/roles.ts';
 import type { Role } from '../../role.ts';
 import { roleByName } from '../image.ts';
-import type { SourceReader, Surroundings } from '../reader.ts';
+import type { SourceReader, FileAccess } from '../reader.ts';
 import type { FoundConf, LeftOut, PlacedLine } from '../workload.ts';
 import { inventoryAbove, type InventoryHost } from './inventory.ts';
 
@@ -18,7 +18,7 @@ interface Template {
 }
 
 /** Reads Jinja templates of configurations: one configuration for each host of the inventory, with plain `{{ name }}` filled in. */
-export const ansible: SourceReader = {
+export const ansibleReader: SourceReader = {
   accepts: isJinjaName,
   read(files, around) {
     const templates = files.flatMap(({ path: file, text, isNamed = false }): Template[] => {
@@ -55,7 +55,7 @@ function whyNotFilled(template: Template, all: readonly Template[], hosts: reado
 }
 
 /** The hosts of the groups that are named after the role, or else those that define all variables of the template. */
-function hostsFor({ path: file, role, pairs }: Template, around: Surroundings): InventoryHost[] {
+function hostsFor({ path: file, role, pairs }: Template, around: FileAccess): InventoryHost[] {
   const hosts = inventoryAbove(path.dirname(file), around);
   const named = hosts.filter(({ groups }) => groups.some((group) => roleByName(group) === role));
   return named.length > 0 ? named : hosts.filter((host) => pairs.every((pair) => !filled(pair, host).isUnresolved));

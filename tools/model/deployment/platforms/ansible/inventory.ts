@@ -1,5 +1,5 @@
 import path from 'node:path';
-import type { Surroundings } from '../reader.ts';
+import type { FileAccess } from '../reader.ts';
 import { readYamlTrees } from '../yaml-tree.ts';
 
 export interface InventoryHost {
@@ -15,7 +15,7 @@ const inventoryNames = ['hosts', 'hosts.ini', 'inventory', 'inventory.ini', 'inv
 const levelsMax = 4;
 
 /** The hosts of the nearest INI inventory at or above `folder`, with their variables; none without an inventory. */
-export function inventoryAbove(folder: string, around: Surroundings): InventoryHost[] {
+export function inventoryAbove(folder: string, around: FileAccess): InventoryHost[] {
   for (let level = 0; level <= levelsMax; level++)
     for (const name of inventoryNames) {
       const file = path.join(folder, '../'.repeat(level), name);
@@ -36,7 +36,7 @@ function sectionsOf(text: string): ReadonlyMap<string, readonly string[]> {
   return sections;
 }
 
-function hostsOf(sections: ReadonlyMap<string, readonly string[]>, folder: string, around: Surroundings) {
+function hostsOf(sections: ReadonlyMap<string, readonly string[]>, folder: string, around: FileAccess) {
   const entries = [...sections]
     .filter(([group]) => !group.includes(':'))
     .flatMap(([group, lines]) => lines.map((line) => ({ group, name: line.split(/\s/)[0]!, line })));
@@ -74,7 +74,7 @@ function hostVariables(line: string): Variable[] {
   return [...assignments].map(([, name, value]) => [name!, unquoted(value!)]);
 }
 
-function fileVariables(stem: string, around: Surroundings): Variable[] {
+function fileVariables(stem: string, around: FileAccess): Variable[] {
   const files = [stem, `${stem}.yml`, `${stem}.yaml`, ...around.names(stem).map((name) => path.join(stem, name))];
   return files.flatMap((file) => {
     const trees = readYamlTrees(around.text(file) ?? '');

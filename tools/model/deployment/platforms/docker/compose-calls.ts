@@ -1,9 +1,9 @@
 import path from 'node:path';
-import type { ComposeCall, Place } from '../workload.ts';
+import type { ComposeCall, FileLocation } from '../workload.ts';
 import type { ShellCommand } from '../shell/shell-text.ts';
 import type { ShellPiece } from '../shell/shell-piece.ts';
-import type { Surroundings } from '../reader.ts';
-import { commandsIn, isUnit } from '../shell/script-text.ts';
+import type { FileAccess } from '../reader.ts';
+import { commandsIn, isSystemdUnit } from '../shell/script-text.ts';
 
 /** A Compose command in a script that starts containers, with its project options. */
 export interface ScriptCall extends ComposeCall {
@@ -22,7 +22,7 @@ const assignment = /^([A-Za-z_]\w*)=(.*)$/s;
 /**
  * Finds the Compose commands in the scripts of `folder`. `project` is the Compose files' folder: `folder` or a child.
  */
-export function callsIn(folder: string, project: string, around: Surroundings): ScriptCall[] {
+export function composeCallsIn(folder: string, project: string, around: FileAccess): ScriptCall[] {
   return around
     .names(folder)
     .filter((name) => scriptName.test(name))
@@ -32,8 +32,8 @@ export function callsIn(folder: string, project: string, around: Surroundings): 
       if (!/compose/.test(text)) return [];
       const commands = commandsIn(name, text);
       // systemd applies Environment and WorkingDirectory regardless of their position in the unit.
-      const before = (i: number) => (isUnit(name) ? commands : commands.slice(0, i));
-      const hasEnvironmentFile = isUnit(name) && /^\s*EnvironmentFile\s*=/m.test(text);
+      const before = (i: number) => (isSystemdUnit(name) ? commands : commands.slice(0, i));
+      const hasEnvironmentFile = isSystemdUnit(name) && /^\s*EnvironmentFile\s*=/m.test(text);
       return commands.flatMap((command, i) => {
         const invocation = invocationOf(command);
         if (invocation === null) return [];
@@ -81,7 +81,12 @@ function invocationOf({ words }: ShellCommand): Invocation | null {
   return { prefix, program, options, isIndirect };
 }
 
-function callOf(invocation: Invocation, before: readonly ShellCommand[], script: Place, project: string): ScriptCall {
+function callOf(
+  invocation: Invocation,
+  before: readonly ShellCommand[],
+  script: FileLocation,
+  project: string,
+): ScriptCall {
   const { prefix, program, options, isIndirect } = invocation;
   const argumentsOf = (name: string) => before.flatMap(({ words }) => (words[0]?.text === name ? words.slice(1) : []));
   const exported = argumentsOf('export');

@@ -1,22 +1,22 @@
 import path from 'node:path';
-import type { Layer } from './compose-layer.ts';
-import { type ComposeProject, type ComposeService, isOutside } from './compose-project.ts';
-import { interpolate, maybeNamesrvs, readVariables } from './compose-variables.ts';
+import type { ComposeLayer } from './compose-layer.ts';
+import { type ComposeProject, type ComposeService, isExternalNetwork } from './compose-project.ts';
+import { interpolate, unresolvedNamesrvAddr, readVariables } from './compose-variables.ts';
 import { splitComposeWords } from './compose-words.ts';
 import { type Container, type ContainerMount, isPath, mountOf, publishedPorts, tmpfsOf } from './container.ts';
-import type { Surroundings } from '../reader.ts';
-import type { Place, PlacedLine, PublishedPort, Subnet } from '../workload.ts';
+import type { FileAccess } from '../reader.ts';
+import type { FileLocation, PlacedLine, PublishedPort, Subnet } from '../workload.ts';
 import type { YamlTree } from '../yaml-tree.ts';
 
 /** Converts a Compose service to the container that it starts. */
-export function containerOf(service: ComposeService, project: ComposeProject, around: Surroundings): Container {
+export function containerOf(service: ComposeService, project: ComposeProject, around: FileAccess): Container {
   const fields = new Fields(service, project);
   const ports = fields
     .all('ports')
     .flatMap(({ tree, at }) => tree.items.map((item) => portsOf(item, at(item), fields)));
   const mode = fields.text('network_mode') ?? '';
   const sharesNetwork = /^(service|container):/.test(mode);
-  const isMain = ({ tree }: Layer) => tree.at('image').exists || tree.at('build').exists;
+  const isMain = ({ tree }: ComposeLayer) => tree.at('image').exists || tree.at('build').exists;
   const own = service.layers.findLast(isMain) ?? service.layers.at(-1)!;
   return {
     path: own.path,
@@ -43,7 +43,7 @@ export function containerOf(service: ComposeService, project: ComposeProject, ar
   };
 }
 
-const placeOf = (layer: Layer | undefined) => layer && { path: layer.path, line: layer.tree.line };
+const placeOf = (layer: ComposeLayer | undefined) => layer && { path: layer.path, line: layer.tree.line };
 
 const units: Readonly<Record<string, number>> = { '': 1, k: 2 ** 10, m: 2 ** 20, g: 2 ** 30 };
 
@@ -69,16 +69,16 @@ class Fields {
   /** The layers that define the key, in merge order, starting at the last one with `!reset` or `!override`. */
   all(...keys: readonly string[]) {
     const { layers } = this.service;
-    const isNew = ({ tree }: Layer) =>
+    const isNew = ({ tree }: ComposeLayer) =>
       [[], ...keys.map((_, i) => keys.slice(0, i + 1))].some((own) => tree.at(...own).mark);
     return layers.slice(Math.max(0, layers.findLastIndex(isNew))).flatMap((layer) => {
       const tree = layer.tree.at(...keys);
-      const at = ({ line }: YamlTree): Place => ({ path: layer.path, line });
+      const at = ({ line }: YamlTree): FileLocation => ({ path: layer.path, line });
       return tree.exists ? [{ ...layer, tree, at }] : [];
     });
   }
 
-  last(...keys: readonly string[]): Layer | undefined {
+  last(...keys: readonly string[]): ComposeLayer | undefined {
     return this.all(...keys).at(-1);
   }
 
@@ -123,7 +123,7 @@ function commandOf(fields: Fields): Container['command'] {
   };
 }
 
-function portsOf(item: YamlTree, place: Place, fields: Fields): PublishedPort[] | null {
+function portsOf(item: YamlTree, place: FileLocation, fields: Fields): PublishedPort[] | null {
   const short = item.text;
   if (short !== null) return publishedPorts(fields.fill(short).text, place);
   const [published = '', target = '', address = '', protocol = 'tcp'] = [
@@ -154,7 +154,7 @@ function mountsOf(fields: Fields): ContainerMount[] {
   return [...new Map([...mounts, ...inMemory].map((mount) => [mount.target, mount])).values()];
 }
 
-function longMount(item: YamlTree, place: Place, fields: Fields): ContainerMount {
+function longMount(item: YamlTree, place: FileLocation, fields: Fields): ContainerMount {
   const text = (key: string) => fields.fill(item.at(key).text ?? '').text;
   const source = text('source') || text('src');
   const target = text('target') || text('dst') || text('destination');
@@ -190,12 +190,12 @@ function beside(folder: string, source: string): string {
   return /^(\/|~|[A-Za-z]:|\$)/.test(unix) ? unix : path.join(folder, unix);
 }
 
-function environmentOf(fields: Fields, around: Surroundings): PlacedLine[] {
+function environmentOf(fields: Fields, around: FileAccess): PlacedLine[] {
   const fromFiles = fields.all('env_file').flatMap(({ tree, at, folder }) =>
     (tree.text === null ? tree.items : [tree]).flatMap((item): PlacedLine[] => {
       const file = beside(folder, fields.fill(item.text ?? item.at('path').text ?? '').text);
       const text = around.text(file);
-      return text === null ? [maybeNamesrvs(at(item))] : readVariables(text, file);
+      return text === null ? [unresolvedNamesrvAddr(at(item))] : readVariables(text, file);
     }),
   );
   const own = new Map<string, PlacedLine>();
@@ -242,7 +242,7 @@ function networkOf(fields: Fields): string {
   const network = networks.get(key);
   const given = network?.at('name').text ?? null;
   if (given !== null) return fields.fill(given).text;
-  if (network !== undefined && isOutside(network)) return key;
+  if (network !== undefined && isExternalNetwork(network)) return key;
   return `${name === null ? '' : fields.fill(name).text}_${key}`;
 }
 
@@ -251,7 +251,7 @@ function networkOf(fields: Fields): string {
  */
 function subnetsOf(fields: Fields): Subnet[] {
   return [...fields.project.networks.values()]
-    .filter((network) => !isOutside(network) && (network.at('driver').text ?? 'bridge') === 'bridge')
+    .filter((network) => !isExternalNetwork(network) && (network.at('driver').text ?? 'bridge') === 'bridge')
     .flatMap((network) => network.at('ipam', 'config').items)
     .map((item) => ({
       cidr: fields.fill(item.at('subnet').text ?? '').text,

@@ -1,49 +1,53 @@
 import path from 'node:path';
-import type { Layer } from './compose-layer.ts';
+import type { ComposeLayer } from './compose-layer.ts';
 import { readVariables } from './compose-variables.ts';
-import type { Surroundings } from '../reader.ts';
-import type { Found } from '../workload.ts';
-import { callsIn, type ScriptCall } from './compose-calls.ts';
+import type { FileAccess } from '../reader.ts';
+import type { ReaderResult } from '../workload.ts';
+import { composeCallsIn, type ScriptCall } from './compose-calls.ts';
 
 /** The default file names of `docker compose up`, in order of preference. */
 const mainNames = ['compose.yaml', 'compose.yml', 'docker-compose.yml', 'docker-compose.yaml'];
 const overrideNames = mainNames.map((name) => name.replace('.y', '.override.y'));
 
-export const isMain = (file: string) => mainNames.includes(path.basename(file));
+export const isDefaultComposeFile = (file: string) => mainNames.includes(path.basename(file));
 
 export interface ComposeSet {
   /** The files of one project, in merge order. */
-  readonly layers: readonly Layer[];
+  readonly layers: readonly ComposeLayer[];
   readonly call: ScriptCall;
 }
 
-export interface Together {
+export interface ComposeGrouping {
   readonly sets: readonly ComposeSet[];
-  readonly leftOut: Found['leftOut'];
+  readonly leftOut: ReaderResult['leftOut'];
 }
 
 /**
  * Opens a Compose file that another file references. A missing or invalid file yields null and is reported as skipped.
  */
-export type Open = (file: string) => Layer | null;
+export type OpenComposeFile = (file: string) => ComposeLayer | null;
 
 /** Groups a folder's Compose files into projects: the default files, and those that the user or a script names. */
-export function startedTogether(files: readonly Layer[], around: Surroundings, open: Open): Together {
+export function groupComposeFiles(
+  files: readonly ComposeLayer[],
+  around: FileAccess,
+  open: OpenComposeFile,
+): ComposeGrouping {
   const find = (names: readonly string[]) =>
     names.flatMap((name) => files.filter((file) => path.basename(file.path) === name))[0];
   const [main, override] = [find(mainNames), find(overrideNames)];
   const { folder } = files[0]!;
-  const own = callsIn(folder, folder, around);
-  const calls = own.length > 0 ? own : callsIn(path.join(folder, '..'), folder, around);
+  const own = composeCallsIn(folder, folder, around);
+  const calls = own.length > 0 ? own : composeCallsIn(path.join(folder, '..'), folder, around);
   const declared = declaredSets(files, calls, around, open);
-  const isDeclared = (file: Layer) => declared.some(({ layers }) => layers.includes(file));
+  const isDeclared = (file: ComposeLayer) => declared.some(({ layers }) => layers.includes(file));
   // A call with unresolved options may be the one that starts these files.
   const unresolved = calls.find(({ isUnresolved }) => isUnresolved);
-  const assumed = (first: Layer, named: readonly Layer[]): ScriptCall => ({
+  const assumed = (first: ComposeLayer, named: readonly ComposeLayer[]): ScriptCall => ({
     ...defaultCall(first.path, named),
     ...(unresolved !== undefined && { script: unresolved.script, isUnresolved: true }),
   });
-  const alone = (file: Layer) => ({ layers: [file], call: assumed(file, [file]) });
+  const alone = (file: ComposeLayer) => ({ layers: [file], call: assumed(file, [file]) });
   if (main === undefined)
     return { sets: [...declared, ...files.filter((file) => !isDeclared(file)).map(alone)], leftOut: [] };
   const named = files.filter((file) => file.isNamed && file !== main && file !== override);
@@ -69,14 +73,14 @@ export function startedTogether(files: readonly Layer[], around: Surroundings, o
 }
 
 /** The override file in `folder` that Compose reads by default, if any. */
-export function overrideBeside(folder: string, around: Surroundings): string | null {
+export function defaultOverrideIn(folder: string, around: FileAccess): string | null {
   const there = new Set(around.names(folder));
   const name = overrideNames.find((one) => there.has(one));
   return name === undefined ? null : path.join(folder, name);
 }
 
 /** Whether `file` is an override: it has services without an image of their own, and `main` defines all of them. */
-function onlyChanges(file: Layer, main: Layer): boolean {
+function onlyChanges(file: ComposeLayer, main: ComposeLayer): boolean {
   const known = new Set(main.tree.at('services').entries.map(([name]) => name));
   const own = file.tree
     .at('services')
@@ -86,10 +90,10 @@ function onlyChanges(file: Layer, main: Layer): boolean {
 
 /** The sets of files named by COMPOSE_FILE in `.env`, or else by `-f` in the scripts. */
 function declaredSets(
-  files: readonly Layer[],
+  files: readonly ComposeLayer[],
   calls: readonly ScriptCall[],
-  around: Surroundings,
-  open: Open,
+  around: FileAccess,
+  open: OpenComposeFile,
 ): ComposeSet[] {
   const { folder } = files[0]!;
   const plain = plainCall(calls, folder);
@@ -110,7 +114,7 @@ function plainCall(calls: readonly ScriptCall[], folder: string): ScriptCall | u
 }
 
 /** Builds one set per call. If several calls name a file, only the first counts. */
-function setsOf(calls: readonly ScriptCall[], files: readonly Layer[], open: Open): ComposeSet[] {
+function setsOf(calls: readonly ScriptCall[], files: readonly ComposeLayer[], open: OpenComposeFile): ComposeSet[] {
   const known = new Map(files.map((file) => [path.normalize(file.path), file]));
   const taken = new Set<string>();
   return calls.flatMap((call) => {
@@ -122,7 +126,7 @@ function setsOf(calls: readonly ScriptCall[], files: readonly Layer[], open: Ope
 }
 
 /** The assumed call when no script starts these files. `named` lists the files that need `-f`. */
-function defaultCall(beside: string, named: readonly Layer[]): ScriptCall {
+function defaultCall(beside: string, named: readonly ComposeLayer[]): ScriptCall {
   const argv = ['docker', 'compose', ...named.flatMap((file) => ['-f', path.basename(file.path)])];
   const nothing = { env: {}, folder: null, script: null, isUnresolved: false, envFiles: [], project: null };
   return { ...nothing, argv, beside, cwd: path.dirname(beside), files: named.map((file) => file.path) };

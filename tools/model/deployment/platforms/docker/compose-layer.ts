@@ -1,7 +1,7 @@
 import type { YamlTree } from '../yaml-tree.ts';
 
 /** The YAML of one Compose file, or of a service or config within it. */
-export interface Layer {
+export interface ComposeLayer {
   readonly tree: YamlTree;
   /** The file's path as the user gave it. */
   readonly path: string;

@@ -1,9 +1,15 @@
 import path from 'node:path';
 import { inputLimits } from '../../../../base/input/input-limits.ts';
-import type { Layer } from './compose-layer.ts';
-import { type ComposeSet, isMain, type Open, overrideBeside, startedTogether } from './compose-files.ts';
+import type { ComposeLayer } from './compose-layer.ts';
+import {
+  type ComposeSet,
+  isDefaultComposeFile,
+  type OpenComposeFile,
+  defaultOverrideIn,
+  groupComposeFiles,
+} from './compose-files.ts';
 import { type Variables, readVariables } from './compose-variables.ts';
-import type { Surroundings } from '../reader.ts';
+import type { FileAccess } from '../reader.ts';
 import type { ComposeCall, LeftOut, SourceText } from '../workload.ts';
 import { readYamlTrees, type YamlTree } from '../yaml-tree.ts';
 import type { ScriptCall } from './compose-calls.ts';
@@ -11,14 +17,14 @@ import type { ScriptCall } from './compose-calls.ts';
 /** A service with its definitions from several files. Later layers override earlier ones. */
 export interface ComposeService {
   readonly name: string;
-  readonly layers: readonly Layer[];
+  readonly layers: readonly ComposeLayer[];
 }
 
 /** The files that one `docker compose up` merges. */
 export interface ComposeProject {
   readonly path: string;
   readonly services: readonly ComposeService[];
-  readonly configs: ReadonlyMap<string, Layer>;
+  readonly configs: ReadonlyMap<string, ComposeLayer>;
   readonly variables: Variables;
   readonly call: ComposeCall;
   /** The project name from the call or the files; null if it defaults to the folder's name. */
@@ -29,10 +35,10 @@ export interface ComposeProject {
   readonly hasOutsideNetwork: boolean;
 }
 
-export function readProjects(files: readonly SourceText[], around: Surroundings) {
+export function readProjects(files: readonly SourceText[], around: FileAccess) {
   const leftOut: LeftOut[] = [];
-  const layers = new Map<string, Layer | null>();
-  const open = (file: string, given?: SourceText): Layer | null => {
+  const layers = new Map<string, ComposeLayer | null>();
+  const open = (file: string, given?: SourceText): ComposeLayer | null => {
     const key = path.normalize(file);
     if (!layers.has(key)) {
       const layer = given === undefined ? parseNamed(file, around) : parse(given);
@@ -45,14 +51,14 @@ export function readProjects(files: readonly SourceText[], around: Surroundings)
   const included = new Set(parsed.flatMap((layer) => [...includes(layer), ...extendedFiles(layer)]));
   const own = parsed.filter((layer) => !included.has(path.normalize(layer.path)));
   const projects = [...Map.groupBy(own, ({ folder }) => folder).values()].flatMap((files) => {
-    const together = startedTogether(files, around, open);
+    const together = groupComposeFiles(files, around, open);
     leftOut.push(...together.leftOut);
     return together.sets.map((set) => projectOf(withOverride(set, around, open), set.call, around, open));
   });
   return { projects, leftOut };
 }
 
-function parse({ path: file, text, isNamed }: SourceText): Layer | LeftOut {
+function parse({ path: file, text, isNamed }: SourceText): ComposeLayer | LeftOut {
   const trees = readYamlTrees(text);
   if ('why' in trees) {
     const isTemplate = /\{\{|\{%/.test(text.split('\n')[trees.line - 1] ?? '');
@@ -64,31 +70,42 @@ function parse({ path: file, text, isNamed }: SourceText): Layer | LeftOut {
   return { tree, path: file, folder: path.dirname(file), ...(isNamed && { isNamed }) };
 }
 
-function parseNamed(file: string, around: Surroundings): Layer | LeftOut {
+function parseNamed(file: string, around: FileAccess): ComposeLayer | LeftOut {
   const text = around.text(file);
   if (text !== null) return parse({ path: file, text });
   return { path: file, line: 1, why: 'a Compose project needs it, but it is missing or cannot be read' };
 }
 
 /** Adds the default override file to a lone main file, as Compose does unless it is called with `-f`. */
-function withOverride({ layers: set, call }: ComposeSet, around: Surroundings, open: Open): readonly Layer[] {
+function withOverride(
+  { layers: set, call }: ComposeSet,
+  around: FileAccess,
+  open: OpenComposeFile,
+): readonly ComposeLayer[] {
   const [main] = set;
   const beside =
-    set.length === 1 && call.files.length === 0 && isMain(main!.path) ? overrideBeside(main!.folder, around) : null;
+    set.length === 1 && call.files.length === 0 && isDefaultComposeFile(main!.path)
+      ? defaultOverrideIn(main!.folder, around)
+      : null;
   const override = beside === null ? null : open(beside);
   return override === null ? set : [main!, override];
 }
 
-function projectOf(layers: readonly Layer[], call: ScriptCall, around: Surroundings, open: Open): ComposeProject {
+function projectOf(
+  layers: readonly ComposeLayer[],
+  call: ScriptCall,
+  around: FileAccess,
+  open: OpenComposeFile,
+): ComposeProject {
   const all = withIncluded(layers, open, new Set(layers));
-  const [main] = layers as [Layer];
+  const [main] = layers as [ComposeLayer];
   const envFiles = call.envFiles.length > 0 ? call.envFiles : [path.join(main.folder, '.env')];
   const fromFiles = envFiles.flatMap((file) => readVariables(around.text(file) ?? '', file));
   const variables = new Map([
     ...fromFiles.map(({ key, value }) => [key, value] as const),
     ...Object.entries(call.env).filter(([, value]) => !/[$`]/.test(value)),
   ]);
-  const byName = new Map<string, Layer[]>();
+  const byName = new Map<string, ComposeLayer[]>();
   for (const layer of all)
     for (const [name, own] of servicesIn(layer)) {
       if (own.tree.mark === 'reset') byName.delete(name);
@@ -111,19 +128,19 @@ function projectOf(layers: readonly Layer[], call: ScriptCall, around: Surroundi
       null,
     networks: new Map(networks),
     volumes: new Map(all.flatMap(({ tree }) => tree.at('volumes').entries)),
-    hasOutsideNetwork: networks.some(([, network]) => isOutside(network)),
+    hasOutsideNetwork: networks.some(([, network]) => isExternalNetwork(network)),
   };
 }
 
-export function isOutside(network: YamlTree): boolean {
+export function isExternalNetwork(network: YamlTree): boolean {
   return network.at('external').exists && network.at('external').text !== 'false';
 }
 
-function servicesIn(layer: Layer): ReadonlyMap<string, Layer> {
+function servicesIn(layer: ComposeLayer): ReadonlyMap<string, ComposeLayer> {
   return new Map(layer.tree.at('services').entries.map(([name, tree]) => [name, { ...layer, tree }]));
 }
 
-function includes({ tree, folder, path: own }: Layer): string[] {
+function includes({ tree, folder, path: own }: ComposeLayer): string[] {
   return tree.at('include').items.flatMap((item) => {
     const named = item.at('path');
     const texts = [item.text, named.text, ...named.items.map(({ text }) => text)];
@@ -133,7 +150,7 @@ function includes({ tree, folder, path: own }: Layer): string[] {
 }
 
 /** The files referenced by `extends`. They are not projects of their own. */
-function extendedFiles(layer: Layer): string[] {
+function extendedFiles(layer: ComposeLayer): string[] {
   return [...servicesIn(layer).values()].flatMap(({ tree, folder, path: own }) => {
     const file = tree.at('extends', 'file').text;
     return file === null || path.join(folder, file) === path.normalize(own) ? [] : [path.join(folder, file)];
@@ -141,7 +158,7 @@ function extendedFiles(layer: Layer): string[] {
 }
 
 /** Each file is included once, however many others include it. */
-function withIncluded(layers: readonly Layer[], open: Open, seen: Set<Layer>): Layer[] {
+function withIncluded(layers: readonly ComposeLayer[], open: OpenComposeFile, seen: Set<ComposeLayer>): ComposeLayer[] {
   return layers.flatMap((layer) => {
     const below = [...new Set(includes(layer).flatMap((file) => open(file) ?? []))].filter((one) => !seen.has(one));
     for (const one of below) seen.add(one);
@@ -150,7 +167,7 @@ function withIncluded(layers: readonly Layer[], open: Open, seen: Set<Layer>): L
 }
 
 /** The layers that a service inherits through `extends`, followed by its own. `depth` guards against cycles. */
-function extended(own: Layer, file: Layer, open: Open, depth = 0): Layer[] {
+function extended(own: ComposeLayer, file: ComposeLayer, open: OpenComposeFile, depth = 0): ComposeLayer[] {
   const from = own.tree.at('extends');
   const name = from.text ?? from.at('service').text;
   if (name === null || depth === inputLimits.nesting) return [own];

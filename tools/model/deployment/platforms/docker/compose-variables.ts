@@ -1,6 +1,6 @@
 import { inputLimits } from '../../../../base/input/input-limits.ts';
 import type { ShellPiece } from '../shell/shell-piece.ts';
-import type { Place, PlacedLine } from '../workload.ts';
+import type { FileLocation, PlacedLine } from '../workload.ts';
 
 export type Variables = ReadonlyMap<string, string>;
 
@@ -20,7 +20,7 @@ export function readVariables(text: string, path: string): PlacedLine[] {
 }
 
 /** A placeholder for an `env_file` that was not given. Such files are often private and may set NAMESRV_ADDR. */
-export function maybeNamesrvs(place: Place): PlacedLine {
+export function unresolvedNamesrvAddr(place: FileLocation): PlacedLine {
   return { ...place, key: 'NAMESRV_ADDR', value: '$NAMESRV_ADDR', isUnresolved: true };
 }
 

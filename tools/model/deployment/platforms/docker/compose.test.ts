@@ -2,17 +2,17 @@ import assert from 'node:assert/strict';
 import path from 'node:path';
 import { test } from 'node:test';
 import { parseProperties } from '../../../../../reference-impl/config/properties.ts';
-import { compose } from './compose.ts';
-import type { Found } from '../workload.ts';
+import { composeReader } from './compose.ts';
+import type { ReaderResult } from '../workload.ts';
 
 const image = 'image: apache/rocketmq:5.3.3';
 
 /** Runs the Compose reader on an in-memory folder with these files. */
-function read(files: Readonly<Record<string, string>>): Found {
+function read(files: Readonly<Record<string, string>>): ReaderResult {
   const text = (file: string) => files[path.normalize(file)] ?? null;
   const sources = Object.entries(files).map(([name, own]) => ({ path: name, text: own }));
-  return compose.read(
-    sources.filter((file) => compose.accepts(path.basename(file.path), file.text)),
+  return composeReader.read(
+    sources.filter((file) => composeReader.accepts(path.basename(file.path), file.text)),
     {
       text,
       pairs: (file) => (text(file) === null ? null : parseProperties(text(file)!, file)),
@@ -25,14 +25,14 @@ function read(files: Readonly<Record<string, string>>): Found {
 
 const service = (...lines: string[]) =>
   ['services:', '  broker:', `    ${image}`, ...lines.map((line) => `    ${line}`)].join('\n');
-const settings = ({ confs }: Found, name = 'broker') =>
+const settings = ({ confs }: ReaderResult, name = 'broker') =>
   confs
     .find(({ workload }) => workload?.name === name)
     ?.pairs.map(
       ({ path: file, line, key, value, isUnresolved }) =>
         `${file ?? ''}:${line} ${key}=${value}${isUnresolved ? '?' : ''}`,
     );
-const broker = (found: Found) => found.workloads.find(({ name }) => name === 'broker')!;
+const broker = (found: ReaderResult) => found.workloads.find(({ name }) => name === 'broker')!;
 
 const ports: readonly (readonly [string, string])[] = [
   ['["10911:10911/tcp"]', '10911>10911'],

@@ -1,14 +1,14 @@
 import { containerOf } from './compose-container.ts';
 import { readProjects } from './compose-project.ts';
 import type { Container } from './container.ts';
-import { foundIn } from './container-found.ts';
-import type { SourceReader, Surroundings } from '../reader.ts';
-import type { Found, SourceText } from '../workload.ts';
+import { readContainers } from './container-found.ts';
+import type { SourceReader, FileAccess } from '../reader.ts';
+import type { ReaderResult, SourceText } from '../workload.ts';
 
 const ofRocketMq = /rocketmq|rmq|mqbroker|mqnamesrv|mqcontroller|mqproxy/i;
 
 /** Reads Docker Compose files: the containers, and the configuration that each of them really reads. */
-export const compose: SourceReader = {
+export const composeReader: SourceReader = {
   // An override file may not mention RocketMQ at all, so also accept files by name.
   accepts: (name, text) =>
     /\.ya?ml$/i.test(name) &&
@@ -17,15 +17,15 @@ export const compose: SourceReader = {
     (ofRocketMq.test(text) || /compose/i.test(name)),
   read(files, around) {
     const { networks, leftOut } = networksOf(files, around);
-    return joined(
-      networks.map((containers) => foundIn(containers, around)),
+    return mergeFound(
+      networks.map((containers) => readContainers(containers, around)),
       leftOut,
     );
   },
 };
 
 /** The containers of the files, grouped by project. Containers of one project can reach each other. */
-export function networksOf(files: readonly SourceText[], around: Surroundings) {
+export function networksOf(files: readonly SourceText[], around: FileAccess) {
   const { projects, leftOut } = readProjects(files, around);
   const networks = projects.map((project): Container[] =>
     project.services.map((service) => containerOf(service, project, around)),
@@ -33,7 +33,7 @@ export function networksOf(files: readonly SourceText[], around: Surroundings) {
   return { networks, leftOut };
 }
 
-export function joined(found: readonly Found[], leftOut: Found['leftOut'] = []): Found {
+export function mergeFound(found: readonly ReaderResult[], leftOut: ReaderResult['leftOut'] = []): ReaderResult {
   return {
     confs: found.flatMap(({ confs }) => confs),
     workloads: found.flatMap(({ workloads }) => workloads),

@@ -2,10 +2,10 @@ import path from 'node:path';
 import type { Container, ContainerMount } from './container.ts';
 import type { ContainerProgram } from './container-program.ts';
 import { filesOfCommand } from './container-script.ts';
-import { isOfficial, releaseOf } from '../image.ts';
-import { filesMeant } from '../meant-files.ts';
+import { isApacheImageOrMirror, releaseOfImage } from '../image.ts';
+import { localFilesForPath } from '../meant-files.ts';
 import type { Program } from '../program.ts';
-import type { Surroundings } from '../reader.ts';
+import type { FileAccess } from '../reader.ts';
 import { hasUnresolvedSettings, markUnresolved, settingsIn } from '../shell/shell-files.ts';
 import type { ConfReading, Mount, PlacedLine } from '../workload.ts';
 
@@ -32,12 +32,12 @@ const sample: Readonly<Record<string, string>> = {
   flushDiskType: 'ASYNC_FLUSH',
 };
 
-export function confOf(container: Container, program: ContainerProgram, around: Surroundings): ContainerConf {
+export function confOf(container: Container, program: ContainerProgram, around: FileAccess): ContainerConf {
   const own = { path: container.path, within: container.name, line: container.line };
   const asked = confPathOf(program);
   if (program.isIdle) return { ...own, reading: { from: 'idle', path: null }, pairs: null };
   if (asked === null && program.isKnown) return { ...own, reading: { from: 'nothing', path: null }, pairs: [] };
-  const written = filesOfCommand(container).findLast((file) => asked !== null && isSame(file.path, asked));
+  const written = filesOfCommand(container).findLast((file) => asked !== null && mayBeSameFile(file.path, asked));
   const lines = written === undefined ? [] : settingsIn(written.lines);
   const isPartial = written !== undefined && hasUnresolvedSettings(written.lines);
   if (written?.isAddition === false) {
@@ -69,7 +69,7 @@ function isEdited({ command }: Container): boolean {
  * The mounts that can supply `asked`. A relative path starts in the image's release folder, so other releases' cannot.
  */
 function mountsFor({ image, mounts }: Container, asked: string): readonly ContainerMount[] {
-  const release = isOfficial(image) && !asked.startsWith('/') ? releaseOf(image) : null;
+  const release = isApacheImageOrMirror(image) && !asked.startsWith('/') ? releaseOfImage(image) : null;
   if (release === null) return mounts;
   return mounts.filter(({ target }) => (/\/rocketmq-(\d+\.\d+\.\d+)\//.exec(target)?.[1] ?? release) === release);
 }
@@ -79,9 +79,10 @@ function mountedConf(
   container: Container,
   program: ContainerProgram,
   asked: string | null,
-  around: Surroundings,
+  around: FileAccess,
 ): ContainerConf | null {
-  const mounted = asked === null ? guessed(container.mounts, program) : sourceOf(mountsFor(container, asked), asked);
+  const mounted =
+    asked === null ? guessed(container.mounts, program) : mountSourceOf(mountsFor(container, asked), asked);
   if (mounted === null) return null;
   const { mount, source } = mounted;
   const reading = { from: 'file', path: asked ?? mount.target } as const;
@@ -91,7 +92,7 @@ function mountedConf(
     const isPartial = hasUnresolvedSettings(mount.lines);
     return { path: file, within: mount.source, line: mount.lines[0]?.line ?? mount.line, reading, pairs, isPartial };
   }
-  const meant = path.isAbsolute(source) ? filesMeant(source, container.path, around) : [];
+  const meant = path.isAbsolute(source) ? localFilesForPath(source, container.path, around) : [];
   for (const file of mount.kind === 'file' ? [source, ...besides(container, source, around), ...meant] : []) {
     const pairs = around.pairs(file);
     if (pairs !== null) return { path: file, within: null, line: 1, reading, pairs };
@@ -104,7 +105,7 @@ function mountedConf(
  * Other local paths at which a mount's source may be. Users often copy files without their parent folders, or into one
  * folder with the host name as a prefix.
  */
-function besides(container: Container, source: string, around: Surroundings): string[] {
+function besides(container: Container, source: string, around: FileAccess): string[] {
   const folder = path.dirname(container.path);
   const name = path.basename(source);
   const parts = source.split('/').filter((part) => part !== '' && part !== '..');
@@ -129,8 +130,8 @@ function withoutMount(
   asked: string | null,
 ): Pick<ContainerConf, 'reading' | 'pairs'> {
   const unknown = { reading: { from: 'unknown', path: asked }, pairs: null } as const;
-  if (asked === null || !isOfficial(container.image) || /[$`]/.test(asked)) return unknown;
-  const release = releaseOf(container.image);
+  if (asked === null || !isApacheImageOrMirror(container.image) || /[$`]/.test(asked)) return unknown;
+  const release = releaseOfImage(container.image);
   const inImage = /(?:^(?:\.\.?\/)+|^\/(?:home\/rocketmq|opt)\/rocketmq-(?<release>[\d.]+)\/)conf\/(?<name>.+)$/.exec(
     asked,
   )?.groups;
@@ -161,7 +162,7 @@ function guessed(mounts: readonly ContainerMount[], { role }: ContainerProgram) 
 /**
  * Maps a path in the container to its mount and source. A relative path is matched by suffix, as its base is unknown.
  */
-export function sourceOf<M extends Mount>(mounts: readonly M[], inContainer: string) {
+export function mountSourceOf<M extends Mount>(mounts: readonly M[], inContainer: string) {
   const asked = path.posix.normalize(inContainer);
   const found = mounts.flatMap((mount) => {
     const target = path.posix.normalize(mount.target).replace(/(.)\/$/, '$1');
@@ -188,7 +189,7 @@ function ending(target: string, asked: string): string | null {
   return null;
 }
 
-export function isSame(written: string, asked: string): boolean {
+export function mayBeSameFile(written: string, asked: string): boolean {
   return (
     written === asked ||
     (path.posix.basename(written) === path.posix.basename(asked) && !(written.startsWith('/') && asked.startsWith('/')))

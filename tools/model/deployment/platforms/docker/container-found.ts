@@ -4,11 +4,11 @@ import { type ContainerProgram, homeOf, programIn } from './container-program.ts
 import { releaseIn } from '../image.ts';
 import { withNamesrvAddr } from '../process-pairs.ts';
 import type { Program } from '../program.ts';
-import type { Surroundings } from '../reader.ts';
-import type { Client, Found, FoundConf, Mount, PlacedLine, Workload } from '../workload.ts';
+import type { FileAccess } from '../reader.ts';
+import type { ClientContainer, ReaderResult, FoundConf, Mount, PlacedLine, Workload } from '../workload.ts';
 
 /** Finds the RocketMQ processes and their configurations among the containers of one network. */
-export function foundIn(containers: readonly Container[], around: Surroundings): Found {
+export function readContainers(containers: readonly Container[], around: FileAccess): ReaderResult {
   const programs = containers.flatMap((container) => {
     const program = programIn(container);
     return program === null ? [] : [{ container, program }];
@@ -23,7 +23,7 @@ export function foundIn(containers: readonly Container[], around: Surroundings):
 }
 
 /** Reports the containers whose configuration was not given, or is determined by their image. */
-function leftOutOf(workloads: readonly Workload[]): Found['leftOut'] {
+function leftOutOf(workloads: readonly Workload[]): ReaderResult['leftOut'] {
   const unknown = workloads.filter(({ docker }) => docker!.reads.from === 'unknown');
   const [first] = unknown;
   const why = `the image decides what ${unknown.map(({ name }) => name).join(', ')} ${unknown.length === 1 ? 'reads' : 'read'}`;
@@ -45,7 +45,7 @@ interface Started {
 }
 
 /** Finds the clients: proxies and other containers that refer to a server. Skips those that share another's network. */
-function clientsOf(containers: readonly Container[], programs: readonly Started[]): Client[] {
+function clientsOf(containers: readonly Container[], programs: readonly Started[]): ClientContainer[] {
   const servers = programs.filter(({ program }) => program.role !== 'proxy').map(({ container }) => container);
   const names = new Set(servers.flatMap((server) => server.names));
   const isClient = (container: Container) => {
@@ -81,7 +81,12 @@ function namesrvOfTool({ image, environment, onHostNetwork }: Container): Placed
   return lines[0] ?? null;
 }
 
-function findIn(container: Container, program: ContainerProgram, clients: readonly Client[], around: Surroundings) {
+function findIn(
+  container: Container,
+  program: ContainerProgram,
+  clients: readonly ClientContainer[],
+  around: FileAccess,
+) {
   const { role } = program;
   const { reading, path, within, line, pairs, isPartial } = confOf(container, program, around);
   const { command, name, ports, mounts, environment, onHostNetwork, replicas } = container;
@@ -145,6 +150,6 @@ function namesrvAddrOf(container: Container, { namesrvAddr }: Program): [PlacedL
   ];
 }
 
-function withOwner(mount: Mount, around: Surroundings): Mount {
+function withOwner(mount: Mount, around: FileAccess): Mount {
   return { ...mount, owner: around.owner(mount.source) };
 }

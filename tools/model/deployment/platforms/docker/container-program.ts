@@ -1,6 +1,6 @@
 import path from 'node:path';
 import type { Container } from './container.ts';
-import { isApaches, isOfficial, isRocketMqImage, roleByName } from '../image.ts';
+import { isApacheImage, isApacheImageOrMirror, isRocketMqImage, roleByName } from '../image.ts';
 import { type Program, programOf, typoIn } from '../program.ts';
 
 /** The RocketMQ program that a container runs. */
@@ -17,15 +17,19 @@ export function programIn(container: Container): ContainerProgram | null {
   const words = command?.words ?? [];
   const program = programOf(words) ?? programOf([environment.find(({ key }) => key === 'NODE_ROLE')?.value ?? '']);
   if (program !== null) return { ...program, isKnown: true };
-  const typo = isApaches(image) ? typoIn(words) : null;
+  const typo = isApacheImage(image) ? typoIn(words) : null;
   if (typo !== null)
     return { ...programOf(words.map((word) => word.replace(typo.written, typo.meant)))!, isKnown: true };
-  if (isApaches(image) && words.length === 0) {
+  if (isApacheImage(image) && words.length === 0) {
     const targets = container.mounts.map(({ target }) => target);
     const role = roleByName(name, ...names, ...targets) ?? 'broker';
     return { role, conf: null, namesrvAddr: null, withProxy: false, others: [], isKnown: true, isIdle: true };
   }
-  if (!isRocketMqImage(image) || (isOfficial(image) && words.length > 0) || /\bjava\b|\.jar\b/.test(words.join(' ')))
+  if (
+    !isRocketMqImage(image) ||
+    (isApacheImageOrMirror(image) && words.length > 0) ||
+    /\bjava\b|\.jar\b/.test(words.join(' '))
+  )
     return null;
   // For a custom image, infer the role from the name of the image or the service.
   const role = roleByName(image, name, ...names);
@@ -40,7 +44,7 @@ export function homeOf({ image, user, environment }: Container): string | null {
   const options = environment.filter(({ key }) => javaOptions.test(key)).map(({ value }) => value);
   const declared = /-Duser\.home=(\S+)/.exec(options.toReversed().join(' '))?.[1];
   if (declared !== undefined) return path.posix.normalize(declared);
-  if (!isOfficial(image)) return null;
+  if (!isApacheImageOrMirror(image)) return null;
   if (user === null) return '/home/rocketmq';
   return /^(root|0)(:|$)/.test(user) ? '/root' : null;
 }

@@ -1,8 +1,8 @@
 import type { ShellLine } from '../shell/shell-piece.ts';
-import type { ComposeCall, Mount, Place, PlacedLine, Pods, PublishedPort, Subnet } from '../workload.ts';
+import type { ComposeCall, Mount, FileLocation, PlacedLine, Pods, PublishedPort, Subnet } from '../workload.ts';
 
 /** A container as Docker Compose or `docker run` starts it. */
-export interface Container extends Place {
+export interface Container extends FileLocation {
   readonly name: string;
   /** The names and static addresses at which other containers in its network reach this one. */
   readonly names: readonly string[];
@@ -13,7 +13,7 @@ export interface Container extends Place {
   readonly compose?: ComposeCall;
   readonly image: string;
   /** The location of the image name, if any. */
-  readonly imageAt?: Place;
+  readonly imageAt?: FileLocation;
   /** The command, including the entry point; null if the image's default applies. */
   readonly command: ContainerCommand | null;
   readonly ports: readonly PublishedPort[];
@@ -33,7 +33,7 @@ export interface Container extends Place {
   readonly memory?: Pods['memory'];
 }
 
-export interface ContainerCommand extends Place {
+export interface ContainerCommand extends FileLocation {
   readonly words: readonly string[];
   /** The line on which each word starts. */
   readonly lines: readonly number[];
@@ -49,7 +49,7 @@ export interface ContainerMount extends Mount {
 /**
  * Parses `[address:]host:container[/protocol]`, where each side is a port or a range; null if it cannot be resolved.
  */
-export function publishedPorts(text: string, place: Place): PublishedPort[] | null {
+export function publishedPorts(text: string, place: FileLocation): PublishedPort[] | null {
   const match = /^(?:(?<address>\[[^\]]*\]|[^:[\]]*):)?(?:(?<from>[\d-]*):)?(?<to>[\d-]+)(?:\/(?<protocol>\w+))?$/.exec(
     text.trim(),
   );
@@ -77,7 +77,7 @@ function range(text: string): number[] | null {
 }
 
 /** Parses `source:target:mode`. The source may have a Windows drive letter. A single path is an anonymous volume. */
-export function mountOf(text: string, place: Place): Mount {
+export function mountOf(text: string, place: FileLocation): Mount {
   const parts = /^(?<source>(?:[A-Za-z]:[\\/])?[^:]*):(?<target>[^:]+)(?::(?<mode>.*))?$/.exec(text)?.groups;
   if (parts === undefined) return { ...place, source: '', target: text, kind: 'volume' };
   const source = parts.source!;
@@ -92,6 +92,6 @@ export function isPath(source: string): boolean {
 }
 
 /** `--tmpfs` and `tmpfs:` take `target:options`. */
-export function tmpfsOf(text: string, place: Place): Mount {
+export function tmpfsOf(text: string, place: FileLocation): Mount {
   return { ...place, source: '', target: text.split(':')[0]!, kind: 'scratch' };
 }

@@ -1,10 +1,10 @@
 import path from 'node:path';
-import { interpolate, maybeNamesrvs, readVariables } from './compose-variables.ts';
+import { interpolate, unresolvedNamesrvAddr, readVariables } from './compose-variables.ts';
 import { type Container, mountOf, publishedPorts, tmpfsOf } from './container.ts';
-import type { Surroundings } from '../reader.ts';
+import type { FileAccess } from '../reader.ts';
 import type { ShellLine } from '../shell/shell-piece.ts';
 import type { ShellCommand } from '../shell/shell-text.ts';
-import type { Mount, Place, PlacedLine } from '../workload.ts';
+import type { Mount, FileLocation, PlacedLine } from '../workload.ts';
 
 interface Option extends ShellLine {
   readonly name: string;
@@ -23,7 +23,7 @@ const switches =
   /^--(detach|interactive|tty|rm|privileged|read-only|init|no-healthcheck|oom-kill-disable|publish-all|sig-proxy|quiet|disable-content-trust)$/;
 
 /** Containers that a script starts with `docker run`, `docker create` or `podman run`. */
-export function containersOf(commands: readonly ShellCommand[], script: string, around: Surroundings): Container[] {
+export function containersOf(commands: readonly ShellCommand[], script: string, around: FileAccess): Container[] {
   const runs = commands.flatMap(({ words }) => runOf(words) ?? []);
   const started = [...Map.groupBy(runs, identityOf).values()].map(([first]) => first!);
   return started.map((run) => containerOf(run, started, script, around));
@@ -72,8 +72,8 @@ function runOf(words: readonly ShellLine[]): Run | null {
   return { line: words[verb]!.line, options, image, command: words.slice(at + 1), isRemovedOnStop };
 }
 
-function containerOf(run: Run, all: readonly Run[], script: string, around: Surroundings): Container {
-  const place = ({ line }: { readonly line: number }): Place => ({ path: script, line });
+function containerOf(run: Run, all: readonly Run[], script: string, around: FileAccess): Container {
+  const place = ({ line }: { readonly line: number }): FileLocation => ({ path: script, line });
   const folder = path.dirname(script);
   const values = (name: string) => run.options.filter((option) => option.name === name);
   const names = namesOf(run);
@@ -143,7 +143,7 @@ function inFolder(mount: Mount, folder: string): Mount {
     : mount;
 }
 
-function longMount(text: string, place: Place): Mount {
+function longMount(text: string, place: FileLocation): Mount {
   const fields = new Map(text.split(',').map((field) => field.split('=') as [string, string | undefined]));
   const first = (...names: string[]) => names.flatMap((name) => fields.get(name) ?? [])[0] ?? '';
   const type = first('type');
@@ -157,10 +157,10 @@ function variableOf({ text, line, isUnresolved }: Option, script: string): Place
   return { path: script, line, key, value: value ?? `$${key}`, isUnresolved: isUnresolved || value === undefined };
 }
 
-function fromFiles(options: readonly Option[], script: string, around: Surroundings): PlacedLine[] {
+function fromFiles(options: readonly Option[], script: string, around: FileAccess): PlacedLine[] {
   return options.flatMap(({ text, line }) => {
     const file = path.join(path.dirname(script), interpolate(text, new Map()).text);
     const read = around.text(file);
-    return read === null ? [maybeNamesrvs({ path: script, line })] : readVariables(read, file);
+    return read === null ? [unresolvedNamesrvAddr({ path: script, line })] : readVariables(read, file);
   });
 }

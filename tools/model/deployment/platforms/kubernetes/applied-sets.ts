@@ -1,8 +1,8 @@
 import path from 'node:path';
 import { podsOf } from './kubernetes-pods.ts';
-import { isOperated } from './operator.ts';
+import { isOperatorResource } from './operator.ts';
 import type { Resource } from './manifests.ts';
-import type { Found } from '../workload.ts';
+import type { ReaderResult } from '../workload.ts';
 
 /** Resources that are applied together and can refer to each other by name. */
 export interface AppliedSet {
@@ -17,9 +17,9 @@ export interface AppliedSet {
  */
 export function appliedSets(resources: readonly Resource[]): {
   sets: AppliedSet[];
-  leftOut: Found['leftOut'][number][];
+  leftOut: ReaderResult['leftOut'][number][];
 } {
-  const leftOut: Found['leftOut'][number][] = [];
+  const leftOut: ReaderResult['leftOut'][number][] = [];
   const split = (own: readonly Resource[], folder: string, depth: number): AppliedSet[] => {
     const repeated = repeatedIn(own);
     if (repeated.length === 0) return [{ folder, resources: own }];
@@ -45,7 +45,7 @@ const foldersOf = (file: string) => path.dirname(path.normalize(file)).split(pat
 function repeatedIn(resources: readonly Resource[]) {
   const known = new Map<string, Resource>();
   return resources.flatMap((resource) => {
-    if (!isOperated(resource) && podsOf(resource) === null) return [];
+    if (!isOperatorResource(resource) && podsOf(resource) === null) return [];
     const id = `${resource.kind} ${resource.namespace ?? 'default'} ${resource.name}`;
     const first = known.get(id);
     if (first === undefined) known.set(id, resource);

@@ -1,8 +1,14 @@
 import type { Role } from '../../role.ts';
 import { confPathOf } from '../docker/container-conf.ts';
 import { isRocketMqImage, releaseIn, roleByName } from '../image.ts';
-import { type ConfigMaps, expand, type PodTemplate, type Variable, variablesOf } from './kubernetes-pods.ts';
-import { addedByScripts, type MadeConf, madeBy } from './kubernetes-scripts.ts';
+import {
+  type ConfigMaps,
+  expandPodVariables,
+  type PodTemplate,
+  type Variable,
+  variablesOf,
+} from './kubernetes-pods.ts';
+import { addedByScripts, type GeneratedConf, generatedConfOf } from './kubernetes-scripts.ts';
 import { type MountedText, mountedTexts } from './kubernetes-volumes.ts';
 import { roleOfText } from './manifest-configuration.ts';
 import { type Program, programOf, typoIn } from '../program.ts';
@@ -10,7 +16,7 @@ import type { PlacedLine } from '../workload.ts';
 import type { YamlTree } from '../yaml-tree.ts';
 
 /** The RocketMQ process of one container, across all pods that read the same configuration. */
-export interface Run {
+export interface PodProcess {
   readonly role: Role;
   readonly container: YamlTree;
   /** Null if the image or a script determines the program. */
@@ -20,7 +26,7 @@ export interface Run {
   /** The mounted configuration that the process reads; null if it has none, or the manifests do not contain it. */
   readonly text: MountedText | null;
   /** The configuration that a script generates, if none is mounted. */
-  readonly made: MadeConf | null;
+  readonly made: GeneratedConf | null;
   /** The settings that a wrapper script may add to `text`; null if the command is not a wrapper script. */
   readonly scripted: readonly PlacedLine[] | null;
   readonly version: string | null;
@@ -30,7 +36,7 @@ export interface Run {
 }
 
 /** The RocketMQ processes of a pod template, with one entry per container and distinct configuration. */
-export function runsOf(pods: PodTemplate, maps: ConfigMaps): Run[] {
+export function podProcessesOf(pods: PodTemplate, maps: ConfigMaps): PodProcess[] {
   const names = pods.podNames.length === 0 ? [null] : pods.podNames;
   return pods.spec.at('containers').items.flatMap((container) => {
     const runs = names.flatMap((name) => runOf(container, pods, name, maps) ?? []);
@@ -44,7 +50,7 @@ export function runsOf(pods: PodTemplate, maps: ConfigMaps): Run[] {
   });
 }
 
-function runOf(container: YamlTree, pods: PodTemplate, podName: string | null, maps: ConfigMaps): Run | null {
+function runOf(container: YamlTree, pods: PodTemplate, podName: string | null, maps: ConfigMaps): PodProcess | null {
   const image = container.at('image').text ?? '';
   const variables = variablesOf(container, pods.resource, podName, maps);
   const words = [...container.at('command').items, ...container.at('args').items];
@@ -57,7 +63,7 @@ function runOf(container: YamlTree, pods: PodTemplate, podName: string | null, m
   const mounted = mountedTexts(container, pods, maps);
   const text = textRead(mounted, role, program, variables);
   const conf = text === null ? (program?.conf ?? null) : null;
-  const made = conf === null ? null : madeBy(pods, conf, textsOf(role, pods, maps));
+  const made = conf === null ? null : generatedConfOf(pods, conf, textsOf(role, pods, maps));
   return {
     role,
     container,
@@ -96,7 +102,7 @@ function textRead(texts: readonly MountedText[], role: Role, program: Program | 
     return fitting.length === 1 ? fitting[0]! : null;
   }
   const asked = confPathOf(program);
-  const file = asked === null ? null : expand(asked, variables);
+  const file = asked === null ? null : expandPodVariables(asked, variables);
   // Match a relative path by suffix, since only the image knows the working folder.
   const end = file === null || file.startsWith('/') ? null : file.replace(/^(\.\.?\/)*/, '/');
   return texts.find(({ target }) => target === file || (end !== null && target.endsWith(end))) ?? null;

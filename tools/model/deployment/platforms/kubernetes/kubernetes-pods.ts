@@ -131,7 +131,7 @@ function filledIn(variables: readonly Variable[]): Variable[] {
 }
 
 /** Expands `$(NAME)`, `$NAME` and `${NAME}`; null if any of them is known only at run time. */
-export function expand(text: string, variables: readonly Variable[]): string | null {
+export function expandPodVariables(text: string, variables: readonly Variable[]): string | null {
   return fill(text, new Map(variables.map(({ name, value }) => [name, value])), /\$\((\w+)\)|\$\{(\w+)\}|\$(\w+)/g);
 }
 

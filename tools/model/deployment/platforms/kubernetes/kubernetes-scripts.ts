@@ -8,7 +8,7 @@ import { readShell } from '../shell/shell-text.ts';
 import type { PlacedLine } from '../workload.ts';
 
 /** A configuration that a script in the pod generates, usually from a ConfigMap entry. */
-export interface MadeConf {
+export interface GeneratedConf {
   /** The ConfigMap entry that the script starts from; null if there is none. */
   readonly template: MountedText | null;
   /** The settings that the script writes itself. */
@@ -18,7 +18,11 @@ export interface MadeConf {
 }
 
 /** How the pod generates the file that `-c` names; null if unknown. */
-export function madeBy(pods: PodTemplate, conf: string, templates: readonly MountedText[]): MadeConf | null {
+export function generatedConfOf(
+  pods: PodTemplate,
+  conf: string,
+  templates: readonly MountedText[],
+): GeneratedConf | null {
   const { resource, spec } = pods;
   const scripts = ['initContainers', 'containers'].flatMap((kind) =>
     spec.at(kind).items.flatMap((container) => container.at('command').items.concat(container.at('args').items)),

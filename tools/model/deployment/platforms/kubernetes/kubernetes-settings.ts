@@ -1,11 +1,11 @@
 import path from 'node:path';
 import type { PropertyLine } from '../../../../../reference-impl/config/properties.ts';
-import { sourceOf } from '../docker/container-conf.ts';
-import { filesMeant } from '../meant-files.ts';
-import type { Surroundings } from '../reader.ts';
-import type { Run } from './kubernetes-containers.ts';
-import { type ConfigMaps, expand, type PodTemplate } from './kubernetes-pods.ts';
-import type { MadeConf } from './kubernetes-scripts.ts';
+import { mountSourceOf } from '../docker/container-conf.ts';
+import { localFilesForPath } from '../meant-files.ts';
+import type { FileAccess } from '../reader.ts';
+import type { PodProcess } from './kubernetes-containers.ts';
+import { type ConfigMaps, expandPodVariables, type PodTemplate } from './kubernetes-pods.ts';
+import type { GeneratedConf } from './kubernetes-scripts.ts';
 import { type MountedText, mountedTexts, textId } from './kubernetes-volumes.ts';
 import { pairsOf, roleOfText } from './manifest-configuration.ts';
 import { withNamesrvAddr } from '../process-pairs.ts';
@@ -13,11 +13,11 @@ import { markUnresolved } from '../shell/shell-files.ts';
 import type { FoundConf, PlacedLine, Workload } from '../workload.ts';
 
 /** The configuration of a container; null if its file is not among the given ones. */
-export function confOf(run: Run, pods: PodTemplate, workload: Workload, around: Surroundings): FoundConf | null {
+export function confOf(run: PodProcess, pods: PodTemplate, workload: Workload, around: FileAccess): FoundConf | null {
   const { text, made, program, role, version } = run;
   const about = { role, version, workload };
   if (text !== null) {
-    const written = writtenIn(text, around);
+    const written = sourceOfEntry(text, around);
     if (run.scripted === null)
       return { ...about, ...written, pairs: complete(written.pairs, run, written.path, workload) };
     const own = new Set(written.pairs.map(({ key }) => key));
@@ -32,14 +32,14 @@ export function confOf(run: Run, pods: PodTemplate, workload: Workload, around: 
 }
 
 /** A generated configuration: the template's settings, overridden by those that the script appends. */
-function madeConf(made: MadeConf, run: Run, workload: Workload, around: Surroundings): FoundConf {
+function madeConf(made: GeneratedConf, run: PodProcess, workload: Workload, around: FileAccess): FoundConf {
   const { template, added, line, isPartial } = made;
   const about = { role: run.role, version: run.version, workload, isPartial };
   if (template === null) {
     const place = { path: workload.path, within: run.program!.conf, line };
     return { ...about, ...place, pairs: complete(added, run, workload.path, workload) };
   }
-  const written = writtenIn(template, around);
+  const written = sourceOfEntry(template, around);
   const ofScript = added.flatMap((pair) => [written.path === workload.path ? pair : { ...pair, path: workload.path }]);
   const replaced = new Set(added.map(({ key }) => key));
   const own = markUnresolved(written.pairs).filter(({ key }) => !replaced.has(key));
@@ -47,8 +47,8 @@ function madeConf(made: MadeConf, run: Run, workload: Workload, around: Surround
 }
 
 /** Finds the configuration among the given files, for a hostPath or a ConfigMap created with `--from-file`. */
-function besideManifest(conf: string, run: Run, workload: Workload, around: Surroundings): FoundConf | null {
-  const file = fileOf(expand(conf, run.variables) ?? conf, workload, around);
+function besideManifest(conf: string, run: PodProcess, workload: Workload, around: FileAccess): FoundConf | null {
+  const file = fileOf(expandPodVariables(conf, run.variables) ?? conf, workload, around);
   const pairs = file === null ? null : around.pairs(file);
   if (file === null || pairs === null) return null;
   return {
@@ -61,21 +61,26 @@ function besideManifest(conf: string, run: Run, workload: Workload, around: Surr
   };
 }
 
-function fileOf(conf: string, { mounts, path: manifest }: Workload, around: Surroundings): string | null {
-  const mounted = sourceOf(mounts, conf);
-  if (mounted?.mount.kind === 'file') return filesMeant(mounted.source, manifest, around)[0] ?? null;
+function fileOf(conf: string, { mounts, path: manifest }: Workload, around: FileAccess): string | null {
+  const mounted = mountSourceOf(mounts, conf);
+  if (mounted?.mount.kind === 'file') return localFilesForPath(mounted.source, manifest, around)[0] ?? null;
   if (mounted?.mount.kind !== 'configuration') return null;
   const name = path.posix.basename(conf);
   const beside = path.join(path.dirname(manifest), name);
-  return around.pairs(beside) === null ? (filesMeant(name, manifest, around)[0] ?? null) : beside;
+  return around.pairs(beside) === null ? (localFilesForPath(name, manifest, around)[0] ?? null) : beside;
 }
 
 /** Adds a broker's `namesrvAddr` from `-n` or NAMESRV_ADDR, with its location in the manifest. */
-function complete(pairs: readonly PlacedLine[], run: Run, file: string, workload: Workload): readonly PlacedLine[] {
+function complete(
+  pairs: readonly PlacedLine[],
+  run: PodProcess,
+  file: string,
+  workload: Workload,
+): readonly PlacedLine[] {
   if (run.role !== 'broker') return pairs;
   const { program, words, variables } = run;
   const key = 'namesrvAddr';
-  const option = program?.namesrvAddr ? expand(program.namesrvAddr, variables) : null;
+  const option = program?.namesrvAddr ? expandPodVariables(program.namesrvAddr, variables) : null;
   const line = words.find(({ text }) => text?.includes(program?.namesrvAddr ?? ''))?.line ?? workload.line;
   const variable = variables.findLast(({ name, value }) => name === 'NAMESRV_ADDR' && value !== null && value !== '');
   const placed = (line: PlacedLine): PlacedLine =>
@@ -98,18 +103,18 @@ export function scriptTexts(templates: readonly PodTemplate[], maps: ConfigMaps)
 }
 
 /** The configurations in ConfigMaps that no process reads directly. */
-export function unread(
+export function unreadConfigurations(
   maps: ConfigMaps,
   read: ReadonlySet<string>,
   ofScripts: ReadonlySet<string>,
-  around: Surroundings,
+  around: FileAccess,
 ): FoundConf[] {
   return maps.all.flatMap(({ map, entries }) =>
     entries.flatMap(([name, entry]) => {
       const id = textId(map, name);
       const role = read.has(id) ? null : roleOfText(name, entry);
       if (role === null) return [];
-      const written = writtenIn({ map, name, entry }, around);
+      const written = sourceOfEntry({ map, name, entry }, around);
       const isPartial = ofScripts.has(id);
       const pairs = isPartial ? markUnresolved(written.pairs) : written.pairs;
       return [{ ...written, pairs, role, version: null, workload: null, ...(isPartial && { isPartial }) }];
@@ -120,7 +125,7 @@ export function unread(
 /**
  * The source of a ConfigMap entry: a file next to the manifest with the same name and settings, or else the manifest.
  */
-export function writtenIn({ map, name, entry }: Pick<MountedText, 'map' | 'name' | 'entry'>, around: Surroundings) {
+export function sourceOfEntry({ map, name, entry }: Pick<MountedText, 'map' | 'name' | 'entry'>, around: FileAccess) {
   const pairs = pairsOf(name, entry);
   const file = path.join(path.dirname(map.path), name);
   const same = around.pairs(file);

@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { javaOptions } from '../docker/container-program.ts';
-import { isOfficial } from '../image.ts';
-import type { Run } from './kubernetes-containers.ts';
+import { isApacheImageOrMirror } from '../image.ts';
+import type { PodProcess } from './kubernetes-containers.ts';
 import type { PodTemplate } from './kubernetes-pods.ts';
 import { probesOf, publishedPorts, type Services } from './kubernetes-services.ts';
 import { mountsOf } from './kubernetes-volumes.ts';
@@ -11,7 +11,7 @@ import type { YamlTree } from '../yaml-tree.ts';
 
 /** Builds the workload of a container that runs a RocketMQ program. */
 export function workloadOf(
-  run: Run,
+  run: PodProcess,
   pods: PodTemplate,
   all: Services,
   idle: readonly Service[],
@@ -88,13 +88,13 @@ function knowsServices({ spec }: PodTemplate): boolean {
 }
 
 /** The process's home folder. Apache's images run as the user rocketmq (uid 3000), and `-Duser.home` overrides that. */
-function homeOf({ container, variables, words }: Run, { spec }: PodTemplate): string | null {
+function homeOf({ container, variables, words }: PodProcess, { spec }: PodTemplate): string | null {
   const options = variables.filter(({ name }) => javaOptions.test(name)).map(({ value }) => value ?? '');
   const declared = /-Duser\.home=(\S+)/.exec(options.toReversed().join(' '))?.[1];
   if (declared !== undefined) return path.posix.normalize(declared);
   const user = container.at('securityContext', 'runAsUser').text ?? spec.at('securityContext', 'runAsUser').text;
   if (user === '0') return '/root';
-  const isCopy = isOfficial(container.at('image').text ?? '');
+  const isCopy = isApacheImageOrMirror(container.at('image').text ?? '');
   // An image with the same folder layout is assumed to be a copy of Apache's.
   const hasItsFolders = words.some(({ text }) => /\/home\/rocketmq\/rocketmq-\d/.test(text ?? ''));
   return (isCopy || hasItsFolders) && (user === null || user === '3000') ? '/home/rocketmq' : null;

@@ -1,19 +1,19 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { parseProperties } from '../../../../../reference-impl/config/properties.ts';
-import { kubernetes } from './kubernetes.ts';
+import { kubernetesReader } from './kubernetes.ts';
 import type { FoundConf } from '../workload.ts';
 
 /** Runs the Kubernetes reader on `manifests`. `beside` holds other files of the same folder. */
 function read(manifests: Readonly<Record<string, string>>, beside: Readonly<Record<string, string>> = {}) {
   const files = Object.entries(manifests).map(([path, text]) => ({ path, text }));
   assert.deepEqual(
-    files.filter(({ path, text }) => !kubernetes.accepts(path, text)),
+    files.filter(({ path, text }) => !kubernetesReader.accepts(path, text)),
     [],
   );
   const text = (path: string) => beside[path] ?? null;
   const pairs = (path: string) => (text(path) === null ? null : parseProperties(text(path)!, path));
-  return kubernetes.read(files, { text, pairs, names: () => [], given: [], owner: () => 'unknown' });
+  return kubernetesReader.read(files, { text, pairs, names: () => [], given: [], owner: () => 'unknown' });
 }
 
 const lines = ({ pairs }: FoundConf) =>
@@ -350,7 +350,7 @@ for (const [name, mount, wanted] of nodeFiles) {
     const volume = '        - { name: node, hostPath: { path: /srv/mq/conf } }\n';
     const container = `          command: [sh, mqbroker, -c, /x/b.conf]\n          volumeMounts: [${mount}]`;
     const text = (file: string) => (file === 'conf/broker.conf' ? 'brokerName=a' : null);
-    const { confs } = kubernetes.read([{ path: 'sts.yaml', text: statefulSet(container, volume) }], {
+    const { confs } = kubernetesReader.read([{ path: 'sts.yaml', text: statefulSet(container, volume) }], {
       text,
       pairs: (file) => (text(file) === null ? null : parseProperties(text(file)!, file)),
       names: () => [],

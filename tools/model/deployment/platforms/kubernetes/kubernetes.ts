@@ -1,21 +1,21 @@
 import { accountsIn } from '../../auxiliary-files/accounts.ts';
-import { isIdle } from '../idle.ts';
+import { startsNoProgram } from '../idle.ts';
 import { type AppliedSet, appliedSets } from './applied-sets.ts';
 import { isRocketMqImage } from '../image.ts';
-import { type Run, runsOf } from './kubernetes-containers.ts';
+import { type PodProcess, podProcessesOf } from './kubernetes-containers.ts';
 import { ConfigMaps, podsOf, type PodTemplate } from './kubernetes-pods.ts';
 import { Services } from './kubernetes-services.ts';
-import { confOf, scriptTexts, unread, writtenIn } from './kubernetes-settings.ts';
+import { confOf, scriptTexts, unreadConfigurations, sourceOfEntry } from './kubernetes-settings.ts';
 import { textId } from './kubernetes-volumes.ts';
 import { workloadOf } from './kubernetes-workload.ts';
-import { areValues, isManifest, readManifests, type Resource } from './manifests.ts';
-import { commonText, isOperated, operatedBrokers, operatedServices, operatedWorkload } from './operator.ts';
-import type { SourceReader, Surroundings } from '../reader.ts';
-import type { Found, FoundConf, Place, Workload } from '../workload.ts';
+import { isHelmValuesFile, isManifest, readManifests, type Resource } from './manifests.ts';
+import { commonText, isOperatorResource, operatedBrokers, operatedServices, operatedWorkload } from './operator.ts';
+import type { SourceReader, FileAccess } from '../reader.ts';
+import type { ReaderResult, FoundConf, FileLocation, Workload } from '../workload.ts';
 
 /** Reads Kubernetes manifests: the configurations in ConfigMaps, and the containers that read them. */
-export const kubernetes: SourceReader = {
-  accepts: (name, text) => isManifest({ path: name, text }) || areValues({ path: name, text }),
+export const kubernetesReader: SourceReader = {
+  accepts: (name, text) => isManifest({ path: name, text }) || isHelmValuesFile({ path: name, text }),
   read(files, around) {
     const { resources, leftOut } = readManifests(files);
     const { sets, leftOut: alternatives } = appliedSets(resources);
@@ -29,15 +29,15 @@ export const kubernetes: SourceReader = {
   },
 };
 
-function readSet({ folder, resources }: AppliedSet, around: Surroundings): Found {
+function readSet({ folder, resources }: AppliedSet, around: FileAccess): ReaderResult {
   const maps = new ConfigMaps(resources);
   const network = `Kubernetes ${folder}`;
   const templates = resources.flatMap((resource) => podsOf(resource) ?? []).filter(({ replicas }) => replicas > 0);
   const services = new Services(resources);
-  const ofOperator = resources.filter(isOperated).flatMap((resource) => operatedServices(resource, services));
+  const ofOperator = resources.filter(isOperatorResource).flatMap((resource) => operatedServices(resource, services));
   const idle = services.idle(templates, ofOperator);
   const containers = templates.flatMap((pods) =>
-    runsOf(pods, maps).map((run) => {
+    podProcessesOf(pods, maps).map((run) => {
       const workload = workloadOf(run, pods, services, idle, network);
       return { pods, run, workload, conf: confOf(run, pods, workload, around) };
     }),
@@ -48,9 +48,9 @@ function readSet({ folder, resources }: AppliedSet, around: Surroundings): Found
     ...operated.read,
   ]);
   const known = new Set(containers.map(({ workload }) => placeId(workload)));
-  const others = unread(maps, read, scriptTexts(templates, maps), around);
+  const others = unreadConfigurations(maps, read, scriptTexts(templates, maps), around);
   const unknownPods = templates.filter((pods) => !containers.some((container) => container.pods === pods));
-  const hasUnknownReader = unread(maps, read, scriptTexts(unknownPods, maps), around).some(
+  const hasUnknownReader = unreadConfigurations(maps, read, scriptTexts(unknownPods, maps), around).some(
     ({ isPartial }) => isPartial,
   );
   // Whether an entry is certainly unused. It may be in use if a pod of its role has an unknown configuration, or if its
@@ -87,9 +87,9 @@ function readOperated(
   maps: ConfigMaps,
   services: Services,
   network: string,
-  around: Surroundings,
+  around: FileAccess,
 ) {
-  const operated = resources.filter(isOperated);
+  const operated = resources.filter(isOperatorResource);
   const brokers = operated
     .filter(({ kind }) => kind === 'Broker')
     .map((broker) => ({ broker, common: commonText(broker, maps) }));
@@ -100,7 +100,7 @@ function readOperated(
       const nothing = { path: broker.path, within: broker.name, line: broker.line, pairs: [] };
       return operatedBrokers(
         broker,
-        common === null ? nothing : writtenIn(common, around),
+        common === null ? nothing : sourceOfEntry(common, around),
         resources,
         maps,
         services,
@@ -111,7 +111,7 @@ function readOperated(
 }
 
 /** Reports the containers with a RocketMQ image whose program could not be determined. */
-function unclear({ resource, spec }: PodTemplate, known: ReadonlySet<string>): Found['leftOut'] {
+function unclear({ resource, spec }: PodTemplate, known: ReadonlySet<string>): ReaderResult['leftOut'] {
   return spec.at('containers').items.flatMap((container) => {
     const place = { path: resource.path, line: container.line };
     const image = container.at('image').text ?? '';
@@ -120,12 +120,12 @@ function unclear({ resource, spec }: PodTemplate, known: ReadonlySet<string>): F
   });
 }
 
-const placeId = ({ path: file, line }: Place) => `${file}:${line}`;
+const placeId = ({ path: file, line }: FileLocation) => `${file}:${line}`;
 
 /** Reports a server whose configuration is unavailable, for example because its image or a script generates it. */
-function withoutText({ role, program }: Run, workload: Workload): Found['leftOut'] {
+function withoutText({ role, program }: PodProcess, workload: Workload): ReaderResult['leftOut'] {
   const { name, path: file, line } = workload;
-  if (isIdle(workload)) return [];
+  if (startsNoProgram(workload)) return [];
   const what = program?.conf
     ? `${program.conf}, which is neither in a ConfigMap here nor among these files`
     : 'a configuration generated by its image or a script';

@@ -1,10 +1,10 @@
 import path from 'node:path';
 import { shellQuoted } from '../../../../base/text/own-command.ts';
-import type { Found, Place, SourceText } from '../workload.ts';
+import type { ReaderResult, FileLocation, SourceText } from '../workload.ts';
 import { readYamlTrees, type YamlTree } from '../yaml-tree.ts';
 
 /** A Kubernetes resource in a manifest. */
-export interface Resource extends Place {
+export interface Resource extends FileLocation {
   readonly apiVersion: string;
   readonly kind: string;
   readonly name: string;
@@ -27,7 +27,7 @@ export function isManifest({ path: file, text }: SourceText): boolean {
 }
 
 /** Whether the file holds the values of a Helm chart for RocketMQ. */
-export function areValues({ path: file, text }: SourceText): boolean {
+export function isHelmValuesFile({ path: file, text }: SourceText): boolean {
   return (
     /(^|[-_.])values[\w.-]*\.ya?ml$/i.test(path.basename(file)) && !/^services\s*:/m.test(text) && ofRocketMq.test(text)
   );
@@ -36,13 +36,13 @@ export function areValues({ path: file, text }: SourceText): boolean {
 /** Parses the manifests into resources. Helm files and invalid YAML are returned in `leftOut`. */
 export function readManifests(files: readonly SourceText[]): {
   resources: Resource[];
-  leftOut: Found['leftOut'][number][];
+  leftOut: ReaderResult['leftOut'][number][];
 } {
   const resources: Resource[] = [];
-  const leftOut: Found['leftOut'][number][] = [];
+  const leftOut: ReaderResult['leftOut'][number][] = [];
   const charts = new Set<string>();
   for (const file of files) {
-    if (areValues(file)) {
+    if (isHelmValuesFile(file)) {
       const why = `values of a Helm chart. Render it with them: helm template <chart> -f ${shellQuoted(file.path)} > rendered.yaml`;
       if (!charts.has(shellQuoted(path.dirname(file.path)))) leftOut.push({ path: file.path, line: 1, why });
       continue;
@@ -77,7 +77,7 @@ export function readManifests(files: readonly SourceText[]): {
 const kinds = ['ConfigMap', 'Secret', 'StatefulSet', 'Deployment', 'DaemonSet', 'Pod', 'Service', 'Job'];
 
 /** Reports a kind that differs from a known one only in case or stray characters; null for any other. */
-function misspeltKind({ path: file, kind, tree }: Resource): Found['leftOut'][number] | null {
+function misspeltKind({ path: file, kind, tree }: Resource): ReaderResult['leftOut'][number] | null {
   const plain = kind.normalize('NFKC').replace(/\W+$/, '').toLowerCase();
   const meant = kinds.find((known) => known.toLowerCase() === plain);
   if (meant === undefined || meant === kind) return null;

@@ -7,7 +7,7 @@
 //   enableControllerMode=true  controllerAddr=<name of the Controller>-svc:9878     with clusterMode: CONTROLLER
 import type { PropertyLine } from '../../../../../reference-impl/config/properties.ts';
 import type { Role } from '../../role.ts';
-import { releaseOf } from '../image.ts';
+import { releaseOfImage } from '../image.ts';
 import { publishedPorts, type ServiceResource, type Services } from './kubernetes-services.ts';
 import { isPinned, memoryOf } from './kubernetes-workload.ts';
 import { type ConfigMaps, entriesOf, variablesOf } from './kubernetes-pods.ts';
@@ -24,7 +24,7 @@ const kinds = new Map<string, { readonly role: Role; readonly label: string; rea
 /** A cap on `size`. A larger value is assumed to be a typo. */
 const groupsMax = 1_000;
 
-export function isOperated({ kind, apiVersion }: Resource): boolean {
+export function isOperatorResource({ kind, apiVersion }: Resource): boolean {
   return kinds.has(kind) && apiVersion.startsWith('rocketmq.apache.org/');
 }
 
@@ -119,7 +119,7 @@ export function operatedBrokers(
   network: string,
 ): FoundConf[] {
   const spec = broker.tree.at('spec');
-  const version = releaseOf(spec.at('brokerImage').text ?? '');
+  const version = releaseOfImage(spec.at('brokerImage').text ?? '');
   const mode = spec.at('clusterMode');
   // A 4.x broker ignores controller mode and keeps its configured role.
   const isElected = mode.text === 'CONTROLLER' && !version?.startsWith('4.');
@@ -129,7 +129,7 @@ export function operatedBrokers(
       : [{ key, value, line: at.line, ...(common.path === broker.path ? {} : { path: broker.path }) }];
   const name = broker.tree.at('metadata', 'name');
   const controller = resources.find(
-    (one) => one.kind === 'Controller' && isOperated(one) && sameNamespace(one, broker),
+    (one) => one.kind === 'Controller' && isOperatorResource(one) && sameNamespace(one, broker),
   );
   const switching =
     mode.text === 'CONTROLLER'

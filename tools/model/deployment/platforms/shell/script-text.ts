@@ -1,12 +1,12 @@
 import { readShell, type ShellCommand } from './shell-text.ts';
 
 export const isWindowsScript = (name: string) => /\.(cmd|bat)$/i.test(name);
-export const isUnit = (name: string) => /\.service$/i.test(name);
+export const isSystemdUnit = (name: string) => /\.service$/i.test(name);
 
 /** Parses the commands of a shell script, a `.cmd` file or a systemd unit, keeping their line numbers. */
 export function commandsIn(name: string, text: string): ShellCommand[] {
   if (isWindowsScript(name)) return readShell(asShell(text, ofWindows));
-  return readShell(isUnit(name) ? asShell(text.replace(/^﻿/, ''), ofUnit()) : text);
+  return readShell(isSystemdUnit(name) ? asShell(text.replace(/^﻿/, ''), ofUnit()) : text);
 }
 
 function asShell(text: string, translate: (line: string) => string): string {

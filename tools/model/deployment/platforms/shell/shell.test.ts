@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { shell } from './shell.ts';
+import { shellReader } from './shell.ts';
 
 function read(text: string) {
-  return shell.read([{ path: 'mq/install.sh', text }], {
+  return shellReader.read([{ path: 'mq/install.sh', text }], {
     text: () => null,
     pairs: () => null,
     names: () => [],

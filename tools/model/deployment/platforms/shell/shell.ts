@@ -1,25 +1,25 @@
 import path from 'node:path';
-import { compose, joined, networksOf } from '../docker/compose.ts';
+import { composeReader, mergeFound, networksOf } from '../docker/compose.ts';
 import type { Container } from '../docker/container.ts';
-import { foundIn } from '../docker/container-found.ts';
+import { readContainers } from '../docker/container-found.ts';
 import { containersOf } from '../docker/docker-run.ts';
-import type { SourceReader, Surroundings } from '../reader.ts';
+import type { SourceReader, FileAccess } from '../reader.ts';
 import { hasUnresolvedSettings, settingsIn, type WrittenFile, writtenFiles } from './shell-files.ts';
 import { commandsIn } from './script-text.ts';
 import { startsIn } from './starts.ts';
-import type { Found, FoundConf, SourceText } from '../workload.ts';
+import type { ReaderResult, FoundConf, SourceText } from '../workload.ts';
 
 const ofRocketMq =
   /rocketmq|mqbroker|mqnamesrv|mqcontroller|broker\w*\.(conf|properties)|brokerName|namesrvAddr|controllerDLeger/i;
 
 /** Reads scripts and systemd units: the files that they write, and the containers and programs that they start. */
-export const shell: SourceReader = {
+export const shellReader: SourceReader = {
   accepts: (name, text) =>
     (/\.(sh|bash|cmd|bat|service)$/i.test(name) || /^#!.*sh\b/.test(text)) && ofRocketMq.test(text),
-  read: (files, around) => joined(files.map((file) => readScript(file, around))),
+  read: (files, around) => mergeFound(files.map((file) => readScript(file, around))),
 };
 
-function readScript({ path: script, text }: SourceText, around: Surroundings): Found {
+function readScript({ path: script, text }: SourceText, around: FileAccess): ReaderResult {
   const commands = commandsIn(script, text);
   const written = writtenFiles(commands);
   const confs = written.filter((file) => /\.(conf|properties|cnf)$/.test(file.path));
@@ -31,18 +31,18 @@ function readScript({ path: script, text }: SourceText, around: Surroundings): F
     ),
   );
   const alone = confs.filter((file) => !taken.has(file)).map((file) => writtenConf(file, script));
-  const found = [run, ...composed].map((containers) => foundIn(containers, around));
+  const found = [run, ...composed].map((containers) => readContainers(containers, around));
   const started = startsIn(script, commands, alone, around);
   const read = new Set(started.confs.map(({ within }) => within));
   const others = alone.filter(({ within }) => !read.has(within));
-  return joined([{ confs: others, workloads: [], leftOut: [] }, { workloads: [], ...started }, ...found]);
+  return mergeFound([{ confs: others, workloads: [], leftOut: [] }, { workloads: [], ...started }, ...found]);
 }
 
 /** A Compose file from a here-document, padded so that its line numbers match the script's. */
 function composeFile({ path: name, lines }: WrittenFile, script: string): SourceText[] {
   const [first] = lines;
   const text = lines.map((line) => line.text).join('\n');
-  if (first === undefined || !compose.accepts(path.basename(name), text)) return [];
+  if (first === undefined || !composeReader.accepts(path.basename(name), text)) return [];
   return [{ path: script, text: '\n'.repeat(first.line - 1) + text }];
 }
 

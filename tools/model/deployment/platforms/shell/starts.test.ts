@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import path from 'node:path';
 import { test } from 'node:test';
 import { parseProperties } from '../../../../../reference-impl/config/properties.ts';
-import { shell } from './shell.ts';
+import { shellReader } from './shell.ts';
 
 const beside: Readonly<Record<string, string>> = {
   'conf/broker.conf': 'brokerName=b',
@@ -13,7 +13,7 @@ const beside: Readonly<Record<string, string>> = {
 
 /** Summarizes the processes that a script starts, and the file that each one reads. */
 function started(name: string, text: string): string[] {
-  const { starts = [], confs } = shell.read([{ path: name, text }], {
+  const { starts = [], confs } = shellReader.read([{ path: name, text }], {
     text: () => null,
     pairs: (file) => (file in beside ? parseProperties(beside[file]!, file) : null),
     names: () => [],
@@ -69,7 +69,7 @@ for (const [name, text, wanted] of scripts)
 test('a placeholder that the script substitutes before starting the program is unresolved', () => {
   const start = 'sh mqbroker -c conf/broker.conf';
   const isUnresolved = (text: string) => {
-    const { confs } = shell.read([{ path: 'a.sh', text }], {
+    const { confs } = shellReader.read([{ path: 'a.sh', text }], {
       text: () => null,
       pairs: () => [{ key: 'brokerIP1', value: '@IP@', line: 1 }],
       names: () => [],

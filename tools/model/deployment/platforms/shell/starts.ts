@@ -1,17 +1,17 @@
 import path from 'node:path';
 import { inferRole } from '../../read/roles.ts';
-import { confPathOf, isSame } from '../docker/container-conf.ts';
+import { confPathOf, mayBeSameFile } from '../docker/container-conf.ts';
 import { releaseOfFolder } from '../image.ts';
-import { filesMeant } from '../meant-files.ts';
+import { localFilesForPath } from '../meant-files.ts';
 import { withNamesrvAddr } from '../process-pairs.ts';
 import { type Program, programOf } from '../program.ts';
-import type { Surroundings } from '../reader.ts';
+import type { FileAccess } from '../reader.ts';
 import { markUnresolved } from './shell-files.ts';
 import type { ShellLine } from './shell-piece.ts';
 import { commandsIn } from './script-text.ts';
 import { shutdownOf } from './shutdown.ts';
 import type { ShellCommand } from './shell-text.ts';
-import type { Found, FoundConf, Place, PlacedLine, Start } from '../workload.ts';
+import type { ReaderResult, FoundConf, FileLocation, PlacedLine, StartCommand } from '../workload.ts';
 
 /** Demo scripts of the RocketMQ distribution, which are not used to run real clusters. */
 const ofDistribution = /^(play|fast-try[\w-]*)\.(sh|cmd)$/;
@@ -28,8 +28,8 @@ export function startsIn(
   script: string,
   commands: readonly ShellCommand[],
   written: readonly FoundConf[],
-  around: Surroundings,
-): Required<Pick<Found, 'confs' | 'starts' | 'leftOut'>> {
+  around: FileAccess,
+): Required<Pick<ReaderResult, 'confs' | 'starts' | 'leftOut'>> {
   const own = ofDistribution.test(path.basename(script)) ? [] : commands.flatMap((command) => startOf(command));
   const found = own.map(({ words, line }) => read(words, { path: script, line }, { commands, written, around }));
   return {
@@ -75,23 +75,23 @@ const isProgram = (word: string) => /^\S+$/.test(word) && programOf([`./${path.p
 interface Script {
   readonly commands: readonly ShellCommand[];
   readonly written: readonly FoundConf[];
-  readonly around: Surroundings;
+  readonly around: FileAccess;
 }
 
-function read(words: readonly string[], place: Place, { commands, written, around }: Script) {
+function read(words: readonly string[], place: FileLocation, { commands, written, around }: Script) {
   const program = programOf(words)!;
   const { role } = program;
   const conf = confPathOf(program);
   // A wrapper script forwards its own arguments, which may include `-c`.
   const isUnresolved = program.others.some((word) => /^\$[@*]/.test(word));
-  const made = written.findLast(({ within }) => conf !== null && isSame(within!, conf));
-  const meant = conf === null || made !== undefined ? [] : filesMeant(conf, place.path, around);
+  const made = written.findLast(({ within }) => conf !== null && mayBeSameFile(within!, conf));
+  const meant = conf === null || made !== undefined ? [] : localFilesForPath(conf, place.path, around);
   const files = meant.filter((file) => [role, null].includes(inferRole(file, [])));
   const reads = made !== undefined || files.length > 0 ? 'file' : conf !== null || isUnresolved ? 'absent' : 'nothing';
   const [own] = words as [string];
   const home = assigned('ROCKETMQ_HOME', commands);
   const shutdown = shutdownOf(place.path, role, around);
-  const start: Start = {
+  const start: StartCommand = {
     ...place,
     role,
     reads,
@@ -134,7 +134,7 @@ function isEdited(file: string, commands: readonly ShellCommand[]): boolean {
 function complete(
   pairs: readonly PlacedLine[],
   { role, namesrvAddr }: Program,
-  place: Place,
+  place: FileLocation,
   commands: readonly ShellCommand[],
 ) {
   if (role !== 'broker') return pairs;

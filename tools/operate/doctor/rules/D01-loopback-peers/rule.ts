@@ -2,15 +2,15 @@ import { splitAddresses } from '../../../../../reference-impl/base/address.ts';
 import { addressKey, memberAddresses } from '../../../../model/deployment/controllers.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
-import { endpoint, isLoopback } from '../../../../model/deployment/host.ts';
+import { parseEndpoint, isLoopback } from '../../../../model/deployment/host.ts';
 import { at, type Rule } from '../../rule.ts';
 
 /** Describes a controller or broker on another machine, which makes a loopback address wrong; null if there is none. */
 function someoneElsewhere(file: ConfFile, deployment: Deployment): string | null {
-  const remote = memberAddresses(file).find((address) => !isLoopback(endpoint(address)?.host ?? 'localhost'));
+  const remote = memberAddresses(file).find((address) => !isLoopback(parseEndpoint(address)?.host ?? 'localhost'));
   if (remote !== undefined) return `a controller at ${remote}`;
   const dials = deployment.brokers.flatMap((broker) => splitAddresses(broker.text('controllerAddr')));
-  const contacted = dials.find((address) => !isLoopback(endpoint(address)?.host ?? 'localhost'));
+  const contacted = dials.find((address) => !isLoopback(parseEndpoint(address)?.host ?? 'localhost'));
   if (contacted !== undefined) return `a broker that connects to ${contacted}`;
   const brokers = deployment.brokers.map((broker) => deployment.hostOf(broker));
   const own = deployment.hostOf(file);
@@ -34,7 +34,7 @@ export const rule: Rule = {
   },
   check: (deployment) =>
     deployment.controllers.flatMap((file) => {
-      const loopback = memberAddresses(file).find((address) => isLoopback(endpoint(address)?.host ?? ''));
+      const loopback = memberAddresses(file).find((address) => isLoopback(parseEndpoint(address)?.host ?? ''));
       const other = someoneElsewhere(file, deployment);
       if (loopback === undefined || other === null) return [];
       const key = addressKey(file);

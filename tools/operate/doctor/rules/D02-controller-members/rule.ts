@@ -1,14 +1,14 @@
 import { commaList, isJRaft, memberAddresses } from '../../../../model/deployment/controllers.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
-import { isEmbedded } from '../../../../model/deployment/deployment.ts';
-import { endpoint, isLoopback } from '../../../../model/deployment/host.ts';
+import { hasEmbeddedController } from '../../../../model/deployment/deployment.ts';
+import { parseEndpoint, isLoopback } from '../../../../model/deployment/host.ts';
 import { disagreements } from '../../analysis/raft-group.ts';
 import { raftKeys } from '../../../../model/deployment/raft-members.ts';
 import { at, type Rule, type Diagnostic } from '../../rule.ts';
 import { wrongMembers } from '../../analysis/wrong-members.ts';
 
 function alone(file: ConfFile): Diagnostic[] {
-  const wrong = isEmbedded(file) ? null : wrongMembers(file);
+  const wrong = hasEmbeddedController(file) ? null : wrongMembers(file);
   const diagnostics: Diagnostic[] =
     wrong === null ? [] : [{ ...at(wrong.what, file, wrong.key, wrong.text), lacks: wrong.lacks }];
   const { group } = raftKeys(file);
@@ -19,7 +19,7 @@ function alone(file: ConfFile): Diagnostic[] {
 
 function size(first: ConfFile): Diagnostic[] {
   const addresses = isJRaft(first) ? commaList(first.text('jRaftInitConf')) : memberAddresses(first);
-  if (addresses.every((address) => isLoopback(endpoint(address)?.host ?? ''))) return [];
+  if (addresses.every((address) => isLoopback(parseEndpoint(address)?.host ?? ''))) return [];
   if (addresses.length === 1)
     return [at('single', first, raftKeys(first).members, 'the group has only one controller')];
   return addresses.length % 2 === 0

@@ -1,6 +1,6 @@
 import { ownAddress } from '../../../../model/deployment/controllers.ts';
-import { isEmbedded } from '../../../../model/deployment/deployment.ts';
-import { endpoint } from '../../../../model/deployment/host.ts';
+import { hasEmbeddedController } from '../../../../model/deployment/deployment.ts';
+import { parseEndpoint } from '../../../../model/deployment/host.ts';
 import { portsOf } from '../../../../model/deployment/ports.ts';
 import { at, lacking, type Rule } from '../../rule.ts';
 import { wrongMembers } from '../../analysis/wrong-members.ts';
@@ -48,14 +48,14 @@ export const rule: Rule = {
   check: ({ namesrvs }) =>
     namesrvs.flatMap((file) => {
       const set = memberKeys.find((key) => file.given(key) !== undefined);
-      if (!isEmbedded(file)) {
+      if (!hasEmbeddedController(file)) {
         return set === undefined
           ? []
           : [lacking('off', file, [mode, 'true'], set, `${set} is set, but ${mode} is not true`)];
       }
       const wrong = wrongMembers(file);
       if (wrong !== null) return [{ ...at('members', file, wrong.key, wrong.text), lacks: wrong.lacks }];
-      const own = endpoint(ownAddress(file) ?? '');
+      const own = parseEndpoint(ownAddress(file) ?? '');
       const routes = portsOf(file)[0]!.port;
       if (own?.port !== routes) return [];
       return [at('port', file, 'controllerDLegerPeers', `controller and NameServer both listen on ${routes}`)];

@@ -1,7 +1,7 @@
 import { splitAddresses } from '../../../../../reference-impl/base/address.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { type ControllerList, controllerList } from '../../analysis/controller-list.ts';
-import { endpoint, isIpAddress, sameAddress } from '../../../../model/deployment/host.ts';
+import { parseEndpoint, isIpAddress, normalizedAddress } from '../../../../model/deployment/host.ts';
 import { at, type Rule } from '../../rule.ts';
 import { commas } from '../../analysis/separators.ts';
 
@@ -13,11 +13,11 @@ function syntax(broker: ConfFile, { items }: ControllerList) {
     return [at('empty', broker, key, 'enableControllerMode is true, but controllerAddr is empty')];
   if (text.includes(','))
     return [commas(broker, key, (whole) => `While ${whole} is down, a broker that starts finds no controller.`)];
-  const portless = items.find((item) => endpoint(item) === null);
+  const portless = items.find((item) => parseEndpoint(item) === null);
   if (portless !== undefined)
     return [at('port', broker, key, `"${portless.trim()}" in ${key} is not in the form host:port`)];
-  const namesrvs = splitAddresses(broker.text('namesrvAddr')).map(sameAddress);
-  const namesrv = items.find((item) => namesrvs.includes(sameAddress(item)));
+  const namesrvs = splitAddresses(broker.text('namesrvAddr')).map(normalizedAddress);
+  const namesrv = items.find((item) => namesrvs.includes(normalizedAddress(item)));
   if (namesrv !== undefined) return [at('namesrv', broker, key, `${namesrv.trim()} in ${key} is also in namesrvAddr`)];
   const blank = items.find((item) => item !== item.trim());
   return blank === undefined ? [] : [at('blank', broker, key, `a space next to "${blank.trim()}" in ${key}`)];
@@ -25,7 +25,7 @@ function syntax(broker: ConfFile, { items }: ControllerList) {
 
 function coverage(broker: ConfFile, { items, wanted, isDomain, raftOnly }: ControllerList) {
   if (wanted.length === 0 || isDomain) return [];
-  const listed = items.map(sameAddress);
+  const listed = items.map(normalizedAddress);
   const raft = listed.find((address) => raftOnly.includes(address) && !wanted.includes(address));
   if (raft !== undefined) return [at('raft-port', broker, key, `${raft} in ${key} is a Raft address (jRaftInitConf)`)];
   const missing = wanted.filter((address) => !listed.includes(address));
@@ -62,10 +62,10 @@ function coverage(broker: ConfFile, { items, wanted, isDomain, raftOnly }: Contr
 function mayBeTheSame(missing: readonly string[], extra: readonly string[]): boolean {
   const ports = (addresses: readonly string[]) =>
     addresses
-      .map((address) => String(endpoint(address)?.port))
+      .map((address) => String(parseEndpoint(address)?.port))
       .sort()
       .join();
-  const all = [...missing, ...extra].map((address) => endpoint(address)?.host ?? '');
+  const all = [...missing, ...extra].map((address) => parseEndpoint(address)?.host ?? '');
   return ports(missing) === ports(extra) && !all.every(isIpAddress);
 }
 
@@ -154,7 +154,7 @@ export const rule: Rule = {
     },
   },
   check: (deployment) =>
-    deployment.switchingBrokers.flatMap((broker) => {
+    deployment.controllerModeBrokers.flatMap((broker) => {
       const list = controllerList(broker, deployment);
       const wrong = syntax(broker, list);
       return wrong.length > 0 || broker.flag('fetchControllerAddrByDnsLookup') ? wrong : coverage(broker, list);

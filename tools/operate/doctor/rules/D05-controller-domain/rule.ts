@@ -1,5 +1,5 @@
 import { controllerList } from '../../analysis/controller-list.ts';
-import { endpoint, isIpAddress, sameAddress } from '../../../../model/deployment/host.ts';
+import { parseEndpoint, isIpAddress, normalizedAddress } from '../../../../model/deployment/host.ts';
 import { at, type Rule } from '../../rule.ts';
 
 export const rule: Rule = {
@@ -35,7 +35,7 @@ export const rule: Rule = {
     },
   },
   check: (deployment) =>
-    deployment.switchingBrokers.flatMap((broker) => {
+    deployment.controllerModeBrokers.flatMap((broker) => {
       const { items, wanted, isDomain } = controllerList(broker, deployment);
       const key = 'controllerAddr';
       if (!broker.flag('fetchControllerAddrByDnsLookup')) {
@@ -53,7 +53,7 @@ export const rule: Rule = {
       if (
         items.length === 1 &&
         wanted.length > 1 &&
-        (isIpAddress(endpoint(only!)?.host ?? '') || wanted.includes(sameAddress(only!)))
+        (isIpAddress(parseEndpoint(only!)?.host ?? '') || wanted.includes(normalizedAddress(only!)))
       )
         return [
           at(

@@ -6,7 +6,7 @@ import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { fixedPlaces, isWrittenField, readElsewhere, replacedBy, rightName } from '../../analysis/known-keys.ts';
 import { hasRuleOfItsOwn } from '../../analysis/own-subjects.ts';
 import type { Diagnostic } from '../../rule.ts';
-import { shown } from '../../../../model/deployment/shown.ts';
+import { settingText } from '../../../../model/deployment/shown.ts';
 import type { PlacedLine } from '../../../../model/deployment/platforms/workload.ts';
 import { correctOverStore, shapesStore } from '../../analysis/stored-keys.ts';
 import { valueInForce } from '../../text/in-force.ts';
@@ -75,7 +75,7 @@ function misspelled(file: ConfFile, line: PlacedLine, meant: string): Diagnostic
   const isSure = rightName(file, key) === meant || key.toLowerCase() === meant.toLowerCase() || isSwapped(key, meant);
   const name = isSure ? `the correct key is ${meant}` : `no release has this key; the closest match is ${meant}`;
   const diagnostic = {
-    ...about('misspelled', file, [line], `${shown(key, value)} has no effect: ${name}`),
+    ...about('misspelled', file, [line], `${settingText(key, value)} has no effect: ${name}`),
     consequence: valueInForce(file, meant),
   };
   const other = file.given(meant);
@@ -85,7 +85,7 @@ function misspelled(file: ConfFile, line: PlacedLine, meant: string): Diagnostic
     return { ...diagnostic, remedy: `Remove the line: line ${other.line} already sets ${meant}.${choice}` };
   }
   if (shapesStore(meant)) return { ...diagnostic, remedy: correctOverStore(file, meant, value) };
-  const right = file.role === 'proxy' ? `"${meant}": ${value}` : shown(meant, value);
+  const right = file.role === 'proxy' ? `"${meant}": ${value}` : settingText(meant, value);
   return isSure ? { ...diagnostic, remedy: `Set ${right}. It takes effect at the next start.` } : diagnostic;
 }
 

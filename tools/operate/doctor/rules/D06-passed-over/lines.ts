@@ -1,13 +1,13 @@
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { Diagnostic } from '../../rule.ts';
-import { shown } from '../../../../model/deployment/shown.ts';
+import { settingText } from '../../../../model/deployment/shown.ts';
 import type { PlacedLine } from '../../../../model/deployment/platforms/workload.ts';
 
 const namedMax = 3;
 
 /** Formats settings as `a = 1, b = 2 and 5 more`. */
 export function listed(lines: readonly PlacedLine[]): string {
-  const named = lines.slice(0, namedMax).map(({ key, value }) => shown(key, value));
+  const named = lines.slice(0, namedMax).map(({ key, value }) => settingText(key, value));
   const more = lines.length - named.length;
   return more > 0 ? `${named.join(', ')} and ${more} more` : named.join(', ').replace(/, ([^,]*)$/, ' and $1');
 }

@@ -5,7 +5,7 @@ import { tabledReleases } from '../../../../../reference-impl/config/keys/tabled
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { whenKnown } from '../../analysis/known-keys.ts';
 import type { Diagnostic } from '../../rule.ts';
-import { shown } from '../../../../model/deployment/shown.ts';
+import { settingText } from '../../../../model/deployment/shown.ts';
 import { isSecret } from '../../../../base/secrets.ts';
 import type { PlacedLine } from '../../../../model/deployment/platforms/workload.ts';
 import { correctOverStore, shapesStore } from '../../analysis/stored-keys.ts';
@@ -44,7 +44,7 @@ function mayHave(file: ConfFile, key: string): boolean {
 
 function renamedLine(file: ConfFile, line: PlacedLine, newName: string): Diagnostic {
   const { key, value } = line;
-  const text = `${shown(key, value)} has no effect in ${file.version}, where the key is named ${newName}`;
+  const text = `${settingText(key, value)} has no effect in ${file.version}, where the key is named ${newName}`;
   const other = file.given(newName);
   const name = file.role === 'proxy' ? `"${newName}"` : newName;
   const isPlain = file.role !== 'proxy' && !isSecret(key);

@@ -2,7 +2,7 @@ import { convertValue, readStringValue } from '../../../../../reference-impl/con
 import type { PropertyLine } from '../../../../../reference-impl/config/properties.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { Case, Diagnostic } from '../../rule.ts';
-import { shown } from '../../../../model/deployment/shown.ts';
+import { settingText } from '../../../../model/deployment/shown.ts';
 import { oneLine } from '../../../../base/text/one-line.ts';
 import { isSecret } from '../../../../base/secrets.ts';
 import type { PlacedLine } from '../../../../model/deployment/platforms/workload.ts';
@@ -71,7 +71,7 @@ function wrongOne(file: ConfFile, line: PlacedLine): Diagnostic[] {
     enum: `not one of ${words.join(', ')}; ${inForce} is in effect`,
     double: `not a number; ${inForce} is in effect`,
   };
-  const text = `${shown(key, value)}: ${what[kind as keyof typeof what] ?? `not an integer; ${inForce} is in effect`}`;
+  const text = `${settingText(key, value)}: ${what[kind as keyof typeof what] ?? `not an integer; ${inForce} is in effect`}`;
   const meant = meantValue(value.trim(), words);
   // Ratios are percentages, so 0.85 is harmless if the default that replaces it is 85.
   const isSameRatio = key.endsWith('Ratio') && String(Math.round(Number(value) * 100)) === inForce;
@@ -128,7 +128,7 @@ function comments(file: ConfFile, lines: readonly PropertyLine[]): Diagnostic[] 
     const isText = file.keys.get(key)?.spec.kind === 'string';
     if (!isText && meant === file.text(key)) return [];
     const inForce = isText || isSecret(key) ? '' : `; ${oneLine(file.text(key))} is in effect`;
-    const text = `${shown(key, meant)}${damage.what.slice(0, 3)}…: the comment is part of the value${inForce}`;
+    const text = `${settingText(key, meant)}${damage.what.slice(0, 3)}…: the comment is part of the value${inForce}`;
     return [{ ...about('comment', file, [line], text), ...remedyFor(file, key, meant) }];
   });
 }
@@ -139,7 +139,7 @@ function twice(file: ConfFile): Diagnostic[] {
     const last = file.facts.pairs.findLast((other) => other.key === key)!;
     const isOverruled = last !== file.facts.pairs[i] && last.value.trim() !== value.trim();
     if (!isOverruled || damageAt(file, pair)?.kind === 'put-out') return [];
-    const diagnostic = about('twice', file, [pair], `${shown(key, value)} is overridden by line ${last.line}`);
+    const diagnostic = about('twice', file, [pair], `${settingText(key, value)} is overridden by line ${last.line}`);
     return [{ ...diagnostic, lacks: [key, value] as const }];
   });
 }

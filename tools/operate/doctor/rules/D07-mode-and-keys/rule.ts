@@ -1,8 +1,8 @@
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
-import { type BrokerGroup, inControllerMode } from '../../../../model/deployment/deployment.ts';
+import { type ConfiguredGroup, inControllerMode } from '../../../../model/deployment/deployment.ts';
 import { isFixedSlave } from '../../../../model/deployment/fixed-roles.ts';
 import { at, lacking, type Rule, type Diagnostic } from '../../rule.ts';
-import { shown } from '../../../../model/deployment/shown.ts';
+import { settingText } from '../../../../model/deployment/shown.ts';
 
 /** Keys that have no effect with fixed roles. */
 const modeOnly = ['allAckInSyncStateSet', 'syncFromLastFile', 'asyncLearner', 'haMaxTimeSlaveNotCatchup'];
@@ -12,12 +12,12 @@ const actingMasterOnly = ['enableAutoInSyncReplicas', 'haMaxGapNotInSync'];
 const mode = 'enableControllerMode';
 
 /** Whether the broker's group has a fixed-role slave. */
-function hasFixedSlave(broker: ConfFile, groups: readonly BrokerGroup[]): boolean {
+function hasFixedSlave(broker: ConfFile, groups: readonly ConfiguredGroup[]): boolean {
   const group = groups.find(({ replicas }) => replicas.includes(broker));
   return group?.replicas.some((replica) => isFixedSlave(replica) && replica.number('brokerId') > 0) === true;
 }
 
-function modeOff(broker: ConfFile, groups: readonly BrokerGroup[]): Diagnostic[] {
+function modeOff(broker: ConfFile, groups: readonly ConfiguredGroup[]): Diagnostic[] {
   const key = 'controllerAddr';
   if (broker.text(key).trim() === '') return [];
   const text = `${key} is set, but ${mode} is not true`;
@@ -27,14 +27,14 @@ function modeOff(broker: ConfFile, groups: readonly BrokerGroup[]): Diagnostic[]
   return [broker.text('brokerId') === '-1' ? { ...off, remedy: `Set ${mode} = true.` } : off];
 }
 
-function fixedRoles(broker: ConfFile, groups: readonly BrokerGroup[]) {
+function fixedRoles(broker: ConfFile, groups: readonly ConfiguredGroup[]) {
   if (broker.release === 'old') return [];
   const keys = broker.flag('enableSlaveActingMaster') ? modeOnly : [...modeOnly, 'minInSyncReplicas'];
   const idle = keys.filter((key) => broker.changes(key));
   return [
     ...modeOff(broker, groups),
     ...idle.map((key) =>
-      at('fixed-roles', broker, key, `${shown(key, broker.given(key)!.value)} without controller mode`),
+      at('fixed-roles', broker, key, `${settingText(key, broker.given(key)!.value)} without controller mode`),
     ),
   ];
 }
@@ -42,11 +42,11 @@ function fixedRoles(broker: ConfFile, groups: readonly BrokerGroup[]) {
 function switching(broker: ConfFile) {
   const idle = actingMasterOnly.filter((key) => broker.changes(key));
   return idle.map((key) =>
-    at('acting-master', broker, key, `${shown(key, broker.given(key)!.value)} in controller mode`),
+    at('acting-master', broker, key, `${settingText(key, broker.given(key)!.value)} in controller mode`),
   );
 }
 
-function half({ name, replicas }: BrokerGroup) {
+function half({ name, replicas }: ConfiguredGroup) {
   const on = replicas.find(inControllerMode);
   if (on === undefined) return [];
   const off = replicas.filter((broker) => !inControllerMode(broker));

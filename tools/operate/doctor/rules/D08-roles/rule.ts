@@ -1,8 +1,8 @@
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
-import { type BrokerGroup, inControllerMode } from '../../../../model/deployment/deployment.ts';
+import { type ConfiguredGroup, inControllerMode } from '../../../../model/deployment/deployment.ts';
 import { hasFixedRole } from '../../../../model/deployment/fixed-roles.ts';
 import { at, lacking, type Rule, type Diagnostic } from '../../rule.ts';
-import { shown } from '../../../../model/deployment/shown.ts';
+import { settingText } from '../../../../model/deployment/shown.ts';
 
 /** Reports all fixed-role settings of a broker in controller mode as one finding. */
 function ignored(broker: ConfFile): Diagnostic[] {
@@ -11,7 +11,7 @@ function ignored(broker: ConfFile): Diagnostic[] {
   if (first === undefined) return [];
   // RocketMQ's own samples use these values, and -1 is clearly not meant as an id.
   const isPlaceholder = broker.number('brokerId') < 0 && broker.text('brokerRole') === 'SLAVE' && keys.length === 2;
-  const lines = keys.map((key) => shown(key, broker.given(key)!.value)).join(' and ');
+  const lines = keys.map((key) => settingText(key, broker.given(key)!.value)).join(' and ');
   const name = isPlaceholder ? 'placeholder' : first === 'brokerRole' ? 'ignored' : 'ignored-id';
   const diagnostic = at(name, broker, first, `${lines} in controller mode`);
   return [{ ...diagnostic, places: others.map((key) => broker.place(key)) }];
@@ -22,7 +22,7 @@ function isSlave(broker: ConfFile): boolean {
 }
 
 /** Checks a group's fixed roles for contradictions within a file and between files. */
-function fixed({ name, replicas }: BrokerGroup): Diagnostic[] {
+function fixed({ name, replicas }: ConfiguredGroup): Diagnostic[] {
   const own = replicas.filter(hasFixedRole);
   const idOf = (broker: ConfFile) => broker.number('brokerId');
   const [master, ...masters] = own.filter((broker) => !isSlave(broker) && idOf(broker) === 0);

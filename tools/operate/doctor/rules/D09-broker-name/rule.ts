@@ -35,7 +35,7 @@ export const rule: Rule = {
       proof: { scenario: 'id-after-restart' },
     },
   },
-  check: ({ switchingBrokers }) =>
+  check: ({ controllerModeBrokers: switchingBrokers }) =>
     switchingBrokers.flatMap((broker) => {
       const hash = keys.find((key) => broker.text(key).includes('#'));
       if (hash !== undefined) return [at('hash', broker, hash, `${hash} = ${broker.text(hash)} contains a #`)];

@@ -1,10 +1,10 @@
 import path from 'node:path';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
-import type { BrokerGroup, Deployment } from '../../../../model/deployment/deployment.ts';
+import type { ConfiguredGroup, Deployment } from '../../../../model/deployment/deployment.ts';
 import { at, type Rule, type Diagnostic } from '../../rule.ts';
 
 /** Reports stores in which the same epoch starts at different offsets, which means that their logs have diverged. */
-function split({ replicas }: BrokerGroup) {
+function split({ replicas }: ConfiguredGroup) {
   return replicas.flatMap((broker, i) => {
     const own = broker.facts.store?.epochs ?? [];
     for (const other of replicas.slice(0, i)) {
@@ -23,7 +23,7 @@ function stale(deployment: Deployment) {
   // A controller whose store was not given may still have the data.
   if (stores.length === 0 || stores.length < deployment.controllers.length || !stores.every(({ empty }) => empty))
     return [];
-  return deployment.switchingBrokers.flatMap((broker) => {
+  return deployment.controllerModeBrokers.flatMap((broker) => {
     const last = broker.facts.store?.epochs.at(-1);
     if (last === undefined) return [];
     return [
@@ -130,6 +130,6 @@ export const rule: Rule = {
   check: (deployment) => [
     ...stale(deployment),
     ...deployment.groups.flatMap(split),
-    ...deployment.switchingBrokers.flatMap((broker) => [...unread(broker), ...folder(broker)]),
+    ...deployment.controllerModeBrokers.flatMap((broker) => [...unread(broker), ...folder(broker)]),
   ],
 };

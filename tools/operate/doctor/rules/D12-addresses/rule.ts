@@ -1,6 +1,6 @@
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
-import { type BrokerGroup, type Deployment, inControllerMode } from '../../../../model/deployment/deployment.ts';
-import { isLoopback, isWildcard, sameAddress } from '../../../../model/deployment/host.ts';
+import { type ConfiguredGroup, type Deployment, inControllerMode } from '../../../../model/deployment/deployment.ts';
+import { isLoopback, isWildcard, normalizedAddress } from '../../../../model/deployment/host.ts';
 import { haPort } from '../../../../model/deployment/ports.ts';
 import { at, type Rule, type Diagnostic } from '../../rule.ts';
 
@@ -25,7 +25,7 @@ function announced(broker: ConfFile, deployment: Deployment) {
   // D30 checks a container's other addresses, which depend on its published ports.
   if (broker.facts.workload?.docker !== undefined && !broker.facts.workload.onHostNetwork) return [];
   const loopback = given.find(({ host }) => isLoopback(host));
-  const other = deployment.elsewhere(broker);
+  const other = deployment.otherHostThan(broker);
   if (loopback !== undefined && other !== null) {
     return [
       at(
@@ -53,16 +53,16 @@ function asOne(found: readonly Diagnostic[]): Diagnostic[] {
 }
 
 /** Reports a fixed-role slave whose haMasterAddress matches no master of its group. */
-function fixedMaster({ replicas }: BrokerGroup) {
+function fixedMaster({ replicas }: ConfiguredGroup) {
   const masters = replicas.filter((broker) => broker.text('brokerRole') !== 'SLAVE');
   const known = masters.flatMap((master) => {
     const host = (master.given('brokerIP2') ?? master.given('brokerIP1'))?.value;
-    return host === undefined ? [] : [sameAddress(`${host}:${haPort(master)}`)];
+    return host === undefined ? [] : [normalizedAddress(`${host}:${haPort(master)}`)];
   });
   const slaves = replicas.filter((broker) => broker.text('brokerRole') === 'SLAVE' && !inControllerMode(broker));
   return slaves.flatMap((slave) => {
     const configured = slave.given('haMasterAddress')?.value.trim() ?? '';
-    if (configured.length < 6 || known.length === 0 || known.includes(sameAddress(configured))) return [];
+    if (configured.length < 6 || known.length === 0 || known.includes(normalizedAddress(configured))) return [];
     return [
       at(
         'ha-master',

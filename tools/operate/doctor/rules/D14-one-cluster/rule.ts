@@ -1,13 +1,13 @@
 import { splitAddresses } from '../../../../../reference-impl/base/address.ts';
-import { type BrokerGroup, inControllerMode } from '../../../../model/deployment/deployment.ts';
+import { type ConfiguredGroup, inControllerMode } from '../../../../model/deployment/deployment.ts';
 import { isFixedMaster } from '../../../../model/deployment/fixed-roles.ts';
-import { sameAddress } from '../../../../model/deployment/host.ts';
+import { normalizedAddress } from '../../../../model/deployment/host.ts';
 import { at, type Rule } from '../../rule.ts';
 
 /** Whether two groups have an address in common in the list `key`. */
-function shares(key: string, a: BrokerGroup, b: BrokerGroup): boolean {
-  const addresses = (group: BrokerGroup) =>
-    group.replicas.flatMap((broker) => splitAddresses(broker.text(key)).map(sameAddress));
+function shares(key: string, a: ConfiguredGroup, b: ConfiguredGroup): boolean {
+  const addresses = (group: ConfiguredGroup) =>
+    group.replicas.flatMap((broker) => splitAddresses(broker.text(key)).map(normalizedAddress));
   const first = addresses(a);
   return addresses(b).some((address) => first.includes(address));
 }

@@ -2,7 +2,7 @@ import { gte } from 'semver';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { temporaryFolder } from '../../analysis/host-folders.ts';
 import { at, type Rule } from '../../rule.ts';
-import { shown } from '../../../../model/deployment/shown.ts';
+import { settingText } from '../../../../model/deployment/shown.ts';
 
 const key = 'controllerStorePath';
 
@@ -12,7 +12,7 @@ function findProblems(file: ConfFile) {
   const isRenamed = gte(file.version, '5.2.0');
   const running = file.facts.possibleDefaults?.get(key);
   if (running !== undefined) {
-    const text = `${shown(key, running)} may be a default: check that the configuration file sets it`;
+    const text = `${settingText(key, running)} may be a default: check that the configuration file sets it`;
     return [at(isRenamed ? 'default' : 'renamed', file, key, text)];
   }
   if (folder === '') {

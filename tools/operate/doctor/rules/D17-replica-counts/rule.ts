@@ -1,6 +1,6 @@
 import { counted } from '../../../../base/text/units.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
-import { type BrokerGroup, inControllerMode } from '../../../../model/deployment/deployment.ts';
+import { type ConfiguredGroup, inControllerMode } from '../../../../model/deployment/deployment.ts';
 import { at, type Rule } from '../../rule.ts';
 
 function findProblems(broker: ConfFile, replicas: number) {
@@ -26,7 +26,7 @@ function findProblems(broker: ConfFile, replicas: number) {
   return diagnostics;
 }
 
-function group({ replicas }: BrokerGroup) {
+function group({ replicas }: ConfiguredGroup) {
   const switching = replicas.filter(inControllerMode);
   const full = switching.filter((broker) => !broker.flag('asyncLearner'));
   const [first, ...others] = full;

@@ -1,8 +1,8 @@
 import { splitAddresses } from '../../../../../reference-impl/base/address.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
-import { type BrokerGroup, type Deployment, inControllerMode } from '../../../../model/deployment/deployment.ts';
+import { type ConfiguredGroup, type Deployment, inControllerMode } from '../../../../model/deployment/deployment.ts';
 import { isFixedMaster, isFixedSlave, slavesWithoutMaster } from '../../../../model/deployment/fixed-roles.ts';
-import { endpoint, isLoopback, sameName } from '../../../../model/deployment/host.ts';
+import { parseEndpoint, isLoopback, normalizedHost } from '../../../../model/deployment/host.ts';
 import { pairCost } from '../../analysis/pair-cost.ts';
 import { at, type Rule, type Diagnostic } from '../../rule.ts';
 
@@ -36,7 +36,7 @@ interface Known {
 function knownOf(deployment: Deployment): Known {
   const machines = new Set(deployment.brokers.map((broker) => deployment.hostOf(broker)));
   const isHere = (master: ConfFile, address: string) => {
-    const host = sameName(endpoint(address)?.host ?? '');
+    const host = normalizedHost(parseEndpoint(address)?.host ?? '');
     return isLoopback(host) || host === deployment.hostOf(master);
   };
   return {
@@ -50,7 +50,7 @@ function knownOf(deployment: Deployment): Known {
 }
 
 /** Checks SYNC_MASTERs. In 4.9 one waits for a slave. In 5.x it waits for inSyncReplicas, by default only itself. */
-function syncMasters({ replicas }: BrokerGroup, known: Known): Diagnostic[] {
+function syncMasters({ replicas }: ConfiguredGroup, known: Known): Diagnostic[] {
   const slaves = replicas.filter(isFixedSlave).length;
   const masters = replicas.filter((broker) => isFixedMaster(broker) && broker.text('brokerRole') === 'SYNC_MASTER');
   return masters.flatMap((master) => {
@@ -76,7 +76,7 @@ function waitsInVain(master: ConfFile, count: number, slaves: number, { isLive }
   return isLive ? { ...diagnostic, remedy } : diagnostic;
 }
 
-function group({ replicas }: BrokerGroup, deployment: Deployment) {
+function group({ replicas }: ConfiguredGroup, deployment: Deployment) {
   const full = replicas.filter((broker) => inControllerMode(broker) && !broker.flag('asyncLearner'));
   const waiting = full.find((broker) => broker.flag(allAck));
   const others = waiting === undefined ? [] : full.filter((broker) => !broker.flag(allAck));
@@ -91,7 +91,7 @@ function group({ replicas }: BrokerGroup, deployment: Deployment) {
   );
 }
 
-function unclean({ controllers, switchingBrokers }: Deployment) {
+function unclean({ controllers, controllerModeBrokers: switchingBrokers }: Deployment) {
   const waiting = switchingBrokers.find((broker) => broker.flag(allAck));
   const key = 'enableElectUncleanMaster';
   return controllers

@@ -6,7 +6,7 @@ import { issueCases, issues } from './issues.ts';
 /** The first release whose controllers identify brokers by id instead of by address. */
 const byId = '5.1.1';
 
-function pairs({ switchingBrokers, controllers, namesrvs }: Deployment): Diagnostic[] {
+function pairs({ controllerModeBrokers: switchingBrokers, controllers, namesrvs }: Deployment): Diagnostic[] {
   const broker = switchingBrokers[0];
   if (broker === undefined) return [];
   if (controllers.length === 0) {

@@ -1,7 +1,7 @@
 import { gte } from 'semver';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
-import { endpoint, sameName } from '../../../../model/deployment/host.ts';
+import { parseEndpoint, normalizedHost } from '../../../../model/deployment/host.ts';
 import { haPort } from '../../../../model/deployment/ports.ts';
 import { at, type Rule } from '../../rule.ts';
 
@@ -10,11 +10,11 @@ function probed(
   broker: ConfFile,
   { probes, hostOf }: { probes: readonly string[]; hostOf: string | null },
 ): string | undefined {
-  const hosts = [hostOf, ...['brokerIP1', 'brokerIP2'].map((key) => sameName(broker.given(key)?.value ?? ''))];
+  const hosts = [hostOf, ...['brokerIP1', 'brokerIP2'].map((key) => normalizedHost(broker.given(key)?.value ?? ''))];
   return probes.find((probe) => {
-    const address = endpoint(probe);
+    const address = parseEndpoint(probe);
     if (address === null) return Number(probe.replace(/^:/, '')) === haPort(broker);
-    return address.port === haPort(broker) && hosts.includes(sameName(address.host));
+    return address.port === haPort(broker) && hosts.includes(normalizedHost(address.host));
   });
 }
 

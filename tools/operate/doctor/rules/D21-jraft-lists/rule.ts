@@ -1,6 +1,6 @@
 import { commaList, isJRaft } from '../../../../model/deployment/controllers.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
-import { endpoint, sameName } from '../../../../model/deployment/host.ts';
+import { parseEndpoint, normalizedHost } from '../../../../model/deployment/host.ts';
 import { at, type Rule } from '../../rule.ts';
 
 const raft = 'jRaftInitConf';
@@ -17,7 +17,9 @@ function findProblems(file: ConfFile) {
   if (members.length !== addresses.length) {
     return [at('length', file, rpc, `${raft} has ${members.length} entries, but ${rpc} has ${addresses.length}`)];
   }
-  const hosts = [members, addresses].map((list) => list.map((item) => sameName(endpoint(item)?.host ?? item)));
+  const hosts = [members, addresses].map((list) =>
+    list.map((item) => normalizedHost(parseEndpoint(item)?.host ?? item)),
+  );
   const place = hosts[0]!.findIndex((host, i) => host !== hosts[1]![i]);
   const isPermutation = hosts[0]!.toSorted().join() === hosts[1]!.toSorted().join();
   if (place < 0 || !isPermutation) return [];

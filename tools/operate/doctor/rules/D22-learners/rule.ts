@@ -1,11 +1,11 @@
-import { type BrokerGroup, type Deployment, inControllerMode } from '../../../../model/deployment/deployment.ts';
+import { type ConfiguredGroup, type Deployment, inControllerMode } from '../../../../model/deployment/deployment.ts';
 import { at, type Rule } from '../../rule.ts';
 import { knownIssues, rangeText } from '../../../../model/known-issues/known-issue.ts';
 
 const key = 'asyncLearner';
 const affected = rangeText(knownIssues().find(({ id }) => id === 'learner-becomes-master')!.affected);
 
-function group({ name, replicas }: BrokerGroup, { controllers }: Deployment) {
+function group({ name, replicas }: ConfiguredGroup, { controllers }: Deployment) {
   const switching = replicas.filter(inControllerMode);
   const first = switching.find((broker) => broker.flag(key));
   const full = switching.filter((broker) => !broker.flag(key));

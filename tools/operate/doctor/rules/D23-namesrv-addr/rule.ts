@@ -1,5 +1,5 @@
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
-import { endpoint } from '../../../../model/deployment/host.ts';
+import { parseEndpoint } from '../../../../model/deployment/host.ts';
 import { at, lacking, type Rule, type Diagnostic } from '../../rule.ts';
 import { commas, readEntries } from '../../analysis/separators.ts';
 import { damageAt } from '../../text/damage.ts';
@@ -21,7 +21,7 @@ function syntax(broker: ConfFile) {
     return [commas(broker, key, () => 'Clients of the other NameServers do not find the broker.')];
   const scheme = /\b\w+:\/\//.exec(text)?.[0];
   if (scheme !== undefined) return [at('scheme', broker, key, `${scheme} in ${key} = ${text.trim()}`)];
-  const portless = items.find((item) => endpoint(item.trim()) === null);
+  const portless = items.find((item) => parseEndpoint(item.trim()) === null);
   if (portless !== undefined)
     return [at('port', broker, key, `"${portless.trim()}" in ${key} is not in the form host:port`)];
   const space = items.find((item) => item !== item.trim());

@@ -1,6 +1,6 @@
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
-import { endpoint, isLoopback, sameName } from '../../../../model/deployment/host.ts';
+import { parseEndpoint, isLoopback, normalizedHost } from '../../../../model/deployment/host.ts';
 
 export interface NamesrvAddress {
   readonly host: string;
@@ -14,11 +14,11 @@ export interface NamesrvAddress {
 export function namesrvsOf(broker: ConfFile, deployment: Deployment): NamesrvAddress[] {
   if (broker.flag('fetchNameSrvAddrByDnsLookup') || broker.flag('fetchNamesrvAddrByAddressServer')) return [];
   const items = broker.text('namesrvAddr').replace(/;+$/, '').split(';');
-  const list = items.map((item) => (item === item.trim() ? endpoint(item) : null));
+  const list = items.map((item) => (item === item.trim() ? parseEndpoint(item) : null));
   if (list.includes(null)) return [];
   return list.flatMap((address) => {
     if (address === null) return [];
-    const host = isLoopback(address.host) ? (deployment.hostOf(broker) ?? '127.0.0.1') : sameName(address.host);
+    const host = isLoopback(address.host) ? (deployment.hostOf(broker) ?? '127.0.0.1') : normalizedHost(address.host);
     return [{ host, port: address.port }];
   });
 }

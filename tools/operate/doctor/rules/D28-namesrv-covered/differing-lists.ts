@@ -1,4 +1,4 @@
-import { connected } from '../../../../model/deployment/connected-components.ts';
+import { connectedComponents } from '../../../../model/deployment/connected-components.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import { isIpAddress, isLoopback } from '../../../../model/deployment/host.ts';
@@ -15,7 +15,7 @@ export function differingLists(deployment: Deployment): Diagnostic[] {
   });
   const byCluster = Map.groupBy(lists, ({ broker }) => broker.text('brokerClusterName'));
   // Separate environments can share a cluster name, so compare only lists that overlap.
-  return [...byCluster.values()].flatMap((same) => connected(same, ({ list }) => list).flatMap(lacking));
+  return [...byCluster.values()].flatMap((same) => connectedComponents(same, ({ list }) => list).flatMap(lacking));
 }
 
 function lacking(lists: readonly { readonly broker: ConfFile; readonly list: ReadonlySet<string> }[]): Diagnostic[] {

@@ -2,7 +2,7 @@ import { splitAddresses } from '../../../../../reference-impl/base/address.ts';
 import { addressKey, ownAddress } from '../../../../model/deployment/controllers.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
-import { endpoint, sameAddress } from '../../../../model/deployment/host.ts';
+import { parseEndpoint, normalizedAddress } from '../../../../model/deployment/host.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
 
 /** Keys that users invent for a controller's port. No release reads them. */
@@ -11,7 +11,7 @@ const inventions = ['controllerPort', 'controllerListenPort', 'controllerServerP
 const unset = new Set([0, 19876]);
 
 function findProblems(file: ConfFile, dialled: ReadonlySet<string>): Diagnostic[] {
-  const own = endpoint(ownAddress(file) ?? '');
+  const own = parseEndpoint(ownAddress(file) ?? '');
   const idle = file.facts.pairs.filter(({ key, value }) => {
     if (own === null) return inventions.includes(key);
     // In a NameServer's file, listenPort is that of the NameServer.
@@ -20,7 +20,7 @@ function findProblems(file: ConfFile, dialled: ReadonlySet<string>): Diagnostic[
   });
   const [first, ...others] = idle;
   if (first === undefined) return [];
-  const isContacted = idle.some(({ value }) => dialled.has(sameAddress(`${own?.host}:${value.trim()}`)));
+  const isContacted = idle.some(({ value }) => dialled.has(normalizedAddress(`${own?.host}:${value.trim()}`)));
   const lines = idle.map(({ key, value }) => (Number(value) > 0 ? `${key} = ${value.trim()}` : key)).join(' and ');
   const port = own === null ? 'the one' : `${own.port}, the one`;
   return [
@@ -70,9 +70,9 @@ export const rule: Rule = {
       proof: { scenario: 'controllers-form-group' },
     },
   },
-  check: ({ controllers, switchingBrokers }: Deployment) => {
+  check: ({ controllers, controllerModeBrokers: switchingBrokers }: Deployment) => {
     const dialled = new Set(
-      switchingBrokers.flatMap((broker) => splitAddresses(broker.text('controllerAddr')).map(sameAddress)),
+      switchingBrokers.flatMap((broker) => splitAddresses(broker.text('controllerAddr')).map(normalizedAddress)),
     );
     return controllers.flatMap((file) => findProblems(file, dialled));
   },

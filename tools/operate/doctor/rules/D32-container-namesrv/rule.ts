@@ -2,7 +2,7 @@ import { splitAddresses } from '../../../../../reference-impl/base/address.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import { type DockerBroker, dockerBrokers, seen } from '../../analysis/docker.ts';
-import { endpoint, isLoopback } from '../../../../model/deployment/host.ts';
+import { parseEndpoint, isLoopback } from '../../../../model/deployment/host.ts';
 import { listenPort } from '../../../../model/deployment/ports.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
 import { programOf } from '../../../../model/deployment/platforms/program.ts';
@@ -48,7 +48,7 @@ function namesrvOf({ broker, workload, docker }: DockerBroker, known: readonly N
     ];
   }
   return splitAddresses(text).flatMap((address): Diagnostic[] => {
-    const { host, port } = endpoint(address.trim()) ?? { host: '', port: 0 };
+    const { host, port } = parseEndpoint(address.trim()) ?? { host: '', port: 0 };
     if (host === '') return [];
     if (isLoopback(host)) {
       if (startsNameServer(workload.command?.words ?? []) || docker.hasUnresolvedPorts) return [];

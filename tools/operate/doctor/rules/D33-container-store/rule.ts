@@ -1,6 +1,10 @@
 import path from 'node:path';
 import { type DockerBroker, dockerBrokers, seen } from '../../analysis/docker.ts';
-import { isBelow, type Kept, placeOnMachine } from '../../../../model/deployment/place-on-machine.ts';
+import {
+  isBelow,
+  type PersistentLocation,
+  persistentLocationOf,
+} from '../../../../model/deployment/place-on-machine.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
 import type { Mount } from '../../../../model/deployment/platforms/workload.ts';
 
@@ -16,9 +20,9 @@ function storeOf({ broker, docker }: DockerBroker): string | null {
 }
 
 /** The host folder or named volume that holds a broker's store. */
-function keptIn(broker: DockerBroker): Kept | null {
+function keptIn(broker: DockerBroker): PersistentLocation | null {
   const store = storeOf(broker);
-  const kept = store === null ? null : placeOnMachine(store, broker.workload.mounts);
+  const kept = store === null ? null : persistentLocationOf(store, broker.workload.mounts);
   return kept?.source === '' ? null : kept;
 }
 

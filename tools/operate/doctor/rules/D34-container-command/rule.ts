@@ -2,23 +2,23 @@ import { type ConfFile, keysOfRole } from '../../../../model/deployment/conf-fil
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import { seen } from '../../analysis/docker.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
-import { isIdle } from '../../../../model/deployment/platforms/idle.ts';
-import { isApaches } from '../../../../model/deployment/platforms/image.ts';
+import { startsNoProgram } from '../../../../model/deployment/platforms/idle.ts';
+import { isApacheImage } from '../../../../model/deployment/platforms/image.ts';
 import { programOf, typoIn } from '../../../../model/deployment/platforms/program.ts';
-import type { Place, Workload } from '../../../../model/deployment/platforms/workload.ts';
+import type { FileLocation, Workload } from '../../../../model/deployment/platforms/workload.ts';
 
 const proof = 'no scenario runs containers';
 
 function commandOf(workload: Workload, { files }: Deployment): Diagnostic[] {
   const { docker, command, name, pods } = workload;
-  if (isIdle(workload)) {
+  if (startsNoProgram(workload)) {
     const text = `container "${name}" has no command, and neither does its image`;
     const added = programFor(workload);
     const remedy = /\.ya?ml$/.test(workload.path) ? `Add command: ${added}` : `Add after the image name: ${added}`;
     return [seen('none', workload, text, remedy)];
   }
   if (command === null) return [];
-  const typo = isApaches(docker?.image ?? pods?.image ?? '') ? typoIn(command.words) : null;
+  const typo = isApacheImage(docker?.image ?? pods?.image ?? '') ? typoIn(command.words) : null;
   if (typo !== null) {
     const text = `container "${name}" is started with ${typo.written}, but its image has no such program`;
     return [seen('misspelt', command, text, `Use ${typo.meant}.`)];
@@ -42,7 +42,7 @@ function commandOf(workload: Workload, { files }: Deployment): Diagnostic[] {
 }
 
 interface Command {
-  readonly place: Place;
+  readonly place: FileLocation;
   readonly name: string;
   readonly others: readonly string[];
 }

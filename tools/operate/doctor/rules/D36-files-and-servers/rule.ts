@@ -4,7 +4,7 @@ import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import { at, type Rule, type Diagnostic } from '../../rule.ts';
 import { serversIn, serversOf } from '../../live/servers-of.ts';
 import { asConfigured, settingsLines } from '../../live/settings-lines.ts';
-import { shown } from '../../../../model/deployment/shown.ts';
+import { settingText } from '../../../../model/deployment/shown.ts';
 
 /** Keys that are not compared, because the controllers or the machine determine their values. */
 const ofOthers =
@@ -35,7 +35,9 @@ function changed(file: ConfFile, { address, settings }: ServerSnapshot): Diagnos
     if (runs === undefined || isUnresolved || ofOthers.test(key) || file.given(key) === undefined) return [];
     const wanted = file.text(key);
     if (isSame(runs, wanted)) return [];
-    return [at('differs', file, key, `${shown(key, wanted)}, but ${address} runs with ${shown(key, runs)}`)];
+    return [
+      at('differs', file, key, `${settingText(key, wanted)}, but ${address} runs with ${settingText(key, runs)}`),
+    ];
   });
 }
 
@@ -46,7 +48,7 @@ function unfiled(file: ConfFile, { address, settings, release }: ServerSnapshot)
     .filter(([key]) => file.given(key) === undefined && !ofOthers.test(key) && file.keys.has(key))
     .filter(([key, value]) => !isSame(value, file.text(key)))
     .map(([key, value]) =>
-      at('unfiled', file, key, `${address} runs with ${shown(key, value)}, which is not in the file`),
+      at('unfiled', file, key, `${address} runs with ${settingText(key, value)}, which is not in the file`),
     );
 }
 

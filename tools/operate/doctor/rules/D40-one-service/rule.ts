@@ -1,9 +1,9 @@
 import { gte } from 'semver';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { type Deployment, inControllerMode } from '../../../../model/deployment/deployment.ts';
-import { endpoint } from '../../../../model/deployment/host.ts';
+import { parseEndpoint } from '../../../../model/deployment/host.ts';
 import { at, type Rule, type Diagnostic } from '../../rule.ts';
-import { behind, listOfPods } from '../../../../model/deployment/service-names.ts';
+import { backendsOfService, listOfPods } from '../../../../model/deployment/service-names.ts';
 
 const lists = {
   namesrv: { key: 'namesrvAddr', lookup: 'fetchNameSrvAddrByDnsLookup', several: 'NameServers' },
@@ -18,8 +18,8 @@ function findProblems(broker: ConfFile, role: keyof typeof lists, { workloads }:
     .text(key)
     .split(';')
     .flatMap((item) => {
-      const address = endpoint(item.trim());
-      const found = address === null ? null : behind(address.host, role, workloads);
+      const address = parseEndpoint(item.trim());
+      const found = address === null ? null : backendsOfService(address.host, role, workloads);
       if (found === null || found.pods < 2 || (isLookedUp && found.service.isHeadless)) return [];
       const { service, pods } = found;
       const own = listOfPods(found.workloads, address!.port);

@@ -1,13 +1,13 @@
 import { gte } from 'semver';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
-import { isEmbedded } from '../../../../model/deployment/deployment.ts';
+import { hasEmbeddedController } from '../../../../model/deployment/deployment.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
 import type { Mount, Workload } from '../../../../model/deployment/platforms/workload.ts';
 
 /** The folder in the container that holds the process's persistent data; null if unknown. */
 function dataFolder(file: ConfFile | undefined, { role, pods }: Workload): string | null {
   const home = pods?.home ?? null;
-  const isController = role === 'controller' || (file !== undefined && isEmbedded(file));
+  const isController = role === 'controller' || (file !== undefined && hasEmbeddedController(file));
   const key = isController ? 'controllerStorePath' : 'storePathRootDir';
   const given = file?.given(key)?.value.trim() ?? '';
   if (given !== '') return given.startsWith('/') ? given.replace(/(.)\/+$/, '$1') : null;

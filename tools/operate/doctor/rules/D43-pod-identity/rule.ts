@@ -1,10 +1,10 @@
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
-import { inControllerMode, isEmbedded } from '../../../../model/deployment/deployment.ts';
+import { inControllerMode, hasEmbeddedController } from '../../../../model/deployment/deployment.ts';
 import { at, type Rule, type Diagnostic } from '../../rule.ts';
 
 /** The identity key for which each pod needs a different value; null if the pods may be identical. */
 function ownKey(file: ConfFile): string | null {
-  if (file.role === 'controller' || isEmbedded(file))
+  if (file.role === 'controller' || hasEmbeddedController(file))
     return file.text('controllerType').toLowerCase() === 'jraft' ? 'jRaftServerId' : 'controllerDLegerSelfId';
   if (file.role !== 'broker' || inControllerMode(file)) return null;
   return file.flag('enableDLegerCommitLog') ? 'dLegerSelfId' : 'brokerName';

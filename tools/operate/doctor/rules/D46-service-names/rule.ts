@@ -2,25 +2,25 @@ import type { Endpoint } from '../../../../../reference-impl/base/address.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { readPeers } from '../../../../model/deployment/controllers.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
-import { endpoint } from '../../../../model/deployment/host.ts';
+import { parseEndpoint } from '../../../../model/deployment/host.ts';
 import { at, type Rule, type Diagnostic } from '../../rule.ts';
-import { isIdle, partsOf, podMeant, servicesNamed } from '../../../../model/deployment/service-names.ts';
-import type { Place } from '../../../../model/deployment/platforms/workload.ts';
+import { selectsNoPod, dnsLabelsOf, podOfHostName, servicesNamed } from '../../../../model/deployment/service-names.ts';
+import type { FileLocation } from '../../../../model/deployment/platforms/workload.ts';
 
 const lists = ['namesrvAddr', 'controllerAddr', 'haMasterAddress'];
 const peers = ['controllerDLegerPeers', 'dLegerPeers'];
 
-const placeOf = ({ path, line }: Place): Place => ({ path, line });
+const placeOf = ({ path, line }: FileLocation): FileLocation => ({ path, line });
 
 function addressesOf(file: ConfFile, key: string): Endpoint[] {
   const text = file.given(key)?.value ?? '';
   if (peers.includes(key)) return [...readPeers(text).peers];
-  return text.split(';').flatMap((item) => endpoint(item.trim()) ?? []);
+  return text.split(';').flatMap((item) => parseEndpoint(item.trim()) ?? []);
 }
 
 /** Reports a pod's DNS name that does not resolve; null if it does, or if the manifests do not define the pod. */
 function ofPod(file: ConfFile, key: string, { host }: Endpoint, { workloads }: Deployment): Diagnostic | null {
-  const meant = podMeant(host, workloads);
+  const meant = podOfHostName(host, workloads);
   if (meant === null) return null;
   const { pod, service, workload } = meant;
   const { serviceName, services, names, size } = workload.pods!;
@@ -47,7 +47,7 @@ function ofService(
   const named = servicesNamed(host, workloads);
   const namespace = file.facts.workload?.pods?.namespace ?? null;
   const isHere = (other: string | null) =>
-    partsOf(host).length > 1 || namespace === null || (other ?? namespace) === namespace;
+    dnsLabelsOf(host).length > 1 || namespace === null || (other ?? namespace) === namespace;
   const service = named.find((one) => isHere(one.namespace));
   if (service === undefined) {
     const [other] = named;
@@ -62,7 +62,7 @@ function ofService(
   const { ports, isHeadless } = service;
   // Unless servers of that role were given, the Service's pods may be in other manifests.
   const servers = key === 'namesrvAddr' ? namesrvs : controllers;
-  if (servers.length > 0 && isIdle(service, workloads))
+  if (servers.length > 0 && selectsNoPod(service, workloads))
     return {
       ...at('idle', file, key, `${key} names the Service ${host}, which selects no pod`),
       places: [placeOf(service)],
@@ -74,7 +74,7 @@ function ofService(
 
 /** Reports a Kubernetes name used by a pod with the node's DNS, which cannot resolve it. */
 function ofMachine(file: ConfFile, key: string, { host }: Endpoint, { workloads }: Deployment): Diagnostic | null {
-  const isName = servicesNamed(host, workloads).length > 0 || podMeant(host, workloads) !== null;
+  const isName = servicesNamed(host, workloads).length > 0 || podOfHostName(host, workloads) !== null;
   if (!isName || file.facts.workload?.pods?.knowsServices !== false) return null;
   const text = `${key} names ${host}, but a pod with hostNetwork: true cannot resolve Service names`;
   return { ...at('machine', file, key, text), places: [placeOf(file.facts.workload)] };

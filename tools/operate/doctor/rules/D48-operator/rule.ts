@@ -1,7 +1,7 @@
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { inControllerMode } from '../../../../model/deployment/deployment.ts';
 import { at, type Rule, type Diagnostic } from '../../rule.ts';
-import { isApaches, releaseOf } from '../../../../model/deployment/platforms/image.ts';
+import { isApacheImage, releaseOfImage } from '../../../../model/deployment/platforms/image.ts';
 import type { Workload } from '../../../../model/deployment/platforms/workload.ts';
 
 function brokers(broker: ConfFile): Diagnostic[] {
@@ -47,9 +47,9 @@ function controllers({ kind, role, replicas, pods }: Workload): Diagnostic[] {
 /** Reports Apache's plain image. The operator sets no command, so the image must start the server itself. */
 function images({ kind, role, name, pods, imageAt }: Workload): Diagnostic[] {
   const image = pods?.image ?? '';
-  if (kind !== 'operator' || imageAt === undefined || !isApaches(image)) return [];
+  if (kind !== 'operator' || imageAt === undefined || !isApacheImage(image)) return [];
   const { path, line } = imageAt;
-  const script = `./build-${role}-image.sh ${releaseOf(image) ?? '<release>'}`;
+  const script = `./build-${role}-image.sh ${releaseOfImage(image) ?? '<release>'}`;
   const remedy = `Use an image that is built for the operator, or build one with ${script} in images/${role}/alpine of the operator's repository.`;
   return [
     {

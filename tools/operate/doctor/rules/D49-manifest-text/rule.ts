@@ -1,7 +1,7 @@
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { keysOfRole } from '../../../../model/deployment/conf-file.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
-import { shown } from '../../../../model/deployment/shown.ts';
+import { settingText } from '../../../../model/deployment/shown.ts';
 
 /** Reports an embedded configuration whose lines YAML has folded into one. */
 function joined({ facts, role }: ConfFile): Diagnostic[] {
@@ -28,7 +28,7 @@ function variables({ facts }: ConfFile): Diagnostic[] {
     if (name === undefined || other !== undefined || isUnresolved) return [];
     const isAddress = /^brokerIP[12]$/.test(key) && /POD_?IP/i.test(name);
     const remedy = 'Remove the line: without it a broker announces the address of its pod.';
-    const text = `${shown(key, value.trim())}: this variable is never expanded`;
+    const text = `${settingText(key, value.trim())}: this variable is never expanded`;
     return [{ case: 'variable', file: { path }, line, text, ...(isAddress && { remedy }) }];
   });
 }

@@ -1,8 +1,8 @@
 import { gte, lt } from 'semver';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
-import { isEmbedded } from '../../../../model/deployment/deployment.ts';
+import { hasEmbeddedController } from '../../../../model/deployment/deployment.ts';
 import { at, type Diagnostic } from '../../rule.ts';
-import { shown } from '../../../../model/deployment/shown.ts';
+import { settingText } from '../../../../model/deployment/shown.ts';
 import { oneLine } from '../../../../base/text/one-line.ts';
 
 /** Matches the default store folder, for which the paths are the same before and after the defaults changed. */
@@ -54,11 +54,11 @@ export function leftBehind(file: ConfFile, from: string): Diagnostic[] {
       'size-left',
       file,
       former,
-      `${shown(former, line.value)} takes effect in ${from}, but not in ${file.version}`,
+      `${settingText(former, line.value)} takes effect in ${from}, but not in ${file.version}`,
     );
     found.push({
       ...diagnostic,
-      remedy: `Check that the store's files have this size, and set ${shown(now, line.value)} instead.`,
+      remedy: `Check that the store's files have this size, and set ${settingText(now, line.value)} instead.`,
     });
   }
   return found;
@@ -68,7 +68,7 @@ export function leftBehind(file: ConfFile, from: string): Diagnostic[] {
 export function controllerLeftBehind(file: ConfFile, from: string): Diagnostic[] {
   const key = 'controllerStorePath';
   const isOver = lt(from, '5.2.0') && gte(from, '5.0.0') && gte(file.version, '5.2.0');
-  const isController = file.role === 'controller' || isEmbedded(file);
+  const isController = file.role === 'controller' || hasEmbeddedController(file);
   if (!isOver || !isController || (file.given(key)?.value.trim() ?? '') !== '') return [];
   const text = `${key} is not set: ${from} keeps the data in ~/DledgerController, but ${file.version} looks for it in ~/DLedgerController`;
   return [orPossiblyUnset(at('controller-left', file, key, text), file, key)];
@@ -78,7 +78,7 @@ export function controllerLeftBehind(file: ConfFile, from: string): Diagnostic[]
 function orPossiblyUnset(diagnostic: Diagnostic, file: ConfFile, key: string): Diagnostic {
   const value = file.facts.possibleDefaults?.get(key);
   if (value === undefined) return diagnostic;
-  const line = shown(key, value);
+  const line = settingText(key, value);
   return {
     ...diagnostic,
     text: oneLine(`${line} may be the default of ${file.facts.from}, and ${file.version} has a different default`),

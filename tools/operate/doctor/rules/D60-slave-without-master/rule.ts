@@ -3,7 +3,7 @@ import { AlikeNames } from '../../analysis/alike-names.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import { isFixedMaster, isFixedSlave, slavesWithoutMaster } from '../../../../model/deployment/fixed-roles.ts';
-import { endpoint, isIpAddress, sameAddress } from '../../../../model/deployment/host.ts';
+import { parseEndpoint, isIpAddress, normalizedAddress } from '../../../../model/deployment/host.ts';
 import { at, type Rule, type Diagnostic } from '../../rule.ts';
 
 const name = 'brokerName';
@@ -55,11 +55,11 @@ function otherName(slave: ConfFile, meant: ConfFile): Diagnostic {
 
 /** Whether two brokers register with a common NameServer; null if host names make that undecidable. */
 function shareNamesrv(a: ConfFile, b: ConfFile): boolean | null {
-  const [own, theirs] = [a, b].map((broker) => splitAddresses(broker.text('namesrvAddr')).map(sameAddress));
+  const [own, theirs] = [a, b].map((broker) => splitAddresses(broker.text('namesrvAddr')).map(normalizedAddress));
   if (own!.some((address) => theirs!.includes(address))) return true;
   const lists = [own!, theirs!];
   const areKnown = lists.every(
-    (list) => list.length > 0 && list.every((one) => isIpAddress(endpoint(one)?.host ?? '')),
+    (list) => list.length > 0 && list.every((one) => isIpAddress(parseEndpoint(one)?.host ?? '')),
   );
   return areKnown ? false : null;
 }

@@ -1,5 +1,5 @@
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
-import { type BrokerGroup, inControllerMode } from '../../../../model/deployment/deployment.ts';
+import { type ConfiguredGroup, inControllerMode } from '../../../../model/deployment/deployment.ts';
 import { isFixedSlave } from '../../../../model/deployment/fixed-roles.ts';
 import { isDeployed } from '../../analysis/is-deployed.ts';
 import { at, type Rule, type Diagnostic } from '../../rule.ts';
@@ -11,7 +11,7 @@ function isAsked(broker: ConfFile): boolean {
   return (broker.facts.versionGiven || broker.facts.from !== undefined) && isDeployed(broker);
 }
 
-function findProblems(slave: ConfFile, { replicas }: BrokerGroup): Diagnostic[] {
+function findProblems(slave: ConfFile, { replicas }: ConfiguredGroup): Diagnostic[] {
   if (slave.release === 'old' || slave.flag(key)) return [];
   // In controller mode each replica may be master.
   const master = replicas.find((broker) => !isFixedSlave(broker) && broker.flag(key));

@@ -1,8 +1,13 @@
-import { type AccessControl, accessControlOf, signerOf, signs } from '../../../../model/deployment/access-control.ts';
+import {
+  type AccessControl,
+  accessControlOf,
+  signerOf,
+  signsRequests,
+} from '../../../../model/deployment/access-control.ts';
 import { compileAddressPattern } from '../../../../../reference-impl/access/accounts/white-address.ts';
 import { accountsOf } from '../../../../model/deployment/auxiliary-lookup.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
-import { type BrokerGroup, type Deployment, inControllerMode } from '../../../../model/deployment/deployment.ts';
+import { type ConfiguredGroup, type Deployment, inControllerMode } from '../../../../model/deployment/deployment.ts';
 import { isFixedMaster, isFixedSlave } from '../../../../model/deployment/fixed-roles.ts';
 import { isIpAddress } from '../../../../model/deployment/host.ts';
 import { at, lacking, type Rule, type Diagnostic } from '../../rule.ts';
@@ -16,7 +21,7 @@ function isElected(broker: ConfFile): boolean {
 }
 
 /** The replicas of a group that may be slaves, and those that may be master. */
-function sidesOf({ replicas }: BrokerGroup) {
+function sidesOf({ replicas }: ConfiguredGroup) {
   return {
     slaves: replicas.filter((broker) => isElected(broker) || isFixedSlave(broker)),
     masters: replicas.filter((broker) => isElected(broker) || isFixedMaster(broker)),
@@ -32,7 +37,7 @@ function refusedAddresses(deployment: Deployment): Diagnostic[] {
       const files = accountsOf(master, deployment);
       const [first] = files;
       if (first === undefined || files.some(({ damage }) => damage !== null)) continue;
-      const out = slaves.filter((slave) => slave !== master && !signs(slave) && !isWhite(slave, files));
+      const out = slaves.filter((slave) => slave !== master && !signsRequests(slave) && !isWhite(slave, files));
       if (out.length === 0) continue;
       const known = refused.get(first) ?? new Set();
       refused.set(first, known);
@@ -62,7 +67,7 @@ function addressOf(broker: ConfFile): string | null {
 }
 
 /** Reports slaves that are not on the allow list, and sign with an account that their master does not have. */
-function unknownSigners(group: BrokerGroup, deployment: Deployment): Diagnostic[] {
+function unknownSigners(group: ConfiguredGroup, deployment: Deployment): Diagnostic[] {
   const { slaves, masters } = sidesOf(group);
   return slaves.flatMap((slave) => {
     const signer = signerOf(slave);
@@ -82,15 +87,17 @@ function unknownSigners(group: BrokerGroup, deployment: Deployment): Diagnostic[
 }
 
 /** With ACL 2.0, reports slaves that have no credentials, or different ones than their master. */
-function unsigned(group: BrokerGroup): Diagnostic[] {
+function unsigned(group: ConfiguredGroup): Diagnostic[] {
   const { slaves, masters } = sidesOf(group);
   const checking = masters.filter((broker) => accessControlOf(broker) === 'users');
   return slaves.flatMap((slave) => {
     const master = checking.find((broker) => broker !== slave);
     if (master === undefined) return [];
-    if (!signs(slave)) return [at('unsigned', slave, 'authenticationEnabled', `access control without ${credentials}`)];
+    if (!signsRequests(slave))
+      return [at('unsigned', slave, 'authenticationEnabled', `access control without ${credentials}`)];
     const isOther =
-      signs(master) && slave.text(credentials).replaceAll(/\s/g, '') !== master.text(credentials).replaceAll(/\s/g, '');
+      signsRequests(master) &&
+      slave.text(credentials).replaceAll(/\s/g, '') !== master.text(credentials).replaceAll(/\s/g, '');
     // Report only once for two replicas that can both be master.
     if (!isOther || (slaves.includes(master) && slaves.indexOf(master) > slaves.indexOf(slave))) return [];
     return [at('other-credentials', slave, credentials, `${credentials} differs from the value in ${master.path}`)];
@@ -113,7 +120,7 @@ function unprotected({ brokers }: Deployment): Diagnostic[] {
 }
 
 /** Reports a group that mixes ACL 1.0 and ACL 2.0. */
-function mixed({ replicas }: BrokerGroup): Diagnostic[] {
+function mixed({ replicas }: ConfiguredGroup): Diagnostic[] {
   const [accounts, users] = (['accounts', 'users'] as const).map((control) =>
     replicas.find((broker) => accessControlOf(broker) === control),
   );
@@ -123,7 +130,7 @@ function mixed({ replicas }: BrokerGroup): Diagnostic[] {
 }
 
 /** Reports brokers without an accounts file, although another in their group has one. */
-function withoutAccounts({ replicas }: BrokerGroup, deployment: Deployment): Diagnostic[] {
+function withoutAccounts({ replicas }: ConfiguredGroup, deployment: Deployment): Diagnostic[] {
   const checking = replicas.filter((broker) => accessControlOf(broker) === 'accounts');
   const [example] = checking.flatMap((broker) => accountsOf(broker, deployment));
   if (example === undefined) return [];

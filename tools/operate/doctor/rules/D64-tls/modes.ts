@@ -2,13 +2,13 @@ import { startOptionsOf } from '../../../../model/deployment/auxiliary-lookup.ts
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import type { Diagnostic } from '../../rule.ts';
 import { readJavaOptions } from '../../../../model/deployment/auxiliary-files/java-options.ts';
-import type { PlacedLine, Place, Workload } from '../../../../model/deployment/platforms/workload.ts';
+import type { PlacedLine, FileLocation, Workload } from '../../../../model/deployment/platforms/workload.ts';
 
 type Mode = 'disabled' | 'permissive' | 'enforcing';
 
 /** A process and its TLS settings. */
 interface Speaker {
-  readonly place: Place;
+  readonly place: FileLocation;
   readonly name: string;
   readonly isBroker: boolean;
   readonly mode: Mode;
@@ -19,7 +19,7 @@ interface Speaker {
 type Option = Pick<PlacedLine, 'key' | 'value' | 'line' | 'path'>;
 
 /** Derives a process's TLS settings from its JVM options. The last occurrence of an option wins. */
-function speaker(name: string, isBroker: boolean, where: Place, options: readonly Option[]): Speaker {
+function speaker(name: string, isBroker: boolean, where: FileLocation, options: readonly Option[]): Speaker {
   const find = (wanted: string) => options.findLast(({ key }) => key === wanted);
   const [mode, enable] = [find('tls.server.mode'), find('tls.enable')];
   const known = mode?.value === 'disabled' || mode?.value === 'enforcing' ? mode.value : 'permissive';

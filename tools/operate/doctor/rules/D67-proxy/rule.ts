@@ -1,7 +1,7 @@
 import { splitAddresses } from '../../../../../reference-impl/base/address.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
-import { endpoint, isIpAddress, sameAddress } from '../../../../model/deployment/host.ts';
+import { parseEndpoint, isIpAddress, normalizedAddress } from '../../../../model/deployment/host.ts';
 import { isDeployed } from '../../analysis/is-deployed.ts';
 import { at, type Rule, type Diagnostic } from '../../rule.ts';
 
@@ -17,7 +17,7 @@ interface Brokers {
 function brokersOf({ brokers }: Deployment): Brokers {
   return {
     clusters: [...new Set(brokers.map((broker) => broker.text('brokerClusterName')))],
-    namesrvs: [...new Set(brokers.flatMap((broker) => splitAddresses(broker.text(namesrvs)).map(sameAddress)))],
+    namesrvs: [...new Set(brokers.flatMap((broker) => splitAddresses(broker.text(namesrvs)).map(normalizedAddress)))],
   };
 }
 
@@ -36,9 +36,9 @@ function otherCluster(proxy: ConfFile, { clusters }: Brokers): Diagnostic[] {
 
 /** Reports a proxy that shares no NameServer with the brokers. Only IP addresses are compared. */
 function otherNamesrvs(proxy: ConfFile, { namesrvs: theirs }: Brokers): Diagnostic[] {
-  const own = splitAddresses(proxy.text(namesrvs)).map(sameAddress);
+  const own = splitAddresses(proxy.text(namesrvs)).map(normalizedAddress);
   const isReported = [own, theirs].every(
-    (list) => list.length > 0 && list.every((address) => isIpAddress(endpoint(address)?.host ?? '')),
+    (list) => list.length > 0 && list.every((address) => isIpAddress(parseEndpoint(address)?.host ?? '')),
   );
   if (!isReported || own.some((address) => theirs.includes(address))) return [];
   const text = `${namesrvs} = ${own.join(';')}, but the brokers register with ${theirs.join(' and ')}`;

@@ -1,5 +1,5 @@
 import { gte, lt } from 'semver';
-import { accessControlOf, isOtherValue } from '../../../../model/deployment/access-control.ts';
+import { accessControlOf, isCoercedByYaml } from '../../../../model/deployment/access-control.ts';
 import { matchesAllHosts } from '../../../../../reference-impl/access/accounts/white-address.ts';
 import { accountsOf } from '../../../../model/deployment/auxiliary-lookup.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
@@ -30,7 +30,7 @@ function findProblems(file: AccountsFile, readers: readonly ConfFile[]): Diagnos
       if (word === null) return [];
       if (name === 'secretKey' && samples.has(word.text))
         return [diagnostic('sample', word.line, 'secretKey is the one from the sample file')];
-      return isOld && isOtherValue(word)
+      return isOld && isCoercedByYaml(word)
         ? [diagnostic('number', word.line, `${name} without quotes is read as a number`)]
         : [];
     }),

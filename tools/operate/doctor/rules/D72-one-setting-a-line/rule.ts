@@ -1,6 +1,6 @@
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { placed, type Rule, type Diagnostic } from '../../rule.ts';
-import { shown } from '../../../../model/deployment/shown.ts';
+import { settingText } from '../../../../model/deployment/shown.ts';
 import { lookAtStoreFirst, shapesStore } from '../../analysis/stored-keys.ts';
 import { type Damage, damagesOf } from '../../text/damage.ts';
 import { remedyOverStore } from '../../text/over-store.ts';
@@ -10,7 +10,7 @@ const texts: Readonly<Partial<Record<Damage['kind'], (damage: Damage) => string>
   swallowed: ({ key, what }) => `the ${key} line ends with a backslash, which joins the ${what} line to it`,
   second: ({ key, what }) => `${what} is on the same line as ${key}, and becomes part of its value`,
   prefix: ({ key, what }) => `"${what}" before ${key}: the line has no effect`,
-  mark: ({ key, line, what }) => `${shown(key, line.value)}: ${what} is part of the value`,
+  mark: ({ key, line, what }) => `${settingText(key, line.value)}: ${what} is part of the value`,
 };
 
 function findProblems(file: ConfFile): Diagnostic[] {

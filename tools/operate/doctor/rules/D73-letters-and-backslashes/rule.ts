@@ -1,13 +1,13 @@
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import { placed, type Rule, type Diagnostic } from '../../rule.ts';
-import { shown } from '../../../../model/deployment/shown.ts';
+import { settingText } from '../../../../model/deployment/shown.ts';
 import { oneLine } from '../../../../base/text/one-line.ts';
 import type { PlacedLine } from '../../../../model/deployment/platforms/workload.ts';
 import { damageAt } from '../../text/damage.ts';
 import { remedyOverStore } from '../../text/over-store.ts';
 import { isPlaceholder } from '../../../../model/deployment/text/placeholder.ts';
-import { readable } from '../../../../model/deployment/text/readable.ts';
+import { decodedForDisplay } from '../../../../model/deployment/text/readable.ts';
 
 /** String settings with non-ASCII characters or backslashes, except those that other rules report. */
 function typed(file: ConfFile): PlacedLine[] {
@@ -35,9 +35,9 @@ function eaten(file: ConfFile, line: PlacedLine): Diagnostic {
     'eaten',
     file,
     line,
-    `${shown(line.key, meant)} is read as ${oneLine(readable(line.value))}`,
+    `${settingText(line.key, meant)} is read as ${oneLine(decodedForDisplay(line.value))}`,
   );
-  const remedy = `Set ${line.key} = ${readable(meant).replaceAll(/\\+/g, '/')}.`;
+  const remedy = `Set ${line.key} = ${decodedForDisplay(meant).replaceAll(/\\+/g, '/')}.`;
   return { ...diagnostic, remedy, ...remedyOverStore(file, { key: line.key, meant }) };
 }
 
@@ -47,7 +47,7 @@ function unstable(file: ConfFile): Diagnostic[] {
   const letters = fine!.filter(({ value }) => /[^\t -~]/.test(value));
   const slashes = fine!.filter(({ value }) => /^[\t -~]*$/.test(value) && value.includes('\\'));
   const listed = (lines: readonly PlacedLine[]) =>
-    new Intl.ListFormat('en').format(lines.map(({ key, value }) => shown(key, value)));
+    new Intl.ListFormat('en').format(lines.map(({ key, value }) => settingText(key, value)));
   return [
     ...broken!.map((line) => eaten(file, line)),
     ...(letters.length === 0 ? [] : [placed('letters', file, letters, `non-ASCII characters in ${listed(letters)}`)]),
@@ -62,7 +62,7 @@ function differing({ files }: Deployment): Diagnostic[] {
       const line = file.given(key);
       return line === undefined || !/[^\t -~]/.test(line.value) ? [] : [{ file, line }];
     });
-    const byName = Map.groupBy(lines, ({ line }) => readable(line.value).normalize('NFC').trim());
+    const byName = Map.groupBy(lines, ({ line }) => decodedForDisplay(line.value).normalize('NFC').trim());
     return [...byName].flatMap(([name, own]) => {
       const other = own.find(({ line }) => line.value !== own[0]!.line.value);
       if (other === undefined) return [];

@@ -1,6 +1,6 @@
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { placed, type Rule, type Diagnostic } from '../../rule.ts';
-import { shown } from '../../../../model/deployment/shown.ts';
+import { settingText } from '../../../../model/deployment/shown.ts';
 import { isSecret } from '../../../../base/secrets.ts';
 import { damageAt } from '../../text/damage.ts';
 import { isPlaceholder } from '../../../../model/deployment/text/placeholder.ts';
@@ -18,7 +18,7 @@ function findProblems(file: ConfFile): Diagnostic[] {
       isPlaceholder(line.key, line.value),
   );
   if (lines.length === 0) return [];
-  const named = lines.slice(0, namedMax).map(({ key, value }) => shown(key, value));
+  const named = lines.slice(0, namedMax).map(({ key, value }) => settingText(key, value));
   const more = lines.length - named.length;
   const text = `placeholder not replaced: ${new Intl.ListFormat('en').format(more > 0 ? [...named, `${more} more`] : named)}`;
   return [placed('open', file, lines, text)];

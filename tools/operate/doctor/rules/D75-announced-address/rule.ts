@@ -1,6 +1,6 @@
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { at, type Rule, type Diagnostic } from '../../rule.ts';
-import { shown } from '../../../../model/deployment/shown.ts';
+import { settingText } from '../../../../model/deployment/shown.ts';
 import { damageAt } from '../../text/damage.ts';
 import { isPlaceholder } from '../../../../model/deployment/text/placeholder.ts';
 
@@ -11,7 +11,7 @@ function findProblems(broker: ConfFile): Diagnostic[] {
     const given = broker.given(key);
     if (given === undefined || damageAt(broker, given) !== undefined || isPlaceholder(key, given.value)) return [];
     const value = given.value.trim();
-    const text = shown(key, value);
+    const text = settingText(key, value);
     const host = value.replace(/^\w+:\/\//, '').replace(/[/,; ].*$/, '');
     const [, bare, port] = /^([^:]+):(\d+)$/.exec(host) ?? [];
     const fix = { remedy: `Write only the address: ${key} = ${bare ?? host}.` };

@@ -1,6 +1,6 @@
 import { defaultAt } from '../../../../../reference-impl/config/keys-at.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
-import type { BrokerGroup } from '../../../../model/deployment/deployment.ts';
+import type { ConfiguredGroup } from '../../../../model/deployment/deployment.ts';
 import { at, type Rule, type Diagnostic } from '../../rule.ts';
 import { damageAt } from '../../text/damage.ts';
 
@@ -29,7 +29,7 @@ function unreadable(broker: ConfFile): Diagnostic[] {
   ];
 }
 
-function differing({ replicas, name }: BrokerGroup): Diagnostic[] {
+function differing({ replicas, name }: ConfiguredGroup): Diagnostic[] {
   const levels = (broker: ConfFile) => broker.text(key).trim().split(/\s+/);
   const readable = replicas.filter((broker) => mended(broker.text(key)) === null);
   const longest = readable.toSorted((a, b) => levels(b).length - levels(a).length)[0];

@@ -1,6 +1,6 @@
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { placed, type Rule, type Diagnostic } from '../../rule.ts';
-import { shown } from '../../../../model/deployment/shown.ts';
+import { settingText } from '../../../../model/deployment/shown.ts';
 import { damageAt } from '../../text/damage.ts';
 import { isPlaceholder } from '../../../../model/deployment/text/placeholder.ts';
 
@@ -28,7 +28,9 @@ function findProblems(file: ConfFile): Diagnostic[] {
       const { key, value, isUnresolved } = line;
       if (!keys.test(key) || isUnresolved || file.given(key) !== line || damageAt(file, line) !== undefined) return [];
       const name = isPlaceholder(key, value) ? null : look(file, key);
-      return name === null ? [] : [placed(name, file, line, `${shown(key, value)} ${says[name as keyof typeof says]}`)];
+      return name === null
+        ? []
+        : [placed(name, file, line, `${settingText(key, value)} ${says[name as keyof typeof says]}`)];
     }),
   );
 }

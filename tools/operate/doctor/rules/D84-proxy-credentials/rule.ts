@@ -4,10 +4,10 @@ import {
   type Credentials,
   firstUserOf,
   signerOf,
-  withUsers,
+  firstReleaseWithAcl2,
 } from '../../../../model/deployment/access-control.ts';
 import { matchesAllHosts, compileAddressPattern } from '../../../../../reference-impl/access/accounts/white-address.ts';
-import { accountsOf, toolsOf } from '../../../../model/deployment/auxiliary-lookup.ts';
+import { accountsOf, toolsFilesOf } from '../../../../model/deployment/auxiliary-lookup.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import { at, type Rule, type Diagnostic } from '../../rule.ts';
@@ -20,7 +20,7 @@ function findProblems(proxy: ConfFile, broker: ConfFile, deployment: Deployment)
   const isByFile = accessControlOf(broker) === 'accounts';
   if (isByFile && isWhite(proxy, broker, deployment)) return [];
   const whose = isByFile ? 'an account from plain_acl.yml that has admin: true' : 'a user that exists on the brokers';
-  const account = gte(proxy.version, withUsers)
+  const account = gte(proxy.version, firstReleaseWithAcl2)
     ? `set "${credentials}": "{\\"accessKey\\":\\"…\\",\\"secretKey\\":\\"…\\"}" for ${whose}`
     : `put the accessKey and secretKey of ${whose} in its conf/tools.yml`;
   const remedy = proxy.keys.has(key)
@@ -35,10 +35,10 @@ function findProblems(proxy: ConfFile, broker: ConfFile, deployment: Deployment)
       },
     ];
   }
-  const signer = signerOf(proxy) ?? toolsOf(proxy, deployment)[0]?.account ?? null;
+  const signer = signerOf(proxy) ?? toolsFilesOf(proxy, deployment)[0]?.account ?? null;
   if (signer !== null) return isUnknown(signer, broker, deployment) ? [unknown(proxy, broker)] : [];
   // The proxy may have a tools.yml that was not given.
-  if (isByFile && toolsOf(proxy, deployment).length === 0 && accountsOf(proxy, deployment).length === 0) return [];
+  if (isByFile && toolsFilesOf(proxy, deployment).length === 0 && accountsOf(proxy, deployment).length === 0) return [];
   return [
     { ...at('no-account', proxy, key, `"${key}" is true, but the proxy has no account to sign requests with`), remedy },
   ];

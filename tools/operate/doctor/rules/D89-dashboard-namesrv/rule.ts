@@ -1,7 +1,7 @@
 import { splitAddresses } from '../../../../../reference-impl/base/address.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import { clientsIn, seen } from '../../analysis/docker.ts';
-import { endpoint, isLoopback } from '../../../../model/deployment/host.ts';
+import { parseEndpoint, isLoopback } from '../../../../model/deployment/host.ts';
 import { listenPort } from '../../../../model/deployment/ports.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
 
@@ -18,7 +18,7 @@ function findProblems(deployment: Deployment): Diagnostic[] {
   return clientsIn(deployment).flatMap(({ path, name, namesrvAddr }) => {
     if (namesrvAddr === null) return [];
     const addresses = splitAddresses(namesrvAddr.value);
-    const own = addresses.find((address) => isLoopback(endpoint(address)?.host ?? ''));
+    const own = addresses.find((address) => isLoopback(parseEndpoint(address)?.host ?? ''));
     if (own === undefined) return [];
     const place = { path: namesrvAddr.path ?? path, line: namesrvAddr.line };
     const text = `container "${name}" looks for its NameServer at ${own}`;

@@ -1,5 +1,5 @@
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
-import type { BrokerGroup, Deployment } from '../../../../model/deployment/deployment.ts';
+import type { ConfiguredGroup, Deployment } from '../../../../model/deployment/deployment.ts';
 import { at, type Rule, type Diagnostic } from '../../rule.ts';
 
 const reserved = 'fileReservedTime';
@@ -11,7 +11,7 @@ const awayHours = 24;
 const forcedLeast = 30;
 
 /** Whether a slave of the group would stall after missing expired messages. A DLedger member resyncs by itself. */
-const isStuckLater = ({ replicas }: BrokerGroup) =>
+const isStuckLater = ({ replicas }: ConfiguredGroup) =>
   replicas.length > 1 && !replicas.some((replica) => replica.flag('enableDLegerCommitLog'));
 
 function keepsTooShort(broker: ConfFile): Diagnostic[] {

@@ -4,7 +4,7 @@ import { accountsOf } from '../../../../model/deployment/auxiliary-lookup.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { controllerList } from '../../analysis/controller-list.ts';
 import { type Deployment, inControllerMode } from '../../../../model/deployment/deployment.ts';
-import { endpoint, isIpAddress } from '../../../../model/deployment/host.ts';
+import { parseEndpoint, isIpAddress } from '../../../../model/deployment/host.ts';
 import { at, type Rule, type Diagnostic } from '../../rule.ts';
 
 /** The request code with which a controller notifies a broker of its role. Controllers do not sign requests. */
@@ -36,7 +36,7 @@ function byAddress(broker: ConfFile, deployment: Deployment): Diagnostic[] {
   if (file === undefined || files.some(({ damage }) => damage !== null)) return [];
   const white = files.flatMap((one) => one.white.entries).map(({ text }) => compileAddressPattern(text));
   const { items, wanted } = controllerList(broker, deployment);
-  const hosts = [...items, ...wanted].map((address) => endpoint(address.trim())?.host ?? '');
+  const hosts = [...items, ...wanted].map((address) => parseEndpoint(address.trim())?.host ?? '');
   const out = [...new Set(hosts)].filter((host) => isIpAddress(host) && !white.some((lets) => lets?.(host)));
   if (out.length === 0) return [];
   const text = `globalWhiteRemoteAddresses is missing these controllers: ${out.join(', ')}`;

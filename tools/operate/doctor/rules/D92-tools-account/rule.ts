@@ -1,5 +1,5 @@
 import { accessControlOf, firstUserOf } from '../../../../model/deployment/access-control.ts';
-import { accountsOf, toolsOf } from '../../../../model/deployment/auxiliary-lookup.ts';
+import { accountsOf, toolsFilesOf } from '../../../../model/deployment/auxiliary-lookup.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
@@ -63,7 +63,7 @@ export const rule: Rule = {
   },
   check: (deployment) => {
     const reported = deployment.brokers.flatMap((broker) =>
-      toolsOf(broker, deployment).flatMap((tools) => findProblems(tools, broker, deployment)),
+      toolsFilesOf(broker, deployment).flatMap((tools) => findProblems(tools, broker, deployment)),
     );
     // Deduplicate, because brokers may share a tools.yml.
     return [...new Map(reported.map((one) => [`${one.file.path} ${one.text}`, one])).values()];

@@ -1,6 +1,6 @@
 import { globSync } from 'node:fs';
 import path from 'node:path';
-import { isOtherValue } from '../../../../model/deployment/access-control.ts';
+import { isCoercedByYaml } from '../../../../model/deployment/access-control.ts';
 import { accountsOf } from '../../../../model/deployment/auxiliary-lookup.ts';
 import { readAccounts } from '../../../../model/deployment/auxiliary-files/accounts.ts';
 import type { AccountsFile, AuxiliaryFile } from '../../../../model/deployment/auxiliary-files/auxiliary-file.ts';
@@ -43,7 +43,7 @@ export function adminsIn(files: readonly AccountsFile[]): Account[] {
   return all.flatMap(({ accessKey, secretKey, admin, isBound }, i) => {
     if (accessKey === null || secretKey === null || !admin || isBound) return [];
     const isFirst = all.findIndex((one) => one.accessKey?.text === accessKey.text) === i;
-    if (!isFirst || isOtherValue(accessKey) || isOtherValue(secretKey)) return [];
+    if (!isFirst || isCoercedByYaml(accessKey) || isCoercedByYaml(secretKey)) return [];
     return [{ accessKey: accessKey.text, secretKey: secretKey.text }];
   });
 }

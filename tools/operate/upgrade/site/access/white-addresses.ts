@@ -1,6 +1,6 @@
 import { isIpAddress } from '../../../../model/deployment/host.ts';
 import { matchesAllHosts, compileAddressPattern } from '../../../../../reference-impl/access/accounts/white-address.ts';
-import type { Word } from '../../../../model/deployment/auxiliary-files/auxiliary-file.ts';
+import type { ScalarAtLine } from '../../../../model/deployment/auxiliary-files/auxiliary-file.ts';
 
 /** The source address of every server in a rehearsal. */
 export const serverAddress = '127.0.0.1';
@@ -17,7 +17,7 @@ interface Replaced {
  * Entries that match everyone or are invalid are kept.
  * @param hosts the hosts of brokers and controllers
  */
-export function replaceWhite(given: readonly Word[], hosts: readonly string[]): Replaced {
+export function replaceWhite(given: readonly ScalarAtLine[], hosts: readonly string[]): Replaced {
   const replaced = given.map(({ line, text: from }) => {
     const lets = compileAddressPattern(from);
     if (lets === null || matchesAllHosts(from)) return { line, from, to: from };
