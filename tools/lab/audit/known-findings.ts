@@ -1,7 +1,12 @@
 import { isLoss } from '../check/checks.ts';
 import { isLogged, readProcesses, settingsApply } from './issue-evidence.ts';
 import type { Violation } from '../check/ledger.ts';
-import { type AuditFinding, type KnownIssue, knownIssues, mayHave } from '../../model/known-issues/known-issue.ts';
+import {
+  type AuditFinding,
+  type KnownIssue,
+  knownIssues,
+  releaseMayHaveIssue,
+} from '../../model/known-issues/known-issue.ts';
 import { inheritedRelease, type Target } from '../targets/target.ts';
 import type { Ending } from '../settings/endings.ts';
 import { matchesViolation } from '../../model/known-issues/signature.ts';
@@ -33,7 +38,7 @@ export class KnownFindings {
     const { issues = releases.length === 0 ? [] : knownIssues() } = options;
     this.#options = options;
     this.#issues = issues.filter(
-      (issue) => issue.role === 'broker' && releases.some((release) => mayHave(release, issue)),
+      (issue) => issue.role === 'broker' && releases.some((release) => releaseMayHaveIssue(release, issue)),
     );
   }
 

@@ -14,7 +14,7 @@ import { withProcedures } from '../procedures/references.ts';
 import { signature, violationSignature } from './signature.ts';
 
 /** The kinds of harm that an issue can cause, most severe first. */
-export const costs = {
+export const harmLevels = {
   lost: 'messages or consumer progress are lost',
   exposed: 'clients get access that the configuration forbids',
   damaged: 'messages are damaged, or cannot be read',
@@ -23,7 +23,7 @@ export const costs = {
   late: 'there are delays or a temporary outage',
   untidy: 'the effect is minor',
 } as const;
-export type Cost = keyof typeof costs;
+export type HarmLevel = keyof typeof harmLevels;
 
 /** How the brokers of a group get their roles. `single`: each group is one master. */
 export const modes = ['controller', 'fixed-roles', 'dledger', 'single'] as const;
@@ -75,7 +75,7 @@ const auditFinding = violationSignature.required({ check: true }).extend({
 const issueFile = z.strictObject({
   /** One sentence about the effect on the user. */
   title: text,
-  harm: z.enum(Object.keys(costs) as [Cost, ...Cost[]]),
+  harm: z.enum(Object.keys(harmLevels) as [HarmLevel, ...HarmLevel[]]),
   /** True if affected clusters hit the issue in normal operation, without any rare timing. */
   always: z.boolean().optional(),
   /** The component that has the bug. */
@@ -148,7 +148,7 @@ const issueFile = z.strictObject({
   note: text.optional(),
 });
 
-export type Shown = z.output<typeof shown>;
+export type IssueSymptom = z.output<typeof shown>;
 export type AuditFinding = z.output<typeof auditFinding>;
 export type LogSignature = z.output<typeof logSignature>;
 export type KnownIssue = { readonly id: string } & Readonly<z.output<typeof issueFile>>;
@@ -166,7 +166,10 @@ export function knownIssues(): readonly KnownIssue[] {
 }
 
 /** Whether a release has an issue. An unfixed issue is presumed to continue after the last release that was checked. */
-export function mayHave(release: string, { affected, fixed }: Pick<KnownIssue, 'affected' | 'fixed'>): boolean {
+export function releaseMayHaveIssue(
+  release: string,
+  { affected, fixed }: Pick<KnownIssue, 'affected' | 'fixed'>,
+): boolean {
   return satisfies(release, affected) || (fixed === null && gtr(release, affected));
 }
 
@@ -181,6 +184,6 @@ export function rangeText(affected: string): string {
   return parts.map(([from, to]) => (to === undefined || to === from ? from : `${from} to ${to}`)).join(' and ');
 }
 
-function costOrder(cost: Cost): number {
-  return Object.keys(costs).indexOf(cost);
+function costOrder(cost: HarmLevel): number {
+  return Object.keys(harmLevels).indexOf(cost);
 }

@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { evidenceOf, evidenceText } from './evidence.ts';
-import { type Cost, costs, type KnownIssue, knownIssues, rangeText, workaroundText } from './known-issue.ts';
+import { type HarmLevel, harmLevels, type KnownIssue, knownIssues, rangeText, workaroundText } from './known-issue.ts';
 
 export const pageFile = path.join(projectRoot, 'docs/known-issues.md');
 
@@ -14,9 +14,9 @@ const modeNames = {
 
 /** `docs/known-issues.md`, generated from the issues' files. */
 export function knownIssuesPage(): string {
-  const kinds = (Object.keys(costs) as Cost[]).map((cost) => {
+  const kinds = (Object.keys(harmLevels) as HarmLevel[]).map((cost) => {
     const rows = knownIssues().filter(({ harm }) => harm === cost);
-    return `## ${costs[cost][0]!.toUpperCase()}${costs[cost].slice(1)}\n\n| Releases | What happens | Applies to | Workaround | Evidence |\n|---|---|---|---|---|\n${rows.map(row).join('\n')}`;
+    return `## ${harmLevels[cost][0]!.toUpperCase()}${harmLevels[cost].slice(1)}\n\n| Releases | What happens | Applies to | Workaround | Evidence |\n|---|---|---|---|---|\n${rows.map(row).join('\n')}`;
   });
   return `# Known issues of Apache RocketMQ
 

@@ -1,6 +1,6 @@
 // Credits a failure to known issues. Each part of it must be explained: every violation, in every step and in the final audit.
 import { failureParts, type FailurePart, matchesPart } from '../../model/known-issues/signature.ts';
-import type { KnownIssue, Shown } from '../../model/known-issues/known-issue.ts';
+import type { KnownIssue, IssueSymptom } from '../../model/known-issues/known-issue.ts';
 import { isLogged, type ProcessEvidence, settingsApply } from '../../lab/audit/issue-evidence.ts';
 import { isLoss } from '../../lab/check/checks.ts';
 import { formerTextsOf, currentStepsOf } from '../../lab/settings/former-steps.ts';
@@ -15,7 +15,7 @@ export function issuesExplaining<Issue extends KnownIssue>(
   issues: readonly Issue[],
   processes: readonly ProcessEvidence[],
 ): Issue[] | null {
-  const explains = (issue: Issue, shown: Shown, part: FailurePart) =>
+  const explains = (issue: Issue, shown: IssueSymptom, part: FailurePart) =>
     shown.failure.some((signature) => matchesPart(signature, part)) &&
     (shown.scenarios === undefined || namesScenario(shown, scenario)) &&
     (shown.steps === undefined || shown.steps.some((words) => namesStep(words, step.text))) &&
@@ -26,7 +26,7 @@ export function issuesExplaining<Issue extends KnownIssue>(
     ) &&
     hasEvidence(issue, shown, part);
 
-  const hasEvidence = ({ proof }: Issue, { log, logged }: Shown, part: FailurePart) => {
+  const hasEvidence = ({ proof }: Issue, { log, logged }: IssueSymptom, part: FailurePart) => {
     if (part.check !== 'no-acknowledged-loss') return log === undefined || isLogged({ log, logged }, part, processes);
     // Only the scenario that sets up an issue's trigger step by step needs no log line.
     if (log === undefined) return proof !== undefined && refersTo(proof.scenario, scenario.id);
@@ -48,7 +48,7 @@ export function issuesExplaining<Issue extends KnownIssue>(
   return found.every((issue) => issue !== undefined) ? found : null;
 }
 
-export function namesScenario({ scenarios = [] }: Shown, { id }: Pick<ScenarioResult, 'id'>): boolean {
+export function namesScenario({ scenarios = [] }: IssueSymptom, { id }: Pick<ScenarioResult, 'id'>): boolean {
   return scenarios.some((reference) => refersTo(reference, id));
 }
 

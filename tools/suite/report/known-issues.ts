@@ -1,5 +1,5 @@
 import { lte, satisfies } from 'semver';
-import { type KnownIssue, knownIssues, mayHave } from '../../model/known-issues/known-issue.ts';
+import { type KnownIssue, knownIssues, releaseMayHaveIssue } from '../../model/known-issues/known-issue.ts';
 import type { ProcessEvidence } from '../../lab/audit/issue-evidence.ts';
 import { issuesExplaining, namesScenario } from './credit.ts';
 import { failedSteps, failureFieldsOf, worstVerdict } from './decide.ts';
@@ -42,7 +42,7 @@ function affectedRelease(issue: KnownIssue, tested: readonly TargetRelease[]): T
   const { role, hits } = issue;
   const isOfDledger = hits.modes.every((mode) => mode === 'dledger');
   const counts = ({ isBeside = false }: TargetRelease) => !isBeside || isOfDledger;
-  return tested.find((one) => one.role === role && counts(one) && mayHave(one.version, issue));
+  return tested.find((one) => one.role === role && counts(one) && releaseMayHaveIssue(one.version, issue));
 }
 
 /**

@@ -1,11 +1,11 @@
 import { titleWithEvidence } from '../../../model/known-issues/evidence.ts';
-import { type Cost, costs, workaroundText } from '../../../model/known-issues/known-issue.ts';
+import { type HarmLevel, harmLevels, workaroundText } from '../../../model/known-issues/known-issue.ts';
 import { leastHarmful, type ReleaseHits, releaseText } from '../releases/better-release.ts';
 import type { Hit } from '../releases/known-issues.ts';
 import { tableLines } from '../../../base/text/table.ts';
 import { wrap } from '../../../base/text/wrap.ts';
 
-const headings: Readonly<Record<Cost, string>> = {
+const headings: Readonly<Record<HarmLevel, string>> = {
   lost: 'data loss',
   exposed: 'security',
   damaged: 'corruption',
@@ -60,7 +60,7 @@ function withWorkaround({ issue }: Hit): string {
 
 /** One row per release: its issue counts by harm, and its worst issue that the recommended release does not have. */
 function table(releases: readonly ReleaseHits[], best: ReleaseHits): string[] {
-  const kinds = (Object.keys(costs) as Cost[]).filter((cost) =>
+  const kinds = (Object.keys(harmLevels) as HarmLevel[]).filter((cost) =>
     releases.some(({ hits }) => hits.some(({ issue }) => issue.harm === cost)),
   );
   const rows = releases.map((release) => {

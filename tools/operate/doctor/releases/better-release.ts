@@ -4,7 +4,7 @@ import { tabledReleases } from '../../../../reference-impl/config/keys/tabled-re
 import { switchlabCommand, shellQuoted } from '../../../base/text/own-command.ts';
 import { resolveUserPath, userFolder } from '../../../base/paths/user-folder.ts';
 import { titleWithEvidence } from '../../../model/known-issues/evidence.ts';
-import { costs, type KnownIssue } from '../../../model/known-issues/known-issue.ts';
+import { harmLevels, type KnownIssue } from '../../../model/known-issues/known-issue.ts';
 import { listedReleases } from '../../../model/known-issues/apache-releases.ts';
 import type { Deployment } from '../../../model/deployment/deployment.ts';
 import { pairCost } from '../analysis/pair-cost.ts';
@@ -131,7 +131,7 @@ export function compareHarm(a: ReleaseHits, b: ReleaseHits): number {
 function harmOf({ hits }: ReleaseHits): number[] {
   const left = hits.map(({ issue }) => issue).filter(({ avoid }) => avoid?.settings === undefined);
   return [true, false].flatMap((always) =>
-    Object.keys(costs).map(
+    Object.keys(harmLevels).map(
       (cost) => left.filter((one) => one.harm === cost && (one.always ?? false) === always).length,
     ),
   );

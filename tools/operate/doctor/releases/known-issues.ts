@@ -1,6 +1,6 @@
 import { compare, lt, satisfies } from 'semver';
 import { evidenceOf } from '../../../model/known-issues/evidence.ts';
-import { costs, type KnownIssue, knownIssues, type Mode } from '../../../model/known-issues/known-issue.ts';
+import { harmLevels, type KnownIssue, knownIssues, type Mode } from '../../../model/known-issues/known-issue.ts';
 import { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { Deployment, inControllerMode } from '../../../model/deployment/deployment.ts';
 import { membersOf } from '../../../model/deployment/raft-members.ts';
@@ -33,7 +33,7 @@ export function issueCount(deployment: Deployment) {
   if (version === undefined) return null;
   const has = `${versions.join(' and ')} ${versions.length === 1 ? 'has' : 'have'}`;
   const text = `${has} ${named.length} known ${named.length === 1 ? 'issue' : 'issues'} that can affect this configuration`;
-  return { text, version, worst: costs[named[0]!.issue.harm] };
+  return { text, version, worst: harmLevels[named[0]!.issue.harm] };
 }
 
 /** The same deployment, as another release would read it. */

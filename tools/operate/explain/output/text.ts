@@ -1,7 +1,7 @@
 import { counted } from '../../../base/text/units.ts';
 import { wrap } from '../../../base/text/wrap.ts';
 import { oneLine } from '../../../base/text/one-line.ts';
-import { costs, rangeText } from '../../../model/known-issues/known-issue.ts';
+import { harmLevels, rangeText } from '../../../model/known-issues/known-issue.ts';
 import { proceduresText } from '../../../model/procedures/instructions.ts';
 import type { Finding } from '../../doctor/diagnose.ts';
 import { causeText, type Diagnosis, filledIn, issueOf } from '../diagnosis/advice.ts';
@@ -66,7 +66,7 @@ function diagnosisText(diagnosis: Diagnosis, rank: number): string {
       : [
           row(
             'bug',
-            `${issue.id}, in ${rangeText(issue.affected)}: ${costs[issue.harm]}. ${issue.cause} ${issue.references[0]}`,
+            `${issue.id}, in ${rangeText(issue.affected)}: ${harmLevels[issue.harm]}. ${issue.cause} ${issue.references[0]}`,
           ),
         ]),
     ...consequences.map((symptom) => row('effect', causeText(symptom)) + quoted(newPlaces(symptom, diagnosis))),

@@ -1,8 +1,8 @@
 import { isDefault } from '../../../../../reference-impl/config/key-table.ts';
 import { specOf } from '../../../../../reference-impl/config/keys-at.ts';
 import {
-  type Cost,
-  costs,
+  type HarmLevel,
+  harmLevels,
   type KnownIssue,
   knownIssues,
   rangeText,
@@ -14,7 +14,7 @@ import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import { hitsOf, issueCount } from '../../releases/known-issues.ts';
 import { at, type Case, type Harm, type Severity, type Diagnostic } from '../../rule.ts';
 
-const harms: Readonly<Record<Cost, Harm>> = {
+const harms: Readonly<Record<HarmLevel, Harm>> = {
   lost: 'data',
   exposed: 'open',
   damaged: 'data',
@@ -45,7 +45,7 @@ const cases = Object.fromEntries(
       // Rare issues rank below errors in the files, which apply all the time.
       harm: always ? harms[harm] : 'release',
       finds: `a ${role} of ${rangeText(affected)}: ${title}`,
-      consequence: `${capital(costs[harm])}. Releases: ${rangeText(affected)}${fixed === null ? '' : `; fixed in ${fixed}`}. ${capital(evidenceText(evidenceOf(issue)))}.`,
+      consequence: `${capital(harmLevels[harm])}. Releases: ${rangeText(affected)}${fixed === null ? '' : `; fixed in ${fixed}`}. ${capital(evidenceText(evidenceOf(issue)))}.`,
       remedy: avoid?.text ?? 'There is no workaround; use another release.',
       procedures: avoid?.procedures,
       proof: proof ?? 'the test needs an affected release',
