@@ -3,7 +3,7 @@ import { satisfies } from 'semver';
 import { wrap } from '../../base/text/wrap.ts';
 import {
   type BrokerMode,
-  type Limits,
+  type ProcedureRestrictions,
   type Procedure,
   type ProcedureId,
   procedureNamed,
@@ -11,12 +11,12 @@ import {
 } from './procedure.ts';
 
 /** The mode and release of the server to repair. Null means unknown. */
-export interface Scope {
+export interface RepairScope {
   readonly mode: BrokerMode | null;
   readonly release: string | null;
 }
 
-export const unknownScope: Scope = { mode: null, release: null };
+export const unknownScope: RepairScope = { mode: null, release: null };
 
 export interface Instructions {
   readonly id: ProcedureId;
@@ -42,20 +42,20 @@ const modeNames: Readonly<Record<BrokerMode, string>> = {
 const inWords = new Intl.ListFormat('en-GB');
 
 /** The word that a script prints last if every command succeeded. */
-export const finished = 'finished';
+export const successMarker = 'finished';
 
 /** Null if the procedure was not tested in the mode of the scope. */
-export function instructionsFor(id: ProcedureId, { mode, release }: Scope): Instructions | null {
+export function instructionsFor(id: ProcedureId, { mode, release }: RepairScope): Instructions | null {
   const procedure = procedureNamed(id);
   const modes = testedModes(procedure).filter((one) => mode === null || one === mode);
   if (modes.length === 0) return null;
-  const applies = (part: Limits) =>
+  const applies = (part: ProcedureRestrictions) =>
     (part.modes?.some((one) => modes.includes(one)) ?? true) &&
     (part.releases === undefined || release === null || satisfies(release, part.releases));
-  const conditionOf = (part: Limits) =>
+  const conditionOf = (part: ProcedureRestrictions) =>
     (part.modes === undefined || modes.length === 1 ? '' : `For ${modesText(part.modes)} only: `) +
     (part.releases === undefined || release !== null ? '' : `On releases ${part.releases} only: `);
-  const textOf = (part: Limits & { readonly text: string }) => conditionOf(part) + part.text;
+  const textOf = (part: ProcedureRestrictions & { readonly text: string }) => conditionOf(part) + part.text;
   const own = Object.entries(procedure.variables).filter(([, part]) => applies(part));
   return {
     id,
@@ -89,7 +89,7 @@ function instructionsText(instructions: Instructions, columns: number): string {
       prose('In a shell of the user that runs the server, set these variables:'),
       ...Object.entries(variables).map(([name, text]) => `     ${name.padEnd(7)}${prose(text, ' '.repeat(12))}`),
     ].join('\n'),
-    [prose(`Run these commands. Continue only if they print "${finished}".`), ...scriptLines].join('\n'),
+    [prose(`Run these commands. Continue only if they print "${successMarker}".`), ...scriptLines].join('\n'),
     ...settings.map(({ condition, set }) => {
       const lines = Object.entries(set).map(([key, value]) => `     ${key}=${value}`);
       const hasVariable = Object.values(set).some((value) => String(value).includes('$'));
@@ -125,5 +125,5 @@ function scriptOf({ keepsOriginal, commands }: Procedure, mode: BrokerMode): str
   const target = keepsOriginal ? 'NEW' : 'BACKUP';
   const copy = `mkdir "\${${target}:?}" && cp -aL "\${STORE:?}/." "$${target}"`;
   const own = commands.filter(({ modes }) => modes?.includes(mode) ?? true).map(({ run }) => run);
-  return [copy, ...own, `echo ${finished}`].join(' &&\n');
+  return [copy, ...own, `echo ${successMarker}`].join(' &&\n');
 }

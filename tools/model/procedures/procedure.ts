@@ -29,7 +29,7 @@ const limits = z.strictObject({
   modes: z.array(z.enum(brokerModes)).min(1).optional(),
   releases: text.refine((range) => validRange(range) !== null).optional(),
 });
-export type Limits = z.output<typeof limits>;
+export type ProcedureRestrictions = z.output<typeof limits>;
 
 const instruction = limits.extend({ text });
 

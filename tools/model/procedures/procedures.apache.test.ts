@@ -7,14 +7,14 @@ import { execa } from 'execa';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { FilledGroup } from './group.fixture.ts';
-import { finished, instructionsFor } from './instructions.ts';
+import { successMarker, instructionsFor } from './instructions.ts';
 import { type BrokerMode, brokerModes, type ProcedureId, procedureIds, procedureNamed } from './procedure.ts';
-import { type Subject, type Trial, trials } from './trials.fixture.ts';
+import { type RepairSubject, type ProcedureTrial, trials } from './trials.fixture.ts';
 import { skipWithout } from '../../lab/machine/needs.fixture.ts';
 
 const skip = await skipWithout('java', 'mvn');
 
-type NamedTrial = Trial & { readonly id: ProcedureId };
+type NamedTrial = ProcedureTrial & { readonly id: ProcedureId };
 
 describe('every message is readable after the procedures', { skip }, () => {
   for (const mode of brokerModes) {
@@ -90,7 +90,7 @@ async function repair(
 }
 
 /** Runs the procedure's script and applies its settings, as an operator would. */
-async function follow(trial: NamedTrial, release: string, subject: Subject): Promise<void> {
+async function follow(trial: NamedTrial, release: string, subject: RepairSubject): Promise<void> {
   const { group, server, store, scratch } = subject;
   const { variables, scripts, settings } = instructionsFor(trial.id, { mode: group.mode, release })!;
   const values: Record<string, string> = {
@@ -100,7 +100,7 @@ async function follow(trial: NamedTrial, release: string, subject: Subject): Pro
   };
   const env = Object.fromEntries(Object.keys(variables).map((name) => [name, values[name]]));
   const { stdout } = await execa('sh', ['-c', scripts[0]!.script], { env, cwd: scratch });
-  assert.equal(stdout.split('\n').at(-1), finished);
+  assert.equal(stdout.split('\n').at(-1), successMarker);
   const prepared = group.cluster.prepared(server);
   const lines = settings
     .flatMap(({ set }) => Object.entries(set))

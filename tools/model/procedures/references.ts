@@ -1,11 +1,11 @@
 // Expands a remedy's procedure references into instructions and sentences.
-import { type Instructions, instructionsFor, modesText, type Scope } from './instructions.ts';
+import { type Instructions, instructionsFor, modesText, type RepairScope } from './instructions.ts';
 import { type ProcedureId, procedureNamed, type ProcedureReferences, testedModes } from './procedure.ts';
 
 export const proceduresPageName = 'docs/procedures.md';
 
 /** The scope for advice that applies only to controller mode. */
-export const controllerScope: Scope = { mode: 'controller', release: null };
+export const controllerScope: RepairScope = { mode: 'controller', release: null };
 
 export interface Remedy {
   /** The remedy's text, with one sentence appended per procedure. */
@@ -14,7 +14,7 @@ export interface Remedy {
 }
 
 /** Completes a remedy with those of its procedures that were tested in the mode of `scope`. */
-export function withProcedures(text: string, references: ProcedureReferences | undefined, scope: Scope): Remedy {
+export function withProcedures(text: string, references: ProcedureReferences | undefined, scope: RepairScope): Remedy {
   const ids = Object.keys(references ?? {}) as ProcedureId[];
   const procedures = ids.flatMap((id) => instructionsFor(id, scope) ?? []);
   const sentences = procedures.map(({ id }) => procedureSentence(references![id]!, id, scope));
@@ -23,7 +23,7 @@ export function withProcedures(text: string, references: ProcedureReferences | u
   return { remedy: [text, ...sentences, ...untested].join(' '), procedures };
 }
 
-function procedureSentence(condition: string, id: ProcedureId, { mode }: Scope): string {
+function procedureSentence(condition: string, id: ProcedureId, { mode }: RepairScope): string {
   const modes = mode === null ? `, tested for ${modesText(testedModes(procedureNamed(id)))}` : '';
   return `${condition}, follow the procedure ${id} (${proceduresPageName}${modes}).`;
 }

@@ -7,7 +7,7 @@ import { until } from '../../base/waiting/until.ts';
 import type { FilledGroup } from './group.fixture.ts';
 import type { BrokerMode, ProcedureId } from './procedure.ts';
 
-export interface Subject {
+export interface RepairSubject {
   readonly group: FilledGroup;
   /** The name of the stopped server to repair. `store` is its data folder. */
   readonly server: string;
@@ -18,29 +18,29 @@ export interface Subject {
   readonly scratch: string;
 }
 
-export interface Trial {
+export interface ProcedureTrial {
   readonly on: 'controller' | 'master' | 'slave';
   /** Default: every mode of the procedure. */
   readonly only?: BrokerMode;
   /** True if the trial would mask another's failure, and so needs its own restart. The others share one. */
   readonly isAlone?: true;
   /** Damages the data, and returns the values of the procedure's own variables. */
-  prepare(subject: Subject): Promise<Record<string, string>> | Record<string, string>;
+  prepare(subject: RepairSubject): Promise<Record<string, string>> | Record<string, string>;
   /** Runs after the commands. */
-  check?(subject: Subject): Promise<void>;
+  check?(subject: RepairSubject): Promise<void>;
 }
 
 const move = {
-  prepare: ({ scratch }: Subject) => ({ NEW: path.join(scratch, 'new') }),
+  prepare: ({ scratch }: RepairSubject) => ({ NEW: path.join(scratch, 'new') }),
   // Replication would hide an incomplete copy. The old folder is then renamed, so that the server cannot use it.
-  async check({ store, scratch }: Subject) {
+  async check({ store, scratch }: RepairSubject) {
     await execa('diff', ['-r', store, path.join(scratch, 'new')]);
     renameSync(store, `${store}-old`);
   },
 };
 
 /** The trials of each procedure, in the order in which they run. */
-export const trials: Readonly<Record<ProcedureId, readonly Trial[]>> = {
+export const trials: Readonly<Record<ProcedureId, readonly ProcedureTrial[]>> = {
   'move-controller-data': [{ on: 'controller', ...move }],
   'restore-file': [
     { on: 'master', only: 'controller', prepare: registerWithNewId },
@@ -98,7 +98,7 @@ export const trials: Readonly<Record<ProcedureId, readonly Trial[]>> = {
 };
 
 /** Starts the SyncStateSet's only member without its brokerIdentity, so that it gets an id that is never elected. */
-async function registerWithNewId({ group, server, store, scratch }: Subject): Promise<Record<string, string>> {
+async function registerWithNewId({ group, server, store, scratch }: RepairSubject): Promise<Record<string, string>> {
   const [file, former] = [path.join(store, 'brokerIdentity'), path.join(scratch, 'brokerIdentity')];
   renameSync(file, former);
   const process = group.cluster.process(server);

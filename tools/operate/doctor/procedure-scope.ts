@@ -1,16 +1,16 @@
 import type { ConfFile } from '../../model/deployment/conf-file.ts';
 import { type Deployment, inControllerMode } from '../../model/deployment/deployment.ts';
-import type { Scope } from '../../model/procedures/instructions.ts';
+import type { RepairScope } from '../../model/procedures/instructions.ts';
 import type { BrokerMode } from '../../model/procedures/procedure.ts';
 
 /** The repair scope of the servers that the file at `path` configures, or of all brokers for any other path. */
-export function scopeAt(path: string, { brokers, controllers }: Deployment): Scope {
+export function scopeAt(path: string, { brokers, controllers }: Deployment): RepairScope {
   const own = [...brokers, ...controllers].filter((file) => file.path === path);
   return scopeOf(own.length > 0 ? own : brokers);
 }
 
 /** The mode and the release that these servers share. A release that the doctor only assumes is unknown. */
-export function scopeOf(files: readonly ConfFile[]): Scope {
+export function scopeOf(files: readonly ConfFile[]): RepairScope {
   return {
     mode: shared(files.map(modeOf)),
     release: shared(files.map(({ facts, version }) => (facts.versionGiven ? version : null))),

@@ -3,7 +3,7 @@
 import path from 'node:path';
 import { SetupError } from '../../../base/errors.ts';
 import { type KnownIssue, knownIssues } from '../../../model/known-issues/known-issue.ts';
-import type { Scope } from '../../../model/procedures/instructions.ts';
+import type { RepairScope } from '../../../model/procedures/instructions.ts';
 import { type Remedy, withProcedures } from '../../../model/procedures/references.ts';
 import type { Finding } from '../../doctor/diagnose.ts';
 import type { FoundFiles } from '../input/log-files.ts';
@@ -31,7 +31,7 @@ export function filledIn(template: string, values: Readonly<Record<string, strin
 /** The doctor's results for the configuration files found with the logs. */
 interface Configuration {
   readonly findings: readonly Finding[];
-  readonly scope: Scope;
+  readonly scope: RepairScope;
 }
 
 export async function withAdvice(cause: RootCause, { findings: all, scope }: Configuration): Promise<Diagnosis> {
@@ -48,7 +48,11 @@ export async function withAdvice(cause: RootCause, { findings: all, scope }: Con
   return { ...cause, ...advice, findings: [...new Set(findings)] };
 }
 
-async function remedyOf(signature: Signature, values: Readonly<Record<string, string>>, scope: Scope): Promise<Remedy> {
+async function remedyOf(
+  signature: Signature,
+  values: Readonly<Record<string, string>>,
+  scope: RepairScope,
+): Promise<Remedy> {
   if (signature.remedy !== undefined)
     return withProcedures(filledIn(signature.remedy, values), signature.procedures, scope);
   const issue = issueOf(signature);
