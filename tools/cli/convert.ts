@@ -3,8 +3,8 @@ import { setFlagsFromString } from 'node:v8';
 import { convert } from '../operate/convert/convert.ts';
 import { readMember } from '../operate/convert/group.ts';
 import { formatMemberLog, memberLogsIn } from '../operate/convert/member-log.ts';
-import { ProofFailure } from '../operate/convert/proof-failure.ts';
-import { explained, refuseStore } from '../operate/convert/refusals.ts';
+import { VerificationFailure } from '../operate/convert/proof-failure.ts';
+import { asUserError, assertStoreConvertible } from '../operate/convert/refusals.ts';
 import { choiceText, progressPrinter, resultText, verifiedText } from '../operate/convert/report.ts';
 import { SetupError } from '../base/errors.ts';
 import { resolveUserPath } from '../base/paths/user-folder.ts';
@@ -60,7 +60,7 @@ program.action((stores: string[], options: Options) =>
         throw new SetupError("Specify one or more of the group's store folders. --help has examples.");
       return await run(roots, { ...options, lines: others });
     } catch (thrown) {
-      if (!(thrown instanceof ProofFailure)) throw explained(thrown, options.to ?? 'the new store');
+      if (!(thrown instanceof VerificationFailure)) throw asUserError(thrown, options.to ?? 'the new store');
       console.error(`${thrown.message} Do not use the new store.`);
       return 1;
     }
@@ -70,7 +70,7 @@ program.action((stores: string[], options: Options) =>
 async function run(roots: readonly string[], options: Options): Promise<number> {
   if (options.line) {
     for (const root of roots) {
-      await refuseStore(root);
+      await assertStoreConvertible(root);
       console.log(formatMemberLog(readMember(root).log));
     }
     return 0;

@@ -24,7 +24,7 @@ export interface QueueEnd {
 /**
  * A member's state outside its log, which must be carried over. Members of a group may each have different parts of it.
  */
-export interface Carried {
+export interface CarriedState {
   /** Tables of `consumerOffset.json` by their names. */
   readonly progress: Readonly<Record<string, Offsets>>;
   /** `delayOffset.json`: queue offset by level. */
@@ -39,7 +39,7 @@ export const progressTables = ['offsetTable', 'pullOffsetTable'] as const;
  * @param queueEnds the queue ends of the same store
  * @param logBegin the log's first remaining offset
  */
-export function readCarried(root: string, queueEnds: readonly QueueEnd[], logBegin: number): Carried {
+export function readCarried(root: string, queueEnds: readonly QueueEnd[], logBegin: number): CarriedState {
   const offsets = readTable(root, 'consumerOffset.json');
   const delays = readTable(root, 'delayOffset.json');
   return {
@@ -59,7 +59,7 @@ export function readTable(root: string, name: string): Record<string, unknown> |
 }
 
 /** Takes the maximum of each offset. A member that was never leader may be behind, but none is ever too far ahead. */
-export function mergeCarried(all: readonly Carried[]): Carried {
+export function mergeCarried(all: readonly CarriedState[]): CarriedState {
   const spent = new Map<string, QueueEnd>();
   for (const queue of all.flatMap(({ spentQueues }) => spentQueues)) {
     const key = `${queue.topic}/${queue.queueId}`;

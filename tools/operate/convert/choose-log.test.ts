@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { chooseLog } from './choose-log.ts';
-import { expected, groups, temporaryFolder, unpack } from './convert.fixture.ts';
+import { expectedContentsOf, goldenGroups, temporaryFolder, unpack } from './convert.fixture.ts';
 import { readMember } from './group.ts';
 import { formatMemberLog, type MemberLog, memberLogsIn, parseMemberLog } from './member-log.ts';
 
@@ -61,13 +61,13 @@ test('one cleanly stopped member is enough to choose the log', () => {
   assert.equal(chooseLog([member('n1 1:0-9', { stoppedCleanly: true })], 3).winner.id, 'n1');
 });
 
-for (const group of groups) {
+for (const group of goldenGroups) {
   test(`${group}: the winner and the common prefixes are right, and summary lines round-trip`, (t) => {
     const members = unpack(group, temporaryFolder(t)).map((store) => readMember(store).log);
     const lines = members.map(formatMemberLog);
     assert.deepEqual(lines.map(parseMemberLog), members);
     const { winner, common } = chooseLog(members, 3);
-    const { wins, members: told } = expected(group);
+    const { wins, members: told } = expectedContentsOf(group);
     assert.equal(winner.id, wins);
     for (const [id, { equalToLongestUpTo }] of Object.entries(told)) assert.equal(common.get(id), equalToLongestUpTo);
   });

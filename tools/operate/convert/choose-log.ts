@@ -3,7 +3,7 @@ import type { MemberLog } from './member-log.ts';
 import type { TermRun } from './term-runs.ts';
 
 /** The authoritative log of a group. */
-export interface Choice {
+export interface LogChoice {
   readonly winner: MemberLog;
   /** By member id, the last index at which its log matches the winner's; -1 for none. */
   readonly common: ReadonlyMap<string, number>;
@@ -14,7 +14,7 @@ export interface Choice {
  * log has every acknowledged message. `committedIndex` is less reliable, because it is saved only every few seconds.
  * @param groupSize the total number of members in the group
  */
-export function chooseLog(members: readonly MemberLog[], groupSize: number): Choice {
+export function chooseLog(members: readonly MemberLog[], groupSize: number): LogChoice {
   const [first, ...others] = members;
   const winner = others.reduce((best, member) => (isBehind(best, member) ? member : best), first!);
   for (const member of members) assertSameGroup(winner, member);

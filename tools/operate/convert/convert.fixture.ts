@@ -9,12 +9,12 @@ import { convert, type Converted, type ConvertOptions } from './convert.ts';
 const golden = new URL('../../../golden/dledger/', import.meta.url);
 
 /** Stores of real groups: `golden/dledger/<name>.tar.gz`. */
-export const groups = readdirSync(golden)
+export const goldenGroups = readdirSync(golden)
   .filter((name) => name.endsWith('.tar.gz'))
   .map((name) => name.slice(0, -'.tar.gz'.length));
 
 /** A golden group's expected contents, from its raw bytes and from the client that wrote the messages. */
-export interface Expected {
+export interface ExpectedContents {
   readonly wins: string;
   readonly members: Readonly<Record<string, { readonly lastIndex: number; readonly equalToLongestUpTo: number }>>;
   readonly plain?: { readonly records: readonly [offset: number, size: number, ...rest: RecordColumns][] };
@@ -25,8 +25,8 @@ export interface Expected {
 
 export type RecordColumns = [topic: string, queue: number, queueOffset: number, key: string, tx: string];
 
-export function expected(group: string): Expected {
-  return JSON.parse(readFileSync(new URL(`${group}.expected.json`, golden), 'utf8')) as Expected;
+export function expectedContentsOf(group: string): ExpectedContents {
+  return JSON.parse(readFileSync(new URL(`${group}.expected.json`, golden), 'utf8')) as ExpectedContents;
 }
 
 export function temporaryFolder(t: TestContext): string {
@@ -50,7 +50,9 @@ export function newConf(folder: string, settings = ''): string {
 }
 
 /** Runs a conversion without progress output. */
-export function converted(options: Partial<ConvertOptions> & Pick<ConvertOptions, 'stores'>): Promise<Converted[]> {
+export function convertQuietly(
+  options: Partial<ConvertOptions> & Pick<ConvertOptions, 'stores'>,
+): Promise<Converted[]> {
   const all = { to: null, conf: null, inPlace: false, others: [], groupSize: 3, ...options };
   return convert(all, { planned() {}, progress() {} });
 }

@@ -4,13 +4,13 @@ import { lockFolder } from '../../../reference-impl/base/folder-lock.ts';
 import { SetupError } from '../../base/errors.ts';
 import { queueFileBytes } from './carried.ts';
 import { lastIndex } from './choose-log.ts';
-import { type GroupPlan, type Member, planGroup, readMember } from './group.ts';
-import { usualStepBytes } from './log-conversion.ts';
+import { type GroupPlan, type LocalMember, planGroup, readMember } from './group.ts';
+import { defaultStepBytes } from './log-conversion.ts';
 import { isBelow, MemberConversion, workName } from './member-conversion.ts';
 import type { MemberLog } from './member-log.ts';
 import { readNewSettings } from './new-settings.ts';
-import { assertRoom, nearestPlace } from './room.ts';
-import { refuseStore } from './refusals.ts';
+import { assertDiskSpace, nearestExistingPath } from './room.ts';
+import { assertStoreConvertible } from './refusals.ts';
 import { isWithin, realPath } from '../../base/paths/real-path.ts';
 
 export interface ConvertOptions {
@@ -31,10 +31,10 @@ export interface ConvertOptions {
 export interface Converted {
   readonly member: MemberConversion;
   /** The source member; null if an in-place conversion was resumed after parts of the old store were deleted. */
-  readonly from: Member | null;
+  readonly from: LocalMember | null;
 }
 
-export interface Listener {
+export interface ConversionListener {
   /** Receives the plan before anything is written. */
   planned(group: GroupPlan): void;
   /** Reports that `done` of `total` source bytes have been read, across all members. */
@@ -43,9 +43,9 @@ export interface Listener {
 
 /**
  * Converts the stores of a group, or resumes an interrupted conversion. Throws `SetupError`, before writing anything,
- * if the stores cannot be converted, and `ProofFailure` if the output differs from the input.
+ * if the stores cannot be converted, and `VerificationFailure` if the output differs from the input.
  */
-export async function convert(options: ConvertOptions, listener: Listener): Promise<Converted[]> {
+export async function convert(options: ConvertOptions, listener: ConversionListener): Promise<Converted[]> {
   if (options.inPlace && options.to !== null) {
     throw new SetupError('--to cannot be used with --in-place, which puts the new store where the old one was.');
   }
@@ -59,11 +59,11 @@ export async function convert(options: ConvertOptions, listener: Listener): Prom
   for (const [i, { member }] of work.entries()) {
     const begin = member.plan?.files[0]!.startOffset ?? 0;
     const onRead = (position: number) => listener.progress(before + position - begin, total);
-    if (member.plan !== null) await member.run(onRead, options.stepBytes ?? usualStepBytes);
+    if (member.plan !== null) await member.run(onRead, options.stepBytes ?? defaultStepBytes);
     before += sizes[i]!;
   }
   for (const lock of locks) await lock.release();
-  for (const { member } of work) member.forget();
+  for (const { member } of work) member.removeWorkFolder();
   return work;
 }
 
@@ -87,12 +87,12 @@ function isConverted(folder: string): boolean {
   return existsSync(path.join(folder, 'epochFileCheckpoint')) && existsSync(path.join(folder, 'commitlog'));
 }
 
-async function begun(options: ConvertOptions, listener: Listener): Promise<Converted[]> {
+async function begun(options: ConvertOptions, listener: ConversionListener): Promise<Converted[]> {
   const { stores, conf, inPlace, others, groupSize } = options;
-  for (const store of stores) await refuseStore(store);
+  for (const store of stores) await assertStoreConvertible(store);
   const members = stores.map(readMember);
   const elsewhere = others.filter((line) => !members.some((member) => isLineOf(line, member)));
-  const [{ store: first }] = members as [Member];
+  const [{ store: first }] = members as [LocalMember];
   const settings = readNewSettings(conf, { commitLog: first.segmentBytes, consumeQueue: queueFileBytes(first.root) });
   const group = planGroup(members, { others: elsewhere, groupSize, settings, inPlace });
   const work = members.map((from) => {
@@ -101,7 +101,7 @@ async function begun(options: ConvertOptions, listener: Listener): Promise<Conve
     member.assertOwnWorkFolder();
     return { member, from, plan: group.plans.get(from)! };
   });
-  assertRoom(work.map(({ member, plan }) => ({ folder: member.folder, plan, done: member.nextOf(plan) })));
+  assertDiskSpace(work.map(({ member, plan }) => ({ folder: member.folder, plan, done: member.nextOf(plan) })));
   listener.planned(group);
   for (const { member, plan } of work) member.begin(plan);
   return work;
@@ -119,7 +119,7 @@ function inOrder(work: readonly Converted[]): Converted[] {
   return [...work.filter((one) => !used.has(one)), ...used];
 }
 
-function targetOf({ store }: Member, { to, inPlace, stores }: ConvertOptions): string {
+function targetOf({ store }: LocalMember, { to, inPlace, stores }: ConvertOptions): string {
   if (inPlace) return store.root;
   if (to === null) return `${store.root}-converted`;
   return stores.length === 1 ? to : path.join(to, store.selfId);
@@ -128,7 +128,7 @@ function targetOf({ store }: Member, { to, inPlace, stores }: ConvertOptions): s
 const ownNames = new Set([workName, 'lost+found']);
 
 function assertFree({ folder, plan, hasOtherLog }: MemberConversion, stores: readonly string[]): void {
-  const near = nearestPlace(folder);
+  const near = nearestExistingPath(folder);
   if (!statSync(near).isDirectory())
     throw new SetupError(`${near} is a file. Specify a folder for the converted store.`);
   const around = stores.find((store) => isWithin(realPath(folder), realPath(store)));
@@ -141,7 +141,7 @@ function assertFree({ folder, plan, hasOtherLog }: MemberConversion, stores: rea
 }
 
 /** Whether a summary line is that of a local member. Throws if it is stale. */
-function isLineOf(line: MemberLog, { log, store }: Member): boolean {
+function isLineOf(line: MemberLog, { log, store }: LocalMember): boolean {
   if (line.id !== log.id) return false;
   if (lastIndex(line) === lastIndex(log)) return true;
   throw new SetupError(

@@ -12,7 +12,7 @@ export function entryOf(cursor: LogCursor): EntryLocation | null {
  * Whether the frame at the cursor is intact and follows `previous`. DLedger stores no checksum, so a torn write is
  * detected from the record itself.
  */
-export function isWhole(cursor: LogCursor, previous: EntryLocation | null): boolean {
+export function isIntactFrame(cursor: LogCursor, previous: EntryLocation | null): boolean {
   const { bytes, view, at, size, position } = cursor;
   const entry = entryOf(cursor);
   if (entry !== null) {

@@ -8,9 +8,9 @@ import { storeOptions } from '../../../reference-impl/store/store.fixture.ts';
 import type { MessageStore } from '../../../reference-impl/store/types.ts';
 import {
   contents,
-  converted,
-  expected,
-  groups,
+  convertQuietly,
+  expectedContentsOf,
+  goldenGroups,
   newConf,
   type RecordColumns,
   temporaryFolder,
@@ -23,19 +23,19 @@ function keysAt(store: MessageStore, topic: string, queue: number, offset: numbe
   return decodeProperties(decodeRecord(found.records[0]!).properties).get('KEYS') ?? '';
 }
 
-for (const group of groups) {
+for (const group of goldenGroups) {
   test(`${group}: all members become the same store, which has every message at its offset`, async (t) => {
     const folder = temporaryFolder(t);
     const stores = unpack(group, folder);
     const before = stores.map(contents);
     const to = path.join(folder, 'new');
-    await converted({ stores, to, conf: newConf(folder) });
+    await convertQuietly({ stores, to, conf: newConf(folder) });
     assert.deepEqual(stores.map(contents), before);
     const results = ['n0', 'n1', 'n2'].map((id) => contents(path.join(to, id)));
     assert.deepEqual(results[1], results[0]);
     assert.deepEqual(results[2], results[0]);
 
-    const { entries, plain, queueEnds, toldStored } = expected(group);
+    const { entries, plain, queueEnds, toldStored } = expectedContentsOf(group);
     const store = await openStore(storeOptions(path.join(to, 'n0')));
     t.after(() => store.close());
     const records = [

@@ -1,6 +1,6 @@
 import { SetupError } from '../../base/errors.ts';
 import { mergeCarried, type QueueEnd, readCarried, readQueueEnds } from './carried.ts';
-import { chooseLog, type Choice, lastIndex } from './choose-log.ts';
+import { chooseLog, type LogChoice, lastIndex } from './choose-log.ts';
 import type { LogFile } from './log-cursor.ts';
 import type { MemberPlan } from './member-conversion.ts';
 import type { MemberLog } from './member-log.ts';
@@ -10,7 +10,7 @@ import { type Survey, surveyLog } from './survey.ts';
 import { chooseTables } from './tables.ts';
 
 /** A member whose store is on this machine. */
-export interface Member {
+export interface LocalMember {
   readonly store: SourceStore;
   readonly survey: Survey;
   readonly log: MemberLog;
@@ -18,7 +18,7 @@ export interface Member {
 }
 
 /** Reads a stopped member's store. Of its log, only the term boundaries are read. Throws `SetupError`. */
-export function readMember(root: string): Member {
+export function readMember(root: string): LocalMember {
   const store = readSourceStore(root);
   const survey = surveyLog(store);
   const begin = store.files[0]!.startOffset;
@@ -37,8 +37,8 @@ export function readMember(root: string): Member {
 
 /** The conversion plan for each local store. */
 export interface GroupPlan {
-  readonly choice: Choice;
-  readonly plans: ReadonlyMap<Member, MemberPlan>;
+  readonly choice: LogChoice;
+  readonly plans: ReadonlyMap<LocalMember, MemberPlan>;
 }
 
 export interface GroupOptions {
@@ -54,7 +54,7 @@ export interface GroupOptions {
  * stores are identical. Otherwise each member keeps the prefix that matches the winner, and later replicates the rest
  * from the first master.
  */
-export function planGroup(members: readonly Member[], options: GroupOptions): GroupPlan {
+export function planGroup(members: readonly LocalMember[], options: GroupOptions): GroupPlan {
   const { others, groupSize, settings, inPlace } = options;
   const logs = [...members.map(({ log }) => log), ...others];
   const choice = chooseLog(logs, groupSize);
@@ -62,7 +62,7 @@ export function planGroup(members: readonly Member[], options: GroupOptions): Gr
   const carried = mergeCarried(logs.map((log) => log.carried));
   const roots = [...members].sort((a, b) => Number(b === winner) - Number(a === winner)).map(({ store }) => store.root);
   const tables = chooseTables(roots);
-  const plans = members.map((member): [Member, MemberPlan] => {
+  const plans = members.map((member): [LocalMember, MemberPlan] => {
     const common = choice.common.get(member.log.id)!;
     if (winner === undefined && common === -1 && lastIndex(choice.winner) !== -1) throw nothingInCommon(member);
     const files = winner === undefined ? member.store.files : filesFor(member, winner, common, inPlace);
@@ -86,7 +86,7 @@ export function planGroup(members: readonly Member[], options: GroupOptions): Gr
 }
 
 /** The source files for a member. In place, it uses its own segments as far as they match, and then the winner's. */
-function filesFor(member: Member, winner: Member, common: number, inPlace: boolean): readonly LogFile[] {
+function filesFor(member: LocalMember, winner: LocalMember, common: number, inPlace: boolean): readonly LogFile[] {
   if (!inPlace || member === winner) return winner.store.files;
   if (common === lastIndex(winner.log) && common === lastIndex(member.log)) return member.store.files;
   const [shared] = [...member.survey.firstIndexes].findLast(([, index]) => index <= common) ?? [];
@@ -96,7 +96,7 @@ function filesFor(member: Member, winner: Member, common: number, inPlace: boole
   return [...member.store.files.filter(({ startOffset }) => startOffset < from), ...rest];
 }
 
-function nothingInCommon({ log }: Member): SetupError {
+function nothingInCommon({ log }: LocalMember): SetupError {
   return new SetupError(
     `${log.id} has no entries in common with the other members. Do not convert it. Start it with a new, unused storePathRootDir, and it will replicate all messages from them.`,
   );
@@ -106,7 +106,7 @@ function nothingInCommon({ log }: Member): SetupError {
  * Rejects plans whose logs would diverge: with a new segment size or growing records, offsets depend on the log's
  * start.
  */
-function assertPlaces(plans: readonly (readonly [Member, MemberPlan])[], options: GroupOptions): void {
+function assertPlaces(plans: readonly (readonly [LocalMember, MemberPlan])[], options: GroupOptions): void {
   const { settings, others, groupSize } = options;
   const begins = new Set([...plans.map(([, { files }]) => files[0]!.startOffset), ...others.map(({ begin }) => begin)]);
   const [, { segmentBytes, files }] = plans[0]!;

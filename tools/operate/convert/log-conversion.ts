@@ -4,17 +4,17 @@ import { systemDisk } from '../../../reference-impl/base/disk.ts';
 import type { EntryLocation } from '../../../reference-impl/dledger/entry-format.ts';
 import { physicalOffsetOf } from '../../../reference-impl/message/record.ts';
 import { SetupError } from '../../base/errors.ts';
-import { entryOf, isWhole } from './entries.ts';
+import { entryOf, isIntactFrame } from './entries.ts';
 import { LogCursor, type LogFile } from './log-cursor.ts';
 import type { NewSettings } from './new-settings.ts';
 import { NewStore, type StoreMark } from './new-store.ts';
-import { PlaceMap } from './place-map.ts';
-import { Proof } from './proof.ts';
+import { OffsetMap } from './place-map.ts';
+import { ConversionVerifier } from './proof.ts';
 import { sync } from './synced.ts';
 import {
-  isNamedByPlace,
-  preparedPlacePosition,
-  setPlace,
+  isReferencedByOffset,
+  preparedOffsetPosition,
+  setPhysicalOffset,
   sizeWithChecksum,
   writeWithChecksum,
 } from './record-changes.ts';
@@ -29,7 +29,7 @@ export interface LogTask {
   readonly settings: NewSettings;
   /** The folder of the new store. */
   readonly folder: string;
-  /** File for `PlaceMap`. */
+  /** File for `OffsetMap`. */
   readonly placesFile: string;
   /** Source bytes per step of converting, verifying and checkpointing. A step is at least one segment. */
   readonly stepBytes: number;
@@ -47,13 +47,13 @@ export interface LogProgress {
   readonly places: number;
   readonly lastEntry: EntryLocation | null;
   readonly records: number;
-  /** See `Proof`. */
+  /** See `ConversionVerifier`. */
   readonly hidden: number;
   readonly shifted: number;
 }
 
 /** The default number of source bytes between two checkpoints. */
-export const usualStepBytes = 256 * 1048576;
+export const defaultStepBytes = 256 * 1048576;
 const recordsBetweenReports = 4096;
 
 /**
@@ -64,8 +64,8 @@ const recordsBetweenReports = 4096;
 export class LogConversion {
   readonly #task: LogTask;
   readonly #store: NewStore;
-  readonly #places: PlaceMap;
-  readonly #proof: Proof;
+  readonly #places: OffsetMap;
+  readonly #proof: ConversionVerifier;
   readonly #next: number;
   #lastEntry: EntryLocation | null;
   #records: number;
@@ -80,8 +80,8 @@ export class LogConversion {
     // Round up, so that queue entries of expired messages point before the start of the new log.
     const begin = Math.ceil(files[0]!.startOffset / newBytes) * newBytes;
     this.#store = new NewStore(folder, settings, progress?.store ?? null, begin, task.isAfterRestart);
-    this.#places = new PlaceMap(task.placesFile, progress?.places ?? 0);
-    this.#proof = new Proof(this.#store, segmentBytes);
+    this.#places = new OffsetMap(task.placesFile, progress?.places ?? 0);
+    this.#proof = new ConversionVerifier(this.#store, segmentBytes);
     this.#proof.hidden = progress?.hidden ?? 0;
     this.#proof.shifted = progress?.shifted ?? 0;
     this.#next = progress?.next ?? 0;
@@ -91,7 +91,7 @@ export class LogConversion {
   }
 
   /**
-   * Converts the rest of the log. Throws `SetupError` for a damaged log, and `ProofFailure` if verification fails.
+   * Converts the rest of the log. Throws `SetupError` for a damaged log, and `VerificationFailure` if verification fails.
    * @param onProgress must persist the checkpoint, because source files are deleted afterwards
    * @param onRead periodically receives the offset reached in the old log
    */
@@ -143,7 +143,7 @@ export class LogConversion {
     while (cursor.next()) {
       const entry = entryOf(cursor);
       if (entry !== null && entry.index > lastIndex) break;
-      if (!isWhole(cursor, this.#lastEntry)) break;
+      if (!isIntactFrame(cursor, this.#lastEntry)) break;
       this.#lastEntry = entry;
       if (cursor.size === 0) continue;
       if (cursor.file !== file) {
@@ -173,11 +173,11 @@ export class LogConversion {
       );
     }
     const place = this.#store.placeFor(newSize);
-    if (isNamedByPlace(bytes, view, at)) this.#places.add(physicalOffsetOf(view, at), place);
-    const preparedAt = preparedPlacePosition(view, at);
+    if (isReferencedByOffset(bytes, view, at)) this.#places.add(physicalOffsetOf(view, at), place);
+    const preparedAt = preparedOffsetPosition(view, at);
     const prepared = preparedAt === -1 ? undefined : this.#places.find(readInt64(view, preparedAt));
     if (prepared !== undefined) writeInt64(view, preparedAt, prepared);
-    setPlace(view, at, place);
+    setPhysicalOffset(view, at, place);
     if (!forceVerifyPropCRC) {
       this.#store.append(bytes, view, at, size, place);
       return place;

@@ -4,12 +4,12 @@ import path from 'node:path';
 import { systemDisk } from '../../../reference-impl/base/disk.ts';
 import { makeFolderDurably, replaceDurably } from '../../../reference-impl/base/durable-file.ts';
 import { writeEpochFile } from '../../../reference-impl/ha/epoch-file.ts';
-import type { Carried } from './carried.ts';
+import type { CarriedState } from './carried.ts';
 import { LogConversion, type LogProgress, type LogTask } from './log-conversion.ts';
 import type { QueueSummary } from './new-store.ts';
-import { PlaceMap } from './place-map.ts';
+import { OffsetMap } from './place-map.ts';
 import { unfinishedMark } from './source-store.ts';
-import { finishTree } from './synced.ts';
+import { syncAndChownTree } from './synced.ts';
 import { type Tables, writeTables } from './tables.ts';
 import { writeTimers } from './timer-log.ts';
 import { removeOwned } from '../../lab/machine/ownership.ts';
@@ -24,7 +24,7 @@ export interface MemberPlan extends Pick<LogTask, 'files' | 'segmentBytes' | 'la
   readonly from: string;
   /** Files of `config`, by name. */
   readonly tables: Tables;
-  readonly carried: Carried;
+  readonly carried: CarriedState;
   /** True if the new store replaces the old one, whose files are deleted during the conversion. */
   readonly inPlace: boolean;
 }
@@ -107,7 +107,7 @@ export class MemberConversion {
     // Reset the progress first: after a crash before the new plan is saved, the old one must not rely on deleted
     // output.
     if (this.#kept !== null) this.#keep({ ...this.#kept, log: null, phase: 'converting' });
-    this.forget();
+    this.removeWorkFolder();
     makeFolderDurably(systemDisk, path.join(this.workFolder, 'store'));
     this.#keep({ plan, log: null, phase: 'converting', queues: [] });
     for (const folder of guardedFolders(this.folder, plan)) {
@@ -130,7 +130,7 @@ export class MemberConversion {
   }
 
   /** Deletes the work folder. The finished store is not affected. */
-  forget(): void {
+  removeWorkFolder(): void {
     // Delete the plan last, because it proves that the folder belongs to a conversion.
     this.#remove(path.join(this.workFolder, 'store'));
     this.#remove(this.workFolder);
@@ -173,14 +173,14 @@ export class MemberConversion {
     const queues = store.summary();
     store.finish();
     store.close();
-    const places = new PlaceMap(placesFile, this.log!.places);
+    const places = new OffsetMap(placesFile, this.log!.places);
     writeTimers(plan.from, folder, (place) => places.find(place));
     places.close();
     writeTables(folder, plan.tables, plan.carried, plan.from);
     // Epoch 0 at offset 0 is the same on all members, wherever their logs start. The first master appends its own.
     writeEpochFile(systemDisk, path.join(folder, 'epochFileCheckpoint'), [{ epoch: 0, startOffset: 0 }]);
     // Give the new store the old store's owner, regardless of who runs the conversion.
-    await finishTree(folder, statSync(plan.from));
+    await syncAndChownTree(folder, statSync(plan.from));
     this.#keep({ ...this.#kept!, phase: 'moving', queues });
   }
 

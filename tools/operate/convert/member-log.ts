@@ -8,7 +8,7 @@ import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import { SetupError } from '../../base/errors.ts';
 import { resolveUserPath } from '../../base/paths/user-folder.ts';
 import { decodeText } from '../../base/input/decoded.ts';
-import type { Carried } from './carried.ts';
+import type { CarriedState } from './carried.ts';
 import type { TermRun } from './term-runs.ts';
 
 /** The summary of a member's log that the other members need for their conversion. */
@@ -20,7 +20,7 @@ export interface MemberLog {
   readonly segmentBytes: number;
   readonly runs: readonly TermRun[];
   readonly stoppedCleanly: boolean;
-  readonly carried: Carried;
+  readonly carried: CarriedState;
 }
 
 export function formatMemberLog({ id, begin, segmentBytes, runs, stoppedCleanly, carried }: MemberLog): string {
@@ -66,9 +66,9 @@ function parseRun(text: string, line: string): TermRun {
   return { term, first, last, crc: Number.parseInt(match[4]!, 16) };
 }
 
-function parseRest(rest: string, line: string): Carried {
+function parseRest(rest: string, line: string): CarriedState {
   try {
-    return JSON.parse(inflateRawSync(Buffer.from(rest, 'base64url')).toString()) as Carried;
+    return JSON.parse(inflateRawSync(Buffer.from(rest, 'base64url')).toString()) as CarriedState;
   } catch {
     // The cause does not matter: the user must copy the whole line again.
     throw damaged(line);

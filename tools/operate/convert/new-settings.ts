@@ -53,7 +53,7 @@ export function readNewSettings(conf: string | null, old: OldSizes): NewSettings
  * The moves needed because `conf` expects parts of the store at other paths, where the broker would start an empty log.
  * @param folder the new store's folder
  */
-export function placesApart(conf: string, folder: string): { readonly from: string; readonly to: string }[] {
+export function requiredMoves(conf: string, folder: string): { readonly from: string; readonly to: string }[] {
   const { storePathRootDir = folder, ...places } = applyProperties(brokerFileKeys, 'new', pairsOf(conf)).values;
   const parts = [
     [places.storePathCommitLog, 'commitlog'],

@@ -14,7 +14,7 @@ import { QueueTable } from '../../../reference-impl/store/queue-table.ts';
 import type { QueueEnd } from './carried.ts';
 import { LogCursor, type LogFile } from './log-cursor.ts';
 import type { NewSettings } from './new-settings.ts';
-import { ProofFailure } from './proof-failure.ts';
+import { VerificationFailure } from './proof-failure.ts';
 
 /** A checkpoint of a new store. Data written after it is discarded on resume. */
 export interface StoreMark {
@@ -87,7 +87,7 @@ export class NewStore {
     }
     cursor.close();
     if (reached !== end)
-      throw new ProofFailure(`The new log was flushed up to ${end}, but can be read up to ${reached}.`);
+      throw new VerificationFailure(`The new log was flushed up to ${end}, but can be read up to ${reached}.`);
   }
 
   /** The segment files of the commit log. */

@@ -7,7 +7,7 @@ const pairBytes = 16;
 const recentMax = 65536;
 
 /** Maps old to new log offsets for records that others refer to by offset. File-backed, so memory use is constant. */
-export class PlaceMap {
+export class OffsetMap {
   readonly #fd: number;
   readonly #recent = new Float64Array(2 * recentMax);
   #written: number;

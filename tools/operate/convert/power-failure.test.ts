@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { systemDisk } from '../../../reference-impl/base/disk.ts';
-import { converted, newConf, temporaryFolder, unpack } from './convert.fixture.ts';
+import { convertQuietly, newConf, temporaryFolder, unpack } from './convert.fixture.ts';
 
 test("the new log's folders and the marker file are synced before the first old segment is deleted", async (t) => {
   const folder = temporaryFolder(t);
@@ -24,6 +24,6 @@ test("the new log's folders and the marker file are synced before the first old 
       assert.deepEqual([...durable].sort(), needed.toSorted());
     disk.remove(name);
   });
-  await converted({ stores, conf: newConf(folder), inPlace: true, stepBytes: 1 });
+  await convertQuietly({ stores, conf: newConf(folder), inPlace: true, stepBytes: 1 });
   assert.ok(removed > 0);
 });

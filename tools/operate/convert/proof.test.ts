@@ -6,8 +6,8 @@ import { temporaryFolder, unpack } from './convert.fixture.ts';
 import { LogCursor } from './log-cursor.ts';
 import { readNewSettings } from './new-settings.ts';
 import { NewStore } from './new-store.ts';
-import { Proof } from './proof.ts';
-import { setPlace } from './record-changes.ts';
+import { ConversionVerifier } from './proof.ts';
+import { setPhysicalOffset } from './record-changes.ts';
 import { readSourceStore } from './source-store.ts';
 
 /** Copies a log of 67 records and verifies the copy. `spoil` may corrupt each record, and `after` the written files. */
@@ -23,13 +23,13 @@ function copy(
   const cursor = new LogCursor(files, segmentBytes);
   for (let number = 0; cursor.next(); number++) {
     const place = store.placeFor(cursor.size);
-    setPlace(cursor.view, cursor.at, place);
+    setPhysicalOffset(cursor.view, cursor.at, place);
     spoil(cursor, number);
     store.append(cursor.bytes, cursor.view, cursor.at, cursor.size, place);
   }
   store.mark();
   after(path.join(folder, 'new'));
-  new Proof(store, segmentBytes).run(files, 0, 67);
+  new ConversionVerifier(store, segmentBytes).run(files, 0, 67);
 }
 
 test('verification accepts a faithful copy', (t) =>
@@ -41,7 +41,7 @@ test('verification accepts a faithful copy', (t) =>
 
 const mistakes: [title: string, why: RegExp, spoil: (cursor: LogCursor) => void][] = [
   ['another byte in a body', /differs from the record at/, ({ bytes, at }) => (bytes[at + 90]! ^= 1)],
-  ['a wrong place', /has a physical offset other than/, ({ view, at }) => setPlace(view, at, 7)],
+  ['a wrong place', /has a physical offset other than/, ({ view, at }) => setPhysicalOffset(view, at, 7)],
   ['another queue offset', /differs from the record at/, ({ view, at }) => view.setInt32(at + 24, 1000)],
 ];
 for (const [title, why, spoil] of mistakes) {

@@ -5,15 +5,21 @@ import { type ConsumeQueue, consumeQueueUnitSize } from '../../../reference-impl
 import type { Units } from '../../../reference-impl/store/unit-log.ts';
 import { LogCursor, type LogFile } from './log-cursor.ts';
 import type { NewStore } from './new-store.ts';
-import { ProofFailure } from './proof-failure.ts';
-import { hasChecksum, preparedPlacePosition, setPlace, topicLength, topicPosition } from './record-changes.ts';
+import { VerificationFailure } from './proof-failure.ts';
+import {
+  hasChecksum,
+  preparedOffsetPosition,
+  setPhysicalOffset,
+  topicLength,
+  topicPosition,
+} from './record-changes.ts';
 
 const unitsAhead = 128;
 /** The last bytes of a record with a checksum: 10 digits and the property terminator. */
 const checksumDigits = 11;
 
 /** Verifies a conversion: rereads both logs from disk, and compares every record and its consume queue entry. */
-export class Proof {
+export class ConversionVerifier {
   /**
    * Records that are in no queue, as in the old store: their topic was recreated, or two leaders assigned one offset.
    */
@@ -32,7 +38,7 @@ export class Proof {
     this.#oldSegmentBytes = oldSegmentBytes;
   }
 
-  /** Compares `count` records of `old` with those of the new log from `newFrom` on. Throws `ProofFailure`. */
+  /** Compares `count` records of `old` with those of the new log from `newFrom` on. Throws `VerificationFailure`. */
   run(old: readonly LogFile[], newFrom: number, count: number): void {
     const before = new LogCursor(old, this.#oldSegmentBytes);
     const after = new LogCursor(this.#store.files, this.#store.log.segmentSize);
@@ -58,8 +64,8 @@ export class Proof {
   /** Whether two records are equal, apart from the log offsets in them and an added checksum. */
   #isSame(old: LogCursor, { bytes, view, at, size }: LogCursor): boolean {
     const take = (from: number, length: number) => bytes.copy(old.bytes, old.at + from, at + from, at + from + length);
-    setPlace(old.view, old.at, physicalOffsetOf(view, at));
-    const preparedAt = preparedPlacePosition(view, at);
+    setPhysicalOffset(old.view, old.at, physicalOffsetOf(view, at));
+    const preparedAt = preparedOffsetPosition(view, at);
     if (preparedAt !== -1) take(preparedAt - at, 8);
     const hadChecksum = hasChecksum(old.bytes, old.at, old.size);
     if (size > old.size || hadChecksum) {
@@ -83,7 +89,7 @@ export class Proof {
     if (queue !== undefined && isIn(queue, place)) this.shifted++;
     // A queue that starts after the record was recreated without its earlier entries.
     else if (unit !== undefined || (queue?.physicalOffsetAt(0) ?? -1) > place) this.hidden++;
-    else throw new ProofFailure(`${topic.topic}, queue ${queueId}: offset ${offset} is not in the new queue.`);
+    else throw new VerificationFailure(`${topic.topic}, queue ${queueId}: offset ${offset} is not in the new queue.`);
   }
 
   #unit(queue: ConsumeQueue, queueOffset: number): { readonly offset: number; readonly size: number } | undefined {
@@ -112,6 +118,6 @@ function isIn(queue: ConsumeQueue, place: number): boolean {
   return queue.physicalOffsetAt(low) === place;
 }
 
-function failure({ file, position }: LogCursor, text: string): ProofFailure {
-  return new ProofFailure(`The record of ${file!.path} at ${position} ${text} in the new log.`);
+function failure({ file, position }: LogCursor, text: string): VerificationFailure {
+  return new VerificationFailure(`The record of ${file!.path} at ${position} ${text} in the new log.`);
 }

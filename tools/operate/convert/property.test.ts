@@ -9,9 +9,9 @@ import { testVariants } from '../../../reference-impl/base/repeated.fixture.ts';
 import { decodeRecord, propertiesLengthPosition } from '../../../reference-impl/message/record.ts';
 import { openStore } from '../../../reference-impl/store/open.ts';
 import { storeOptions } from '../../../reference-impl/store/store.fixture.ts';
-import { converted } from './convert.fixture.ts';
+import { convertQuietly } from './convert.fixture.ts';
 import { writeRandomStore, type WrittenRecord } from './random-store.fixture.ts';
-import { hasChecksum, preparedPlacePosition, setPlace } from './record-changes.ts';
+import { hasChecksum, preparedOffsetPosition, setPhysicalOffset } from './record-changes.ts';
 
 const seeds = Number(process.env.CONVERT_SEEDS ?? testVariants([30, 100]).at(-1));
 const firstSeed = Number(process.env.CONVERT_FIRST_SEED ?? 1);
@@ -37,7 +37,7 @@ async function check(seed: number, folder: string): Promise<void> {
       .join(''),
   );
   const to = path.join(folder, 'new');
-  await converted({ stores: [root], to, conf, groupSize: 1 });
+  await convertQuietly({ stores: [root], to, conf, groupSize: 1 });
   const store = await openStore(storeOptions(to, sizes));
   try {
     const places = new Map<WrittenRecord, number>();
@@ -50,8 +50,8 @@ async function check(seed: number, folder: string): Promise<void> {
       places.set(record, newPlace);
       assert.equal(hasChecksum(found, 0, found.length), settings.forceVerifyPropCRC);
       const bytes = settings.forceVerifyPropCRC ? withoutChecksum(found, record.bytes) : Buffer.from(found);
-      setPlace(viewOf(bytes), 0, place);
-      const halfAt = preparedPlacePosition(viewOf(bytes), 0);
+      setPhysicalOffset(viewOf(bytes), 0, place);
+      const halfAt = preparedOffsetPosition(viewOf(bytes), 0);
       if (half !== null && places.has(half)) {
         assert.equal(readInt64(viewOf(bytes), halfAt), places.get(half));
         record.bytes.copy(bytes, halfAt, halfAt, halfAt + 8);

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { viewOf } from '../../../reference-impl/base/bytes.ts';
 import { encodeRecord, magicV1 } from '../../../reference-impl/message/record.ts';
 import { testMessage } from '../../../reference-impl/store/store.fixture.ts';
-import { converted, temporaryFolder } from './convert.fixture.ts';
+import { convertQuietly, temporaryFolder } from './convert.fixture.ts';
 import { OldLog } from './old-log.fixture.ts';
 
 const cases: [title: string, offsets: number[], next: number, hidden: number, shifted: number][] = [
@@ -26,7 +26,7 @@ for (const [title, offsets, next, hidden, shifted] of cases) {
       log.append(1, size, (place) => (encode(place), bytes.subarray(0, size)));
     }
     log.write(path.join(folder, 'old'), 0);
-    const [{ member } = assert.fail()] = await converted({ stores: [path.join(folder, 'old')], groupSize: 1 });
+    const [{ member } = assert.fail()] = await convertQuietly({ stores: [path.join(folder, 'old')], groupSize: 1 });
     assert.deepEqual([member.queues[0]!.next, member.log!.hidden, member.log!.shifted], [next, hidden, shifted]);
   });
 }

@@ -18,7 +18,7 @@ const propertyEnd = 2;
 /** Topics whose records are referenced by log offset: half messages by commits, and timer messages by the timer log. */
 const namedTopics = ['RMQ_SYS_TRANS_HALF_TOPIC', 'rmq_sys_wheel_timer'].map((topic) => Buffer.from(topic));
 
-export function isNamedByPlace(bytes: Buffer, view: DataView, at: number): boolean {
+export function isReferencedByOffset(bytes: Buffer, view: DataView, at: number): boolean {
   const start = topicPosition(view, at);
   const length = topicLength(view, at, start);
   for (const topic of namedTopics) {
@@ -41,14 +41,14 @@ export function topicLength(view: DataView, at: number, position: number): numbe
 }
 
 /** The position of the half message's offset in a commit record; -1 for any other record. */
-export function preparedPlacePosition(view: DataView, at: number): number {
+export function preparedOffsetPosition(view: DataView, at: number): number {
   const sysFlag = view.getInt32(at + recordPosition.sysFlag);
   if ((sysFlag & SysFlag.TRANSACTION_COMMIT) === 0) return -1;
   const position = at + bodyLengthPosition(sysFlag) - 8;
   return readInt64(view, position) > 0 ? position : -1;
 }
 
-export function setPlace(view: DataView, at: number, place: number): void {
+export function setPhysicalOffset(view: DataView, at: number, place: number): void {
   writeInt64(view, at + recordPosition.physicalOffset, place);
 }
 

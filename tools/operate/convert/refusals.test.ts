@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync
 import path from 'node:path';
 import { test } from 'node:test';
 import { lockFolder } from '../../../reference-impl/base/folder-lock.ts';
-import { converted, newConf, temporaryFolder, unpack } from './convert.fixture.ts';
+import { convertQuietly, newConf, temporaryFolder, unpack } from './convert.fixture.ts';
 import type { ConvertOptions } from './convert.ts';
 import { readMember } from './group.ts';
 
@@ -102,7 +102,7 @@ for (const [title, why, spoil] of refused) {
     const stores = unpack('4.9.7-clean', folder).slice(0, 1);
     const options = { stores, to: path.join(folder, 'new'), conf: newConf(folder), ...spoil(stores, folder) };
     const before = readdirSync(folder, { recursive: true });
-    await assert.rejects(converted(options), (thrown: Error) => {
+    await assert.rejects(convertQuietly(options), (thrown: Error) => {
       assert.equal(thrown.name, 'SetupError');
       assert.match(thrown.message, why);
       return true;
@@ -115,7 +115,7 @@ test('a store that a broker has open is rejected', async (t) => {
   const folder = temporaryFolder(t);
   const [store] = unpack('4.9.7-clean', folder);
   const lock = await lockFolder(store!);
-  await assert.rejects(converted({ stores: [store!], to: path.join(folder, 'new') }), /is in use by process/);
+  await assert.rejects(convertQuietly({ stores: [store!], to: path.join(folder, 'new') }), /is in use by process/);
   await lock.release();
   assert.ok(!existsSync(path.join(folder, 'new')));
 });

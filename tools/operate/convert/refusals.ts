@@ -7,7 +7,7 @@ import { SetupError } from '../../base/errors.ts';
 import { systemErrorText } from '../../base/system-errors.ts';
 
 /** Throws `SetupError` if a store is in use, or holds data that a conversion would lose. */
-export async function refuseStore(root: string): Promise<void> {
+export async function assertStoreConvertible(root: string): Promise<void> {
   const holder = await folderLockHolder(root);
   if (holder !== null) throw new SetupError(`${root} is in use by ${holder}: stop this broker first.`);
   const [batch] = subfolders(path.join(root, 'batchconsumequeue'));
@@ -55,7 +55,7 @@ function rocksDbData(folder: string): string | undefined {
 /**
  * Converts a file system or parsing error to a `SetupError` for the user. `target` is the folder for the new stores.
  */
-export function explained(thrown: unknown, target: string): unknown {
+export function asUserError(thrown: unknown, target: string): unknown {
   if (thrown instanceof SwitchlabError) return new SetupError(thrown.describe());
   const { code, path: file = 'the disk' } = thrown as NodeJS.ErrnoException;
   if (code === 'ENOSPC')

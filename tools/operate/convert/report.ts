@@ -1,10 +1,10 @@
 import { durationText, bytesText } from '../../base/text/units.ts';
-import type { Choice } from './choose-log.ts';
+import type { LogChoice } from './choose-log.ts';
 import { lastIndex } from './choose-log.ts';
 import type { Converted } from './convert.ts';
-import type { GroupPlan, Member } from './group.ts';
+import type { GroupPlan, LocalMember } from './group.ts';
 import type { MemberLog } from './member-log.ts';
-import { placesApart } from './new-settings.ts';
+import { requiredMoves } from './new-settings.ts';
 import type { QueueSummary } from './new-store.ts';
 import { tableLines } from '../../base/text/table.ts';
 
@@ -31,7 +31,7 @@ export function choiceText({ choice, plans }: GroupPlan, groupSize: number): str
   return [first, ...unseen, ...lines.flatMap((log) => differenceText(log, choice, isHere))];
 }
 
-function differenceText(log: MemberLog, { winner, common }: Choice, isHere: boolean): string[] {
+function differenceText(log: MemberLog, { winner, common }: LogChoice, isHere: boolean): string[] {
   const shared = common.get(log.id)!;
   const [own, end] = [lastIndex(log), lastIndex(winner)];
   const lines = [];
@@ -69,7 +69,7 @@ export function resultText(converted: readonly Converted[], conf: string | null)
     ...whole.flatMap(({ from }) => (from === null ? [] : shorterText(from, first.queues))),
     ...whole.map(({ member }) => `New store: ${member.folder}`),
     ...(conf !== null && isAlone
-      ? placesApart(conf, first.folder).map(({ from, to }) => `Move ${from} to ${to}, where broker.conf expects it.`)
+      ? requiredMoves(conf, first.folder).map(({ from, to }) => `Move ${from} to ${to}, where broker.conf expects it.`)
       : []),
     inPlace
       ? 'The old log has been deleted, so rollback is not possible.'
@@ -78,7 +78,7 @@ export function resultText(converted: readonly Converted[], conf: string | null)
 }
 
 /** Warnings about queues that were longer in a cleanly stopped member's old store than in the new one. */
-function shorterText({ log, queueEnds }: Member, queues: readonly QueueSummary[]): string[] {
+function shorterText({ log, queueEnds }: LocalMember, queues: readonly QueueSummary[]): string[] {
   const ends = new Map(queues.map(({ topic, queueId, next }) => [`${topic}/${queueId}`, next]));
   return queueEnds.flatMap(({ topic, queueId, next }) => {
     const end = ends.get(`${topic}/${queueId}`) ?? 0;

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { bytesText } from '../../base/text/units.ts';
 import { SetupError } from '../../base/errors.ts';
 import { switchlabCommand } from '../../base/text/own-command.ts';
-import { usualStepBytes } from './log-conversion.ts';
+import { defaultStepBytes } from './log-conversion.ts';
 import type { MemberPlan } from './member-conversion.ts';
 
 /** The space for queues, key index and progress files, as a fraction of the log's size. */
@@ -14,17 +14,17 @@ const besideBytes = 64 * 1024 * 1024;
  * Throws `SetupError` if the new stores do not fit on their disks. A resumed conversion needs space only for the rest.
  * @param done the offset in the old log up to which it is already converted
  */
-export function assertRoom(work: readonly { folder: string; plan: MemberPlan; done: number }[]): void {
+export function assertDiskSpace(work: readonly { folder: string; plan: MemberPlan; done: number }[]): void {
   const byDisk = new Map<number, { folder: string; needed: number }>();
   for (const { folder, plan, done } of work) {
-    const near = nearestPlace(folder);
+    const near = nearestExistingPath(folder);
     const { dev } = statSync(near);
     const found = byDisk.get(dev) ?? { folder: near, needed: 0 };
     const left = plan.files.filter(({ startOffset }) => startOffset >= done);
     const logBytes = left.reduce((sum, file) => sum + statSync(file.path).blocks * 512, 0);
     // In place, deleting the old queues and index frees the space for the new ones.
     found.needed += plan.inPlace
-      ? Math.min(logBytes, Math.max(usualStepBytes, plan.segmentBytes)) + besideBytes
+      ? Math.min(logBytes, Math.max(defaultStepBytes, plan.segmentBytes)) + besideBytes
       : logBytes * (1 + besideShare) + besideBytes;
     byDisk.set(dev, found);
   }
@@ -39,6 +39,6 @@ export function assertRoom(work: readonly { folder: string; plan: MemberPlan; do
 }
 
 /** The folder if it exists, or else its nearest existing ancestor. */
-export function nearestPlace(folder: string): string {
-  return existsSync(folder) ? folder : nearestPlace(path.dirname(folder));
+export function nearestExistingPath(folder: string): string {
+  return existsSync(folder) ? folder : nearestExistingPath(path.dirname(folder));
 }

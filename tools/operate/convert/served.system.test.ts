@@ -9,7 +9,7 @@ import { testVariants } from '../../../reference-impl/base/repeated.fixture.ts';
 import { createClient } from '../../api/index.ts';
 import { reserveBrokerPort, reservePort } from '../../lab/machine/ports.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
-import { expected, temporaryFolder, unpack } from './convert.fixture.ts';
+import { expectedContentsOf, temporaryFolder, unpack } from './convert.fixture.ts';
 
 /**
  * True for sends whose response does not locate the message: a delayed message gets an offset in the schedule topic,
@@ -96,7 +96,7 @@ for (const group of testVariants(['4.9.7-killed', '5.3.3-clean'])) {
     const brokers = [];
     for (const conf of confs) brokers.push(await start(t, 'reference-impl/bin/mqbroker.ts', '-c', conf));
 
-    const { toldStored } = expected(group);
+    const { toldStored } = expectedContentsOf(group);
     await using client = createClient({ namesrvAddr });
     const missing = async (consumerGroup: string) => {
       const read = new Set<string>();

@@ -5,7 +5,7 @@ import { decodeEntryHeader, decodeIndexUnit, indexUnitBytes } from '../../../ref
 import { entryHeaderBytes } from '../../../reference-impl/raft/entry.ts';
 import { indexSegmentBytes } from '../../../reference-impl/store/dledger-index.ts';
 import { SetupError } from '../../base/errors.ts';
-import { entryOf, isWhole } from './entries.ts';
+import { entryOf, isIntactFrame } from './entries.ts';
 import { LogCursor, type LogFile } from './log-cursor.ts';
 import type { SourceStore } from './source-store.ts';
 import { type Entry, termStarts, type TermRun } from './term-runs.ts';
@@ -67,7 +67,7 @@ function readOn(store: SourceStore, file: LogFile, position: number): { last: En
   const cursor = new LogCursor([file], store.segmentBytes);
   cursor.seek(position);
   let last = null;
-  while (cursor.next() && isWhole(cursor, last)) last = entryOf(cursor)!;
+  while (cursor.next() && isIntactFrame(cursor, last)) last = entryOf(cursor)!;
   cursor.close();
   return last === null ? null : { last, end: last.pos + last.size };
 }

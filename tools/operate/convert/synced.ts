@@ -21,7 +21,10 @@ export function copyDurably(from: string, to: string): void {
 }
 
 /** Syncs all files and folders below `folder`. When running as root, also sets their owner. */
-export async function finishTree(folder: string, owner: { readonly uid: number; readonly gid: number }): Promise<void> {
+export async function syncAndChownTree(
+  folder: string,
+  owner: { readonly uid: number; readonly gid: number },
+): Promise<void> {
   const entries = await readdir(folder, { recursive: true, withFileTypes: true });
   const paths = [folder, ...entries.map((entry) => path.join(entry.parentPath, entry.name))];
   const isRoot = process.getuid?.() === 0;

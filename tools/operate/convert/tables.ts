@@ -2,7 +2,7 @@ import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import { systemDisk } from '../../../reference-impl/base/disk.ts';
 import { replaceDurably } from '../../../reference-impl/base/durable-file.ts';
-import { type Carried, type Offsets, progressTables, readTable } from './carried.ts';
+import { type CarriedState, type Offsets, progressTables, readTable } from './carried.ts';
 import { copyDurably } from './synced.ts';
 
 /** Files in `config` that are rebuilt by merging the offsets of all members. */
@@ -50,7 +50,7 @@ function isNewer(root: string, rival: string, name: string): boolean {
 }
 
 /** Writes the `config` folder of a new store. `tables` is the result of `chooseTables`. */
-export function writeTables(folder: string, tables: Tables, carried: Carried, from: string): void {
+export function writeTables(folder: string, tables: Tables, carried: CarriedState, from: string): void {
   const config = path.join(folder, 'config');
   mkdirSync(config, { recursive: true });
   const write = (name: string, content: object) =>
