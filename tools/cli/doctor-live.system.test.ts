@@ -10,7 +10,7 @@ import { silentLog } from '../../reference-impl/base/log.ts';
 import { startCluster } from '../api/index.ts';
 import { diagnose } from '../operate/doctor/diagnose.ts';
 import { readDeployment } from '../model/deployment/read/read-deployment.ts';
-import { findings, firstIs, isSound } from '../operate/doctor/live/found.fixture.ts';
+import { findings, untilFirstFindingIs, untilNoFindings } from '../operate/doctor/live/found.fixture.ts';
 import { cacheFolder } from '../lab/machine/folders.ts';
 import { until } from '../base/waiting/until.ts';
 import { projectRoot } from '../base/paths/project-root.ts';
@@ -72,9 +72,9 @@ describe('doctor --live and watch', { concurrency: true }, () => {
     await using cluster = await startCluster({ topology, links: false, config: { broker: ofAll }, configOf });
     const at = (name: string) => cluster.servers.find((server) => server.name === name)!.address;
 
-    await firstIs(cluster, /^D59\/groups .*4\.9\.7 \(broker-b\) and 5\.3\.3 \(broker-a\)/);
+    await untilFirstFindingIs(cluster, /^D59\/groups .*4\.9\.7 \(broker-b\) and 5\.3\.3 \(broker-a\)/);
     await cluster.kill('broker-b-0');
-    await isSound(cluster);
+    await untilNoFindings(cluster);
 
     const { exitCode, stdout, stderr } = await doctor(
       '--live',
@@ -94,7 +94,7 @@ describe('doctor --live and watch', { concurrency: true }, () => {
 
     await using other = await startTestNamesrv('new');
     const both = { account: null, namesrvAddr: `${cluster.namesrvAddr};${other.address}` };
-    await firstIs(
+    await untilFirstFindingIs(
       both,
       new RegExp(`^D55/unlisted ${other.address}: .* broker-a .*, whose namesrvAddr does not include it`),
     );
@@ -108,21 +108,24 @@ describe('doctor --live and watch', { concurrency: true }, () => {
     const setRatio = (percent: string) =>
       operator.updateConfig('broker', at('broker-a-0'), 'diskMaxUsedSpaceRatio', percent);
     await setRatio('0');
-    await firstIs(cluster, new RegExp(`^D57/tight ${at('broker-a-0')}: .* more than diskMaxUsedSpaceRatio = 0`));
+    await untilFirstFindingIs(
+      cluster,
+      new RegExp(`^D57/tight ${at('broker-a-0')}: .* more than diskMaxUsedSpaceRatio = 0`),
+    );
     await setRatio('75');
 
     const master = await cluster.master('broker-a');
     const topic = { topicName: 'Orders', readQueueNums: 1, writeQueueNums: 1, perm: 6 };
     await operator.createTopic(at(master), topic);
     // The next master must have the topic, too.
-    await isSound(cluster);
+    await untilNoFindings(cluster);
     await using watching = watched('--probe', 'Orders', cluster.namesrvAddr);
     await watching.sees(new RegExp(`broker-a: ${at(master)} is master, epoch`));
     // An outage begins only after sends have worked.
     const probed = () => operator.maxOffset(at(master), 'Orders', 0);
     await until('the probe has sent twice', probed, (count) => count > 1, { deadlineMs });
     await cluster.freeze(master);
-    await firstIs(
+    await untilFirstFindingIs(
       cluster,
       new RegExp(`^D52/(master|slave) ${at(master)}: .* accepts connections but does not respond`),
     );
@@ -137,9 +140,9 @@ describe('doctor --live and watch', { concurrency: true }, () => {
 
     await cluster.resume(master);
     await cluster.kill(master);
-    await firstIs(cluster, new RegExp(`^D52/slave ${at(master)}: .* is not running`));
+    await untilFirstFindingIs(cluster, new RegExp(`^D52/slave ${at(master)}: .* is not running`));
     await cluster.kill('controller-0');
-    await firstIs(cluster, /^D53\/no-leader .*no leader among 2 controllers; no response from /);
+    await untilFirstFindingIs(cluster, /^D53\/no-leader .*no leader among 2 controllers; no response from /);
 
     await cluster.kill('namesrv-0');
     await assert.rejects(findings(cluster), /^SetupError: No NameServer answers: .* is not running/);
@@ -162,7 +165,7 @@ describe('doctor --live and watch', { concurrency: true }, () => {
       assert.equal(text, 'one');
       break;
     }
-    await firstIs(cluster, /^D56\/tables .*: this slave is missing 1 topic \(Orders\) that its master/);
+    await untilFirstFindingIs(cluster, /^D56\/tables .*: this slave is missing 1 topic \(Orders\) that its master/);
     const [, second] = await findings(cluster);
     assert.match(second!, /^D56\/offsets .*: this slave is missing the offsets that billing has on its master/);
     await assert.rejects(

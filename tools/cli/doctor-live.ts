@@ -1,6 +1,6 @@
 import { valid } from 'semver';
 import type { ConfFile } from '../model/deployment/conf-file.ts';
-import { type Examined, examine } from '../operate/doctor/live/examine.ts';
+import { type Examined, examineLiveCluster } from '../operate/doctor/live/examine.ts';
 import { assertEmpty, saveSite } from '../operate/doctor/live/save-site.ts';
 import { SetupError } from '../base/errors.ts';
 import { resolveUserPath } from '../base/paths/user-folder.ts';
@@ -27,7 +27,7 @@ export async function examineLive(live: string, kept: readonly ConfFile[], optio
   const folder = save === undefined ? null : resolveUserPath(save);
   if (folder !== null) assertEmpty(folder, save!);
   await using client = new ReadOnlyClient(accessOf(process.env));
-  return await examine({
+  return await examineLiveCluster({
     client,
     namesrvAddrs,
     kept,

@@ -23,7 +23,7 @@ export interface Snapshot {
   /** Requests that running servers rejected or answered with unusable data. */
   readonly unchecked: readonly Unchecked[];
   /**
-   * The doctor's findings in the previous snapshot, keyed by `kindsOf`. Others may be transient. Absent in the first
+   * The doctor's findings in the previous snapshot, keyed by `findingKeysOf`. Others may be transient. Absent in the first
    * one.
    */
   readonly lasting?: ReadonlySet<string>;

@@ -5,7 +5,7 @@ import {
   assumptionsOf,
 } from '../../model/deployment/assumptions.ts';
 import type { Deployment } from '../../model/deployment/deployment.ts';
-import { type Case, type Rule, severities, type Diagnostic } from './rule.ts';
+import { type RuleCase, type Rule, severities, type Diagnostic } from './rule.ts';
 
 /**
  * Returns a function that finds the assumption on which a diagnostic depends: with another plausible value, its rule reports nothing as
@@ -47,7 +47,11 @@ export function assumptionFinder(
 /**
  * Rewords a diagnostic that depends on `assumption`: an error becomes a warning, and the remedy becomes conditional.
  */
-export function qualified(about: Case, text: string, assumption: Assumption): { about: Case; text: string } {
+export function qualifiedByAssumption(
+  about: RuleCase,
+  text: string,
+  assumption: Assumption,
+): { about: RuleCase; text: string } {
   const severity = about.severity === 'error' ? 'warning' : about.severity;
   const remedy = `First ${assumption.check}. If the assumption holds, do the following. ${about.remedy}`;
   return { about: { ...about, severity, remedy }, text: `${text} (assuming that ${assumption.text})` };

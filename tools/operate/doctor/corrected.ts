@@ -2,7 +2,7 @@ import { ConfFile } from '../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../model/deployment/deployment.ts';
 import type { Setting } from './rule.ts';
 import type { FileLocation, PlacedLine } from '../../model/deployment/platforms/workload.ts';
-import { meantLines } from './text/meant.ts';
+import { intendedLines } from './text/meant.ts';
 
 /** Lines that do not have their intended effect, or a setting that is missing. */
 export interface Mistake {
@@ -11,7 +11,7 @@ export interface Mistake {
 }
 
 /** The deployment with these mistakes corrected; null if nothing changes, or the intended values are unknown. */
-export function corrected(cluster: Deployment, mistakes: readonly Mistake[]): Deployment | null {
+export function withMistakesCorrected(cluster: Deployment, mistakes: readonly Mistake[]): Deployment | null {
   const wrong = new Set(
     mistakes.flatMap(({ lacks, places }) => (lacks === null ? places.map(({ path, line }) => `${path}:${line}`) : [])),
   );
@@ -19,7 +19,7 @@ export function corrected(cluster: Deployment, mistakes: readonly Mistake[]): De
   const files = cluster.files.map((file) => {
     const lines = file.facts.pairs;
     const meant = lines.flatMap((line) =>
-      wrong.has(`${line.path ?? file.path}:${line.line}`) ? [line, ...others(line, meantLines(file, line))] : [line],
+      wrong.has(`${line.path ?? file.path}:${line.line}`) ? [line, ...others(line, intendedLines(file, line))] : [line],
     );
     const added = missing
       .filter(({ path }) => path === file.path || lines.some((line) => line.path === path))

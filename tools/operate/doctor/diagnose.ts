@@ -1,11 +1,19 @@
 import { assert } from '../../../reference-impl/base/assert.ts';
-import { assumptionFinder, qualified } from './certainty.ts';
+import { assumptionFinder, qualifiedByAssumption } from './certainty.ts';
 import type { Assumption } from '../../model/deployment/assumptions.ts';
-import { corrected } from './corrected.ts';
+import { withMistakesCorrected } from './corrected.ts';
 import type { Deployment } from '../../model/deployment/deployment.ts';
 import { placeText } from './place-text.ts';
 import { independentOfUnresolved } from './unresolved-values.ts';
-import { type Case, harms, type KnownRule, severities, type Setting, type Severity, type Diagnostic } from './rule.ts';
+import {
+  type RuleCase,
+  harms,
+  type KnownRule,
+  severities,
+  type Setting,
+  type Severity,
+  type Diagnostic,
+} from './rule.ts';
 import { rules } from './rules/index.ts';
 import { displayDecoderFor } from '../../model/deployment/shown.ts';
 import { withoutSecrets } from '../../base/secrets.ts';
@@ -27,7 +35,7 @@ export interface Finding {
   /** Other locations with the same problem. */
   readonly places: readonly FileLocation[];
   readonly text: string;
-  readonly about: Case;
+  readonly about: RuleCase;
   /** The procedures that the remedy refers to, tailored to the server's mode and release. */
   readonly procedures: readonly Instructions[];
   /** The assumption that the finding depends on, as a clause; null if it is certain. */
@@ -63,7 +71,7 @@ export function diagnose(...clusters: readonly Deployment[]): Finding[] {
 }
 
 /** Keys that identify a finding by rule, case and file, independently of its wording. */
-export function kindsOf(finding: Finding): string[] {
+export function findingKeysOf(finding: Finding): string[] {
   return placesOf(finding).map(({ path }) => `${finding.rule.id}/${finding.caseName} ${path}`);
 }
 
@@ -88,7 +96,7 @@ function runRules(deployment: Deployment, assumptionOf?: ReturnType<typeof assum
 /** Whether a runtime finding was also present in the previous poll; always true in the first poll. */
 function lasts(finding: Finding, { running }: Deployment): boolean {
   const { lasting } = running ?? {};
-  return lasting === undefined || kindsOf(finding).some((kind) => lasting.has(kind));
+  return lasting === undefined || findingKeysOf(finding).some((kind) => lasting.has(kind));
 }
 
 function findingOf(
@@ -106,7 +114,8 @@ function findingOf(
   const scope = advice.procedures === undefined ? unknownScope : scopeAt(file.path, deployment);
   const { remedy, procedures } = withProcedures(advice.remedy!, advice.procedures, scope);
   const certain = { about: { ...known, remedy, consequence }, text: diagnostic.text };
-  const { about: raw, text } = assumption === undefined ? certain : qualified(certain.about, certain.text, assumption);
+  const { about: raw, text } =
+    assumption === undefined ? certain : qualifiedByAssumption(certain.about, certain.text, assumption);
   const about = { ...raw, remedy: said(raw.remedy), consequence: said(raw.consequence) };
   const own = { severity: about.severity, file: file.path, line, places, text: said(text) };
   return {
@@ -149,7 +158,7 @@ function causesByCorrection(
 ): Map<Finding, Finding> {
   const idOf = ({ rule, caseName, file, line }: Finding) => `${rule.id}/${caseName} ${file}:${line}`;
   const removedByCorrecting = (own: readonly Finding[]) => {
-    const better = corrected(
+    const better = withMistakesCorrected(
       cluster,
       own.map((finding) => ({ ...finding, places: placesOf(finding) })),
     );

@@ -2,11 +2,11 @@ import { oneLine } from '../../base/text/one-line.ts';
 import type { FileLocation } from '../../model/deployment/platforms/workload.ts';
 
 /** Whether a finding's path is the address of a running server, which has no line numbers. */
-export function isServer(path: string): boolean {
+export function isServerAddress(path: string): boolean {
   return /^[^\s/\\]+:\d+$/.test(path);
 }
 
 /** Formats a location as `path:line`, or as a server's address. */
 export function placeText({ path, line }: FileLocation): string {
-  return isServer(path) ? path : `${oneLine(path)}:${line}`;
+  return isServerAddress(path) ? path : `${oneLine(path)}:${line}`;
 }

@@ -1,4 +1,4 @@
-import type { Case, Proof } from './rule.ts';
+import type { RuleCase, Proof } from './rule.ts';
 
 /** A requirement's text and source. */
 export interface RequirementLink {
@@ -35,7 +35,7 @@ export interface Basis {
   readonly url: string | null;
 }
 
-export function basisOf({ requirement: id, reason, link }: Case, references: References): Basis {
+export function basisOf({ requirement: id, reason, link }: RuleCase, references: References): Basis {
   const requirement = id === undefined ? null : references.requirement(id);
   if (requirement === null || reason !== undefined) return { requirement, text: reason ?? '', url: link ?? null };
   const introduction = requirement.id.startsWith('CTL-REG') ? 'In a correct release' : 'According to the documentation';
@@ -48,6 +48,6 @@ export function basisText({ text, url }: Basis): string {
 }
 
 /** Where the proof of a case is, or why there is none. */
-export function proofText({ proof }: Case, references: References): string {
+export function proofText({ proof }: RuleCase, references: References): string {
   return typeof proof === 'string' ? `none: ${proof}` : `${references.scenario(proof)} ${references.title(proof)}`;
 }

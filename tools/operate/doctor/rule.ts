@@ -33,7 +33,7 @@ export interface Proof {
 }
 
 /** One way in which a rule can be violated. */
-export interface Case {
+export interface RuleCase {
   readonly severity: Severity;
   /** Default: `service`. */
   readonly harm?: Harm;
@@ -87,7 +87,7 @@ export type Setting = readonly [key: string, value: string];
 /** The `rule` export of the `rule.ts` in each folder of `rules`. Its id and name come from the folder's name. */
 export interface Rule {
   readonly title: string;
-  readonly cases: Readonly<Record<string, Case>>;
+  readonly cases: Readonly<Record<string, RuleCase>>;
   check(deployment: Deployment): readonly Diagnostic[];
 }
 
@@ -101,7 +101,7 @@ export interface KnownRule extends Rule {
 type Line = Pick<PlacedLine, 'path' | 'line'>;
 
 /** A diagnostic at the line of `key`, or at the start of the file if it is unset. */
-export function at(name: string, file: ConfFile, key: string, text: string): Diagnostic {
+export function diagnosticAt(name: string, file: ConfFile, key: string, text: string): Diagnostic {
   const { path, line } = file.place(key);
   return { case: name, file: { path }, line, text };
 }
@@ -109,15 +109,26 @@ export function at(name: string, file: ConfFile, key: string, text: string): Dia
 /**
  * A diagnostic for a missing setting, located at its commented-out line if there is one, and else at the key `beside`.
  */
-export function lacking(name: string, file: ConfFile, lacks: Setting, beside: string, text: string): Diagnostic {
+export function missingSettingDiagnostic(
+  name: string,
+  file: ConfFile,
+  lacks: Setting,
+  beside: string,
+  text: string,
+): Diagnostic {
   const comment = file.commentedOut(lacks[0]);
-  if (comment?.value.trim() !== lacks[1].trim()) return { ...at(name, file, beside, text), lacks };
+  if (comment?.value.trim() !== lacks[1].trim()) return { ...diagnosticAt(name, file, beside, text), lacks };
   const places = [comment, file.place(beside)];
-  return { ...placed(name, file, places, `${text} (the line is commented out)`), lacks };
+  return { ...diagnosticAtLines(name, file, places, `${text} (the line is commented out)`), lacks };
 }
 
 /** A diagnostic at a line, or at several lines with the same problem. */
-export function placed(name: string, file: ConfFile, lines: Line | readonly Line[], text: string): Diagnostic {
+export function diagnosticAtLines(
+  name: string,
+  file: ConfFile,
+  lines: Line | readonly Line[],
+  text: string,
+): Diagnostic {
   const [first, ...places] = [lines].flat().map(({ path = file.path, line }) => ({ path, line }));
   return { case: name, file: { path: first!.path }, line: first!.line, text, places };
 }

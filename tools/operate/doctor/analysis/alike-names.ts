@@ -1,7 +1,7 @@
 const roleWord = /^(m|s|master|slave|backup|bak|replica|standby|follower)\d*$/;
 
 /** A lookup by approximate name: `broker-a-s`, `Broker_A` and `borker-a` all find `broker-a`. */
-export class AlikeNames<T> {
+export class FuzzyNameIndex<T> {
   /** Keyed by the sorted letters of the normalized name. */
   readonly #byLetters = new Map<string, { readonly bare: string; readonly value: T }[]>();
 

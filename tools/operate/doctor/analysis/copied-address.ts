@@ -36,7 +36,7 @@ function find({ brokers }: Deployment): ReadonlyMap<ConfFile, Copied> {
 }
 
 /** Whether two brokers have one address because a file was copied. */
-export function isCopied(a: ConfFile, b: ConfFile, deployment: Deployment): boolean {
+export function sharesCopiedAddress(a: ConfFile, b: ConfFile, deployment: Deployment): boolean {
   const copies = copiedAddresses(deployment);
   const [first, second] = [a, b].map((broker) => copies.get(broker)?.first ?? broker);
   return a !== b && first === second;

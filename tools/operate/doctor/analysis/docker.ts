@@ -36,7 +36,7 @@ export function confName({ facts: { path, within, workload } }: ConfFile): strin
 }
 
 /** A diagnostic at a line of a deployment file. */
-export function seen(
+export function diagnosticAtPlace(
   name: string,
   { path, line }: FileLocation,
   text: string,

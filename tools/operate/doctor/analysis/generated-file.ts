@@ -12,7 +12,7 @@ const share = 0.9;
  * The release that generated the file, as a process does after `updateBrokerConfig`; null for a handwritten file. A
  * generated file has nearly all keys of its release. Ties go to the release that reads the file, else to the newest.
  */
-export function writerOf(file: ConfFile): string | null {
+export function generatingReleaseOf(file: ConfFile): string | null {
   const keys = new Set(file.facts.pairs.map(({ key }) => key));
   if (keys.size < linesMin) return null;
   const strangersOf = (release: string) => {

@@ -49,7 +49,7 @@ export function replacedBy({ role }: Pick<ConfFile, 'role'>, key: string): strin
 }
 
 /** The correct key for one that is known to have no effect. Misspellings are matched case-insensitively. */
-export function rightName(file: Pick<ConfFile, 'role'>, key: string): string | undefined {
+export function correctKeyFor(file: Pick<ConfFile, 'role'>, key: string): string | undefined {
   const counting = replacedBy(file, key);
   if (counting !== undefined) return counting;
   const wanted = key.toLowerCase();
@@ -57,7 +57,7 @@ export function rightName(file: Pick<ConfFile, 'role'>, key: string): string | u
 }
 
 /** Explains why `version` lacks a key that other releases support, for example `the key was added in 5.3.0`. */
-export function whenKnown(role: FileRole, key: string, version: string): string {
+export function keyAvailabilityText(role: FileRole, key: string, version: string): string {
   const releases = releasesWith(role, key);
   const next = releases.find((release) => gt(release, version));
   const last = releases.findLast((release) => lt(release, version));

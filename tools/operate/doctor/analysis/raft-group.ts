@@ -8,10 +8,10 @@ import {
   normalizedHost,
 } from '../../../model/deployment/host.ts';
 import { membersOf, ownMember, raftKeys } from '../../../model/deployment/raft-members.ts';
-import { at, type Diagnostic } from '../rule.ts';
+import { diagnosticAt, type Diagnostic } from '../rule.ts';
 
 /** Inconsistencies between the files of one Raft group: `group-differs`, `peers-differ`, `address`, `self-id-twice`. */
-export function disagreements(files: readonly ConfFile[]): Diagnostic[] {
+export function raftGroupInconsistencies(files: readonly ConfFile[]): Diagnostic[] {
   const [first, ...others] = files as [ConfFile, ...ConfFile[]];
   const keys = raftKeys(first);
   const diagnostics = others.flatMap((file) => {
@@ -19,12 +19,17 @@ export function disagreements(files: readonly ConfFile[]): Diagnostic[] {
     const [group, usual] = [file.text(keys.group), first.text(keys.group)];
     if (group !== '' && usual !== '' && group !== usual) {
       found.push(
-        at('group-differs', file, keys.group, `${keys.group} is "${group}" here, but "${usual}" in ${first.path}`),
+        diagnosticAt(
+          'group-differs',
+          file,
+          keys.group,
+          `${keys.group} is "${group}" here, but "${usual}" in ${first.path}`,
+        ),
       );
     }
     if (membersText(file) !== membersText(first)) {
       const text = `${keys.members} = ${membersText(file)} here, but ${membersText(first)} in ${first.path}`;
-      found.push(at('peers-differ', file, keys.members, text));
+      found.push(diagnosticAt('peers-differ', file, keys.members, text));
     }
     return found;
   });
@@ -59,10 +64,10 @@ function sharedAddress(file: ConfFile, files: readonly ConfFile[]): Diagnostic[]
     return host === null || host === normalizedHost(member.host) ? [] : [{ member, host, path: own!.path }];
   });
   const text = `${key} lists the same address, ${shared[0]!.address}, for ${shared.map(({ id }) => id).join(' and ')}`;
-  if (meant.length !== 1) return [at('address', file, key, text)];
+  if (meant.length !== 1) return [diagnosticAt('address', file, key, text)];
   const [{ member, host, path }] = meant as [(typeof meant)[number]];
   const remedy = `Correct the address in every member's peer list: ${member.id}-${host}:${member.port}.`;
-  return [{ ...at('address', file, key, `${text}; ${member.id} (${path}) is at ${host}`), remedy }];
+  return [{ ...diagnosticAt('address', file, key, `${text}; ${member.id} (${path}) is at ${host}`), remedy }];
 }
 
 /** Reports an id that several processes use, usually from a copied file. */
@@ -82,7 +87,7 @@ function sharedId(files: readonly ConfFile[]): Diagnostic[] {
             remedy: `Based on their addresses, the ids should be: ${meant.join(', ')}. A member that has already run stores its data under its id.`,
           };
     return copies.map((file) => ({
-      ...at('self-id-twice', file, key, `${key} ${id} is also used in ${first!.path}`),
+      ...diagnosticAt('self-id-twice', file, key, `${key} ${id} is also used in ${first!.path}`),
       ...advice,
     }));
   });
@@ -112,7 +117,7 @@ function misplaced(files: readonly ConfFile[]): Diagnostic[] {
     if (other === null && !isSlip) return [];
     const also = other === null ? '' : `, the machine of ${other.id}`;
     return [
-      at(
+      diagnosticAt(
         'address',
         file,
         key,

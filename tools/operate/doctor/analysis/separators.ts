@@ -1,5 +1,5 @@
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
-import { at, type Setting, type Diagnostic } from '../rule.ts';
+import { diagnosticAt, type Setting, type Diagnostic } from '../rule.ts';
 
 /** The setting with its address list rewritten to use semicolons. */
 export function withSemicolons(file: ConfFile, key: string): Setting {
@@ -15,9 +15,12 @@ export function readEntries(list: string): { readonly whole: string; readonly jo
 }
 
 /** Reports commas in a broker's address list. `harm` describes the effect if only the entries in `whole` work. */
-export function commas(broker: ConfFile, key: string, harm: (whole: string) => string): Diagnostic {
+export function commaSeparatorDiagnostic(broker: ConfFile, key: string, harm: (whole: string) => string): Diagnostic {
   const text = broker.text(key);
-  const diagnostic = { ...at('commas', broker, key, `commas in ${key} = ${text}`), lacks: withSemicolons(broker, key) };
+  const diagnostic = {
+    ...diagnosticAt('commas', broker, key, `commas in ${key} = ${text}`),
+    lacks: withSemicolons(broker, key),
+  };
   const { whole, joined } = readEntries(text);
   if (whole === '') return diagnostic;
   const consequence = `Only ${whole} works: RocketMQ reads ${joined} as one address, which does not exist. ${harm(whole)}`;

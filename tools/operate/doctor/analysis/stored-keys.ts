@@ -21,14 +21,14 @@ export function shapesStore(key: string): boolean {
   return patterns.some((pattern) => pattern.test(key));
 }
 
-export const lookAtStoreFirst =
+export const checkStoreFirstRemedy =
   'Check the store first: it was created while this line had no effect. Compare the sizes, folders and names on disk with the line, and correct it only if they agree or there is no store yet.';
 
 /**
  * The remedy for an ineffective line that was meant as `key = value`. An existing store was created with the value that
  * was in force instead.
  */
-export function correctOverStore(file: ConfFile, key: string, value: string): string {
+export function remedyForExistingStore(file: ConfFile, key: string, value: string): string {
   const meant = `${key} = ${isSecret(key) ? 'the same value' : value.trim()}`;
   const onDisk = file.facts.store?.sizes[key as SizeKey]?.bytes;
   if (onDisk !== undefined) return `Check the store first: its files are ${onDisk} bytes long. Set ${key} = ${onDisk}.`;
@@ -41,7 +41,7 @@ export function correctOverStore(file: ConfFile, key: string, value: string): st
     return `Check the store first: pending delayed messages use the levels ${inForce}. Set ${meant} on every replica once none are pending.`;
   if (/^broker(Cluster)?Name$/.test(key))
     return `Check the store first: it belongs to ${inForce}, the broker's name until now. Clients and controllers would see ${meant} as a different broker, so use it only for a new broker.`;
-  return lookAtStoreFirst;
+  return checkStoreFirstRemedy;
 }
 
 /** The folder that the process has actually used for `key`. */

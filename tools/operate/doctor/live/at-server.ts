@@ -8,7 +8,7 @@ export function atServer(name: string, { address }: Pick<ServerSnapshot, 'addres
 }
 
 /** Abbreviates a list of names: `a, b, c and 4 more`. */
-export function some(names: readonly string[], shown = 3): string {
+export function abbreviatedList(names: readonly string[], shown = 3): string {
   const more = names.length - shown;
   return `${names.slice(0, shown).join(', ')}${more > 0 ? ` and ${more} more` : ''}`;
 }

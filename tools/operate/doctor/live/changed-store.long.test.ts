@@ -7,7 +7,7 @@ import { until } from '../../../base/waiting/until.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { ReadOnlyClient } from '../../../model/cluster/read-only-client.ts';
 import { broker } from '../testing/cluster.fixture.ts';
-import { examine } from './examine.ts';
+import { examineLiveCluster } from './examine.ts';
 
 test('the doctor detects a master with a new broker id, and restoring brokerIdentity gets it re-elected', async () => {
   await using folder = await temporaryFolder();
@@ -30,7 +30,8 @@ test('the doctor detects a master with a new broker id, and restoring brokerIden
   const options = { client, namesrvAddrs: [cluster.namesrvAddr], kept, pauseMs: 300, to: null, save: null };
   await until(
     'the doctor finds the new broker id',
-    async () => (await examine({ ...options, say: () => undefined })).findings.map(({ caseName }) => caseName),
+    async () =>
+      (await examineLiveCluster({ ...options, say: () => undefined })).findings.map(({ caseName }) => caseName),
     (found) => found.includes('changed-store'),
     { deadlineMs: 30_000 },
   );

@@ -12,8 +12,8 @@ import {
   response,
 } from '../../../model/cluster/fake-server.fixture.ts';
 import { Deployment } from '../../../model/deployment/deployment.ts';
-import { diagnose, kindsOf, placesOf } from '../diagnose.ts';
-import { examine, patienceMs } from './examine.ts';
+import { diagnose, findingKeysOf, placesOf } from '../diagnose.ts';
+import { examineLiveCluster, secondPollDelayMs } from './examine.ts';
 import {
   stoppedServerFields,
   healthySnapshot,
@@ -29,7 +29,14 @@ async function examined(t: TestContext, name: string, others: CannedResponses) {
   const { address, answers } = await fakeServer(t, new Map([...brokerAnswers(), ...others]));
   answers.set(RequestCode.GET_BROKER_CLUSTER_INFO, clusterInfo({ [name]: [address] }));
   const say = () => undefined;
-  return await examine({ client: clientFor(t), namesrvAddrs: [address], say, pauseMs: 0, to: null, save: null });
+  return await examineLiveCluster({
+    client: clientFor(t),
+    namesrvAddrs: [address],
+    say,
+    pauseMs: 0,
+    to: null,
+    save: null,
+  });
 }
 
 test('terminal control characters in server responses are escaped', async (t) => {
@@ -58,7 +65,7 @@ const foundIn = (running: ReturnType<typeof healthySnapshot>) => diagnose(new De
 test('the second poll waits for slaves to sync their tables, which takes a minute with fixed roles since 5.0', () => {
   const fixed = { settings: new Map([['brokerRole', 'SLAVE']]) };
   const waits = [newTopic(), newTopic(fixed), newTopic({ ...fixed, release: '4.9.7' })].map((running) =>
-    patienceMs(foundIn(running), running),
+    secondPollDelayMs(foundIn(running), running),
   );
   assert.ok(waits[0]! > 13_000 && waits[0]! < 20_000);
   assert.ok(waits[1]! > 63_000);
@@ -68,14 +75,14 @@ test('the second poll waits for slaves to sync their tables, which takes a minut
 test('the second poll of a newly started NameServer waits for brokers to register again', () => {
   const started = namesrvWith([], { address: '10.0.0.8:9876', groups: new Map() });
   const running = healthySnapshot({ namesrvs: [...healthySnapshot().namesrvs, started] });
-  assert.ok(patienceMs(foundIn(running), running) > 30_000);
+  assert.ok(secondPollDelayMs(foundIn(running), running) > 30_000);
   const dead = healthySnapshot({ brokers: [replica(0), replica(1, stoppedServerFields)] });
-  assert.ok(patienceMs(foundIn(dead), dead) < 10_000);
+  assert.ok(secondPollDelayMs(foundIn(dead), dead) < 10_000);
 });
 
 test('a finding that persists at only one of several servers is reported only there', () => {
   const running = newTopic();
-  const lasting = new Set(foundIn(running).flatMap(kindsOf));
+  const lasting = new Set(foundIn(running).flatMap(findingKeysOf));
   const [master, first, second] = running.brokers;
   const places = (now: typeof running) => foundIn({ ...now, lasting }).flatMap(placesOf);
   assert.equal(places(running).length, 2);

@@ -5,7 +5,7 @@ import { type BrokerSnapshot, runsInControllerMode, type Snapshot } from '../../
 import { SetupError } from '../../../base/errors.ts';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { Deployment, inControllerMode } from '../../../model/deployment/deployment.ts';
-import { diagnose, type Finding, kindsOf, placesOf } from '../diagnose.ts';
+import { diagnose, type Finding, findingKeysOf, placesOf } from '../diagnose.ts';
 import type { DeploymentReading } from '../../../model/deployment/read/read-deployment.ts';
 import { oneLine } from '../../../base/text/one-line.ts';
 import { notChecked } from './not-checked.ts';
@@ -23,7 +23,7 @@ export interface ExamineOptions {
   readonly save: ((files: readonly RunningFile[]) => ReadonlyMap<RunningFile, string>) | null;
   /** The user's own configuration files for these servers. Default: none. */
   readonly kept?: readonly ConfFile[];
-  /** The time between the two polls. Default: `patienceMs`. */
+  /** The time between the two polls. Default: `secondPollDelayMs`. */
   readonly pauseMs?: number;
 }
 
@@ -37,7 +37,7 @@ export interface Examined {
  * with NameServers every 30 s. Every 3 s, slaves sync tables older than 10 s, or than a minute with fixed roles since
  * 5.0.
  */
-export function patienceMs(findings: readonly Finding[], { brokers }: Snapshot): number {
+export function secondPollDelayMs(findings: readonly Finding[], { brokers }: Snapshot): number {
   const placesBy = (name: string) => findings.filter(({ rule }) => rule.name === name).flatMap(placesOf);
   const lacking = new Set(placesBy('copied-tables').map(({ path }) => path));
   if (brokers.some((broker) => lacking.has(broker.address) && copiesRarely(broker))) return 66_000;
@@ -51,7 +51,7 @@ function copiesRarely(slave: BrokerSnapshot): boolean {
 }
 
 /** Diagnoses a running cluster. A finding that could be transient counts only if a second poll confirms it. */
-export async function examine(options: ExamineOptions): Promise<Examined> {
+export async function examineLiveCluster(options: ExamineOptions): Promise<Examined> {
   const { say } = options;
   const { reader, first } = await discover(options);
   const [refusing] = first.brokers.every(isRefusing) ? first.brokers : [];
@@ -66,11 +66,11 @@ export async function examine(options: ExamineOptions): Promise<Examined> {
   const doubtful = diagnose(now).filter(({ about }) => about.harm === 'now');
   let seen = first;
   if (doubtful.length > 0) {
-    const waitMs = options.pauseMs ?? patienceMs(doubtful, first);
+    const waitMs = options.pauseMs ?? secondPollDelayMs(doubtful, first);
     say(`Found a problem that may be transient: polling again in ${Math.ceil(waitMs / 1000)} s.`);
     await delay(waitMs);
     const second = await reader.poll();
-    seen = { ...second, lasting: new Set(doubtful.flatMap(kindsOf)) };
+    seen = { ...second, lasting: new Set(doubtful.flatMap(findingKeysOf)) };
   }
   const deployment = deploymentOf(seen, options);
   return {

@@ -8,7 +8,7 @@ import { createOperator } from '../../../../reference-impl/client/operator.ts';
 import { startTestNamesrv } from '../../../../reference-impl/namesrv/lab.ts';
 import { type Cluster, startCluster } from '../../../api/index.ts';
 import { cacheFolder } from '../../../lab/machine/folders.ts';
-import { findings, firstIs, isSound } from './found.fixture.ts';
+import { findings, untilFirstFindingIs, untilNoFindings } from './found.fixture.ts';
 
 // The doctor warns about stores under /tmp, so the test uses the cache folder.
 const folder = await cacheFolder('live-tests', String(process.pid));
@@ -121,18 +121,18 @@ export async function diagnosePlantedFaults(t: TestContext, target: string, usua
   await cluster.createTopic('Orders', { queues: 1 });
   // No consumer group ever reads this topic, so its traffic causes no consumer lag.
   await cluster.createTopic('Busy');
-  await isSound(cluster, usual);
+  await untilNoFindings(cluster, usual);
   for (const { what, plant, first, mend = mendAll } of planted)
     await t.test(what, async () => {
       await plant(cluster);
-      await firstIs(cluster, first, usual);
+      await untilFirstFindingIs(cluster, first, usual);
       await mend(cluster);
-      await isSound(cluster, usual);
+      await untilNoFindings(cluster, usual);
     });
   await t.test('a healthy cluster under load has no findings', async () => {
     // If the failovers lost the topic, the first send creates it again, and Apache's slaves copy it seconds later.
     await cluster.send('Busy', 'the first');
-    await isSound(cluster, usual);
+    await untilNoFindings(cluster, usual);
     const isOver = new AbortController();
     const senders = Array.from({ length: sendersBeside }, async () => {
       while (!isOver.signal.aborted) await cluster.send('Busy', 'one of many');
@@ -154,12 +154,16 @@ export async function diagnosePlantedFaults(t: TestContext, target: string, usua
   // due.
   await t.test('the doctor reports pending delayed messages', async () => {
     await cluster.send('Orders', { body: 'later', properties: { TIMER_DELAY_SEC: '10' } });
-    await firstIs(cluster, /^D58\/later /, usual);
-    await isSound(cluster, usual);
+    await untilFirstFindingIs(cluster, /^D58\/later /, usual);
+    await untilNoFindings(cluster, usual);
   });
   await t.test("the doctor reports a NameServer that is missing from the brokers' namesrvAddr", async () => {
     await using other = await startTestNamesrv('new');
     const namesrvAddr = `${cluster.namesrvAddr};${other.address}`;
-    await firstIs({ account: null, namesrvAddr }, /^D55\/unlisted .*whose namesrvAddr does not include it/, usual);
+    await untilFirstFindingIs(
+      { account: null, namesrvAddr },
+      /^D55\/unlisted .*whose namesrvAddr does not include it/,
+      usual,
+    );
   });
 }

@@ -3,7 +3,7 @@ import { originsOf } from '../../../model/deployment/assumptions.ts';
 import type { ConfFile, FactOrigin } from '../../../model/deployment/conf-file.ts';
 import { type Finding, placesOf, remedyOf } from '../diagnose.ts';
 import { notCheckedText } from './not-checked.ts';
-import { isServer } from '../place-text.ts';
+import { isServerAddress } from '../place-text.ts';
 import type { DeploymentReading } from '../../../model/deployment/read/read-deployment.ts';
 import { basisOf, type References } from '../references.ts';
 import { severities } from '../rule.ts';
@@ -78,9 +78,9 @@ export function renderGithub(findings: readonly Finding[], leftOut: DeploymentRe
       const { rule, severity, text, about } = finding;
       const basis = about.requirement === undefined ? '' : ` [${about.requirement}]`;
       return placesOf(finding).map(({ path, line }) => {
-        const at = isServer(path) ? '' : `file=${property(path)},line=${line},`;
+        const at = isServerAddress(path) ? '' : `file=${property(path)},line=${line},`;
         const place = `${at}title=${property(`${rule.id} ${rule.title}`)}`;
-        const where = isServer(path) ? `${path}: ` : '';
+        const where = isServerAddress(path) ? `${path}: ` : '';
         return `::${commands[severity]} ${place}::${data(`${where}${text}. ${about.consequence} ${remedyOf(finding)}${basis}`)}`;
       });
     })

@@ -1,7 +1,7 @@
 import { titleWithEvidence } from '../../../model/known-issues/evidence.ts';
 import { type HarmLevel, harmLevels, workaroundText } from '../../../model/known-issues/known-issue.ts';
 import { leastHarmful, type ReleaseHits, releaseText } from '../releases/better-release.ts';
-import type { Hit } from '../releases/known-issues.ts';
+import type { IssueHit } from '../releases/known-issues.ts';
 import { tableLines } from '../../../base/text/table.ts';
 import { wrap } from '../../../base/text/wrap.ts';
 
@@ -44,15 +44,15 @@ function indentationOf(line: string): string {
   return ' '.repeat(/^\d[\d. ]+/.exec(line)?.[0].length ?? 0);
 }
 
-function has({ hits }: ReleaseHits, { issue }: Hit): boolean {
+function has({ hits }: ReleaseHits, { issue }: IssueHit): boolean {
   return hits.some((other) => other.issue === issue);
 }
 
-function titleOf({ issue }: Hit): string {
+function titleOf({ issue }: IssueHit): string {
   return `- ${titleWithEvidence(issue)}`;
 }
 
-function withWorkaround({ issue }: Hit): string {
+function withWorkaround({ issue }: IssueHit): string {
   return issue.avoid === null
     ? titleOf({ issue, files: [] })
     : `- ${titleWithEvidence(issue)} ${workaroundText(issue)}`;

@@ -3,7 +3,7 @@ import { pathToFileURL } from 'node:url';
 import type { Location, Log, ReportingDescriptor, Result } from 'sarif';
 import { type Finding, placesOf, remedyOf } from '../diagnose.ts';
 import { notCheckedText } from './not-checked.ts';
-import { isServer } from '../place-text.ts';
+import { isServerAddress } from '../place-text.ts';
 import { basisOf, proofText, type References } from '../references.ts';
 import { rules } from '../rules/index.ts';
 import type { LeftOut, FileLocation } from '../../../model/deployment/platforms/workload.ts';
@@ -67,7 +67,7 @@ export function renderSarif(
 
 /** GitHub's code scanning requires a physical location without a scheme other than `file`, so a server gets a relative path. */
 function locationOf({ path: file, line }: FileLocation): Location {
-  if (!isServer(file))
+  if (!isServerAddress(file))
     return { physicalLocation: { artifactLocation: { uri: uriOf(file) }, region: { startLine: line } } };
   return {
     physicalLocation: { artifactLocation: { uri: `servers/${encodeURIComponent(file)}` } },

@@ -6,8 +6,8 @@ import type { Deployment } from '../../../model/deployment/deployment.ts';
 import { type Finding, placesOf } from '../diagnose.ts';
 import { issueCount } from '../releases/known-issues.ts';
 import { abridged, incompleteText, notCheckedLines } from './not-checked.ts';
-import { ownServerLacks } from '../releases/own-server.ts';
-import { isServer, placeText } from '../place-text.ts';
+import { settingsIgnoredByOwnServer } from '../releases/own-server.ts';
+import { isServerAddress, placeText } from '../place-text.ts';
 import type { DeploymentReading } from '../../../model/deployment/read/read-deployment.ts';
 import { basisOf, basisText, type References } from '../references.ts';
 import { type Severity, severities } from '../rule.ts';
@@ -41,7 +41,7 @@ export function renderText(
   const procedures = (byCause.get(null) ?? []).flatMap((finding) => finding.procedures);
   const unread = notCheckedLines(leftOut);
   // Not findings: these settings are valid, but a rehearsal on Switchlab's own server does not test them.
-  const lacks = ownServerLacks(clusters.flatMap(({ files, running }) => (running === null ? files : [])));
+  const lacks = settingsIgnoredByOwnServer(clusters.flatMap(({ files, running }) => (running === null ? files : [])));
   const notRehearsed = lacks.map((setting) => {
     return wrap(`Switchlab's own server ignores ${oneLine(setting)}.`, style.columns, '  ');
   });
@@ -62,7 +62,7 @@ function issuesOf(cluster: Deployment): string[] {
   const count = issueCount(cluster);
   if (count === null) return [];
   const command = releasesCommand(cluster, count.version);
-  const first = cluster.files.some(({ path }) => isServer(path))
+  const first = cluster.files.some(({ path }) => isServerAddress(path))
     ? `--save ${unsavedFolder} writes the files, and `
     : '';
   return [oneLine(`${count.text}: ${first}${command} lists them.`)];

@@ -5,7 +5,7 @@ import { knownIssues } from '../../../model/known-issues/known-issue.ts';
 import { renderReleases } from '../output/render-releases.ts';
 import { rules } from '../rules/index.ts';
 import { broker } from '../testing/cluster.fixture.ts';
-import { laterReleases, releaseAdvice, verdictOn } from './better-release.ts';
+import { laterReleases, releaseAdvice, upgradeVerdict } from './better-release.ts';
 
 const recommendation = /minInSyncReplicas ?= ?2/;
 const cost = /refuses writes after a failover until its second replica is back.* third replica/;
@@ -19,7 +19,7 @@ function groupOf(size: number, learners = 0): Deployment {
 
 function recommendations(cluster: Deployment): string[] {
   const [headline] = renderReleases(laterReleases(cluster, '5.3.3'), '5.3.3', 1000).split('\n');
-  const all = [headline!, releaseAdvice(cluster, '5.3.3'), verdictOn(cluster, '5.5.1')].flatMap(sentencesOf);
+  const all = [headline!, releaseAdvice(cluster, '5.3.3'), upgradeVerdict(cluster, '5.5.1')].flatMap(sentencesOf);
   assert.equal(all.length, 3);
   return all;
 }

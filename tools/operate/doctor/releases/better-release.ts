@@ -7,16 +7,16 @@ import { titleWithEvidence } from '../../../model/known-issues/evidence.ts';
 import { harmLevels, type KnownIssue } from '../../../model/known-issues/known-issue.ts';
 import { listedReleases } from '../../../model/known-issues/apache-releases.ts';
 import type { Deployment } from '../../../model/deployment/deployment.ts';
-import { pairCost } from '../analysis/pair-cost.ts';
-import { isServer } from '../place-text.ts';
-import { asRelease, type Hit, hitsOf } from './known-issues.ts';
+import { twoReplicaCaveat } from '../analysis/pair-cost.ts';
+import { isServerAddress } from '../place-text.ts';
+import { asRelease, type IssueHit, issueHitsOf } from './known-issues.ts';
 
 type Settings = NonNullable<NonNullable<KnownIssue['avoid']>['settings']>;
 
 /** The known issues of one release that apply to a deployment. */
 export interface ReleaseHits {
   readonly version: string;
-  readonly hits: readonly Hit[];
+  readonly hits: readonly IssueHit[];
   /** The settings that work around some of the issues. */
   readonly settings: Settings;
   /** The number of brokers that can be in sync in the smallest group in controller mode; Infinity without such a group. */
@@ -36,7 +36,7 @@ export function laterReleases(deployment: Deployment, from: string): ReleaseHits
   return later.flatMap((version) => {
     const read = asRelease(deployment, version);
     if (switches && read.controllerModeBrokers.length === 0) return [];
-    const hits = hitsOf(read);
+    const hits = issueHitsOf(read);
     const settings = Object.assign({}, ...hits.map(({ issue }) => issue.avoid?.settings)) as Settings;
     return [{ version, hits, settings, fewestReplicas }];
   });
@@ -57,7 +57,7 @@ export function releaseText({ version, settings, fewestReplicas }: ReleaseHits):
   if (set.length === 0) return version;
   const text = `${version} with ${set.join(' and ')}`;
   if (fewestReplicas > Number(settings.minInSyncReplicas ?? 0)) return text;
-  return `${text} (${fewestReplicas === 1 ? `a single broker refuses all writes with that setting; ${pairCost}` : pairCost})`;
+  return `${text} (${fewestReplicas === 1 ? `a single broker refuses all writes with that setting; ${twoReplicaCaveat}` : twoReplicaCaveat})`;
 }
 
 /** Recommends a release in place of `version`. Remedies must not name a release themselves. */
@@ -81,7 +81,7 @@ export function releasesCommand(deployment: Deployment, version: string): string
  * Advises for or against upgrading to `version`. It advises against if a later release avoids an issue that always
  * occurs, loses messages, or grants unauthorized access.
  */
-export function verdictOn(deployment: Deployment, version: string): string {
+export function upgradeVerdict(deployment: Deployment, version: string): string {
   const releases = laterReleases(deployment, version);
   const [best, wanted] = [leastHarmful(releases), releases.find((one) => one.version === version)];
   if (best === undefined || wanted === undefined) return `Switchlab has no data on the known issues of ${version}.`;
@@ -95,7 +95,7 @@ export function verdictOn(deployment: Deployment, version: string): string {
     return `${version} is acceptable, but ${best.version} has fewer known issues for this configuration. ${advice}`;
   const title = titleWithEvidence(worst);
   const from = deployment.files.find(({ role }) => role === worst.role)?.facts.from;
-  const isNotNew = from != null && hitsOf(asRelease(deployment, from)).some(({ issue }) => issue === worst);
+  const isNotNew = from != null && issueHitsOf(asRelease(deployment, from)).some(({ issue }) => issue === worst);
   const already = isNotNew ? ` ${from}, which you run now, has this issue too.` : '';
   return `Do not upgrade to ${version} with these files: ${title[0]!.toLowerCase()}${title.slice(1)}${already} ${advice}`;
 }
@@ -105,7 +105,7 @@ export const unsavedFolder = 'running-conf/';
 
 /** The single file, or the common folder of all files, as a shell argument. */
 function folderOf({ files }: Deployment): string {
-  if (files.some((file) => isServer(file.path))) return unsavedFolder;
+  if (files.some((file) => isServerAddress(file.path))) return unsavedFolder;
   const [first, ...others] = files.map((file) => file.path);
   if (others.length === 0) return shellQuoted(first!);
   const parts = [first!, ...others].map((file) => path.dirname(resolveUserPath(file)).split(path.sep));

@@ -15,7 +15,7 @@ import {
 } from '../testing/cluster.fixture.ts';
 import { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { Deployment } from '../../../model/deployment/deployment.ts';
-import { hitsOf } from './known-issues.ts';
+import { issueHitsOf } from './known-issues.ts';
 import { readDeployment } from '../../../model/deployment/read/read-deployment.ts';
 import { rules } from '../rules/index.ts';
 import { projectRoot } from '../../../base/paths/project-root.ts';
@@ -58,7 +58,7 @@ function clusterFor(issue: KnownIssue, mode: Mode, version: string): Deployment 
 for (const issue of knownIssues().filter(({ hits }) => hits.during === undefined)) {
   test(`${issue.id} is reported for exactly the affected releases`, () => {
     const isReported = (version: string) => (mode: Mode) =>
-      hitsOf(clusterFor(issue, mode, version)).some((hit) => hit.issue === issue);
+      issueHitsOf(clusterFor(issue, mode, version)).some((hit) => hit.issue === issue);
     const reported = releases.filter((version) => issue.hits.modes.some(isReported(version)));
     assert.deepEqual(
       reported,
@@ -69,7 +69,7 @@ for (const issue of knownIssues().filter(({ hits }) => hits.during === undefined
 
 test('an issue is not reported if a setting prevents it', () => {
   const lone = (keys: Keys) =>
-    hitsOf(new Deployment([0, 1].map((i) => broker(i, keys, { version: '5.5.1' })))).some(
+    issueHitsOf(new Deployment([0, 1].map((i) => broker(i, keys, { version: '5.5.1' })))).some(
       ({ issue }) => issue.id === 'lone-master-acknowledges',
     );
   assert.equal(lone({}), true);
@@ -78,7 +78,7 @@ test('an issue is not reported if a setting prevents it', () => {
 
 test('a release older than the listed ones has its issues, and is compared with the others', () => {
   const old = new Deployment([fixedBroker(0, {}, { version: '4.4.0' }), namesrv({}, { version: '4.4.0' })]);
-  const exposed = hitsOf(old).flatMap(({ issue: { id, harm } }) => (harm === 'exposed' ? [id] : []));
+  const exposed = issueHitsOf(old).flatMap(({ issue: { id, harm } }) => (harm === 'exposed' ? [id] : []));
   assert.deepEqual(exposed, ['advisory-cve-2019-17572', 'advisory-cve-2023-33246', 'advisory-cve-2023-37582']);
   assert.equal(laterReleases(old, '4.4.0').at(-1)!.version, '4.4.0');
   assert.match(releaseAdvice(old, '4.4.0'), /^Use /);
@@ -87,7 +87,7 @@ test('a release older than the listed ones has its issues, and is compared with 
 
 test('an upgrade issue is reported only when upgrading from an unaffected release', () => {
   const reported = (from: string) =>
-    hitsOf(new Deployment([0, 1].map((i) => fixedBroker(i, {}, { version: '5.4.0', from })))).some(
+    issueHitsOf(new Deployment([0, 1].map((i) => fixedBroker(i, {}, { version: '5.4.0', from })))).some(
       ({ issue }) => issue.id === 'slave-misses-topics-of-older-master',
     );
   assert.equal(reported('5.3.3'), true);

@@ -6,7 +6,7 @@ import { Deployment, inControllerMode } from '../../../model/deployment/deployme
 import { membersOf } from '../../../model/deployment/raft-members.ts';
 
 /** A known issue and the files that it affects. */
-export interface Hit {
+export interface IssueHit {
   readonly issue: KnownIssue;
   readonly files: readonly ConfFile[];
 }
@@ -14,7 +14,7 @@ export interface Hit {
 let ranked: readonly KnownIssue[] | undefined;
 
 /** The known issues that affect these files, most harmful first. Within one harm level, observed issues come first. */
-export function hitsOf(deployment: Deployment): Hit[] {
+export function issueHitsOf(deployment: Deployment): IssueHit[] {
   const isOnlyRead = (issue: KnownIssue) => Number(evidenceOf(issue).level === 'read');
   ranked ??= [...Map.groupBy(knownIssues(), ({ harm }) => harm).values()].flatMap((same) =>
     same.sort((a, b) => isOnlyRead(a) - isOnlyRead(b)),
@@ -27,7 +27,7 @@ export function hitsOf(deployment: Deployment): Hit[] {
 
 /** A sentence that counts the known issues of the releases that the user named; null if there are none. */
 export function issueCount(deployment: Deployment) {
-  const named = hitsOf(deployment).filter(({ files }) => files.some(({ facts }) => facts.versionGiven));
+  const named = issueHitsOf(deployment).filter(({ files }) => files.some(({ facts }) => facts.versionGiven));
   const versions = [...new Set(named.flatMap(({ files }) => files.map(({ version }) => version)))].toSorted(compare);
   const [version] = versions;
   if (version === undefined) return null;

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import { knownIssues } from '../../../model/known-issues/known-issue.ts';
 import { ConfFile } from '../../../model/deployment/conf-file.ts';
-import { ownServerLacks } from './own-server.ts';
+import { settingsIgnoredByOwnServer } from './own-server.ts';
 
 const broker = (version: string, settings: Readonly<Record<string, string>>) => {
   const pairs = Object.entries(settings).map(([key, value], i) => ({ key, value, line: i + 1 }));
@@ -23,7 +23,7 @@ test("settings that Switchlab's own server ignores are listed with their locatio
     metricsGrpcExporterHeader: 'key:hunter2',
     authenticationEnabled: 'true',
   });
-  assert.deepEqual(ownServerLacks([file, file]), [
+  assert.deepEqual(settingsIgnoredByOwnServer([file, file]), [
     'transientStorePoolEnable (b.conf:2): it writes through the page cache',
     'metricsGrpcExporterHeader (b.conf:6): it exports no metrics',
   ]);
@@ -31,7 +31,7 @@ test("settings that Switchlab's own server ignores are listed with their locatio
 
 test('keys that the release does not support are not listed as ignored', () => {
   assert.deepEqual(
-    ownServerLacks([broker('4.9.7', { enableCompaction: 'true', coldDataFlowControlEnable: 'true' })]),
+    settingsIgnoredByOwnServer([broker('4.9.7', { enableCompaction: 'true', coldDataFlowControlEnable: 'true' })]),
     [],
   );
 });

@@ -3,7 +3,7 @@ import { unsupportedBrokerSettings } from '../../../../reference-impl/config/not
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 
 /** The broker settings that Switchlab's own server ignores, with what it does instead. Each is listed once. */
-export function ownServerLacks(files: readonly ConfFile[]): string[] {
+export function settingsIgnoredByOwnServer(files: readonly ConfFile[]): string[] {
   const lacks = new Map<string, string>();
   for (const file of files) {
     if (file.role !== 'broker') continue;

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { isCoercedByYaml } from '../../../model/deployment/access-control.ts';
-import { accountsFile, file, fixedBroker, found } from './cluster.fixture.ts';
+import { accountsFile, file, fixedBroker, findingKindsIn } from './cluster.fixture.ts';
 import { Deployment } from '../../../model/deployment/deployment.ts';
 import { rule } from '../rules/D68-accounts-file/rule.ts';
 import { readAccounts } from '../../../model/deployment/auxiliary-files/accounts.ts';
@@ -78,7 +78,7 @@ test("a proxy needs no account if its brokers' subnet is on the allow list", () 
   const proxy = file('rmq-proxy.json', 'proxy', { rocketMQClusterName: 'production' }, old);
   const foundWith = (white: string) => {
     const accounts = `globalWhiteRemoteAddresses: ['${white}']\naccounts: [{ accessKey: gateway, secretKey: not-so-secret }]\n`;
-    return found([fixedBroker(0, { aclEnable: true }, old), proxy], [], [accountsFile(accounts)]);
+    return findingKindsIn([fixedBroker(0, { aclEnable: true }, old), proxy], [], [accountsFile(accounts)]);
   };
   assert.deepEqual(foundWith('10.0.1.*'), ['D62/ends']);
   assert.deepEqual(foundWith('10.0.2.*'), ['D62/ends', 'D84/unsigned']);

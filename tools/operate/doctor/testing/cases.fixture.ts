@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
-import type { CaseOfClusters } from './cluster.fixture.ts';
+import type { RuleTestCase } from './cluster.fixture.ts';
 import { ruleFolders } from '../rules/index.ts';
 
 const fixtures = ruleFolders
@@ -8,6 +8,6 @@ const fixtures = ruleFolders
   .filter((file) => existsSync(file));
 
 /** The test clusters from every rule's `clusters.fixture.ts`. */
-export const cases: readonly CaseOfClusters[] = (
-  await Promise.all(fixtures.map(async (file) => (await import(file)) as { cases: readonly CaseOfClusters[] }))
+export const cases: readonly RuleTestCase[] = (
+  await Promise.all(fixtures.map(async (file) => (await import(file)) as { cases: readonly RuleTestCase[] }))
 ).flatMap(({ cases: own }) => own);

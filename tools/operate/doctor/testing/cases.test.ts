@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { parseProperties } from '../../../../reference-impl/config/properties.ts';
 import { cases } from './cases.fixture.ts';
-import { file, found } from './cluster.fixture.ts';
+import { file, findingKindsIn } from './cluster.fixture.ts';
 import { rules } from '../rules/index.ts';
 import { settingText } from '../../../model/deployment/shown.ts';
 
@@ -13,8 +13,8 @@ const isNoMistake = (kind: string) =>
 for (const { finds, bad, nearMiss, probes, beside, running, kept } of cases) {
   test(`${finds.join(' and ')} is reported for the bad cluster, and not for its near miss`, () => {
     const reported = (kinds: readonly string[]) => kinds.filter((kind) => !isNoMistake(kind) || finds.includes(kind));
-    assert.deepEqual(reported(found(bad, probes, beside?.[0], running?.[0], kept)), finds);
-    assert.deepEqual(reported(found(nearMiss, probes, beside?.[1], running?.[1], kept)), []);
+    assert.deepEqual(reported(findingKindsIn(bad, probes, beside?.[0], running?.[0], kept)), finds);
+    assert.deepEqual(reported(findingKindsIn(nearMiss, probes, beside?.[1], running?.[1], kept)), []);
   });
 }
 
@@ -25,18 +25,19 @@ test('secret values are masked', () => {
 
 test('a nested Java class name is not reported as a variable', () => {
   const more = (key: string, value: string) => [file('b.conf', 'broker', {}, { more: [{ key, value, line: 1 }] })];
-  assert.deepEqual(found(more('authenticationProvider', 'com.acme.Auth$Provider')), []);
-  assert.deepEqual(found(more('storePathRootDir', '$HOME/store')), ['D6/variable']);
+  assert.deepEqual(findingKindsIn(more('authenticationProvider', 'com.acme.Auth$Provider')), []);
+  assert.deepEqual(findingKindsIn(more('storePathRootDir', '$HOME/store')), ['D6/variable']);
 });
 
 test('a BrokerContainer file with brokerConfigPaths has no findings', () => {
   const keys = { listenPort: 10811, brokerConfigPaths: '/conf/broker-a.conf:/conf/broker-b.conf' };
-  assert.deepEqual(found([file('broker-container.conf', 'broker', keys)]), []);
+  assert.deepEqual(findingKindsIn([file('broker-container.conf', 'broker', keys)]), []);
 });
 
 test('the words of a leading XML licence are not reported as keys, but real keys in it are checked', () => {
   const licence = '<!--\n  Licensed to nobody\n  brokerId = one\n  -->\n';
-  const read = (text: string) => found([file('b.conf', 'broker', {}, { more: parseProperties(text, 'b.conf') })]);
+  const read = (text: string) =>
+    findingKindsIn([file('b.conf', 'broker', {}, { more: parseProperties(text, 'b.conf') })]);
   assert.deepEqual(read(licence), ['D6/value']);
   assert.deepEqual(read(`${licence}words = 1`), ['D6/unknown', 'D6/value']);
 });

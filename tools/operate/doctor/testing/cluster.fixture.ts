@@ -30,13 +30,13 @@ export function file(path: string, role: Role, keys: Keys, facts: Facts = {}): C
 }
 
 /** A broker's file with these raw bytes, given as Latin-1 characters. */
-export function savedBytes(bytes: string, facts: Facts = {}, path = 'b.conf'): ConfFile {
+export function brokerFileOfBytes(bytes: string, facts: Facts = {}, path = 'b.conf'): ConfFile {
   return file(path, 'broker', {}, { ...facts, more: parseProperties(bytes, path) });
 }
 
 /** A broker's file with this text, saved as UTF-8. */
-export function savedText(text: string, facts: Facts = {}, path = 'b.conf'): ConfFile {
-  return savedBytes(Buffer.from(text).toString('latin1'), facts, path);
+export function brokerFileOfText(text: string, facts: Facts = {}, path = 'b.conf'): ConfFile {
+  return brokerFileOfBytes(Buffer.from(text).toString('latin1'), facts, path);
 }
 
 export const addresses = '10.0.0.1:9878;10.0.0.2:9878;10.0.0.3:9878';
@@ -152,7 +152,7 @@ export function accountsFile(text: string, path = 'plain_acl.yml'): AuxiliaryFil
 }
 
 /** A test case: the `bad` cluster yields exactly `finds`, and the similar `nearMiss` yields nothing. */
-export interface CaseOfClusters {
+export interface RuleTestCase {
   readonly finds: readonly string[];
   readonly bad: readonly ConfFile[];
   readonly nearMiss: readonly ConfFile[];
@@ -165,19 +165,23 @@ export interface CaseOfClusters {
   readonly kept?: readonly ConfFile[];
 }
 
-export const usual = [controller(), broker(0), broker(1)];
+export const usualCluster = [controller(), broker(0), broker(1)];
 /** The `usual` cluster with its controller replaced. */
 export const withController = (other: ConfFile) => [other, broker(0), broker(1)];
 export const withBroker = (other: ConfFile, ...more: ConfFile[]) => [controller(), other, broker(1), ...more];
-export const onPairOf = (keys: Parameters<typeof broker>[1]) => [controller(), broker(0, keys), broker(1, keys)];
+export const clusterWithBrokerKeys = (keys: Parameters<typeof broker>[1]) => [
+  controller(),
+  broker(0, keys),
+  broker(1, keys),
+];
 
-export const embedded = { enableControllerInNamesrv: true, ...controllerKeys(0) };
+export const embeddedControllerKeys = { enableControllerInNamesrv: true, ...controllerKeys(0) };
 
 export const identity = (id: number) => ({ cluster: 'production', broker: 'broker-a', id });
 
 export const loopbackPeer = 'n0-127.0.0.1:9878';
 /** A valid cluster on a single machine. */
-export const lab = [
+export const singleMachineCluster = [
   controller(0, { controllerDLegerPeers: loopbackPeer }),
   broker(0, {
     brokerIP1: '127.0.0.1',
@@ -188,7 +192,7 @@ export const lab = [
 ];
 
 /** The distinct findings for a test cluster, as sorted `rule/case` strings. */
-export function found(
+export function findingKindsIn(
   files: readonly ConfFile[],
   probes: readonly string[] = [],
   auxiliaryFiles: readonly AuxiliaryFile[] = [],

@@ -7,7 +7,7 @@ import { decodedForDisplay } from '../../../model/deployment/text/readable.ts';
 import { strayIn, withoutStrays } from './stray.ts';
 
 /** A textual flaw that makes RocketMQ read a line differently than its author intended. */
-export interface Damage {
+export interface LineDamage {
   /** `put-out` is a line commented out with markers that Java does not know. It sets nothing, as intended. */
   readonly kind: 'put-out' | 'stray' | 'quotes' | 'comment' | 'swallowed' | 'second' | 'prefix' | 'mark';
   readonly line: PropertyLine;
@@ -21,12 +21,12 @@ export interface Damage {
   readonly isLost: boolean;
 }
 
-type Detect = (file: ConfFile, line: PropertyLine) => Omit<Damage, 'line'> | null;
+type Detect = (file: ConfFile, line: PropertyLine) => Omit<LineDamage, 'line'> | null;
 
-const found = new WeakMap<ConfFile, readonly Damage[]>();
+const found = new WeakMap<ConfFile, readonly LineDamage[]>();
 
 /** The damaged lines of a file, each with the first kind of damage that matches. */
-export function damagesOf(file: ConfFile): readonly Damage[] {
+export function damagesOf(file: ConfFile): readonly LineDamage[] {
   const known = found.get(file);
   if (known !== undefined) return known;
   const isUtf16 = utf16Mark.test(file.facts.pairs[0]?.key ?? '');
@@ -43,7 +43,7 @@ export function damagesOf(file: ConfFile): readonly Damage[] {
 }
 
 /** The damage of one line, if any. */
-export function damageAt(file: ConfFile, { key, line }: Pick<PropertyLine, 'key' | 'line'>): Damage | undefined {
+export function damageAt(file: ConfFile, { key, line }: Pick<PropertyLine, 'key' | 'line'>): LineDamage | undefined {
   return damagesOf(file).find((damage) => damage.line.line === line && damage.line.key === key);
 }
 

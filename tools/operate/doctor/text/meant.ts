@@ -5,7 +5,7 @@ import type { KeySpec } from '../../../../reference-impl/config/key-table.ts';
 import { nearest } from '../../../../reference-impl/config/nearest.ts';
 import { parseAllProperties, type PropertyLine } from '../../../../reference-impl/config/properties.ts';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
-import { replacedBy, rightName } from '../analysis/known-keys.ts';
+import { replacedBy, correctKeyFor } from '../analysis/known-keys.ts';
 import type { PlacedLine } from '../../../model/deployment/platforms/workload.ts';
 import { damageAt } from './damage.ts';
 
@@ -13,8 +13,8 @@ import { damageAt } from './damage.ts';
 const guesses = new Map<string, string | undefined>();
 
 /** The intended key for a misspelled one. Undefined if uncertain, since a wrong guess is worse than none. */
-export function meantKey(file: ConfFile, key: string): string | undefined {
-  const known = rightName(file, key);
+export function intendedKey(file: ConfFile, key: string): string | undefined {
+  const known = correctKeyFor(file, key);
   if (known !== undefined && file.keys.has(known)) return known;
   const question = `${file.reader} ${file.version} ${key}`;
   // A release newer than the key tables may have added the key, so only a difference in case counts as a typo.
@@ -37,7 +37,7 @@ function switchLike(file: ConfFile, key: string): string | undefined {
 const sizes: Readonly<Record<string, number>> = { k: 1024, m: 1024 ** 2, g: 1024 ** 3 };
 
 /** The intended value of a malformed enum, boolean or number; undefined if uncertain. */
-export function meantValue(value: string, words: readonly string[]): string | undefined {
+export function intendedValue(value: string, words: readonly string[]): string | undefined {
   const word = words.find((own) => own.toLowerCase() === value.toLowerCase().replaceAll('-', '_'));
   if (word !== undefined) return word;
   if (/^(yes|on|1|true)$/i.test(value)) return 'true';
@@ -49,16 +49,16 @@ export function meantValue(value: string, words: readonly string[]): string | un
 }
 
 /** The settings that a line was intended to make: one, or several that ran together. */
-export function meantLines(file: ConfFile, line: PlacedLine): PlacedLine[] {
+export function intendedLines(file: ConfFile, line: PlacedLine): PlacedLine[] {
   const { line: number, path = file.path } = line;
   return apart(file, line).map(({ key, value }) => {
     const isRead = file.keys.has(key) && replacedBy(file, key) === undefined;
-    const name = isRead ? key : (meantKey(file, key) ?? key);
+    const name = isRead ? key : (intendedKey(file, key) ?? key);
     const text = value.trim();
     const spec = file.keys.get(name)?.spec;
     const isRight =
       spec === undefined || (spec.kind !== 'boolean' && convertValue(spec, text, file.version) !== undefined);
-    const meant = isRight ? text : (meantValue(text, spec.words ?? []) ?? likely(text, spec));
+    const meant = isRight ? text : (intendedValue(text, spec.words ?? []) ?? likely(text, spec));
     return { key: name, value: meant, line: number, path };
   });
 }

@@ -1,6 +1,6 @@
 import type { Target } from '../../../lab/targets/target.ts';
 import { minimumInSync } from '../../../lab/upgrade/synchronous-replication.ts';
-import { pairCost } from '../../doctor/analysis/pair-cost.ts';
+import { twoReplicaCaveat } from '../../doctor/analysis/pair-cost.ts';
 import type { Upgrade } from '../plan/fit.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
 import { terms } from './guarantees.ts';
@@ -55,7 +55,7 @@ function adviceOn({ guarantee, before, after, file }: PlannedChange, replicas: n
   const risk = `A master that has lost its slaves keeps acknowledging messages.${issue === undefined ? '' : ` ${to.rocketmq} has a known issue: ${issue.title}`}`;
   return replicas > Number(before)
     ? `${risk} Set minInSyncReplicas=${before} on every replica, or accept the risk.`
-    : `${risk} minInSyncReplicas=${before} on every replica prevents that, but ${replicas === 2 ? pairCost : 'the group then refuses writes while any replica is down, so add a replica'}. Set it, or accept the risk.`;
+    : `${risk} minInSyncReplicas=${before} on every replica prevents that, but ${replicas === 2 ? twoReplicaCaveat : 'the group then refuses writes while any replica is down, so add a replica'}. Set it, or accept the risk.`;
 }
 
 /** @param changes the changes of a single group */

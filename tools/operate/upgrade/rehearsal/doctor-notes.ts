@@ -1,8 +1,8 @@
-import { laterReleases, leastHarmful, type ReleaseHits, verdictOn } from '../../doctor/releases/better-release.ts';
+import { laterReleases, leastHarmful, type ReleaseHits, upgradeVerdict } from '../../doctor/releases/better-release.ts';
 import { titleWithEvidence } from '../../../model/known-issues/evidence.ts';
 import { rangeText } from '../../../model/known-issues/known-issue.ts';
 import { ConfFile } from '../../../model/deployment/conf-file.ts';
-import { hitsOf, issueCount } from '../../doctor/releases/known-issues.ts';
+import { issueHitsOf, issueCount } from '../../doctor/releases/known-issues.ts';
 import { Deployment } from '../../../model/deployment/deployment.ts';
 import { diagnose, type Finding, placesOf } from '../../doctor/diagnose.ts';
 import type { AuxiliaryFile } from '../../../model/deployment/auxiliary-files/auxiliary-file.ts';
@@ -58,7 +58,7 @@ function deploymentsOf({ members, from, to, script, serverOf, auxiliaryFiles }: 
 export function releaseVerdict(files: UserFiles): string | null {
   const { from, to } = files;
   if (to.rocketmq === null || from.rocketmq === to.rocketmq) return null;
-  return verdictOn(deploymentsOf(files).after, to.rocketmq);
+  return upgradeVerdict(deploymentsOf(files).after, to.rocketmq);
 }
 
 /**
@@ -82,7 +82,7 @@ export function notShownByOurs(files: UserFiles): string[] {
   const { after } = deploymentsOf(files);
   const count = issueCount(after);
   if (!(from.isReference || to.isReference) || count === null) return [];
-  const worst = hitsOf(after).slice(0, 3);
+  const worst = issueHitsOf(after).slice(0, 3);
   const hidden = to.isReference ? " A rehearsal on Switchlab's own server cannot show them." : '';
   return [
     `${count.text}.${hidden} The most serious ones follow.`,

@@ -1,4 +1,4 @@
-import { ownServerLacks } from '../../doctor/releases/own-server.ts';
+import { settingsIgnoredByOwnServer } from '../../doctor/releases/own-server.ts';
 import type { DeploymentReading } from '../../../model/deployment/read/read-deployment.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import { containerNotes } from '../platforms/container-notes.ts';
@@ -39,7 +39,7 @@ export function leftOutNotes({ deployment, leftOut }: Pick<DeploymentReading, 'd
 /** Returns notes on settings that are not rehearsed because Switchlab's own server does not support them. */
 export function notRehearsedNotes({ servers, from, to }: Upgrade): string[] {
   if (!from.isReference && !to.isReference) return [];
-  return ownServerLacks(servers.map(({ file }) => file)).map(
+  return settingsIgnoredByOwnServer(servers.map(({ file }) => file)).map(
     (setting) => `Switchlab's own server runs without ${setting}.`,
   );
 }

@@ -3,7 +3,7 @@ import { addressKey, memberAddresses } from '../../../../model/deployment/contro
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import { parseEndpoint, isLoopback } from '../../../../model/deployment/host.ts';
-import { at, type Rule } from '../../rule.ts';
+import { diagnosticAt, type Rule } from '../../rule.ts';
 
 /** Describes a controller or broker on another machine, which makes a loopback address wrong; null if there is none. */
 function someoneElsewhere(file: ConfFile, deployment: Deployment): string | null {
@@ -38,6 +38,6 @@ export const rule: Rule = {
       const other = someoneElsewhere(file, deployment);
       if (loopback === undefined || other === null) return [];
       const key = addressKey(file);
-      return [at('loopback', file, key, `${key} lists ${loopback}, but the cluster has ${other}`)];
+      return [diagnosticAt('loopback', file, key, `${key} lists ${loopback}, but the cluster has ${other}`)];
     }),
 };

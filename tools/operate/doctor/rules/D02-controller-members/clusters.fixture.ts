@@ -1,20 +1,20 @@
 import {
   addresses,
   broker,
-  type CaseOfClusters,
+  type RuleTestCase,
   controller,
   jRaft,
-  lab,
+  singleMachineCluster,
   peers,
-  usual,
+  usualCluster,
   withController,
 } from '../../testing/cluster.fixture.ts';
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   {
     finds: ['D2/peers'],
     bad: withController(controller(0, { controllerDLegerPeers: peers.replace('n1-', 'n0-') })),
-    nearMiss: usual,
+    nearMiss: usualCluster,
   },
   {
     finds: ['D2/peers'],
@@ -60,7 +60,7 @@ export const cases: readonly CaseOfClusters[] = [
   {
     finds: ['D2/single'],
     bad: [controller(0, { controllerDLegerPeers: 'n0-10.0.0.1:9878' })],
-    nearMiss: lab,
+    nearMiss: singleMachineCluster,
   },
   {
     finds: ['D2/even'],

@@ -2,18 +2,18 @@ import { commaList, isJRaft, memberAddresses } from '../../../../model/deploymen
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { hasEmbeddedController } from '../../../../model/deployment/deployment.ts';
 import { parseEndpoint, isLoopback } from '../../../../model/deployment/host.ts';
-import { disagreements } from '../../analysis/raft-group.ts';
+import { raftGroupInconsistencies } from '../../analysis/raft-group.ts';
 import { raftKeys } from '../../../../model/deployment/raft-members.ts';
-import { at, type Rule, type Diagnostic } from '../../rule.ts';
+import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 import { wrongMembers } from '../../analysis/wrong-members.ts';
 
 function alone(file: ConfFile): Diagnostic[] {
   const wrong = hasEmbeddedController(file) ? null : wrongMembers(file);
   const diagnostics: Diagnostic[] =
-    wrong === null ? [] : [{ ...at(wrong.what, file, wrong.key, wrong.text), lacks: wrong.lacks }];
+    wrong === null ? [] : [{ ...diagnosticAt(wrong.what, file, wrong.key, wrong.text), lacks: wrong.lacks }];
   const { group } = raftKeys(file);
   return file.text(group) === ''
-    ? [...diagnostics, at('group-missing', file, group, `${group} is not set`)]
+    ? [...diagnostics, diagnosticAt('group-missing', file, group, `${group} is not set`)]
     : diagnostics;
 }
 
@@ -21,9 +21,9 @@ function size(first: ConfFile): Diagnostic[] {
   const addresses = isJRaft(first) ? commaList(first.text('jRaftInitConf')) : memberAddresses(first);
   if (addresses.every((address) => isLoopback(parseEndpoint(address)?.host ?? ''))) return [];
   if (addresses.length === 1)
-    return [at('single', first, raftKeys(first).members, 'the group has only one controller')];
+    return [diagnosticAt('single', first, raftKeys(first).members, 'the group has only one controller')];
   return addresses.length % 2 === 0
-    ? [at('even', first, raftKeys(first).members, `the group has ${addresses.length} controllers`)]
+    ? [diagnosticAt('even', first, raftKeys(first).members, `the group has ${addresses.length} controllers`)]
     : [];
 }
 
@@ -112,7 +112,7 @@ export const rule: Rule = {
   },
   check: ({ controllers, controllerGroups }) => [
     ...controllers.flatMap(alone),
-    ...controllerGroups.flatMap(disagreements),
+    ...controllerGroups.flatMap(raftGroupInconsistencies),
     ...controllerGroups.flatMap(([first]) => size(first!)),
   ],
 };

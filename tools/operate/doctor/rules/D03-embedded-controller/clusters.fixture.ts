@@ -1,9 +1,9 @@
-import { type CaseOfClusters, embedded, namesrv } from '../../testing/cluster.fixture.ts';
+import { type RuleTestCase, embeddedControllerKeys, namesrv } from '../../testing/cluster.fixture.ts';
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   {
     finds: ['D3/port'],
-    bad: [namesrv({ ...embedded, listenPort: 9878 })],
-    nearMiss: [namesrv(embedded)],
+    bad: [namesrv({ ...embeddedControllerKeys, listenPort: 9878 })],
+    nearMiss: [namesrv(embeddedControllerKeys)],
   },
 ];

@@ -2,7 +2,7 @@ import { ownAddress } from '../../../../model/deployment/controllers.ts';
 import { hasEmbeddedController } from '../../../../model/deployment/deployment.ts';
 import { parseEndpoint } from '../../../../model/deployment/host.ts';
 import { portsOf } from '../../../../model/deployment/ports.ts';
-import { at, lacking, type Rule } from '../../rule.ts';
+import { diagnosticAt, missingSettingDiagnostic, type Rule } from '../../rule.ts';
 import { wrongMembers } from '../../analysis/wrong-members.ts';
 
 const mode = 'enableControllerInNamesrv';
@@ -51,13 +51,15 @@ export const rule: Rule = {
       if (!hasEmbeddedController(file)) {
         return set === undefined
           ? []
-          : [lacking('off', file, [mode, 'true'], set, `${set} is set, but ${mode} is not true`)];
+          : [missingSettingDiagnostic('off', file, [mode, 'true'], set, `${set} is set, but ${mode} is not true`)];
       }
       const wrong = wrongMembers(file);
-      if (wrong !== null) return [{ ...at('members', file, wrong.key, wrong.text), lacks: wrong.lacks }];
+      if (wrong !== null) return [{ ...diagnosticAt('members', file, wrong.key, wrong.text), lacks: wrong.lacks }];
       const own = parseEndpoint(ownAddress(file) ?? '');
       const routes = portsOf(file)[0]!.port;
       if (own?.port !== routes) return [];
-      return [at('port', file, 'controllerDLegerPeers', `controller and NameServer both listen on ${routes}`)];
+      return [
+        diagnosticAt('port', file, 'controllerDLegerPeers', `controller and NameServer both listen on ${routes}`),
+      ];
     }),
 };

@@ -1,16 +1,16 @@
 import {
   addresses,
   broker,
-  type CaseOfClusters,
+  type RuleTestCase,
   controller,
   fixedBroker,
   jRaft,
   peers,
-  usual,
+  usualCluster,
   withBroker,
 } from '../../testing/cluster.fixture.ts';
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   {
     finds: ['D4/empty'],
     bad: withBroker(broker(0, { controllerAddr: null })),
@@ -24,7 +24,7 @@ export const cases: readonly CaseOfClusters[] = [
   {
     finds: ['D4/port'],
     bad: withBroker(broker(0, { controllerAddr: `${addresses};10.0.0.4` })),
-    nearMiss: usual,
+    nearMiss: usualCluster,
   },
   {
     finds: ['D4/port'],

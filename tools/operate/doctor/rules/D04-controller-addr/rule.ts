@@ -2,42 +2,50 @@ import { splitAddresses } from '../../../../../reference-impl/base/address.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { type ControllerList, controllerList } from '../../analysis/controller-list.ts';
 import { parseEndpoint, isIpAddress, normalizedAddress } from '../../../../model/deployment/host.ts';
-import { at, type Rule } from '../../rule.ts';
-import { commas } from '../../analysis/separators.ts';
+import { diagnosticAt, type Rule } from '../../rule.ts';
+import { commaSeparatorDiagnostic } from '../../analysis/separators.ts';
 
 const key = 'controllerAddr';
 
 function syntax(broker: ConfFile, { items }: ControllerList) {
   const text = broker.text(key);
   if (items.length === 0)
-    return [at('empty', broker, key, 'enableControllerMode is true, but controllerAddr is empty')];
+    return [diagnosticAt('empty', broker, key, 'enableControllerMode is true, but controllerAddr is empty')];
   if (text.includes(','))
-    return [commas(broker, key, (whole) => `While ${whole} is down, a broker that starts finds no controller.`)];
+    return [
+      commaSeparatorDiagnostic(
+        broker,
+        key,
+        (whole) => `While ${whole} is down, a broker that starts finds no controller.`,
+      ),
+    ];
   const portless = items.find((item) => parseEndpoint(item) === null);
   if (portless !== undefined)
-    return [at('port', broker, key, `"${portless.trim()}" in ${key} is not in the form host:port`)];
+    return [diagnosticAt('port', broker, key, `"${portless.trim()}" in ${key} is not in the form host:port`)];
   const namesrvs = splitAddresses(broker.text('namesrvAddr')).map(normalizedAddress);
   const namesrv = items.find((item) => namesrvs.includes(normalizedAddress(item)));
-  if (namesrv !== undefined) return [at('namesrv', broker, key, `${namesrv.trim()} in ${key} is also in namesrvAddr`)];
+  if (namesrv !== undefined)
+    return [diagnosticAt('namesrv', broker, key, `${namesrv.trim()} in ${key} is also in namesrvAddr`)];
   const blank = items.find((item) => item !== item.trim());
-  return blank === undefined ? [] : [at('blank', broker, key, `a space next to "${blank.trim()}" in ${key}`)];
+  return blank === undefined ? [] : [diagnosticAt('blank', broker, key, `a space next to "${blank.trim()}" in ${key}`)];
 }
 
 function coverage(broker: ConfFile, { items, wanted, isDomain, raftOnly }: ControllerList) {
   if (wanted.length === 0 || isDomain) return [];
   const listed = items.map(normalizedAddress);
   const raft = listed.find((address) => raftOnly.includes(address) && !wanted.includes(address));
-  if (raft !== undefined) return [at('raft-port', broker, key, `${raft} in ${key} is a Raft address (jRaftInitConf)`)];
+  if (raft !== undefined)
+    return [diagnosticAt('raft-port', broker, key, `${raft} in ${key} is a Raft address (jRaftInitConf)`)];
   const missing = wanted.filter((address) => !listed.includes(address));
   const extra = listed.filter((address) => !wanted.includes(address));
   if (missing.length === 0) {
     return extra.length === 0
       ? []
-      : [at('stranger', broker, key, `${extra.join(' and ')} in ${key} is not a controller in these files`)];
+      : [diagnosticAt('stranger', broker, key, `${extra.join(' and ')} in ${key} is not a controller in these files`)];
   }
   if (mayBeTheSame(missing, extra)) {
     return [
-      at(
+      diagnosticAt(
         'other-names',
         broker,
         key,
@@ -45,7 +53,7 @@ function coverage(broker: ConfFile, { items, wanted, isDomain, raftOnly }: Contr
       ),
     ];
   }
-  const lacking = at(
+  const lacking = diagnosticAt(
     'not-covered',
     broker,
     key,

@@ -1,6 +1,6 @@
-import { broker, type CaseOfClusters, controller, withBroker } from '../../testing/cluster.fixture.ts';
+import { broker, type RuleTestCase, controller, withBroker } from '../../testing/cluster.fixture.ts';
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   {
     finds: ['D5/no-switch'],
     bad: withBroker(broker(0, { controllerAddr: 'controllers.example.com:9878' })),

@@ -1,6 +1,6 @@
 import { controllerList } from '../../analysis/controller-list.ts';
 import { parseEndpoint, isIpAddress, normalizedAddress } from '../../../../model/deployment/host.ts';
-import { at, type Rule } from '../../rule.ts';
+import { diagnosticAt, type Rule } from '../../rule.ts';
 
 export const rule: Rule = {
   title: 'A host name in controllerAddr for several controllers needs fetchControllerAddrByDnsLookup=true',
@@ -41,7 +41,7 @@ export const rule: Rule = {
       if (!broker.flag('fetchControllerAddrByDnsLookup')) {
         if (!isDomain) return [];
         return [
-          at(
+          diagnosticAt(
             'no-switch',
             broker,
             key,
@@ -56,7 +56,7 @@ export const rule: Rule = {
         (isIpAddress(parseEndpoint(only!)?.host ?? '') || wanted.includes(normalizedAddress(only!)))
       )
         return [
-          at(
+          diagnosticAt(
             'one-of-them',
             broker,
             key,
@@ -64,6 +64,8 @@ export const rule: Rule = {
           ),
         ];
       if (items.length < 2) return [];
-      return [at('no-domain', broker, key, `${key} = ${items.join(';')} with fetchControllerAddrByDnsLookup`)];
+      return [
+        diagnosticAt('no-domain', broker, key, `${key} = ${items.join(';')} with fetchControllerAddrByDnsLookup`),
+      ];
     }),
 };

@@ -1,9 +1,9 @@
 import {
   broker,
-  type CaseOfClusters,
+  type RuleTestCase,
   fixedBroker,
-  savedBytes,
-  savedText,
+  brokerFileOfBytes,
+  brokerFileOfText,
   withBroker,
 } from '../../testing/cluster.fixture.ts';
 
@@ -11,7 +11,7 @@ import {
 const setTwice = (...values: string[]) =>
   fixedBroker(0, {}, { more: values.map((value, i) => ({ key: 'listenPort', value, line: 50 + i })) });
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   {
     finds: ['D6/other-release'],
     bad: [fixedBroker(0, { enableControllerMode: true }, { version: '4.9.7' })],
@@ -64,53 +64,53 @@ export const cases: readonly CaseOfClusters[] = [
   },
   {
     finds: ['D6/encoding'],
-    bad: [savedBytes('\xef\xbb\xbfbrokerId = 0\nlistenPort = 10911')],
-    nearMiss: [savedBytes('\xef\xbb\xbf# ours\nbrokerId = 0')],
+    bad: [brokerFileOfBytes('\xef\xbb\xbfbrokerId = 0\nlistenPort = 10911')],
+    nearMiss: [brokerFileOfBytes('\xef\xbb\xbf# ours\nbrokerId = 0')],
   },
   {
     finds: ['D6/encoding'],
-    bad: [savedBytes('\xff\xfeb\0r\0o\0k\0e\0r\0I\0d\0=\x000\0')],
-    nearMiss: [savedBytes('brokerId=0')],
+    bad: [brokerFileOfBytes('\xff\xfeb\0r\0o\0k\0e\0r\0I\0d\0=\x000\0')],
+    nearMiss: [brokerFileOfBytes('brokerId=0')],
   },
   {
     finds: ['D6/comment'],
-    bad: [savedBytes('brokerName = broker-a # the first')],
-    nearMiss: [savedBytes('# the first\nbrokerName = broker-a#1')],
+    bad: [brokerFileOfBytes('brokerName = broker-a # the first')],
+    nearMiss: [brokerFileOfBytes('# the first\nbrokerName = broker-a#1')],
   },
   {
     finds: ['D6/comment'],
-    bad: [savedText('fileReservedTime = 48 // hours')],
-    nearMiss: [savedText('// fileReservedTime = 48\n;brokerId=1\n[broker]\nfileReservedTime = 48')],
+    bad: [brokerFileOfText('fileReservedTime = 48 // hours')],
+    nearMiss: [brokerFileOfText('// fileReservedTime = 48\n;brokerId=1\n[broker]\nfileReservedTime = 48')],
   },
   {
     finds: ['D6/unknown'],
-    bad: [savedText('enableProxy = true')],
-    nearMiss: [savedText('# enableProxy = true\nfileReservedTime = 72')],
+    bad: [brokerFileOfText('enableProxy = true')],
+    nearMiss: [brokerFileOfText('# enableProxy = true\nfileReservedTime = 72')],
   },
   {
     finds: ['D6/comment'],
-    bad: [savedText('fileReservedTime = 48 # hours')],
-    nearMiss: [savedText('fileReservedTime = 72 # hours')],
+    bad: [brokerFileOfText('fileReservedTime = 48 # hours')],
+    nearMiss: [brokerFileOfText('fileReservedTime = 72 # hours')],
   },
   {
     finds: ['D6/value'],
-    bad: [savedText('diskMaxUsedSpaceRatio = 80%')],
-    nearMiss: [savedText('diskMaxUsedSpaceRatio = 75%')],
+    bad: [brokerFileOfText('diskMaxUsedSpaceRatio = 80%')],
+    nearMiss: [brokerFileOfText('diskMaxUsedSpaceRatio = 75%')],
   },
   {
     finds: ['D6/value'],
-    bad: [savedText('flushDiskType=SYNC_FLUSH ', { version: '5.1.4', assumed: true })],
-    nearMiss: [savedText('flushDiskType=SYNC_FLUSH ', { version: '5.2.0', assumed: true })],
+    bad: [brokerFileOfText('flushDiskType=SYNC_FLUSH ', { version: '5.1.4', assumed: true })],
+    nearMiss: [brokerFileOfText('flushDiskType=SYNC_FLUSH ', { version: '5.2.0', assumed: true })],
   },
   {
     finds: ['D6/blank'],
-    bad: [savedText('regionId=r1 ', { version: '5.1.4', assumed: true })],
-    nearMiss: [savedText('regionId=r1 ', { version: '5.2.0', assumed: true })],
+    bad: [brokerFileOfText('regionId=r1 ', { version: '5.1.4', assumed: true })],
+    nearMiss: [brokerFileOfText('regionId=r1 ', { version: '5.2.0', assumed: true })],
   },
   {
     finds: ['D6/variable'],
-    bad: [savedText('storePathRootDir=$HOME/store\nnamesrvAddr=${NAMESRV}:9876')],
-    nearMiss: [savedText('authenticationProvider=com.acme.Auth$Provider')],
+    bad: [brokerFileOfText('storePathRootDir=$HOME/store\nnamesrvAddr=${NAMESRV}:9876')],
+    nearMiss: [brokerFileOfText('authenticationProvider=com.acme.Auth$Provider')],
   },
   {
     finds: ['D6/twice'],

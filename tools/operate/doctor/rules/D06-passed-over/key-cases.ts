@@ -1,4 +1,4 @@
-import type { Case } from '../../rule.ts';
+import type { RuleCase } from '../../rule.ts';
 
 const ignored = {
   reason: 'RocketMQ reads only the keys that its configuration classes define, and silently ignores all other lines.',
@@ -79,4 +79,4 @@ export const keyCases = {
     reason: 'The configuration class has the key, and no code uses it.',
     proof: 'a setting without effect shows nothing',
   },
-} satisfies Record<string, Case>;
+} satisfies Record<string, RuleCase>;

@@ -1,18 +1,18 @@
 import { isDefault } from '../../../../../reference-impl/config/key-table.ts';
 import { type FileRole, fileRoles, specOf } from '../../../../../reference-impl/config/keys-at.ts';
 import { tabledReleases } from '../../../../../reference-impl/config/keys/tabled-releases.ts';
-import { AlikeNames } from '../../analysis/alike-names.ts';
+import { FuzzyNameIndex } from '../../analysis/alike-names.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
-import { fixedPlaces, isWrittenField, readElsewhere, replacedBy, rightName } from '../../analysis/known-keys.ts';
+import { fixedPlaces, isWrittenField, readElsewhere, replacedBy, correctKeyFor } from '../../analysis/known-keys.ts';
 import { hasRuleOfItsOwn } from '../../analysis/own-subjects.ts';
 import type { Diagnostic } from '../../rule.ts';
 import { settingText } from '../../../../model/deployment/shown.ts';
 import type { PlacedLine } from '../../../../model/deployment/platforms/workload.ts';
-import { correctOverStore, shapesStore } from '../../analysis/stored-keys.ts';
+import { remedyForExistingStore, shapesStore } from '../../analysis/stored-keys.ts';
 import { valueInForce } from '../../text/in-force.ts';
-import { meantKey } from '../../text/meant.ts';
-import { about, listed } from './lines.ts';
-import { ofOtherReleases } from './other-releases.ts';
+import { intendedKey } from '../../text/meant.ts';
+import { diagnosticForLines, settingsListText } from './lines.ts';
+import { otherReleaseKeyDiagnostics } from './other-releases.ts';
 
 /** Checks the names of keys. `values.ts` checks their values. */
 export function checkKeys(file: ConfFile, lines: readonly PlacedLine[]): Diagnostic[] {
@@ -29,13 +29,13 @@ export function checkKeys(file: ConfFile, lines: readonly PlacedLine[]): Diagnos
     if (replacedBy(file, key) !== undefined) return 'misspelled';
     if (file.readerOf(key) !== undefined) return 'release';
     if (file.role === 'broker' && key === 'enableProxy') return 'option';
-    if (meantKey(file, key) !== undefined) return 'misspelled';
+    if (intendedKey(file, key) !== undefined) return 'misspelled';
     return ownerOf(file, key) ?? 'unknown';
   });
   return [...byKind].flatMap(([kind, own]) => {
-    if (kind === 'release') return ofOtherReleases(file, own);
+    if (kind === 'release') return otherReleaseKeyDiagnostics(file, own);
     if (kind === 'place') return fixedPlace(file, own);
-    if (kind === 'misspelled') return own.map((line) => misspelled(file, line, meantKey(file, line.key)!));
+    if (kind === 'misspelled') return own.map((line) => misspelled(file, line, intendedKey(file, line.key)!));
     if (kind === 'option') return [{ ...unknown(file, own), remedy: startsProxy }];
     return kind === 'unknown' ? [unknown(file, own)] : [otherRole(file, own, kind)];
   });
@@ -54,7 +54,7 @@ function isComment({ reader }: ConfFile, key: string): boolean {
 }
 
 /** Reports non-default settings that the release accepts but never uses. */
-export function unread(file: ConfFile, lines: readonly PlacedLine[]): Diagnostic[] {
+export function unusedSettingDiagnostics(file: ConfFile, lines: readonly PlacedLine[]): Diagnostic[] {
   const idle = lines.filter(({ key, value }) => {
     const known = file.keys.get(key);
     if (known === undefined || known.isRead || isDefault(known.spec, value.trim())) return false;
@@ -62,20 +62,28 @@ export function unread(file: ConfFile, lines: readonly PlacedLine[]): Diagnostic
     return key !== 'aclEnable' && known.configClass !== 'TieredMessageStoreConfig';
   });
   if (idle.length === 0) return [];
-  return [about('unread', file, idle, `${file.version} accepts ${listed(idle)}, but never uses the value`)];
+  return [
+    diagnosticForLines(
+      'unread',
+      file,
+      idle,
+      `${file.version} accepts ${settingsListText(idle)}, but never uses the value`,
+    ),
+  ];
 }
 
 /** Whether `key` is `meant` with two adjacent letters swapped, as in `Fliter`. */
 function isSwapped(key: string, meant: string): boolean {
-  return key.length === meant.length && new AlikeNames([[meant, true]]).find(key) === true;
+  return key.length === meant.length && new FuzzyNameIndex([[meant, true]]).find(key) === true;
 }
 
 function misspelled(file: ConfFile, line: PlacedLine, meant: string): Diagnostic {
   const { key, value } = line;
-  const isSure = rightName(file, key) === meant || key.toLowerCase() === meant.toLowerCase() || isSwapped(key, meant);
+  const isSure =
+    correctKeyFor(file, key) === meant || key.toLowerCase() === meant.toLowerCase() || isSwapped(key, meant);
   const name = isSure ? `the correct key is ${meant}` : `no release has this key; the closest match is ${meant}`;
   const diagnostic = {
-    ...about('misspelled', file, [line], `${settingText(key, value)} has no effect: ${name}`),
+    ...diagnosticForLines('misspelled', file, [line], `${settingText(key, value)} has no effect: ${name}`),
     consequence: valueInForce(file, meant),
   };
   const other = file.given(meant);
@@ -84,7 +92,7 @@ function misspelled(file: ConfFile, line: PlacedLine, meant: string): Diagnostic
     const choice = isSame ? '' : ' If you intended this value, copy it to that line first.';
     return { ...diagnostic, remedy: `Remove the line: line ${other.line} already sets ${meant}.${choice}` };
   }
-  if (shapesStore(meant)) return { ...diagnostic, remedy: correctOverStore(file, meant, value) };
+  if (shapesStore(meant)) return { ...diagnostic, remedy: remedyForExistingStore(file, meant, value) };
   const right = file.role === 'proxy' ? `"${meant}": ${value}` : settingText(meant, value);
   return isSure ? { ...diagnostic, remedy: `Set ${right}. It takes effect at the next start.` } : diagnostic;
 }
@@ -94,7 +102,12 @@ const startsProxy =
 
 function unknown(file: ConfFile, lines: readonly PlacedLine[]): Diagnostic {
   const keys = lines.length === 1 ? 'the key' : 'the keys';
-  return about('unknown', file, lines, `no release up to ${tabledReleases.at(-1)} has ${keys} ${listed(lines)}`);
+  return diagnosticForLines(
+    'unknown',
+    file,
+    lines,
+    `no release up to ${tabledReleases.at(-1)} has ${keys} ${settingsListText(lines)}`,
+  );
 }
 
 /** Reports custom paths for parts of the store whose location cannot be configured. */
@@ -107,11 +120,11 @@ function fixedPlace(file: ConfFile, lines: readonly PlacedLine[]): Diagnostic[] 
   if (first === undefined) return [];
   const real = others.length === 0 ? `${root}/${fixedPlaces.get(first.key)}` : root;
   return [
-    about(
+    diagnosticForLines(
       'fixed-place',
       file,
       elsewhere,
-      `${listed(elsewhere)}: no release reads this setting; the data is always in ${real}`,
+      `${settingsListText(elsewhere)}: no release reads this setting; the data is always in ${real}`,
     ),
   ];
 }
@@ -137,8 +150,8 @@ function ownerOf({ reader }: ConfFile, key: string): FileRole | undefined {
 
 function otherRole(file: ConfFile, lines: readonly PlacedLine[], owner: FileRole): Diagnostic {
   const what = lines.length === 1 ? 'is a key' : 'are keys';
-  const text = `${listed(lines)} ${what} for a ${processes[owner]}, not for a ${processes[file.reader]}`;
-  const diagnostic = about('other-role', file, lines, text);
+  const text = `${settingsListText(lines)} ${what} for a ${processes[owner]}, not for a ${processes[file.reader]}`;
+  const diagnostic = diagnosticForLines('other-role', file, lines, text);
   if (owner !== 'tiered') return diagnostic;
   const plugIn = 'messageStorePlugIn = org.apache.rocketmq.tieredstore.TieredMessageStore';
   return {

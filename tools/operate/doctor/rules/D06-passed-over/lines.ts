@@ -6,14 +6,19 @@ import type { PlacedLine } from '../../../../model/deployment/platforms/workload
 const namedMax = 3;
 
 /** Formats settings as `a = 1, b = 2 and 5 more`. */
-export function listed(lines: readonly PlacedLine[]): string {
+export function settingsListText(lines: readonly PlacedLine[]): string {
   const named = lines.slice(0, namedMax).map(({ key, value }) => settingText(key, value));
   const more = lines.length - named.length;
   return more > 0 ? `${named.join(', ')} and ${more} more` : named.join(', ').replace(/, ([^,]*)$/, ' and $1');
 }
 
 /** One diagnostic for several lines with the same problem, located at the first. */
-export function about(name: string, file: ConfFile, lines: readonly PlacedLine[], text: string): Diagnostic {
+export function diagnosticForLines(
+  name: string,
+  file: ConfFile,
+  lines: readonly PlacedLine[],
+  text: string,
+): Diagnostic {
   const [first, ...others] = lines.map(({ path = file.path, line }) => ({ path, line }));
   return { case: name, file: { path: first!.path }, line: first!.line, text, places: others };
 }

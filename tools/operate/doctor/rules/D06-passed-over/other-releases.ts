@@ -3,18 +3,18 @@ import { isDefault } from '../../../../../reference-impl/config/key-table.ts';
 import { keyAt, releasesWith, renamedTo, specOf } from '../../../../../reference-impl/config/keys-at.ts';
 import { tabledReleases } from '../../../../../reference-impl/config/keys/tabled-releases.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
-import { whenKnown } from '../../analysis/known-keys.ts';
+import { keyAvailabilityText } from '../../analysis/known-keys.ts';
 import type { Diagnostic } from '../../rule.ts';
 import { settingText } from '../../../../model/deployment/shown.ts';
 import { isSecret } from '../../../../base/secrets.ts';
 import type { PlacedLine } from '../../../../model/deployment/platforms/workload.ts';
-import { correctOverStore, shapesStore } from '../../analysis/stored-keys.ts';
-import { about, listed } from './lines.ts';
+import { remedyForExistingStore, shapesStore } from '../../analysis/stored-keys.ts';
+import { diagnosticForLines, settingsListText } from './lines.ts';
 
 /**
  * Reports keys that only other releases read. Default values are only a note: a generated file has hundreds of them.
  */
-export function ofOtherReleases(file: ConfFile, lines: readonly PlacedLine[]): Diagnostic[] {
+export function otherReleaseKeyDiagnostics(file: ConfFile, lines: readonly PlacedLine[]): Diagnostic[] {
   const known = lines.filter(({ key }) => !mayHave(file, key));
   const isSet = ({ key, value }: PlacedLine) => !isDefault(specOf(file.readerOf(key)!, key)!, value.trim());
   const newName = ({ key }: PlacedLine) => renamedTo(file.readerOf(key)!, file.version, key);
@@ -49,9 +49,9 @@ function renamedLine(file: ConfFile, line: PlacedLine, newName: string): Diagnos
   const name = file.role === 'proxy' ? `"${newName}"` : newName;
   const isPlain = file.role !== 'proxy' && !isSecret(key);
   const meant = isPlain ? `${name} = ${value.trim()}` : `${name}, with the same value`;
-  const carried = shapesStore(key) ? correctOverStore(file, newName, value) : `Set ${meant}.`;
+  const carried = shapesStore(key) ? remedyForExistingStore(file, newName, value) : `Set ${meant}.`;
   const remedy = other === undefined ? carried : `Remove the line: line ${other.line} already sets ${newName}.`;
-  return { ...about('renamed', file, [line], text), remedy };
+  return { ...diagnosticForLines('renamed', file, [line], text), remedy };
 }
 
 function leftover(file: ConfFile, lines: readonly PlacedLine[]): Diagnostic {
@@ -61,20 +61,21 @@ function leftover(file: ConfFile, lines: readonly PlacedLine[]): Diagnostic {
     .filter(isRenamed)
     .map(({ key }) => `${key} is now ${renamedTo(file.readerOf(key)!, file.version, key)}`);
   const what = lines.length === 1 ? 'a default from another release' : 'defaults from another release';
-  const text = `${file.version} does not recognize ${listed(ordered)}: ${[what, ...names].join('; ')}`;
+  const text = `${file.version} does not recognize ${settingsListText(ordered)}: ${[what, ...names].join('; ')}`;
   const remedy =
     'No action is needed now. Use the new name when you change the value; lines without a new name can be removed.';
-  return { ...about('leftover', file, ordered, text), ...(names.length === 0 ? {} : { remedy }) };
+  return { ...diagnosticForLines('leftover', file, ordered, text), ...(names.length === 0 ? {} : { remedy }) };
 }
 
 function unknownHere(file: ConfFile, time: 'newer' | 'older', lines: readonly PlacedLine[]): Diagnostic {
   const [{ key }] = lines as [PlacedLine];
-  const when = lines.length === 1 ? whenKnown(file.readerOf(key)!, key, file.version) : whenAll(file, time, lines);
-  const diagnostic = about(
+  const when =
+    lines.length === 1 ? keyAvailabilityText(file.readerOf(key)!, key, file.version) : whenAll(file, time, lines);
+  const diagnostic = diagnosticForLines(
     'other-release',
     file,
     lines,
-    `${file.version} does not recognize ${listed(lines)}: ${when}`,
+    `${file.version} does not recognize ${settingsListText(lines)}: ${when}`,
   );
   if (time === 'older')
     return { ...diagnostic, remedy: 'Remove the keys that neither this nor a later release reads.' };

@@ -1,11 +1,11 @@
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { PropertyLine } from '../../../../../reference-impl/config/properties.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
-import { lookAtStoreFirst, shapesStore } from '../../analysis/stored-keys.ts';
+import { checkStoreFirstRemedy, shapesStore } from '../../analysis/stored-keys.ts';
 import { keyCases } from './key-cases.ts';
 import { damageAt } from '../../text/damage.ts';
 import { utf16Mark, utf8Mark } from '../../text/byte-order-marks.ts';
-import { checkKeys, unread } from './keys.ts';
+import { checkKeys, unusedSettingDiagnostics } from './keys.ts';
 import { checkValues, valueCases } from './values.ts';
 
 /** Reports a byte-order mark, which becomes part of the first key. It is harmless before a comment. */
@@ -23,7 +23,7 @@ function licenceEnd({ facts: { pairs } }: ConfFile): number {
 /** Overrides the case's remedy if correcting the line would change how an existing store is read. */
 function remedyFor(key: string): Pick<Diagnostic, 'remedy'> {
   const name = key.startsWith(utf8Mark) ? key.slice(utf8Mark.length) : key;
-  return shapesStore(name) ? { remedy: lookAtStoreFirst } : {};
+  return shapesStore(name) ? { remedy: checkStoreFirstRemedy } : {};
 }
 
 function findProblems(file: ConfFile): Diagnostic[] {
@@ -35,7 +35,7 @@ function findProblems(file: ConfFile): Diagnostic[] {
         file,
         line: first.line,
         text: 'the file is UTF-16, so none of its keys is read',
-        remedy: lookAtStoreFirst,
+        remedy: checkStoreFirstRemedy,
       },
     ];
   const end = licenceEnd(file);
@@ -47,7 +47,7 @@ function findProblems(file: ConfFile): Diagnostic[] {
     mark(file, pair).map((diagnostic) => Object.assign(diagnostic, remedyFor(pair.key))),
   );
   const typed = meant.filter((pair) => !pair.key.startsWith(utf8Mark) && !damageAt(file, pair)?.isLost);
-  return marked.concat(checkKeys(file, typed), unread(file, typed), checkValues(file, meant));
+  return marked.concat(checkKeys(file, typed), unusedSettingDiagnostics(file, typed), checkValues(file, meant));
 }
 
 export const rule: Rule = {

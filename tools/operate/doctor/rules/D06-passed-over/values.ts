@@ -1,16 +1,16 @@
 import { convertValue, readStringValue } from '../../../../../reference-impl/config/convert.ts';
 import type { PropertyLine } from '../../../../../reference-impl/config/properties.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
-import type { Case, Diagnostic } from '../../rule.ts';
+import type { RuleCase, Diagnostic } from '../../rule.ts';
 import { settingText } from '../../../../model/deployment/shown.ts';
 import { oneLine } from '../../../../base/text/one-line.ts';
 import { isSecret } from '../../../../base/secrets.ts';
 import type { PlacedLine } from '../../../../model/deployment/platforms/workload.ts';
-import { correctOverStore, shapesStore } from '../../analysis/stored-keys.ts';
+import { remedyForExistingStore, shapesStore } from '../../analysis/stored-keys.ts';
 import { damageAt } from '../../text/damage.ts';
-import { meantValue } from '../../text/meant.ts';
+import { intendedValue } from '../../text/meant.ts';
 import { isPlaceholder } from '../../../../model/deployment/text/placeholder.ts';
-import { about, listed } from './lines.ts';
+import { diagnosticForLines, settingsListText } from './lines.ts';
 
 /** Checks for values that RocketMQ reads differently than intended, including unexpanded variables. */
 export function checkValues(file: ConfFile, lines: readonly PlacedLine[]): Diagnostic[] {
@@ -27,7 +27,7 @@ export function checkValues(file: ConfFile, lines: readonly PlacedLine[]): Diagn
 
 /** Overrides the remedy if correcting the line would change how an existing store is read. */
 function remedyFor(file: ConfFile, key: string, meant: string): Pick<Diagnostic, 'remedy'> {
-  return shapesStore(key) ? { remedy: correctOverStore(file, key, meant) } : {};
+  return shapesStore(key) ? { remedy: remedyForExistingStore(file, key, meant) } : {};
 }
 
 function wrong(file: ConfFile, lines: readonly PlacedLine[]): Diagnostic[] {
@@ -47,14 +47,14 @@ function wrong(file: ConfFile, lines: readonly PlacedLine[]): Diagnostic[] {
 /** Reports all values with a trailing space as one finding, since they usually have one cause. */
 function blankBehind(file: ConfFile, lines: readonly PlacedLine[]): Diagnostic[] {
   if (lines.length === 0) return [];
-  const text = `a space at the end of ${listed(lines)}`;
+  const text = `a space at the end of ${settingsListText(lines)}`;
   const consequence =
     'The space is part of the value: numbers and enumerations keep their defaults, and true is read as false.';
   const shaping = lines.find(({ key }) => shapesStore(key));
   const over = shaping === undefined ? {} : remedyFor(file, shaping.key, shaping.value.trim());
   return [
     {
-      ...about('value', file, lines, text),
+      ...diagnosticForLines('value', file, lines, text),
       consequence,
       remedy: 'Remove the spaces at the ends of the lines.',
       ...over,
@@ -72,12 +72,12 @@ function wrongOne(file: ConfFile, line: PlacedLine): Diagnostic[] {
     double: `not a number; ${inForce} is in effect`,
   };
   const text = `${settingText(key, value)}: ${what[kind as keyof typeof what] ?? `not an integer; ${inForce} is in effect`}`;
-  const meant = meantValue(value.trim(), words);
+  const meant = intendedValue(value.trim(), words);
   // Ratios are percentages, so 0.85 is harmless if the default that replaces it is 85.
   const isSameRatio = key.endsWith('Ratio') && String(Math.round(Number(value) * 100)) === inForce;
   if (meant === inForce || isSameRatio) return [];
   const remedy = meant === undefined ? {} : { remedy: `Set ${key} = ${meant}.` };
-  return [{ ...about('value', file, [line], text), ...remedy, ...remedyFor(file, key, meant ?? value) }];
+  return [{ ...diagnosticForLines('value', file, [line], text), ...remedy, ...remedyFor(file, key, meant ?? value) }];
 }
 
 /** Matches the name of a nested Java class, such as `com.acme.Auth$Provider`. */
@@ -89,7 +89,12 @@ function variables(file: ConfFile, lines: readonly PlacedLine[]): Diagnostic[] {
   );
   const [first] = open;
   if (first === undefined) return [];
-  const diagnostic = about('variable', file, open, `${listed(open)}: RocketMQ does not expand variables or ~`);
+  const diagnostic = diagnosticForLines(
+    'variable',
+    file,
+    open,
+    `${settingsListText(open)}: RocketMQ does not expand variables or ~`,
+  );
   const shaping = open.find(({ key }) => shapesStore(key));
   if (shaping === undefined) return [diagnostic];
   if (!shaping.key.includes('Path')) return [{ ...diagnostic, ...remedyFor(file, shaping.key, '<value>') }];
@@ -107,11 +112,11 @@ function blanks(file: ConfFile, lines: readonly PlacedLine[]): Diagnostic[] {
     ({ value }) => readStringValue(value, file.version) !== value.trimEnd() && value.trim() !== '',
   );
   if (kept.length === 0) return [];
-  const diagnostic = about(
+  const diagnostic = diagnosticForLines(
     'blank',
     file,
     kept,
-    `a space at the end of ${listed(kept)}: ${file.version} does not trim it`,
+    `a space at the end of ${settingsListText(kept)}: ${file.version} does not trim it`,
   );
   const shaping = kept.find(({ key }) => shapesStore(key));
   if (shaping === undefined) return [diagnostic];
@@ -129,7 +134,7 @@ function comments(file: ConfFile, lines: readonly PropertyLine[]): Diagnostic[] 
     if (!isText && meant === file.text(key)) return [];
     const inForce = isText || isSecret(key) ? '' : `; ${oneLine(file.text(key))} is in effect`;
     const text = `${settingText(key, meant)}${damage.what.slice(0, 3)}…: the comment is part of the value${inForce}`;
-    return [{ ...about('comment', file, [line], text), ...remedyFor(file, key, meant) }];
+    return [{ ...diagnosticForLines('comment', file, [line], text), ...remedyFor(file, key, meant) }];
   });
 }
 
@@ -139,7 +144,12 @@ function twice(file: ConfFile): Diagnostic[] {
     const last = file.facts.pairs.findLast((other) => other.key === key)!;
     const isOverruled = last !== file.facts.pairs[i] && last.value.trim() !== value.trim();
     if (!isOverruled || damageAt(file, pair)?.kind === 'put-out') return [];
-    const diagnostic = about('twice', file, [pair], `${settingText(key, value)} is overridden by line ${last.line}`);
+    const diagnostic = diagnosticForLines(
+      'twice',
+      file,
+      [pair],
+      `${settingText(key, value)} is overridden by line ${last.line}`,
+    );
     return [{ ...diagnostic, lacks: [key, value] as const }];
   });
 }
@@ -196,4 +206,4 @@ export const valueCases = {
     ...like,
     reason: 'In a properties file, a later line replaces an earlier one with the same key.',
   },
-} satisfies Record<string, Case>;
+} satisfies Record<string, RuleCase>;

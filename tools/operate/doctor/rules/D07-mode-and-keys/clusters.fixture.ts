@@ -1,6 +1,6 @@
-import { addresses, broker, type CaseOfClusters, fixedBroker, withBroker } from '../../testing/cluster.fixture.ts';
+import { addresses, broker, type RuleTestCase, fixedBroker, withBroker } from '../../testing/cluster.fixture.ts';
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   {
     finds: ['D7/acting-master'],
     bad: withBroker(broker(0, { haMaxGapNotInSync: 1024 })),

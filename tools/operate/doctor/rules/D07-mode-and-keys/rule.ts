@@ -1,7 +1,7 @@
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { type ConfiguredGroup, inControllerMode } from '../../../../model/deployment/deployment.ts';
 import { isFixedSlave } from '../../../../model/deployment/fixed-roles.ts';
-import { at, lacking, type Rule, type Diagnostic } from '../../rule.ts';
+import { diagnosticAt, missingSettingDiagnostic, type Rule, type Diagnostic } from '../../rule.ts';
 import { settingText } from '../../../../model/deployment/shown.ts';
 
 /** Keys that have no effect with fixed roles. */
@@ -22,7 +22,9 @@ function modeOff(broker: ConfFile, groups: readonly ConfiguredGroup[]): Diagnost
   if (broker.text(key).trim() === '') return [];
   const text = `${key} is set, but ${mode} is not true`;
   const isFixed = broker.given(mode) !== undefined || hasFixedSlave(broker, groups);
-  const off = isFixed ? at('mode-off', broker, key, text) : lacking('mode-missing', broker, [mode, 'true'], key, text);
+  const off = isFixed
+    ? diagnosticAt('mode-off', broker, key, text)
+    : missingSettingDiagnostic('mode-missing', broker, [mode, 'true'], key, text);
   // `brokerId = -1` is used only in controller mode, so that mode must be intended.
   return [broker.text('brokerId') === '-1' ? { ...off, remedy: `Set ${mode} = true.` } : off];
 }
@@ -34,7 +36,7 @@ function fixedRoles(broker: ConfFile, groups: readonly ConfiguredGroup[]) {
   return [
     ...modeOff(broker, groups),
     ...idle.map((key) =>
-      at('fixed-roles', broker, key, `${settingText(key, broker.given(key)!.value)} without controller mode`),
+      diagnosticAt('fixed-roles', broker, key, `${settingText(key, broker.given(key)!.value)} without controller mode`),
     ),
   ];
 }
@@ -42,7 +44,7 @@ function fixedRoles(broker: ConfFile, groups: readonly ConfiguredGroup[]) {
 function switching(broker: ConfFile) {
   const idle = actingMasterOnly.filter((key) => broker.changes(key));
   return idle.map((key) =>
-    at('acting-master', broker, key, `${settingText(key, broker.given(key)!.value)} in controller mode`),
+    diagnosticAt('acting-master', broker, key, `${settingText(key, broker.given(key)!.value)} in controller mode`),
   );
 }
 
@@ -51,7 +53,7 @@ function half({ name, replicas }: ConfiguredGroup) {
   if (on === undefined) return [];
   const off = replicas.filter((broker) => !inControllerMode(broker));
   return off.map((broker) =>
-    lacking(
+    missingSettingDiagnostic(
       'half',
       broker,
       [mode, 'true'],

@@ -1,22 +1,22 @@
 import {
   broker,
-  type CaseOfClusters,
+  type RuleTestCase,
   dledgerBroker,
   fixedBroker,
-  usual,
+  usualCluster,
   withBroker,
 } from '../../testing/cluster.fixture.ts';
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   {
     finds: ['D8/placeholder'],
     bad: withBroker(broker(0, { brokerRole: 'SLAVE', brokerId: -1 })),
-    nearMiss: usual,
+    nearMiss: usualCluster,
   },
   {
     finds: ['D8/ignored-id'],
     bad: withBroker(broker(0, { brokerId: 0 })),
-    nearMiss: usual,
+    nearMiss: usualCluster,
   },
   {
     finds: ['D8/slave-id'],

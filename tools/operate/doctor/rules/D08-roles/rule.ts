@@ -1,7 +1,7 @@
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { type ConfiguredGroup, inControllerMode } from '../../../../model/deployment/deployment.ts';
 import { hasFixedRole } from '../../../../model/deployment/fixed-roles.ts';
-import { at, lacking, type Rule, type Diagnostic } from '../../rule.ts';
+import { diagnosticAt, missingSettingDiagnostic, type Rule, type Diagnostic } from '../../rule.ts';
 import { settingText } from '../../../../model/deployment/shown.ts';
 
 /** Reports all fixed-role settings of a broker in controller mode as one finding. */
@@ -13,7 +13,7 @@ function ignored(broker: ConfFile): Diagnostic[] {
   const isPlaceholder = broker.number('brokerId') < 0 && broker.text('brokerRole') === 'SLAVE' && keys.length === 2;
   const lines = keys.map((key) => settingText(key, broker.given(key)!.value)).join(' and ');
   const name = isPlaceholder ? 'placeholder' : first === 'brokerRole' ? 'ignored' : 'ignored-id';
-  const diagnostic = at(name, broker, first, `${lines} in controller mode`);
+  const diagnostic = diagnosticAt(name, broker, first, `${lines} in controller mode`);
   return [{ ...diagnostic, places: others.map((key) => broker.place(key)) }];
 }
 
@@ -32,12 +32,12 @@ function fixed({ name, replicas }: ConfiguredGroup): Diagnostic[] {
     ...own.filter((broker) => isSlave(broker) && idOf(broker) <= 0).map(slaveId),
     ...own.filter((broker) => !isSlave(broker) && idOf(broker) !== 0).map((broker) => masterId(broker, master)),
     ...masters.map((broker) =>
-      at('doubled', broker, 'brokerRole', `${name} has a master both ${bothIn(broker, master!)}`),
+      diagnosticAt('doubled', broker, 'brokerRole', `${name} has a master both ${bothIn(broker, master!)}`),
     ),
     ...[...byId].flatMap(([id, [first, ...others]]) =>
       others.map((broker, i) => {
         const free = Math.max(...byId.keys()) + 1 + i;
-        const diagnostic = at(
+        const diagnostic = diagnosticAt(
           'doubled-slave',
           broker,
           'brokerId',
@@ -59,7 +59,7 @@ function bothIn(broker: ConfFile, other: ConfFile): string {
 
 function slaveId(broker: ConfFile): Diagnostic {
   const key = broker.given('brokerId') === undefined ? 'brokerRole' : 'brokerId';
-  return at('slave-id', broker, key, `brokerRole = SLAVE with brokerId ${broker.number('brokerId')}`);
+  return diagnosticAt('slave-id', broker, key, `brokerRole = SLAVE with brokerId ${broker.number('brokerId')}`);
 }
 
 /** Reports a master with a non-zero id. If the group already has a master, the broker was meant to be a slave. */
@@ -70,10 +70,10 @@ function masterId(broker: ConfFile, master: ConfFile | undefined): Diagnostic {
     key === 'brokerRole'
       ? `brokerRole = ${broker.text(key)} with brokerId ${id}`
       : `brokerId = ${id} without brokerRole`;
-  if (master === undefined || id < 0) return at('master-id', broker, 'brokerId', text);
+  if (master === undefined || id < 0) return diagnosticAt('master-id', broker, 'brokerId', text);
   const wording = `${text}, and the group already has a master in ${master.path}`;
-  if (key === 'brokerRole') return at('second-master', broker, key, wording);
-  return lacking('second-master', broker, ['brokerRole', 'SLAVE'], key, wording);
+  if (key === 'brokerRole') return diagnosticAt('second-master', broker, key, wording);
+  return missingSettingDiagnostic('second-master', broker, ['brokerRole', 'SLAVE'], key, wording);
 }
 
 export const rule: Rule = {

@@ -1,6 +1,6 @@
-import { broker, type CaseOfClusters, controller } from '../../testing/cluster.fixture.ts';
+import { broker, type RuleTestCase, controller } from '../../testing/cluster.fixture.ts';
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   {
     finds: ['D9/hash'],
     bad: [controller(), broker(0, { brokerName: 'broker#a' })],

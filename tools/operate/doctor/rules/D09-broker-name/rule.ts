@@ -1,5 +1,5 @@
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
-import { at, type Rule } from '../../rule.ts';
+import { diagnosticAt, type Rule } from '../../rule.ts';
 
 const keys = ['brokerClusterName', 'brokerName'] as const;
 
@@ -38,13 +38,14 @@ export const rule: Rule = {
   check: ({ controllerModeBrokers: switchingBrokers }) =>
     switchingBrokers.flatMap((broker) => {
       const hash = keys.find((key) => broker.text(key).includes('#'));
-      if (hash !== undefined) return [at('hash', broker, hash, `${hash} = ${broker.text(hash)} contains a #`)];
+      if (hash !== undefined)
+        return [diagnosticAt('hash', broker, hash, `${hash} = ${broker.text(hash)} contains a #`)];
       const identity = broker.facts.store?.identity ?? null;
       if (identity === null) return [];
       const stored = { brokerClusterName: identity.cluster, brokerName: identity.broker };
       const changed = keys.filter((key) => !isHostName(broker, key) && broker.text(key) !== stored[key]);
       return changed.map((key) =>
-        at(
+        diagnosticAt(
           'changed',
           broker,
           key,

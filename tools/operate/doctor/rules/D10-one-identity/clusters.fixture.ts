@@ -1,5 +1,5 @@
 import {
-  type CaseOfClusters,
+  type RuleTestCase,
   dledgerBroker,
   dledgerGroup,
   fixedBroker,
@@ -29,7 +29,7 @@ const mounting = (source: string, broker: ConfFile) =>
 
 const second = (brokerIP1: string) => fixedBroker(0, { brokerName: 'broker-b', brokerIP1, listenPort: 10911 });
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   {
     finds: ['D10/commit-log'],
     bad: [fixedBroker(0), neighbour({ storePathCommitLog: '/data/store/commitlog/' })],

@@ -1,9 +1,9 @@
 import path from 'node:path';
 import { lt } from 'semver';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
-import { copiedAddresses, isCopied } from '../../analysis/copied-address.ts';
+import { copiedAddresses, sharesCopiedAddress } from '../../analysis/copied-address.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
-import { at, type Rule, type Diagnostic } from '../../rule.ts';
+import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 import type { Workload } from '../../../../model/deployment/platforms/workload.ts';
 
 function identityOf(broker: ConfFile): string | null {
@@ -73,7 +73,7 @@ function sharedFolder(broker: ConfFile, first: ConfFile): Diagnostic {
   const folder = broker.text('storePathRootDir');
   const key = 'storePathCommitLog';
   if (broker.given('storePathRootDir') !== undefined || broker.given(key) === undefined) {
-    return at(
+    return diagnosticAt(
       'folder',
       broker,
       'storePathRootDir',
@@ -81,7 +81,7 @@ function sharedFolder(broker: ConfFile, first: ConfFile): Diagnostic {
     );
   }
   const text = `${key} moves only the commit log: the store is still ${folder}, which ${first.path} also uses on the same machine`;
-  return at('folder', broker, key, text);
+  return diagnosticAt('folder', broker, key, text);
 }
 
 export const rule: Rule = {
@@ -136,10 +136,10 @@ export const rule: Rule = {
   },
   check: (deployment) => [
     ...[...copiedAddresses(deployment)].map(([broker, { first, address }]) =>
-      at('copied', broker, 'brokerIP1', `${address} is also announced by ${first.path}, with the same store`),
+      diagnosticAt('copied', broker, 'brokerIP1', `${address} is also announced by ${first.path}, with the same store`),
     ),
     ...repeated(deployment.brokers, identityOf).map(({ broker, first, value }) =>
-      at(
+      diagnosticAt(
         'identity',
         broker,
         'storePathRootDir',
@@ -147,12 +147,12 @@ export const rule: Rule = {
       ),
     ),
     ...repeated(deployment.brokers, (broker) => folderOf(broker, deployment))
-      .filter(({ broker, first }) => !isCopied(first, broker, deployment))
+      .filter(({ broker, first }) => !sharesCopiedAddress(first, broker, deployment))
       .map(({ broker, first }) => sharedFolder(broker, first)),
     ...repeated(deployment.brokers, (broker) => commitLogOf(broker, deployment))
       .filter(({ broker, first }) => folderOf(broker, deployment) !== folderOf(first, deployment))
       .map(({ broker, first, value }) =>
-        at('commit-log', broker, logKey(broker), `${value} is also the commit log of ${first.path}`),
+        diagnosticAt('commit-log', broker, logKey(broker), `${value} is also the commit log of ${first.path}`),
       ),
   ],
 };

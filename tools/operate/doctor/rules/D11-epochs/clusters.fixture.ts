@@ -1,6 +1,6 @@
 import {
   broker,
-  type CaseOfClusters,
+  type RuleTestCase,
   controller,
   fixedBroker,
   identity,
@@ -10,7 +10,7 @@ import {
 
 const epochs = (...starts: number[]) => starts.map((startOffset, i) => ({ epoch: i + 1, startOffset }));
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   {
     finds: ['D11/split'],
     bad: [

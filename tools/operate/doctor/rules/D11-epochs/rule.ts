@@ -1,7 +1,7 @@
 import path from 'node:path';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { ConfiguredGroup, Deployment } from '../../../../model/deployment/deployment.ts';
-import { at, type Rule, type Diagnostic } from '../../rule.ts';
+import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 
 /** Reports stores in which the same epoch starts at different offsets, which means that their logs have diverged. */
 function split({ replicas }: ConfiguredGroup) {
@@ -12,7 +12,7 @@ function split({ replicas }: ConfiguredGroup) {
       const entry = own.find(({ epoch, startOffset }) => theirs.has(epoch) && theirs.get(epoch) !== startOffset);
       if (entry === undefined) continue;
       const text = `epoch ${entry.epoch} starts at offset ${entry.startOffset} here, but at ${theirs.get(entry.epoch)} in the store of ${other.path}`;
-      return [at('split', broker, 'storePathRootDir', text)];
+      return [diagnosticAt('split', broker, 'storePathRootDir', text)];
     }
     return [];
   });
@@ -27,7 +27,7 @@ function stale(deployment: Deployment) {
     const last = broker.facts.store?.epochs.at(-1);
     if (last === undefined) return [];
     return [
-      at(
+      diagnosticAt(
         'stale',
         broker,
         'storePathRootDir',
@@ -45,13 +45,13 @@ function unread(broker: ConfFile): Diagnostic[] {
   const place = broker.text(key) || `${broker.text(root)}/epochFileCheckpoint`;
   if (damage === 'folder') {
     const remedy = `Check what is in that folder. Then set ${key} = ${path.posix.join(place, 'epochFileCheckpoint')}.`;
-    return [{ ...at('folder', broker, key, `${place} is a folder in ${broker.facts.store!.path}`), remedy }];
+    return [{ ...diagnosticAt('folder', broker, key, `${place} is a folder in ${broker.facts.store!.path}`), remedy }];
   }
   const texts = {
     stops: `${place} does not start with two lines that each contain a number`,
     lost: `${place} and its .bak are damaged`,
   };
-  return damage === null ? [] : [at(damage, broker, key, texts[damage])];
+  return damage === null ? [] : [diagnosticAt(damage, broker, key, texts[damage])];
 }
 
 /** Reports a `storePathEpochFile` that names the store's folder, or an ancestor of it, instead of a file. */
@@ -59,7 +59,7 @@ function folder(broker: ConfFile): Diagnostic[] {
   const asFolder = (place: string) => path.posix.normalize(`${place}/`);
   if (broker.text(key) === '' || !asFolder(broker.text(root)).startsWith(asFolder(broker.text(key)))) return [];
   return [
-    at(
+    diagnosticAt(
       'folder',
       broker,
       key,

@@ -1,6 +1,6 @@
-import { broker, type CaseOfClusters, dledgerGroup, fixedBroker, withBroker } from '../../testing/cluster.fixture.ts';
+import { broker, type RuleTestCase, dledgerGroup, fixedBroker, withBroker } from '../../testing/cluster.fixture.ts';
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   {
     finds: ['D12/wildcard'],
     bad: withBroker(broker(0, { brokerIP1: '0.0.0.0' })),

@@ -2,7 +2,7 @@ import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { type ConfiguredGroup, type Deployment, inControllerMode } from '../../../../model/deployment/deployment.ts';
 import { isLoopback, isWildcard, normalizedAddress } from '../../../../model/deployment/host.ts';
 import { haPort } from '../../../../model/deployment/ports.ts';
-import { at, type Rule, type Diagnostic } from '../../rule.ts';
+import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 
 const keys = ['brokerIP1', 'brokerIP2'] as const;
 
@@ -21,14 +21,15 @@ function announced(broker: ConfFile, deployment: Deployment) {
     return host === '' ? [] : [{ key, host }];
   });
   const wildcard = given.find(({ host }) => isWildcard(host));
-  if (wildcard !== undefined) return [at('wildcard', broker, wildcard.key, `${wildcard.key} = ${wildcard.host}`)];
+  if (wildcard !== undefined)
+    return [diagnosticAt('wildcard', broker, wildcard.key, `${wildcard.key} = ${wildcard.host}`)];
   // D30 checks a container's other addresses, which depend on its published ports.
   if (broker.facts.workload?.docker !== undefined && !broker.facts.workload.onHostNetwork) return [];
   const loopback = given.find(({ host }) => isLoopback(host));
   const other = deployment.otherHostThan(broker);
   if (loopback !== undefined && other !== null) {
     return [
-      at(
+      diagnosticAt(
         'loopback',
         broker,
         loopback.key,
@@ -37,11 +38,12 @@ function announced(broker: ConfFile, deployment: Deployment) {
     ];
   }
   const empty = broker.given('brokerIP1');
-  if (empty?.value.trim() === '' && other !== null) return [at('empty', broker, 'brokerIP1', 'brokerIP1 has no value')];
+  if (empty?.value.trim() === '' && other !== null)
+    return [diagnosticAt('empty', broker, 'brokerIP1', 'brokerIP1 has no value')];
   const [first, second] = given;
   if (first?.key !== 'brokerIP1' || second !== undefined || isLoopback(first.host)) return [];
   if (!isReplicated(broker, deployment)) return [];
-  return [at('ha-unset', broker, 'brokerIP1', `brokerIP1 = ${first.host}, but brokerIP2 is not set`)];
+  return [diagnosticAt('ha-unset', broker, 'brokerIP1', `brokerIP1 = ${first.host}, but brokerIP2 is not set`)];
 }
 
 /** Merges all `ha-unset` diagnostics into one, since brokerIP2 is usually missing from every file. */
@@ -64,7 +66,7 @@ function fixedMaster({ replicas }: ConfiguredGroup) {
     const configured = slave.given('haMasterAddress')?.value.trim() ?? '';
     if (configured.length < 6 || known.length === 0 || known.includes(normalizedAddress(configured))) return [];
     return [
-      at(
+      diagnosticAt(
         'ha-master',
         slave,
         'haMasterAddress',

@@ -1,6 +1,6 @@
 import {
   broker,
-  type CaseOfClusters,
+  type RuleTestCase,
   controller,
   dledgerBroker,
   file,
@@ -29,7 +29,7 @@ const oneMachine = (members: readonly string[]) =>
 const unplaced = { brokerIP1: null, brokerIP2: null };
 const other = { ...unplaced, brokerName: 'broker-b', brokerRole: 'ASYNC_MASTER', brokerId: 0 };
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   {
     // Docker runs all containers of a file on one machine, while Kubernetes spreads pods with conflicting ports.
     finds: ['D13/between'],

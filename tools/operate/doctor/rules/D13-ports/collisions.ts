@@ -3,19 +3,19 @@ import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import { isLoopback } from '../../../../model/deployment/host.ts';
 import { type Port, portsOf } from '../../../../model/deployment/ports.ts';
 
-export interface Taken extends Port {
+export interface PortInUse extends Port {
   readonly file: ConfFile;
 }
 
 /** Two uses of the same port on one machine. */
 export interface Collision {
-  readonly first: Taken;
-  readonly second: Taken;
+  readonly first: PortInUse;
+  readonly second: PortInUse;
 }
 
 /** Finds port collisions, one per pair of keys, because changing listenPort also moves the ports derived from it. */
 export function collisions(deployment: Deployment): Collision[] {
-  const taken = new Map<string, Taken[]>();
+  const taken = new Map<string, PortInUse[]>();
   const found = new Map<string, Collision>();
   for (const [i, file] of deployment.files.entries()) {
     const machine = machineOf(file, deployment) ?? `machine of file ${i}`;
@@ -38,7 +38,7 @@ export function collisions(deployment: Deployment): Collision[] {
 /** Puts the explicitly configured port second, since it is the one to change, and the derived port first. */
 function turned(collision: Collision): Collision {
   const { first, second } = collision;
-  const isDerived = ({ use }: Taken) => use.includes('(');
+  const isDerived = ({ use }: PortInUse) => use.includes('(');
   return first.file !== second.file && isDerived(second) && !isDerived(first)
     ? { first: second, second: first }
     : collision;

@@ -1,7 +1,7 @@
-import { isCopied } from '../../analysis/copied-address.ts';
+import { sharesCopiedAddress } from '../../analysis/copied-address.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import { haPort, listenPort } from '../../../../model/deployment/ports.ts';
-import { at, type Rule, type Diagnostic } from '../../rule.ts';
+import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 import { type Collision, collisions } from './collisions.ts';
 
 const raftKey = 'dLegerPeers';
@@ -9,7 +9,7 @@ const raftKey = 'dLegerPeers';
 function findProblems(deployment: Deployment): Diagnostic[] {
   const all = collisions(deployment).filter(
     (collision) =>
-      !isReportedElsewhere(collision) && !isCopied(collision.first.file, collision.second.file, deployment),
+      !isReportedElsewhere(collision) && !sharesCopiedAddress(collision.first.file, collision.second.file, deployment),
   );
   const isRaft = ({ first, second }: Collision) => [first, second].some(({ key }) => key === raftKey);
   return [
@@ -32,7 +32,7 @@ function neighbours(deployment: Deployment): Diagnostic[] {
     const other = byListen.get(own - 1);
     if (other === undefined || broker.given('listenPort') === undefined || haPort(other) !== own) return [];
     const text = `listen port ${own} is the HA port (listenPort + 1) of ${other.path}`;
-    return [at('neighbours', broker, 'listenPort', text)];
+    return [diagnosticAt('neighbours', broker, 'listenPort', text)];
   });
 }
 
@@ -45,8 +45,8 @@ function isReportedElsewhere({ first, second }: Collision): boolean {
 
 function diagnostic({ first, second }: Collision): Diagnostic {
   const { file, key, use, port } = second;
-  if (first.file === file) return at('within', file, key, `${use} and ${first.use} are both ${port}`);
-  const found = at(
+  if (first.file === file) return diagnosticAt('within', file, key, `${use} and ${first.use} are both ${port}`);
+  const found = diagnosticAt(
     'between',
     file,
     key,
@@ -67,7 +67,7 @@ function raftDiagnostics(found: readonly Collision[], deployment: Deployment): D
       return `${other.port} (${other.use}${first.file === second.file ? '' : ` of ${other.file.path}`})`;
     });
     const text = `${raftKey} has ports that are already in use on the same machine: ${[...new Set(uses)].join(', ')}`;
-    return members.map((file) => at('raft', file, raftKey, text));
+    return members.map((file) => diagnosticAt('raft', file, raftKey, text));
   });
 }
 

@@ -1,8 +1,8 @@
-import { type CaseOfClusters, fixedBroker } from '../../testing/cluster.fixture.ts';
+import { type RuleTestCase, fixedBroker } from '../../testing/cluster.fixture.ts';
 
 const master = { brokerRole: 'ASYNC_MASTER', brokerId: 0 };
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   {
     finds: ['D14/masters'],
     bad: [fixedBroker(0), fixedBroker(1, { ...master, brokerClusterName: 'staging' })],

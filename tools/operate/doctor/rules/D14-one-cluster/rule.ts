@@ -2,7 +2,7 @@ import { splitAddresses } from '../../../../../reference-impl/base/address.ts';
 import { type ConfiguredGroup, inControllerMode } from '../../../../model/deployment/deployment.ts';
 import { isFixedMaster } from '../../../../model/deployment/fixed-roles.ts';
 import { normalizedAddress } from '../../../../model/deployment/host.ts';
-import { at, type Rule } from '../../rule.ts';
+import { diagnosticAt, type Rule } from '../../rule.ts';
 
 /** Whether two groups have an address in common in the list `key`. */
 function shares(key: string, a: ConfiguredGroup, b: ConfiguredGroup): boolean {
@@ -56,9 +56,10 @@ export const rule: Rule = {
       const broker = group.replicas[0]!;
       const text = `${group.name} has brokerClusterName = ${group.cluster} here, but ${other.cluster} in ${other.replicas[0]!.path}`;
       const isSwitching = [...group.replicas, ...other.replicas].some(inControllerMode);
-      if (isSwitching && shares('controllerAddr', group, other)) return [at('controllers', broker, 'brokerName', text)];
+      if (isSwitching && shares('controllerAddr', group, other))
+        return [diagnosticAt('controllers', broker, 'brokerName', text)];
       if (!shares('namesrvAddr', group, other)) return [];
       const areMasters = [group, other].every(({ replicas }) => replicas.some(isFixedMaster));
-      return [at(areMasters ? 'masters' : 'namesrvs', broker, 'brokerName', text)];
+      return [diagnosticAt(areMasters ? 'masters' : 'namesrvs', broker, 'brokerName', text)];
     }),
 };

@@ -1,6 +1,6 @@
-import { type CaseOfClusters, controller } from '../../testing/cluster.fixture.ts';
+import { type RuleTestCase, controller } from '../../testing/cluster.fixture.ts';
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   {
     finds: ['D15/renamed'],
     bad: [controller(0, { controllerStorePath: null }, { version: '5.1.4' })],

@@ -1,7 +1,7 @@
 import { gte } from 'semver';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { temporaryFolder } from '../../analysis/host-folders.ts';
-import { at, type Rule } from '../../rule.ts';
+import { diagnosticAt, type Rule } from '../../rule.ts';
 import { settingText } from '../../../../model/deployment/shown.ts';
 
 const key = 'controllerStorePath';
@@ -13,18 +13,29 @@ function findProblems(file: ConfFile) {
   const running = file.facts.possibleDefaults?.get(key);
   if (running !== undefined) {
     const text = `${settingText(key, running)} may be a default: check that the configuration file sets it`;
-    return [at(isRenamed ? 'default' : 'renamed', file, key, text)];
+    return [diagnosticAt(isRenamed ? 'default' : 'renamed', file, key, text)];
   }
   if (folder === '') {
     if (!isRenamed)
-      return [at('renamed', file, key, `${key} is not set, so ${version} keeps its log in ~/DledgerController`)];
-    return [at('default', file, key, `${key} is not set, so the log is in ~/${file.text('controllerType')}Controller`)];
+      return [
+        diagnosticAt('renamed', file, key, `${key} is not set, so ${version} keeps its log in ~/DledgerController`),
+      ];
+    return [
+      diagnosticAt(
+        'default',
+        file,
+        key,
+        `${key} is not set, so the log is in ~/${file.text('controllerType')}Controller`,
+      ),
+    ];
   }
   if (temporaryFolder.test(folder))
-    return [at('temporary', file, key, `${key} = ${folder}, which a reboot or a cleanup job empties`)];
+    return [diagnosticAt('temporary', file, key, `${key} = ${folder}, which a reboot or a cleanup job empties`)];
   const store = file.facts.controllerStore;
-  if (store !== undefined && !store.exists) return [at('missing', file, key, `${store.path} does not exist`)];
-  return isRenamed && /DledgerController/.test(folder) ? [at('old-spelling', file, key, `${key} = ${folder}`)] : [];
+  if (store !== undefined && !store.exists) return [diagnosticAt('missing', file, key, `${store.path} does not exist`)];
+  return isRenamed && /DledgerController/.test(folder)
+    ? [diagnosticAt('old-spelling', file, key, `${key} = ${folder}`)]
+    : [];
 }
 
 export const rule: Rule = {

@@ -1,6 +1,6 @@
 import {
   broker,
-  type CaseOfClusters,
+  type RuleTestCase,
   controller,
   dledgerBroker,
   fixedBroker,
@@ -10,7 +10,7 @@ import {
   withController,
 } from '../../testing/cluster.fixture.ts';
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   {
     finds: ['D16/acting-master'],
     bad: withBroker(broker(0, { enableSlaveActingMaster: true })),

@@ -1,18 +1,25 @@
 import { isJRaft } from '../../../../model/deployment/controllers.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { inControllerMode } from '../../../../model/deployment/deployment.ts';
-import { at, type Rule } from '../../rule.ts';
+import { diagnosticAt, type Rule } from '../../rule.ts';
 
 function broker(file: ConfFile) {
   if (!inControllerMode(file)) return [];
   const folder = file.facts.store?.dledgerFolder ?? null;
   return [
     ...(file.flag('enableDLegerCommitLog')
-      ? [at('two-modes', file, 'enableDLegerCommitLog', 'enableControllerMode and enableDLegerCommitLog are both true')]
+      ? [
+          diagnosticAt(
+            'two-modes',
+            file,
+            'enableDLegerCommitLog',
+            'enableControllerMode and enableDLegerCommitLog are both true',
+          ),
+        ]
       : []),
     ...(file.flag('enableSlaveActingMaster')
       ? [
-          at(
+          diagnosticAt(
             'acting-master',
             file,
             'enableSlaveActingMaster',
@@ -23,7 +30,7 @@ function broker(file: ConfFile) {
     ...(folder === null
       ? []
       : [
-          at(
+          diagnosticAt(
             'dledger-store',
             file,
             'enableControllerMode',
@@ -38,7 +45,9 @@ function kernel(file: ConfFile) {
   const begin = isJRaft(file) ? 'controllerDLeger' : 'jRaft';
   const idle = file.facts.pairs.find(({ key }) => key.startsWith(begin) && file.given(key) !== undefined);
   if (idle === undefined) return [];
-  return [at('kernel', file, idle.key, `${idle.key} is set, but controllerType is ${file.text('controllerType')}`)];
+  return [
+    diagnosticAt('kernel', file, idle.key, `${idle.key} is set, but controllerType is ${file.text('controllerType')}`),
+  ];
 }
 
 const conversion = 'you have converted the store of every broker in the group (see docs/leave-dledger.md).';

@@ -1,7 +1,7 @@
 import { counted } from '../../../../base/text/units.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { type ConfiguredGroup, inControllerMode } from '../../../../model/deployment/deployment.ts';
-import { at, type Rule } from '../../rule.ts';
+import { diagnosticAt, type Rule } from '../../rule.ts';
 
 function findProblems(broker: ConfFile, replicas: number) {
   const least = broker.number('minInSyncReplicas');
@@ -9,19 +9,19 @@ function findProblems(broker: ConfFile, replicas: number) {
   const beside = `but the files define only ${counted(replicas, 'replica')} that can be in sync`;
   const diagnostics = [];
   if (least > replicas)
-    diagnostics.push(at('min-above', broker, 'minInSyncReplicas', `minInSyncReplicas = ${least}, ${beside}`));
+    diagnostics.push(diagnosticAt('min-above', broker, 'minInSyncReplicas', `minInSyncReplicas = ${least}, ${beside}`));
   else if (least > 1 && least === replicas) {
-    diagnostics.push(at('min-all', broker, 'minInSyncReplicas', `minInSyncReplicas = ${least}, ${beside}`));
+    diagnostics.push(diagnosticAt('min-all', broker, 'minInSyncReplicas', `minInSyncReplicas = ${least}, ${beside}`));
   }
   if (acks <= 1) return diagnostics;
   if (broker.flag('allAckInSyncStateSet')) {
     diagnostics.push(
-      at('acks-ignored', broker, 'inSyncReplicas', `inSyncReplicas = ${acks} with allAckInSyncStateSet`),
+      diagnosticAt('acks-ignored', broker, 'inSyncReplicas', `inSyncReplicas = ${acks} with allAckInSyncStateSet`),
     );
   } else if (acks > replicas) {
-    diagnostics.push(at('acks-above', broker, 'inSyncReplicas', `inSyncReplicas = ${acks}, ${beside}`));
+    diagnostics.push(diagnosticAt('acks-above', broker, 'inSyncReplicas', `inSyncReplicas = ${acks}, ${beside}`));
   } else if (acks === replicas) {
-    diagnostics.push(at('acks-all', broker, 'inSyncReplicas', `inSyncReplicas = ${acks}, ${beside}`));
+    diagnostics.push(diagnosticAt('acks-all', broker, 'inSyncReplicas', `inSyncReplicas = ${acks}, ${beside}`));
   }
   return diagnostics;
 }
@@ -35,7 +35,7 @@ function group({ replicas }: ConfiguredGroup) {
     ...full.flatMap((broker) => findProblems(broker, full.length)),
     ...differ.map((broker) => {
       const counts = `${broker.number('minInSyncReplicas')} here, but ${first!.number('minInSyncReplicas')} in ${first!.path}`;
-      return at('min-differs', broker, 'minInSyncReplicas', `minInSyncReplicas is ${counts}`);
+      return diagnosticAt('min-differs', broker, 'minInSyncReplicas', `minInSyncReplicas is ${counts}`);
     }),
   ];
 }

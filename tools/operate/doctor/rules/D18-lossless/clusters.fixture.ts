@@ -1,23 +1,23 @@
 import {
   broker,
-  type CaseOfClusters,
+  type RuleTestCase,
   controller,
   fixedBroker,
-  onPairOf,
-  usual,
+  clusterWithBrokerKeys,
+  usualCluster,
 } from '../../testing/cluster.fixture.ts';
 
 const otherGroup = { brokerName: 'broker-b', brokerIP1: '10.0.1.2', brokerIP2: '10.0.1.2' };
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   {
     finds: ['D18/chosen'],
-    bad: onPairOf({ allAckInSyncStateSet: false }),
-    nearMiss: usual,
+    bad: clusterWithBrokerKeys({ allAckInSyncStateSet: false }),
+    nearMiss: usualCluster,
   },
   {
     finds: ['D8/ignored', 'D18/sync-master'].toSorted(),
-    bad: onPairOf({ allAckInSyncStateSet: null, brokerRole: 'SYNC_MASTER' }),
+    bad: clusterWithBrokerKeys({ allAckInSyncStateSet: null, brokerRole: 'SYNC_MASTER' }),
     nearMiss: [fixedBroker(0), fixedBroker(1)],
   },
   {
@@ -38,12 +38,15 @@ export const cases: readonly CaseOfClusters[] = [
   },
   {
     finds: ['D18/memory'],
-    bad: onPairOf({ flushDiskType: 'ASYNC_FLUSH' }),
-    nearMiss: usual,
+    bad: clusterWithBrokerKeys({ flushDiskType: 'ASYNC_FLUSH' }),
+    nearMiss: usualCluster,
   },
   {
     finds: ['D18/chosen', 'D18/unclean'],
-    bad: [controller(0, { enableElectUncleanMaster: true }), ...onPairOf({ allAckInSyncStateSet: false }).slice(1)],
+    bad: [
+      controller(0, { enableElectUncleanMaster: true }),
+      ...clusterWithBrokerKeys({ allAckInSyncStateSet: false }).slice(1),
+    ],
     nearMiss: [controller(0, { enableElectUncleanMaster: false }), broker(0), broker(1)],
   },
 ];

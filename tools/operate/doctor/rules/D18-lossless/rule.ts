@@ -3,8 +3,8 @@ import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { type ConfiguredGroup, type Deployment, inControllerMode } from '../../../../model/deployment/deployment.ts';
 import { isFixedMaster, isFixedSlave, slavesWithoutMaster } from '../../../../model/deployment/fixed-roles.ts';
 import { parseEndpoint, isLoopback, normalizedHost } from '../../../../model/deployment/host.ts';
-import { pairCost } from '../../analysis/pair-cost.ts';
-import { at, type Rule, type Diagnostic } from '../../rule.ts';
+import { twoReplicaCaveat } from '../../analysis/pair-cost.ts';
+import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 
 const allAck = 'allAckInSyncStateSet';
 
@@ -13,15 +13,22 @@ function acknowledged(broker: ConfFile, deployment: Deployment) {
     const isSafe = broker.number('minInSyncReplicas') > 1 || broker.text('flushDiskType') === 'SYNC_FLUSH';
     const host = deployment.hostOf(broker);
     if (isSafe || host === null || isLoopback(host)) return [];
-    return [at('memory', broker, allAck, `${allAck} with minInSyncReplicas 1 and ASYNC_FLUSH`)];
+    return [diagnosticAt('memory', broker, allAck, `${allAck} with minInSyncReplicas 1 and ASYNC_FLUSH`)];
   }
   if (broker.number('inSyncReplicas') > 1) return [];
   // Check this before brokerRole: a broker that persists its configuration also writes its current role.
-  if (broker.given(allAck) !== undefined) return [at('chosen', broker, allAck, `${allAck} = false`)];
+  if (broker.given(allAck) !== undefined) return [diagnosticAt('chosen', broker, allAck, `${allAck} = false`)];
   if (broker.text('brokerRole') === 'SYNC_MASTER') {
-    return [at('sync-master', broker, 'brokerRole', `brokerRole = SYNC_MASTER in controller mode, without ${allAck}`)];
+    return [
+      diagnosticAt(
+        'sync-master',
+        broker,
+        'brokerRole',
+        `brokerRole = SYNC_MASTER in controller mode, without ${allAck}`,
+      ),
+    ];
   }
-  return [at('default', broker, 'enableControllerMode', `${allAck} is not set and defaults to false`)];
+  return [diagnosticAt('default', broker, 'enableControllerMode', `${allAck} is not set and defaults to false`)];
 }
 
 /** Evidence about whether a master has slaves whose files were not given. */
@@ -58,7 +65,12 @@ function syncMasters({ replicas }: ConfiguredGroup, known: Known): Diagnostic[] 
     const count = master.release === 'old' ? 2 : master.number('inSyncReplicas');
     if (count > 1) return slaves + 1 < count && hasAllFiles ? [waitsInVain(master, count, slaves, known)] : [];
     if (slaves === 0 && hasAllFiles && !known.hasLostSlaves) return [];
-    const diagnostic = at('waits-for-nobody', master, 'brokerRole', `SYNC_MASTER with inSyncReplicas ${count}`);
+    const diagnostic = diagnosticAt(
+      'waits-for-nobody',
+      master,
+      'brokerRole',
+      `SYNC_MASTER with inSyncReplicas ${count}`,
+    );
     const remedy =
       'Set inSyncReplicas = 2 on master and slave. While the slave is down, messages are then stored, but sends return FLUSH_SLAVE_TIMEOUT.';
     return [slaves === 0 ? diagnostic : { ...diagnostic, remedy }];
@@ -70,7 +82,7 @@ function waitsInVain(master: ConfFile, count: number, slaves: number, { isLive }
   const rest = `but ${isLive ? 'the NameServers list' : 'the files define'} ${found} for ${master.text('brokerName')}`;
   const [key, wanted] =
     master.release === 'old' ? ['brokerRole', ''] : ['inSyncReplicas', ` with inSyncReplicas ${count}`];
-  const diagnostic = at('waits-in-vain', master, key, `SYNC_MASTER${wanted}, ${rest}`);
+  const diagnostic = diagnosticAt('waits-in-vain', master, key, `SYNC_MASTER${wanted}, ${rest}`);
   const remedy =
     'Start the slaves that it waits for. ASYNC_MASTER would also stop the errors, but no longer guarantees the second copy of each message.';
   return isLive ? { ...diagnostic, remedy } : diagnostic;
@@ -82,7 +94,7 @@ function group({ replicas }: ConfiguredGroup, deployment: Deployment) {
   const others = waiting === undefined ? [] : full.filter((broker) => !broker.flag(allAck));
   if (others.length === 0) return full.flatMap((broker) => acknowledged(broker, deployment));
   return others.map((broker) =>
-    at(
+    diagnosticAt(
       'differs',
       broker,
       broker.given(allAck) ? allAck : 'enableControllerMode',
@@ -98,8 +110,8 @@ function unclean({ controllers, controllerModeBrokers: switchingBrokers }: Deplo
     .filter((file) => file.flag(key))
     .map((file) =>
       waiting === undefined
-        ? at('unclean', file, key, `${key} = true`)
-        : at('unclean-lossless', file, key, `${key} = true, although ${allAck} = true in ${waiting.path}`),
+        ? diagnosticAt('unclean', file, key, `${key} = true`)
+        : diagnosticAt('unclean-lossless', file, key, `${key} = true, although ${allAck} = true in ${waiting.path}`),
     );
 }
 
@@ -167,7 +179,7 @@ export const rule: Rule = {
       finds: 'allAckInSyncStateSet with minInSyncReplicas 1 and ASYNC_FLUSH, not on loopback',
       consequence:
         'A master without an in-sync slave acknowledges messages that are only in its memory, so a power failure loses them.',
-      remedy: `Set flushDiskType = SYNC_FLUSH, or set minInSyncReplicas = 2 (${pairCost}).`,
+      remedy: `Set flushDiskType = SYNC_FLUSH, or set minInSyncReplicas = 2 (${twoReplicaCaveat}).`,
       requirement: 'CTL-PAR-10',
       proof:
         'a power failure cannot be simulated on one machine; CTL-RIP-03 shows that a master without slaves acknowledges messages',

@@ -1,14 +1,14 @@
 import {
   broker,
-  type CaseOfClusters,
+  type RuleTestCase,
   controller,
-  embedded,
+  embeddedControllerKeys,
   namesrv,
   withController,
-  usual,
+  usualCluster,
 } from '../../testing/cluster.fixture.ts';
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   {
     finds: ['D19/no-such-server'],
     bad: [controller(0, {}, { version: '4.9.7' })],
@@ -17,12 +17,12 @@ export const cases: readonly CaseOfClusters[] = [
   {
     finds: ['D19/old-namesrv'],
     bad: [namesrv({}, { version: '4.9.7' }), broker(0), broker(1)],
-    nearMiss: [namesrv({}, { version: '4.9.7' }), ...usual],
+    nearMiss: [namesrv({}, { version: '4.9.7' }), ...usualCluster],
   },
   {
     finds: ['D19/no-controller'],
     bad: [namesrv(), broker(0), broker(1)],
-    nearMiss: [namesrv(embedded), ...[0, 1].map((i) => broker(i, { namesrvAddr: '10.0.0.1:9876' }))],
+    nearMiss: [namesrv(embeddedControllerKeys), ...[0, 1].map((i) => broker(i, { namesrvAddr: '10.0.0.1:9876' }))],
   },
   {
     finds: ['D19/new-broker'],

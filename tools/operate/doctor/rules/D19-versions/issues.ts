@@ -11,8 +11,8 @@ import { evidenceOf, evidenceText } from '../../../../model/known-issues/evidenc
 import { releaseAdvice } from '../../releases/better-release.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
-import { hitsOf, issueCount } from '../../releases/known-issues.ts';
-import { at, type Case, type Harm, type Severity, type Diagnostic } from '../../rule.ts';
+import { issueHitsOf, issueCount } from '../../releases/known-issues.ts';
+import { diagnosticAt, type RuleCase, type Harm, type Severity, type Diagnostic } from '../../rule.ts';
 
 const harms: Readonly<Record<HarmLevel, Harm>> = {
   lost: 'data',
@@ -38,7 +38,7 @@ const told = knownIssues().filter(
 );
 
 const cases = Object.fromEntries(
-  told.map((issue): [string, Case] => {
+  told.map((issue): [string, RuleCase] => {
     const { role, title, affected, fixed, avoid, harm, always, references, requirement, proof } = issue;
     const common = {
       severity: severityOf(issue),
@@ -58,7 +58,7 @@ const cases = Object.fromEntries(
 );
 
 /** One case per known issue, and one for their summary. */
-export const issueCases: Readonly<Record<string, Case>> = {
+export const issueCases: Readonly<Record<string, RuleCase>> = {
   release: {
     severity: 'note',
     harm: 'release',
@@ -73,8 +73,8 @@ export const issueCases: Readonly<Record<string, Case>> = {
 };
 
 /** One diagnostic per known issue, and a summary. Only files whose release was given are considered. */
-export function issues(deployment: Deployment): Diagnostic[] {
-  const named = hitsOf(deployment).flatMap(({ issue, files }) => {
+export function knownIssueDiagnostics(deployment: Deployment): Diagnostic[] {
+  const named = issueHitsOf(deployment).flatMap(({ issue, files }) => {
     const own = files.filter(({ facts }) => facts.versionGiven);
     return own.length === 0 || !told.includes(issue) ? [] : [{ issue, files: own }];
   });
@@ -98,14 +98,19 @@ export function issues(deployment: Deployment): Diagnostic[] {
 function observationOf(issue: KnownIssue, files: readonly ConfFile[]): Diagnostic {
   const [file] = files as [ConfFile];
   const key = standsAlone(issue) ? Object.keys(issue.hits.settings)[0] : undefined;
-  return at(caseOf(issue), file, key ?? usualKeys[issue.role], `${file.version}: ${issue.title.replace(/\.$/, '')}`);
+  return diagnosticAt(
+    caseOf(issue),
+    file,
+    key ?? usualKeys[issue.role],
+    `${file.version}: ${issue.title.replace(/\.$/, '')}`,
+  );
 }
 
 /** Counts the known issues and recommends a release with fewer. */
 function summary(deployment: Deployment, files: readonly ConfFile[]): Diagnostic {
   const { text, worst, version } = issueCount(deployment)!;
   const remedy = releaseAdvice(deployment, version);
-  return { ...at('release', files[0]!, usualKeys.broker, text), consequence: `At worst, ${worst}.`, remedy };
+  return { ...diagnosticAt('release', files[0]!, usualKeys.broker, text), consequence: `At worst, ${worst}.`, remedy };
 }
 
 /** Whether an issue is reported as its own finding: it always occurs, or a setting prevents it. */

@@ -1,7 +1,7 @@
 import { gte } from 'semver';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
-import { at, type Rule, type Diagnostic } from '../../rule.ts';
-import { issueCases, issues } from './issues.ts';
+import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
+import { issueCases, knownIssueDiagnostics } from './issues.ts';
 
 /** The first release whose controllers identify brokers by id instead of by address. */
 const byId = '5.1.1';
@@ -13,7 +13,7 @@ function pairs({ controllerModeBrokers: switchingBrokers, controllers, namesrvs 
     if (namesrvs.length === 0) return [];
     const isOld = namesrvs.every(({ release }) => release === 'old');
     const text = `controller mode is enabled, but none of these files defines a controller: ${namesrvs.map(({ path }) => path).join(', ')}`;
-    return [at(isOld ? 'old-namesrv' : 'no-controller', broker, 'enableControllerMode', text)];
+    return [diagnosticAt(isOld ? 'old-namesrv' : 'no-controller', broker, 'enableControllerMode', text)];
   }
   const newer = controllers.find(({ version }) => gte(version, byId));
   const older = controllers.find(({ version }) => !gte(version, byId));
@@ -22,7 +22,7 @@ function pairs({ controllerModeBrokers: switchingBrokers, controllers, namesrvs 
     const odd = isNew ? older : newer;
     if (odd === undefined) return [];
     const text = `the broker runs ${file.version}, but the controller in ${odd.path} runs ${odd.version}`;
-    return [at(isNew ? 'new-broker' : 'old-broker', file, 'enableControllerMode', text)];
+    return [diagnosticAt(isNew ? 'new-broker' : 'old-broker', file, 'enableControllerMode', text)];
   });
 }
 
@@ -31,7 +31,7 @@ function mixedControllers({ controllerGroups }: Deployment): Diagnostic[] {
     const [older, newer] = [false, true].map((side) => files.find(({ version }) => gte(version, byId) === side));
     if (older === undefined || newer === undefined) return [];
     const text = `this controller runs ${older.version}, but the one in ${newer.path} runs ${newer.version}`;
-    return [at('mixed-controllers', older, 'controllerDLegerPeers', text)];
+    return [diagnosticAt('mixed-controllers', older, 'controllerDLegerPeers', text)];
   });
 }
 
@@ -42,9 +42,12 @@ function missingPrograms({ files }: Deployment): Diagnostic[] {
       ({ role, release, facts }) => /^(controller|proxy)$/.test(role) && release === 'old' && facts.workload == null,
     )
     .map((file) =>
-      Object.assign(at('no-such-server', file, '', `${file.version} has no ${file.role}: it was added in 5.0.0`), {
-        remedy: `Specify the release that will run it, such as --version ${file.version} ${file.role}=5.3.3.`,
-      }),
+      Object.assign(
+        diagnosticAt('no-such-server', file, '', `${file.version} has no ${file.role}: it was added in 5.0.0`),
+        {
+          remedy: `Specify the release that will run it, such as --version ${file.version} ${file.role}=5.3.3.`,
+        },
+      ),
     );
 }
 
@@ -115,6 +118,6 @@ export const rule: Rule = {
     ...missingPrograms(deployment),
     ...pairs(deployment),
     ...mixedControllers(deployment),
-    ...issues(deployment),
+    ...knownIssueDiagnostics(deployment),
   ],
 };

@@ -1,6 +1,6 @@
-import { broker, type CaseOfClusters, fixedBroker } from '../../testing/cluster.fixture.ts';
+import { broker, type RuleTestCase, fixedBroker } from '../../testing/cluster.fixture.ts';
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   {
     finds: ['D20/ha'],
     bad: [broker(0, { haListenPort: 20912 }, { version: '5.3.1', assumed: true })],

@@ -3,7 +3,7 @@ import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import { parseEndpoint, normalizedHost } from '../../../../model/deployment/host.ts';
 import { haPort } from '../../../../model/deployment/ports.ts';
-import { at, type Rule } from '../../rule.ts';
+import { diagnosticAt, type Rule } from '../../rule.ts';
 
 /** Finds a probe of the broker's HA port, given as `10912` or as `host:10912`. */
 function probed(
@@ -44,7 +44,7 @@ export const rule: Rule = {
       if (probe === undefined) return [];
       const key = broker.given('haListenPort') === undefined ? 'listenPort' : 'haListenPort';
       return [
-        at(
+        diagnosticAt(
           'ha',
           broker,
           key,

@@ -1,6 +1,6 @@
-import { addresses, type CaseOfClusters, jRaft } from '../../testing/cluster.fixture.ts';
+import { addresses, type RuleTestCase, jRaft } from '../../testing/cluster.fixture.ts';
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   {
     finds: ['D21/default'],
     bad: [jRaft({ jRaftControllerRPCAddr: null })],

@@ -1,7 +1,7 @@
 import { commaList, isJRaft } from '../../../../model/deployment/controllers.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { parseEndpoint, normalizedHost } from '../../../../model/deployment/host.ts';
-import { at, type Rule } from '../../rule.ts';
+import { diagnosticAt, type Rule } from '../../rule.ts';
 
 const raft = 'jRaftInitConf';
 const rpc = 'jRaftControllerRPCAddr';
@@ -9,13 +9,15 @@ const rpc = 'jRaftControllerRPCAddr';
 function findProblems(file: ConfFile) {
   const unset = [raft, rpc].find((key) => file.given(key) === undefined);
   if (unset !== undefined)
-    return [at('default', file, unset, `${unset} is not set and defaults to ${file.text(unset)}`)];
+    return [diagnosticAt('default', file, unset, `${unset} is not set and defaults to ${file.text(unset)}`)];
   const semicolon = [raft, rpc].find((key) => file.text(key).includes(';'));
   if (semicolon !== undefined)
-    return [at('separator', file, semicolon, `semicolons in ${semicolon} = ${file.text(semicolon)}`)];
+    return [diagnosticAt('separator', file, semicolon, `semicolons in ${semicolon} = ${file.text(semicolon)}`)];
   const [members, addresses] = [commaList(file.text(raft)), commaList(file.text(rpc))];
   if (members.length !== addresses.length) {
-    return [at('length', file, rpc, `${raft} has ${members.length} entries, but ${rpc} has ${addresses.length}`)];
+    return [
+      diagnosticAt('length', file, rpc, `${raft} has ${members.length} entries, but ${rpc} has ${addresses.length}`),
+    ];
   }
   const hosts = [members, addresses].map((list) =>
     list.map((item) => normalizedHost(parseEndpoint(item)?.host ?? item)),
@@ -24,7 +26,12 @@ function findProblems(file: ConfFile) {
   const isPermutation = hosts[0]!.toSorted().join() === hosts[1]!.toSorted().join();
   if (place < 0 || !isPermutation) return [];
   return [
-    at('order', file, rpc, `entry ${place + 1} is ${members[place]} in ${raft}, but ${addresses[place]} in ${rpc}`),
+    diagnosticAt(
+      'order',
+      file,
+      rpc,
+      `entry ${place + 1} is ${members[place]} in ${raft}, but ${addresses[place]} in ${rpc}`,
+    ),
   ];
 }
 

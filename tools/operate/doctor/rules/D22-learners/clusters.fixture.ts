@@ -1,15 +1,15 @@
-import { broker, type CaseOfClusters, controller, identity, store, usual } from '../../testing/cluster.fixture.ts';
+import { broker, type RuleTestCase, controller, identity, store, usualCluster } from '../../testing/cluster.fixture.ts';
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   {
     finds: ['D22/only'],
     bad: [controller(), broker(0, { asyncLearner: true })],
-    nearMiss: [...usual, broker(2, { asyncLearner: true })],
+    nearMiss: [...usualCluster, broker(2, { asyncLearner: true })],
   },
   {
     finds: ['D18/unclean-lossless', 'D22/unclean'],
     bad: [controller(0, { enableElectUncleanMaster: true }), broker(0), broker(1), broker(2, { asyncLearner: true })],
-    nearMiss: [...usual, broker(2, { asyncLearner: true })],
+    nearMiss: [...usualCluster, broker(2, { asyncLearner: true })],
   },
   {
     finds: ['D22/first'],

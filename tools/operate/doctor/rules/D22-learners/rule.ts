@@ -1,5 +1,5 @@
 import { type ConfiguredGroup, type Deployment, inControllerMode } from '../../../../model/deployment/deployment.ts';
-import { at, type Rule } from '../../rule.ts';
+import { diagnosticAt, type Rule } from '../../rule.ts';
 import { knownIssues, rangeText } from '../../../../model/known-issues/known-issue.ts';
 
 const key = 'asyncLearner';
@@ -12,10 +12,11 @@ function group({ name, replicas }: ConfiguredGroup, { controllers }: Deployment)
   const unclean = controllers.find((file) => file.flag('enableElectUncleanMaster'));
   if (first === undefined) return [];
   const diagnostics = [];
-  if (full.length === 0) diagnostics.push(at('only', first, key, `every given replica of ${name} is a learner`));
+  if (full.length === 0)
+    diagnostics.push(diagnosticAt('only', first, key, `every given replica of ${name} is a learner`));
   else if (full.length === 1) {
     diagnostics.push(
-      at(
+      diagnosticAt(
         'one-candidate',
         first,
         key,
@@ -25,12 +26,17 @@ function group({ name, replicas }: ConfiguredGroup, { controllers }: Deployment)
   }
   if (unclean !== undefined) {
     diagnostics.push(
-      at('unclean', first, key, `${name} has a learner, and enableElectUncleanMaster is set in ${unclean.path}`),
+      diagnosticAt(
+        'unclean',
+        first,
+        key,
+        `${name} has a learner, and enableElectUncleanMaster is set in ${unclean.path}`,
+      ),
     );
   }
   const stores = full.flatMap(({ facts }) => facts.store ?? []);
   if (full.length > 0 && stores.length === full.length && stores.every(({ identity }) => identity === null)) {
-    diagnostics.push(at('first', first, key, `no other replica of ${name} has registered yet`));
+    diagnostics.push(diagnosticAt('first', first, key, `no other replica of ${name} has registered yet`));
   }
   return diagnostics;
 }

@@ -1,21 +1,21 @@
 import {
   broker,
-  type CaseOfClusters,
+  type RuleTestCase,
   file,
   fixedBroker,
-  savedText,
-  usual,
+  brokerFileOfText,
+  usualCluster,
   withBroker,
 } from '../../testing/cluster.fixture.ts';
 
 const proxy = (namesrvAddr: string) =>
   file('rmq-proxy.json', 'proxy', { rocketMQClusterName: 'production', namesrvAddr });
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   {
     finds: ['D23/put-out'],
-    bad: [savedText('#namesrvAddr=10.0.0.9:9876\nbrokerName=a')],
-    nearMiss: [savedText('#namesrvAddr=10.0.0.8:9876\nnamesrvAddr=10.0.0.9:9876')],
+    bad: [brokerFileOfText('#namesrvAddr=10.0.0.9:9876\nbrokerName=a')],
+    nearMiss: [brokerFileOfText('#namesrvAddr=10.0.0.8:9876\nnamesrvAddr=10.0.0.9:9876')],
   },
   {
     finds: ['D23/port'],
@@ -34,13 +34,13 @@ export const cases: readonly CaseOfClusters[] = [
   },
   {
     finds: ['D23/blank'],
-    bad: [...usual, proxy('10.0.0.9:9876; 10.0.0.8:9876')],
-    nearMiss: [...usual, proxy('10.0.0.9:9876;10.0.0.8:9876')],
+    bad: [...usualCluster, proxy('10.0.0.9:9876; 10.0.0.8:9876')],
+    nearMiss: [...usualCluster, proxy('10.0.0.9:9876;10.0.0.8:9876')],
   },
   {
     finds: ['D23/commas'],
-    bad: [...usual, proxy('10.0.0.9:9876;10.0.0.8:9876,10.0.0.7:9876')],
-    nearMiss: [...usual, proxy('10.0.0.9:9876;10.0.0.8:9876;10.0.0.7:9876')],
+    bad: [...usualCluster, proxy('10.0.0.9:9876;10.0.0.8:9876,10.0.0.7:9876')],
+    nearMiss: [...usualCluster, proxy('10.0.0.9:9876;10.0.0.8:9876;10.0.0.7:9876')],
   },
   {
     finds: ['D23/scheme'],

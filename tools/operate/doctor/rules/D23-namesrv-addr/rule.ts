@@ -1,7 +1,7 @@
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { parseEndpoint } from '../../../../model/deployment/host.ts';
-import { at, lacking, type Rule, type Diagnostic } from '../../rule.ts';
-import { commas, readEntries } from '../../analysis/separators.ts';
+import { diagnosticAt, missingSettingDiagnostic, type Rule, type Diagnostic } from '../../rule.ts';
+import { commaSeparatorDiagnostic, readEntries } from '../../analysis/separators.ts';
 import { damageAt } from '../../text/damage.ts';
 import { isPlaceholder } from '../../../../model/deployment/text/placeholder.ts';
 
@@ -11,24 +11,24 @@ function syntax(broker: ConfFile) {
   const given = broker.given(key);
   const comment = broker.commentedOut(key);
   if (given === undefined && comment !== undefined && !broker.facts.workload)
-    return [lacking('put-out', broker, [key, comment.value], key, `${key} is not set`)];
+    return [missingSettingDiagnostic('put-out', broker, [key, comment.value], key, `${key} is not set`)];
   if (given !== undefined && (damageAt(broker, given) !== undefined || isPlaceholder(key, given.value))) return [];
   const text = broker.text(key);
   // RocketMQ drops only trailing empty entries. Any other empty entry is an address without a port.
   const list = text.replace(/;+$/, '');
   const items = list === '' ? [] : list.split(';');
   if (text.includes(','))
-    return [commas(broker, key, () => 'Clients of the other NameServers do not find the broker.')];
+    return [commaSeparatorDiagnostic(broker, key, () => 'Clients of the other NameServers do not find the broker.')];
   const scheme = /\b\w+:\/\//.exec(text)?.[0];
-  if (scheme !== undefined) return [at('scheme', broker, key, `${scheme} in ${key} = ${text.trim()}`)];
+  if (scheme !== undefined) return [diagnosticAt('scheme', broker, key, `${scheme} in ${key} = ${text.trim()}`)];
   const portless = items.find((item) => parseEndpoint(item.trim()) === null);
   if (portless !== undefined)
-    return [at('port', broker, key, `"${portless.trim()}" in ${key} is not in the form host:port`)];
+    return [diagnosticAt('port', broker, key, `"${portless.trim()}" in ${key} is not in the form host:port`)];
   const space = items.find((item) => item !== item.trim());
   if (space === undefined) return [];
   const isAtEnd = /^\S.*\s$/.test(space) && list.endsWith(space);
   const place = isAtEnd ? 'at the end of' : `next to "${space.trim()}" in`;
-  return [at('blank', broker, key, `a space ${place} ${key} = ${text.trim()}`)];
+  return [diagnosticAt('blank', broker, key, `a space ${place} ${key} = ${text.trim()}`)];
 }
 
 /** Checks a proxy's list. Unlike a broker, a proxy starts with any value, so the consequences differ. */

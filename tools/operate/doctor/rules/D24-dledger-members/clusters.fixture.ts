@@ -1,4 +1,4 @@
-import { type CaseOfClusters, dledgerBroker, dledgerGroup } from '../../testing/cluster.fixture.ts';
+import { type RuleTestCase, dledgerBroker, dledgerGroup } from '../../testing/cluster.fixture.ts';
 
 const members = 'n0-10.0.1.1:40911;n1-10.0.1.2:40911;n2-10.0.1.3:40911';
 const onLoopback = 'n0-127.0.0.1:40911;n1-127.0.0.1:40912;n2-127.0.0.1:40913';
@@ -15,7 +15,7 @@ const oneMachine = [0, 1, 2].map((i) =>
   }),
 );
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   {
     finds: ['D24/peers'],
     bad: dledgerGroup({ dLegerPeers: members.replaceAll(';', ',') }),

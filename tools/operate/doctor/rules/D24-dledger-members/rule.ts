@@ -3,9 +3,9 @@ import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import { dledgerGroups } from '../../../../model/deployment/dledger-groups.ts';
 import { isLoopback } from '../../../../model/deployment/host.ts';
 import { listenPort } from '../../../../model/deployment/ports.ts';
-import { disagreements } from '../../analysis/raft-group.ts';
+import { raftGroupInconsistencies } from '../../analysis/raft-group.ts';
 import { membersOf } from '../../../../model/deployment/raft-members.ts';
-import { at, type Rule, type Diagnostic } from '../../rule.ts';
+import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 import { wrongMembers } from '../../analysis/wrong-members.ts';
 
 const key = 'dLegerPeers';
@@ -18,7 +18,7 @@ function alone(files: readonly ConfFile[]): Diagnostic[] {
   });
   return [...Map.groupBy(wrong, ({ what }) => what)].map(([what, [first, ...others]]) => {
     const places = others.map(({ file, key: wrongKey }) => file.place(wrongKey));
-    return Object.assign(at(what, first!.file, first!.key, first!.text), { places, lacks: first!.lacks });
+    return Object.assign(diagnosticAt(what, first!.file, first!.key, first!.text), { places, lacks: first!.lacks });
   });
 }
 
@@ -27,9 +27,18 @@ function incomplete(file: ConfFile): Diagnostic[] {
   const preferred = file.text('preferredLeaderId');
   const isUnknown = known.size > 0 && preferred !== '' && preferred.split(';').some((id) => !known.has(id));
   return [
-    ...(file.text('dLegerGroup') === '' ? [at('group-missing', file, 'dLegerGroup', 'dLegerGroup is not set')] : []),
+    ...(file.text('dLegerGroup') === ''
+      ? [diagnosticAt('group-missing', file, 'dLegerGroup', 'dLegerGroup is not set')]
+      : []),
     ...(isUnknown
-      ? [at('preferred', file, 'preferredLeaderId', `preferredLeaderId = ${preferred} is not a member of the group`)]
+      ? [
+          diagnosticAt(
+            'preferred',
+            file,
+            'preferredLeaderId',
+            `preferredLeaderId = ${preferred} is not a member of the group`,
+          ),
+        ]
       : []),
   ];
 }
@@ -41,7 +50,7 @@ function loopback(files: readonly ConfFile[], deployment: Deployment): Diagnosti
     const other = member === undefined ? null : elsewhere(file, files, deployment);
     return other === null
       ? []
-      : [at('loopback', file, key, `${key} lists ${member!.id} at ${member!.address}, but ${other}`)];
+      : [diagnosticAt('loopback', file, key, `${key} lists ${member!.id} at ${member!.address}, but ${other}`)];
   });
 }
 
@@ -61,8 +70,8 @@ function elsewhere(file: ConfFile, files: readonly ConfFile[], deployment: Deplo
 function size([first]: readonly ConfFile[]): Diagnostic[] {
   const { length } = membersOf(first!);
   if (length === 0 || membersOf(first!).every(({ host }) => isLoopback(host))) return [];
-  if (length === 1) return [at('single', first!, key, `one member in ${key}`)];
-  return length % 2 === 0 ? [at('even', first!, key, `${length} members in ${key}`)] : [];
+  if (length === 1) return [diagnosticAt('single', first!, key, `one member in ${key}`)];
+  return length % 2 === 0 ? [diagnosticAt('even', first!, key, `${length} members in ${key}`)] : [];
 }
 
 const noScenario = 'no scenario starts a DLedger group with this error';
@@ -203,7 +212,7 @@ export const rule: Rule = {
     return [
       ...groups.flatMap(alone),
       ...groups.flat().flatMap(incomplete),
-      ...groups.flatMap(disagreements),
+      ...groups.flatMap(raftGroupInconsistencies),
       ...groups.flatMap((files) => loopback(files, deployment)),
       ...groups.flatMap(size),
     ];

@@ -1,4 +1,4 @@
-import { type CaseOfClusters, dledgerBroker, dledgerGroup } from '../../testing/cluster.fixture.ts';
+import { type RuleTestCase, dledgerBroker, dledgerGroup } from '../../testing/cluster.fixture.ts';
 
 const members = 'n0-10.0.2.1:40911;n1-10.0.2.2:40911;n2-10.0.2.3:40911';
 const second = (brokerName: string) =>
@@ -6,7 +6,7 @@ const second = (brokerName: string) =>
     dledgerBroker(i, { brokerName, brokerIP1: `10.0.2.${i + 1}`, dLegerGroup: 'b', dLegerPeers: members }),
   );
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   {
     finds: ['D25/names'],
     bad: [0, 1, 2].map((i) => dledgerBroker(i, { brokerName: `broker-${i}` })),

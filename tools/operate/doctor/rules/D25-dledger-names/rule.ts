@@ -1,7 +1,7 @@
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import { dledgerGroups } from '../../../../model/deployment/dledger-groups.ts';
-import { at, type Rule, type Diagnostic } from '../../rule.ts';
+import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 
 /** Reports the files whose value of `key` differs from the most common one, with one text so that they merge. */
 function differing(
@@ -14,7 +14,7 @@ function differing(
   if (byName.size < 2) return [];
   const most = [...byName.values()].reduce((a, b) => (b.length > a.length ? b : a));
   const text = `one DLedger group with ${byName.size} values of ${key}: ${[...byName.keys()].join(', ')}`;
-  return files.filter((file) => !most.includes(file)).map((file) => at(name, file, key, text));
+  return files.filter((file) => !most.includes(file)).map((file) => diagnosticAt(name, file, key, text));
 }
 
 /** Without a brokerName, a broker is named after its host. */
@@ -34,7 +34,7 @@ function sharedNames(groups: readonly (readonly ConfFile[])[]): Diagnostic[] {
       .find((other) => ['brokerClusterName', 'brokerName'].every((key) => other.text(key) === file.text(key)));
     if (same === undefined) return [];
     return [
-      at(
+      diagnosticAt(
         'shared',
         file,
         'brokerName',

@@ -1,8 +1,8 @@
-import { type CaseOfClusters, dledgerBroker, dledgerGroup, fixedBroker } from '../../testing/cluster.fixture.ts';
+import { type RuleTestCase, dledgerBroker, dledgerGroup, fixedBroker } from '../../testing/cluster.fixture.ts';
 
 const others = [dledgerBroker(1), dledgerBroker(2)];
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   {
     finds: ['D26/off'],
     bad: [dledgerBroker(0, { enableDLegerCommitLog: null }), ...others],

@@ -5,7 +5,7 @@ import { inDLedgerMode } from '../../../../model/deployment/dledger-groups.ts';
 import { isLoopback } from '../../../../model/deployment/host.ts';
 import { temporaryFolder } from '../../analysis/host-folders.ts';
 import { membersOf } from '../../../../model/deployment/raft-members.ts';
-import { at, lacking, type Rule, type Diagnostic } from '../../rule.ts';
+import { diagnosticAt, missingSettingDiagnostic, type Rule, type Diagnostic } from '../../rule.ts';
 
 const key = 'enableDLegerCommitLog';
 /** The first release whose broker logs that DLedger mode is deprecated. */
@@ -16,15 +16,17 @@ function findProblems(broker: ConfFile): Diagnostic[] {
   const id = broker.number('brokerId');
   const isRefused = broker.text('brokerRole') === 'SLAVE' && id <= 0;
   return [
-    ...(isRefused ? [at('slave', broker, 'brokerRole', `brokerRole = SLAVE with brokerId ${id} in DLedger mode`)] : []),
+    ...(isRefused
+      ? [diagnosticAt('slave', broker, 'brokerRole', `brokerRole = SLAVE with brokerId ${id} in DLedger mode`)]
+      : []),
     ...leaving(broker),
   ];
 }
 
 /** Advises leaving DLedger mode. The text is the same for every member, so that they merge into one finding. */
 function leaving(broker: ConfFile): Diagnostic[] {
-  if (gte(broker.version, deprecatedSince)) return [at('deprecated', broker, key, `${key} = true`)];
-  return isTrial(broker) ? [] : [at('leave', broker, key, `${key} = true`)];
+  if (gte(broker.version, deprecatedSince)) return [diagnosticAt('deprecated', broker, key, `${key} = true`)];
+  return isTrial(broker) ? [] : [diagnosticAt('leave', broker, key, `${key} = true`)];
 }
 
 /**
@@ -40,7 +42,9 @@ function forgotten(broker: ConfFile): Diagnostic[] {
   const members = broker.given('dLegerPeers')?.value.trim() ?? '';
   const isMentioned = broker.facts.pairs.some((pair) => /^enableDLed?gerCommitLog$/i.test(pair.key));
   if (members === '' || isMentioned || inControllerMode(broker)) return [];
-  return [lacking('off', broker, [key, 'true'], 'dLegerPeers', `dLegerPeers is set, but ${key} is not`)];
+  return [
+    missingSettingDiagnostic('off', broker, [key, 'true'], 'dLegerPeers', `dLegerPeers is set, but ${key} is not`),
+  ];
 }
 
 const noScenario = 'no scenario starts a DLedger group with this error';

@@ -1,8 +1,8 @@
-import { type CaseOfClusters, fixedBroker, lab } from '../../testing/cluster.fixture.ts';
+import { type RuleTestCase, fixedBroker, singleMachineCluster } from '../../testing/cluster.fixture.ts';
 
 const local = { brokerIP1: '127.0.0.1', brokerIP2: '127.0.0.1', namesrvAddr: '127.0.0.1:9876' };
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   {
     finds: ['D27/temporary'],
     bad: [fixedBroker(0, { storePathRootDir: '/tmp/rmqstore' })],
@@ -16,6 +16,6 @@ export const cases: readonly CaseOfClusters[] = [
   {
     finds: ['D27/trial'],
     bad: [fixedBroker(0, { ...local, storePathRootDir: '/tmp/rmqstore/node00' })],
-    nearMiss: lab,
+    nearMiss: singleMachineCluster,
   },
 ];

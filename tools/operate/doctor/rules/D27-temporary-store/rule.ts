@@ -2,7 +2,7 @@ import { temporaryFolder } from '../../analysis/host-folders.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import { isLoopback } from '../../../../model/deployment/host.ts';
-import { at, type Rule, type Diagnostic } from '../../rule.ts';
+import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 
 const keys = ['storePathRootDir', 'storePathCommitLog', 'storePathDLedgerCommitLog'];
 
@@ -13,7 +13,12 @@ function findProblems(broker: ConfFile, deployment: Deployment): Diagnostic[] {
   if (broker.facts.workload != null) return [];
   const isTrial = isLoopback(deployment.hostOf(broker) ?? '');
   return [
-    at(isTrial ? 'trial' : 'temporary', broker, key, `${key} is under ${temporaryFolder.exec(broker.text(key))![1]}`),
+    diagnosticAt(
+      isTrial ? 'trial' : 'temporary',
+      broker,
+      key,
+      `${key} is under ${temporaryFolder.exec(broker.text(key))![1]}`,
+    ),
   ];
 }
 

@@ -1,4 +1,4 @@
-import { type CaseOfClusters, fixedBroker, namesrv } from '../../testing/cluster.fixture.ts';
+import { type RuleTestCase, fixedBroker, namesrv } from '../../testing/cluster.fixture.ts';
 
 const [one, both] = ['10.0.0.8:9876', '10.0.0.8:9876;10.0.0.9:9876'];
 const masters = (lists: readonly string[]) =>
@@ -6,7 +6,7 @@ const masters = (lists: readonly string[]) =>
     fixedBroker(0, { brokerName: `broker-${i}`, brokerIP1: `10.0.1.${i + 1}`, namesrvAddr }),
   );
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   {
     finds: ['D28/other-port'],
     bad: [namesrv({ listenPort: 9877 }), fixedBroker()],

@@ -23,6 +23,6 @@ export function namesrvsOf(broker: ConfFile, deployment: Deployment): NamesrvAdd
   });
 }
 
-export function textOf({ host, port }: NamesrvAddress): string {
+export function namesrvAddressText({ host, port }: NamesrvAddress): string {
   return `${host}:${port}`;
 }

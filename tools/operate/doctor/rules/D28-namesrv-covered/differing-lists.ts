@@ -2,8 +2,8 @@ import { connectedComponents } from '../../../../model/deployment/connected-comp
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import { isIpAddress, isLoopback } from '../../../../model/deployment/host.ts';
-import { at, type Diagnostic } from '../../rule.ts';
-import { namesrvsOf, textOf } from './dialled.ts';
+import { diagnosticAt, type Diagnostic } from '../../rule.ts';
+import { namesrvsOf, namesrvAddressText } from './dialled.ts';
 
 /** Reports brokers that omit a NameServer that most others in their cluster list. */
 export function differingLists(deployment: Deployment): Diagnostic[] {
@@ -11,7 +11,7 @@ export function differingLists(deployment: Deployment): Diagnostic[] {
     const list = namesrvsOf(broker, deployment);
     // Compare only non-loopback IP addresses: a host name or loopback address could be any machine.
     const isClear = list.length > 0 && list.every(({ host }) => isIpAddress(host) && !isLoopback(host));
-    return isClear ? [{ broker, list: new Set(list.map(textOf)) }] : [];
+    return isClear ? [{ broker, list: new Set(list.map(namesrvAddressText)) }] : [];
   });
   const byCluster = Map.groupBy(lists, ({ broker }) => broker.text('brokerClusterName'));
   // Separate environments can share a cluster name, so compare only lists that overlap.
@@ -26,7 +26,7 @@ function lacking(lists: readonly { readonly broker: ConfFile; readonly list: Rea
     const missing = usual.filter((address) => !list.has(address));
     if (missing.length === 0) return [];
     return [
-      at(
+      diagnosticAt(
         'lacks',
         broker,
         'namesrvAddr',

@@ -2,8 +2,8 @@ import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import { isIpAddress } from '../../../../model/deployment/host.ts';
 import { listenPort } from '../../../../model/deployment/ports.ts';
-import { at, type Diagnostic } from '../../rule.ts';
-import { type NamesrvAddress, namesrvsOf, textOf } from './dialled.ts';
+import { diagnosticAt, type Diagnostic } from '../../rule.ts';
+import { type NamesrvAddress, namesrvsOf, namesrvAddressText } from './dialled.ts';
 
 interface Namesrv {
   readonly file: ConfFile;
@@ -30,19 +30,19 @@ export function unreachedNamesrvs(deployment: Deployment): Diagnostic[] {
   if (wrong.length > 0) {
     const ports = [...listened];
     return wrong.map(({ broker, list }) => {
-      const text = `namesrvAddr = ${list.map(textOf).join(';')}, but the NameServer listens on ${ports.join(' and ')}`;
-      const diagnostic = at('other-port', broker, 'namesrvAddr', text);
+      const text = `namesrvAddr = ${list.map(namesrvAddressText).join(';')}, but the NameServer listens on ${ports.join(' and ')}`;
+      const diagnostic = diagnosticAt('other-port', broker, 'namesrvAddr', text);
       if (ports.length > 1 || list.length > 1) return diagnostic;
       const [{ host, port }] = list as [NamesrvAddress];
       const remedy = `Set namesrvAddr = ${host}:${ports[0]} for every broker, or listenPort = ${port} for the NameServer.`;
       return Object.assign(diagnostic, { remedy });
     });
   }
-  const dialled = new Map(lists.flatMap(({ list }) => list).map((address) => [textOf(address), address]));
+  const dialled = new Map(lists.flatMap(({ list }) => list).map((address) => [namesrvAddressText(address), address]));
   return namesrvs
     .filter((namesrv) => !isReached(namesrv, dialled))
     .map(({ file, host, ports }) =>
-      at('not-dialled', file, 'listenPort', `no broker has ${host}:${ports[0]} in its namesrvAddr`),
+      diagnosticAt('not-dialled', file, 'listenPort', `no broker has ${host}:${ports[0]} in its namesrvAddr`),
     );
 }
 

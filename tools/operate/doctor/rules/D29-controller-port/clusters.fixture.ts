@@ -1,15 +1,15 @@
 import {
   addresses,
   broker,
-  type CaseOfClusters,
+  type RuleTestCase,
   controller,
-  embedded,
+  embeddedControllerKeys,
   namesrv,
 } from '../../testing/cluster.fixture.ts';
 
 const onOther = broker(0, { controllerAddr: addresses.replaceAll('9878', '9879') });
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   {
     finds: ['D29/dialled', 'D4/not-covered'],
     bad: [controller(0, { listenPort: 9879 }), onOther],
@@ -23,8 +23,8 @@ export const cases: readonly CaseOfClusters[] = [
   {
     // In the near miss, listenPort is the NameServer's own port.
     finds: ['D29/invented'],
-    bad: [namesrv({ ...embedded, controllerPort: 9879 })],
-    nearMiss: [namesrv({ ...embedded, listenPort: 9879 })],
+    bad: [namesrv({ ...embeddedControllerKeys, controllerPort: 9879 })],
+    nearMiss: [namesrv({ ...embeddedControllerKeys, listenPort: 9879 })],
   },
   {
     finds: ['D29/idle'],

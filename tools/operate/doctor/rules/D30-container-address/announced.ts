@@ -1,10 +1,10 @@
-import { confName, type DockerBroker, seen } from '../../analysis/docker.ts';
+import { confName, type DockerBroker, diagnosticAtPlace } from '../../analysis/docker.ts';
 import { isLoopback } from '../../../../model/deployment/host.ts';
 import type { Diagnostic } from '../../rule.ts';
 import type { PublishedPort, Workload } from '../../../../model/deployment/platforms/workload.ts';
 
 /** Checks that clients can reach the address that a containerized broker announces. */
-export function announced(broker: DockerBroker, all: readonly DockerBroker[]): Diagnostic[] {
+export function announcedAddressDiagnostics(broker: DockerBroker, all: readonly DockerBroker[]): Diagnostic[] {
   const { workload, docker, listen, address } = broker;
   if (docker.hasUnresolvedPorts || broker.broker.isUnresolved('brokerIP1') || broker.broker.isUnresolved('listenPort'))
     return [];
@@ -24,13 +24,13 @@ export function announced(broker: DockerBroker, all: readonly DockerBroker[]): D
   if (bound !== undefined) {
     const text = `container "${workload.name}" announces ${address}:${listen}, but port ${listen} is published only on ${bound.boundTo}`;
     const remedy = `Publish "${listen}:${listen}" without an address, or announce 127.0.0.1 for clients on this machine.`;
-    return [seen('unpublished', bound, text, remedy)];
+    return [diagnosticAtPlace('unpublished', bound, text, remedy)];
   }
   // If clients use only the embedded proxy, the broker's port need not be published.
   if (direct.length > 0 || (published.length === 0 && ofProxy.length > 0)) return [];
   if (published.length > 0) return [moved(broker, published[0]!, all)];
   const text = `container "${workload.name}" announces ${address}:${listen}, but port ${listen} is not published`;
-  return [seen('unpublished', workload.ports[0] ?? workload, text, `Publish ${unchanged(listen)}.`)];
+  return [diagnosticAtPlace('unpublished', workload.ports[0] ?? workload, text, `Publish ${unchanged(listen)}.`)];
 }
 
 const usualPort = 10911;
@@ -53,7 +53,7 @@ function unreached(broker: DockerBroker, port: PublishedPort): Diagnostic {
   const { workload, listen } = broker;
   const text = `container "${workload.name}" listens on ${listen}, but host port ${port.published} is mapped to ${port.target}, where nothing listens`;
   const remedy = `Publish ${unchanged(listen)}, and set brokerIP1 = <address of this machine> in ${confName(broker.broker)}.`;
-  return seen('unpublished', port, text, remedy, [broker.broker.place('listenPort')]);
+  return diagnosticAtPlace('unpublished', port, text, remedy, [broker.broker.place('listenPort')]);
 }
 
 /** Reports a missing brokerIP1, without which the broker announces its container's address. */
@@ -64,16 +64,16 @@ function unannounced(
 ) {
   // An embedded proxy announces the same address as the broker, while a proxy in another container announces its own.
   if (!isWithProxy(workload) && docker.clients.some(({ isTool }) => !isTool))
-    return seen('inside-only', port, "the broker's port is published, but brokerIP1 is not set");
+    return diagnosticAtPlace('inside-only', port, "the broker's port is published, but brokerIP1 is not set");
   const what = address === null ? 'has no brokerIP1' : 'has an empty brokerIP1';
   const text = `container "${workload.name}" ${what}, but its port ${port.target} is published`;
   const announce = 'brokerIP1 = <address of this machine>';
   const file = confName(broker);
   if (port.published === port.target || port.target === grpcPort)
-    return seen('unannounced', port, text, `Set ${announce} in ${file}.`);
+    return diagnosticAtPlace('unannounced', port, text, `Set ${announce} in ${file}.`);
   const listen = freePort(workload.name, port.published, all);
   const remedy = `Set ${announce} and listenPort = ${listen} in ${file}, and publish ${unchanged(listen)}.`;
-  return seen('unannounced', port, text, remedy);
+  return diagnosticAtPlace('unannounced', port, text, remedy);
 }
 
 /** Reports a loopback brokerIP1 if there are client containers. It works only for clients on the host. */
@@ -82,7 +82,9 @@ function loopback({ broker, workload, docker, address }: DockerBroker): Diagnost
   if (client === undefined) return [];
   const text = `container "${workload.name}" announces ${address}, but ${client.name} runs in another container`;
   const remedy = `Set brokerIP1 to an address of this machine that ${client.name} and your clients can both reach, or give ${client.name} network_mode: "service:${workload.name}".`;
-  return [seen(client.isTool ? 'loopback-tool' : 'loopback', broker.place('brokerIP1'), text, remedy, [client])];
+  return [
+    diagnosticAtPlace(client.isTool ? 'loopback-tool' : 'loopback', broker.place('brokerIP1'), text, remedy, [client]),
+  ];
 }
 
 /** Reports a listen port that is published under a different number than the broker announces. */
@@ -94,7 +96,7 @@ function moved({ broker, workload, listen, address }: DockerBroker, port: Publis
   const text = `container "${workload.name}" announces ${address}:${listen}, ${there}; this broker is published on port ${port.published}`;
   const own = freePort(workload.name, port.published, all);
   const remedy = `Set listenPort = ${own} in ${confName(broker)}, and publish ${unchanged(own)}.`;
-  return seen('moved', port, text, remedy, [broker.place('brokerIP1')]);
+  return diagnosticAtPlace('moved', port, text, remedy, [broker.place('brokerIP1')]);
 }
 
 /**

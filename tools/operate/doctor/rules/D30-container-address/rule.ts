@@ -1,9 +1,9 @@
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { type Deployment, inControllerMode } from '../../../../model/deployment/deployment.ts';
-import { type DockerBroker, dockerBrokers, seen } from '../../analysis/docker.ts';
+import { type DockerBroker, dockerBrokers, diagnosticAtPlace } from '../../analysis/docker.ts';
 import { haPort } from '../../../../model/deployment/ports.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
-import { announced } from './announced.ts';
+import { announcedAddressDiagnostics } from './announced.ts';
 
 const proof = 'no scenario runs containers';
 
@@ -19,7 +19,9 @@ function shared(all: readonly DockerBroker[]): Diagnostic[] {
     if (first === undefined) owners.set(announced, broker);
     if (first === undefined || first.workload === workload) return [];
     const text = `${first.workload.name} and ${workload.name} both announce ${announced}`;
-    return [seen('shared', broker.broker.place('brokerIP1'), text, undefined, [first.broker.place('brokerIP1')])];
+    return [
+      diagnosticAtPlace('shared', broker.broker.place('brokerIP1'), text, undefined, [first.broker.place('brokerIP1')]),
+    ];
   });
 }
 
@@ -40,16 +42,20 @@ function replication({ groups }: Deployment, all: readonly DockerBroker[]): Diag
       const isOutside = address !== null && broker.given('brokerIP2')?.value.trim() === address && publishes(listen);
       if (!isOutside || isPublished || docker.hasUnresolvedPorts || broker.isUnresolved('brokerIP2')) return [];
       const text = `container "${workload.name}" announces ${address}:${port} to ${nameOf(others[0]!)}, but does not publish that port`;
-      return [seen('ha-port', workload.ports[0]!, text, `Publish "${port}:${port}" too.`, [broker.place('brokerIP2')])];
+      return [
+        diagnosticAtPlace('ha-port', workload.ports[0]!, text, `Publish "${port}:${port}" too.`, [
+          broker.place('brokerIP2'),
+        ]),
+      ];
     }
     const isElsewhere = `${nameOf(slave)} is on another machine`;
-    const unpublished = seen(
+    const unpublished = diagnosticAtPlace(
       'ha-port',
       workload.ports[0] ?? workload,
       `container "${workload.name}" does not publish its HA port ${port}, although ${isElsewhere}`,
       `Publish "${port}:${port}" too.`,
     );
-    const unannounced = seen(
+    const unannounced = diagnosticAtPlace(
       'ha-address',
       broker.place('brokerIP1'),
       `container "${workload.name}" has no brokerIP2, although ${isElsewhere}`,
@@ -155,7 +161,9 @@ export const rule: Rule = {
     const all = dockerBrokers(deployment);
     // Published ports are per host, and one Compose file describes one host.
     const machines = Map.groupBy(all, ({ workload }) => workload.path);
-    const addresses = [...machines.values()].flatMap((own) => own.flatMap((broker) => announced(broker, own)));
+    const addresses = [...machines.values()].flatMap((own) =>
+      own.flatMap((broker) => announcedAddressDiagnostics(broker, own)),
+    );
     return [...addresses, ...shared(all), ...replication(deployment, all)];
   },
 };

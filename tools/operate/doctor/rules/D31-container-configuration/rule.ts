@@ -1,5 +1,5 @@
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
-import { seen } from '../../analysis/docker.ts';
+import { diagnosticAtPlace } from '../../analysis/docker.ts';
 import { roles } from '../../../../model/deployment/role.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
 import type { Mount, Workload } from '../../../../model/deployment/platforms/workload.ts';
@@ -35,18 +35,18 @@ function readingOf(workload: Workload): Diagnostic[] {
   const place = command ?? workload;
   if (from === 'nothing' && mount !== undefined) {
     const text = `container "${name}" is started without -c, so ${mount.target} is not read`;
-    return [seen('no-option', place, text, `Add -c ${mount.target} to the command.`, [mount])];
+    return [diagnosticAtPlace('no-option', place, text, `Add -c ${mount.target} to the command.`, [mount])];
   }
   const orMount = path?.startsWith('/') ? `, or mount ${mount?.source} at ${path}` : '';
   const remedy = mount === undefined ? undefined : `Use -c ${mount.target}${orMount}.`;
   const places = mount === undefined ? [] : [mount];
   if (from === 'missing') {
     const text = `container "${name}" is started with -c ${path}, which is neither mounted nor included in the image ${docker.image}`;
-    return [seen('missing', place, text, remedy, places)];
+    return [diagnosticAtPlace('missing', place, text, remedy, places)];
   }
   if (from === 'image' && mount !== undefined) {
     return [
-      seen(
+      diagnosticAtPlace(
         'sample',
         place,
         `container "${name}" reads ${path} from its image instead of the mounted ${mount.target}`,
@@ -58,7 +58,11 @@ function readingOf(workload: Workload): Diagnostic[] {
   const release = /rocketmq-([\d.]+)\//.exec(path ?? '')?.[1];
   if (from !== 'image' || release === undefined || /:[^/]*\d+\.\d+/.test(docker.image)) return [];
   return [
-    seen('latest', place, `container "${name}" reads a file of release ${release} from the image ${docker.image}`),
+    diagnosticAtPlace(
+      'latest',
+      place,
+      `container "${name}" reads a file of release ${release} from the image ${docker.image}`,
+    ),
   ];
 }
 
@@ -68,7 +72,7 @@ function ignoringOf({ files }: Deployment): Diagnostic[] {
     if (start?.ignored === undefined) return [];
     const text = `${start.name} is started without -c, so it does not read ${start.ignored}`;
     return [
-      seen('no-option', start, text, `Add -c and the path of that file to the command.`, [
+      diagnosticAtPlace('no-option', start, text, `Add -c and the path of that file to the command.`, [
         { path: start.ignored, line: 1 },
       ]),
     ];

@@ -1,7 +1,7 @@
 import { splitAddresses } from '../../../../../reference-impl/base/address.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
-import { type DockerBroker, dockerBrokers, seen } from '../../analysis/docker.ts';
+import { type DockerBroker, dockerBrokers, diagnosticAtPlace } from '../../analysis/docker.ts';
 import { parseEndpoint, isLoopback } from '../../../../model/deployment/host.ts';
 import { listenPort } from '../../../../model/deployment/ports.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
@@ -39,7 +39,7 @@ function namesrvOf({ broker, workload, docker }: DockerBroker, known: readonly N
     if (known.length === 0 || broker.flag('fetchNamesrvAddrByAddressServer') || isProperty(workload.environment))
       return [];
     return [
-      seen(
+      diagnosticAtPlace(
         'none',
         workload,
         `container "${workload.name}" has no NameServer address`,
@@ -52,13 +52,15 @@ function namesrvOf({ broker, workload, docker }: DockerBroker, known: readonly N
     if (host === '') return [];
     if (isLoopback(host)) {
       if (startsNameServer(workload.command?.words ?? []) || docker.hasUnresolvedPorts) return [];
-      return [seen('loopback', place, `the container looks for its NameServer at ${address}`, `Set ${set}.`)];
+      return [
+        diagnosticAtPlace('loopback', place, `the container looks for its NameServer at ${address}`, `Set ${set}.`),
+      ];
     }
     const named = known.find(({ names }) => names.includes(host));
     if (named !== undefined && named.listen !== port) {
       const wording = `the broker connects to ${address}, but ${named.name} listens on ${named.listen}`;
       return [
-        seen(
+        diagnosticAtPlace(
           'published',
           place,
           wording,
@@ -76,7 +78,12 @@ function namesrvOf({ broker, workload, docker }: DockerBroker, known: readonly N
     )
       return [];
     return [
-      seen('stranger', place, `the broker connects to ${address}, but no container is named ${host}`, `Set ${set}.`),
+      diagnosticAtPlace(
+        'stranger',
+        place,
+        `the broker connects to ${address}, but no container is named ${host}`,
+        `Set ${set}.`,
+      ),
     ];
   });
 }
@@ -93,7 +100,7 @@ function untoldPods({ brokers, namesrvs }: Deployment): Diagnostic[] {
     const { workload } = broker.facts;
     if (workload?.kind !== 'kubernetes' || isReported(broker, workload)) return [];
     const remedy = `Add to its env: name: NAMESRV_ADDR, value: "${known.join(';')}"`;
-    return [seen('none', workload, `container "${workload.name}" has no NameServer address`, remedy)];
+    return [diagnosticAtPlace('none', workload, `container "${workload.name}" has no NameServer address`, remedy)];
   });
 }
 

@@ -1,4 +1,4 @@
-import { type CaseOfClusters, fixedBroker } from '../../testing/cluster.fixture.ts';
+import { type RuleTestCase, fixedBroker } from '../../testing/cluster.fixture.ts';
 import { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { FolderOwner, Workload } from '../../../../model/deployment/platforms/workload.ts';
 
@@ -32,7 +32,7 @@ function inContainer(owner: FolderOwner): ConfFile {
   return new ConfFile({ ...fixedBroker(0, { storePathRootDir: null }).facts, workload });
 }
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   {
     finds: ['D33/unwritable'],
     bad: [inContainer({ user: 0, group: 0, mode: 0o755 })],

@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { type DockerBroker, dockerBrokers, seen } from '../../analysis/docker.ts';
+import { type DockerBroker, dockerBrokers, diagnosticAtPlace } from '../../analysis/docker.ts';
 import {
   isBelow,
   type PersistentLocation,
@@ -33,9 +33,11 @@ function unkept(broker: DockerBroker): Diagnostic[] {
   if (store === null || folders.some(({ target }) => isBelow(store, target) || isBelow(target, store))) return [];
   const meant = folders.find(({ target }) => /(store|data)\/?$/.test(target));
   if (meant === undefined)
-    return [seen('none', workload, `messages are stored in ${store}, which is not on a volume`, moveTo(store))];
+    return [
+      diagnosticAtPlace('none', workload, `messages are stored in ${store}, which is not on a volume`, moveTo(store)),
+    ];
   const text = `messages are stored in ${store}, but the volume is mounted at ${meant.target}`;
-  return [seen('missed', meant, text, moveTo(store))];
+  return [diagnosticAtPlace('missed', meant, text, moveTo(store))];
 }
 
 /** The remedy. It starts with a backup, because changing volumes recreates the container and deletes its data. */
@@ -67,12 +69,19 @@ function unwritable(broker: DockerBroker): Diagnostic[] {
     // A folder outside the project may well exist on the real host.
     return !isBeside(mount)
       ? []
-      : [seen('no-folder', mount, `${folder} does not exist yet, and the broker runs as user ${rocketmq}`, remedy)];
+      : [
+          diagnosticAtPlace(
+            'no-folder',
+            mount,
+            `${folder} does not exist yet, and the broker runs as user ${rocketmq}`,
+            remedy,
+          ),
+        ];
   const { user, group, mode } = mount.owner;
   const mayWrite = user === rocketmq ? 0o200 : group === rocketmq ? 0o020 : 0o002;
   if ((mode & mayWrite) !== 0) return [];
   const text = `${folder} belongs to user ${user}, but the broker runs as user ${rocketmq}`;
-  return [seen('unwritable', mount, text, remedy)];
+  return [diagnosticAtPlace('unwritable', mount, text, remedy)];
 }
 
 function shared(brokers: readonly DockerBroker[]): Diagnostic[] {
@@ -86,7 +95,7 @@ function shared(brokers: readonly DockerBroker[]): Diagnostic[] {
     if (owner === undefined) owners.set(place, broker);
     if (owner === undefined || owner.workload === workload) return [];
     const text = `containers "${owner.workload.name}" and "${workload.name}" store their messages in the same folder, ${kept.source}`;
-    return [seen('shared', kept.mount, text, undefined, [keptIn(owner)!.mount])];
+    return [diagnosticAtPlace('shared', kept.mount, text, undefined, [keptIn(owner)!.mount])];
   });
 }
 

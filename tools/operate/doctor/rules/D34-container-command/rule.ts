@@ -1,6 +1,6 @@
 import { type ConfFile, keysOfRole } from '../../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
-import { seen } from '../../analysis/docker.ts';
+import { diagnosticAtPlace } from '../../analysis/docker.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
 import { startsNoProgram } from '../../../../model/deployment/platforms/idle.ts';
 import { isApacheImage } from '../../../../model/deployment/platforms/image.ts';
@@ -15,26 +15,26 @@ function commandOf(workload: Workload, { files }: Deployment): Diagnostic[] {
     const text = `container "${name}" has no command, and neither does its image`;
     const added = programFor(workload);
     const remedy = /\.ya?ml$/.test(workload.path) ? `Add command: ${added}` : `Add after the image name: ${added}`;
-    return [seen('none', workload, text, remedy)];
+    return [diagnosticAtPlace('none', workload, text, remedy)];
   }
   if (command === null) return [];
   const typo = isApacheImage(docker?.image ?? pods?.image ?? '') ? typoIn(command.words) : null;
   if (typo !== null) {
     const text = `container "${name}" is started with ${typo.written}, but its image has no such program`;
-    return [seen('misspelt', command, text, `Use ${typo.meant}.`)];
+    return [diagnosticAtPlace('misspelt', command, text, `Use ${typo.meant}.`)];
   }
   const { others } = docker ?? programOf(command.words) ?? { others: [] };
   const ofJava = others.find((word) => /^-(D\w|X|server$)/.test(word));
   if (ofJava !== undefined) {
     const text = `container "${name}" has the JVM option ${ofJava} among the arguments of its RocketMQ command`;
-    return [seen('option', command, text, `Move it to the environment: JAVA_OPT_EXT = ${ofJava}`)];
+    return [diagnosticAtPlace('option', command, text, `Move it to the environment: JAVA_OPT_EXT = ${ofJava}`)];
   }
   if (docker === undefined) return [];
   const dropped = docker.dropped.trim();
   // Dropping only a trailing & is harmless.
   if (/\w/.test(dropped)) {
     const text = `Docker Compose drops "${dropped}" from the command of ${name}`;
-    return [seen('cut', command, text, `Use command: ${listOf(command.words, docker.dropped)}`)];
+    return [diagnosticAtPlace('cut', command, text, `Use command: ${listOf(command.words, docker.dropped)}`)];
   }
   const conf = files.find(({ facts }) => facts.workload === workload);
   const isTooOld = conf?.release === 'old' && command.words.includes('--enable-proxy');
@@ -52,7 +52,7 @@ function othersOf({ place, name, others }: Command, conf: ConfFile | undefined):
   const option = others.find((word) => /^--?[a-z]/i.test(word));
   if (option !== undefined)
     return [
-      seen(
+      diagnosticAtPlace(
         'option',
         place,
         `container "${name}" is started with ${option}, an option that its program does not support`,
@@ -62,7 +62,7 @@ function othersOf({ place, name, others }: Command, conf: ConfFile | undefined):
     const [, key = '', value = ''] = /^(\w+)=(.*)$/.exec(word) ?? [];
     if (conf === undefined || !Object.hasOwn(keysOfRole[conf.role], key) || conf.text(key) === value) return [];
     const text = `${word} in the command of ${name} has no effect: ${key} is ${conf.text(key) || 'empty'}`;
-    return [seen('setting', place, text, `Set ${key} = ${value} in the file that -c names.`)];
+    return [diagnosticAtPlace('setting', place, text, `Set ${key} = ${value} in the file that -c names.`)];
   });
 }
 

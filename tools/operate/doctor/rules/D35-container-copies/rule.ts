@@ -1,5 +1,5 @@
 import { inControllerMode } from '../../../../model/deployment/deployment.ts';
-import { seen } from '../../analysis/docker.ts';
+import { diagnosticAtPlace } from '../../analysis/docker.ts';
 import type { Rule } from '../../rule.ts';
 
 const proof = 'no scenario runs containers';
@@ -33,7 +33,7 @@ export const rule: Rule = {
       const { workload = null } = file.facts;
       if (workload?.docker === undefined || workload.replicas < 2) return [];
       const text = `service "${workload.name}" has ${workload.replicas} replicas`;
-      if (file.role === 'namesrv') return [seen('namesrv', workload, text)];
-      return file.role === 'broker' && !inControllerMode(file) ? [seen('broker', workload, text)] : [];
+      if (file.role === 'namesrv') return [diagnosticAtPlace('namesrv', workload, text)];
+      return file.role === 'broker' && !inControllerMode(file) ? [diagnosticAtPlace('broker', workload, text)] : [];
     }),
 };

@@ -1,4 +1,4 @@
-import { type CaseOfClusters, file } from '../../testing/cluster.fixture.ts';
+import { type RuleTestCase, file } from '../../testing/cluster.fixture.ts';
 import { controllerAt, healthySnapshot, replica } from '../../../../model/cluster/snapshot.fixture.ts';
 
 const keys = { brokerName: 'broker-a', listenPort: 10911, brokerIP1: '10.0.1.1', fileReservedTime: 48 };
@@ -13,7 +13,7 @@ const usual = { enableControllerMode: 'false' };
 const controllerFile = [file('controller.conf', 'controller', { controllerDLegerSelfId: 'n0' })];
 const known = new Map([['controllerDLegerSelfId', 'n1']]);
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   {
     finds: ['D36/differs'],
     bad: [],

@@ -1,7 +1,7 @@
 import type { ServerSnapshot } from '../../../../model/cluster/snapshot.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
-import { at, type Rule, type Diagnostic } from '../../rule.ts';
+import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 import { serversIn, serversOf } from '../../live/servers-of.ts';
 import { asConfigured, settingsLines } from '../../live/settings-lines.ts';
 import { settingText } from '../../../../model/deployment/shown.ts';
@@ -23,7 +23,9 @@ function check({ running, kept }: Deployment): Diagnostic[] {
       return [...changed(file, { ...server, settings }), ...unfiled(file, { ...server, settings })];
     }
     const isSure = serversIn(running)[file.role].every(({ settings }) => settings !== null);
-    return isSure && file.role !== 'proxy' ? [at('no-server', file, '', 'no running server uses this file')] : [];
+    return isSure && file.role !== 'proxy'
+      ? [diagnosticAt('no-server', file, '', 'no running server uses this file')]
+      : [];
   });
 }
 
@@ -36,7 +38,12 @@ function changed(file: ConfFile, { address, settings }: ServerSnapshot): Diagnos
     const wanted = file.text(key);
     if (isSame(runs, wanted)) return [];
     return [
-      at('differs', file, key, `${settingText(key, wanted)}, but ${address} runs with ${settingText(key, runs)}`),
+      diagnosticAt(
+        'differs',
+        file,
+        key,
+        `${settingText(key, wanted)}, but ${address} runs with ${settingText(key, runs)}`,
+      ),
     ];
   });
 }
@@ -48,7 +55,7 @@ function unfiled(file: ConfFile, { address, settings, release }: ServerSnapshot)
     .filter(([key]) => file.given(key) === undefined && !ofOthers.test(key) && file.keys.has(key))
     .filter(([key, value]) => !isSame(value, file.text(key)))
     .map(([key, value]) =>
-      at('unfiled', file, key, `${address} runs with ${settingText(key, value)}, which is not in the file`),
+      diagnosticAt('unfiled', file, key, `${address} runs with ${settingText(key, value)}, which is not in the file`),
     );
 }
 

@@ -1,7 +1,7 @@
 import { isIPv4 } from 'node:net';
 import type { Subnet, Workload } from '../../../../model/deployment/platforms/workload.ts';
 import { type DockerBroker, dockerBrokers } from '../../analysis/docker.ts';
-import { at, type Rule, type Diagnostic } from '../../rule.ts';
+import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 
 /** The keys of a broker that hold addresses, each with the role that it addresses. */
 const addressed = {
@@ -44,7 +44,7 @@ function vacant({ broker, workload, docker }: DockerBroker, workloads: readonly 
       const subnet = subnets.find((one) => isForContainers(address, one));
       if (subnet === undefined || neighbours.includes(address)) return [];
       const text = `${key} contains ${address}, but no container in the subnet ${subnet.cidr} has that address (${known})`;
-      return [at('vacant', broker, key, text)];
+      return [diagnosticAt('vacant', broker, key, text)];
     });
   });
 }

@@ -2,7 +2,7 @@ import { gte } from 'semver';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { type Deployment, inControllerMode } from '../../../../model/deployment/deployment.ts';
 import { parseEndpoint } from '../../../../model/deployment/host.ts';
-import { at, type Rule, type Diagnostic } from '../../rule.ts';
+import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 import { backendsOfService, listOfPods } from '../../../../model/deployment/service-names.ts';
 
 const lists = {
@@ -29,7 +29,12 @@ function findProblems(broker: ConfFile, role: keyof typeof lists, { workloads }:
           : `Set ${key} = ${own}`;
       const lookUp = `; or set ${lookup} = true${service.isHeadless ? '' : ', with a headless Service (clusterIP: None)'}`;
       const one = gte(broker.version, '5.1.0') ? lookUp : '';
-      const diagnostic = at(role, broker, key, `${key} = ${item.trim()} is one Service for ${pods} ${several}`);
+      const diagnostic = diagnosticAt(
+        role,
+        broker,
+        key,
+        `${key} = ${item.trim()} is one Service for ${pods} ${several}`,
+      );
       const size = found.workloads[0]!.pods!.size;
       const isOperated = broker.facts.workload?.kind === 'operator' && role === 'namesrv';
       const remedy = isOperated

@@ -1,6 +1,6 @@
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { inControllerMode, hasEmbeddedController } from '../../../../model/deployment/deployment.ts';
-import { at, type Rule, type Diagnostic } from '../../rule.ts';
+import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 
 /** The identity key for which each pod needs a different value; null if the pods may be identical. */
 function ownKey(file: ConfFile): string | null {
@@ -20,7 +20,7 @@ function findProblems(file: ConfFile): Diagnostic[] {
   const { replicas, pods } = workload;
   const id = key === 'brokerName' ? ` with brokerId ${file.text('brokerId')}` : '';
   const name = key === 'brokerName' ? 'broker' : 'member';
-  const diagnostic = at(name, file, key, `${replicas} pods share ${key} = ${given.value.trim()}${id}`);
+  const diagnostic = diagnosticAt(name, file, key, `${replicas} pods share ${key} = ${given.value.trim()}${id}`);
   return [{ ...diagnostic, places: [pods.size] }];
 }
 
@@ -38,7 +38,7 @@ function shared(files: readonly ConfFile[]): Diagnostic[] {
     if (same.length < 2 || key === null || given === undefined) return [];
     const text = `${key} = ${given.value.trim()} for ${workloads.map(({ name }) => name).join(' and ')}, which share one configuration`;
     const places = workloads.map(({ path, line }) => ({ path, line }));
-    return [{ ...at(key === 'brokerName' ? 'broker' : 'member', file, key, text), places }];
+    return [{ ...diagnosticAt(key === 'brokerName' ? 'broker' : 'member', file, key, text), places }];
   });
 }
 

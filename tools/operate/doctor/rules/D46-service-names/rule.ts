@@ -3,7 +3,7 @@ import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { readPeers } from '../../../../model/deployment/controllers.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import { parseEndpoint } from '../../../../model/deployment/host.ts';
-import { at, type Rule, type Diagnostic } from '../../rule.ts';
+import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 import { selectsNoPod, dnsLabelsOf, podOfHostName, servicesNamed } from '../../../../model/deployment/service-names.ts';
 import type { FileLocation } from '../../../../model/deployment/platforms/workload.ts';
 
@@ -27,14 +27,17 @@ function ofPod(file: ConfFile, key: string, { host }: Endpoint, { workloads }: D
   const own = services.find(({ name }) => name === service);
   if (serviceName !== null && serviceName !== service) {
     const text = `${key} names ${host}, but the StatefulSet has serviceName: ${serviceName}`;
-    return { ...at('pod', file, key, text), places: [size] };
+    return { ...diagnosticAt('pod', file, key, text), places: [size] };
   }
   if (own !== undefined && !own.isHeadless) {
     const text = `${key} names ${host}, but the Service ${service} is not headless`;
-    return { ...at('pod', file, key, text), places: [placeOf(own)] };
+    return { ...diagnosticAt('pod', file, key, text), places: [placeOf(own)] };
   }
   if (names.includes(pod)) return null;
-  return { ...at('no-pod', file, key, `${key} names ${host}, but the last pod is ${names.at(-1)}`), places: [size] };
+  return {
+    ...diagnosticAt('no-pod', file, key, `${key} names ${host}, but the last pod is ${names.at(-1)}`),
+    places: [size],
+  };
 }
 
 /** Reports a Service address that reaches no pod; null if it does, or if the manifests do not define the Service. */
@@ -54,7 +57,7 @@ function ofService(
     if (other === undefined) return null;
     const text = `${key} names ${host} from the namespace ${namespace}, but that Service is in ${other.namespace}`;
     return {
-      ...at('namespace', file, key, text),
+      ...diagnosticAt('namespace', file, key, text),
       remedy: `Use ${host}.${other.namespace}:${port}.`,
       places: [placeOf(other)],
     };
@@ -64,12 +67,12 @@ function ofService(
   const servers = key === 'namesrvAddr' ? namesrvs : controllers;
   if (servers.length > 0 && selectsNoPod(service, workloads))
     return {
-      ...at('idle', file, key, `${key} names the Service ${host}, which selects no pod`),
+      ...diagnosticAt('idle', file, key, `${key} names the Service ${host}, which selects no pod`),
       places: [placeOf(service)],
     };
   if (isHeadless || ports.length === 0 || ports.includes(port)) return null;
   const text = `${key} connects to port ${port} of the Service ${host}, which only has ${ports.join(' and ')}`;
-  return { ...at('port', file, key, text), places: [placeOf(service)] };
+  return { ...diagnosticAt('port', file, key, text), places: [placeOf(service)] };
 }
 
 /** Reports a Kubernetes name used by a pod with the node's DNS, which cannot resolve it. */
@@ -77,7 +80,7 @@ function ofMachine(file: ConfFile, key: string, { host }: Endpoint, { workloads 
   const isName = servicesNamed(host, workloads).length > 0 || podOfHostName(host, workloads) !== null;
   if (!isName || file.facts.workload?.pods?.knowsServices !== false) return null;
   const text = `${key} names ${host}, but a pod with hostNetwork: true cannot resolve Service names`;
-  return { ...at('machine', file, key, text), places: [placeOf(file.facts.workload)] };
+  return { ...diagnosticAt('machine', file, key, text), places: [placeOf(file.facts.workload)] };
 }
 
 function findProblems(file: ConfFile, key: string, deployment: Deployment): Diagnostic[] {

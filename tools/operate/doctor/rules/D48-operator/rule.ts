@@ -1,6 +1,6 @@
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { inControllerMode } from '../../../../model/deployment/deployment.ts';
-import { at, type Rule, type Diagnostic } from '../../rule.ts';
+import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 import { isApacheImage, releaseOfImage } from '../../../../model/deployment/platforms/image.ts';
 import type { Workload } from '../../../../model/deployment/platforms/workload.ts';
 
@@ -24,13 +24,14 @@ function brokers(broker: ConfFile): Diagnostic[] {
 function roles(broker: ConfFile, name: string, workload: Workload): Diagnostic[] {
   if (inControllerMode(broker)) {
     if (workload.replicas > 1) return [];
-    return [at('alone', broker, 'enableControllerMode', 'clusterMode: CONTROLLER without replicaPerGroup')];
+    return [diagnosticAt('alone', broker, 'enableControllerMode', 'clusterMode: CONTROLLER without replicaPerGroup')];
   }
   const role = broker.given('brokerRole')?.value.trim();
   const isReplica = broker.number('brokerId') > 0;
-  if (!isReplica && role === 'SLAVE') return [at('slave', broker, 'brokerRole', `brokerRole = SLAVE in ${name}`)];
+  if (!isReplica && role === 'SLAVE')
+    return [diagnosticAt('slave', broker, 'brokerRole', `brokerRole = SLAVE in ${name}`)];
   if (!isReplica || role !== undefined) return [];
-  return [at('role', broker, 'brokerRole', `the Broker has replicas, but ${name} has no brokerRole`)];
+  return [diagnosticAt('role', broker, 'brokerRole', `the Broker has replicas, but ${name} has no brokerRole`)];
 }
 
 /**

@@ -2,7 +2,7 @@ import { defaultOf } from '../../../../../reference-impl/config/key-table.ts';
 import { keysAt } from '../../../../../reference-impl/config/keys-at.ts';
 import {
   broker,
-  type CaseOfClusters,
+  type RuleTestCase,
   controller,
   fixedBroker,
   type Keys,
@@ -22,7 +22,7 @@ function writtenBy(version: string): Keys {
 const upgrade = (from: string, version: string) => ({ from, version, assumed: true });
 const oldPlace = { storePathCommitLog: '/root/store/commitlog' };
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   {
     finds: ['D50/queues-deleted'],
     bad: [fixedBroker(0, {}, upgrade('4.9.3', '4.9.4'))],

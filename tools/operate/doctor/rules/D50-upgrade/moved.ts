@@ -1,7 +1,7 @@
 import { gte, lt } from 'semver';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { hasEmbeddedController } from '../../../../model/deployment/deployment.ts';
-import { at, type Diagnostic } from '../../rule.ts';
+import { diagnosticAt, type Diagnostic } from '../../rule.ts';
 import { settingText } from '../../../../model/deployment/shown.ts';
 import { oneLine } from '../../../../base/text/one-line.ts';
 
@@ -15,14 +15,14 @@ const sizes = [
 ] as const;
 
 /** Reports data that the new release expects at another path, or with another file size, than the old one used. */
-export function leftBehind(file: ConfFile, from: string): Diagnostic[] {
+export function movedDataDiagnostics(file: ConfFile, from: string): Diagnostic[] {
   const crosses = (release: string) => lt(from, release) && gte(file.version, release);
   const isUnset = (key: string) => (file.given(key)?.value.trim() ?? '') === '';
   const root = file.role === 'broker' && !isUnset('storePathRootDir') ? file.text('storePathRootDir') : '~/store';
   const folder = root.replace(/(.)\/+$/, '$1');
   const found: Diagnostic[] = [];
   const add = (name: string, unsetKey: string, text: string) =>
-    found.push(orPossiblyUnset(at(name, file, 'storePathRootDir', text), file, unsetKey));
+    found.push(orPossiblyUnset(diagnosticAt(name, file, 'storePathRootDir', text), file, unsetKey));
   // Possible defaults of a running broker prove that its paths are outside the root, whatever the root looks like.
   const isElsewhere = !isHome.test(folder) || (file.facts.possibleDefaults?.size ?? 0) > 0;
   const isMoved = file.role === 'broker' && isElsewhere && !file.flag('enableDLegerCommitLog');
@@ -50,7 +50,7 @@ export function leftBehind(file: ConfFile, from: string): Diagnostic[] {
   for (const [former, now] of file.role === 'broker' && crosses(sizesRenamed) ? sizes : []) {
     const line = file.facts.pairs.findLast(({ key }) => key === former);
     if (line === undefined || Number(line.value) === file.number(now)) continue;
-    const diagnostic = at(
+    const diagnostic = diagnosticAt(
       'size-left',
       file,
       former,
@@ -65,13 +65,13 @@ export function leftBehind(file: ConfFile, from: string): Diagnostic[] {
 }
 
 /** Reports a controller that relies on the default folder, which was renamed in 5.2.0. */
-export function controllerLeftBehind(file: ConfFile, from: string): Diagnostic[] {
+export function movedControllerDataDiagnostics(file: ConfFile, from: string): Diagnostic[] {
   const key = 'controllerStorePath';
   const isOver = lt(from, '5.2.0') && gte(from, '5.0.0') && gte(file.version, '5.2.0');
   const isController = file.role === 'controller' || hasEmbeddedController(file);
   if (!isOver || !isController || (file.given(key)?.value.trim() ?? '') !== '') return [];
   const text = `${key} is not set: ${from} keeps the data in ~/DledgerController, but ${file.version} looks for it in ~/DLedgerController`;
-  return [orPossiblyUnset(at('controller-left', file, key, text), file, key)];
+  return [orPossiblyUnset(diagnosticAt('controller-left', file, key, text), file, key)];
 }
 
 /** A running server does not show whether its file sets `key`, so reword the finding to ask the user to check. */

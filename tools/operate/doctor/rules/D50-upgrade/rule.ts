@@ -1,8 +1,8 @@
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
-import { at, type Rule, type Diagnostic } from '../../rule.ts';
-import { writerOf } from '../../analysis/generated-file.ts';
+import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
+import { generatingReleaseOf } from '../../analysis/generated-file.ts';
 import { changedDefaults, sizedForMachine } from './defaults.ts';
-import { controllerLeftBehind, leftBehind } from './moved.ts';
+import { movedControllerDataDiagnostics, movedDataDiagnostics } from './moved.ts';
 
 /** Reports unset keys whose default changes in the new release. */
 function otherDefaults(file: ConfFile, from: string): Diagnostic[] {
@@ -10,7 +10,12 @@ function otherDefaults(file: ConfFile, from: string): Diagnostic[] {
   if (changed.length === 0) return [];
   const list = changed.map(({ key, before, after }) => `${key} ${before || 'unset'} → ${after || 'unset'}`);
   return [
-    at('defaults', file, changed[0]!.key, `from ${from} to ${file.version} these defaults change: ${list.join(', ')}`),
+    diagnosticAt(
+      'defaults',
+      file,
+      changed[0]!.key,
+      `from ${from} to ${file.version} these defaults change: ${list.join(', ')}`,
+    ),
   ];
 }
 
@@ -24,15 +29,20 @@ function pinned(file: ConfFile, writer: string): Diagnostic[] {
   const pools = sized.length === 0 ? '' : `, and values sized for that machine's processors: ${sized.join(', ')}`;
   const text = `release ${writer} wrote this file and included its defaults: ${list}${pools}`;
   const places = old.slice(1).map(({ key }) => file.place(key));
-  return [{ ...at('pinned', file, first.key, text), places }];
+  return [{ ...diagnosticAt('pinned', file, first.key, text), places }];
 }
 
 function findProblems(file: ConfFile): Diagnostic[] {
   const { from } = file.facts;
-  const writer = writerOf(file);
+  const writer = generatingReleaseOf(file);
   const pins = writer === null || writer === file.version ? [] : pinned(file, writer);
   if (from === undefined || from === file.version) return pins;
-  return [...leftBehind(file, from), ...controllerLeftBehind(file, from), ...pins, ...otherDefaults(file, from)];
+  return [
+    ...movedDataDiagnostics(file, from),
+    ...movedControllerDataDiagnostics(file, from),
+    ...pins,
+    ...otherDefaults(file, from),
+  ];
 }
 
 const reason = 'The configuration classes of the two releases differ here.';

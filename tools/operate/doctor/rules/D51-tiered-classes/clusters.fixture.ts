@@ -1,4 +1,4 @@
-import { type CaseOfClusters, fixedBroker } from '../../testing/cluster.fixture.ts';
+import { type RuleTestCase, fixedBroker } from '../../testing/cluster.fixture.ts';
 
 const tiered = (provider: string, version: string) =>
   fixedBroker(
@@ -11,7 +11,7 @@ const tiered = (provider: string, version: string) =>
     { version, assumed: true },
   );
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   {
     finds: ['D51/moved'],
     bad: [tiered('posix.PosixFileSegment', '5.3.3')],

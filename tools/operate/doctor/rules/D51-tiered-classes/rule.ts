@@ -1,6 +1,6 @@
 import { gte } from 'semver';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
-import { at, type Rule, type Diagnostic } from '../../rule.ts';
+import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 
 const keys = ['tieredBackendServiceProvider', 'tieredMetadataServiceProvider'] as const;
 const prefix = 'org.apache.rocketmq.tieredstore.';
@@ -19,7 +19,9 @@ function findProblems(broker: ConfFile): Diagnostic[] {
     const names = moved.find((pair) => value === `${prefix}${pair[isMoved ? 0 : 1]}`);
     if (names === undefined) return [];
     const remedy = `Set ${key} = ${prefix}${names[isMoved ? 1 : 0]}. This is the same storage, so the data stays where it is.`;
-    return [{ ...at('moved', broker, key, `${key} = ${value}, which ${broker.version} does not have`), remedy }];
+    return [
+      { ...diagnosticAt('moved', broker, key, `${key} = ${value}, which ${broker.version} does not have`), remedy },
+    ];
   });
 }
 

@@ -1,4 +1,4 @@
-import type { CaseOfClusters } from '../../testing/cluster.fixture.ts';
+import type { RuleTestCase } from '../../testing/cluster.fixture.ts';
 import {
   controllerAt,
   stoppedServerFields,
@@ -41,8 +41,8 @@ const members = (...numbers: readonly number[]) => {
   return healthySnapshot({ brokers, controllers: [], records: null });
 };
 
-export const cases: readonly CaseOfClusters[] = [
-  ...cases_.map(([name, facts]): CaseOfClusters => {
+export const cases: readonly RuleTestCase[] = [
+  ...cases_.map(([name, facts]): RuleTestCase => {
     return { finds: [`D52/${name}`], bad: [], nearMiss: [], running: [healthySnapshot(facts), refusing] };
   }),
   { finds: ['D52/member'], bad: [], nearMiss: [], running: [members(0, 2), members(0, 1, 2)] },

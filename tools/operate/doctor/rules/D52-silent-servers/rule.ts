@@ -3,7 +3,7 @@ import { isOutOfReach, unreachableText } from '../../../../model/cluster/unreach
 import { readPeers } from '../../../../model/deployment/controllers.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
-import { atServer, some } from '../../live/at-server.ts';
+import { atServer, abbreviatedList } from '../../live/at-server.ts';
 import { groupsOf } from '../../../../model/cluster/groups.ts';
 
 /** The server may be healthy, and unreachable only from this machine. */
@@ -44,7 +44,7 @@ function unlistedMembers(running: Snapshot): Diagnostic[] {
     const listed = new Set(replicas.map(({ settings }) => settings!.get('dLegerSelfId')));
     const missing = readPeers(first!.settings!.get('dLegerPeers') ?? '').peers.filter(({ id }) => !listed.has(id));
     if (missing.length === 0) return [];
-    const names = some(missing.map(({ id, host }) => `${id} on ${host}`));
+    const names = abbreviatedList(missing.map(({ id, host }) => `${id} on ${host}`));
     return [atServer('member', first!, `no NameServer lists ${names} from the DLedger group of ${name}`)];
   });
 }

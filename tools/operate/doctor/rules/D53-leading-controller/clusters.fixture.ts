@@ -1,4 +1,4 @@
-import type { CaseOfClusters } from '../../testing/cluster.fixture.ts';
+import type { RuleTestCase } from '../../testing/cluster.fixture.ts';
 import { controllerAt, stoppedServerFields, healthySnapshot } from '../../../../model/cluster/snapshot.fixture.ts';
 
 const silent = { ...stoppedServerFields, metadata: null };
@@ -12,7 +12,7 @@ const other = (number: number, facts: Parameters<typeof controllerAt>[1] = {}) =
 };
 const follower = controllerAt(1).metadata!;
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   {
     finds: ['D52/controller', 'D53/no-leader'],
     bad: [],

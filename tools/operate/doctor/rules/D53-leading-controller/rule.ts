@@ -2,7 +2,7 @@ import type { ControllerSnapshot, Snapshot } from '../../../../model/cluster/sna
 import { evaluate } from '../../../../model/cluster/conditions/conditions.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
-import { atServer, some } from '../../live/at-server.ts';
+import { atServer, abbreviatedList } from '../../live/at-server.ts';
 import { counted } from '../../../../base/text/units.ts';
 
 function check({ running }: Deployment): Diagnostic[] {
@@ -31,7 +31,8 @@ function withoutLeader(
     !own.some(({ metadata }) => metadata!.isLeader) &&
     evaluate('led', { ...snapshot, controllers: [...own, ...silent] }).value === 'no';
   return (groups.length === 0 && silent.length > 0 ? [[]] : groups).filter(isLeaderless).map((own) => {
-    const why = silent.length === 0 ? '' : `; no response from ${some(silent.map(({ address }) => address))}`;
+    const why =
+      silent.length === 0 ? '' : `; no response from ${abbreviatedList(silent.map(({ address }) => address))}`;
     const text = `no leader among ${counted(own.length + silent.length, 'controller')}${why}`;
     return atServer('no-leader', own[0] ?? silent[0]!, text);
   });
@@ -41,7 +42,9 @@ function ofDifferentReleases(controllers: readonly ControllerSnapshot[]): Diagno
   const releases = Map.groupBy(controllers, ({ release }) => release);
   releases.delete(null);
   if (releases.size < 2) return [];
-  const list = [...releases].map(([release, own]) => `${release} (${some(own.map(({ address }) => address))})`);
+  const list = [...releases].map(
+    ([release, own]) => `${release} (${abbreviatedList(own.map(({ address }) => address))})`,
+  );
   return [atServer('releases', controllers[0]!, `the controllers run ${list.join(' and ')}`)];
 }
 

@@ -1,4 +1,4 @@
-import type { CaseOfClusters } from '../../testing/cluster.fixture.ts';
+import type { RuleTestCase } from '../../testing/cluster.fixture.ts';
 import {
   addressOf,
   healthySnapshot,
@@ -10,7 +10,7 @@ import {
 
 const learner = new Map([...replica(1).settings!, ['asyncLearner', 'true']]);
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   {
     finds: ['D54/out'],
     bad: [],

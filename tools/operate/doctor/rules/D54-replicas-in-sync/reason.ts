@@ -5,7 +5,7 @@ import type { BrokerSnapshot } from '../../../../model/cluster/snapshot.ts';
 const quietMs = 15_000;
 
 /** A sentence suffix that says since when and by how much a slave lags, as far as that is known. */
-export function reasonOf(slave: BrokerSnapshot, master: BrokerSnapshot | undefined): string {
+export function lagReasonText(slave: BrokerSnapshot, master: BrokerSnapshot | undefined): string {
   const heardMs = slave.ha?.haClientRuntimeInfo.lastReadTimestamp ?? 0;
   const nowMs = clockOf(slave);
   const since = heardMs > 0 && nowMs !== null && nowMs - heardMs > quietMs;

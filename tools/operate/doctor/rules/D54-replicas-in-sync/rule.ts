@@ -10,7 +10,7 @@ import type { BrokerSnapshot, Snapshot } from '../../../../model/cluster/snapsho
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
 import { atServer } from '../../live/at-server.ts';
-import { reasonOf } from './reason.ts';
+import { lagReasonText } from './reason.ts';
 
 function check({ running }: Deployment): Diagnostic[] {
   if (running === null) return [];
@@ -32,7 +32,7 @@ function outOfSync(snapshot: Snapshot, group: BrokerGroup): Diagnostic[] {
   return electableReplicas(group)
     .filter(({ name }) => evaluate('in the SyncStateSet', snapshot, { servers: [name] }).value === 'no')
     .map((broker) => {
-      const text = `this replica is not in the SyncStateSet of ${group.name}${reasonOf(broker, group.master)}`;
+      const text = `this replica is not in the SyncStateSet of ${group.name}${lagReasonText(broker, group.master)}`;
       return Object.assign(atServer('out', broker, text), isStalled(snapshot, group, broker) ? stalled : {});
     });
 }

@@ -1,10 +1,10 @@
-import type { CaseOfClusters } from '../../testing/cluster.fixture.ts';
+import type { RuleTestCase } from '../../testing/cluster.fixture.ts';
 import { addressOf, healthySnapshot, namesrvWith } from '../../../../model/cluster/snapshot.fixture.ts';
 
 const other = { address: '10.0.0.8:9876' };
 const [first] = healthySnapshot().namesrvs;
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   {
     finds: ['D55/unlisted'],
     bad: [],

@@ -1,7 +1,7 @@
 import type { Snapshot, NamesrvSnapshot } from '../../../../model/cluster/snapshot.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
-import { atServer, some } from '../../live/at-server.ts';
+import { atServer, abbreviatedList } from '../../live/at-server.ts';
 
 function check({ running }: Deployment): Diagnostic[] {
   return running === null ? [] : [...withoutBrokers(running), ...unlisted(running), ...otherMasters(running)];
@@ -28,7 +28,7 @@ function unlisted({ namesrvs, brokers }: Snapshot): Diagnostic[] {
     const names = missing.map(({ address, brokerName }) => `${brokerName} (${address})`);
     const unnamed = missing.some(({ settings }) => settings?.get('namesrvAddr')?.includes(namesrv.address) === false);
     const why = unnamed ? ', whose namesrvAddr does not include it' : '';
-    return [atServer('unlisted', namesrv, `this NameServer does not list ${some(names)}${why}`)];
+    return [atServer('unlisted', namesrv, `this NameServer does not list ${abbreviatedList(names)}${why}`)];
   });
 }
 

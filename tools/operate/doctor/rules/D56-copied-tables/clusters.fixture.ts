@@ -1,4 +1,4 @@
-import type { CaseOfClusters } from '../../testing/cluster.fixture.ts';
+import type { RuleTestCase } from '../../testing/cluster.fixture.ts';
 import { healthySnapshot, replica } from '../../../../model/cluster/snapshot.fixture.ts';
 
 const tables = replica(0).tables!;
@@ -7,7 +7,7 @@ const onMaster = (more: Partial<typeof tables>, isNew = false) => {
   return healthySnapshot({ brokers: [replica(0, { tables: grown, settled: isNew ? tables : grown }), replica(1)] });
 };
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   {
     finds: ['D56/tables'],
     bad: [],

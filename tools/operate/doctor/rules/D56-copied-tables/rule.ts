@@ -1,7 +1,7 @@
 import type { ReplicatedTables, BrokerSnapshot } from '../../../../model/cluster/snapshot.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
-import { atServer, some } from '../../live/at-server.ts';
+import { atServer, abbreviatedList } from '../../live/at-server.ts';
 import { groupsOf } from '../../../../model/cluster/groups.ts';
 import { counted } from '../../../../base/text/units.ts';
 
@@ -18,12 +18,12 @@ function checkSlave(slave: BrokerSnapshot, master: BrokerSnapshot): Diagnostic[]
   const topics = lackedBy(slave, master, 'topics');
   const groups = lackedBy(slave, master, 'groups');
   const names = [
-    topics.length === 0 ? '' : `${counted(topics.length, 'topic')} (${some(topics)})`,
-    groups.length === 0 ? '' : `${counted(groups.length, 'consumer group')} (${some(groups)})`,
+    topics.length === 0 ? '' : `${counted(topics.length, 'topic')} (${abbreviatedList(topics)})`,
+    groups.length === 0 ? '' : `${counted(groups.length, 'consumer group')} (${abbreviatedList(groups)})`,
   ].filter((text) => text !== '');
   const offsets = lackedBy(slave, master, 'offsets');
   const readers = [...new Set(offsets.map((name) => name.slice(name.lastIndexOf('@') + 1)))];
-  const have = `${some(readers)} ${readers.length === 1 ? 'has' : 'have'}`;
+  const have = `${abbreviatedList(readers)} ${readers.length === 1 ? 'has' : 'have'}`;
   const tables = atServer(
     'tables',
     slave,

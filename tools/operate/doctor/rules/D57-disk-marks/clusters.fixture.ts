@@ -1,4 +1,4 @@
-import type { CaseOfClusters } from '../../testing/cluster.fixture.ts';
+import type { RuleTestCase } from '../../testing/cluster.fixture.ts';
 import { healthySnapshot, replica } from '../../../../model/cluster/snapshot.fixture.ts';
 
 const filled = (ratio: string, ...settings: readonly (readonly [string, string])[]) =>
@@ -11,7 +11,7 @@ const inQueues = (ratio: string) => {
   return healthySnapshot({ brokers: [replica(0, { runtime }), replica(1)] });
 };
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   { finds: ['D57/full'], bad: [], nearMiss: [], running: [filled('0.91'), filled('0.75')] },
   { finds: ['D57/full'], bad: [], nearMiss: [], running: [filled('0.904'), filled('0.75')] },
   { finds: ['D57/full'], bad: [], nearMiss: [], running: [inQueues('0.91'), inQueues('0.75')] },

@@ -1,4 +1,4 @@
-import type { CaseOfClusters } from '../../testing/cluster.fixture.ts';
+import type { RuleTestCase } from '../../testing/cluster.fixture.ts';
 import { healthySnapshot, replica } from '../../../../model/cluster/snapshot.fixture.ts';
 
 const waiting = { runtime: { ...replica(0).runtime, scheduleMessageOffset_1: '4,6', timerCongestNum: '1' } };
@@ -6,7 +6,7 @@ const waiting = { runtime: { ...replica(0).runtime, scheduleMessageOffset_1: '4,
 const behind = (messages: number) =>
   healthySnapshot({ brokers: [replica(0, { unread: [{ group: 'billing', messages, readUntilMs: 0 }] }), replica(1)] });
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   {
     finds: ['D58/later'],
     bad: [],

@@ -1,4 +1,4 @@
-import { broker, type CaseOfClusters } from '../../testing/cluster.fixture.ts';
+import { broker, type RuleTestCase } from '../../testing/cluster.fixture.ts';
 import { healthySnapshot, replica } from '../../../../model/cluster/snapshot.fixture.ts';
 
 const running = (older: string, newer: string, second: Parameters<typeof replica>[1] = {}) =>
@@ -7,7 +7,7 @@ const ofItsOwn = { brokerName: 'broker-b', brokerId: 0 };
 /** A broker of another cluster that only shares the NameServers. */
 const ofOtherCluster = { ...ofItsOwn, cluster: 'test' };
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   { finds: ['D59/replicas'], bad: [], nearMiss: [], running: [running('4.9.7', '5.3.3'), running('5.3.3', '5.3.3')] },
   {
     finds: ['D59/groups'],

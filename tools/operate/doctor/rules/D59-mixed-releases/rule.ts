@@ -2,9 +2,9 @@ import { compare } from 'semver';
 import type { BrokerSnapshot } from '../../../../model/cluster/snapshot.ts';
 import { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { Deployment } from '../../../../model/deployment/deployment.ts';
-import { hitsOf } from '../../releases/known-issues.ts';
+import { issueHitsOf } from '../../releases/known-issues.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
-import { atServer, some } from '../../live/at-server.ts';
+import { atServer, abbreviatedList } from '../../live/at-server.ts';
 
 function check({ running, files }: Deployment): Diagnostic[] {
   const clusters = Map.groupBy(running?.brokers ?? [], ({ cluster }) => cluster);
@@ -19,7 +19,9 @@ function ofCluster(brokers: readonly BrokerSnapshot[], files: readonly ConfFile[
   if (within.length > 0) return within;
   const releases = byRelease(brokers);
   if (releases.length < 2) return [];
-  const list = releases.map(([release, own]) => `${release} (${some([...new Set(own.map((one) => one.brokerName))])})`);
+  const list = releases.map(
+    ([release, own]) => `${release} (${abbreviatedList([...new Set(own.map((one) => one.brokerName))])})`,
+  );
   return [atServer('groups', releases[0]![1][0]!, `the brokers run ${list.join(' and ')}`)];
 }
 
@@ -32,7 +34,7 @@ function byRelease(brokers: readonly BrokerSnapshot[]): [release: string, broker
 
 function ofGroup(name: string, releases: ReturnType<typeof byRelease>, files: readonly ConfFile[]): Diagnostic {
   const [oldest] = releases;
-  const list = releases.map(([release, own]) => `${release} (${some(own.map(({ address }) => address))})`);
+  const list = releases.map(([release, own]) => `${release} (${abbreviatedList(own.map(({ address }) => address))})`);
   const text = `${name} runs ${list.join(' and ')}`;
   const issue = issuesBetween(
     oldest![0],
@@ -52,7 +54,7 @@ const isOf = (name: string, file: ConfFile) => file.role === 'broker' && file.te
 /** The known issues that affect these replicas while others in their group still run `from`. */
 function issuesBetween(from: string, files: readonly ConfFile[]) {
   const upgraded = files.map(({ facts }) => new ConfFile({ ...facts, from }));
-  return hitsOf(new Deployment(upgraded)).flatMap(({ issue }) => (issue.hits.during === 'upgrade' ? [issue] : []));
+  return issueHitsOf(new Deployment(upgraded)).flatMap(({ issue }) => (issue.hits.during === 'upgrade' ? [issue] : []));
 }
 
 const finish = 'Finish or roll back that upgrade before you begin another one.';

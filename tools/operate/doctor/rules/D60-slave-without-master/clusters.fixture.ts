@@ -1,9 +1,9 @@
-import { type CaseOfClusters, fixedBroker } from '../../testing/cluster.fixture.ts';
+import { type RuleTestCase, fixedBroker } from '../../testing/cluster.fixture.ts';
 
 const elsewhere = { brokerIP1: '10.0.1.7', brokerIP2: '10.0.1.7' };
 const cross = { brokerName: 'broker-b', brokerIP1: '10.0.1.1', brokerIP2: '10.0.1.1', storePathRootDir: '/data/b' };
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   {
     finds: ['D18/waits-for-nobody', 'D60/other-name'],
     bad: [fixedBroker(0, { brokerRole: 'SYNC_MASTER' }), fixedBroker(1, { brokerName: 'broker-a-s' })],

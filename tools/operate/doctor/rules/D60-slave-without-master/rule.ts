@@ -1,10 +1,10 @@
 import { splitAddresses } from '../../../../../reference-impl/base/address.ts';
-import { AlikeNames } from '../../analysis/alike-names.ts';
+import { FuzzyNameIndex } from '../../analysis/alike-names.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import { isFixedMaster, isFixedSlave, slavesWithoutMaster } from '../../../../model/deployment/fixed-roles.ts';
 import { parseEndpoint, isIpAddress, normalizedAddress } from '../../../../model/deployment/host.ts';
-import { at, type Rule, type Diagnostic } from '../../rule.ts';
+import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 
 const name = 'brokerName';
 const cluster = 'brokerClusterName';
@@ -13,13 +13,13 @@ const cluster = 'brokerClusterName';
 function withoutMaster(deployment: Deployment): Diagnostic[] {
   const masters = deployment.brokers.filter(isFixedMaster);
   const named = masters.filter((master) => master.given(name) !== undefined);
-  const alike = new AlikeNames(named.map((master) => [master.text(name), master]));
+  const alike = new FuzzyNameIndex(named.map((master) => [master.text(name), master]));
   const hosts = new Set(masters.map((master) => deployment.hostOf(master)));
   return slavesWithoutMaster(deployment.groups).flatMap((slave) => {
     if (slave.given(name) === undefined)
       return named.length === 0
         ? []
-        : [at('unnamed', slave, name, `${name} is not set, so the slave uses its host name`)];
+        : [diagnosticAt('unnamed', slave, name, `${name} is not set, so the slave uses its host name`)];
     const own = slave.text(name);
     const meant = alike.find(own);
     if (meant !== undefined) return [otherName(slave, meant)];
@@ -27,7 +27,7 @@ function withoutMaster(deployment: Deployment): Diagnostic[] {
     const host = deployment.hostOf(slave);
     const isElsewhere = host !== null && [...hosts].some((other) => other !== null && other !== host);
     if (!isElsewhere) return [];
-    const diagnostic = at(
+    const diagnostic = diagnosticAt(
       'no-master',
       slave,
       name,
@@ -50,7 +50,7 @@ function otherName(slave: ConfFile, meant: ConfFile): Diagnostic {
   const master = meant.text(name);
   const text = `${name} = ${slave.text(name)}, but its master in ${meant.path} is named ${master}`;
   const remedy = `Check that this slave's commitlog folder is empty, then set ${name} = ${master} here.`;
-  return { ...at('other-name', slave, name, text), remedy };
+  return { ...diagnosticAt('other-name', slave, name, text), remedy };
 }
 
 /** Whether two brokers register with a common NameServer; null if host names make that undecidable. */
@@ -68,7 +68,7 @@ function otherNamesrvs(slave: ConfFile, master: ConfFile): Diagnostic {
   const key = 'namesrvAddr';
   const text = `${key} = ${slave.text(key)}, but the master in ${master.path} registers with ${master.text(key)}`;
   return {
-    ...at('other-namesrvs', slave, key, text),
+    ...diagnosticAt('other-namesrvs', slave, key, text),
     remedy: `Set ${key} = ${master.text(key)} here, the same as on the master.`,
   };
 }
@@ -85,7 +85,7 @@ function strangers({ brokers, namesrvs }: Deployment): Diagnostic[] {
     const text = `${cluster} = ${slave.text(cluster)}, but its master in ${master.path} has ${its}`;
     const remedy = `Check which of the two names clients and scripts use, and set it in both files. If the master's name is correct, set ${cluster} = ${its} here.`;
     const areOld = (namesrvs.length === 0 ? [slave] : namesrvs).every(({ release }) => release === 'old');
-    return [{ ...at(areOld ? 'two-clusters' : 'other-cluster', slave, cluster, text), remedy }];
+    return [{ ...diagnosticAt(areOld ? 'two-clusters' : 'other-cluster', slave, cluster, text), remedy }];
   });
 }
 

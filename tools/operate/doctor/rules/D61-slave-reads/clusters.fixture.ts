@@ -1,10 +1,16 @@
-import { broker, type CaseOfClusters, controller, fixedBroker, onPairOf } from '../../testing/cluster.fixture.ts';
+import {
+  broker,
+  type RuleTestCase,
+  controller,
+  fixedBroker,
+  clusterWithBrokerKeys,
+} from '../../testing/cluster.fixture.ts';
 
 const key = 'slaveReadEnable';
 
 const pairOf = (version: string) => [0, 1].map((number) => fixedBroker(number, { [key]: null }, { version }));
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   {
     finds: ['D61/refuses'],
     bad: pairOf('5.3.3'),
@@ -18,6 +24,6 @@ export const cases: readonly CaseOfClusters[] = [
   {
     finds: ['D61/half'],
     bad: [controller(), broker(0, { [key]: true }), broker(1)],
-    nearMiss: onPairOf({ [key]: true }),
+    nearMiss: clusterWithBrokerKeys({ [key]: true }),
   },
 ];

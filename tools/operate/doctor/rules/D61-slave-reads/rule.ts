@@ -2,7 +2,7 @@ import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { type ConfiguredGroup, inControllerMode } from '../../../../model/deployment/deployment.ts';
 import { isFixedSlave } from '../../../../model/deployment/fixed-roles.ts';
 import { isDeployed } from '../../analysis/is-deployed.ts';
-import { at, type Rule, type Diagnostic } from '../../rule.ts';
+import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 
 const key = 'slaveReadEnable';
 
@@ -16,10 +16,10 @@ function findProblems(slave: ConfFile, { replicas }: ConfiguredGroup): Diagnosti
   // In controller mode each replica may be master.
   const master = replicas.find((broker) => !isFixedSlave(broker) && broker.flag(key));
   if (master !== undefined)
-    return [at('half', slave, key, `${key} is not set here, but ${key} = true in ${master.path}`)];
+    return [diagnosticAt('half', slave, key, `${key} is not set here, but ${key} = true in ${master.path}`)];
   if (inControllerMode(slave) || !isAsked(slave)) return [];
   const text = slave.given(key) === undefined ? `${key} is not set and defaults to false` : `${key} = false`;
-  return [at('refuses', slave, key, `${text}; from 5.0 on, such a slave serves no messages`)];
+  return [diagnosticAt('refuses', slave, key, `${text}; from 5.0 on, such a slave serves no messages`)];
 }
 
 const reason = 'From 5.0.0 on, a slave without this setting refuses every pull request. In 4.9, it serves them.';

@@ -1,12 +1,12 @@
 import {
   broker,
-  type CaseOfClusters,
+  type RuleTestCase,
   controller,
   type Facts,
   file,
   type Keys,
-  savedText,
-  usual,
+  brokerFileOfText,
+  usualCluster,
 } from '../../testing/cluster.fixture.ts';
 
 const pair = (keys: Keys, facts: Facts = {}) => [controller(), broker(0, keys, facts), broker(1, keys, facts)];
@@ -30,12 +30,12 @@ initAuthenticationUser={"username":"operator","password":"not-so-secret"}`;
 
 const proxy = (keys: Keys) => file('rmq-proxy.json', 'proxy', { rocketMQClusterName: 'production', ...keys });
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   { finds: ['D62/gone'], bad: pair({ aclEnable: true }), nearMiss: protectedPair },
   {
     finds: ['D62/gone-from-proxy'],
-    bad: [...usual, proxy({ enableACL: true })],
-    nearMiss: [...usual, proxy({ enableACL: true, authenticationEnabled: true })],
+    bad: [...usualCluster, proxy({ enableACL: true })],
+    nearMiss: [...usualCluster, proxy({ enableACL: true, authenticationEnabled: true })],
   },
   { finds: ['D62/ends'], bad: pair({ aclEnable: true }, { version: '5.3.2', assumed: true }), nearMiss: protectedPair },
   {
@@ -56,8 +56,8 @@ export const cases: readonly CaseOfClusters[] = [
   },
   {
     finds: ['D62/put-out'],
-    bad: [savedText(`${firstUser}\n#authenticationEnabled=true`)],
-    nearMiss: [savedText(`${firstUser}\n#authenticationEnabled=false`)],
+    bad: [brokerFileOfText(`${firstUser}\n#authenticationEnabled=true`)],
+    nearMiss: [brokerFileOfText(`${firstUser}\n#authenticationEnabled=false`)],
   },
   {
     finds: ['D62/unchecked-names'],

@@ -1,6 +1,6 @@
 import { gte, lt } from 'semver';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
-import { at, lacking, type Rule, type Diagnostic } from '../../rule.ts';
+import { diagnosticAt, missingSettingDiagnostic, type Rule, type Diagnostic } from '../../rule.ts';
 
 /** The first release without ACL 1.0 (`aclEnable`). `newSince` is the first release with ACL 2.0. */
 const oldUntil = '5.3.3';
@@ -33,7 +33,7 @@ function isWritten(broker: ConfFile, key: string): boolean {
 /** Checks a proxy, which authenticates gRPC clients itself. */
 function checkProxy(proxy: ConfFile): Diagnostic[] {
   if (lt(proxy.version, oldUntil) || !isWritten(proxy, 'enableACL') || isWritten(proxy, switches[0])) return [];
-  return [at('gone-from-proxy', proxy, 'enableACL', `enableACL = true has no effect from ${oldUntil} on`)];
+  return [diagnosticAt('gone-from-proxy', proxy, 'enableACL', `enableACL = true has no effect from ${oldUntil} on`)];
 }
 
 function findProblems(broker: ConfFile): Diagnostic[] {
@@ -41,18 +41,21 @@ function findProblems(broker: ConfFile): Diagnostic[] {
   if (lt(broker.version, newSince)) {
     const [key] = on;
     const isProtected = isWritten(broker, 'aclEnable');
-    const early = key === undefined || isProtected ? [] : [at('too-early', broker, key, `${key} = true before 5.3.0`)];
+    const early =
+      key === undefined || isProtected ? [] : [diagnosticAt('too-early', broker, key, `${key} = true before 5.3.0`)];
     return [...early, ...ending(broker)];
   }
   if (gte(broker.version, oldUntil) && isWritten(broker, 'aclEnable') && on.length === 0)
-    return [at('gone', broker, 'aclEnable', `aclEnable = true does not enable access control in ${broker.version}`)];
+    return [
+      diagnosticAt('gone', broker, 'aclEnable', `aclEnable = true does not enable access control in ${broker.version}`),
+    ];
   return [...ending(broker), ...incomplete(broker, on), ...(on.length === 0 ? [] : knownSecrets(broker))];
 }
 
 function ending(broker: ConfFile): Diagnostic[] {
   if (gte(broker.version, oldUntil) || !isWritten(broker, 'aclEnable') || isWritten(broker, switches[0])) return [];
   return [
-    at(
+    diagnosticAt(
       'ends',
       broker,
       'aclEnable',
@@ -68,7 +71,7 @@ const makers = ['initAuthenticationUser', 'innerClientAuthenticationCredentials'
 function knownSecrets(broker: ConfFile): Diagnostic[] {
   const known = makers.filter((key) => sampleSecret.test(broker.given(key)?.value ?? ''));
   return known.map((key) =>
-    at('known-secret', broker, key, `the password in ${key} is the example password from the documentation`),
+    diagnosticAt('known-secret', broker, key, `the password in ${key} is the example password from the documentation`),
   );
 }
 
@@ -85,22 +88,24 @@ function incomplete(broker: ConfFile, on: readonly (typeof switches)[number][]):
     const keys = open.map((key) => providers[key][0]);
     const lines = open.map((key) => `"${providers[key].join(' = ')}"`).join(' and ');
     const text = `${first} = true without ${keys.join(' and ')}`;
-    return [{ ...at('no-provider', broker, first, text), remedy: `Add ${lines} to the file${firstUser(broker)}.` }];
+    return [
+      { ...diagnosticAt('no-provider', broker, first, text), remedy: `Add ${lines} to the file${firstUser(broker)}.` },
+    ];
   }
   const maker = on.length === 0 ? makers.find((key) => broker.text(key).trim() !== '') : undefined;
   const [provider, local] = providers.authenticationEnabled;
   if (maker !== undefined && broker.text(provider) === '') {
     const remedy = `Add "${provider} = ${local}" and "${providers.authorizationEnabled.join(' = ')}" to the file.`;
-    return [{ ...at('no-provider', broker, maker, `${maker} without ${provider}`), remedy }];
+    return [{ ...diagnosticAt('no-provider', broker, maker, `${maker} without ${provider}`), remedy }];
   }
   const user = on.length === 0 && broker.given('initAuthenticationUser') !== undefined;
   if (user && broker.commentedOut(switches[0])?.value.trim() === 'true' && broker.given(switches[0]) === undefined) {
     const text = `initAuthenticationUser is set, but ${switches[0]} is not`;
-    return [lacking('put-out', broker, [switches[0], 'true'], 'initAuthenticationUser', text)];
+    return [missingSettingDiagnostic('put-out', broker, [switches[0], 'true'], 'initAuthenticationUser', text)];
   }
   if (on.length !== 1 || on[0] !== 'authorizationEnabled') return [];
   const text = 'authorizationEnabled = true without authenticationEnabled';
-  return [lacking('unchecked-names', broker, [switches[0], 'true'], on[0], text)];
+  return [missingSettingDiagnostic('unchecked-names', broker, [switches[0], 'true'], on[0], text)];
 }
 
 const migration = [

@@ -2,7 +2,7 @@ import { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import {
   accountsFile,
   broker,
-  type CaseOfClusters,
+  type RuleTestCase,
   controller,
   fixedBroker,
   type Keys,
@@ -35,7 +35,7 @@ const signing = (secretKey: string) => {
 const onHost = (host: string, { facts }: ConfFile) => new ConfFile({ ...facts, path: `${host}/broker.conf` });
 const pair = (first: Keys, second: Keys) => [controller(), broker(0, first), broker(1, second)];
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   {
     finds: ['D62/ends', 'D63/refused'],
     bad: withAccounts,

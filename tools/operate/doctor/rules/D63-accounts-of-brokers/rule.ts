@@ -10,7 +10,7 @@ import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { type ConfiguredGroup, type Deployment, inControllerMode } from '../../../../model/deployment/deployment.ts';
 import { isFixedMaster, isFixedSlave } from '../../../../model/deployment/fixed-roles.ts';
 import { isIpAddress } from '../../../../model/deployment/host.ts';
-import { at, lacking, type Rule, type Diagnostic } from '../../rule.ts';
+import { diagnosticAt, missingSettingDiagnostic, type Rule, type Diagnostic } from '../../rule.ts';
 import type { AccountsFile } from '../../../../model/deployment/auxiliary-files/auxiliary-file.ts';
 
 const credentials = 'innerClientAuthenticationCredentials';
@@ -82,7 +82,7 @@ function unknownSigners(group: ConfiguredGroup, deployment: Deployment): Diagnos
     };
     const master = masters.find((one) => one !== slave && accessControlOf(one) === 'accounts' && refuses(one));
     if (master === undefined) return [];
-    return [at('unknown-account', slave, credentials, `plain_acl.yml has no account for ${credentials}`)];
+    return [diagnosticAt('unknown-account', slave, credentials, `plain_acl.yml has no account for ${credentials}`)];
   });
 }
 
@@ -94,13 +94,15 @@ function unsigned(group: ConfiguredGroup): Diagnostic[] {
     const master = checking.find((broker) => broker !== slave);
     if (master === undefined) return [];
     if (!signsRequests(slave))
-      return [at('unsigned', slave, 'authenticationEnabled', `access control without ${credentials}`)];
+      return [diagnosticAt('unsigned', slave, 'authenticationEnabled', `access control without ${credentials}`)];
     const isOther =
       signsRequests(master) &&
       slave.text(credentials).replaceAll(/\s/g, '') !== master.text(credentials).replaceAll(/\s/g, '');
     // Report only once for two replicas that can both be master.
     if (!isOther || (slaves.includes(master) && slaves.indexOf(master) > slaves.indexOf(slave))) return [];
-    return [at('other-credentials', slave, credentials, `${credentials} differs from the value in ${master.path}`)];
+    return [
+      diagnosticAt('other-credentials', slave, credentials, `${credentials} differs from the value in ${master.path}`),
+    ];
   });
 }
 
@@ -114,7 +116,13 @@ function unprotected({ brokers }: Deployment): Diagnostic[] {
     // D62 reports brokers whose access control keys have no effect.
     const open = own.filter((broker) => accessControlOf(broker) === 'nothing' && !isMeant(broker));
     return open.map((broker) =>
-      lacking('half', broker, [key, 'true'], key, `access control is off here, but ${key} = true in ${example.path}`),
+      missingSettingDiagnostic(
+        'half',
+        broker,
+        [key, 'true'],
+        key,
+        `access control is off here, but ${key} = true in ${example.path}`,
+      ),
     );
   });
 }
@@ -126,7 +134,7 @@ function mixed({ replicas }: ConfiguredGroup): Diagnostic[] {
   );
   if (accounts === undefined || users === undefined) return [];
   const text = `${keyOf.accounts} = true here, but ${keyOf.users} = true in ${users.path}`;
-  return [at('mixed', accounts, keyOf.accounts, text)];
+  return [diagnosticAt('mixed', accounts, keyOf.accounts, text)];
 }
 
 /** Reports brokers without an accounts file, although another in their group has one. */
@@ -137,7 +145,7 @@ function withoutAccounts({ replicas }: ConfiguredGroup, deployment: Deployment):
   const lacking = checking.filter((broker) => accountsOf(broker, deployment).length === 0);
   return lacking.map((broker) => {
     const text = `${keyOf.accounts} = true, but no plain_acl.yml was found for this broker (another broker in its group has ${example.path})`;
-    return at('no-accounts', broker, keyOf.accounts, text);
+    return diagnosticAt('no-accounts', broker, keyOf.accounts, text);
   });
 }
 

@@ -1,4 +1,10 @@
-import { broker, type CaseOfClusters, namesrv, onPairOf, usual } from '../../testing/cluster.fixture.ts';
+import {
+  broker,
+  type RuleTestCase,
+  namesrv,
+  clusterWithBrokerKeys,
+  usualCluster,
+} from '../../testing/cluster.fixture.ts';
 import { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { AuxiliaryFile, TlsFile } from '../../../../model/deployment/auxiliary-files/auxiliary-file.ts';
 
@@ -17,23 +23,27 @@ const startedWith = (mode: string, path: string): AuxiliaryFile => {
   return { kind: 'options', path, options: [{ key: 'tls.server.mode', value: mode, line: 2 }] };
 };
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   {
     finds: ['D64/not-encrypted'],
-    bad: onPairOf({ 'tls.server.mode': 'enforcing' }),
-    nearMiss: onPairOf({ useTLS: true }),
+    bad: clusterWithBrokerKeys({ 'tls.server.mode': 'enforcing' }),
+    nearMiss: clusterWithBrokerKeys({ useTLS: true }),
   },
-  { finds: ['D64/idle'], bad: [namesrv({ 'tls.server.mode': 'disabled' }), ...usual], nearMiss: [namesrv(), ...usual] },
+  {
+    finds: ['D64/idle'],
+    bad: [namesrv({ 'tls.server.mode': 'disabled' }), ...usualCluster],
+    nearMiss: [namesrv(), ...usualCluster],
+  },
   {
     finds: ['D64/certificate'],
-    bad: usual,
-    nearMiss: usual,
+    bad: usualCluster,
+    nearMiss: usualCluster,
     beside: [[tlsFile({ key, text: 'server.pem expired on 2024-01-01' })], [tlsFile()]],
   },
   {
     finds: ['D64/modes'],
-    bad: [...usual, elsewhere],
-    nearMiss: [...usual, elsewhere],
+    bad: [...usualCluster, elsewhere],
+    nearMiss: [...usualCluster, elsewhere],
     beside: [
       [startedWith('enforcing', 'start.sh'), startedWith('disabled', 'mq-3/start.sh')],
       [startedWith('permissive', 'start.sh'), startedWith('disabled', 'mq-3/start.sh')],

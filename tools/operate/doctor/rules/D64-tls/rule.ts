@@ -1,7 +1,7 @@
 import { tlsFilesOf } from '../../../../model/deployment/auxiliary-lookup.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
-import { at, type Rule, type Diagnostic } from '../../rule.ts';
+import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 import type { TlsFile } from '../../../../model/deployment/auxiliary-files/auxiliary-file.ts';
 import { modeClash } from './modes.ts';
 
@@ -19,7 +19,7 @@ function inConfiguration(file: ConfFile): Diagnostic[] {
   const what = /path|password/i.test(first.key) ? first.key : `${first.key} = ${first.value.trim()}`;
   const places = lines.filter((line) => line !== first).map(({ key }) => file.place(key));
   const name = demanding === undefined ? 'idle' : 'not-encrypted';
-  return [{ ...at(name, file, first.key, `${what} has no effect in a configuration file`), places }];
+  return [{ ...diagnosticAt(name, file, first.key, `${what} has no effect in a configuration file`), places }];
 }
 
 /** Checks `tls.properties` for settings that have no effect and for faulty certificates. */

@@ -1,11 +1,11 @@
-import { type CaseOfClusters, fixedBroker, store } from '../../testing/cluster.fixture.ts';
+import { type RuleTestCase, fixedBroker, store } from '../../testing/cluster.fixture.ts';
 
 const log = { mappedFileSizeCommitLog: { folder: 'store/commitlog', bytes: 1_073_741_824 } };
 const queues = (bytes: number) => ({
   store: store({ sizes: { ...log, mappedFileSizeConsumeQueue: { folder: 'store/consumequeue/orders/0', bytes } } }),
 });
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   {
     finds: ['D65/other-size'],
     bad: [fixedBroker(0, { mappedFileSizeConsumeQueue: 300_000 }, queues(6_000_000))],

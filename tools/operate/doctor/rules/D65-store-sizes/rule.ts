@@ -1,6 +1,6 @@
 import { gte } from 'semver';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
-import { at, type Rule, type Diagnostic } from '../../rule.ts';
+import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 import type { Segments, SizeKey } from '../../../../model/deployment/store/store-facts.ts';
 
 /** The size of a consume queue entry. The file size is rounded up to a multiple of it. */
@@ -33,7 +33,7 @@ function wrongSizes(broker: ConfFile): Diagnostic[] {
   const lines = [first, ...others].map(([key, { bytes }]) => `${key} = ${bytes}`);
   const places = others.filter(([key]) => broker.given(key)).map(([key]) => broker.place(key));
   const remedy = `Set ${lines.join(' and ')} to match the store.`;
-  return [{ ...at('other-size', broker, first[0], wording.join('; ')), remedy, places }];
+  return [{ ...diagnosticAt('other-size', broker, first[0], wording.join('; ')), remedy, places }];
 }
 
 /** Reports the pre-4.5.2 key names, which tutorials still copy, unless their value equals the effective size. */
@@ -58,7 +58,7 @@ function formerNames(broker: ConfFile): Diagnostic[] {
     made === undefined
       ? bySize(broker, changes)
       : 'Remove the line. If you correct the key name, the broker exits with code 253.';
-  return [{ ...at('former-name', broker, first.key, text), places, remedy }];
+  return [{ ...diagnosticAt('former-name', broker, first.key, text), places, remedy }];
 }
 
 /** A remedy that has the user check the file sizes, which alone show whether the old key took effect. */

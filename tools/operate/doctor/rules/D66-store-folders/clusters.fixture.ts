@@ -1,11 +1,11 @@
-import { type CaseOfClusters, fixedBroker, type Keys, store } from '../../testing/cluster.fixture.ts';
+import { type RuleTestCase, fixedBroker, type Keys, store } from '../../testing/cluster.fixture.ts';
 import type { BrokerStore } from '../../../../model/deployment/store/store-facts.ts';
 
 const log = { mappedFileSizeCommitLog: { folder: 'store/commitlog', bytes: 1_073_741_824 } };
 const queues = { mappedFileSizeConsumeQueue: { folder: 'store/consumequeue/orders/0', bytes: 6_000_000 } };
 const over = (sizes: BrokerStore['sizes'], keys: Keys = {}) => [fixedBroker(0, keys, { store: store({ sizes }) })];
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   {
     finds: ['D66/half-moved'],
     bad: [fixedBroker(0, { storePathRootDir: null, storePathCommitLog: '/data/store/commitlog' })],

@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { lt } from 'semver';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
-import { at, type Rule, type Diagnostic } from '../../rule.ts';
+import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 
 const [root, log] = ['storePathRootDir', 'storePathCommitLog'] as const;
 /** The first release whose commit log defaults to a folder below storePathRootDir. */
@@ -15,17 +15,17 @@ function folders(broker: ConfFile): Diagnostic[] {
   const folder = normal(broker.text(log));
   if (hasLog && !hasRoot) return atHome.test(folder) ? [] : [halfMoved(broker, folder)];
   if (hasLog && folder === normal(broker.text(root)))
-    return [at('one-folder', broker, log, `${log} and ${root} are both ${broker.text(root)}`)];
+    return [diagnosticAt('one-folder', broker, log, `${log} and ${root} are both ${broker.text(root)}`)];
   if (!hasRoot || hasLog || !lt(broker.version, logFollowsSince)) return [];
   const text = `${root} = ${broker.text(root)} without ${log}: ${broker.version} keeps the commit log in ~/store`;
-  return [at('log-left', broker, root, text)];
+  return [diagnosticAt('log-left', broker, root, text)];
 }
 
 function halfMoved(broker: ConfFile, folder: string): Diagnostic {
   const parent = path.posix.dirname(folder);
   const whole = path.posix.basename(folder) === 'commitlog' ? parent : path.posix.join(parent, 'store');
   const remedy = `Check the store first, in ~/store. If it has no data, set ${root} = ${whole} here. If it has data, set ${root} to the absolute path of ~/store instead.`;
-  return { ...at('half-moved', broker, log, `${log} = ${broker.text(log)} without ${root}`), remedy };
+  return { ...diagnosticAt('half-moved', broker, log, `${log} = ${broker.text(log)} without ${root}`), remedy };
 }
 
 /** Compares the configured commit log path with the given store. */
@@ -37,11 +37,16 @@ function storedLog(broker: ConfFile): Diagnostic[] {
   const isInside = place === '.' || place.startsWith(`${own}/`);
   if (segments !== undefined && !isInside)
     return [
-      at('log-elsewhere', broker, log, `the commit log is in ${segments.folder}, but ${log} = ${broker.text(log)}`),
+      diagnosticAt(
+        'log-elsewhere',
+        broker,
+        log,
+        `the commit log is in ${segments.folder}, but ${log} = ${broker.text(log)}`,
+      ),
     ];
   if (segments !== undefined || queues === undefined || !isInside) return [];
   const text = `${store.path} has consume queues but no commit log; this broker looks for the log ${place === '.' ? `under ${root}` : `in ${place}`}`;
-  return [at('log-missing', broker, broker.given(log) === undefined ? root : log, text)];
+  return [diagnosticAt('log-missing', broker, broker.given(log) === undefined ? root : log, text)];
 }
 
 function normal(folder: string): string {

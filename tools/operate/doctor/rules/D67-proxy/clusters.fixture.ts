@@ -1,17 +1,24 @@
-import { type CaseOfClusters, file, fixedBroker, type Keys, onPairOf, usual } from '../../testing/cluster.fixture.ts';
+import {
+  type RuleTestCase,
+  file,
+  fixedBroker,
+  type Keys,
+  clusterWithBrokerKeys,
+  usualCluster,
+} from '../../testing/cluster.fixture.ts';
 
 const proxy = (keys: Keys) => file('rmq-proxy.json', 'proxy', { rocketMQClusterName: 'production', ...keys });
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   {
     finds: ['D67/cluster'],
-    bad: [...usual, proxy({ rocketMQClusterName: null })],
-    nearMiss: [...usual, proxy({ rocketMQClusterName: null, proxyMode: 'local' })],
+    bad: [...usualCluster, proxy({ rocketMQClusterName: null })],
+    nearMiss: [...usualCluster, proxy({ rocketMQClusterName: null, proxyMode: 'local' })],
   },
   {
     finds: ['D67/no-route', 'D67/no-timer'],
-    bad: [...onPairOf({ timerWheelEnable: false, brokerTopicEnable: false }), proxy({})],
-    nearMiss: onPairOf({ timerWheelEnable: false, brokerTopicEnable: false }),
+    bad: [...clusterWithBrokerKeys({ timerWheelEnable: false, brokerTopicEnable: false }), proxy({})],
+    nearMiss: clusterWithBrokerKeys({ timerWheelEnable: false, brokerTopicEnable: false }),
   },
   {
     finds: ['D67/old-broker'],
@@ -20,7 +27,7 @@ export const cases: readonly CaseOfClusters[] = [
   },
   {
     finds: ['D67/namesrvs'],
-    bad: [...usual, proxy({ namesrvAddr: '10.0.0.8:9876' })],
-    nearMiss: [...usual, proxy({ namesrvAddr: 'mq.example.com:9876' })],
+    bad: [...usualCluster, proxy({ namesrvAddr: '10.0.0.8:9876' })],
+    nearMiss: [...usualCluster, proxy({ namesrvAddr: 'mq.example.com:9876' })],
   },
 ];

@@ -3,7 +3,7 @@ import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import { parseEndpoint, isIpAddress, normalizedAddress } from '../../../../model/deployment/host.ts';
 import { isDeployed } from '../../analysis/is-deployed.ts';
-import { at, type Rule, type Diagnostic } from '../../rule.ts';
+import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 
 const cluster = 'rocketMQClusterName';
 const namesrvs = 'namesrvAddr';
@@ -31,7 +31,7 @@ function otherCluster(proxy: ConfFile, { clusters }: Brokers): Diagnostic[] {
     clusters.length === 1
       ? `Write "${cluster}": "${clusters[0]}" here.`
       : `Set "${cluster}" to the cluster that this proxy serves.`;
-  return [{ ...at('cluster', proxy, cluster, text), remedy }];
+  return [{ ...diagnosticAt('cluster', proxy, cluster, text), remedy }];
 }
 
 /** Reports a proxy that shares no NameServer with the brokers. Only IP addresses are compared. */
@@ -42,18 +42,23 @@ function otherNamesrvs(proxy: ConfFile, { namesrvs: theirs }: Brokers): Diagnost
   );
   if (!isReported || own.some((address) => theirs.includes(address))) return [];
   const text = `${namesrvs} = ${own.join(';')}, but the brokers register with ${theirs.join(' and ')}`;
-  return [at('namesrvs', proxy, namesrvs, text)];
+  return [diagnosticAt('namesrvs', proxy, namesrvs, text)];
 }
 
 /** Reports brokers that lack a feature that proxies need. */
 function unfit(brokers: readonly ConfFile[]): Diagnostic[] {
   return brokers.flatMap((broker) => {
     if (broker.release === 'old')
-      return [at('old-broker', broker, 'brokerName', `a ${broker.version} broker behind a proxy`)];
+      return [diagnosticAt('old-broker', broker, 'brokerName', `a ${broker.version} broker behind a proxy`)];
     return (['timerWheelEnable', 'clusterTopicEnable', 'brokerTopicEnable'] as const)
       .filter((key) => !broker.flag(key))
       .map((key) =>
-        at(key === 'timerWheelEnable' ? 'no-timer' : 'no-route', broker, key, `${key} = false behind a proxy`),
+        diagnosticAt(
+          key === 'timerWheelEnable' ? 'no-timer' : 'no-route',
+          broker,
+          key,
+          `${key} = false behind a proxy`,
+        ),
       );
   });
 }

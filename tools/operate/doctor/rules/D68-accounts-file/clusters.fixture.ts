@@ -1,4 +1,4 @@
-import { accountsFile, type CaseOfClusters, fixedBroker } from '../../testing/cluster.fixture.ts';
+import { accountsFile, type RuleTestCase, fixedBroker } from '../../testing/cluster.fixture.ts';
 
 const read = (version: string) => [fixedBroker(0, { aclEnable: true }, { version, assumed: true })];
 /** A broker without aclEnable, which does not read the accounts file. */
@@ -9,18 +9,18 @@ const file = (secret: string, white = '10.0.1.*') =>
     `globalWhiteRemoteAddresses:\n  - ${white}\naccounts:\n  - accessKey: operator\n    secretKey: ${secret}\n`,
   );
 
-function found(name: string, text: ReturnType<typeof file>, version = '4.9.7'): CaseOfClusters {
+function found(name: string, text: ReturnType<typeof file>, version = '4.9.7'): RuleTestCase {
   return { finds: ['D62/ends', `D68/${name}`], bad: read(version), nearMiss: unread, beside: [[text], [text]] };
 }
 
-const valid: CaseOfClusters = {
+const valid: RuleTestCase = {
   finds: ['D62/ends'],
   bad: read('5.3.2'),
   nearMiss: unread,
   beside: [[file('0123456701', '10.0.0.{5,7}')], []],
 };
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   valid,
   found('damaged', accountsFile('accounts:\n\t- accessKey: operator\n')),
   found('twice', accountsFile("accounts: []\naccounts:\n  - { accessKey: operator, secretKey: 'not-so-secret' }\n")),

@@ -1,4 +1,4 @@
-import { type CaseOfClusters, fixedBroker, identity, type Keys, store } from '../../testing/cluster.fixture.ts';
+import { type RuleTestCase, fixedBroker, identity, type Keys, store } from '../../testing/cluster.fixture.ts';
 import type { BrokerStore } from '../../../../model/deployment/store/store-facts.ts';
 
 const files = { mappedFileSizeConsumeQueue: { folder: 'store/consumequeue/orders/0', bytes: 6_000_000 } };
@@ -6,7 +6,7 @@ const log = { mappedFileSizeCommitLog: { folder: 'store/commitlog', bytes: 1_073
 const over = (facts: Partial<BrokerStore>, keys: Keys = {}) => [fixedBroker(0, keys, { store: store(facts) })];
 const rocksDb = { storeType: 'defaultRocksDB' };
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   {
     finds: ['D69/rocksdb-over-files'],
     bad: over({ sizes: { ...files, ...log } }, rocksDb),

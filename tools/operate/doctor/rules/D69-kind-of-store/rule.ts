@@ -1,7 +1,7 @@
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { inControllerMode } from '../../../../model/deployment/deployment.ts';
 import { hasFixedRole } from '../../../../model/deployment/fixed-roles.ts';
-import { at, type Rule, type Diagnostic } from '../../rule.ts';
+import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 
 function queues(broker: ConfFile): Diagnostic[] {
   const { store } = broker.facts;
@@ -15,9 +15,16 @@ function queues(broker: ConfFile): Diagnostic[] {
   const wording =
     broker.given('storeType') === undefined ? `storeType is not set and defaults to ${type}` : `storeType = ${type}`;
   return readsRocksDb
-    ? [at('rocksdb-over-files', broker, 'storeType', `${wording}, but the consume queues in ${store.path} are files`)]
+    ? [
+        diagnosticAt(
+          'rocksdb-over-files',
+          broker,
+          'storeType',
+          `${wording}, but the consume queues in ${store.path} are files`,
+        ),
+      ]
     : [
-        at(
+        diagnosticAt(
           'files-over-rocksdb',
           broker,
           'storeType',
@@ -32,7 +39,7 @@ function modes(broker: ConfFile): Diagnostic[] {
   if (store === undefined || inControllerMode(broker) || !hasFixedRole(broker)) return [];
   if (store.dledgerFolder !== null)
     return [
-      at(
+      diagnosticAt(
         'dledger',
         broker,
         'brokerRole',
@@ -41,7 +48,7 @@ function modes(broker: ConfFile): Diagnostic[] {
     ];
   if (store.identity === null || store.epochs.length === 0) return [];
   return [
-    at(
+    diagnosticAt(
       'controller-mode',
       broker,
       'enableControllerMode',

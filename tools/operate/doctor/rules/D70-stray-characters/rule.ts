@@ -1,8 +1,8 @@
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
-import { placed, type Rule, type Diagnostic } from '../../rule.ts';
+import { diagnosticAtLines, type Rule, type Diagnostic } from '../../rule.ts';
 import { damagesOf } from '../../text/damage.ts';
 import { valueInForce } from '../../text/in-force.ts';
-import { remedyOverStore } from '../../text/over-store.ts';
+import { storeSafeRemedy } from '../../text/over-store.ts';
 
 function findProblems(file: ConfFile): Diagnostic[] {
   return damagesOf(file).flatMap((damage) => {
@@ -10,7 +10,13 @@ function findProblems(file: ConfFile): Diagnostic[] {
     if (kind !== 'stray') return [];
     const text = isLost ? `${what}: the line has no effect` : `${key}: ${what}`;
     const consequence = valueInForce(file, key);
-    return [{ ...placed(isLost ? 'key' : 'value', file, line, text), consequence, ...remedyOverStore(file, damage) }];
+    return [
+      {
+        ...diagnosticAtLines(isLost ? 'key' : 'value', file, line, text),
+        consequence,
+        ...storeSafeRemedy(file, damage),
+      },
+    ];
   });
 }
 

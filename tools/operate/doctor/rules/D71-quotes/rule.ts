@@ -1,8 +1,8 @@
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
-import { placed, type Rule, type Diagnostic } from '../../rule.ts';
+import { diagnosticAtLines, type Rule, type Diagnostic } from '../../rule.ts';
 import { shapesStore } from '../../analysis/stored-keys.ts';
 import { damagesOf } from '../../text/damage.ts';
-import { remedyOverStore } from '../../text/over-store.ts';
+import { storeSafeRemedy } from '../../text/over-store.ts';
 
 /** Reports all quoted values of a file as one finding. */
 function findProblems(file: ConfFile): Diagnostic[] {
@@ -13,7 +13,7 @@ function findProblems(file: ConfFile): Diagnostic[] {
   const lines = quoted.map(({ line }) => line);
   const shaping = quoted.find(({ key }) => shapesStore(key));
   const text = `quotes around ${new Intl.ListFormat('en').format(listed)}`;
-  return [{ ...placed('quotes', file, lines, text), ...(shaping && remedyOverStore(file, shaping)) }];
+  return [{ ...diagnosticAtLines('quotes', file, lines, text), ...(shaping && storeSafeRemedy(file, shaping)) }];
 }
 
 export const rule: Rule = {

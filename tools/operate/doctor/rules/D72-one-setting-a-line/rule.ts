@@ -1,12 +1,12 @@
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
-import { placed, type Rule, type Diagnostic } from '../../rule.ts';
+import { diagnosticAtLines, type Rule, type Diagnostic } from '../../rule.ts';
 import { settingText } from '../../../../model/deployment/shown.ts';
-import { lookAtStoreFirst, shapesStore } from '../../analysis/stored-keys.ts';
-import { type Damage, damagesOf } from '../../text/damage.ts';
-import { remedyOverStore } from '../../text/over-store.ts';
+import { checkStoreFirstRemedy, shapesStore } from '../../analysis/stored-keys.ts';
+import { type LineDamage, damagesOf } from '../../text/damage.ts';
+import { storeSafeRemedy } from '../../text/over-store.ts';
 
 /** The finding's text for each kind of damage. */
-const texts: Readonly<Partial<Record<Damage['kind'], (damage: Damage) => string>>> = {
+const texts: Readonly<Partial<Record<LineDamage['kind'], (damage: LineDamage) => string>>> = {
   swallowed: ({ key, what }) => `the ${key} line ends with a backslash, which joins the ${what} line to it`,
   second: ({ key, what }) => `${what} is on the same line as ${key}, and becomes part of its value`,
   prefix: ({ key, what }) => `"${what}" before ${key}: the line has no effect`,
@@ -17,8 +17,10 @@ function findProblems(file: ConfFile): Diagnostic[] {
   return damagesOf(file).flatMap((damage) => {
     const text = texts[damage.kind]?.(damage);
     if (text === undefined) return [];
-    const remedy = damage.what.split(', ').some(shapesStore) ? { remedy: lookAtStoreFirst } : {};
-    return [{ ...placed(damage.kind, file, damage.line, text), ...remedy, ...remedyOverStore(file, damage) }];
+    const remedy = damage.what.split(', ').some(shapesStore) ? { remedy: checkStoreFirstRemedy } : {};
+    return [
+      { ...diagnosticAtLines(damage.kind, file, damage.line, text), ...remedy, ...storeSafeRemedy(file, damage) },
+    ];
   });
 }
 

@@ -1,33 +1,33 @@
-import { type CaseOfClusters, savedBytes, savedText } from '../../testing/cluster.fixture.ts';
+import { type RuleTestCase, brokerFileOfBytes, brokerFileOfText } from '../../testing/cluster.fixture.ts';
 
 /** A cluster whose name is 订单, in UTF-8 and in GBK. */
-const utf8 = savedText('brokerClusterName=订单\nbrokerName=a', {}, 'a.conf');
-const gbk = savedBytes('brokerClusterName=\xb6\xa9\xb5\xa5\nbrokerName=b', {}, 'b.conf');
+const utf8 = brokerFileOfText('brokerClusterName=订单\nbrokerName=a', {}, 'a.conf');
+const gbk = brokerFileOfBytes('brokerClusterName=\xb6\xa9\xb5\xa5\nbrokerName=b', {}, 'b.conf');
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   {
     finds: ['D73/eaten'],
-    bad: [savedText(String.raw`storePathRootDir=D:\data\new`)],
-    nearMiss: [savedText(String.raw`storePathRootDir=D\:/data/new`)],
+    bad: [brokerFileOfText(String.raw`storePathRootDir=D:\data\new`)],
+    nearMiss: [brokerFileOfText(String.raw`storePathRootDir=D\:/data/new`)],
   },
   {
     finds: ['D73/eaten'],
-    bad: [savedText(String.raw`metricsLabel=zone:a\b`)],
-    nearMiss: [savedText(String.raw`metricsLabel=zone:\"a\"`)],
+    bad: [brokerFileOfText(String.raw`metricsLabel=zone:a\b`)],
+    nearMiss: [brokerFileOfText(String.raw`metricsLabel=zone:\"a\"`)],
   },
   {
     finds: ['D73/backslashes'],
-    bad: [savedText(String.raw`storePathRootDir=D:\\data\\new`)],
-    nearMiss: [savedText('storePathRootDir=D:/data/new')],
+    bad: [brokerFileOfText(String.raw`storePathRootDir=D:\\data\\new`)],
+    nearMiss: [brokerFileOfText('storePathRootDir=D:/data/new')],
   },
   {
     finds: ['D73/letters'],
-    bad: [savedText(String.raw`brokerClusterName=\u8ba2\u5355`)],
-    nearMiss: [savedText('# 订单\nbrokerClusterName=orders')],
+    bad: [brokerFileOfText(String.raw`brokerClusterName=\u8ba2\u5355`)],
+    nearMiss: [brokerFileOfText('# 订单\nbrokerClusterName=orders')],
   },
   {
     finds: ['D73/bytes', 'D73/letters'],
     bad: [utf8, gbk],
-    nearMiss: [savedText('brokerClusterName=orders')],
+    nearMiss: [brokerFileOfText('brokerClusterName=orders')],
   },
 ];

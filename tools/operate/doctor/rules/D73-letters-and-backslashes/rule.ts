@@ -1,11 +1,11 @@
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
-import { placed, type Rule, type Diagnostic } from '../../rule.ts';
+import { diagnosticAtLines, type Rule, type Diagnostic } from '../../rule.ts';
 import { settingText } from '../../../../model/deployment/shown.ts';
 import { oneLine } from '../../../../base/text/one-line.ts';
 import type { PlacedLine } from '../../../../model/deployment/platforms/workload.ts';
 import { damageAt } from '../../text/damage.ts';
-import { remedyOverStore } from '../../text/over-store.ts';
+import { storeSafeRemedy } from '../../text/over-store.ts';
 import { isPlaceholder } from '../../../../model/deployment/text/placeholder.ts';
 import { decodedForDisplay } from '../../../../model/deployment/text/readable.ts';
 
@@ -31,14 +31,14 @@ function isEaten(line: PlacedLine): boolean {
 
 function eaten(file: ConfFile, line: PlacedLine): Diagnostic {
   const meant = valueAsWritten(line);
-  const diagnostic = placed(
+  const diagnostic = diagnosticAtLines(
     'eaten',
     file,
     line,
     `${settingText(line.key, meant)} is read as ${oneLine(decodedForDisplay(line.value))}`,
   );
   const remedy = `Set ${line.key} = ${decodedForDisplay(meant).replaceAll(/\\+/g, '/')}.`;
-  return { ...diagnostic, remedy, ...remedyOverStore(file, { key: line.key, meant }) };
+  return { ...diagnostic, remedy, ...storeSafeRemedy(file, { key: line.key, meant }) };
 }
 
 /** Reports values that RocketMQ misreads, or that change when it rewrites the file. */
@@ -50,8 +50,12 @@ function unstable(file: ConfFile): Diagnostic[] {
     new Intl.ListFormat('en').format(lines.map(({ key, value }) => settingText(key, value)));
   return [
     ...broken!.map((line) => eaten(file, line)),
-    ...(letters.length === 0 ? [] : [placed('letters', file, letters, `non-ASCII characters in ${listed(letters)}`)]),
-    ...(slashes.length === 0 ? [] : [placed('backslashes', file, slashes, `backslashes in ${listed(slashes)}`)]),
+    ...(letters.length === 0
+      ? []
+      : [diagnosticAtLines('letters', file, letters, `non-ASCII characters in ${listed(letters)}`)]),
+    ...(slashes.length === 0
+      ? []
+      : [diagnosticAtLines('backslashes', file, slashes, `backslashes in ${listed(slashes)}`)]),
   ];
 }
 
@@ -67,7 +71,7 @@ function differing({ files }: Deployment): Diagnostic[] {
       const other = own.find(({ line }) => line.value !== own[0]!.line.value);
       if (other === undefined) return [];
       const text = `${key} = ${name} is encoded differently here and in ${own[0]!.file.path}`;
-      return [placed('bytes', other.file, other.line, text)];
+      return [diagnosticAtLines('bytes', other.file, other.line, text)];
     });
   });
 }

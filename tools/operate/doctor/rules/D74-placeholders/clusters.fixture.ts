@@ -1,4 +1,4 @@
-import { type CaseOfClusters, savedText } from '../../testing/cluster.fixture.ts';
+import { type RuleTestCase, brokerFileOfText } from '../../testing/cluster.fixture.ts';
 
 const open = [
   'brokerIP1=xxx.xxx.xxx.xxx',
@@ -26,8 +26,8 @@ const real = [
   'brokerClusterName=todo-app',
 ];
 
-export const cases: readonly CaseOfClusters[] = open.map((line) => ({
+export const cases: readonly RuleTestCase[] = open.map((line) => ({
   finds: ['D74/open'],
-  bad: [savedText(line)],
-  nearMiss: [savedText(real.join('\n'))],
+  bad: [brokerFileOfText(line)],
+  nearMiss: [brokerFileOfText(real.join('\n'))],
 }));

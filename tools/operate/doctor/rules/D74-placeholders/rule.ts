@@ -1,5 +1,5 @@
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
-import { placed, type Rule, type Diagnostic } from '../../rule.ts';
+import { diagnosticAtLines, type Rule, type Diagnostic } from '../../rule.ts';
 import { settingText } from '../../../../model/deployment/shown.ts';
 import { isSecret } from '../../../../base/secrets.ts';
 import { damageAt } from '../../text/damage.ts';
@@ -21,7 +21,7 @@ function findProblems(file: ConfFile): Diagnostic[] {
   const named = lines.slice(0, namedMax).map(({ key, value }) => settingText(key, value));
   const more = lines.length - named.length;
   const text = `placeholder not replaced: ${new Intl.ListFormat('en').format(more > 0 ? [...named, `${more} more`] : named)}`;
-  return [placed('open', file, lines, text)];
+  return [diagnosticAtLines('open', file, lines, text)];
 }
 
 export const rule: Rule = {

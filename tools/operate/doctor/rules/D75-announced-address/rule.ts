@@ -1,5 +1,5 @@
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
-import { at, type Rule, type Diagnostic } from '../../rule.ts';
+import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 import { settingText } from '../../../../model/deployment/shown.ts';
 import { damageAt } from '../../text/damage.ts';
 import { isPlaceholder } from '../../../../model/deployment/text/placeholder.ts';
@@ -15,10 +15,11 @@ function findProblems(broker: ConfFile): Diagnostic[] {
     const host = value.replace(/^\w+:\/\//, '').replace(/[/,; ].*$/, '');
     const [, bare, port] = /^([^:]+):(\d+)$/.exec(host) ?? [];
     const fix = { remedy: `Write only the address: ${key} = ${bare ?? host}.` };
-    if (host !== value) return [{ ...at('host', broker, key, `${text} is not a single address or host name`), ...fix }];
+    if (host !== value)
+      return [{ ...diagnosticAt('host', broker, key, `${text} is not a single address or host name`), ...fix }];
     if (port === undefined) return [];
     const port10911 = key === 'brokerIP1' ? broker.text('listenPort') : 'port';
-    const diagnostic = at(
+    const diagnostic = diagnosticAt(
       'port',
       broker,
       key,

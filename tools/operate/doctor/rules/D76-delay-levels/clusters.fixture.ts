@@ -1,4 +1,4 @@
-import { broker, type CaseOfClusters, controller, withBroker } from '../../testing/cluster.fixture.ts';
+import { broker, type RuleTestCase, controller, withBroker } from '../../testing/cluster.fixture.ts';
 
 const both = (own: string, other = own) => [
   controller(),
@@ -6,7 +6,7 @@ const both = (own: string, other = own) => [
   broker(1, { messageDelayLevel: other }),
 ];
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   { finds: ['D76/unreadable'], bad: both('1s,5s,1min'), nearMiss: both('1s 5s 1m ') },
   { finds: ['D76/unreadable'], bad: both('1s  5s'), nearMiss: both('1d') },
   { finds: ['D76/differ'], bad: withBroker(broker(0, { messageDelayLevel: '1s 5s' })), nearMiss: both('1s 5s') },

@@ -1,7 +1,7 @@
 import { defaultAt } from '../../../../../reference-impl/config/keys-at.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { ConfiguredGroup } from '../../../../model/deployment/deployment.ts';
-import { at, type Rule, type Diagnostic } from '../../rule.ts';
+import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 import { damageAt } from '../../text/damage.ts';
 
 const key = 'messageDelayLevel';
@@ -22,7 +22,7 @@ function unreadable(broker: ConfFile): Diagnostic[] {
   if (given === undefined || damageAt(broker, given) !== undefined) return [];
   const wanted = mended(broker.text(key));
   if (wanted === null) return [];
-  const diagnostic = at('unreadable', broker, key, `${key} = ${given.value.trim()} cannot be parsed`);
+  const diagnostic = diagnosticAt('unreadable', broker, key, `${key} = ${given.value.trim()} cannot be parsed`);
   const isSure = /\d/.test(wanted);
   return [
     isSure ? { ...diagnostic, remedy: `Set ${key} = ${wanted}, with one space between the levels.` } : diagnostic,
@@ -42,7 +42,7 @@ function differing({ replicas, name }: ConfiguredGroup): Diagnostic[] {
       : `${fewer.length} delay levels here, but ${most.length} in another replica of ${name}`;
   const isDefault = longest.text(key) === defaultAt('broker', longest.version, key, machine);
   const remedy = `Check which list the master has, because pending messages use it, and set that list on every replica${isDefault ? '' : `: ${key} = ${longest.text(key).trim()} is the longer one`}.`;
-  return [{ ...at('differ', other, key, text), remedy, places: [longest.place(key)] }];
+  return [{ ...diagnosticAt('differ', other, key, text), remedy, places: [longest.place(key)] }];
 }
 
 export const rule: Rule = {

@@ -1,12 +1,12 @@
-import { type CaseOfClusters, savedText } from '../../testing/cluster.fixture.ts';
+import { type RuleTestCase, brokerFileOfText } from '../../testing/cluster.fixture.ts';
 
-const nearMiss = [savedText('deleteWhen=4;16;\nfileReservedTime=1\nbrokerPermission=4\nlistenPort=65535')];
+const nearMiss = [brokerFileOfText('deleteWhen=4;16;\nfileReservedTime=1\nbrokerPermission=4\nlistenPort=65535')];
 
-export const cases: readonly CaseOfClusters[] = [
-  { finds: ['D77/hours'], bad: [savedText('deleteWhen=04:00')], nearMiss },
-  { finds: ['D77/hours'], bad: [savedText('deleteWhen=04,16')], nearMiss },
-  { finds: ['D77/no-hour'], bad: [savedText('deleteWhen=24')], nearMiss },
-  { finds: ['D77/reserved'], bad: [savedText('fileReservedTime=0')], nearMiss },
-  { finds: ['D77/permission'], bad: [savedText('brokerPermission=1')], nearMiss },
-  { finds: ['D77/port'], bad: [savedText('listenPort=109110')], nearMiss },
+export const cases: readonly RuleTestCase[] = [
+  { finds: ['D77/hours'], bad: [brokerFileOfText('deleteWhen=04:00')], nearMiss },
+  { finds: ['D77/hours'], bad: [brokerFileOfText('deleteWhen=04,16')], nearMiss },
+  { finds: ['D77/no-hour'], bad: [brokerFileOfText('deleteWhen=24')], nearMiss },
+  { finds: ['D77/reserved'], bad: [brokerFileOfText('fileReservedTime=0')], nearMiss },
+  { finds: ['D77/permission'], bad: [brokerFileOfText('brokerPermission=1')], nearMiss },
+  { finds: ['D77/port'], bad: [brokerFileOfText('listenPort=109110')], nearMiss },
 ];

@@ -1,5 +1,5 @@
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
-import { placed, type Rule, type Diagnostic } from '../../rule.ts';
+import { diagnosticAtLines, type Rule, type Diagnostic } from '../../rule.ts';
 import { settingText } from '../../../../model/deployment/shown.ts';
 import { damageAt } from '../../text/damage.ts';
 import { isPlaceholder } from '../../../../model/deployment/text/placeholder.ts';
@@ -30,7 +30,7 @@ function findProblems(file: ConfFile): Diagnostic[] {
       const name = isPlaceholder(key, value) ? null : look(file, key);
       return name === null
         ? []
-        : [placed(name, file, line, `${settingText(key, value)} ${says[name as keyof typeof says]}`)];
+        : [diagnosticAtLines(name, file, line, `${settingText(key, value)} ${says[name as keyof typeof says]}`)];
     }),
   );
 }

@@ -1,9 +1,9 @@
-import { type CaseOfClusters, savedText } from '../../testing/cluster.fixture.ts';
+import { type RuleTestCase, brokerFileOfText } from '../../testing/cluster.fixture.ts';
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   {
     finds: ['D78/empty'],
-    bad: [savedText('# brokerName = broker-a\n')],
-    nearMiss: [savedText('brokerName = broker-a')],
+    bad: [brokerFileOfText('# brokerName = broker-a\n')],
+    nearMiss: [brokerFileOfText('brokerName = broker-a')],
   },
 ];

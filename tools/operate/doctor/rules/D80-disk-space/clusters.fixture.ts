@@ -1,9 +1,9 @@
-import { type CaseOfClusters, fixedBroker } from '../../testing/cluster.fixture.ts';
+import { type RuleTestCase, fixedBroker } from '../../testing/cluster.fixture.ts';
 
 const old = { version: '4.9.7' };
 const store = { storePathCommitLog: '/data/store/commitlog' };
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   {
     finds: ['D80/too-late'],
     bad: [fixedBroker(0, { ...store, diskMaxUsedSpaceRatio: 95 }, old)],

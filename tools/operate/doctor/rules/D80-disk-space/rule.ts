@@ -1,5 +1,5 @@
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
-import { at, type Rule, type Diagnostic } from '../../rule.ts';
+import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 
 const key = 'diskMaxUsedSpaceRatio';
 /** The disk usage, in percent, above which a broker rejects messages. */
@@ -11,12 +11,12 @@ const limits = { diskSpaceWarningLevelRatio: refusesAt, diskSpaceCleanForciblyRa
 function findProblems(broker: ConfFile): Diagnostic[] {
   const raised = Object.entries(limits).flatMap(([limit, most]) =>
     broker.given(limit) !== undefined && broker.number(limit) > most
-      ? [at('capped', broker, limit, `${limit} = ${broker.text(limit)} is treated as ${most}`)]
+      ? [diagnosticAt('capped', broker, limit, `${limit} = ${broker.text(limit)} is treated as ${most}`)]
       : [],
   );
   if (broker.given(key) === undefined || broker.number(key) < refusesAt) return raised;
   const text = `${key} = ${broker.text(key)}, but the broker refuses messages once the disk is ${refusesAt} % full`;
-  return [at(broker.release === 'old' ? 'too-late' : 'no-effect', broker, key, text), ...raised];
+  return [diagnosticAt(broker.release === 'old' ? 'too-late' : 'no-effect', broker, key, text), ...raised];
 }
 
 const remedy =

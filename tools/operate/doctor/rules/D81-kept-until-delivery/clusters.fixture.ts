@@ -1,6 +1,6 @@
-import { type CaseOfClusters, fixedBroker } from '../../testing/cluster.fixture.ts';
+import { type RuleTestCase, fixedBroker } from '../../testing/cluster.fixture.ts';
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   {
     finds: ['D81/level'],
     bad: [fixedBroker(0, { messageDelayLevel: '1m 1h 7d', fileReservedTime: 72 })],

@@ -1,6 +1,6 @@
 import { lt } from 'semver';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
-import { at, type Rule, type Diagnostic } from '../../rule.ts';
+import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 
 const unitSeconds: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3600, d: 86_400 };
 /** The timer rewrites a pending message to the commit log at this interval, which keeps it from expiring. */
@@ -23,16 +23,16 @@ function findProblems(broker: ConfFile): Diagnostic[] {
   if (broker.given('messageDelayLevel') !== undefined && hours > kept) {
     const text = `messages can be delayed by up to ${level}, but are deleted after ${reserved}`;
     const remedy = `Set fileReservedTime = ${Math.ceil(hours) + 24} on every replica, if the disk has enough space; otherwise stop using the longer levels.`;
-    found.push({ ...at('level', broker, 'messageDelayLevel', text), places, remedy });
+    found.push({ ...diagnosticAt('level', broker, 'messageDelayLevel', text), places, remedy });
   }
   const timer = 'timerMaxDelaySec';
   if (broker.given(timer) === undefined) return found;
   const seconds = broker.number(timer);
   if (lt(broker.version, '5.1.0') && seconds * 1000 >= 2 ** 31)
-    found.push(at('overflow', broker, timer, `${timer} = ${seconds} is too large for ${broker.version}`));
+    found.push(diagnosticAt('overflow', broker, timer, `${timer} = ${seconds} is too large for ${broker.version}`));
   if (kept < rollsAfterHours && seconds > kept * 3600) {
     const text = `messages can be delayed by up to ${seconds} seconds, but are deleted after ${reserved}`;
-    found.push({ ...at('timer', broker, timer, text), places });
+    found.push({ ...diagnosticAt('timer', broker, timer, text), places });
   }
   return found;
 }

@@ -1,5 +1,5 @@
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
-import { confName, seen } from '../../analysis/docker.ts';
+import { confName, diagnosticAtPlace } from '../../analysis/docker.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
 import type { Workload } from '../../../../model/deployment/platforms/workload.ts';
 
@@ -29,7 +29,7 @@ function findProblems(workload: Workload, deployment: Deployment): Diagnostic[] 
   const edit = isWritten
     ? `Set "${key}": ${own} in ${confName(conf)}.`
     : `Create rmq-proxy.json with your "rocketMQClusterName" and "${key}": ${own}. Mount it in RocketMQ's conf folder.`;
-  return [seen('moved', moved, text, `${edit} Publish "${own}:${own}".`)];
+  return [diagnosticAtPlace('moved', moved, text, `${edit} Publish "${own}:${own}".`)];
 }
 
 export const rule: Rule = {

@@ -1,5 +1,5 @@
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
-import { at, type Rule, type Diagnostic } from '../../rule.ts';
+import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 
 const threads = 'sendMessageThreadPoolNums';
 const lock = 'useReentrantLockWhenPutMessage';
@@ -9,7 +9,7 @@ const usual = 16;
 function findProblems(broker: ConfFile): Diagnostic[] {
   if (broker.given(threads) === undefined || broker.number(threads) <= usual || broker.flag(lock)) return [];
   const wording = broker.given(lock) === undefined ? `${lock} is false by default` : `${lock} = false`;
-  return [at('spinning', broker, threads, `${threads} = ${broker.text(threads)}, and ${wording}`)];
+  return [diagnosticAt('spinning', broker, threads, `${threads} = ${broker.text(threads)}, and ${wording}`)];
 }
 
 export const rule: Rule = {

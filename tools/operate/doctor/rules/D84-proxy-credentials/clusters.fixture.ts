@@ -1,4 +1,4 @@
-import { accountsFile, type CaseOfClusters, file, fixedBroker, type Keys } from '../../testing/cluster.fixture.ts';
+import { accountsFile, type RuleTestCase, file, fixedBroker, type Keys } from '../../testing/cluster.fixture.ts';
 import { readToolsFile } from '../../../../model/deployment/auxiliary-files/tools-file.ts';
 
 const provider = 'org.apache.rocketmq.auth.authentication.provider.LocalAuthenticationMetadataProvider';
@@ -20,7 +20,7 @@ const accounts = accountsFile('accounts:\n  - { accessKey: gateway, secretKey: n
 const tools = (secret: string) =>
   readToolsFile({ path: 'tools.yml', text: `accessKey: gateway\nsecretKey: ${secret}\n` });
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   { finds: ['D84/unsigned'], bad: [users, proxy({})], nearMiss: [users, right] },
   {
     finds: ['D62/ends', 'D84/unsigned'],

@@ -10,7 +10,7 @@ import { matchesAllHosts, compileAddressPattern } from '../../../../../reference
 import { accountsOf, toolsFilesOf } from '../../../../model/deployment/auxiliary-lookup.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
-import { at, type Rule, type Diagnostic } from '../../rule.ts';
+import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 
 const key = 'enableAclRpcHookForClusterMode';
 const credentials = 'innerClientAuthenticationCredentials';
@@ -30,7 +30,12 @@ function findProblems(proxy: ConfFile, broker: ConfFile, deployment: Deployment)
     const control = isByFile ? 'aclEnable' : 'authenticationEnabled';
     return [
       {
-        ...at('unsigned', proxy, key, `"${key}" is not true, but the brokers authenticate clients (${control})`),
+        ...diagnosticAt(
+          'unsigned',
+          proxy,
+          key,
+          `"${key}" is not true, but the brokers authenticate clients (${control})`,
+        ),
         remedy,
       },
     ];
@@ -40,7 +45,10 @@ function findProblems(proxy: ConfFile, broker: ConfFile, deployment: Deployment)
   // The proxy may have a tools.yml that was not given.
   if (isByFile && toolsFilesOf(proxy, deployment).length === 0 && accountsOf(proxy, deployment).length === 0) return [];
   return [
-    { ...at('no-account', proxy, key, `"${key}" is true, but the proxy has no account to sign requests with`), remedy },
+    {
+      ...diagnosticAt('no-account', proxy, key, `"${key}" is true, but the proxy has no account to sign requests with`),
+      remedy,
+    },
   ];
 }
 
@@ -69,7 +77,7 @@ function isUnknown(signer: Credentials, broker: ConfFile, deployment: Deployment
 
 function unknown(proxy: ConfFile, broker: ConfFile): Diagnostic {
   const where = proxy.given(credentials) === undefined ? key : credentials;
-  return at('unknown', proxy, where, `the proxy's account is not one that ${broker.path} accepts`);
+  return diagnosticAt('unknown', proxy, where, `the proxy's account is not one that ${broker.path} accepts`);
 }
 
 const refused = {

@@ -1,8 +1,8 @@
-import { type CaseOfClusters, fixedBroker, namesrv } from '../../testing/cluster.fixture.ts';
+import { type RuleTestCase, fixedBroker, namesrv } from '../../testing/cluster.fixture.ts';
 
 const pair = [0, 1].map((number) => fixedBroker(number, { enableSlaveActingMaster: true }));
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   {
     finds: ['D85/unsupported'],
     bad: [namesrv(), ...pair],

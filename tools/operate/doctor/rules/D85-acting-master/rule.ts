@@ -1,5 +1,5 @@
 import { hasFixedRole } from '../../../../model/deployment/fixed-roles.ts';
-import { at, type Rule } from '../../rule.ts';
+import { diagnosticAt, type Rule } from '../../rule.ts';
 
 const ofBroker = 'enableSlaveActingMaster';
 const ofNamesrv = 'supportActingMaster';
@@ -23,7 +23,12 @@ export const rule: Rule = {
     return namesrvs
       .filter((namesrv) => !namesrv.flag(ofNamesrv))
       .map((namesrv) =>
-        at('unsupported', namesrv, ofNamesrv, `${ofNamesrv} is not true, but brokers have ${ofBroker} = true`),
+        diagnosticAt(
+          'unsupported',
+          namesrv,
+          ofNamesrv,
+          `${ofNamesrv} is not true, but brokers have ${ofBroker} = true`,
+        ),
       );
   },
 };

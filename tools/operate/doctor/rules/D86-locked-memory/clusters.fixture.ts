@@ -1,8 +1,8 @@
-import { type CaseOfClusters, fixedBroker } from '../../testing/cluster.fixture.ts';
+import { type RuleTestCase, fixedBroker } from '../../testing/cluster.fixture.ts';
 
 const pool = { transientStorePoolEnable: true, flushDiskType: 'ASYNC_FLUSH' };
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   {
     finds: ['D86/small-pool'],
     bad: [fixedBroker(0, { ...pool, transientStorePoolSize: 1 })],

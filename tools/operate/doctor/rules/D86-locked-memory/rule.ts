@@ -1,7 +1,7 @@
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { inControllerMode } from '../../../../model/deployment/deployment.ts';
 import { isFixedSlave } from '../../../../model/deployment/fixed-roles.ts';
-import { at, type Rule, type Diagnostic } from '../../rule.ts';
+import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 
 const pool = 'transientStorePoolEnable';
 const size = 'transientStorePoolSize';
@@ -13,8 +13,10 @@ function findProblems(broker: ConfFile): Diagnostic[] {
   const isUsed = broker.flag(pool) && broker.text('flushDiskType') === 'ASYNC_FLUSH';
   const mayWrite = inControllerMode(broker) || !isFixedSlave(broker);
   if (isUsed && mayWrite && broker.given(size) !== undefined && broker.number(size) <= held)
-    return [at('small-pool', broker, size, `${size} = ${broker.text(size)} with ${pool} = true`)];
-  return isFixedSlave(broker) && broker.flag(warm) ? [at('slave', broker, warm, `${warm} = true on a slave`)] : [];
+    return [diagnosticAt('small-pool', broker, size, `${size} = ${broker.text(size)} with ${pool} = true`)];
+  return isFixedSlave(broker) && broker.flag(warm)
+    ? [diagnosticAt('slave', broker, warm, `${warm} = true on a slave`)]
+    : [];
 }
 
 export const rule: Rule = {

@@ -1,6 +1,6 @@
 import { gte } from 'semver';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
-import { seen } from '../../analysis/docker.ts';
+import { diagnosticAtPlace } from '../../analysis/docker.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
 
 /** The first release whose embedded proxy needs its own NameServer setting. */
@@ -19,7 +19,11 @@ function findProblems(broker: ConfFile): Diagnostic[] {
     workload.mounts.some(({ target }) => /proxy[^/]*\.json$/.test(target) || /\/conf\/?$/.test(target));
   if (isReported) return [];
   const text = `${workload.name} is started with --enable-proxy but without -n; the proxy ignores namesrvAddr in the broker's file`;
-  return [seen('untold', command, text, `Add -n "${own.value.trim()}" to the command.`, [broker.place('namesrvAddr')])];
+  return [
+    diagnosticAtPlace('untold', command, text, `Add -n "${own.value.trim()}" to the command.`, [
+      broker.place('namesrvAddr'),
+    ]),
+  ];
 }
 
 export const rule: Rule = {

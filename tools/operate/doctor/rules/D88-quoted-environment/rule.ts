@@ -1,4 +1,4 @@
-import { clientsIn, seen } from '../../analysis/docker.ts';
+import { clientsIn, diagnosticAtPlace } from '../../analysis/docker.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
 import type { Workload } from '../../../../model/deployment/platforms/workload.ts';
 
@@ -8,7 +8,7 @@ function quoted({ name, path, environment }: Pick<Workload, 'name' | 'path' | 'e
     ({ key, value }) => /^(["']).*\1$/.test(value) && /^(JAVA_OPT|NAMESRV_ADDR)/.test(key),
   );
   return lines.map(({ key, value, line, path: own = path }) =>
-    seen(
+    diagnosticAtPlace(
       'quotes',
       { path: own, line },
       `${key} of ${name} is ${value}, including the quotes`,

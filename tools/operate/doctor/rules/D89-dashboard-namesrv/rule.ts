@@ -1,6 +1,6 @@
 import { splitAddresses } from '../../../../../reference-impl/base/address.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
-import { clientsIn, seen } from '../../analysis/docker.ts';
+import { clientsIn, diagnosticAtPlace } from '../../analysis/docker.ts';
 import { parseEndpoint, isLoopback } from '../../../../model/deployment/host.ts';
 import { listenPort } from '../../../../model/deployment/ports.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
@@ -22,7 +22,14 @@ function findProblems(deployment: Deployment): Diagnostic[] {
     if (own === undefined) return [];
     const place = { path: namesrvAddr.path ?? path, line: namesrvAddr.line };
     const text = `container "${name}" looks for its NameServer at ${own}`;
-    return [seen('loopback', place, text, `Use the NameServer's address instead: "${namesrvIn(path, deployment)}".`)];
+    return [
+      diagnosticAtPlace(
+        'loopback',
+        place,
+        text,
+        `Use the NameServer's address instead: "${namesrvIn(path, deployment)}".`,
+      ),
+    ];
   });
 }
 

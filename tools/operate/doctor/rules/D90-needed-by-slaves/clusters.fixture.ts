@@ -1,10 +1,10 @@
-import { type CaseOfClusters, dledgerBroker, fixedBroker } from '../../testing/cluster.fixture.ts';
+import { type RuleTestCase, dledgerBroker, fixedBroker } from '../../testing/cluster.fixture.ts';
 
 const day = { fileReservedTime: 24 };
 const hours = { fileReservedTime: 6 };
 const early = { diskSpaceCleanForciblyRatio: 60 };
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   {
     finds: ['D90/short'],
     bad: [fixedBroker(0, hours), fixedBroker(1, hours)],

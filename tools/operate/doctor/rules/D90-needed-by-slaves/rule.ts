@@ -1,6 +1,6 @@
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { ConfiguredGroup, Deployment } from '../../../../model/deployment/deployment.ts';
-import { at, type Rule, type Diagnostic } from '../../rule.ts';
+import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 
 const reserved = 'fileReservedTime';
 const forced = 'diskSpaceCleanForciblyRatio';
@@ -17,7 +17,7 @@ const isStuckLater = ({ replicas }: ConfiguredGroup) =>
 function keepsTooShort(broker: ConfFile): Diagnostic[] {
   const hours = broker.number(reserved);
   if (broker.given(reserved) === undefined || !(hours > 0 && hours < awayHours)) return [];
-  return [at('short', broker, reserved, `${reserved} = ${hours} hours in a group with slaves`)];
+  return [diagnosticAt('short', broker, reserved, `${reserved} = ${hours} hours in a group with slaves`)];
 }
 
 function cleansTooEarly(broker: ConfFile): Diagnostic[] {
@@ -25,7 +25,7 @@ function cleansTooEarly(broker: ConfFile): Diagnostic[] {
     return [];
   const ratio = Math.max(broker.number(forced), forcedLeast);
   if (!(ratio < broker.number(tight))) return [];
-  return [at('early', broker, forced, `${forced} = ${ratio} is below ${tight} = ${broker.number(tight)}`)];
+  return [diagnosticAt('early', broker, forced, `${forced} = ${ratio} is below ${tight} = ${broker.number(tight)}`)];
 }
 
 function check({ groups }: Deployment): Diagnostic[] {

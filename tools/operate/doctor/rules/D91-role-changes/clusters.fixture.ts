@@ -1,4 +1,4 @@
-import { accountsFile, broker, type CaseOfClusters, controller, type Keys } from '../../testing/cluster.fixture.ts';
+import { accountsFile, broker, type RuleTestCase, controller, type Keys } from '../../testing/cluster.fixture.ts';
 
 const pair = (keys: Keys) => [controller(), ...[0, 1].map((number) => broker(number, keys))];
 const users = {
@@ -17,7 +17,7 @@ const white = (...entries: string[]) =>
     `globalWhiteRemoteAddresses:\n${entries.map((entry) => `  - ${entry}\n`).join('')}accounts:\n  - accessKey: operator\n    secretKey: not-so-secret\n    admin: true\n`,
   );
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   {
     finds: ['D91/by-code'],
     bad: pair(users),

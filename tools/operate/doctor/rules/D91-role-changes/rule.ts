@@ -5,7 +5,7 @@ import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { controllerList } from '../../analysis/controller-list.ts';
 import { type Deployment, inControllerMode } from '../../../../model/deployment/deployment.ts';
 import { parseEndpoint, isIpAddress } from '../../../../model/deployment/host.ts';
-import { at, type Rule, type Diagnostic } from '../../rule.ts';
+import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 
 /** The request code with which a controller notifies a broker of its role. Controllers do not sign requests. */
 const roleChange = '1008';
@@ -22,7 +22,9 @@ function byCode(broker: ConfFile): Diagnostic[] {
   const [first] = lacking;
   if (first === undefined) return [];
   const place = broker.given(first) === undefined ? 'authenticationEnabled' : first;
-  return [at('by-code', broker, place, `request code ${roleChange} is missing from ${lacking.join(' and ')}`)];
+  return [
+    diagnosticAt('by-code', broker, place, `request code ${roleChange} is missing from ${lacking.join(' and ')}`),
+  ];
 }
 
 function codesIn(list: string): string[] {

@@ -1,4 +1,4 @@
-import { accountsFile, type CaseOfClusters, fixedBroker } from '../../testing/cluster.fixture.ts';
+import { accountsFile, type RuleTestCase, fixedBroker } from '../../testing/cluster.fixture.ts';
 import type { AuxiliaryFile } from '../../../../model/deployment/auxiliary-files/auxiliary-file.ts';
 import { readToolsFile } from '../../../../model/deployment/auxiliary-files/tools-file.ts';
 
@@ -11,7 +11,7 @@ accounts:
 const tools = (text: string): AuxiliaryFile[] => [accounts, readToolsFile({ path: 'tools.yml', text })];
 const right = tools("accessKey: operator\nsecretKey: '0123456701'\n");
 
-function found(name: string, text: string): CaseOfClusters {
+function found(name: string, text: string): RuleTestCase {
   return {
     finds: ['D62/ends', `D92/${name}`],
     bad: checking,
@@ -28,7 +28,7 @@ const users = (password: string) =>
     initAuthenticationUser: JSON.stringify({ username: 'operator', password }),
   });
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   { finds: ['D62/ends'], bad: checking, nearMiss: [fixedBroker(0)], beside: [right, right] },
   found('unsigned', 'accessKey: operator\n'),
   found('unsigned', 'accessKey: operator\nsecretKey: "0123456701\n'),

@@ -1,9 +1,9 @@
-import { broker, type CaseOfClusters, controller } from '../../testing/cluster.fixture.ts';
+import { broker, type RuleTestCase, controller } from '../../testing/cluster.fixture.ts';
 
 const noAddress = { brokerIP1: null, brokerIP2: null };
 const [a, b] = [{ brokerName: 'broker-a' }, { brokerName: 'broker-b' }];
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   {
     finds: ['D93/alone'],
     bad: [controller(), broker(0, a), broker(1, b)],

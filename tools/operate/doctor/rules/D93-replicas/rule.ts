@@ -1,7 +1,7 @@
 import { lt } from 'semver';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { type Deployment, inControllerMode } from '../../../../model/deployment/deployment.ts';
-import { at, placed, type Rule, type Diagnostic } from '../../rule.ts';
+import { diagnosticAt, diagnosticAtLines, type Rule, type Diagnostic } from '../../rule.ts';
 
 const key = 'brokerName';
 
@@ -13,7 +13,7 @@ function findProblems({ groups }: Deployment): Diagnostic[] {
     return [
       ...moved,
       ...alone.map((broker) =>
-        at('one-alone', broker, key, `no other broker in these files is named ${nameOf(broker)}`),
+        diagnosticAt('one-alone', broker, key, `no other broker in these files is named ${nameOf(broker)}`),
       ),
     ];
   // A single file may be one of several replicas.
@@ -26,7 +26,7 @@ function isKnownByChance(broker: ConfFile): boolean {
 }
 
 function atNoAddress(broker: ConfFile): Diagnostic {
-  return at(
+  return diagnosticAt(
     'moved',
     broker,
     'brokerIP1',
@@ -45,7 +45,7 @@ function allAlone(brokers: readonly ConfFile[]): Diagnostic[] {
       ? `${key} is not set in ${brokers.length - named.length} of ${brokers.length} files (the host name is used instead)`
       : `each of the ${brokers.length} brokers has a different ${key} (${[...names].join(', ')})`;
   const places = brokers.map((broker) => broker.place(key));
-  return [placed('alone', brokers[0]!, places, `${why}, so no group has a second broker`)];
+  return [diagnosticAtLines('alone', brokers[0]!, places, `${why}, so no group has a second broker`)];
 }
 
 function nameOf(broker: ConfFile): string {

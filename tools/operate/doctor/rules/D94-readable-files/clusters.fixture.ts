@@ -1,16 +1,16 @@
 import { parseAllProperties } from '../../../../../reference-impl/config/properties.ts';
-import { type CaseOfClusters, file, usual } from '../../testing/cluster.fixture.ts';
+import { type RuleTestCase, file, usualCluster } from '../../testing/cluster.fixture.ts';
 import { proxyLines } from '../../../../model/deployment/read/proxy-file.ts';
 
 const proxy = (text: string) => file('rmq-proxy.json', 'proxy', {}, { more: proxyLines(text) });
 const broker = (text: string) => file('b.conf', 'broker', {}, { more: parseAllProperties(text) });
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   {
     finds: ['D94/file'],
     bad: [proxy('{"rocketMQClusterName": "production" "namesrvAddr": "10.0.0.9:9876"}')],
     nearMiss: [
-      ...usual,
+      ...usualCluster,
       proxy('\uFEFF// ours\n{/* c */ "rocketMQClusterName": "production", "namesrvAddr": "10.0.0.9:9876",}'),
     ],
   },

@@ -1,12 +1,12 @@
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
-import { placed, type Rule, type Diagnostic } from '../../rule.ts';
+import { diagnosticAtLines, type Rule, type Diagnostic } from '../../rule.ts';
 
 function findProblems(file: ConfFile): Diagnostic[] {
   const damaged = file.facts.pairs.filter(({ damage }) => damage !== undefined);
   return damaged.map((line) =>
     line.key === ''
-      ? placed('file', file, line, `the file cannot be read: ${line.damage}`)
-      : placed('line', file, line, `${line.key}: ${line.damage}`),
+      ? diagnosticAtLines('file', file, line, `the file cannot be read: ${line.damage}`)
+      : diagnosticAtLines('line', file, line, `${line.key}: ${line.damage}`),
   );
 }
 

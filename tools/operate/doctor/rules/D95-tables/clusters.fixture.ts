@@ -1,4 +1,4 @@
-import { broker, type CaseOfClusters, store, withBroker } from '../../testing/cluster.fixture.ts';
+import { broker, type RuleTestCase, store, withBroker } from '../../testing/cluster.fixture.ts';
 import type { DamagedTable } from '../../../../model/deployment/store/store-tables.ts';
 
 const over = (takes: DamagedTable['takes'], name = 'topics.json', keys = {}) => {
@@ -7,7 +7,7 @@ const over = (takes: DamagedTable['takes'], name = 'topics.json', keys = {}) => 
 };
 const withoutTimer = { timerWheelEnable: false };
 
-export const cases: readonly CaseOfClusters[] = [
+export const cases: readonly RuleTestCase[] = [
   { finds: ['D95/unreadable'], bad: over('nothing'), nearMiss: over('nothing', 'timermetrics', withoutTimer) },
   { finds: ['D95/emptied'], bad: over('empty'), nearMiss: over('empty', 'timermetrics', withoutTimer) },
   { finds: ['D95/older'], bad: over('copy'), nearMiss: over('copy', 'timermetrics', withoutTimer) },

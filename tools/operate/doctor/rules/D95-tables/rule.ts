@@ -1,6 +1,6 @@
 import { gte } from 'semver';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
-import { at, type Rule, type Diagnostic } from '../../rule.ts';
+import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 import type { DamagedTable } from '../../../../model/deployment/store/store-tables.ts';
 
 const cases = { nothing: 'unreadable', empty: 'emptied', copy: 'older' } as const;
@@ -11,7 +11,12 @@ function findProblems(broker: ConfFile): Diagnostic[] {
   return [...Map.groupBy(own, ({ takes }) => takes)].map(([takes, tables]) => {
     const whole = takes === 'nothing' ? ' and its .bak' : '';
     const named = tables.map(({ name, why }) => `${store!.path}/config/${name}${whole} (${why})`);
-    return at(cases[takes], broker, 'storePathRootDir', `${new Intl.ListFormat('en').format(named)} cannot be read`);
+    return diagnosticAt(
+      cases[takes],
+      broker,
+      'storePathRootDir',
+      `${new Intl.ListFormat('en').format(named)} cannot be read`,
+    );
   });
 }
 
