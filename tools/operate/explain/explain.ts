@@ -9,8 +9,8 @@ import { checkConfiguration, type Diagnosis, issueOf, withAdvice } from './diagn
 import { rankCauses, type RootCause } from './diagnosis/causes.ts';
 import { Matcher } from './diagnosis/matcher.ts';
 import { missingLogs, whereLogsAre } from './diagnosis/missing-logs.ts';
-import { type Signature, signatures } from './diagnosis/signatures.ts';
-import type { Evidence, Occurrences } from './input/evidence.ts';
+import { type LogLineSignature, signatures } from './diagnosis/signatures.ts';
+import type { LogEvidence, Occurrences } from './input/evidence.ts';
 import { findLogs } from './input/log-files.ts';
 import { readFiles } from './input/read-files.ts';
 import { type Timeline, timelineOf } from './timeline/timeline.ts';
@@ -18,7 +18,7 @@ import { type Timeline, timelineOf } from './timeline/timeline.ts';
 /** The result of analysing the logs. */
 export interface Incident
   extends Timeline,
-    Pick<Evidence, 'problems' | 'unrecognized' | 'formats' | 'recognizedFiles'> {
+    Pick<LogEvidence, 'problems' | 'unrecognized' | 'formats' | 'recognizedFiles'> {
   /** The causes, most likely first. */
   readonly causes: readonly Diagnosis[];
   readonly notices: readonly RootCause[];
@@ -65,12 +65,12 @@ export async function explain(paths: readonly string[], version: string | null =
   };
 }
 
-function appliesTo(signature: Signature, version: string | null): boolean {
+function appliesTo(signature: LogLineSignature, version: string | null): boolean {
   if (signature.issue === undefined) return true;
   return version === null ? signature.onlyAfterLoss !== true : satisfies(version, issueOf(signature)!.affected);
 }
 
-function nothingRecognized({ unrecognized, problems }: Evidence): SetupError {
+function nothingRecognized({ unrecognized, problems }: LogEvidence): SetupError {
   if (unrecognized.length > 0)
     return new SetupError(`No RocketMQ log lines were found in ${oneLine(listText(unrecognized))}. ${whereLogsAre}`);
   return new SetupError(

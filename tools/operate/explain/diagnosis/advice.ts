@@ -8,14 +8,14 @@ import { type Remedy, withProcedures } from '../../../model/procedures/reference
 import type { Finding } from '../../doctor/diagnose.ts';
 import type { FoundFiles } from '../input/log-files.ts';
 import type { RootCause, Symptom } from './causes.ts';
-import type { Signature } from './signatures.ts';
+import type { LogLineSignature } from './signatures.ts';
 
 export interface Diagnosis extends RootCause, Remedy {
   /** Mistakes in the configuration files that produce this signature. */
   readonly findings: readonly Finding[];
 }
 
-export function issueOf({ issue }: Signature): KnownIssue | undefined {
+export function issueOf({ issue }: LogLineSignature): KnownIssue | undefined {
   return issue === undefined ? undefined : knownIssues().find(({ id }) => id === issue);
 }
 
@@ -49,7 +49,7 @@ export async function withAdvice(cause: RootCause, { findings: all, scope }: Con
 }
 
 async function remedyOf(
-  signature: Signature,
+  signature: LogLineSignature,
   values: Readonly<Record<string, string>>,
   scope: RepairScope,
 ): Promise<Remedy> {

@@ -1,12 +1,12 @@
-import type { Evidence, Match } from '../input/evidence.ts';
+import type { LogEvidence, SignatureMatch } from '../input/evidence.ts';
 import { firstIndex } from '../timeline/timed.ts';
 import type { Timeline } from '../timeline/timeline.ts';
-import { impacts, type Signature } from './signatures.ts';
+import { impacts, type LogLineSignature } from './signatures.ts';
 
 /** A signature that matched in the logs. */
 export interface Symptom {
-  readonly signature: Signature;
-  readonly match: Match;
+  readonly signature: LogLineSignature;
+  readonly match: SignatureMatch;
 }
 
 /** A symptom that no other explains, with those that it explains. */
@@ -31,7 +31,7 @@ const routeRefreshMs = 30_000;
 /** A symptom has stopped if the logs continue this long without it. */
 const quietMs = 5 * minuteMs;
 
-export function rankCauses({ matches, unexplained, formats }: Evidence, timeline: Timeline): Ranking {
+export function rankCauses({ matches, unexplained, formats }: LogEvidence, timeline: Timeline): Ranking {
   const hasLoss = timeline.otherLosses.length > 0 || timeline.groups.some(({ losses }) => losses.length > 0);
   const hasMore =
     formats.size > 0 || unexplained.ERROR.size > 0 || [...matches.keys()].some(({ lastResort }) => !lastResort);
@@ -66,7 +66,7 @@ function withConsequences(symptoms: readonly Symptom[]): RootCause[] {
 }
 
 /** A wrong setting is logged once at startup but has lasting effects, so only the cause's start time is checked. */
-function canCause(cause: Match, consequence: Match): boolean {
+function canCause(cause: SignatureMatch, consequence: SignatureMatch): boolean {
   return cause.atMs === null || consequence.lastMs === null || consequence.lastMs >= cause.atMs - relatedMs;
 }
 
@@ -84,7 +84,7 @@ function byLikelihood(a: RootCause, b: RootCause): number {
 }
 
 /** Whether a symptom occurred only around starts and failovers, and has stopped. */
-function sideEffectTest({ groups, starts, endMs }: Timeline): (match: Match) => boolean {
+function sideEffectTest({ groups, starts, endMs }: Timeline): (match: SignatureMatch) => boolean {
   const moment = ({ atMs }: { readonly atMs: number }) => ({ fromMs: atMs, toMs: atMs });
   const recoveries = [
     ...groups.flatMap(({ terms }) => terms.slice(1).map(moment)),

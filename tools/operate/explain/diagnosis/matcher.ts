@@ -1,17 +1,17 @@
-import { fragmentMin, type Signature } from './signatures.ts';
+import { fragmentMin, type LogLineSignature } from './signatures.ts';
 
 /** A text fragment from the signature catalogue. */
-export interface Hit {
+export interface FragmentHit {
   readonly text: string;
   /** The signatures with this fragment, in the order in which they are tried. The first whose pattern matches wins. */
-  readonly candidates: readonly { readonly signature: Signature; readonly pattern: RegExp | undefined }[];
+  readonly candidates: readonly { readonly signature: LogLineSignature; readonly pattern: RegExp | undefined }[];
 }
 
 /** An occurrence of a fragment in a text. */
-export interface Located {
+export interface FragmentOccurrence {
   /** An index in the text that lies within the fragment. */
   readonly at: number;
-  readonly hit: Hit;
+  readonly hit: FragmentHit;
 }
 
 const sampleLength = 8;
@@ -37,9 +37,9 @@ function hashAt(bytes: DataView, at: number): number {
 export class Matcher {
   /** A bitmap of the keys of `#samples`, small enough for the CPU cache. */
   readonly #filter = new Uint8Array(2 ** hashBits / 8);
-  readonly #samples: ReadonlyMap<number, readonly { readonly hit: Hit; readonly offset: number }[]>;
+  readonly #samples: ReadonlyMap<number, readonly { readonly hit: FragmentHit; readonly offset: number }[]>;
 
-  constructor(signatures: readonly Signature[]) {
+  constructor(signatures: readonly LogLineSignature[]) {
     const all = signatures.flatMap((signature) =>
       signature.fragments.map(({ text, pattern }) => {
         return { text, signature, pattern: pattern === undefined ? undefined : new RegExp(pattern) };
@@ -63,9 +63,9 @@ export class Matcher {
   }
 
   /** Every occurrence, ordered by `at`. */
-  find(text: string): Located[] {
+  find(text: string): FragmentOccurrence[] {
     const bytes = bytesOf(text);
-    const found: Located[] = [];
+    const found: FragmentOccurrence[] = [];
     for (let at = nextSample(bytes, this.#filter, 0); at >= 0; at = nextSample(bytes, this.#filter, at + stride))
       for (const { hit, offset } of this.#samples.get(hashAt(bytes, at))!) {
         const start = at - offset;

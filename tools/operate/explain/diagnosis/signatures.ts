@@ -61,12 +61,12 @@ const signature = z.strictObject({
   onlyAfterLoss: z.literal(true).optional(),
 });
 
-export type Signature = Readonly<z.output<typeof signature>>;
+export type LogLineSignature = Readonly<z.output<typeof signature>>;
 
 const folder = path.join(projectRoot, 'matrix/signatures');
-let read: readonly Signature[] | undefined;
+let read: readonly LogLineSignature[] | undefined;
 
-export function signatures(): readonly Signature[] {
+export function signatures(): readonly LogLineSignature[] {
   read ??= globSync('*.yaml', { cwd: folder })
     .sort()
     .flatMap((file) => readYaml(path.join(folder, file), z.array(signature)));

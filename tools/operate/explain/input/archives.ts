@@ -7,7 +7,7 @@ import { createGunzip, createInflateRaw } from 'node:zlib';
 export type Bytes = AsyncIterable<Buffer>;
 
 /** A file in an archive. Its bytes can be read until the next member is requested. */
-export interface Member {
+export interface ArchiveMember {
   readonly name: string;
   readonly bytes: () => Bytes;
 }
@@ -78,7 +78,7 @@ export async function archiveFormat(reader: ByteReader): Promise<'tar' | 'zip' |
 const longNameMax = 64 * 1024;
 
 /** Regular files of a tar archive in ustar, GNU or pax format. */
-export async function* tarMembers(reader: ByteReader): AsyncGenerator<Member> {
+export async function* tarMembers(reader: ByteReader): AsyncGenerator<ArchiveMember> {
   const text = (bytes: Buffer, from = 0, to = bytes.length) => bytes.toString('utf8', from, to).split('\0')[0]!;
   let longName: string | undefined;
   for (let header = await reader.peek(tarBlock); (header[0] ?? 0) !== 0; header = await reader.peek(tarBlock)) {
@@ -104,7 +104,7 @@ const zipEndMax = 22 + 0xff_ff;
 const zipDirectoryMax = 64 * 1024 * 1024;
 
 /** The files of a zip archive. It cannot be read from a stream, because its directory is at the end. */
-export async function* zipMembers(file: string): AsyncGenerator<Member> {
+export async function* zipMembers(file: string): AsyncGenerator<ArchiveMember> {
   await using handle = await open(file);
   const read = async (position: number, length: number) =>
     (await handle.read(Buffer.alloc(length), 0, length, position)).buffer;

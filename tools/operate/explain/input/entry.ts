@@ -1,7 +1,7 @@
 import { quotableLine } from '../../../base/secrets.ts';
-import type { Hit, Located } from '../diagnosis/matcher.ts';
-import type { Signature } from '../diagnosis/signatures.ts';
-import type { Evidence, Occurrences, Place } from './evidence.ts';
+import type { FragmentHit, FragmentOccurrence } from '../diagnosis/matcher.ts';
+import type { LogLineSignature } from '../diagnosis/signatures.ts';
+import type { LogEvidence, Occurrences, QuotedLine } from './evidence.ts';
 import { exceptionLine, type Level } from './line-format.ts';
 
 /** The most lines in one entry. Further lines start a new entry. */
@@ -15,29 +15,29 @@ const kindsMax = 500;
 const minutesMax = 240;
 
 /** Copies a string. In V8 a substring keeps its whole parent in memory, here a chunk of the log. */
-export function ownCopy(part: string): string {
+export function detachedCopy(part: string): string {
   return Buffer.from(part).toString();
 }
 
-export function placeOf(file: string, line: number, text: string): Place {
-  return { file, line, text: ownCopy(quotableLine(text.slice(0, quotedMax)).trim()) };
+export function placeOf(file: string, line: number, text: string): QuotedLine {
+  return { file, line, text: detachedCopy(quotableLine(text.slice(0, quotedMax)).trim()) };
 }
 
 /** The current log entry: a line and its stack trace. One instance is reused for all entries of a stream. */
-export class Entry {
+export class LogEntry {
   readonly #file: string;
-  readonly #evidence: Evidence;
+  readonly #evidence: LogEvidence;
   /** Only the first `#length` items belong to the current entry. */
   readonly #lines: string[] = [];
   readonly #numbers: number[] = [];
   #length = 0;
   /** Each distinct fragment found, with the index of its first line. */
-  #hits: { readonly hit: Hit; readonly index: number }[] = [];
+  #hits: { readonly hit: FragmentHit; readonly index: number }[] = [];
   #level: Level = 'INFO';
   #atMs: number | null = null;
   #headerLength = 0;
 
-  constructor(file: string, evidence: Evidence) {
+  constructor(file: string, evidence: LogEvidence) {
     this.#file = file;
     this.#evidence = evidence;
   }
@@ -57,7 +57,7 @@ export class Entry {
     );
   }
 
-  add(line: string, number: number, hits: readonly Located[]): void {
+  add(line: string, number: number, hits: readonly FragmentOccurrence[]): void {
     if (this.#length === linesMax) this.open('INFO', this.#atMs, 0);
     for (const { hit } of hits)
       if (!this.#hits.some((known) => known.hit === hit)) this.#hits.push({ hit, index: this.#length });
@@ -74,7 +74,7 @@ export class Entry {
   /** Records the matching signatures, and returns whether one explains the entry. */
   #recordMatches(): boolean {
     const text = this.#length === 1 ? this.#lines[0]! : this.#lines.slice(0, this.#length).join('\n');
-    const matched: Signature[] = [];
+    const matched: LogLineSignature[] = [];
     let isExplained = false;
     for (const { hit, index } of this.#hits) {
       for (const { signature, pattern } of hit.candidates) {
@@ -92,7 +92,7 @@ export class Entry {
     return isExplained;
   }
 
-  #recordMatch(signature: Signature, index: number, groups: Record<string, string | undefined> = {}): void {
+  #recordMatch(signature: LogLineSignature, index: number, groups: Record<string, string | undefined> = {}): void {
     const { matches } = this.#evidence;
     let match = matches.get(signature);
     if (match === undefined) {
@@ -117,7 +117,7 @@ export class Entry {
     let seen = kinds.get(kind);
     if (seen === undefined) {
       if (kinds.size === kindsMax) return;
-      kinds.set(ownCopy(kind), (seen = { count: 0, atMs: null, lastMs: null, places: [] }));
+      kinds.set(detachedCopy(kind), (seen = { count: 0, atMs: null, lastMs: null, places: [] }));
     }
     this.#count(seen, 0);
   }
@@ -135,7 +135,7 @@ export class Entry {
   }
 
   /** The line that matched, and the innermost exception of the entry. */
-  #quote(index: number): Place[] {
+  #quote(index: number): QuotedLine[] {
     const exception = this.#lines.slice(0, this.#length).findLastIndex((line) => exceptionLine.test(line));
     const indexes = [...new Set([index, exception])].filter((i) => i >= 0).sort((a, b) => a - b);
     return indexes.map((i) =>

@@ -1,9 +1,9 @@
-import type { Signature } from '../diagnosis/signatures.ts';
-import type { Activity } from '../timeline/activity.ts';
+import type { LogLineSignature } from '../diagnosis/signatures.ts';
+import type { LogActivity } from '../timeline/activity.ts';
 import type { EventName } from '../timeline/event-lines.ts';
 
 /** A quoted log line with its location. */
-export interface Place {
+export interface QuotedLine {
   readonly file: string;
   readonly line: number;
   /** The message, without timestamp, thread name and secrets. */
@@ -11,7 +11,7 @@ export interface Place {
 }
 
 /** A log line that is an event of the timeline. */
-export interface Fact {
+export interface LogEvent {
   readonly what: EventName;
   /** The line's timestamp, read as if it were UTC: logs do not name their time zone. */
   readonly atMs: number;
@@ -20,7 +20,7 @@ export interface Fact {
   readonly process: string;
   /** Lines with the same stream are in chronological order. A merged file has one stream per prefix. */
   readonly stream: string;
-  readonly place: Place;
+  readonly place: QuotedLine;
 }
 
 /** Log entries of one kind. Only the earliest is kept, so that memory does not grow with the log. */
@@ -30,10 +30,10 @@ export interface Occurrences {
   atMs: number | null;
   lastMs: number | null;
   /** Lines of the earliest entry. */
-  places: readonly Place[];
+  places: readonly QuotedLine[];
 }
 
-export interface Match extends Occurrences {
+export interface SignatureMatch extends Occurrences {
   /** Named groups of the signature's pattern, in the earliest entry. */
   values: Readonly<Record<string, string>>;
   /** The minutes since the epoch in which the signature occurred; null if there are too many, or one is unknown. */
@@ -41,11 +41,11 @@ export interface Match extends Occurrences {
 }
 
 /** Everything retained from the logs, accumulated file by file. */
-export class Evidence {
-  readonly facts: Fact[] = [];
+export class LogEvidence {
+  readonly facts: LogEvent[] = [];
   /** The periods in which each process wrote log lines. */
-  readonly activity = new Map<string, Activity>();
-  readonly matches = new Map<Signature, Match>();
+  readonly activity = new Map<string, LogActivity>();
+  readonly matches = new Map<LogLineSignature, SignatureMatch>();
   /** Entries that match no signature, keyed by their text with numbers masked. */
   readonly unexplained = { ERROR: new Map<string, Occurrences>(), WARN: new Map<string, Occurrences>() };
   /** By standard log name, such as `store`, the sources whose log of that name was read. */

@@ -1,7 +1,7 @@
 import { readdirSync, realpathSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { SetupError } from '../../../base/errors.ts';
-import { logName } from './writers.ts';
+import { logFileNamePattern } from './writers.ts';
 
 /** The path that stands for standard input. */
 export const standardInput = '-';
@@ -29,7 +29,7 @@ export const configurationName = /\.(conf|properties|ya?ml)$/i;
 
 /** Whether to read a file found in a folder or archive. Skips the `._` attribute files that macOS adds. */
 export function isLogName(name: string): boolean {
-  return (logName.test(name) || archiveName.test(name)) && !path.basename(name).startsWith('._');
+  return (logFileNamePattern.test(name) || archiveName.test(name)) && !path.basename(name).startsWith('._');
 }
 
 const isWanted = (name: string) => isLogName(name) || configurationName.test(name) || unsupportedArchive.test(name);

@@ -5,7 +5,7 @@ import { TextDecoder } from 'node:util';
 import { encodingOf } from '../../../base/input/decoded.ts';
 import type { Matcher } from '../diagnosis/matcher.ts';
 import { archiveFormat, type Bytes, chunkBytes, decompressed, tarMembers, zipMembers } from './archives.ts';
-import { Evidence } from './evidence.ts';
+import { LogEvidence } from './evidence.ts';
 import { archiveName, configurationName, type FoundFiles, isLogName, standardInput } from './log-files.ts';
 import { LogReader } from './read-log.ts';
 
@@ -13,8 +13,8 @@ import { LogReader } from './read-log.ts';
 const nestingMax = 3;
 
 /** Reads all logs as streams. A file that cannot be read is recorded as a problem, and the others are still read. */
-export async function readFiles({ base, logs, unread }: FoundFiles, matcher: Matcher): Promise<Evidence> {
-  const evidence = new Evidence();
+export async function readFiles({ base, logs, unread }: FoundFiles, matcher: Matcher): Promise<LogEvidence> {
+  const evidence = new LogEvidence();
   evidence.problems.push(...unread);
 
   /** @param file null for standard input and for members of archives */

@@ -1,10 +1,10 @@
-import type { Located, Matcher } from '../diagnosis/matcher.ts';
-import { Activity } from '../timeline/activity.ts';
+import type { FragmentOccurrence, Matcher } from '../diagnosis/matcher.ts';
+import { LogActivity } from '../timeline/activity.ts';
 import { type EventLine, eventLines, type EventName } from '../timeline/event-lines.ts';
-import { Entry, ownCopy, placeOf } from './entry.ts';
-import type { Evidence } from './evidence.ts';
+import { LogEntry, detachedCopy, placeOf } from './entry.ts';
+import type { LogEvidence } from './evidence.ts';
 import { anyHeader, exceptionLine, type Header, releaseHeader, unwrapped, withoutColors } from './line-format.ts';
-import { processWriter, type Writer, writerOf } from './writers.ts';
+import { processWriter, type LogWriter, writerOf } from './writers.ts';
 
 /**
  * Maximum number of characters read from one line, because a damaged file may have no line breaks. A line that lists
@@ -16,7 +16,7 @@ export const lineMax = 256 * 1024;
  * attributed to the file itself.
  */
 const streamsMax = 2000;
-const none: readonly Located[] = [];
+const none: readonly FragmentOccurrence[] = [];
 const dayMs = 24 * 60 * 60 * 1000;
 
 const eventsByInitial = Map.groupBy(Object.entries(eventLines) as [EventName, EventLine][], ([, { begins }]) =>
@@ -31,10 +31,10 @@ interface Log {
 }
 
 /** The lines of one writer. A merged file interleaves several. */
-interface Stream extends Writer {
+interface Stream extends LogWriter {
   readonly id: string;
-  readonly activity: Activity;
-  readonly entry: Entry;
+  readonly activity: LogActivity;
+  readonly entry: LogEntry;
   /** Messages of repeating events that have already been recorded, so that each is recorded once. */
   readonly recorded: Set<string>;
   /** Cache of the last timestamp, as text and parsed: most lines have the same timestamp as the previous line. */
@@ -47,7 +47,7 @@ export class LogReader {
   line = 0;
   readonly #log: Log;
   readonly #matcher: Matcher;
-  readonly #evidence: Evidence;
+  readonly #evidence: LogEvidence;
   readonly #streams = new Map<string, Stream>();
   #own: Stream | undefined;
   #rest = '';
@@ -55,7 +55,7 @@ export class LogReader {
   #isRecognized = false;
   #hasTruncated = false;
 
-  constructor(log: Log, matcher: Matcher, evidence: Evidence) {
+  constructor(log: Log, matcher: Matcher, evidence: LogEvidence) {
     this.#log = log;
     this.#matcher = matcher;
     this.#evidence = evidence;
@@ -91,7 +91,7 @@ export class LogReader {
     this.#rest = plain.slice(start, start + lineMax + 1);
   }
 
-  #read(whole: string, found: readonly Located[]): void {
+  #read(whole: string, found: readonly FragmentOccurrence[]): void {
     this.line++;
     let hits = found;
     let text = whole.length > lineMax ? whole.slice(0, lineMax) : whole;
@@ -125,17 +125,17 @@ export class LogReader {
     if (prefix === undefined) return undefined;
     const known = this.#streams.get(prefix);
     if (known !== undefined || this.#streams.size > streamsMax) return known;
-    const name = ownCopy(prefix);
+    const name = detachedCopy(prefix);
     return this.#stream(name, path === undefined ? processWriter(name) : writerOf(name, this.#log.top));
   }
 
-  #stream(prefix: string, writer: Writer): Stream {
+  #stream(prefix: string, writer: LogWriter): Stream {
     const { activity: activities, sourcesByLog } = this.#evidence;
-    const activity = activities.get(writer.process) ?? new Activity();
+    const activity = activities.get(writer.process) ?? new LogActivity();
     activities.set(writer.process, activity);
     if (writer.log !== null)
       sourcesByLog.set(writer.log, (sourcesByLog.get(writer.log) ?? new Set()).add(writer.source));
-    const entry = new Entry(this.#log.name, this.#evidence);
+    const entry = new LogEntry(this.#log.name, this.#evidence);
     const id = `${this.#log.name}\n${prefix}`;
     const stream = { ...writer, id, activity, entry, recorded: new Set<string>(), time: '', timeMs: 0 };
     this.#streams.set(prefix, stream);
@@ -187,10 +187,10 @@ export class LogReader {
       if (repeated) {
         const wording = found?.[0] ?? message;
         if (recorded.has(wording)) return true;
-        recorded.add(ownCopy(wording));
+        recorded.add(detachedCopy(wording));
       }
       const words = Object.fromEntries(
-        Object.entries(found?.groups ?? {}).map(([name, word]) => [name, ownCopy(word)]),
+        Object.entries(found?.groups ?? {}).map(([name, word]) => [name, detachedCopy(word)]),
       );
       const place = placeOf(this.#log.name, this.line, message);
       this.#evidence.facts.push({ what, atMs, words, source, process, stream: id, place });

@@ -1,7 +1,7 @@
 import path from 'node:path';
 
 /** The machine and process that wrote a log, as inferred from the file name. */
-export interface Writer {
+export interface LogWriter {
   /** The machine or container: processes of one source share a clock. */
   readonly source: string;
   /** The process on that machine. For a broker it equals `source`. */
@@ -11,7 +11,7 @@ export interface Writer {
 }
 
 /** Matches log file names such as `broker.log`, `broker.3.log.gz`, `broker.log.2026-12-22.gz` and `kubectl.out`. */
-export const logName = /\.(log|out|txt)\b[^/]*$/i;
+export const logFileNamePattern = /\.(log|out|txt)\b[^/]*$/i;
 
 const releaseLogs =
   'broker|controller|namesrv|store|storeerror|remoting|dledger|jraft|pop|lite|stats|transaction|watermark|protection|lock|filter|' +
@@ -35,11 +35,11 @@ const besideBrokers = new Set(['controller', 'dledger', 'jraft', 'namesrv', 'pro
 const usualFolders = new Set(['rocketmqlogs', 'otherdays', 'logs']);
 
 /** @param top used as the machine name when `name` contains neither a folder nor a host */
-export function writerOf(name: string, top: string): Writer {
+export function writerOf(name: string, top: string): LogWriter {
   const named = namings
     .map((naming) => naming.exec(path.basename(name))?.groups)
     .find((groups) => groups !== undefined);
-  if (named === undefined) return processWriter(name.replace(logName, ''));
+  if (named === undefined) return processWriter(name.replace(logFileNamePattern, ''));
   const folders = path.dirname(name).split(path.sep);
   while (usualFolders.has(folders.at(-1) ?? '')) folders.pop();
   const parts = named.host!.replace(/\b\d+(\.\d+){3}\b/, (ip) => ip.replaceAll('.', '_')).split('.');
@@ -49,6 +49,6 @@ export function writerOf(name: string, top: string): Writer {
 }
 
 /** Returns the writer of a file or stream that contains the output of a single process. */
-export function processWriter(name: string): Writer {
+export function processWriter(name: string): LogWriter {
   return { source: name, process: name, log: null };
 }

@@ -3,7 +3,7 @@ import type { Symptom } from '../diagnosis/causes.ts';
 import type { Finding } from '../../doctor/diagnose.ts';
 import type { Incident } from '../explain.ts';
 import type { Occurrences } from '../input/evidence.ts';
-import { clock, day, type TimelineEvent } from '../timeline/cluster-logs.ts';
+import { clockTimeText, dateText, type TimelineEvent } from '../timeline/cluster-logs.ts';
 
 /** Builds the output of `--json`. Like the times in the logs, its times have no time zone. */
 export function incidentJson(incident: Incident) {
@@ -71,5 +71,5 @@ function event({ atMs, text, places }: TimelineEvent) {
 }
 
 function time(atMs: number): string {
-  return `${day(atMs)}T${clock(atMs)}`;
+  return `${dateText(atMs)}T${clockTimeText(atMs)}`;
 }

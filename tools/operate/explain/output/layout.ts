@@ -1,12 +1,12 @@
 import { oneLine } from '../../../base/text/one-line.ts';
-import type { Place } from '../input/evidence.ts';
+import type { QuotedLine } from '../input/evidence.ts';
 
 /** Maximum number of characters shown of a log line. */
 const shownMax = 200;
 export const quoteIndent = ' '.repeat(10);
 
 /** Formats log lines for quotation: indented, with file and line number, each preceded by a line break. */
-export function quoted(places: readonly Place[]): string {
+export function quoteLogLines(places: readonly QuotedLine[]): string {
   const lines = places.map(({ file, line, text }) => {
     const shown = oneLine(text);
     return `\n${quoteIndent}${oneLine(file)}:${line}  ${shown.length > shownMax ? `${shown.slice(0, shownMax)} …` : shown}`;

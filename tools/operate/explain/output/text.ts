@@ -8,10 +8,10 @@ import { causeText, type Diagnosis, filledIn, issueOf } from '../diagnosis/advic
 import type { Symptom } from '../diagnosis/causes.ts';
 import { whereLogsAre } from '../diagnosis/missing-logs.ts';
 import type { Incident } from '../explain.ts';
-import type { Occurrences, Place } from '../input/evidence.ts';
-import { clock, day } from '../timeline/cluster-logs.ts';
+import type { Occurrences, QuotedLine } from '../input/evidence.ts';
+import { clockTimeText, dateText } from '../timeline/cluster-logs.ts';
 import { hasOutage } from '../timeline/timeline.ts';
-import { quoted, quoteIndent, section } from './layout.ts';
+import { quoteLogLines, quoteIndent, section } from './layout.ts';
 import { groupSummary, timelineSections } from './timeline-text.ts';
 
 const width = 110;
@@ -59,7 +59,7 @@ function diagnosisText(diagnosis: Diagnosis, rank: number): string {
   const row = (label: string, text: string) => `  ${label.padEnd(8)}${wrap(oneLine(text), width, quoteIndent)}`;
   return [
     wrap(`${title}: ${oneLine(causeText(diagnosis))}`, width + quoteIndent.length, '  '),
-    row('seen', occurrencesText(match)) + quoted(match.places),
+    row('seen', occurrencesText(match)) + quoteLogLines(match.places),
     ...findings.map((finding) => row('config', findingText(finding))),
     ...(issue === undefined
       ? []
@@ -69,13 +69,13 @@ function diagnosisText(diagnosis: Diagnosis, rank: number): string {
             `${issue.id}, in ${rangeText(issue.affected)}: ${harmLevels[issue.harm]}. ${issue.cause} ${issue.references[0]}`,
           ),
         ]),
-    ...consequences.map((symptom) => row('effect', causeText(symptom)) + quoted(newPlaces(symptom, diagnosis))),
+    ...consequences.map((symptom) => row('effect', causeText(symptom)) + quoteLogLines(newPlaces(symptom, diagnosis))),
     row('fix', remedy),
     row('confirm', filledIn(signature.confirm, match.values) + doctor),
   ].join('\n');
 }
 
-function newPlaces({ match }: Symptom, cause: Symptom): Place[] {
+function newPlaces({ match }: Symptom, cause: Symptom): QuotedLine[] {
   return match.places.filter(
     (one) => !cause.match.places.some(({ file, line }) => file === one.file && line === one.line),
   );
@@ -87,20 +87,20 @@ function findingText({ file, line, text, rule }: Finding): string {
 
 function symptomText(symptom: Symptom): string {
   const text = `${oneLine(causeText(symptom))} (${occurrencesText(symptom.match)})`;
-  return wrap(text, width, '    ') + quoted(symptom.match.places.slice(0, 1));
+  return wrap(text, width, '    ') + quoteLogLines(symptom.match.places.slice(0, 1));
 }
 
 function noticeLine({ match: { count, places } }: Symptom): string {
-  const [{ file, line, text }] = places as [Place];
+  const [{ file, line, text }] = places as [QuotedLine];
   return oneLine(`${file}:${line}  ${text.slice(0, noticeMax)}${count === 1 ? '' : ` (${count} times)`}`);
 }
 
 function occurrencesText({ count, atMs, lastMs }: Occurrences): string {
   const times = count === 1 ? 'once' : `${count} times`;
   if (atMs === null || lastMs === null) return times;
-  const first = `${day(atMs)} ${clock(atMs)}`;
+  const first = `${dateText(atMs)} ${clockTimeText(atMs)}`;
   if (lastMs - atMs < 1000) return `${times}, at ${first}`;
-  return `${times}, from ${first} to ${day(lastMs) === day(atMs) ? '' : `${day(lastMs)} `}${clock(lastMs)}`;
+  return `${times}, from ${first} to ${dateText(lastMs) === dateText(atMs) ? '' : `${dateText(lastMs)} `}${clockTimeText(lastMs)}`;
 }
 
 /** Describes the time zone that the log format implies. Log lines do not state their zone. */
@@ -128,7 +128,7 @@ function unexplained(kinds: readonly Occurrences[], noun: string): string[] {
   if (first === undefined) return [];
   const shown = [...new Set([first, ...kinds.slice(0, frequentMax)])];
   const lines = shown.map(
-    (kind) => `${kind === first ? 'first ' : ''}${noun}, ${occurrencesText(kind)}:${quoted(kind.places)}`,
+    (kind) => `${kind === first ? 'first ' : ''}${noun}, ${occurrencesText(kind)}:${quoteLogLines(kind.places)}`,
   );
   const more = kinds.length - shown.length;
   return more === 0 ? lines : [...lines, `${counted(more, 'more kind')} of ${noun}s`];

@@ -1,10 +1,10 @@
 import { counted, secondsText } from '../../../base/text/units.ts';
 import { oneLine } from '../../../base/text/one-line.ts';
-import type { ClockError } from '../timeline/clocks.ts';
-import { clock, day, type TimelineEvent } from '../timeline/cluster-logs.ts';
+import type { ClockSkew } from '../timeline/clocks.ts';
+import { clockTimeText, dateText, type TimelineEvent } from '../timeline/cluster-logs.ts';
 import type { FixedMaster } from '../timeline/fixed-roles.ts';
 import { type GroupTimeline, masterChanges, type Timeline } from '../timeline/timeline.ts';
-import { quoted, section } from './layout.ts';
+import { quoteLogLines, section } from './layout.ts';
 
 /** If a group had more failovers than this, the summary lists only the last one. */
 const listedMax = 4;
@@ -18,9 +18,9 @@ export function groupSummary(group: GroupTimeline): string {
   if (first === undefined) return `${oneLine(name)}: these logs do not show which broker was master.`;
   const loss = losses.length === 0 ? '' : ` In ${counted(losses.length, 'place')}, ${lossTitle}.`;
   if (changes.length === 0) return oneLine(`${name} had one master: ${first.master}.${loss}`);
-  const isOneDay = day(first.atMs) === day(changes.at(-1)!.atMs);
+  const isOneDay = dateText(first.atMs) === dateText(changes.at(-1)!.atMs);
   const failovers = changes.map(({ atMs, master, cause, why }) => {
-    return `${isOneDay ? '' : `on ${day(atMs)} `}at ${clock(atMs)} ${master} took over${cause === 'unknown' ? `: ${why}` : ` because ${why}`}`;
+    return `${isOneDay ? '' : `on ${dateText(atMs)} `}at ${clockTimeText(atMs)} ${master} took over${cause === 'unknown' ? `: ${why}` : ` because ${why}`}`;
   });
   const listed = failovers.length > listedMax ? `the last time ${failovers.at(-1)}` : failovers.join('; ');
   return oneLine(
@@ -32,8 +32,8 @@ function fixedSummary({ address, absences }: FixedMaster): string {
   const [first, ...more] = absences;
   if (first === undefined) return `${address} was master throughout.`;
   const others = more.length === 0 ? '' : `, and ${more.length} more times`;
-  const until = first.backMs === null ? 'onwards and did not return' : `to ${clock(first.backMs)}`;
-  return `its master ${address} was unavailable from ${clock(first.atMs)} ${until}${others}, because it ${first.reason}. No slave took over.`;
+  const until = first.backMs === null ? 'onwards and did not return' : `to ${clockTimeText(first.backMs)}`;
+  return `its master ${address} was unavailable from ${clockTimeText(first.atMs)} ${until}${others}, because it ${first.reason}. No slave took over.`;
 }
 
 /** Formats the events of each group, with the log lines that are evidence for them. */
@@ -56,11 +56,11 @@ function groupSections({ name, terms, fixed, setChanges, losses }: GroupTimeline
 /** Formats events, with a date line before the first event of each day. */
 function byDay(events: readonly TimelineEvent[]): string[] {
   return events.flatMap(({ atMs, text, places }, i) => {
-    const isNew = i === 0 || day(events[i - 1]!.atMs) !== day(atMs);
-    return [...(isNew ? [day(atMs)] : []), `${clock(atMs)}  ${oneLine(text)}${quoted(places)}`];
+    const isNew = i === 0 || dateText(events[i - 1]!.atMs) !== dateText(atMs);
+    return [...(isNew ? [dateText(atMs)] : []), `${clockTimeText(atMs)}  ${oneLine(text)}${quoteLogLines(places)}`];
   });
 }
 
-function clockText({ source, aheadMs }: ClockError): string {
+function clockText({ source, aheadMs }: ClockSkew): string {
   return `${oneLine(source)} is ${secondsText(Math.abs(aheadMs), 0)} ${aheadMs > 0 ? 'ahead' : 'behind'}; its times are corrected in the timeline`;
 }

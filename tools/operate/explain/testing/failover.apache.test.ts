@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { execa } from 'execa';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import { explain } from '../explain.ts';
-import { assertAsSeen } from './truth.fixture.ts';
+import { assertMatchesLabTimeline } from './truth.fixture.ts';
 import { skipWithout } from '../../../lab/machine/needs.fixture.ts';
 
 const skip = await skipWithout('java', 'mvn');
@@ -19,5 +19,5 @@ test("explain's timeline from the logs of a real failover matches what the lab o
   await execa(process.execPath, [...script, 'master-replaced/paused', ...options], { cwd: projectRoot, reject: false });
   const [folder] = globSync('scenarios/*', { cwd: runFolder });
   const evidence = path.join(runFolder, folder!);
-  assert.ok(assertAsSeen(await explain([evidence]), evidence) > 0);
+  assert.ok(assertMatchesLabTimeline(await explain([evidence]), evidence) > 0);
 });

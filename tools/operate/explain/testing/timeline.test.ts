@@ -23,7 +23,7 @@ import { lineMax } from '../input/read-log.ts';
 import { writerOf } from '../input/writers.ts';
 import { incidentText } from '../output/text.ts';
 import { groupSummary } from '../output/timeline-text.ts';
-import { assertAsSeen } from './truth.fixture.ts';
+import { assertMatchesLabTimeline } from './truth.fixture.ts';
 
 const golden = path.join(projectRoot, 'golden/logs');
 const folder = path.join(golden, '5.3.3');
@@ -86,7 +86,7 @@ test('with fixed roles, a killed master is reported as unavailable, without a fa
 
 for (const release of ['5.1.4', '5.3.3', '5.5.0'])
   test(`masters, times and causes derived from the logs of ${release} match those that the lab recorded`, async () => {
-    assert.ok(assertAsSeen(await explain([path.join(golden, release)]), path.join(golden, release)) > 0);
+    assert.ok(assertMatchesLabTimeline(await explain([path.join(golden, release)]), path.join(golden, release)) > 0);
   });
 
 test('a leader change in a DLedger group is reported as a failover', async () => {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { parseStoredEvent, type RecordEvent, type Timed } from '../../../lab/run/timeline.ts';
-import type { Cause, Term } from '../timeline/terms.ts';
+import type { ElectionCause, LoggedMasterTerm } from '../timeline/terms.ts';
 import type { Incident } from '../explain.ts';
 
 /** A master as recorded in the lab's timeline. */
@@ -13,10 +13,10 @@ interface SeenMaster {
   readonly master: string;
   readonly atMs: number;
   /** Null if no action of the lab preceded the election. */
-  readonly cause: Cause | null;
+  readonly cause: ElectionCause | null;
 }
 
-const causes: Readonly<Record<string, Cause>> = {
+const causes: Readonly<Record<string, ElectionCause>> = {
   killed: 'ended',
   terminated: 'ended',
   'power-loss': 'ended',
@@ -49,7 +49,7 @@ function isOfMaster(event: Timed): event is Timed<RecordEvent> & { readonly mast
   return event.kind === 'record' && event.master !== null;
 }
 
-function causeOf(events: readonly Timed[], { group, atMs }: Timed<RecordEvent>, former: string): Cause | null {
+function causeOf(events: readonly Timed[], { group, atMs }: Timed<RecordEvent>, former: string): ElectionCause | null {
   const near = events.filter((one) => one.atMs <= atMs && one.atMs > atMs - afterFaultMs);
   if (near.some((one) => one.kind === 'request' && one.group === group)) return 'asked';
   const fault = near.findLast((one) => one.kind === 'fault' && one.what === 'begins' && one.server === former);
@@ -75,7 +75,7 @@ function nameOf(folder: string, address: string): string {
 const hourMs = 60 * 60 * 1000;
 
 /** Returns the time difference modulo whole hours, because logs do not state their time zone. */
-function apartMs(term: Term, atMs: number): number {
+function apartMs(term: LoggedMasterTerm, atMs: number): number {
   const ms = Math.abs(term.atMs - atMs) % hourMs;
   return Math.min(ms, hourMs - ms);
 }
@@ -84,7 +84,7 @@ function apartMs(term: Term, atMs: number): number {
  * Asserts that the masters, times and causes derived from a scenario's logs match the lab's own timeline in `folder`.
  * Returns the number of causes compared.
  */
-export function assertAsSeen(incident: Incident, folder: string): number {
+export function assertMatchesLabTimeline(incident: Incident, folder: string): number {
   const seen = mastersSeen(folder);
   for (const { group, epoch, master, atMs, cause } of seen) {
     const terms = incident.groups.find(({ name }) => name === group)?.terms ?? [];

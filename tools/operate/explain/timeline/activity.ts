@@ -5,7 +5,7 @@ const secondsPerHour = 3600;
 /**
  * Records in which seconds a server wrote to its logs, as one bit per second so that months of logs need little memory.
  */
-export class Activity {
+export class LogActivity {
   readonly #hours = new Map<number, Uint8Array>();
   /** Keys of `#hours`, ascending. Searches skip the hours between them: a damaged date can be millennia away. */
   #sortedHours: readonly number[] = [];

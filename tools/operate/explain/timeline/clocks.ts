@@ -1,8 +1,8 @@
-import type { Fact, Evidence } from '../input/evidence.ts';
+import type { LogEvent, LogEvidence } from '../input/evidence.ts';
 import { firstAfter, firstIndex, lastUpTo } from './timed.ts';
 
 /** The clock skew of one machine: how far its clock is ahead of the controllers' clock. */
-export interface ClockError {
+export interface ClockSkew {
   readonly source: string;
   readonly aheadMs: number;
 }
@@ -16,8 +16,8 @@ const roundingMs = 1500;
  * Detects clock skew by comparing two events that are nearly simultaneous: the controller elects a master, and the
  * broker becomes master. The skew of a server that never became master cannot be detected.
  */
-export function clockErrors({ facts }: Evidence): ClockError[] {
-  const turnOf = ({ words }: Fact) => `${words.group} ${words.epoch} ${words.address}`;
+export function detectClockSkews({ facts }: LogEvidence): ClockSkew[] {
+  const turnOf = ({ words }: LogEvent) => `${words.group} ${words.epoch} ${words.address}`;
   const elections = Map.groupBy(
     facts.filter(({ what }) => what === 'elected').sort((a, b) => a.atMs - b.atMs),
     turnOf,
@@ -55,7 +55,7 @@ function mostLikely(apartMs: readonly number[]): number {
 }
 
 /** Converts the times of the events to the controllers' clock and sorts the events by time. */
-export function inOrder(facts: readonly Fact[], errors: readonly ClockError[]): Fact[] {
+export function sortByCorrectedTime(facts: readonly LogEvent[], errors: readonly ClockSkew[]): LogEvent[] {
   const aheadMs = new Map(errors.map((error) => [error.source, error.aheadMs]));
   return facts
     .map((fact) => (aheadMs.has(fact.source) ? { ...fact, atMs: fact.atMs - aheadMs.get(fact.source)! } : fact))

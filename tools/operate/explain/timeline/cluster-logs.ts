@@ -1,6 +1,6 @@
-import type { ClockError } from './clocks.ts';
-import type { Fact, Evidence, Place } from '../input/evidence.ts';
-import type { Broker } from './servers.ts';
+import type { ClockSkew } from './clocks.ts';
+import type { LogEvent, LogEvidence, QuotedLine } from '../input/evidence.ts';
+import type { LoggedBroker } from './servers.ts';
 import type { EventName } from './event-lines.ts';
 import { lastUpTo } from './timed.ts';
 
@@ -8,25 +8,30 @@ import { lastUpTo } from './timed.ts';
 export interface TimelineEvent {
   readonly atMs: number;
   readonly text: string;
-  readonly places: readonly Place[];
+  readonly places: readonly QuotedLine[];
 }
 
 /** The events of all logs, corrected for clock skew, with the queries that the timeline modules share. */
 export class ClusterLogs {
-  readonly #facts: Map<EventName, Fact[]>;
+  readonly #facts: Map<EventName, LogEvent[]>;
   /** Indexes of events, keyed by the shape of the query and then by the queried values. Each is built on first use. */
-  readonly #indexes = new Map<string, Map<string, Fact[]>>();
-  readonly #bySource = new WeakMap<readonly Fact[], readonly (readonly Fact[])[]>();
-  readonly #activity: Evidence['activity'];
+  readonly #indexes = new Map<string, Map<string, LogEvent[]>>();
+  readonly #bySource = new WeakMap<readonly LogEvent[], readonly (readonly LogEvent[])[]>();
+  readonly #activity: LogEvidence['activity'];
   /** The position of each source when sources are ordered by their first event. */
   readonly #rank: ReadonlyMap<string, number>;
   readonly #aheadMs: ReadonlyMap<string, number>;
-  readonly #brokersByGroup: ReadonlyMap<string, readonly Broker[]>;
-  readonly #brokersBySource: ReadonlyMap<string | null, readonly Broker[]>;
-  readonly #brokerByAddress: ReadonlyMap<string, Broker>;
+  readonly #brokersByGroup: ReadonlyMap<string, readonly LoggedBroker[]>;
+  readonly #brokersBySource: ReadonlyMap<string | null, readonly LoggedBroker[]>;
+  readonly #brokerByAddress: ReadonlyMap<string, LoggedBroker>;
 
   /** @param facts sorted by time */
-  constructor(evidence: Evidence, facts: readonly Fact[], brokers: readonly Broker[], errors: readonly ClockError[]) {
+  constructor(
+    evidence: LogEvidence,
+    facts: readonly LogEvent[],
+    brokers: readonly LoggedBroker[],
+    errors: readonly ClockSkew[],
+  ) {
     this.#activity = evidence.activity;
     this.#rank = new Map([...new Set(facts.map(({ source }) => source))].map((source, i) => [source, i]));
     this.#facts = Map.groupBy(facts, ({ what }) => what);
@@ -37,9 +42,9 @@ export class ClusterLogs {
   }
 
   /** Returns the events of one kind that match `words` and `source`, sorted by time. */
-  of(what: EventName, words: Readonly<Record<string, string>> = {}, source: string | null = null): readonly Fact[] {
+  of(what: EventName, words: Readonly<Record<string, string>> = {}, source: string | null = null): readonly LogEvent[] {
     const names = Object.keys(words);
-    const keyOf = (fact: Pick<Fact, 'words'>, its: string | null) =>
+    const keyOf = (fact: Pick<LogEvent, 'words'>, its: string | null) =>
       [source === null ? '' : its, ...names.map((name) => fact.words[name])].join('\n');
     const question = [what, source === null, ...names].join();
     let index = this.#indexes.get(question);
@@ -51,11 +56,11 @@ export class ClusterLogs {
   }
 
   /** Returns each server's last matching event up to `toMs`. */
-  lastOfEach(what: EventName, words: Readonly<Record<string, string>>, toMs: number): Fact[] {
+  lastOfEach(what: EventName, words: Readonly<Record<string, string>>, toMs: number): LogEvent[] {
     const facts = this.of(what, words);
     let ofEach = this.#bySource.get(facts);
     if (ofEach === undefined) {
-      const rankOf = ([fact]: readonly Fact[]) => this.#rank.get(fact!.source)!;
+      const rankOf = ([fact]: readonly LogEvent[]) => this.#rank.get(fact!.source)!;
       ofEach = [...Map.groupBy(facts, ({ source }) => source).values()].sort((a, b) => rankOf(a) - rankOf(b));
       this.#bySource.set(facts, ofEach);
     }
@@ -66,33 +71,33 @@ export class ClusterLogs {
    * Returns a broker's events of a kind whose log line does not name the broker. Empty if several brokers share its
    * logs.
    */
-  ownOf(what: EventName, { source, address, group, id }: Broker): readonly Fact[] {
+  ownOf(what: EventName, { source, address, group, id }: LoggedBroker): readonly LogEvent[] {
     // A broker may restart with a new address, but keeps its id.
-    const isOther = (broker: Broker) =>
+    const isOther = (broker: LoggedBroker) =>
       broker.address !== address && (id === null || broker.id !== id || broker.group !== group);
     return source === null || this.#brokersBySource.get(source)?.some(isOther) ? [] : this.of(what, {}, source);
   }
 
-  membersOf(group: string): readonly Broker[] {
+  membersOf(group: string): readonly LoggedBroker[] {
     return this.#brokersByGroup.get(group) ?? [];
   }
 
   /** Finds a broker by id. If it had several addresses, returns the entry for the last one. */
-  byId(group: string, id: string): Broker | undefined {
+  byId(group: string, id: string): LoggedBroker | undefined {
     return this.membersOf(group).findLast((broker) => broker.id === id);
   }
 
-  byAddress(address: string): Broker | undefined {
+  byAddress(address: string): LoggedBroker | undefined {
     return this.#brokerByAddress.get(address);
   }
 
   /** Returns the time of the first log line of the process that logged the event. */
-  beginOf({ source, process }: Fact): number {
+  beginOf({ source, process }: LogEvent): number {
     return (this.#activity.get(process)?.firstMs ?? 0) - (this.#aheadMs.get(source) ?? 0);
   }
 
   /** Whether a broker wrote a line between two times. */
-  wrote({ source }: Broker, fromMs: number, toMs: number): boolean {
+  wrote({ source }: LoggedBroker, fromMs: number, toMs: number): boolean {
     if (source === null) return false;
     const aheadMs = this.#aheadMs.get(source) ?? 0;
     return this.#activity.get(source)?.isIn(fromMs + aheadMs, toMs + aheadMs) ?? false;
@@ -102,7 +107,12 @@ export class ClusterLogs {
    * Returns the longest gap of at least `leastMs` in a broker's logs that overlaps the interval. Null if there is none
    * or the logs are missing.
    */
-  silence({ source }: Broker, fromMs: number, toMs: number, leastMs: number): { fromMs: number; toMs: number } | null {
+  silence(
+    { source }: LoggedBroker,
+    fromMs: number,
+    toMs: number,
+    leastMs: number,
+  ): { fromMs: number; toMs: number } | null {
     if (source === null) return null;
     const aheadMs = this.#aheadMs.get(source) ?? 0;
     const found = this.#activity.get(source)?.silence(fromMs + aheadMs, toMs + aheadMs, leastMs) ?? null;
@@ -111,10 +121,10 @@ export class ClusterLogs {
 }
 
 /** Formats the time of day as in the logs: `16:35:43`. */
-export function clock(atMs: number): string {
+export function clockTimeText(atMs: number): string {
   return new Date(atMs).toISOString().slice(11, 19);
 }
 
-export function day(atMs: number): string {
+export function dateText(atMs: number): string {
   return new Date(atMs).toISOString().slice(0, 10);
 }

@@ -1,7 +1,7 @@
-import { type ClusterLogs, clock, type TimelineEvent } from './cluster-logs.ts';
+import { type ClusterLogs, clockTimeText, type TimelineEvent } from './cluster-logs.ts';
 import { secondsText } from '../../../base/text/units.ts';
-import type { Fact } from '../input/evidence.ts';
-import type { Broker } from './servers.ts';
+import type { LogEvent } from '../input/evidence.ts';
+import type { LoggedBroker } from './servers.ts';
 import { firstAfter, firstFrom, lastUpTo } from './timed.ts';
 
 /** Why the controllers or a NameServer lost contact with a broker. */
@@ -16,7 +16,7 @@ export interface Disconnect {
  * Maximum time between related events. It allows for timestamps in whole seconds and for queueing before a line is
  * logged.
  */
-export const togetherMs = 2000;
+export const relatedEventsMs = 2000;
 /** Maximum time from a broker's shutdown signal until its connections close. */
 const stoppingMs = 60_000;
 
@@ -24,27 +24,27 @@ const stoppingMs = 60_000;
  * Returns the controllers' last loss of contact with a broker in the interval, or null if there was none or the broker
  * had reconnected by `toMs`.
  */
-export function disconnectOf(logs: ClusterLogs, broker: Broker, fromMs: number, toMs: number): Disconnect | null {
+export function disconnectOf(logs: ClusterLogs, broker: LoggedBroker, fromMs: number, toMs: number): Disconnect | null {
   const { group, id } = broker;
   if (id === null) return null;
   const of = { group, id };
   const heard = logs.lastOfEach('heard', of, toMs);
   const last = (['silent', 'closed'] as const)
-    .flatMap((what) => logs.lastOfEach(what, of, toMs + togetherMs))
+    .flatMap((what) => logs.lastOfEach(what, of, toMs + relatedEventsMs))
     .filter(({ atMs }) => atMs >= fromMs)
     .filter((missed) => !heard.some((again) => again.source === missed.source && isBefore(missed, again)))
     .sort((a, b) => a.atMs - b.atMs)
     .at(-1);
   if (last === undefined) return null;
-  return last.what === 'silent' ? silent(logs, broker, last) : ended(logs, broker, last);
+  return last.what === 'silent' ? silent(logs, broker, last) : closedConnectionReason(logs, broker, last);
 }
 
 /** Within one log, line order is more exact than timestamps, which are whole seconds in most logs. */
-export function isBefore(a: Fact, b: Fact): boolean {
+export function isBefore(a: LogEvent, b: LogEvent): boolean {
   return a.stream === b.stream ? a.place.line < b.place.line : a.atMs < b.atMs;
 }
 
-function silent(logs: ClusterLogs, broker: Broker, missed: Fact): Disconnect {
+function silent(logs: ClusterLogs, broker: LoggedBroker, missed: LogEvent): Disconnect {
   const { atMs, words, place } = missed;
   const stopped = stoppedBy(logs, broker, missed);
   if (stopped !== null) return stopped;
@@ -52,7 +52,7 @@ function silent(logs: ClusterLogs, broker: Broker, missed: Fact): Disconnect {
   const hung = logs.silence(broker, atMs - limitMs, atMs, limitMs);
   const own =
     hung !== null
-      ? ` (it wrote no log from ${clock(hung.fromMs)} to ${clock(hung.toMs)} either)`
+      ? ` (it wrote no log from ${clockTimeText(hung.fromMs)} to ${clockTimeText(hung.toMs)} either)`
       : logs.wrote(broker, atMs - limitMs / 2, atMs)
         ? ', although it was running and logging'
         : '';
@@ -67,20 +67,20 @@ function silent(logs: ClusterLogs, broker: Broker, missed: Fact): Disconnect {
  * Determines why a broker's connection closed: the broker was stopped, crashed, or the cause is unknown.
  * @param missed the event that reports the closed connection
  */
-export function ended(logs: ClusterLogs, broker: Broker, missed: Fact): Disconnect {
+export function closedConnectionReason(logs: ClusterLogs, broker: LoggedBroker, missed: LogEvent): Disconnect {
   const { atMs, place } = missed;
   const stopped = stoppedBy(logs, broker, missed);
   if (stopped !== null) return stopped;
   // A crash shows only at the broker's next start, which logs the abnormal shutdown.
-  const crash = firstFrom(logs.ownOf('killed', broker), atMs - togetherMs);
+  const crash = firstFrom(logs.ownOf('killed', broker), atMs - relatedEventsMs);
   const start = firstAfter(logs.ownOf('started', broker), atMs);
   if (crash !== undefined && (start === undefined || crash.atMs <= start.atMs))
     return { cause: 'ended', reason: 'was killed or crashed', places: [place, crash.place] };
   return { cause: 'ended', reason: 'exited or lost its connection', places: [place] };
 }
 
-function stoppedBy(logs: ClusterLogs, broker: Broker, { atMs, place }: Fact): Disconnect | null {
-  const stop = lastUpTo(logs.ownOf('stopped', broker), atMs + togetherMs);
+function stoppedBy(logs: ClusterLogs, broker: LoggedBroker, { atMs, place }: LogEvent): Disconnect | null {
+  const stop = lastUpTo(logs.ownOf('stopped', broker), atMs + relatedEventsMs);
   if (stop === undefined || stop.atMs < atMs - stoppingMs) return null;
   const start = lastUpTo(logs.ownOf('begins', broker), atMs);
   const isAgain = start !== undefined && isBefore(stop, start);

@@ -1,18 +1,18 @@
 import type { ClusterLogs, TimelineEvent } from './cluster-logs.ts';
-import { type Disconnect, ended } from './disconnects.ts';
-import type { Fact } from '../input/evidence.ts';
-import type { Broker } from './servers.ts';
+import { type Disconnect, closedConnectionReason } from './disconnects.ts';
+import type { LogEvent } from '../input/evidence.ts';
+import type { LoggedBroker } from './servers.ts';
 import { firstAfter, lastUpTo } from './timed.ts';
 
 /** A period in which the master of a group with fixed roles was unavailable. No slave takes over in such a group. */
-export interface Absence extends TimelineEvent, Disconnect {
+export interface MasterOutage extends TimelineEvent, Disconnect {
   /** Null if the master had not returned by the end of the logs. */
   readonly backMs: number | null;
 }
 
 export interface FixedMaster {
   readonly address: string;
-  readonly absences: readonly Absence[];
+  readonly absences: readonly MasterOutage[];
 }
 
 /** A starting broker writes a few lines before the one that identifies the start. They lie within this time. */
@@ -23,30 +23,30 @@ export function fixedMaster(logs: ClusterLogs, group: string): FixedMaster | nul
   const members = logs.membersOf(group);
   // DLedger members elect their master, although each configuration file specifies a master role.
   if (members.some((broker) => logs.ownOf('dledgerMode', broker).length > 0)) return null;
-  const isMaster = (broker: Broker) => {
+  const isMaster = (broker: LoggedBroker) => {
     const { address } = broker;
     const routes = [...logs.of('routeChanged', { group, address }), ...logs.of('routeLost', { id: '0', address })];
     return routes.length > 0 || logs.ownOf('fixedRole', broker).some(({ words }) => words.role !== 'SLAVE');
   };
   const [master, ...others] = members.filter(isMaster);
   if (master === undefined || others.length > 0) return null;
-  return { address: master.address, absences: absencesOf(logs, master) };
+  return { address: master.address, absences: masterOutagesOf(logs, master) };
 }
 
-/** Cache of `absencesOf`, which is called for every master change. */
-const known = new WeakMap<Broker, readonly Absence[]>();
+/** Cache of `masterOutagesOf`, which is called for every master change. */
+const known = new WeakMap<LoggedBroker, readonly MasterOutage[]>();
 
 /**
  * Returns a master's outages in time order. They are taken from the NameServer logs or, without those, from the
  * master's own restarts.
  */
-export function absencesOf(logs: ClusterLogs, master: Broker): readonly Absence[] {
+export function masterOutagesOf(logs: ClusterLogs, master: LoggedBroker): readonly MasterOutage[] {
   const absences = known.get(master) ?? findAbsences(logs, master);
   known.set(master, absences);
   return absences;
 }
 
-function findAbsences(logs: ClusterLogs, master: Broker): Absence[] {
+function findAbsences(logs: ClusterLogs, master: LoggedBroker): MasterOutage[] {
   const { address } = master;
   const missed = [...logs.of('routeLost', { address }), ...logs.of('unregistered', { address })];
   const returns = [...logs.ownOf('started', master), ...logs.of('routeChanged', { address })].sort(
@@ -55,7 +55,7 @@ function findAbsences(logs: ClusterLogs, master: Broker): Absence[] {
   const losses = (missed.length > 0 ? missed : crashes(logs, master)).sort((a, b) => a.atMs - b.atMs);
   return losses.map((loss) => {
     const back = firstAfter(returns, loss.atMs);
-    const disconnect = ended(logs, master, loss);
+    const disconnect = closedConnectionReason(logs, master, loss);
     const places = back === undefined ? disconnect.places : [...disconnect.places, back.place];
     const text = `${address} ${disconnect.reason}`;
     return Object.assign(disconnect, { atMs: loss.atMs, backMs: back?.atMs ?? null, text, places });
@@ -63,7 +63,7 @@ function findAbsences(logs: ClusterLogs, master: Broker): Absence[] {
 }
 
 /** Returns the broker's crashes, each dated to the last log line before the following start. */
-function crashes(logs: ClusterLogs, master: Broker): Fact[] {
+function crashes(logs: ClusterLogs, master: LoggedBroker): LogEvent[] {
   const begins = logs.ownOf('begins', master);
   return logs.ownOf('killed', master).map((fact) => {
     const start = lastUpTo(begins, fact.atMs) ?? fact;

@@ -1,8 +1,8 @@
-import type { Fact } from '../input/evidence.ts';
+import type { LogEvent } from '../input/evidence.ts';
 import type { ClusterLogs, TimelineEvent } from './cluster-logs.ts';
-import { isBefore, togetherMs } from './disconnects.ts';
-import type { Broker } from './servers.ts';
-import { storedSets } from './sync-sets.ts';
+import { isBefore, relatedEventsMs } from './disconnects.ts';
+import type { LoggedBroker } from './servers.ts';
+import { storedSyncStateSets } from './sync-sets.ts';
 import { findLastUpTo } from './timed.ts';
 
 /**
@@ -18,20 +18,22 @@ export function lossesOf(logs: ClusterLogs, group: string): TimelineEvent[] {
 }
 
 /** Returns the truncations in logs that belong to no known broker, such as a `store.log` given without other logs. */
-export function unattributedLosses(logs: ClusterLogs, brokers: readonly Broker[]): TimelineEvent[] {
+export function unattributedLosses(logs: ClusterLogs, brokers: readonly LoggedBroker[]): TimelineEvent[] {
   const attributed = new Set(brokers.flatMap((broker) => logs.ownOf('cutAt', broker)));
   const cuts = logs.of('cutAt').filter((cut) => !attributed.has(cut));
   return cuts.flatMap((cut) => truncation(`the broker that wrote ${cut.place.file}`, cut, logs));
 }
 
-function cutsOf(logs: ClusterLogs, broker: Broker): TimelineEvent[] {
+function cutsOf(logs: ClusterLogs, broker: LoggedBroker): TimelineEvent[] {
   const cuts = logs.ownOf('cutAt', broker).flatMap((cut) => truncation(broker.address, cut, logs));
   // Remove duplicates, which occur when the input has both a log and its compressed copy.
   return cuts.filter(({ atMs, text }, i) => atMs !== cuts[i - 1]?.atMs || text !== cuts[i - 1]!.text);
 }
 
-function truncation(broker: string, cut: Fact, logs: ClusterLogs): TimelineEvent[] {
-  const end = findLastUpTo(logs.of('logEnds', {}, cut.source), cut.atMs + togetherMs, (fact) => isBefore(fact, cut));
+function truncation(broker: string, cut: LogEvent, logs: ClusterLogs): TimelineEvent[] {
+  const end = findLastUpTo(logs.of('logEnds', {}, cut.source), cut.atMs + relatedEventsMs, (fact) =>
+    isBefore(fact, cut),
+  );
   const bytes = end === undefined ? 0 : Number(end.words.end) - Number(cut.words.offset);
   if (bytes <= 0) return [];
   const text = `${broker} truncated ${bytes} bytes of its log, which the new master did not have: they may include acknowledged messages, unless allAckInSyncStateSet was true`;
@@ -43,7 +45,7 @@ function truncation(broker: string, cut: Fact, logs: ClusterLogs): TimelineEvent
  * them.
  */
 function uncleanElections(logs: ClusterLogs, group: string): TimelineEvent[] {
-  return storedSets(logs, group).flatMap(({ fact: { what, words, atMs, place } }, i, sets) => {
+  return storedSyncStateSets(logs, group).flatMap(({ fact: { what, words, atMs, place } }, i, sets) => {
     const before = sets[i - 1];
     // Logs can lack the set from which it was elected.
     const isNext = Number(words.setEpoch) === Number(before?.fact.words.setEpoch) + 1;

@@ -1,7 +1,7 @@
-import type { Fact } from '../input/evidence.ts';
+import type { LogEvent } from '../input/evidence.ts';
 
 /** A broker as identified from the logs. */
-export interface Broker {
+export interface LoggedBroker {
   /** The broker's address or, if no line contains it, the name of its log source. */
   readonly address: string;
   readonly group: string;
@@ -18,12 +18,12 @@ interface Seen {
 }
 
 /** Lines that a broker writes about itself. */
-const ownLines: ReadonlySet<Fact['what']> = new Set(['started', 'becomesMaster', 'hasRole']);
+const ownLines: ReadonlySet<LogEvent['what']> = new Set(['started', 'becomesMaster', 'hasRole']);
 
 /**
  * Returns every broker whose address appears in an event or that led a DLedger group. `facts` must be sorted by time.
  */
-export function brokersIn(facts: readonly Fact[]): Broker[] {
+export function brokersIn(facts: readonly LogEvent[]): LoggedBroker[] {
   const seen = new Map<string, Seen>();
   for (const { what, words, source } of facts) {
     const { address, group, id } = words;

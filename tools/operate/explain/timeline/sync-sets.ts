@@ -1,19 +1,19 @@
 import type { ClusterLogs, TimelineEvent } from './cluster-logs.ts';
 import { disconnectOf } from './disconnects.ts';
-import type { Fact } from '../input/evidence.ts';
+import type { LogEvent } from '../input/evidence.ts';
 
 /** Maximum time between a lost connection and the resulting shrink of the SyncStateSet. */
 const togetherMs = 5000;
 
 /** A SyncStateSet that the controllers stored, with the event that reports it. */
 interface StoredSet {
-  readonly fact: Fact;
+  readonly fact: LogEvent;
   /** Broker ids. */
   readonly members: readonly string[];
 }
 
 /** Returns a group's SyncStateSets in time order. Those within one second are ordered by line number. */
-export function storedSets(logs: ClusterLogs, group: string): StoredSet[] {
+export function storedSyncStateSets(logs: ClusterLogs, group: string): StoredSet[] {
   return [...logs.of('elected', { group }), ...logs.of('setStored', { group })]
     .sort((a, b) => a.atMs - b.atMs || a.place.line - b.place.line)
     .map((fact) => {
@@ -24,11 +24,11 @@ export function storedSets(logs: ClusterLogs, group: string): StoredSet[] {
 }
 
 /** Returns an event for each broker that left or joined a group's SyncStateSet, according to the controller logs. */
-export function setChanges(logs: ClusterLogs, group: string): TimelineEvent[] {
+export function syncStateSetChanges(logs: ClusterLogs, group: string): TimelineEvent[] {
   const events: TimelineEvent[] = [];
   const formerMembers = new Set<string>();
   let members: readonly string[] | null = null;
-  for (const { fact: change, members: now } of storedSets(logs, group)) {
+  for (const { fact: change, members: now } of storedSyncStateSets(logs, group)) {
     const { atMs, place } = change;
     const left = members?.filter((id) => !now.includes(id)) ?? [];
     const joined = members === null ? [] : now.filter((id) => !members!.includes(id));

@@ -1,16 +1,16 @@
-import { type ClusterLogs, clock, type TimelineEvent } from './cluster-logs.ts';
-import { disconnectOf, isBefore, togetherMs } from './disconnects.ts';
+import { type ClusterLogs, clockTimeText, type TimelineEvent } from './cluster-logs.ts';
+import { disconnectOf, isBefore, relatedEventsMs } from './disconnects.ts';
 import type { EventName } from './event-lines.ts';
-import { absencesOf } from './fixed-roles.ts';
-import type { Fact } from '../input/evidence.ts';
-import type { Broker } from './servers.ts';
+import { masterOutagesOf } from './fixed-roles.ts';
+import type { LogEvent } from '../input/evidence.ts';
+import type { LoggedBroker } from './servers.ts';
 import { findBetween, firstFrom, firstIndex, lastUpTo } from './timed.ts';
 
 /** Why a broker became master. */
-export type Cause = 'first' | 'silent' | 'ended' | 'asked' | 'new controller' | 'no master' | 'unknown';
+export type ElectionCause = 'first' | 'silent' | 'ended' | 'asked' | 'new controller' | 'no master' | 'unknown';
 
 /** The time from one broker's election to the next election. */
-export interface Term {
+export interface LoggedMasterTerm {
   /** The master's address. */
   readonly master: string;
   /** The master's id as assigned by the controllers; null without controllers. */
@@ -18,7 +18,7 @@ export interface Term {
   readonly epoch: number;
   readonly atMs: number;
   /** Null if the broker was already master when the logs begin. */
-  readonly cause: Cause | null;
+  readonly cause: ElectionCause | null;
   /** The reason, worded to follow "because". */
   readonly why: string;
   readonly places: TimelineEvent['places'];
@@ -31,24 +31,24 @@ export interface Term {
 const electionMs = 60_000;
 
 /** Returns the terms of all masters of a group with elected masters, in order. */
-export function termsOf(logs: ClusterLogs, group: string): Term[] {
+export function masterTermsOf(logs: ClusterLogs, group: string): LoggedMasterTerm[] {
   const elections = logs.of('elected', { group });
   const turns = [...logs.of('becomesMaster', { group }), ...dledgerLeaders(logs, group)];
-  const epochOf = ({ words }: Fact) => Number(words.epoch);
+  const epochOf = ({ words }: LogEvent) => Number(words.epoch);
   const electionsByEpoch = Map.groupBy(elections, epochOf);
   const turnsByEpoch = Map.groupBy(
     turns.toSorted((a, b) => a.atMs - b.atMs),
     epochOf,
   );
-  const isDecided = (turn: Fact) =>
-    (electionsByEpoch.get(epochOf(turn))?.[0]!.atMs ?? Infinity) <= turn.atMs + togetherMs;
+  const isDecided = (turn: LogEvent) =>
+    (electionsByEpoch.get(epochOf(turn))?.[0]!.atMs ?? Infinity) <= turn.atMs + relatedEventsMs;
   const changes = [...elections, ...turns.filter((turn) => !isDecided(turn))];
   // Order by epoch, which is immune to clock skew. If epochs repeat because the controllers lost their data, order by
   // time.
   const isAnew =
     new Set(changes.map((fact) => `${epochOf(fact)} ${fact.atMs}`)).size > new Set(changes.map(epochOf)).size;
-  const order = (a: Fact, b: Fact) => (isAnew ? a.atMs - b.atMs : epochOf(a) - epochOf(b));
-  const terms: Term[] = [];
+  const order = (a: LogEvent, b: LogEvent) => (isAnew ? a.atMs - b.atMs : epochOf(a) - epochOf(b));
+  const terms: LoggedMasterTerm[] = [];
   for (const fact of changes.sort(order)) {
     const { atMs, words, place } = fact;
     const epoch = epochOf(fact);
@@ -63,7 +63,7 @@ export function termsOf(logs: ClusterLogs, group: string): Term[] {
         : isElection
           ? reasonFor(logs, group, last, fact)
           : withoutControllers(logs, group, last, fact);
-    const turn = isElection ? firstFrom(turnsByEpoch.get(epoch) ?? [], atMs - togetherMs) : undefined;
+    const turn = isElection ? firstFrom(turnsByEpoch.get(epoch) ?? [], atMs - relatedEventsMs) : undefined;
     const places = [...reason.places, place, ...(turn === undefined ? [] : [turn.place])];
     const id = isElection ? words.id! : (logs.byAddress(words.address!)?.id ?? null);
     terms.push({ master: words.address!, id, epoch, atMs, ...reason, places });
@@ -72,7 +72,7 @@ export function termsOf(logs: ClusterLogs, group: string): Term[] {
 }
 
 /** Returns the events in which a DLedger member became leader, adding its address, which the log line lacks. */
-function dledgerLeaders(logs: ClusterLogs, group: string): Fact[] {
+function dledgerLeaders(logs: ClusterLogs, group: string): LogEvent[] {
   return logs.membersOf(group).flatMap((broker) => {
     const { address } = broker;
     return logs
@@ -82,7 +82,7 @@ function dledgerLeaders(logs: ClusterLogs, group: string): Fact[] {
 }
 
 /** Infers the master from before the first logged election, from lines in which other servers name it. */
-function masterBefore(logs: ClusterLogs, group: string, firstEpoch: number): Term[] {
+function masterBefore(logs: ClusterLogs, group: string, firstEpoch: number): LoggedMasterTerm[] {
   const members = new Set(logs.membersOf(group).map(({ address }) => address));
   const onRecord = [...members].flatMap((address) => logs.of('onRecord', { address }));
   const seen = [...onRecord, ...logs.of('becomesSlave', { group })]
@@ -96,22 +96,22 @@ function masterBefore(logs: ClusterLogs, group: string, firstEpoch: number): Ter
   return [{ master, id, epoch, atMs: fact.atMs, cause: null, why, places: [fact.place] }];
 }
 
-type Reason = Pick<Term, 'cause' | 'why' | 'places'>;
+type Reason = Pick<LoggedMasterTerm, 'cause' | 'why' | 'places'>;
 
 const tooLate: Reason = { cause: 'unknown', why: 'the logs start too late to show why', places: [] };
 
-function reasonForFirst(last: Term | undefined): Reason {
+function reasonForFirst(last: LoggedMasterTerm | undefined): Reason {
   const why =
     last === undefined ? 'it is the first master of the group' : 'the controllers no longer had a master on record';
   return { cause: 'first', why, places: [] };
 }
 
-function reasonFor(logs: ClusterLogs, group: string, last: Term | undefined, election: Fact): Reason {
+function reasonFor(logs: ClusterLogs, group: string, last: LoggedMasterTerm | undefined, election: LogEvent): Reason {
   const { atMs } = election;
   if (last === undefined) return tooLate;
   // The start of a term that began before the logs is unknown.
   const sinceMs = last.cause === null ? 0 : last.atMs;
-  const gone = findBetween(logs.of('unelected', { group }), sinceMs, atMs + togetherMs, (fact) =>
+  const gone = findBetween(logs.of('unelected', { group }), sinceMs, atMs + relatedEventsMs, (fact) =>
     isBefore(fact, election),
   );
   const neededMs = gone?.atMs ?? atMs;
@@ -123,11 +123,15 @@ function reasonFor(logs: ClusterLogs, group: string, last: Term | undefined, ele
     const { cause, reason, places } = disconnect;
     const why = `${last.master} ${reason}`;
     if (gone === undefined) return { cause, why, places };
-    const until = `${why}; no replica had been eligible for election since ${clock(gone.atMs)}`;
+    const until = `${why}; no replica had been eligible for election since ${clockTimeText(gone.atMs)}`;
     return { cause, why: until, places: [...places, gone.place] };
   }
   if (gone !== undefined)
-    return { cause: 'no master', why: `there had been no master since ${clock(gone.atMs)}`, places: [gone.place] };
+    return {
+      cause: 'no master',
+      why: `there had been no master since ${clockTimeText(gone.atMs)}`,
+      places: [gone.place],
+    };
   // The controller log may lack the disconnect: the line was dropped, or the controller started after the master had
   // gone.
   const absence = former === undefined ? null : absenceAt(logs, former, atMs);
@@ -138,7 +142,7 @@ function reasonFor(logs: ClusterLogs, group: string, last: Term | undefined, ele
     const why = `controller ${leader.words.controller} had just become leader and had received no heartbeat from ${last.master}`;
     return { cause: 'new controller', why, places: [leader.place] };
   }
-  if (atMs - logs.beginOf(election) < togetherMs) return tooLate;
+  if (atMs - logs.beginOf(election) < relatedEventsMs) return tooLate;
   // Controllers replace a live master only at an operator's request.
   return {
     cause: 'asked',
@@ -151,13 +155,18 @@ function reasonFor(logs: ClusterLogs, group: string, last: Term | undefined, ele
  * Whether a controller has received a broker's heartbeat since its own start. Brokers send heartbeats to follower
  * controllers too.
  */
-function hasHeardOf(logs: ClusterLogs, { source }: Fact, group: string, id: string | null, atMs: number): boolean {
+function hasHeardOf(logs: ClusterLogs, { source }: LogEvent, group: string, id: string | null, atMs: number): boolean {
   const begin = lastUpTo(logs.of('begins', {}, source), atMs);
   const last = id === null ? undefined : lastUpTo(logs.of('heard', { group, id }, source), atMs);
   return last !== undefined && (begin === undefined || isBefore(begin, last));
 }
 
-function withoutControllers(logs: ClusterLogs, group: string, last: Term | undefined, { atMs, what }: Fact): Reason {
+function withoutControllers(
+  logs: ClusterLogs,
+  group: string,
+  last: LoggedMasterTerm | undefined,
+  { atMs, what }: LogEvent,
+): Reason {
   const former = last && logs.byAddress(last.master);
   const absence = former === undefined ? null : absenceAt(logs, former, atMs);
   if (absence !== null) return absence;
@@ -173,7 +182,7 @@ function dledgerReason(logs: ClusterLogs, group: string, fromMs: number, toMs: n
   const latest = (what: EventName) =>
     logs
       .membersOf(group)
-      .flatMap((broker) => lastUpTo(logs.ownOf(what, broker), toMs + togetherMs) ?? [])
+      .flatMap((broker) => lastUpTo(logs.ownOf(what, broker), toMs + relatedEventsMs) ?? [])
       .find(({ atMs }) => atMs >= fromMs);
   const [transfer, timeout] = [latest('handsOver'), latest('leaderSilent')];
   if (transfer !== undefined) {
@@ -187,10 +196,10 @@ function dledgerReason(logs: ClusterLogs, group: string, fromMs: number, toMs: n
 /**
  * Returns the outage of a master at `atMs` as the reason for an election, if its own or the NameServers' logs show one.
  */
-function absenceAt(logs: ClusterLogs, master: Broker, atMs: number): Reason | null {
-  const absences = absencesOf(logs, master);
+function absenceAt(logs: ClusterLogs, master: LoggedBroker, atMs: number): Reason | null {
+  const absences = masterOutagesOf(logs, master);
   const absence = absences[firstIndex(absences, ({ backMs }) => (backMs ?? Infinity) >= atMs)];
-  return absence === undefined || absence.atMs > atMs + togetherMs
+  return absence === undefined || absence.atMs > atMs + relatedEventsMs
     ? null
     : { cause: absence.cause, why: absence.text, places: absence.places };
 }

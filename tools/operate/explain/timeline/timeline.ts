@@ -1,16 +1,16 @@
-import type { Evidence } from '../input/evidence.ts';
-import { type ClockError, clockErrors, inOrder } from './clocks.ts';
+import type { LogEvidence } from '../input/evidence.ts';
+import { type ClockSkew, detectClockSkews, sortByCorrectedTime } from './clocks.ts';
 import { ClusterLogs, type TimelineEvent } from './cluster-logs.ts';
 import { type FixedMaster, fixedMaster } from './fixed-roles.ts';
 import { lossesOf, unattributedLosses } from './losses.ts';
 import { brokersIn } from './servers.ts';
-import { setChanges } from './sync-sets.ts';
-import { type Term, termsOf } from './terms.ts';
+import { syncStateSetChanges } from './sync-sets.ts';
+import { type LoggedMasterTerm, masterTermsOf } from './terms.ts';
 
 /** What happened in one broker group. */
 export interface GroupTimeline {
   readonly name: string;
-  readonly terms: readonly Term[];
+  readonly terms: readonly LoggedMasterTerm[];
   /** The master of a group with fixed roles; null if masters are elected. */
   readonly fixed: FixedMaster | null;
   readonly setChanges: readonly TimelineEvent[];
@@ -24,16 +24,16 @@ export interface Timeline {
   readonly groups: readonly GroupTimeline[];
   /** Possible data loss on brokers that the logs do not identify. */
   readonly otherLosses: readonly TimelineEvent[];
-  readonly clocks: readonly ClockError[];
+  readonly clocks: readonly ClockSkew[];
   /** When brokers finished starting. */
   readonly starts: readonly { readonly atMs: number }[];
   /** The time of the latest line in any log. */
   readonly endMs: number;
 }
 
-export function timelineOf(evidence: Evidence): Timeline {
-  const clocks = clockErrors(evidence);
-  const facts = inOrder(evidence.facts, clocks);
+export function timelineOf(evidence: LogEvidence): Timeline {
+  const clocks = detectClockSkews(evidence);
+  const facts = sortByCorrectedTime(evidence.facts, clocks);
   const brokers = brokersIn(facts);
   const logs = new ClusterLogs(evidence, facts, brokers, clocks);
   const hasStoreLog = (address: string) => {
@@ -43,13 +43,13 @@ export function timelineOf(evidence: Evidence): Timeline {
   };
   const names = [...new Set(brokers.map(({ group }) => group))].sort();
   const groups = names.map((name) => {
-    const terms = termsOf(logs, name);
+    const terms = masterTermsOf(logs, name);
     const replaced = terms.filter(({ id, master }, i) => id !== null && (terms[i + 1]?.master ?? master) !== master);
     return {
       name,
       terms,
       fixed: terms.length === 0 ? fixedMaster(logs, name) : null,
-      setChanges: setChanges(logs, name),
+      setChanges: syncStateSetChanges(logs, name),
       losses: lossesOf(logs, name),
       withoutStoreLog: [...new Set(replaced.map(({ master }) => master))].filter((address) => !hasStoreLog(address)),
     };
@@ -59,7 +59,7 @@ export function timelineOf(evidence: Evidence): Timeline {
 }
 
 /** Returns the first term and every term whose master differs from the previous one. */
-export function masterChanges({ terms }: GroupTimeline): Term[] {
+export function masterChanges({ terms }: GroupTimeline): LoggedMasterTerm[] {
   return terms.filter(({ master }, i) => master !== terms[i - 1]?.master);
 }
 
