@@ -4,9 +4,9 @@ import { createInterface } from 'node:readline';
 import { follow } from '../operate/upgrade/follow/follow.ts';
 import { readProgress, writeProgress } from '../operate/upgrade/follow/progress.ts';
 import { readRunbook } from '../operate/upgrade/follow/read-runbook.ts';
-import { recordOf } from '../operate/upgrade/follow/record.ts';
-import { rollback } from '../operate/upgrade/follow/rollback.ts';
-import { folded } from '../operate/upgrade/follow/line.ts';
+import { upgradeRecordMarkdown } from '../operate/upgrade/follow/record.ts';
+import { rollbackInstructions } from '../operate/upgrade/follow/rollback.ts';
+import { wrapMessage } from '../operate/upgrade/follow/line.ts';
 import { SetupError } from '../base/errors.ts';
 import { interruptSignal } from '../lab/machine/interrupts.ts';
 import { resolveUserPath } from '../base/paths/user-folder.ts';
@@ -36,7 +36,7 @@ const program = createProgram('follow')
     '\nPress Ctrl-C to stop, and run the same command to resume. Exit codes: 0 all steps are done, 1 steps remain, 3 it cannot start.',
   );
 
-const print = (text: string) => console.log(folded(text, process.stdout.columns));
+const print = (text: string) => console.log(wrapMessage(text, process.stdout.columns));
 
 program.action((runbookFolder: string, { live, done, back }: Options) =>
   runWithExitCode(async () => {
@@ -47,7 +47,7 @@ program.action((runbookFolder: string, { live, done, back }: Options) =>
     if (done !== undefined && done > total) throw new SetupError(`--done ${done}: the runbook has ${total} steps.`);
     const progress = done === undefined ? kept : { ...kept, done, executed: undefined };
     if (back) {
-      for (const line of rollback(runbook, progress)) print(line);
+      for (const line of rollbackInstructions(runbook, progress)) print(line);
       return 0;
     }
     if (live === undefined)
@@ -68,7 +68,7 @@ program.action((runbookFolder: string, { live, done, back }: Options) =>
       say: (atMs, { text }) => print(`${timeText(atMs)} ${text}`),
       save: (now) => writeProgress(folder, now),
     }).finally(() => keyboard?.close());
-    writeFileSync(path.join(folder, 'record.md'), recordOf(runbook, reached));
+    writeFileSync(path.join(folder, 'record.md'), upgradeRecordMarkdown(runbook, reached));
     const isOver = reached.done === total;
     console.log(
       `${isOver ? 'All' : `${reached.done} of`} ${total} steps are done. Record: ${path.join(runbookFolder, 'record.md')}`,

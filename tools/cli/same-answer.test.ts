@@ -6,8 +6,8 @@ import { checkCondition } from '../lab/upgrade/conditions.ts';
 import { addressOf, stoppedServerFields, healthySnapshot, replica } from '../model/cluster/snapshot.fixture.ts';
 import { Deployment } from '../model/deployment/deployment.ts';
 import { diagnose } from '../operate/doctor/diagnose.ts';
-import type { Step } from '../operate/upgrade/follow/expected-state.ts';
-import { check } from '../operate/upgrade/follow/step-conditions.ts';
+import type { StoredStep } from '../operate/upgrade/follow/expected-state.ts';
+import { checkRequirement } from '../operate/upgrade/follow/step-conditions.ts';
 import { renderSnapshot } from '../operate/watch/render-snapshot.ts';
 
 const [servers, groups] = [[addressOf(0)], ['broker-a']];
@@ -29,7 +29,7 @@ for (const [title, now, isWell] of [
       groups,
     } as unknown as ConditionContext;
     const observation = { now, previous: now, begun: now, executed: now, isSettled: false, quietMs: 0 };
-    const step = { servers, groups } as Step;
+    const step = { servers, groups } as StoredStep;
     const answers: Record<string, boolean> = {
       scenario: stateIn(now, 'broker-a').isListed,
       watch: !renderSnapshot(now, { columns: 80, rows: 24 })[1]!.includes('SILENT'),
@@ -37,7 +37,7 @@ for (const [title, now, isWell] of [
     };
     for (const condition of ['online', 'in the SyncStateSet'] as const) {
       answers[`rehearsal: ${condition}`] = (await checkCondition(condition, context)).holds;
-      answers[`follow: ${condition}`] = check({ condition, step }, observation).answer.value === 'yes';
+      answers[`follow: ${condition}`] = checkRequirement({ condition, step }, observation).answer.value === 'yes';
     }
     assert.deepEqual(answers, Object.fromEntries(Object.keys(answers).map((who) => [who, isWell])));
   });

@@ -3,7 +3,7 @@ import { groupOf } from '../../../model/cluster/groups.ts';
 import { brokerNamed, responds, serverNamed, type Snapshot, takesWrites } from '../../../model/cluster/snapshot.ts';
 import { isStopped } from '../../../model/cluster/unreachable.ts';
 
-export type Step = StepsFile['steps'][number];
+export type StoredStep = StepsFile['steps'][number];
 
 /** The expected state of a server after a given step. */
 interface Expected {
@@ -15,11 +15,14 @@ interface Expected {
 }
 
 /** Whether a broker accepts writes after a step, for each verb that changes `brokerPermission`. */
-export const permissions: Readonly<Record<string, boolean>> = { 'forbid writes': false, 'allow writes': true };
+export const acceptsWritesAfterVerb: Readonly<Record<string, boolean>> = {
+  'forbid writes': false,
+  'allow writes': true,
+};
 
 /** Whether the effect of a step shows in a cluster snapshot. */
-export function isCommand({ verb }: Step): boolean {
-  return verb === 'stop' || verb === 'start' || verb in permissions;
+export function changesServerState({ verb }: StoredStep): boolean {
+  return verb === 'stop' || verb === 'start' || verb in acceptsWritesAfterVerb;
 }
 
 type Expectation = ReadonlyMap<string, Expected>;
@@ -40,7 +43,7 @@ export function expectedAfter({ servers, steps }: StepsFile, number: number): Ex
       if (verb === 'upgrade') installed.set(name, release);
       else if (verb === 'stop') becomes({ runs: false });
       else if (verb === 'start') becomes({ runs: true, release: installed.get(name)! });
-      else if (verb in permissions) becomes({ takesWrites: permissions[verb]! });
+      else if (verb in acceptsWritesAfterVerb) becomes({ takesWrites: acceptsWritesAfterVerb[verb]! });
     }
   return expected;
 }
@@ -50,7 +53,7 @@ export function expectedAfter({ servers, steps }: StepsFile, number: number): Ex
  * is `done` or cannot be determined. Steps that leave no trace in a snapshot, such as a restart on the same release,
  * are never assumed to be done.
  */
-export function stepShownBy(runbook: StepsFile, done: number, now: Snapshot): number | null {
+export function inferReachedStep(runbook: StepsFile, done: number, now: Snapshot): number | null {
   const before = expectedAfter(runbook, done);
   // A server that neither responds nor has stopped may be starting, stopping, busy or cut off.
   const isClear = (name: string) => {
@@ -81,8 +84,8 @@ export function stepShownBy(runbook: StepsFile, done: number, now: Snapshot): nu
 function matches(expected: Expectation, now: Snapshot): boolean {
   return [...expected].every(([name, own]) => {
     const server = serverNamed(now, name);
-    if (responds(server) !== own.runs || !canBe(own.takesWrites, takesWrites(server))) return false;
-    return !own.runs || canBe(own.release, server!.release);
+    if (responds(server) !== own.runs || !equalOrUnknown(own.takesWrites, takesWrites(server))) return false;
+    return !own.runs || equalOrUnknown(own.release, server!.release);
   });
 }
 
@@ -99,6 +102,6 @@ export function groupLedBy(name: string, now: Snapshot): string | null {
 }
 
 /** Whether two values are compatible: they are equal, or one is unknown (null). */
-export function canBe<T>(expected: T | null, seen: T | null): boolean {
+export function equalOrUnknown<T>(expected: T | null, seen: T | null): boolean {
   return expected === null || seen === null || expected === seen;
 }

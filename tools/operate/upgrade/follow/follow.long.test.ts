@@ -9,12 +9,12 @@ import { until } from '../../../base/waiting/until.ts';
 import { readProfile } from '../../../lab/settings/profile.ts';
 import { parseOneTarget } from '../../../lab/targets/targets.ts';
 import { readPlan } from '../../../lab/upgrade/plan-file.ts';
-import { plannedFor } from '../testing/planned.fixture.ts';
+import { planForServers } from '../testing/planned.fixture.ts';
 import { sampleServers } from '../testing/samples.fixture.ts';
 import { type StepsFile, stepsFileName, stepsOf } from '../runbook/steps-file.ts';
-import { type Machines, machinesWith, startAll } from '../testing/stand-ins/machines.fixture.ts';
+import { type Machines, createMachines, startAll } from '../testing/stand-ins/machines.fixture.ts';
 import { onDistributions } from '../testing/stand-ins/samples.fixture.ts';
-import { copySamples, deadlineMs, followed, onThisMachine } from './followed.fixture.ts';
+import { copySamples, deadlineMs, startFollow, withLocalAddresses } from './followed.fixture.ts';
 import { execute } from '../testing/stand-ins/operator.fixture.ts';
 import { manualWork } from '../../../lab/upgrade/instruction.ts';
 
@@ -31,11 +31,11 @@ async function running({ sample, plan, from }: Upgrade, scratch: string) {
   const folder = path.join(scratch, 'user');
   copySamples(`${sample}/{namesrv,controller,broker-a}-*.conf`, folder);
   const [old, next] = [parseOneTarget(from), parseOneTarget('reference:new')];
-  const { script } = await plannedFor(sampleServers(['.'], { base: folder }), plan, next, old);
+  const { script } = await planForServers(sampleServers(['.'], { base: folder }), plan, next, old);
   const { setUp } = onDistributions(folder, { old: old.rocketmq!, new: next.rocketmq! });
-  const machines = await machinesWith({ folder, setUp, profile, scratch: path.join(scratch, 'lab') });
+  const machines = await createMachines({ folder, setUp, profile, scratch: path.join(scratch, 'lab') });
   const steps = stepsOf({ plan: readPlan(plan), from: old, to: next }, script, null);
-  return { machines, runbook: onThisMachine(steps, machines) };
+  return { machines, runbook: withLocalAddresses(steps, machines) };
 }
 
 async function doStep(machines: Machines, { verb, hand }: StepsFile['steps'][number]): Promise<void> {
@@ -56,7 +56,7 @@ test('follow tracks a complete upgrade, across its own restart and a master cras
   const slaveFirst = runbook.steps.findIndex(({ servers }) => servers.includes('broker-a-1'));
   const turnOf = (number: number) => new RegExp(`^Step ${number} (?:of|is done)`, 'm');
 
-  const first = followed(machines, runbook);
+  const first = startFollow(machines, runbook);
   for (const step of runbook.steps.slice(0, slaveFirst)) {
     await first.says(turnOf(step.number));
     await doStep(machines, step);
@@ -65,7 +65,7 @@ test('follow tracks a complete upgrade, across its own restart and a master cras
   const reached = await first.end();
   assert.deepEqual([reached.done, reached.events], [slaveFirst, []], first.lines.join('\n'));
 
-  const again = followed(machines, runbook, reached);
+  const again = startFollow(machines, runbook, reached);
   await again.says(turnOf(slaveFirst + 1));
   await machines.standIn.processes.find(({ member }) => member.name === 'broker-a-0')!.kill();
   await again.says(/^broker-a-0 is not running.* master of broker-a\. .*Before you continue: start it again/m);
@@ -95,7 +95,7 @@ test('follow detects a skipped installation step, and prints plain lines to a pi
   await using _ = machines;
   await startAll(machines, profile);
   const [stop, , start] = runbook.steps;
-  const following = followed(machines, runbook);
+  const following = startFollow(machines, runbook);
   await following.says(/^Step 1 of /m);
   await doStep(machines, stop!);
   await following.says(/^Step 3 of /m);

@@ -5,7 +5,7 @@ import { until } from '../../../base/waiting/until.ts';
 import { fakeServer, clientFor, brokerAnswers, clusterInfo } from '../../../model/cluster/fake-server.fixture.ts';
 import type { StepsFile } from '../runbook/steps-file.ts';
 import { follow } from './follow.ts';
-import { atTheBeginning } from './progress.ts';
+import { initialProgress } from './progress.ts';
 
 test('follow reports a rejected request only once, although every poll repeats it', async (t) => {
   const { address, answers, reached } = await fakeServer(t, brokerAnswers());
@@ -19,7 +19,7 @@ test('follow reports a rejected request only once, although every poll repeats i
     client: clientFor(t),
     namesrvAddrs: [address],
     runbook: { from: '5.3.3', to: '5.3.3', servers, steps } as unknown as StepsFile,
-    progress: atTheBeginning,
+    progress: initialProgress,
     signal: end.signal,
     announce: () => undefined,
     say: (_, { text }) => lines.push(text),

@@ -8,23 +8,23 @@ import { responds, serverNamed, type Snapshot } from '../../../model/cluster/sna
 import { uncheckedKey } from '../../../model/cluster/unchecked.ts';
 import type { StepsFile } from '../runbook/steps-file.ts';
 import { UpgradeTracker } from './tracker.ts';
-import type { Line } from './line.ts';
-import { canBe } from './expected-state.ts';
-import type { Progress } from './progress.ts';
+import type { OperatorMessage } from './line.ts';
+import { equalOrUnknown } from './expected-state.ts';
+import type { UpgradeProgress } from './progress.ts';
 import { hasContainers, ServerNames } from './server-names.ts';
 
 export interface FollowOptions {
   readonly client: ReadOnlyClient;
   readonly namesrvAddrs: readonly string[];
   readonly runbook: StepsFile;
-  readonly progress: Progress;
+  readonly progress: UpgradeProgress;
   /** Stops `follow` between two polls. */
   readonly signal: AbortSignal;
   /** Called with a line that names the servers about to be contacted, or the names assigned to containers. */
   readonly announce: (line: string) => void;
-  readonly say: (atMs: number, line: Line) => void;
+  readonly say: (atMs: number, line: OperatorMessage) => void;
   /** Called whenever the progress changes. */
-  readonly save: (progress: Progress) => void;
+  readonly save: (progress: UpgradeProgress) => void;
   /**
    * Emits `line` when the operator presses Enter, and `close` at the end of input. Without it, steps cannot be
    * confirmed.
@@ -40,7 +40,7 @@ export interface FollowOptions {
  * Polls a cluster until its upgrade is done, and tells the operator what to do next. Throws `SetupError` if the runbook
  * is for another cluster.
  */
-export async function follow(options: FollowOptions): Promise<Progress> {
+export async function follow(options: FollowOptions): Promise<UpgradeProgress> {
   const { client, namesrvAddrs, runbook, signal, announce, say, save, everyMs = 5000 } = options;
   const controllerAddrs = runbook.servers.filter(({ role }) => role === 'controller').map(({ address }) => address);
   // Only a refused connection shows that an unlisted broker has stopped. Containers have no fixed address to try.
@@ -84,7 +84,7 @@ function assertSameCluster({ servers, from, to }: StepsFile, now: Snapshot): voi
   }
   const other = running.find(({ name }) => {
     const { release } = serverNamed(now, name)!;
-    return !canBe(from, release) && !canBe(to, release);
+    return !equalOrUnknown(from, release) && !equalOrUnknown(to, release);
   });
   if (other === undefined) return;
   const { release } = serverNamed(now, other.name)!;

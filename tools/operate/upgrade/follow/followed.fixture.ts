@@ -6,7 +6,7 @@ import { ReadOnlyClient } from '../../../model/cluster/read-only-client.ts';
 import type { StepsFile } from '../runbook/steps-file.ts';
 import type { Machines } from '../testing/stand-ins/machines.fixture.ts';
 import { follow } from './follow.ts';
-import { atTheBeginning, type Progress } from './progress.ts';
+import { initialProgress, type UpgradeProgress } from './progress.ts';
 
 export const deadlineMs = 30_000;
 
@@ -22,13 +22,13 @@ export function copySamples(pattern: string, folder: string): void {
 }
 
 /** Returns the runbook with each server's address replaced by its local address in the lab. */
-export function onThisMachine(runbook: StepsFile, { addresses }: Machines): StepsFile {
-  const servers = runbook.servers.map((server) => ({ ...server, address: addresses.here(server.address) }));
+export function withLocalAddresses(runbook: StepsFile, { addresses }: Machines): StepsFile {
+  const servers = runbook.servers.map((server) => ({ ...server, address: addresses.toLocal(server.address) }));
   return { ...runbook, servers };
 }
 
 /** Starts `follow` in the background with a short poll interval, and collects its output. */
-export function followed(machines: Machines, runbook: StepsFile, progress: Progress = atTheBeginning) {
+export function startFollow(machines: Machines, runbook: StepsFile, progress: UpgradeProgress = initialProgress) {
   const lines: string[] = [];
   const ending = new AbortController();
   const client = new ReadOnlyClient({ account: null, tls: null, answerMs: 1000, perSecond: 500 });

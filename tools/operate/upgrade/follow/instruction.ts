@@ -1,9 +1,9 @@
 // This is the only file of `follow` that looks inside the instructions of a step.
-import type { Step } from './expected-state.ts';
+import type { StoredStep } from './expected-state.ts';
 import { type Instruction, type InstructionPart, textPart } from '../../../lab/upgrade/instruction.ts';
 import { instructionLines } from '../runbook/instruction-text.ts';
 
-type Instructions = Step['hand'];
+type Instructions = StoredStep['hand'];
 
 /** The indentation of a command. `folded` never breaks such a line, so that it can be pasted. */
 export const commandIndent = '    ';
@@ -34,7 +34,7 @@ export function startCommands({ parts }: Instruction): InstructionPart[] {
  * Formats only the commands that start a server, without the configuration edits of their step. An instruction for a
  * container is kept whole, because its command applies the edit.
  */
-export function startBlock(name: string, instructions: Instructions): string {
+export function startInstructionBlock(name: string, instructions: Instructions): string {
   const own = (one: Instruction) =>
     linesOf(one.host === null ? one : { host: one.host, parts: [textPart(`Start ${name}:`), ...startCommands(one)] });
   return instructions
@@ -59,6 +59,6 @@ export function hostsOf(instructions: Instructions): (string | null)[] {
  * Returns the instructions for one of a step's servers. A step has either one instruction per server or instructions
  * common to all.
  */
-export function instructionsFor(name: string, { servers }: Step, instructions: Instructions): Instructions {
+export function instructionsFor(name: string, { servers }: StoredStep, instructions: Instructions): Instructions {
   return instructions.length === servers.length ? [instructions[servers.indexOf(name)]!] : instructions;
 }

@@ -6,19 +6,19 @@ import type { Machines } from '../testing/stand-ins/machines.fixture.ts';
 import type { Operator } from '../testing/stand-ins/operator.fixture.ts';
 import { onDistributions } from '../testing/stand-ins/samples.fixture.ts';
 import { executeUpgrade } from '../testing/stand-ins/execution.fixture.ts';
-import { copySamples, followed, onThisMachine } from './followed.fixture.ts';
-import type { Progress } from './progress.ts';
+import { copySamples, startFollow, withLocalAddresses } from './followed.fixture.ts';
+import type { UpgradeProgress } from './progress.ts';
 import { readRunbook } from './read-runbook.ts';
 import { instructionBlock } from './instruction.ts';
 
 /** A simulated operator who executes the instructions that `follow` prints. */
 class Follower {
-  readonly following: ReturnType<typeof followed>;
+  readonly following: ReturnType<typeof startFollow>;
   readonly #operator: Operator;
 
   constructor(operator: Operator, machines: Machines, printed: string) {
     this.#operator = operator;
-    this.following = followed(machines, onThisMachine(readRunbook(printed, printed), machines));
+    this.following = startFollow(machines, withLocalAddresses(readRunbook(printed, printed), machines));
   }
 
   /** Executes steps `from` to `to`, each once `follow` has announced it. */
@@ -70,7 +70,7 @@ async function followedUpgrade(plan: string, work: (follower: Follower, machines
   await using temporary = await temporaryFolder();
   const files = path.join(temporary.path, 'files');
   copySamples('{production/controller,production-4.9/{namesrv,broker-a}}-*.conf', files);
-  let progress: Progress | null = null;
+  let progress: UpgradeProgress | null = null;
   const { lost, violations, skipped, text } = await executeUpgrade({
     ...onDistributions(files, { old: '4.9.7', new: '5.3.3' }),
     asked: ['.', '--plan', plan],

@@ -3,8 +3,8 @@ import { before, test } from 'node:test';
 import { sampleControllers, sampleServers } from '../testing/samples.fixture.ts';
 import type { StepsFile } from '../runbook/steps-file.ts';
 import { recordWithNewId } from '../../../model/cluster/snapshot.fixture.ts';
-import { atTheBeginning } from './progress.ts';
-import { begin, numberOf, runbookFor } from './simulated-upgrade.fixture.ts';
+import { initialProgress } from './progress.ts';
+import { simulateUpgrade, stepNumberOf, runbookFor } from './simulated-upgrade.fixture.ts';
 
 const servers = sampleServers(['production-4.9', ...sampleControllers]);
 let runbook: StepsFile;
@@ -15,25 +15,25 @@ before(async () => {
 
 /** Starts a simulated upgrade and advances it to just before the step that applies `verb` to the server. */
 function beginBefore(verb: string, name: string) {
-  const followed = begin(runbook);
-  followed.typeUpTo(numberOf(runbook, verb, name) - 1);
+  const followed = simulateUpgrade(runbook);
+  followed.typeUpTo(stepNumberOf(runbook, verb, name) - 1);
   return followed;
 }
 
 for (const plan of ['cluster-to-controller-mode', 'master-slave-beside-old-nameservers', 'master-slave-aligned'])
   test(`the plan ${plan} is followed to the end without a deviation`, async () => {
     const own = await runbookFor(servers, plan, '4.9.7');
-    const { tracker, typeUpTo } = begin(own);
+    const { tracker, typeUpTo } = simulateUpgrade(own);
     typeUpTo(own.steps.length);
     assert.deepEqual(tracker.progress.events, []);
     assert.equal(tracker.progress.times.length, own.steps.length);
   });
 
 test('a rollback of steps before the new controllers start is detected', () => {
-  const { tracker, cluster, poll, typeUpTo } = begin(runbook);
+  const { tracker, cluster, poll, typeUpTo } = simulateUpgrade(runbook);
   typeUpTo(3);
   const [stop, install, start] = runbook.steps;
-  for (const step of [stop!, { ...install!, release: '4.9.7' }, start!]) cluster.type(step);
+  for (const step of [stop!, { ...install!, release: '4.9.7' }, start!]) cluster.runStep(step);
   assert.match(
     poll().join('\n'),
     /^The cluster shows that steps 1 to 3 were rolled back\. Continuing from there\.\nStep 1 of /,
@@ -42,7 +42,7 @@ test('a rollback of steps before the new controllers start is detected', () => {
 });
 
 test('the operator is told not to stop a NameServer while no other NameServer responds', () => {
-  const { cluster, poll } = begin(runbook);
+  const { cluster, poll } = simulateUpgrade(runbook);
   cluster.stop('namesrv-2');
   assert.match(poll().join('\n'), /^Do not run step 1 yet: no other server of its kind responds\.$/m);
 });
@@ -60,7 +60,7 @@ test('stopping a slave before it has all messages is reported as out of order', 
   const { tracker, cluster, poll } = beginBefore('forbid writes', 'broker-a-0');
   cluster.behind.add('broker-a-1');
   poll();
-  cluster.type(runbook.steps[tracker.progress.done]!);
+  cluster.runStep(runbook.steps[tracker.progress.done]!);
   poll();
   poll();
   cluster.stop('broker-a-1');
@@ -69,7 +69,7 @@ test('stopping a slave before it has all messages is reported as out of order', 
 
 test('forbidding writes in the wrong group is reported as out of order', () => {
   const { cluster, poll } = beginBefore('forbid writes', 'broker-a-0');
-  cluster.type(runbook.steps[numberOf(runbook, 'forbid writes', 'broker-b-0') - 1]!);
+  cluster.runStep(runbook.steps[stepNumberOf(runbook, 'forbid writes', 'broker-b-0') - 1]!);
   assert.match(
     poll().join('\n'),
     /^Step 21 was run for broker-b-0 out of order\. Before you continue:\s+On .*\s+sh bin\/mqadmin updateBrokerConfig .* -v 6$/m,
@@ -94,23 +94,23 @@ for (const [what, verb] of [
 
 test('when a slave starts with the old release, the skipped step is reported', () => {
   const { cluster, poll } = beginBefore('upgrade', 'broker-a-0');
-  const install = runbook.steps[numberOf(runbook, 'upgrade', 'broker-a-0') - 1]!;
-  cluster.type({ ...install, servers: ['broker-a-0'] });
+  const install = runbook.steps[stepNumberOf(runbook, 'upgrade', 'broker-a-0') - 1]!;
+  cluster.runStep({ ...install, servers: ['broker-a-0'] });
   const lines = runbook.steps
-    .slice(install.number, numberOf(runbook, 'forbid writes', 'broker-b-0') - 1)
+    .slice(install.number, stepNumberOf(runbook, 'forbid writes', 'broker-b-0') - 1)
     .flatMap((step) => {
-      cluster.type(step);
+      cluster.runStep(step);
       return poll().concat(poll());
     });
   assert.match(lines.at(-1)!, /^broker-a-1 runs 4\.9\.7, not 5\.3\.3: step 14 was skipped\./);
 });
 
 test('without saved progress, the current step is inferred from the cluster', () => {
-  const { cluster, tracker, poll } = begin(runbook);
+  const { cluster, tracker, poll } = simulateUpgrade(runbook);
   poll();
   for (const step of runbook.steps) {
-    cluster.type(step);
-    const again = begin(runbook, atTheBeginning, cluster);
+    cluster.runStep(step);
+    const again = simulateUpgrade(runbook, initialProgress, cluster);
     // Each tracker must poll for a minute to observe the quiet period.
     for (const one of [poll, again.poll]) for (let i = 0; i < 14; i++) one();
     assert.equal(again.tracker.progress.done, tracker.progress.done, `after step ${step.number}`);
@@ -120,8 +120,8 @@ test('without saved progress, the current step is inferred from the cluster', ()
 /** Returns a simulated upgrade in which the old master has just been started in controller mode. */
 function masterStarted() {
   const followed = beginBefore('upgrade', 'broker-a-0');
-  const start = numberOf(runbook, 'start', 'broker-a-0');
-  for (const step of runbook.steps.slice(followed.tracker.progress.done, start)) followed.cluster.type(step);
+  const start = stepNumberOf(runbook, 'start', 'broker-a-0');
+  for (const step of runbook.steps.slice(followed.tracker.progress.done, start)) followed.cluster.runStep(step);
   return followed;
 }
 
@@ -152,17 +152,17 @@ test('the baseline of a restarted broker is its last commit log end before the s
 });
 
 test('each confirmed step gets its own time, and a manual check is shown only with its own step', () => {
-  const { tracker, cluster, poll, typeUpTo } = begin(runbook);
-  const [first, start] = [numberOf(runbook, 'upgrade', 'broker-a-0'), numberOf(runbook, 'start', 'broker-a-0')];
+  const { tracker, cluster, poll, typeUpTo } = simulateUpgrade(runbook);
+  const [first, start] = [stepNumberOf(runbook, 'upgrade', 'broker-a-0'), stepNumberOf(runbook, 'start', 'broker-a-0')];
   typeUpTo(first - 1);
   tracker.isInteractive = true;
   for (const step of runbook.steps.slice(first - 1, start - 1)) {
     assert.doesNotMatch(poll().join('\n'), /learner/);
-    cluster.type(step);
+    cluster.runStep(step);
     assert.ok(tracker.confirm());
   }
   assert.match(poll().join('\n'), new RegExp(`^Before step ${start}, verify that no broker in this step is a learner`));
-  cluster.type(runbook.steps[start - 1]!);
+  cluster.runStep(runbook.steps[start - 1]!);
   poll();
   const times = tracker.progress.times.filter(({ number }) => number >= first);
   assert.equal(new Set(times.map(({ typedMs }) => typedMs)).size, start - first + 1);
@@ -170,7 +170,7 @@ test('each confirmed step gets its own time, and a manual check is shown only wi
 
 test("the runbook's warnings are printed first, and its verification checks last", () => {
   const own = { ...runbook, warnings: ['Do not go to 5.3.3.'], verification: ['Check the running cluster'] };
-  assert.equal(begin(own).poll()[0], 'The runbook warns: Do not go to 5.3.3.');
-  const over = begin(own, { ...atTheBeginning, done: own.steps.length });
+  assert.equal(simulateUpgrade(own).poll()[0], 'The runbook warns: Do not go to 5.3.3.');
+  const over = simulateUpgrade(own, { ...initialProgress, done: own.steps.length });
   assert.match(over.poll().at(-1)!, /"Verification".*\n {2}V1\. Check the running cluster$/);
 });

@@ -2,7 +2,7 @@ import { wrapLines } from '../../../base/text/wrap.ts';
 import { commandIndent } from './instruction.ts';
 
 /** A message for the operator. An `event` is a deviation from the runbook, and is kept in the upgrade record. */
-export interface Line {
+export interface OperatorMessage {
   readonly kind: 'next' | 'waits' | 'done' | 'event';
   readonly text: string;
   /** Identifies messages that differ only in numbers, such as offsets. Default: the text. */
@@ -11,13 +11,13 @@ export interface Line {
   readonly isOnce?: boolean;
 }
 
-export const event = (text: string): Line => ({ kind: 'event', text });
+export const deviationMessage = (text: string): OperatorMessage => ({ kind: 'event', text });
 
 /**
  * Wraps the prose of a message at spaces and leaves commands unbroken.
  * @param columns undefined if the output is not a terminal
  */
-export function folded(text: string, columns: number | undefined): string {
+export function wrapMessage(text: string, columns: number | undefined): string {
   if (!columns) return text;
   const fold = (line: string) => {
     if (line.startsWith(commandIndent)) return line;

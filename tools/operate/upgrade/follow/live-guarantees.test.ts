@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import type { StepsFile } from '../runbook/steps-file.ts';
-import { atTheBeginning, readProgress, writeProgress } from './progress.ts';
-import { begin, numberOf } from './simulated-upgrade.fixture.ts';
+import { initialProgress, readProgress, writeProgress } from './progress.ts';
+import { simulateUpgrade, stepNumberOf } from './simulated-upgrade.fixture.ts';
 import { storedRunbook } from './stored.fixture.ts';
 
 const old = storedRunbook('fixed-roles');
@@ -13,16 +13,16 @@ type Settings = Readonly<Record<string, string>>;
 
 /** Simulates an upgrade until the broker is stopped, then changes its settings from `before` to `after`. */
 function stopped(name: string, before: Settings, after: Settings, steps = runbook) {
-  const upgrade = begin(steps);
+  const upgrade = simulateUpgrade(steps);
   const { cluster, tracker } = upgrade;
-  const start = numberOf(steps, 'start', name);
+  const start = stepNumberOf(steps, 'start', name);
   cluster.settings.set(name, before);
   cluster.runtime.set(name, { commitLogMinOffset: '0' });
   for (let i = 0; i < 10; i++) cluster.poll();
-  upgrade.typeUpTo(numberOf(steps, 'stop', name));
+  upgrade.typeUpTo(stepNumberOf(steps, 'stop', name));
   cluster.settings.set(name, after);
   const restart = (polls = 4) => {
-    for (const step of steps.steps.slice(tracker.progress.done, start)) cluster.type(step);
+    for (const step of steps.steps.slice(tracker.progress.done, start)) cluster.runStep(step);
     return Array.from({ length: polls }, upgrade.poll).flat().join('\n');
   };
   return { ...upgrade, start, restart, isHeld: () => tracker.progress.done < start };
@@ -75,7 +75,7 @@ test('a master restarted on an empty store blocks the upgrade, even after its ne
 
 test('a restart on the old release is reported without the guarantee changes that it causes', () => {
   const { cluster, poll, start } = stopped(master, { brokerRole: 'SYNC_MASTER' }, {});
-  cluster.type(runbook.steps[start - 1]!);
+  cluster.runStep(runbook.steps[start - 1]!);
   const printed = poll().join('\n');
   assert.match(printed, /runs 4\.9\.7, not 5\.3\.3/);
   assert.doesNotMatch(printed, /Do not continue/);
@@ -85,10 +85,10 @@ test('the baseline survives a restart of follow, and a missing baseline is repor
   await using folder = await temporaryFolder();
   const { tracker, cluster, start } = stopped(slave, acl, {});
   writeProgress(folder.path, tracker.progress);
-  for (const step of runbook.steps.slice(tracker.progress.done, start)) cluster.type(step);
-  const resumed = begin(runbook, readProgress(folder.path, runbook.steps.length), cluster);
+  for (const step of runbook.steps.slice(tracker.progress.done, start)) cluster.runStep(step);
+  const resumed = simulateUpgrade(runbook, readProgress(folder.path, runbook.steps.length), cluster);
   assert.match(resumed.poll().join('\n'), /is open to anyone now/);
-  const late = begin(runbook, { ...atTheBeginning, done: start - 1 }, cluster);
+  const late = simulateUpgrade(runbook, { ...initialProgress, done: start - 1 }, cluster);
   assert.match([1, 2, 3, 4].flatMap(late.poll).join('\n'), /Not checked: whether broker-a-s has kept its store/);
 });
 
@@ -118,7 +118,7 @@ test('a DLedger member whose log is shorter than before delays the upgrade, but 
 });
 
 test("in controller mode, a master's baseline includes only what its slave has replicated", () => {
-  const { cluster, tracker, poll } = begin(runbook);
+  const { cluster, tracker, poll } = simulateUpgrade(runbook);
   for (const name of [master, slave]) cluster.settings.set(name, { enableControllerMode: 'true' });
   poll();
   cluster.behind.add(slave);

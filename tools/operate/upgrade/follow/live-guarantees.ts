@@ -9,22 +9,22 @@ import {
 } from '../../../model/cluster/snapshot.ts';
 import { ConfFile } from '../../../model/deployment/conf-file.ts';
 import {
-  type Difference,
-  differences,
+  type GuaranteeDifference,
+  guaranteeDifferences,
   type Guarantee,
   type Guarantees,
   guaranteesOf,
-  terms,
+  guaranteeDescriptions,
 } from '../guarantees/guarantees.ts';
 import type { StepsFile } from '../runbook/steps-file.ts';
-import type { Step } from './expected-state.ts';
-import { event, type Line } from './line.ts';
-import type { Baseline, Progress } from './progress.ts';
+import type { StoredStep } from './expected-state.ts';
+import { deviationMessage, type OperatorMessage } from './line.ts';
+import type { Baseline, UpgradeProgress } from './progress.ts';
 
 /** The input of the checks that run after a broker's restart. */
-export interface Restart {
+export interface RestartCheckInput {
   readonly runbook: StepsFile;
-  readonly step: Step;
+  readonly step: StoredStep;
   readonly now: Snapshot;
   readonly baseline: Baseline;
 }
@@ -48,7 +48,12 @@ function liveGuarantees({ servers }: StepsFile, broker: BrokerSnapshot | undefin
  * the same object if nothing changes.
  * @param isRenewed replace the entries that an earlier run recorded
  */
-export function withBaseline(runbook: StepsFile, progress: Progress, now: Snapshot, isRenewed: boolean): Progress {
+export function withBaseline(
+  runbook: StepsFile,
+  progress: UpgradeProgress,
+  now: Snapshot,
+  isRenewed: boolean,
+): UpgradeProgress {
   const stopped = new Set(
     runbook.steps.slice(0, progress.done).flatMap(({ verb, servers }) => (verb === 'stop' ? servers : [])),
   );
@@ -85,9 +90,12 @@ function lastingEnd(now: Snapshot, broker: BrokerSnapshot | undefined): number |
  */
 const invariants: ReadonlySet<Guarantee> = new Set(['flush', 'access', 'data']);
 
-export const skipping = ({ number }: Step) => `If that is intended, continue with follow --done ${number}.`;
+export const skipStepAdvice = ({ number }: StoredStep) => `If that is intended, continue with follow --done ${number}.`;
 
-export function changedGuarantees(name: string, { runbook, step, now, baseline }: Restart): Line[] {
+export function changedGuarantees(
+  name: string,
+  { runbook, step, now, baseline }: RestartCheckInput,
+): OperatorMessage[] {
   const own = baseline.find((one) => one.name === name);
   const live = liveGuarantees(runbook, brokerNamed(now, name));
   if (own === undefined || live === null) return [];
@@ -95,25 +103,30 @@ export function changedGuarantees(name: string, { runbook, step, now, baseline }
   const isLastStart = !runbook.steps
     .slice(step.number)
     .some((one) => one.verb === 'start' && one.servers.includes(name));
-  const isCompared = ({ guarantee }: Difference) =>
+  const isCompared = ({ guarantee }: GuaranteeDifference) =>
     invariants.has(guarantee) || (isLastStart && runbook.changes !== undefined);
   // A runbook writes the home folder as `~`, so such a path cannot be compared.
-  const isAnnounced = ({ guarantee, after }: Difference) =>
+  const isAnnounced = ({ guarantee, after }: GuaranteeDifference) =>
     runbook.changes?.some(
       (one) => one.server === name && one.guarantee === guarantee && (one.after === after || one.after.includes('~')),
     );
-  return differences(own.guarantees, group, live)
+  return guaranteeDifferences(own.guarantees, group, live)
     .filter((difference) => isCompared(difference) && !isAnnounced(difference))
     .map(({ guarantee, before, after }) => {
-      const { title, settings } = terms[guarantee];
-      return event(
-        `Do not continue: on ${name}, ${title} was ${before} before the upgrade, and is ${after} now. The runbook does not list this change. Stop the broker, check ${settings}, and start it again. ${skipping(step)}`,
+      const { title, settings } = guaranteeDescriptions[guarantee];
+      return deviationMessage(
+        `Do not continue: on ${name}, ${title} was ${before} before the upgrade, and is ${after} now. The runbook does not list this change. Stop the broker, check ${settings}, and start it again. ${skipStepAdvice(step)}`,
       );
     });
 }
 
 /** Reports the brokers of a completed start step that could not be compared with the baseline. */
-export function notCompared(runbook: StepsFile, { verb, servers }: Step, baseline: Baseline, now: Snapshot): Line[] {
+export function uncomparedBrokerMessages(
+  runbook: StepsFile,
+  { verb, servers }: StoredStep,
+  baseline: Baseline,
+  now: Snapshot,
+): OperatorMessage[] {
   const restarted = runbook.servers.filter(
     ({ name, group, runs }) => verb === 'start' && runs && group !== null && servers.includes(name),
   );

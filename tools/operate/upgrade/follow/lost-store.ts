@@ -15,8 +15,8 @@ import {
 } from '../../../model/cluster/snapshot.ts';
 import { controllerScope, withProcedures } from '../../../model/procedures/references.ts';
 import { groupLedBy } from './expected-state.ts';
-import { event, type Line } from './line.ts';
-import { type Restart, skipping } from './live-guarantees.ts';
+import { deviationMessage, type OperatorMessage } from './line.ts';
+import { type RestartCheckInput, skipStepAdvice } from './live-guarantees.ts';
 
 /** The start of a commit log, and the age of its first message when the broker started. */
 interface LogStart {
@@ -61,13 +61,16 @@ const hourMs = 3_600_000;
 const defaultReservedHours = 72;
 
 /** Reports a restarted broker that lacks messages that it had before the upgrade. */
-export function lostStore(name: string, restart: Restart & { readonly restartedLogs: RestartedLogs }): Line[] {
+export function checkLostStore(
+  name: string,
+  restart: RestartCheckInput & { readonly restartedLogs: RestartedLogs },
+): OperatorMessage[] {
   const { step, now, baseline, restartedLogs } = restart;
   const before = baseline.find((one) => one.name === name);
   const broker = brokerNamed(now, name);
   if (before?.logEnd == null || broker?.logEnd?.atMs !== now.atMs) return [];
-  const remedy = `Stop it, and delete nothing. Check that it has its old volume, user and working folder, and that its store is ${before.guarantees.data}; then start it again.${identityAdvice(broker)} ${skipping(step)}`;
-  const stop = (what: string): Line[] => [
+  const remedy = `Stop it, and delete nothing. Check that it has its old volume, user and working folder, and that its store is ${before.guarantees.data}; then start it again.${identityAdvice(broker)} ${skipStepAdvice(step)}`;
+  const stop = (what: string): OperatorMessage[] => [
     {
       kind: 'event',
       text: `Do not continue: ${name} ${what} ${remedy}`,
@@ -108,11 +111,11 @@ function identityAdvice(broker: BrokerSnapshot): string {
 }
 
 /** Reports a restarted broker that cannot be elected because it previously registered from another store. */
-export function changedStore(name: string, { now }: Restart): Line[] {
+export function checkChangedStore(name: string, { now }: RestartCheckInput): OperatorMessage[] {
   const broker = brokerNamed(now, name);
   const record = broker && now.records?.get(broker.brokerName);
   const changed = record === undefined ? null : changedStoreIn(record);
   if (broker === undefined || changed?.address !== broker.address) return [];
   const { remedy } = withProcedures(changedStoreRemedy, changedStoreProcedures, controllerScope);
-  return [event(`Waiting will not help. ${changedStoreText(broker.brokerName, changed)}. ${remedy}`)];
+  return [deviationMessage(`Waiting will not help. ${changedStoreText(broker.brokerName, changed)}. ${remedy}`)];
 }

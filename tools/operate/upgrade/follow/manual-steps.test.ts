@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { StepsFile } from '../runbook/steps-file.ts';
 import { sampleServers } from '../testing/samples.fixture.ts';
-import { isCommand } from './expected-state.ts';
-import { atTheBeginning } from './progress.ts';
-import { begin, runbookFor, withControllers } from './simulated-upgrade.fixture.ts';
+import { changesServerState } from './expected-state.ts';
+import { initialProgress } from './progress.ts';
+import { simulateUpgrade, runbookFor, clusterWithControllers } from './simulated-upgrade.fixture.ts';
 import { storedRunbook } from './stored.fixture.ts';
 
 const secured = (sample: string) => sampleServers([`../../golden/acl/samples/${sample}`]);
@@ -18,7 +18,8 @@ const shows = (printed: string, number: number) => new RegExp(`^Step ${number} o
 const checksIn = ({ steps }: StepsFile) => steps.filter(({ verb }) => verb === 'check').map(({ number }) => number);
 
 for (const [name, runbook] of Object.entries(runbooks)) {
-  const start = () => begin(runbook, atTheBeginning, name.startsWith('elected') ? withControllers(runbook) : undefined);
+  const start = () =>
+    simulateUpgrade(runbook, initialProgress, name.startsWith('elected') ? clusterWithControllers(runbook) : undefined);
 
   test(`${name}: on a terminal, every manual step is shown and waits for Enter`, () => {
     const { cluster, poll, tracker } = start();
@@ -28,8 +29,8 @@ for (const [name, runbook] of Object.entries(runbooks)) {
       const printed = times(4, poll);
       if (step.condition === 'elected') assert.equal(tracker.progress.done, step.number);
       else assert.ok(tracker.progress.done < step.number, `step ${step.number} was skipped`);
-      cluster.type(step);
-      if (isCommand(step) || step.condition === 'elected') continue;
+      cluster.runStep(step);
+      if (changesServerState(step) || step.condition === 'elected') continue;
       assert.ok(shows(printed, step.number) && !shows(printed, step.number + 1), printed);
       assert.ok(tracker.confirm());
     }
@@ -44,7 +45,7 @@ for (const [name, runbook] of Object.entries(runbooks)) {
     for (const step of runbook.steps) {
       printed += `\n${times(4, poll)}`;
       assert.ok(step.condition === 'elected' || shows(printed, step.number), `step ${step.number} was not shown`);
-      cluster.type(step);
+      cluster.runStep(step);
     }
     assert.deepEqual([tracker.isOver, tracker.isLeftToOperator], [false, true]);
     assert.match(printed, new RegExp(`again with --done ${runbook.steps.length}\\b`));
@@ -57,9 +58,9 @@ test('manual steps that the cluster is already past are still shown and confirme
   // With `first - 1`, `follow` observes the stop; with 0, it starts after the stop.
   for (const done of [first - 1, 0])
     for (const isInteractive of [true, false]) {
-      const { cluster, poll, tracker } = begin(runbook, { ...atTheBeginning, done });
+      const { cluster, poll, tracker } = simulateUpgrade(runbook, { ...initialProgress, done });
       tracker.isInteractive = isInteractive;
-      for (const step of runbook.steps.slice(0, second + 1)) cluster.type(step);
+      for (const step of runbook.steps.slice(0, second + 1)) cluster.runStep(step);
       for (const number of isInteractive ? [first, second] : []) {
         const printed = times(3, poll);
         assert.ok(shows(printed, number) && !shows(printed, second + 2), printed);

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { folded } from './line.ts';
+import { wrapMessage } from './line.ts';
 import { readProgress } from './progress.ts';
-import { recordOf } from './record.ts';
-import { rollback } from './rollback.ts';
-import { begin } from './simulated-upgrade.fixture.ts';
+import { upgradeRecordMarkdown } from './record.ts';
+import { rollbackInstructions } from './rollback.ts';
+import { simulateUpgrade } from './simulated-upgrade.fixture.ts';
 import { storedFolder, storedRunbook } from './stored.fixture.ts';
 
 const runbook = storedRunbook('into-controller-mode');
@@ -15,10 +15,10 @@ const [forbid, aligned, stopSlave, stopMaster, allow, startSlave] = [3, 5, 6, 7,
  * apart.
  */
 function after(number: number, steps = runbook) {
-  const upgrade = begin(steps);
+  const upgrade = simulateUpgrade(steps);
   upgrade.typeUpTo(number);
   const polls = (count: number) => Array.from({ length: count }, upgrade.poll).flat().join('\n');
-  return { ...upgrade, polls, run: (step: number) => upgrade.cluster.type(steps.steps[step - 1]!) };
+  return { ...upgrade, polls, run: (step: number) => upgrade.cluster.runStep(steps.steps[step - 1]!) };
 }
 
 test('the step that stops the slave is offered only after a minute without writes, not while a producer sends every 15 s', () => {
@@ -63,7 +63,7 @@ test('a slave that never gets in sync gets a remedy after two minutes, and --bac
   run(startSlave);
   assert.doesNotMatch(polls(24), /^After/m);
   assert.match(polls(1), /^This condition is still not met after 2 min 00 s: .* procedure resync-replica/);
-  const [warning, first] = rollback(runbook, tracker.progress);
+  const [warning, first] = rollbackInstructions(runbook, tracker.progress);
   assert.match(warning!, /^WARNING: A rollback can lose messages/);
   assert.match(first!, /^Undo step 13:\n.*\n {4}sh bin\/mqshutdown broker\n {2}Continue when /);
 });
@@ -71,19 +71,19 @@ test('a slave that never gets in sync gets a remedy after two minutes, and --bac
 test("--back prints the runbook's warnings for the steps that it covers, once each", () => {
   const steps = runbook.steps.map((step) => ({ ...step, backWarnings: [step.number > allow ? 'late' : 'early'] }));
   const warnings = (done: number) =>
-    rollback({ ...runbook, steps }, { done }).filter((one) => one.startsWith('WARNING'));
+    rollbackInstructions({ ...runbook, steps }, { done }).filter((one) => one.startsWith('WARNING'));
   assert.deepEqual(warnings(stopMaster), ['WARNING: early']);
   assert.deepEqual(warnings(allow), ['WARNING: early', 'WARNING: late']);
 });
 
 test('a progress file from an older version is read, and the upgrade continues from it', () => {
   const progress = readProgress(storedFolder('into-controller-mode'), runbook.steps.length);
-  assert.match(rollback(runbook, progress)[1]!, /^Undo step 13, if you have run it:/);
-  const { cluster, poll, tracker } = begin(runbook, progress, after(allow).cluster);
+  assert.match(rollbackInstructions(runbook, progress)[1]!, /^Undo step 13, if you have run it:/);
+  const { cluster, poll, tracker } = simulateUpgrade(runbook, progress, after(allow).cluster);
   assert.match(poll().join('\n'), /^Step 13 of 13/);
   cluster.start('broker-a-s');
   poll();
-  assert.match(recordOf(runbook, tracker.progress), /All steps are done/);
+  assert.match(upgradeRecordMarkdown(runbook, tracker.progress), /All steps are done/);
 });
 
 test('the duration of a step is measured from when the step was shown', () => {
@@ -95,14 +95,17 @@ test('the duration of a step is measured from when the step was shown', () => {
   const tookMs = tracker.progress.times.at(-1)!.heldMs - shownMs;
   assert.ok(tookMs >= 20_000);
   assert.match(printed, new RegExp(`^Step 6 is done, ${tookMs / 1000}\\.0 s after it was shown`));
-  assert.match(recordOf(runbook, tracker.progress), new RegExp(`^\\| 6 .* ${tookMs / 1000}\\.0 s \\|`, 'm'));
+  assert.match(
+    upgradeRecordMarkdown(runbook, tracker.progress),
+    new RegExp(`^\\| 6 .* ${tookMs / 1000}\\.0 s \\|`, 'm'),
+  );
 });
 
 test('on a narrow terminal, prose is wrapped at spaces and commands stay whole', () => {
   const { polls, run } = after(stopSlave);
   run(stopMaster);
   const text = polls(1);
-  const lines = folded(text, 50).split('\n');
+  const lines = wrapMessage(text, 50).split('\n');
   assert.ok(lines.includes('    nohup sh bin/mqbroker -c site/mq1/broker-a.properties &'));
   assert.deepEqual(lines.join(' ').split(/\s+/), text.split(/\s+/));
   assert.ok(lines.every((line) => line.length <= 50 || line.startsWith('    ') || !line.trim().includes(' ')));

@@ -2,13 +2,13 @@ import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
 import { SetupError } from '../../../base/errors.ts';
-import { guarantees } from '../guarantees/guarantees.ts';
+import { guaranteesSchema } from '../guarantees/guarantees.ts';
 
 const baseline = z.array(
   z.strictObject({
     name: z.string(),
     group: z.string(),
-    guarantees,
+    guarantees: guaranteesSchema,
     logEnd: z.number().nullable(),
     logStart: z.number().optional(),
   }),
@@ -41,9 +41,9 @@ const progressFile = z.strictObject({
 });
 
 /** The progress of an upgrade, as stored in `progress.json`. */
-export type Progress = z.infer<typeof progressFile>;
+export type UpgradeProgress = z.infer<typeof progressFile>;
 
-export const atTheBeginning: Progress = { version: 1, done: 0, times: [], events: [] };
+export const initialProgress: UpgradeProgress = { version: 1, done: 0, times: [], events: [] };
 
 const fileIn = (folder: string) => path.join(folder, 'progress.json');
 
@@ -51,10 +51,10 @@ const fileIn = (folder: string) => path.join(folder, 'progress.json');
  * Reads `progress.json`, if it exists. Throws `SetupError` if it is damaged or belongs to another runbook.
  * @param steps the number of steps in the runbook
  */
-export function readProgress(folder: string, steps: number): Progress {
+export function readProgress(folder: string, steps: number): UpgradeProgress {
   const file = fileIn(folder);
-  if (!existsSync(file)) return atTheBeginning;
-  const read = progressFile.safeParse(jsonIn(file));
+  if (!existsSync(file)) return initialProgress;
+  const read = progressFile.safeParse(readJsonOrNull(file));
   if (read.success && read.data.done <= steps) return read.data;
   throw new SetupError(
     `${file} is damaged, or belongs to another runbook. Remove it, and pass the last completed step with --done.`,
@@ -62,14 +62,14 @@ export function readProgress(folder: string, steps: number): Progress {
 }
 
 /** Replaces the file atomically. */
-export function writeProgress(folder: string, progress: Progress): void {
+export function writeProgress(folder: string, progress: UpgradeProgress): void {
   const file = fileIn(folder);
   writeFileSync(`${file}.new`, `${JSON.stringify(progress, null, 1)}\n`);
   renameSync(`${file}.new`, file);
 }
 
 /** Parses a JSON file. Returns null if it is not valid JSON. */
-export function jsonIn(file: string): unknown {
+export function readJsonOrNull(file: string): unknown {
   try {
     return JSON.parse(readFileSync(file, 'utf8'));
   } catch (thrown) {

@@ -12,8 +12,8 @@ import {
 } from '../../../model/cluster/snapshot.ts';
 import { isOutOfReach, isStopped, unreachableText } from '../../../model/cluster/unreachable.ts';
 import type { StepsFile } from '../runbook/steps-file.ts';
-import { expectedAfter, isCommand } from './expected-state.ts';
-import type { Line } from './line.ts';
+import { expectedAfter, changesServerState } from './expected-state.ts';
+import type { OperatorMessage } from './line.ts';
 
 /**
  * The number of consecutive failed polls before a server may count as stopped. It is higher for NameServers and
@@ -54,7 +54,7 @@ export class Reachability {
    * Marks vanished servers as stopped and removes servers that this machine cannot reach, with a notice for each.
    * @param done the number of the last completed step
    */
-  apply(polled: Snapshot, done: number): { readonly now: Snapshot; readonly notices: Line[] } {
+  apply(polled: Snapshot, done: number): { readonly now: Snapshot; readonly notices: OperatorMessage[] } {
     const due = this.#dueToBeDown(done);
     const canReachOthers = allServers(polled).some(responds);
     const byTurn = <S extends ServerSnapshot>(server: S) =>
@@ -113,7 +113,7 @@ export class Reachability {
 
   /** The servers that earlier steps have left stopped, and those that the next command stops. */
   #dueToBeDown(done: number): Set<string> {
-    const next = this.#runbook.steps.slice(done).find(isCommand);
+    const next = this.#runbook.steps.slice(done).find(changesServerState);
     const down = [...expectedAfter(this.#runbook, done)].flatMap(([name, { runs }]) => (runs ? [] : name));
     return new Set([...down, ...(next?.verb === 'stop' ? next.servers : [])]);
   }

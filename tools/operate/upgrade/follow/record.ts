@@ -1,12 +1,12 @@
 import { secondsText } from '../../../base/text/units.ts';
 import type { StepsFile } from '../runbook/steps-file.ts';
 import { commandsOf, hostsOf } from './instruction.ts';
-import type { Progress } from './progress.ts';
+import type { UpgradeProgress } from './progress.ts';
 
 /** Formats the record of an upgrade as Markdown, for a change ticket. */
-export function recordOf(
+export function upgradeRecordMarkdown(
   { title, from, to, steps, warnings = [] }: StepsFile,
-  { done, times, events }: Progress,
+  { done, times, events }: UpgradeProgress,
 ): string {
   const rows = steps.slice(0, done).map(({ number, hand, verb, servers, ms }) => {
     const time = times.findLast((one) => one.number === number);

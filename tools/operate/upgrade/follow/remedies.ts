@@ -1,12 +1,12 @@
 import { durationText } from '../../../base/text/units.ts';
 import { controllerScope, withProcedures } from '../../../model/procedures/references.ts';
-import { event, type Line } from './line.ts';
-import { meaningOf, type Requirement, type Result } from './step-conditions.ts';
+import { deviationMessage, type OperatorMessage } from './line.ts';
+import { meaningOf, type StepRequirement, type RequirementResult } from './step-conditions.ts';
 
 /** How long a condition may stay unmet before the operator is told what to check. */
-export const patienceMs = 120_000;
+export const adviceDelayMs = 120_000;
 
-const remedies: Partial<Record<Requirement['condition'], string>> = {
+const remedies: Partial<Record<StepRequirement['condition'], string>> = {
   serves: "Read the server's log: it may have failed to start.",
   stopped: "Read the server's log: it may still be flushing its store. Do not use kill -9.",
   online: "Check the brokers' namesrvAddr, and that they can reach every NameServer.",
@@ -31,16 +31,17 @@ const otherwise = 'Read the logs of these servers.';
 const whenUnknown = 'Check that this machine can reach these servers, and read their logs.';
 const waysOut = 'follow --back prints the rollback; follow --done skips a step that you have verified yourself.';
 
-/** Returns advice for a blocking condition that waiting cannot resolve, or that has been unmet for `patienceMs`. */
-export function remediesFor(blocking: readonly Result[], waitedMs: number): Line[] {
+/** Returns advice for a blocking condition that waiting cannot resolve, or that has been unmet for `adviceDelayMs`. */
+export function remediesFor(blocking: readonly RequirementResult[], waitedMs: number): OperatorMessage[] {
   const hopeless = blocking.find(({ answer }) => answer.isFinal);
-  if (hopeless !== undefined) return [event(`Waiting will not help. ${remedies[hopeless.condition] ?? otherwise}`)];
+  if (hopeless !== undefined)
+    return [deviationMessage(`Waiting will not help. ${remedies[hopeless.condition] ?? otherwise}`)];
   const [first] = blocking;
-  if (first === undefined || waitedMs < patienceMs) return [];
+  if (first === undefined || waitedMs < adviceDelayMs) return [];
   const remedy = first.answer.value === 'no' ? (remedies[first.condition] ?? otherwise) : whenUnknown;
   return [
-    event(
-      `This condition is still not met after ${durationText(patienceMs)}: ${meaningOf(first)}. ${remedy} ${waysOut}`,
+    deviationMessage(
+      `This condition is still not met after ${durationText(adviceDelayMs)}: ${meaningOf(first)}. ${remedy} ${waysOut}`,
     ),
   ];
 }

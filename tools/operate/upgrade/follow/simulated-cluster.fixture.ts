@@ -1,5 +1,5 @@
 import type { StepsFile } from '../runbook/steps-file.ts';
-import type { Step } from './expected-state.ts';
+import type { StoredStep } from './expected-state.ts';
 import type { BrokerData } from '../../../../reference-impl/remoting/bodies/broker-data.ts';
 import type { ServerIdentity } from '../../../model/cluster/server.ts';
 import { controllerAt, namesrvWith, recordOf } from '../../../model/cluster/snapshot.fixture.ts';
@@ -66,7 +66,7 @@ export class SimulatedCluster {
     if (this.#running('controller').length === 0) this.#fixed = new Set(this.#masters.keys());
   }
 
-  type({ verb, servers, groups, release }: Step): void {
+  runStep({ verb, servers, groups, release }: StoredStep): void {
     if (verb === 'set' && this.#runbook.steps.some(({ after }) => after.includes('elected')))
       for (const group of groups) this.#fixed.delete(group);
     for (const name of servers)

@@ -2,24 +2,24 @@ import assert from 'node:assert/strict';
 import { withoutLaunching } from '../../../lab/targets/target.ts';
 import { parseOneTarget } from '../../../lab/targets/targets.ts';
 import { readPlan } from '../../../lab/upgrade/plan-file.ts';
-import { plannedFor } from '../testing/planned.fixture.ts';
+import { planForServers } from '../testing/planned.fixture.ts';
 import type { Server } from '../site/server.ts';
 import { type StepsFile, stepsOf } from '../runbook/steps-file.ts';
 import { UpgradeTracker } from './tracker.ts';
-import { atTheBeginning, type Progress } from './progress.ts';
+import { initialProgress, type UpgradeProgress } from './progress.ts';
 import { SimulatedCluster } from './simulated-cluster.fixture.ts';
 
 /** Returns the steps of a plan that upgrades these servers from `release` to 5.3.3. */
 export async function runbookFor(servers: readonly Server[], planName: string, release: string): Promise<StepsFile> {
   const [from, to] = [withoutLaunching(parseOneTarget(release)), withoutLaunching(parseOneTarget('5.3.3'))];
-  const { script } = await plannedFor(servers, planName, to, from);
+  const { script } = await planForServers(servers, planName, to, from);
   return stepsOf({ plan: readPlan(planName), from, to }, script, null);
 }
 
 /** Creates a tracker and the simulated cluster that it polls. */
-export function begin(
+export function simulateUpgrade(
   runbook: StepsFile,
-  progress: Progress = atTheBeginning,
+  progress: UpgradeProgress = initialProgress,
   cluster: SimulatedCluster = new SimulatedCluster(runbook),
 ) {
   const tracker = new UpgradeTracker(runbook, progress);
@@ -28,7 +28,7 @@ export function begin(
   const typeUpTo = (number: number) => {
     poll();
     for (const step of runbook.steps.slice(tracker.progress.done, number)) {
-      cluster.type(step);
+      cluster.runStep(step);
       poll();
       poll();
       // A wait step can take a minute of simulated time.
@@ -42,7 +42,7 @@ export function begin(
 export const controllerNames: readonly string[] = ['c1', 'c2', 'c3'];
 
 /** Simulates a cluster in controller mode for a runbook that does not list the controllers. */
-export function withControllers(runbook: StepsFile): SimulatedCluster {
+export function clusterWithControllers(runbook: StepsFile): SimulatedCluster {
   const controllers = controllerNames.map((name) => {
     return { name, role: 'controller', group: null, address: `${name}:9878`, runs: true, release: runbook.to } as const;
   });
@@ -50,6 +50,6 @@ export function withControllers(runbook: StepsFile): SimulatedCluster {
 }
 
 /** Returns the number of the first step that applies `verb` to the server. */
-export function numberOf({ steps }: StepsFile, verb: string, name: string): number {
+export function stepNumberOf({ steps }: StepsFile, verb: string, name: string): number {
   return steps.find((step) => step.verb === verb && step.servers.includes(name))!.number;
 }

@@ -1,21 +1,21 @@
 import { durationText, secondsText } from '../../../base/text/units.ts';
 import type { Snapshot } from '../../../model/cluster/snapshot.ts';
 import type { StepsFile } from '../runbook/steps-file.ts';
-import { expectedAfter, groupLedBy, hidesRelease, type Step } from './expected-state.ts';
+import { expectedAfter, groupLedBy, hidesRelease, type StoredStep } from './expected-state.ts';
 import { instructionBlock } from './instruction.ts';
-import type { Line } from './line.ts';
-import { meaningOf, type Result } from './step-conditions.ts';
+import type { OperatorMessage } from './line.ts';
+import { meaningOf, type RequirementResult } from './step-conditions.ts';
 
 /**
  * Returns the messages that tell the operator to run a batch of steps.
  * @param manual returns the preconditions of a step that the operator must verify
  */
-export function offer(
+export function offerSteps(
   runbook: StepsFile,
-  steps: readonly Step[],
-  manual: (step: Step) => readonly Result[],
+  steps: readonly StoredStep[],
+  manual: (step: StoredStep) => readonly RequirementResult[],
   now: Snapshot,
-): Line[] {
+): OperatorMessage[] {
   const texts = steps.flatMap((step, i) => {
     const { number, noReturn, ms, hand, title } = step;
     const took = ms === null ? '' : ` (${secondsText(ms)} in the rehearsal)`;
@@ -35,11 +35,11 @@ export function offer(
   return texts.map((text) => ({ kind: 'next', text }));
 }
 
-export function confirmation({ number }: Step): Line {
+export function confirmationPrompt({ number }: StoredStep): OperatorMessage {
   return { kind: 'next', text: `Press Enter when step ${number} is done: follow cannot observe it.` };
 }
 
-export function passedStep({ number }: Step): Line {
+export function possiblySkippedStepMessage({ number }: StoredStep): OperatorMessage {
   return {
     kind: 'waits',
     text: `A later step was run, but follow cannot tell whether step ${number} was. If not, do it now.`,
@@ -47,12 +47,12 @@ export function passedStep({ number }: Step): Line {
 }
 
 /** Returns the runbook's warnings against starting the upgrade. */
-export function warningLines({ warnings = [] }: StepsFile): Line[] {
+export function warningLines({ warnings = [] }: StepsFile): OperatorMessage[] {
   return warnings.map((warning) => ({ kind: 'waits', text: `The runbook warns: ${warning}` }));
 }
 
 /** Returns the list of checks that the runbook asks for after its last step. */
-export function verificationLines({ verification = [] }: StepsFile): Line[] {
+export function verificationLines({ verification = [] }: StepsFile): OperatorMessage[] {
   const titles = verification.map((title, i) => `\n  V${i + 1}. ${title}`).join('');
   return titles === '' ? [] : [{ kind: 'next', text: `Continue with "Verification" in the runbook:${titles}` }];
 }
@@ -61,7 +61,11 @@ export function verificationLines({ verification = [] }: StepsFile): Line[] {
  * Returns the servers of a stop step that are masters now but were not in the rehearsal, where the master was the last
  * of its group to stop.
  */
-function unexpectedMasters({ steps }: StepsFile, { verb, number, groups, servers }: Step, now: Snapshot): string[] {
+function unexpectedMasters(
+  { steps }: StepsFile,
+  { verb, number, groups, servers }: StoredStep,
+  now: Snapshot,
+): string[] {
   const later = steps.slice(number).filter((one) => one.verb === 'stop' && one.groups.join() === groups.join());
   if (verb !== 'stop') return [];
   return servers.filter((name) => groupLedBy(name, now) !== null && later.some((one) => !one.servers.includes(name)));
@@ -71,13 +75,13 @@ function unexpectedMasters({ steps }: StepsFile, { verb, number, groups, servers
  * Returns the message that a step is done.
  * @param tookMs time since the step was offered; null if it was run before being offered
  */
-export function completion(
+export function stepDoneMessage(
   runbook: StepsFile,
-  step: Step,
+  step: StoredStep,
   tookMs: number | null,
-  manual: readonly Result[],
+  manual: readonly RequirementResult[],
   now: Snapshot,
-): Line {
+): OperatorMessage {
   const expected = expectedAfter(runbook, step.number);
   const releases = (step.verb === 'start' ? step.servers : [])
     .filter((name) => hidesRelease(now, name) && expected.get(name)!.release !== null)

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { before, test } from 'node:test';
 import { sampleServers } from '../testing/samples.fixture.ts';
-import { type StepsFile, stepsFile } from '../runbook/steps-file.ts';
-import { atTheBeginning } from './progress.ts';
-import { recordOf } from './record.ts';
-import { begin, numberOf, runbookFor } from './simulated-upgrade.fixture.ts';
+import { type StepsFile, stepsFileSchema } from '../runbook/steps-file.ts';
+import { initialProgress } from './progress.ts';
+import { upgradeRecordMarkdown } from './record.ts';
+import { simulateUpgrade, stepNumberOf, runbookFor } from './simulated-upgrade.fixture.ts';
 
 let runbook: StepsFile;
 
@@ -13,14 +13,14 @@ before(async () => {
 });
 
 test('the steps file survives a JSON round trip and has the commands and host of each step', () => {
-  assert.deepEqual(stepsFile.parse(JSON.parse(JSON.stringify(runbook))), runbook);
-  const stop = runbook.steps[numberOf(runbook, 'stop', 'broker-a-1') - 1]!;
+  assert.deepEqual(stepsFileSchema.parse(JSON.parse(JSON.stringify(runbook))), runbook);
+  const stop = runbook.steps[stepNumberOf(runbook, 'stop', 'broker-a-1') - 1]!;
   assert.deepEqual(stop.hand[0]!.commands, ['sh bin/mqshutdown broker']);
   assert.equal(stop.hand[0]!.host, 'mq-a-1.example.com');
 });
 
 test('an upgrade that goes as planned has no deviations, and every step is recorded', () => {
-  const { tracker, typeUpTo } = begin(runbook);
+  const { tracker, typeUpTo } = simulateUpgrade(runbook);
   typeUpTo(runbook.steps.length);
   assert.ok(tracker.isOver);
   assert.deepEqual(tracker.progress.events, []);
@@ -29,14 +29,14 @@ test('an upgrade that goes as planned has no deviations, and every step is recor
     runbook.steps.map(({ number }) => number),
   );
   assert.match(
-    recordOf(runbook, tracker.progress),
+    upgradeRecordMarkdown(runbook, tracker.progress),
     /All steps are done\.[^]*\| stop broker-a-1 \| `sh bin\/mqshutdown broker` \|/,
   );
 });
 
 test('when a broker restarts with the old release, the skipped step is reported', () => {
-  const { tracker, cluster, poll, typeUpTo } = begin(runbook);
-  const install = numberOf(runbook, 'upgrade', 'broker-a-1');
+  const { tracker, cluster, poll, typeUpTo } = simulateUpgrade(runbook);
+  const install = stepNumberOf(runbook, 'upgrade', 'broker-a-1');
   typeUpTo(install - 1);
   cluster.start('broker-a-1');
   assert.match(
@@ -47,7 +47,7 @@ test('when a broker restarts with the old release, the skipped step is reported'
   assert.equal(tracker.progress.done, install - 1);
   cluster.stop('broker-a-1');
   poll();
-  cluster.type(runbook.steps[install - 1]!);
+  cluster.runStep(runbook.steps[install - 1]!);
   cluster.start('broker-a-1');
   poll();
   poll();
@@ -55,10 +55,10 @@ test('when a broker restarts with the old release, the skipped step is reported'
 });
 
 test('a master that dies is reported with restart instructions, and blocks the next step', () => {
-  const { tracker, cluster, poll, typeUpTo } = begin(runbook);
+  const { tracker, cluster, poll, typeUpTo } = simulateUpgrade(runbook);
   typeUpTo(3);
   cluster.stop('broker-b-0');
-  const turn = numberOf(runbook, 'stop', 'broker-b-0');
+  const turn = stepNumberOf(runbook, 'stop', 'broker-b-0');
   assert.match(
     poll().join('\n'),
     new RegExp(
@@ -72,9 +72,9 @@ test('a master that dies is reported with restart instructions, and blocks the n
 });
 
 test('a server that times out is not assumed to have stopped', () => {
-  const first = begin(runbook);
-  first.typeUpTo(numberOf(runbook, 'stop', 'broker-a-1') - 1);
-  const { tracker, cluster, poll } = begin(runbook, first.tracker.progress, first.cluster);
+  const first = simulateUpgrade(runbook);
+  first.typeUpTo(stepNumberOf(runbook, 'stop', 'broker-a-1') - 1);
+  const { tracker, cluster, poll } = simulateUpgrade(runbook, first.tracker.progress, first.cluster);
   cluster.unreachable.set('broker-a-1', { kind: 'timeout' });
   assert.match(poll().join('\n'), /^Cannot tell yet whether step 16 is done: broker-a-1 accepts connections/);
   cluster.unreachable.clear();
@@ -83,8 +83,8 @@ test('a server that times out is not assumed to have stopped', () => {
 });
 
 test('the operator is told not to stop a master while no replica could take over', () => {
-  const { cluster, poll, typeUpTo } = begin(runbook);
-  const stop = numberOf(runbook, 'stop', 'broker-a-0');
+  const { cluster, poll, typeUpTo } = simulateUpgrade(runbook);
+  const stop = stepNumberOf(runbook, 'stop', 'broker-a-0');
   typeUpTo(stop - 1);
   cluster.behind.add('broker-a-1');
   assert.match(
@@ -96,11 +96,11 @@ test('the operator is told not to stop a master while no replica could take over
 });
 
 test('a restarted slave blocks the next step until it is back in the SyncStateSet', () => {
-  const { tracker, cluster, poll, typeUpTo } = begin(runbook);
-  const start = numberOf(runbook, 'start', 'broker-a-1');
-  typeUpTo(numberOf(runbook, 'stop', 'broker-a-1'));
+  const { tracker, cluster, poll, typeUpTo } = simulateUpgrade(runbook);
+  const start = stepNumberOf(runbook, 'start', 'broker-a-1');
+  typeUpTo(stepNumberOf(runbook, 'stop', 'broker-a-1'));
   cluster.behind.add('broker-a-1');
-  cluster.type(runbook.steps[start - 2]!);
+  cluster.runStep(runbook.steps[start - 2]!);
   cluster.start('broker-a-1');
   assert.match(
     poll().join('\n'),
@@ -112,11 +112,11 @@ test('a restarted slave blocks the next step until it is back in the SyncStateSe
 });
 
 test('after an interruption, follow resumes at the step that the running releases indicate', () => {
-  const first = begin(runbook);
-  const start = numberOf(runbook, 'start', 'broker-a-1');
+  const first = simulateUpgrade(runbook);
+  const start = stepNumberOf(runbook, 'start', 'broker-a-1');
   first.typeUpTo(start);
-  for (const progress of [atTheBeginning, first.tracker.progress]) {
-    const again = begin(runbook, progress, first.cluster);
+  for (const progress of [initialProgress, first.tracker.progress]) {
+    const again = simulateUpgrade(runbook, progress, first.cluster);
     again.poll();
     again.poll();
     assert.equal(again.tracker.progress.done, start);
@@ -132,17 +132,17 @@ test('the operator must verify the upgrade of a controller that reports no relea
     )
     .map(({ name }) => name);
   const beginUpTo = (number: number) => {
-    const begun = begin(runbook);
+    const begun = simulateUpgrade(runbook);
     begun.cluster.withoutRelease.add(first!).add(second!);
     begun.typeUpTo(number);
     return begun;
   };
-  const started = beginUpTo(numberOf(runbook, 'stop', first!));
+  const started = beginUpTo(stepNumberOf(runbook, 'stop', first!));
   started.cluster.start(first!);
   const lines = [...started.poll(), ...started.poll()].join('\n');
   assert.match(lines, new RegExp(`Verify that ${first} runs 5\\.3\\.3 \\(it does not report its release\\)`));
 
-  const done = numberOf(runbook, 'stop', first!) - 1;
+  const done = stepNumberOf(runbook, 'stop', first!) - 1;
   const skipping = beginUpTo(done);
   skipping.cluster.stop(second!);
   skipping.poll();

@@ -1,32 +1,45 @@
 import { responds, serverNamed, type Snapshot, takesWrites } from '../../../model/cluster/snapshot.ts';
 import type { StepsFile } from '../runbook/steps-file.ts';
-import { afterRestart, type Position, runOutOfOrder, unexpectedStops } from './deviations.ts';
-import { groupLedBy, isCommand, permissions, stepShownBy, type Step } from './expected-state.ts';
-import { event, type Line } from './line.ts';
-import { notCompared, withBaseline } from './live-guarantees.ts';
+import { checkRestartedServers, type UpgradePosition, stepsRunOutOfOrder, unexpectedStops } from './deviations.ts';
+import {
+  groupLedBy,
+  changesServerState,
+  acceptsWritesAfterVerb,
+  inferReachedStep,
+  type StoredStep,
+} from './expected-state.ts';
+import { deviationMessage, type OperatorMessage } from './line.ts';
+import { uncomparedBrokerMessages, withBaseline } from './live-guarantees.ts';
 import { RestartedLogs } from './lost-store.ts';
-import type { Progress } from './progress.ts';
+import type { UpgradeProgress } from './progress.ts';
 import { Reachability } from './reachability.ts';
 import { remediesFor } from './remedies.ts';
 import {
   blocks,
-  check,
+  checkRequirement,
   hasVisibleEffect,
   isManual,
-  type Observation,
+  type StepObservation,
   postconditions,
   preconditions,
   reasonsText,
-  type Requirement,
-  type Result,
-  unproven,
+  type StepRequirement,
+  type RequirementResult,
+  stepsNeedingConfirmation,
 } from './step-conditions.ts';
-import { completion, confirmation, offer, passedStep, verificationLines, warningLines } from './step-lines.ts';
+import {
+  stepDoneMessage,
+  confirmationPrompt,
+  offerSteps,
+  possiblySkippedStepMessage,
+  verificationLines,
+  warningLines,
+} from './step-lines.ts';
 
 /** A run of steps that no poll can observe, such as file edits, together with the next observable step. */
-export interface Batch {
-  readonly steps: readonly Step[];
-  readonly last: Step;
+export interface StepBatch {
+  readonly steps: readonly StoredStep[];
+  readonly last: StoredStep;
 }
 
 /**
@@ -41,7 +54,7 @@ type State = {
   /** Since when a server that this batch stops has been unresponsive without being known to have stopped. */
   readonly silentSinceMs?: number;
 } & (
-  | { readonly phase: 'blocked'; readonly unmet: readonly Result[]; readonly sinceMs: number }
+  | { readonly phase: 'blocked'; readonly unmet: readonly RequirementResult[]; readonly sinceMs: number }
   | { readonly phase: 'ready' }
   | { readonly phase: 'verifying'; readonly executed: Snapshot; readonly polls: number }
 );
@@ -57,7 +70,7 @@ const repeatMs = 20_000;
 export class UpgradeTracker {
   readonly #runbook: StepsFile;
   readonly #quietMs: number;
-  #progress: Progress;
+  #progress: UpgradeProgress;
   /** Null between two batches. */
   #state: State | null = null;
   #previous: Snapshot | null = null;
@@ -75,14 +88,14 @@ export class UpgradeTracker {
   /** Confirmation times by step number. They are taken from the poll that immediately follows each confirmation. */
   readonly #confirmedMs = new Map<number, number>();
   /** Unconfirmed manual steps that the cluster is already past. They are shown before any other step. */
-  #passed: Step[] = [];
+  #passed: StoredStep[] = [];
 
-  constructor(runbook: StepsFile, progress: Progress, quietMs = defaultQuietMs) {
+  constructor(runbook: StepsFile, progress: UpgradeProgress, quietMs = defaultQuietMs) {
     [this.#runbook, this.#progress, this.#quietMs] = [runbook, progress, quietMs];
     this.#reachability = new Reachability(runbook);
   }
 
-  get progress(): Progress {
+  get progress(): UpgradeProgress {
     return this.#progress;
   }
 
@@ -105,7 +118,7 @@ export class UpgradeTracker {
   }
 
   /** Processes the next snapshot and returns the new messages. */
-  update(polled: Snapshot): Line[] {
+  update(polled: Snapshot): OperatorMessage[] {
     const { now, notices } = this.#reachability.apply(polled, this.#progress.done);
     if (this.#confirmed > 0 && !this.#confirmedMs.has(this.#confirmed))
       this.#confirmedMs.set(this.#confirmed, now.atMs);
@@ -134,31 +147,34 @@ export class UpgradeTracker {
   }
 
   /** Shows the manual steps that the cluster is already past; one at a time in interactive mode. */
-  #catchUp(now: Snapshot): Line[] {
-    const lines = (step: Step) => [passedStep(step), ...offer(this.#runbook, [step], () => [], now)];
+  #catchUp(now: Snapshot): OperatorMessage[] {
+    const lines = (step: StoredStep) => [
+      possiblySkippedStepMessage(step),
+      ...offerSteps(this.#runbook, [step], () => [], now),
+    ];
     if (!this.isInteractive) return this.#passed.splice(0).flatMap(lines);
     const [first] = this.#passed;
     if (first === undefined) return [];
     this.#unconfirmed = first.number;
-    return [...lines(first), confirmation(first)];
+    return [...lines(first), confirmationPrompt(first)];
   }
 
-  #transition(batch: Batch, now: Snapshot): Line[] {
+  #transition(batch: StepBatch, now: Snapshot): OperatorMessage[] {
     const state = (this.#state ??= { phase: 'blocked', begun: now, offeredMs: null, unmet: [], sinceMs: now.atMs });
     if (state.phase === 'verifying') return this.#verify(batch, { ...state, polls: state.polls + 1 }, now);
     if (!this.#wasExecuted(batch, now)) return this.#awaitStop(batch, state, now) ?? this.#prepare(batch, state, now);
-    const unmet = state.phase === 'blocked' && isCommand(batch.last) ? state.unmet : [];
+    const unmet = state.phase === 'blocked' && changesServerState(batch.last) ? state.unmet : [];
     const warning = `Step ${batch.last.number} was run too early: ${reasonsText(unmet)}. follow --back prints its rollback.`;
     const { begun, offeredMs } = state;
     const verifying = { phase: 'verifying', begun, offeredMs, executed: now, polls: 0 } as const;
-    return [...(unmet.length === 0 ? [] : [event(warning)]), ...this.#verify(batch, verifying, now)];
+    return [...(unmet.length === 0 ? [] : [deviationMessage(warning)]), ...this.#verify(batch, verifying, now)];
   }
 
   /**
    * Handles a server that is due to stop and does not respond: it may be shutting down or cut off. The preconditions
    * cannot be evaluated in either case, so the phase is kept. Returns null if there is no such server.
    */
-  #awaitStop(batch: Batch, state: State, now: Snapshot): Line[] | null {
+  #awaitStop(batch: StepBatch, state: State, now: Snapshot): OperatorMessage[] | null {
     const { last } = batch;
     const servers = last.servers.filter((name) => !responds(serverNamed(now, name)));
     if (last.verb !== 'stop' || servers.length === 0) return null;
@@ -172,7 +188,7 @@ export class UpgradeTracker {
   }
 
   /** Offers the batch if its preconditions hold, and otherwise says what is missing. */
-  #prepare(batch: Batch, state: State, now: Snapshot): Line[] {
+  #prepare(batch: StepBatch, state: State, now: Snapshot): OperatorMessage[] {
     const { begun } = state;
     const before = this.#check(
       batch.steps.flatMap((step) => preconditions(this.#runbook, step)),
@@ -180,7 +196,7 @@ export class UpgradeTracker {
     );
     const [unmet, awaited] = [before.filter(blocks), this.#check(waitOf(batch.last), now).filter(blocks)];
     const position = this.#position(batch, now, [...unmet, ...awaited]);
-    const deviations = [...unexpectedStops(position), ...runOutOfOrder(position)];
+    const deviations = [...unexpectedStops(position), ...stepsRunOutOfOrder(position)];
     if (unmet.length + deviations.length > 0) {
       const sinceMs = state.phase === 'blocked' ? state.sinceMs : now.atMs;
       this.#state = { phase: 'blocked', begun, offeredMs: state.offeredMs, unmet, sinceMs };
@@ -189,47 +205,52 @@ export class UpgradeTracker {
     const offeredMs = state.offeredMs ?? now.atMs;
     this.#state = { phase: 'ready', begun, offeredMs };
     const [next, ...later] = this.#remaining(batch);
-    const manual = (step: Step) => this.#check(preconditions(this.#runbook, step), now).filter(isManual);
+    const manual = (step: StoredStep) => this.#check(preconditions(this.#runbook, step), now).filter(isManual);
     if (this.#needsConfirmation(batch)) {
       this.#unconfirmed = next!.number;
-      return [...offer(this.#runbook, [next!], manual, now), confirmation(next!)];
+      return [...offerSteps(this.#runbook, [next!], manual, now), confirmationPrompt(next!)];
     }
     const rest = `follow cannot observe the remaining work. When it is done, run this command again with --done ${batch.last.number}.`;
     return [
-      ...offer(this.#runbook, [next!, ...later], manual, now),
+      ...offerSteps(this.#runbook, [next!, ...later], manual, now),
       ...(hasVisibleEffect(batch.last) ? [] : [{ kind: 'next', text: rest } as const]),
       ...waiting(`Waiting for step ${batch.last.number}`, awaited, now.atMs - offeredMs),
     ];
   }
 
-  #remaining({ steps }: Batch): Step[] {
+  #remaining({ steps }: StepBatch): StoredStep[] {
     return steps.filter(({ number }) => number > this.#confirmed);
   }
 
-  #needsConfirmation(batch: Batch): boolean {
+  #needsConfirmation(batch: StepBatch): boolean {
     return this.isInteractive && !this.#remaining(batch).every(hasVisibleEffect);
   }
 
-  #verify(batch: Batch, state: State & { phase: 'verifying' }, now: Snapshot): Line[] {
+  #verify(batch: StepBatch, state: State & { phase: 'verifying' }, now: Snapshot): OperatorMessage[] {
     this.#state = state;
     const { number } = batch.last;
     const after = this.#check(postconditions(batch.last), now);
     const unmet = after.filter(blocks);
     const position = this.#position(batch, now, []);
-    const deviations = [...unexpectedStops(position), ...afterRestart(position)];
+    const deviations = [...unexpectedStops(position), ...checkRestartedServers(position)];
     if (unmet.length + deviations.length === 0) return this.#complete(batch, state, after, now);
-    if (isCommand(batch.last) && this.#progress.executed !== number)
+    if (changesServerState(batch.last) && this.#progress.executed !== number)
       this.#progress = { ...this.#progress, executed: number };
     // A deviation has its own remedy, which the general advice after a long wait would contradict.
     const waitedMs = deviations.length > 0 ? 0 : now.atMs - state.executed.atMs;
     return [...deviations, ...waiting(`Step ${number} was run. Do not run the next step yet`, unmet, waitedMs)];
   }
 
-  #complete(batch: Batch, state: State & { phase: 'verifying' }, after: readonly Result[], now: Snapshot): Line[] {
+  #complete(
+    batch: StepBatch,
+    state: State & { phase: 'verifying' },
+    after: readonly RequirementResult[],
+    now: Snapshot,
+  ): OperatorMessage[] {
     const { steps, last } = batch;
     const { offeredMs, executed, begun } = state;
     const { executed: _, ...kept } = this.#progress;
-    const typedMs = (isCommand(last) ? executed : begun).atMs;
+    const typedMs = (changesServerState(last) ? executed : begun).atMs;
     const own = steps.map(({ number }) => {
       const [sinceMs, confirmedMs] = [this.#confirmedMs.get(number - 1) ?? offeredMs, this.#confirmedMs.get(number)];
       return {
@@ -244,24 +265,25 @@ export class UpgradeTracker {
     this.#progress = { ...kept, done: kept.done + steps.length, times: [...kept.times, ...own] };
     this.#state = null;
     // Without a terminal, an offer of the batch has shown all of its steps.
-    if (this.isInteractive || offeredMs === null) this.#passed.push(...unproven(this.#remaining(batch)));
+    if (this.isInteractive || offeredMs === null)
+      this.#passed.push(...stepsNeedingConfirmation(this.#remaining(batch)));
     return [
-      ...notCompared(this.#runbook, last, kept.baseline ?? [], now),
-      completion(this.#runbook, last, shownMs === undefined ? null : now.atMs - shownMs, manual, now),
+      ...uncomparedBrokerMessages(this.#runbook, last, kept.baseline ?? [], now),
+      stepDoneMessage(this.#runbook, last, shownMs === undefined ? null : now.atMs - shownMs, manual, now),
     ];
   }
 
   /** Jumps to another step if the cluster shows that the upgrade is there, for example after an interruption. */
-  #resynchronize(now: Snapshot): Line[] {
+  #resynchronize(now: Snapshot): OperatorMessage[] {
     const { done } = this.#progress;
     if (done === this.#runbook.steps.length || this.#state?.phase === 'verifying') return [];
     const batch = batchAfter(this.#runbook, done);
     // A step that is run during a wait is a deviation, not progress.
-    if (isCommand(batch.last) ? this.#wasExecuted(batch, now) : this.#previous !== null) return [];
-    const shown = stepShownBy(this.#runbook, done, now);
+    if (changesServerState(batch.last) ? this.#wasExecuted(batch, now) : this.#previous !== null) return [];
+    const shown = inferReachedStep(this.#runbook, done, now);
     if (shown === null) return [];
     const unmet = this.#state?.phase === 'blocked' && shown > done ? this.#state.unmet : [];
-    const skipped = unproven(this.#runbook.steps.slice(Math.max(done, this.#confirmed), shown));
+    const skipped = stepsNeedingConfirmation(this.#runbook.steps.slice(Math.max(done, this.#confirmed), shown));
     this.#passed = [...this.#passed.filter(({ number }) => number <= shown), ...skipped];
     this.#state = null;
     this.#confirmed = 0;
@@ -270,17 +292,18 @@ export class UpgradeTracker {
     this.#progress = { ...this.#progress, done: shown > done ? shown - 1 : shown, executed: undefined };
     const what = shown > done ? `step ${shown} was run` : `steps ${shown + 1} to ${done} were rolled back`;
     const warning = unmet.length === 0 ? '' : ` That was too early: ${reasonsText(unmet)}.`;
-    return [event(`The cluster shows that ${what}. Continuing from there.${warning}`)];
+    return [deviationMessage(`The cluster shows that ${what}. Continuing from there.${warning}`)];
   }
 
-  #wasExecuted(batch: Batch, now: Snapshot): boolean {
+  #wasExecuted(batch: StepBatch, now: Snapshot): boolean {
     const { steps, last } = batch;
     const { verb, servers } = last;
     const hasStopped = (name: string) =>
       this.#check([{ condition: 'stopped', step: { ...last, servers: [name] } }], now)[0]!.answer.value === 'yes';
     if (verb === 'stop') return servers.some(hasStopped);
     if (verb === 'start') return servers.some((name) => responds(serverNamed(now, name)));
-    if (verb in permissions) return servers.some((name) => takesWrites(serverNamed(now, name)) === permissions[verb]);
+    if (verb in acceptsWritesAfterVerb)
+      return servers.some((name) => takesWrites(serverNamed(now, name)) === acceptsWritesAfterVerb[verb]);
     if (!hasVisibleEffect(last)) return this.#remaining(batch).length === 0;
     if (this.#needsConfirmation(batch)) return false;
     // The other steps of the batch must have been offered before its wait can end.
@@ -288,9 +311,9 @@ export class UpgradeTracker {
     return isOffered && !this.#check(waitOf(last), now).some(blocks);
   }
 
-  #check(requirements: readonly Requirement[], now: Snapshot): Result[] {
+  #check(requirements: readonly StepRequirement[], now: Snapshot): RequirementResult[] {
     const verifying = this.#state?.phase === 'verifying' ? this.#state : null;
-    const observation: Observation = {
+    const observation: StepObservation = {
       now,
       previous: this.#previous ?? now,
       begun: this.#state?.begun ?? now,
@@ -298,10 +321,10 @@ export class UpgradeTracker {
       isSettled: verifying === null ? this.#state?.phase === 'ready' : verifying.polls >= settlingPolls,
       quietMs: this.#quietMs,
     };
-    return requirements.map((requirement) => check(requirement, observation));
+    return requirements.map((requirement) => checkRequirement(requirement, observation));
   }
 
-  #position({ last: step }: Batch, now: Snapshot, unmet: readonly Result[]): Position {
+  #position({ last: step }: StepBatch, now: Snapshot, unmet: readonly RequirementResult[]): UpgradePosition {
     return {
       runbook: this.#runbook,
       done: this.#progress.done,
@@ -315,7 +338,7 @@ export class UpgradeTracker {
     };
   }
 
-  #unprinted(lines: readonly Line[], atMs: number): Line[] {
+  #unprinted(lines: readonly OperatorMessage[], atMs: number): OperatorMessage[] {
     const before = this.#printed;
     this.#printed = new Map();
     return lines.filter(({ text, topic = text, isOnce = false }) => {
@@ -327,17 +350,17 @@ export class UpgradeTracker {
   }
 }
 
-export function batchAfter({ steps }: StepsFile, done: number): Batch {
+export function batchAfter({ steps }: StepsFile, done: number): StepBatch {
   const left = steps.slice(done);
   const end = left.findIndex(hasVisibleEffect);
   const own = end === -1 ? left : left.slice(0, end + 1);
   return { steps: own, last: own.at(-1)! };
 }
 
-const waitOf = (step: Step): Requirement[] =>
+const waitOf = (step: StoredStep): StepRequirement[] =>
   step.verb === 'wait' && step.condition !== null ? [{ condition: step.condition, step }] : [];
 
-function waiting(prefix: string, unmet: readonly Result[], waitedMs: number): Line[] {
+function waiting(prefix: string, unmet: readonly RequirementResult[], waitedMs: number): OperatorMessage[] {
   if (unmet.length === 0) return [];
   const topic = `${prefix} ${unmet.map(({ condition }) => condition).join()}`;
   return [{ kind: 'waits', text: `${prefix}: ${reasonsText(unmet)}.`, topic }, ...remediesFor(unmet, waitedMs)];

@@ -4,8 +4,14 @@ import type { Snapshot } from '../../../model/cluster/snapshot.ts';
 import { namesrvWith } from '../../../model/cluster/snapshot.fixture.ts';
 import type { Unreachable } from '../../../model/cluster/unreachable.ts';
 import { sampleServers } from '../testing/samples.fixture.ts';
-import { atTheBeginning } from './progress.ts';
-import { begin, controllerNames, numberOf, runbookFor, withControllers } from './simulated-upgrade.fixture.ts';
+import { initialProgress } from './progress.ts';
+import {
+  simulateUpgrade,
+  controllerNames,
+  stepNumberOf,
+  runbookFor,
+  clusterWithControllers,
+} from './simulated-upgrade.fixture.ts';
 import { storedRunbook } from './stored.fixture.ts';
 
 const noRoute: Unreachable = { kind: 'no-route', detail: 'connect EHOSTUNREACH' };
@@ -16,10 +22,10 @@ const times = (count: number, poll: () => string[]) => Array.from({ length: coun
 test('the step that stops a master is not offered while the controllers are down or unreachable', async () => {
   const servers = sampleServers(['production']);
   const runbook = await runbookFor(servers, 'rolling-restart', '5.3.3');
-  const stop = numberOf(runbook, 'stop', 'broker-a-0');
+  const stop = stepNumberOf(runbook, 'stop', 'broker-a-0');
   for (const isDead of [true, false]) {
-    const cluster = withControllers(runbook);
-    const { poll, typeUpTo } = begin(runbook, atTheBeginning, cluster);
+    const cluster = clusterWithControllers(runbook);
+    const { poll, typeUpTo } = simulateUpgrade(runbook, initialProgress, cluster);
     typeUpTo(stop - 1);
     for (const name of controllerNames)
       if (isDead) cluster.stop(name);
@@ -36,7 +42,7 @@ test('the step that stops a master is not offered while the controllers are down
 for (const failure of failures)
   test(`a broker that a NameServer lists is never assumed to have stopped when polls fail with ${failure.kind}`, () => {
     for (const runbook of [kubernetes, storedRunbook('fixed-roles')]) {
-      const { cluster, poll, tracker, typeUpTo } = begin(runbook);
+      const { cluster, poll, tracker, typeUpTo } = simulateUpgrade(runbook);
       typeUpTo(7);
       cluster.unreachable.set(runbook.steps[7]!.servers[0]!, failure);
       times(30, poll);
@@ -47,8 +53,8 @@ for (const failure of failures)
   });
 
 test('an unreachable broker does not make follow skip to the step that stops it', () => {
-  const { cluster, poll } = begin(kubernetes);
-  for (const step of kubernetes.steps.slice(0, 3)) cluster.type(step);
+  const { cluster, poll } = simulateUpgrade(kubernetes);
+  for (const step of kubernetes.steps.slice(0, 3)) cluster.runStep(step);
   cluster.unreachable.set('broker-a-slave-0', noRoute);
   assert.doesNotMatch(times(5, poll), /step 4 was run/);
   cluster.unreachable.clear();
@@ -56,7 +62,7 @@ test('an unreachable broker does not make follow skip to the step that stops it'
 });
 
 test('one failed poll of a NameServer does not complete the step that stops it', () => {
-  const { cluster, poll, tracker } = begin(kubernetes);
+  const { cluster, poll, tracker } = simulateUpgrade(kubernetes);
   poll();
   cluster.unreachable.set('namesrv', noRoute);
   poll();
@@ -67,11 +73,11 @@ test('one failed poll of a NameServer does not complete the step that stops it',
 
 for (const failure of failures)
   test(`an upgrade completes when polls of stopped pods fail with ${failure.kind}`, () => {
-    const { cluster, poll, tracker } = begin(kubernetes);
+    const { cluster, poll, tracker } = simulateUpgrade(kubernetes);
     cluster.whenStopped = failure;
     let printed = times(1, poll);
     for (const step of kubernetes.steps) {
-      cluster.type(step);
+      cluster.runStep(step);
       printed += `\n${times(4, poll)}`;
     }
     assert.ok(tracker.isOver, printed);
@@ -80,7 +86,7 @@ for (const failure of failures)
   });
 
 test('a pod that refuses connections and then becomes unreachable still counts as stopped', () => {
-  const { cluster, poll, typeUpTo } = begin(kubernetes);
+  const { cluster, poll, typeUpTo } = simulateUpgrade(kubernetes);
   typeUpTo(4);
   cluster.whenStopped = noRoute;
   assert.equal(times(5, poll), '');
@@ -88,8 +94,8 @@ test('a pod that refuses connections and then becomes unreachable still counts a
 
 test('after an interruption, an unlisted pod counts as stopped unless a listed broker could be that pod', () => {
   for (const isRenamed of [false, true]) {
-    const { cluster, tracker } = begin(kubernetes, { ...atTheBeginning, done: 3 });
-    for (const step of kubernetes.steps.slice(0, isRenamed ? 3 : 4)) cluster.type(step);
+    const { cluster, tracker } = simulateUpgrade(kubernetes, { ...initialProgress, done: 3 });
+    for (const step of kubernetes.steps.slice(0, isRenamed ? 3 : 4)) cluster.runStep(step);
     const undiscovered = ({ brokers: [slave, master], ...rest }: Snapshot): Snapshot => {
       return { ...rest, brokers: isRenamed ? [{ ...slave!, name: slave!.address }, master!] : [master!] };
     };
@@ -100,7 +106,7 @@ test('after an interruption, an unlisted pod counts as stopped unless a listed b
 
 test('a NameServer outside the runbook is ignored, with a notice, only if it has never been reachable', () => {
   for (const hasResponded of [false, true]) {
-    const { cluster, tracker } = begin(kubernetes);
+    const { cluster, tracker } = simulateUpgrade(kubernetes);
     const poll = (isReachable: boolean) => {
       const now = cluster.poll();
       const facts = isReachable ? { groups: now.namesrvs[0]!.groups } : { groups: null, unreachable: noRoute };

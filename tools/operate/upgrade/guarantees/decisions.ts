@@ -3,7 +3,7 @@ import { minimumInSync } from '../../../lab/upgrade/synchronous-replication.ts';
 import { twoReplicaCaveat } from '../../doctor/analysis/pair-cost.ts';
 import type { Upgrade } from '../plan/fit.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
-import { terms } from './guarantees.ts';
+import { guaranteeDescriptions } from './guarantees.ts';
 import type { PlannedChange } from './planned-changes.ts';
 
 type Files = Pick<PlannedFiles, 'members' | 'serverOf'> & Pick<Upgrade, 'to'>;
@@ -12,7 +12,7 @@ type Files = Pick<PlannedFiles, 'members' | 'serverOf'> & Pick<Upgrade, 'to'>;
  * Returns one message per distinct change of a guarantee, listing all affected groups. The loss of synchronous
  * replication is a danger; other changes are decisions for the operator.
  */
-export function decisionsOn(
+export function guaranteeChangeMessages(
   changes: readonly PlannedChange[],
   files: Files,
 ): { dangers: string[]; decisions: string[] } {
@@ -23,7 +23,7 @@ export function decisionsOn(
     (change) => {
       const { guarantee, before, after, member } = change;
       const advice = adviceOn(change, sizes.get(member.group)!.length, files.to);
-      return `${terms[guarantee].title} is ${before} now, and ${after} after the upgrade. ${advice}`;
+      return `${guaranteeDescriptions[guarantee].title} is ${before} now, and ${after} after the upgrade. ${advice}`;
     },
   );
   const lost = Map.groupBy(changes.filter(isDanger), ({ member }) => member.group);
@@ -48,7 +48,7 @@ function adviceOn({ guarantee, before, after, file }: PlannedChange, replicas: n
   if (guarantee === 'flush' && after === 'SYNC_FLUSH')
     return 'Every send then waits for the disk, which lowers throughput; DLedger ignores that setting. Keep that, or set flushDiskType=ASYNC_FLUSH.';
   if (guarantee !== 'copies' || !file.flag('enableControllerMode'))
-    return `No step restores it. Check ${terms[guarantee].settings}, or accept the change.`;
+    return `No step restores it. Check ${guaranteeDescriptions[guarantee].settings}, or accept the change.`;
   if (!file.flag('allAckInSyncStateSet'))
     return `Without allAckInSyncStateSet, the master waits for inSyncReplicas brokers, whatever minInSyncReplicas is. Set inSyncReplicas=${before} on every replica, or accept the change.`;
   const issue = minimumInSync(to)?.issue;

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { ConfFile } from '../../../model/deployment/conf-file.ts';
-import { aroundSteps } from '../runbook/around-steps.ts';
-import { planned } from '../testing/planned.fixture.ts';
-import { differences, guaranteesOf } from './guarantees.ts';
+import { runbookSectionsOf } from '../runbook/around-steps.ts';
+import { planForFiles } from '../testing/planned.fixture.ts';
+import { guaranteeDifferences, guaranteesOf } from './guarantees.ts';
 
 function of(version: string, lines: string, javaOptions: string | null = null) {
   const pairs = lines.split(' ').map((text, line) => ({ key: text.split('=')[0]!, value: text.split('=')[1]!, line }));
@@ -12,7 +12,7 @@ function of(version: string, lines: string, javaOptions: string | null = null) {
 }
 
 const changed = (lines: string, from = '4.9.7') =>
-  differences(of(from, lines), [], of('5.3.3', lines)).map(({ guarantee, after }) => `${guarantee}: ${after}`);
+  guaranteeDifferences(of(from, lines), [], of('5.3.3', lines)).map(({ guarantee, after }) => `${guarantee}: ${after}`);
 
 test('an unchanged configuration file can give different guarantees on a later release', () => {
   assert.deepEqual(changed('brokerRole=ASYNC_MASTER flushDiskType=SYNC_FLUSH'), []);
@@ -28,25 +28,26 @@ test('an unchanged configuration file can give different guarantees on a later r
 
 test('a slave that can become master is compared with its former master', () => {
   const [master, slave] = [of('4.9.7', 'brokerRole=SYNC_MASTER'), of('4.9.7', 'brokerRole=SLAVE')];
-  assert.deepEqual(differences(slave, [master, slave], of('5.3.3', 'enableControllerMode=true slaveReadEnable=true')), [
-    { guarantee: 'replication', before: 'synchronous', after: 'asynchronous' },
-  ]);
+  assert.deepEqual(
+    guaranteeDifferences(slave, [master, slave], of('5.3.3', 'enableControllerMode=true slaveReadEnable=true')),
+    [{ guarantee: 'replication', before: 'synchronous', after: 'asynchronous' }],
+  );
 });
 
 test('the last of repeated Java options applies, and unknown Java options cause no difference', () => {
   const own = of('5.3.3', 'brokerId=0', '-Xmx8g -Dtls.server.mode=enforcing -Xmx2G');
   assert.deepEqual([own.heap, own.tls], ['2g', 'enforcing']);
-  assert.deepEqual(differences(own, [], of('5.3.3', 'brokerId=0')), []);
+  assert.deepEqual(guaranteeDifferences(own, [], of('5.3.3', 'brokerId=0')), []);
 });
 
 test('a changed guarantee that no step restores is reported as a decision for the operator', async () => {
   const broker = (id: number, role: string) =>
     `brokerName=a\nbrokerId=${id}\nbrokerRole=${role}\nbrokerIP1=mq${id}\nnamesrvAddr=n1:9876;n2:9876\n`;
-  const files = await planned({ 'm.conf': broker(0, 'SYNC_MASTER'), 's.conf': broker(1, 'SLAVE') }, 'fixed-roles');
-  assert.deepEqual(aroundSteps(files).changes, []);
+  const files = await planForFiles({ 'm.conf': broker(0, 'SYNC_MASTER'), 's.conf': broker(1, 'SLAVE') }, 'fixed-roles');
+  assert.deepEqual(runbookSectionsOf(files).changes, []);
   const script = files.script.filter(({ action }) => action.verb !== 'set' || !('slaveReadEnable' in action.of));
   assert.match(
-    aroundSteps({ ...files, script }).decisions[0]!,
+    runbookSectionsOf({ ...files, script }).decisions[0]!,
     /^Decide before you begin, for a: reading from slaves is allowed now, and refused after the upgrade\./,
   );
 });
@@ -68,7 +69,7 @@ test('SYNC_FLUSH has no effect with DLedger, and takes effect when the group lea
   const before = of('4.9.7', 'enableDLegerCommitLog=true flushDiskType=SYNC_FLUSH');
   const after = of('5.3.3', 'enableControllerMode=true flushDiskType=SYNC_FLUSH');
   assert.deepEqual(
-    differences(before, [], after).filter(({ guarantee }) => guarantee === 'flush'),
+    guaranteeDifferences(before, [], after).filter(({ guarantee }) => guarantee === 'flush'),
     [{ guarantee: 'flush', before: 'ASYNC_FLUSH', after: 'SYNC_FLUSH' }],
   );
 });

@@ -10,7 +10,7 @@ import { copiesGuaranteed, waitsForSlave } from '../../../lab/upgrade/synchronou
  * The properties of a broker that an upgrade should preserve. These names and the values from `guaranteesOf` are stored
  * in `steps.json` and `progress.json`.
  */
-export const guarantee = z.enum([
+export const guaranteeSchema = z.enum([
   'replication',
   'copies',
   'flush',
@@ -21,32 +21,33 @@ export const guarantee = z.enum([
   'slaveReads',
   'heap',
 ]);
-export type Guarantee = z.infer<typeof guarantee>;
+export type Guarantee = z.infer<typeof guaranteeSchema>;
 
 /** A guarantee is absent if it is unknown, or does not apply to the broker's role. */
-export const guarantees = z.partialRecord(guarantee, z.string());
-export type Guarantees = z.infer<typeof guarantees>;
+export const guaranteesSchema = z.partialRecord(guaranteeSchema, z.string());
+export type Guarantees = z.infer<typeof guaranteesSchema>;
 
 /** The name of each guarantee in messages, and the settings that decide it. */
-export const terms: Readonly<Record<Guarantee, { readonly title: string; readonly settings: string }>> = {
-  replication: { title: 'replication', settings: 'brokerRole, inSyncReplicas and allAckInSyncStateSet' },
-  copies: {
-    title: 'the minimum number of copies of an acknowledged message',
-    settings: 'inSyncReplicas, minInSyncReplicas, allAckInSyncStateSet and enableAutoInSyncReplicas',
-  },
-  flush: { title: 'flushing', settings: 'flushDiskType' },
-  access: { title: 'access', settings: 'aclEnable, or from 5.3.3 on authenticationEnabled and authorizationEnabled' },
-  data: {
-    title: 'the location of the data',
-    settings: 'storePathRootDir, storePathCommitLog and the user of the process',
-  },
-  ports: { title: 'the list of ports', settings: 'listenPort, haListenPort and the firewall' },
-  tls: { title: 'TLS', settings: '-Dtls.server.mode' },
-  slaveReads: { title: 'reading from slaves', settings: 'slaveReadEnable' },
-  heap: { title: 'the maximum heap', settings: '-Xmx' },
-};
+export const guaranteeDescriptions: Readonly<Record<Guarantee, { readonly title: string; readonly settings: string }>> =
+  {
+    replication: { title: 'replication', settings: 'brokerRole, inSyncReplicas and allAckInSyncStateSet' },
+    copies: {
+      title: 'the minimum number of copies of an acknowledged message',
+      settings: 'inSyncReplicas, minInSyncReplicas, allAckInSyncStateSet and enableAutoInSyncReplicas',
+    },
+    flush: { title: 'flushing', settings: 'flushDiskType' },
+    access: { title: 'access', settings: 'aclEnable, or from 5.3.3 on authenticationEnabled and authorizationEnabled' },
+    data: {
+      title: 'the location of the data',
+      settings: 'storePathRootDir, storePathCommitLog and the user of the process',
+    },
+    ports: { title: 'the list of ports', settings: 'listenPort, haListenPort and the firewall' },
+    tls: { title: 'TLS', settings: '-Dtls.server.mode' },
+    slaveReads: { title: 'reading from slaves', settings: 'slaveReadEnable' },
+    heap: { title: 'the maximum heap', settings: '-Xmx' },
+  };
 
-export interface Broker {
+export interface BrokerSetup {
   /** The broker's settings, as its release interprets them. */
   readonly file: ConfFile;
   /** The number of replicas in the broker's group. */
@@ -55,7 +56,7 @@ export interface Broker {
   readonly javaOptions: string | null;
 }
 
-export function guaranteesOf({ file, replicas, javaOptions }: Broker): Guarantees {
+export function guaranteesOf({ file, replicas, javaOptions }: BrokerSetup): Guarantees {
   const config = Object.fromEntries(
     file.facts.pairs.filter(({ key }) => file.given(key) !== undefined).map(({ key, value }) => [key, value]),
   );
@@ -101,7 +102,7 @@ function dataOf(file: ConfFile): string {
   return log === usual ? root : `${root} with the commit log in ${log}`;
 }
 
-export interface Difference {
+export interface GuaranteeDifference {
   readonly guarantee: Guarantee;
   readonly before: string;
   readonly after: string;
@@ -112,8 +113,12 @@ export interface Difference {
  * @param group the guarantees of all replicas before the upgrade: a slave that can become master must keep what its
  * master guaranteed
  */
-export function differences(own: Guarantees, group: readonly Guarantees[], now: Guarantees): Difference[] {
-  const all = guarantee.options.flatMap((name) => {
+export function guaranteeDifferences(
+  own: Guarantees,
+  group: readonly Guarantees[],
+  now: Guarantees,
+): GuaranteeDifference[] {
+  const all = guaranteeSchema.options.flatMap((name) => {
     const inherited = name === 'replication' || name === 'copies' || name === 'slaveReads' ? group : [];
     const before = [own, ...inherited].find((one) => one[name] !== undefined)?.[name];
     const after = now[name];

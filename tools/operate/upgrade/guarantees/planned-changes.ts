@@ -2,14 +2,14 @@ import { ConfFile } from '../../../model/deployment/conf-file.ts';
 import type { Target } from '../../../lab/targets/target.ts';
 import type { SiteMember } from '../../../lab/upgrade/site.ts';
 import type { Upgrade } from '../plan/fit.ts';
-import { type Lines, linesAfter, type PlannedFiles } from '../plan/new-files.ts';
+import { type ConfLines, confLinesAfterPlan, type PlannedFiles } from '../plan/new-files.ts';
 import { isUpgraded } from '../plan/steps-on.ts';
 import { installationOf, launchOf } from '../platforms/launch.ts';
 import type { Server } from '../site/server.ts';
-import { type Difference, differences, guaranteesOf } from './guarantees.ts';
+import { type GuaranteeDifference, guaranteeDifferences, guaranteesOf } from './guarantees.ts';
 
 /** A guarantee of a broker that differs after the last step. */
-export interface PlannedChange extends Difference {
+export interface PlannedChange extends GuaranteeDifference {
   readonly member: SiteMember;
   /** The broker's configuration after the last step. */
   readonly file: ConfFile;
@@ -22,7 +22,7 @@ export function plannedChanges(files: PlannedFiles & Pick<Upgrade, 'from' | 'to'
     members.filter(({ group }) => group !== null),
     ({ group }) => group!,
   );
-  const stateOf = (member: SiteMember, target: Target, pairs: Lines) => {
+  const stateOf = (member: SiteMember, target: Target, pairs: ConfLines) => {
     const server = serverOf(member)!;
     const file = new ConfFile({ ...server.file.facts, pairs, version: versionOf(target) });
     const replicas = groups.get(member.group!)!.length;
@@ -36,9 +36,9 @@ export function plannedChanges(files: PlannedFiles & Pick<Upgrade, 'from' | 'to'
     if (before.length === 0) return [];
     return own.flatMap((member, i) => {
       const target = member.joins || isUpgraded(script, member) ? to : member.prepared.target;
-      const { file, guarantees } = stateOf(member, target, linesAfter(script, member, serverOf(member)!.file));
+      const { file, guarantees } = stateOf(member, target, confLinesAfterPlan(script, member, serverOf(member)!.file));
       const predecessor = before[member.joins ? i : old.indexOf(member)] ?? before.at(-1)!;
-      return differences(predecessor, before, guarantees)
+      return guaranteeDifferences(predecessor, before, guarantees)
         .filter(({ guarantee }) => !member.joins || (guarantee !== 'data' && guarantee !== 'ports'))
         .map((difference) => Object.assign(difference, { member, file }));
     });

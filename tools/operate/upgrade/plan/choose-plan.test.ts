@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { SetupError } from '../../../base/errors.ts';
 import { parseOneTarget } from '../../../lab/targets/targets.ts';
-import { type Chosen, choosePlan } from './choose-plan.ts';
+import { type ChosenPlan, choosePlan } from './choose-plan.ts';
 import { sampleControllers as controllers, sampleServers } from '../testing/samples.fixture.ts';
 
 interface Asked {
@@ -24,7 +24,7 @@ function chosen(asked: Asked): string {
 
 const whyOf = (asked: Asked) => choice(asked).why;
 
-function choice({ files, add, from = 'reference:old', to = 'reference:new', plan, goal }: Asked): Chosen {
+function choice({ files, add, from = 'reference:old', to = 'reference:new', plan, goal }: Asked): ChosenPlan {
   const upgrade = { servers: sampleServers(files, { add }), from: parseOneTarget(from), to: parseOneTarget(to) };
   return choosePlan({ plan, goal }, upgrade);
 }

@@ -2,17 +2,17 @@ import { nearest } from '../../../base/input/mistakes.ts';
 import { SetupError } from '../../../base/errors.ts';
 import { switchlabCommand } from '../../../base/text/own-command.ts';
 import { planNames, readPlan, type UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
-import { type Fit, fitOf, nearestOf, nouns, scopeOf, type Upgrade } from './fit.ts';
+import { type PlanFit, planFitOf, closestPlanFit, pluralRoleNames, planScopeOf, type Upgrade } from './fit.ts';
 import { goalText, otherPlansText } from './goal-text.ts';
-import { otherWays } from './other-ways.ts';
+import { alternativesAdvice } from './other-ways.ts';
 
 /** The plan or goal that the user requested. With neither, the plan is chosen from the files. */
-export interface Wanted {
+export interface PlanRequest {
   readonly plan?: string | undefined;
   readonly goal?: string | undefined;
 }
 
-export interface Chosen {
+export interface ChosenPlan {
   readonly plan: UpgradePlan;
   /** Lines that explain why this plan was chosen and list the alternatives. */
   readonly why: readonly string[];
@@ -33,12 +33,14 @@ function harmlessPlans(): readonly UpgradePlan[] {
  * Returns the named plan, or else the recommended plan of the named goal or of the only goal that fits. A harmful plan
  * is chosen only by name. Throws `SetupError` that lists the goals to choose from or explains why no plan fits.
  */
-export function choosePlan({ plan: name, goal }: Wanted, upgrade: Upgrade): Chosen {
+export function choosePlan({ plan: name, goal }: PlanRequest, upgrade: Upgrade): ChosenPlan {
   if (name !== undefined) {
     if (goal !== undefined) throw new SetupError('--plan and --goal cannot be used together.');
-    const { plan, reason } = fitOf(readPlan(name), upgrade);
+    const { plan, reason } = planFitOf(readPlan(name), upgrade);
     if (reason !== null)
-      throw new SetupError([`The plan "${name}" does not fit: ${reason}`, ...otherWays(upgrade, planFor)].join('\n'));
+      throw new SetupError(
+        [`The plan "${name}" does not fit: ${reason}`, ...alternativesAdvice(upgrade, planFor)].join('\n'),
+      );
     return { plan, why: [] };
   }
   const { fits, goals, open, ready } = goalsFor(upgrade);
@@ -54,11 +56,11 @@ export function choosePlan({ plan: name, goal }: Wanted, upgrade: Upgrade): Chos
   throw new SetupError(noPlanText(upgrade, fits, open));
 }
 
-type Goal = readonly [name: string, plans: readonly Fit[]];
+type Goal = readonly [name: string, plans: readonly PlanFit[]];
 
 interface Goals {
-  readonly fits: readonly Fit[];
-  readonly goals: ReadonlyMap<string, readonly Fit[]>;
+  readonly fits: readonly PlanFit[];
+  readonly goals: ReadonlyMap<string, readonly PlanFit[]>;
   /** The goals that fit, or would fit with more files. */
   readonly open: readonly Goal[];
   /** Among the goals that fit now, those that upgrade the most of the cluster. */
@@ -66,7 +68,7 @@ interface Goals {
 }
 
 function goalsFor(upgrade: Upgrade): Goals {
-  const fits = harmlessPlans().map((plan) => fitOf(plan, upgrade));
+  const fits = harmlessPlans().map((plan) => planFitOf(plan, upgrade));
   const goals = Map.groupBy(fits, ({ plan }) => plan.goal ?? plan.name);
   const open = [...goals].filter(([, plans]) => plans.some(isPossible));
   return { fits, goals, open, ready: furthest(open.filter(([, plans]) => plans.some(fitsNow))) };
@@ -78,11 +80,11 @@ function planFor(upgrade: Upgrade): UpgradePlan | null {
   return ready.length === 1 ? recommendedOf(ready[0]!).plan : null;
 }
 
-const fitsNow = ({ reason }: Fit) => reason === null;
+const fitsNow = ({ reason }: PlanFit) => reason === null;
 /** Whether a plan fits, or would fit with more files. */
-const isPossible = ({ reason, needs }: Fit) => reason === null || needs !== null;
+const isPossible = ({ reason, needs }: PlanFit) => reason === null || needs !== null;
 
-function ofGoal(name: string, goals: ReadonlyMap<string, readonly Fit[]>, upgrade: Upgrade): Chosen {
+function ofGoal(name: string, goals: ReadonlyMap<string, readonly PlanFit[]>, upgrade: Upgrade): ChosenPlan {
   const plans = goals.get(name);
   if (plans === undefined) {
     const near = nearest(name, [...goals.keys()]);
@@ -91,15 +93,17 @@ function ofGoal(name: string, goals: ReadonlyMap<string, readonly Fit[]>, upgrad
   }
   if (!plans.some(fitsNow))
     throw new SetupError(
-      [`No plan for the goal "${name}" fits your files.`, reasonsText(plans), ...otherWays(upgrade, planFor)].join(
-        '\n',
-      ),
+      [
+        `No plan for the goal "${name}" fits your files.`,
+        reasonsText(plans),
+        ...alternativesAdvice(upgrade, planFor),
+      ].join('\n'),
     );
   const { plan, why } = recommendedOf([name, plans]);
   return { plan, why: [`It is the recommended plan for the goal ${name}.`, ...why] };
 }
 
-function recommendedOf([, plans]: Goal): Chosen {
+function recommendedOf([, plans]: Goal): ChosenPlan {
   const fitting = plans.filter(fitsNow).map(({ plan }) => plan);
   const [plan, ...others] = fitting;
   return { plan: plan!, why: otherPlansText(others) };
@@ -111,15 +115,15 @@ function recommendedOf([, plans]: Goal): Chosen {
  */
 function furthest(ready: readonly Goal[]): Goal[] {
   const restOf = ([, plans]: Goal) => {
-    const { left, done } = scopeOf(plans.find(fitsNow)!.plan);
-    return left.length * Object.keys(nouns).length + done.length;
+    const { left, done } = planScopeOf(plans.find(fitsNow)!.plan);
+    return left.length * Object.keys(pluralRoleNames).length + done.length;
   };
   const least = Math.min(...ready.map(restOf));
   return ready.filter((goal) => restOf(goal) === least);
 }
 
 /** Describes a goal that was not chosen, as an alternative. */
-function passedOverText(goal: string, plans: readonly Fit[]): string {
+function passedOverText(goal: string, plans: readonly PlanFit[]): string {
   const { plan, needs } = plans.find(fitsNow) ?? plans.find(isPossible)!;
   const more = needs === null ? '' : ` It needs ${needs}.`;
   return `Alternative: --goal ${goal}. ${plan.title}.${more}`;
@@ -131,25 +135,25 @@ function goalsText(goals: readonly Goal[]): string {
     .join('\n\n');
 }
 
-function noPlanText(upgrade: Upgrade, fits: readonly Fit[], open: readonly Goal[]): string {
+function noPlanText(upgrade: Upgrade, fits: readonly PlanFit[], open: readonly Goal[]): string {
   const { from, to } = upgrade;
   const said = `No upgrade plan fits these files from ${from.name} to ${to.name}`;
   if (open.length > 0)
     return [
       `${said} yet. With more files, these goals are possible:\n\n${goalsText(open)}`,
-      ...otherWays(upgrade, planFor),
+      ...alternativesAdvice(upgrade, planFor),
     ].join('\n\n');
-  const { plan, reasons } = nearestOf(fits, upgrade);
+  const { plan, reasons } = closestPlanFit(fits, upgrade);
   return [
     `${said}. The closest plan is ${plan.name}: ${plan.title}. It does not fit:`,
     ...reasons.map((reason) => `  ${reason}`),
-    ...otherWays(upgrade, planFor),
+    ...alternativesAdvice(upgrade, planFor),
     `\`${switchlabCommand('list', 'plans')}\` lists all plans; --plan <name> explains why a plan does not fit.`,
   ].join('\n');
 }
 
 /** Lists each distinct reason once, with the plans that it applies to. */
-function reasonsText(fits: readonly Fit[]): string {
+function reasonsText(fits: readonly PlanFit[]): string {
   const byReason = Map.groupBy(fits, ({ reason }) => reason!);
   return [...byReason]
     .map(([reason, plans]) => `  ${plans.map(({ plan }) => plan.name).join(', ')}:\n      ${reason}`)

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { parseOneTarget } from '../../../lab/targets/targets.ts';
 import { readPlan } from '../../../lab/upgrade/plan-file.ts';
-import { scopeOf, scopeText } from './fit.ts';
+import { planScopeOf, planScopeText } from './fit.ts';
 
 test('the servers that a plan does not upgrade are derived from its steps', () => {
   const scopes = {
@@ -13,12 +13,12 @@ test('the servers that a plan does not upgrade are derived from its steps', () =
     'rolling-restart': { left: [], done: [] },
     'dledger-beside': { left: [], done: [] },
   } as const;
-  for (const [name, scope] of Object.entries(scopes)) assert.deepEqual(scopeOf(readPlan(name)), scope, name);
+  for (const [name, scope] of Object.entries(scopes)) assert.deepEqual(planScopeOf(readPlan(name)), scope, name);
 });
 
 test('the scope text names the servers whose upgrade the plan does not rehearse', () => {
   const [from, to] = ['reference:old', 'reference:new'].map(parseOneTarget);
-  const textOf = (plan: string) => scopeText(readPlan(plan), from!, to!);
+  const textOf = (plan: string) => planScopeText(readPlan(plan), from!, to!);
   assert.deepEqual(textOf('nameservers-one-by-one'), ['This plan leaves the brokers on reference:old.']);
   assert.deepEqual(textOf('master-slave-aligned'), [
     'This plan assumes that the NameServers and the controllers already run reference:new. Their upgrade is not rehearsed.',

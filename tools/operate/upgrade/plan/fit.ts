@@ -10,11 +10,11 @@ import {
 } from '../../../lab/upgrade/plan-requirements.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import { roleModeOf } from '../../../lab/upgrade/site.ts';
-import { joinsControllers, missingFiles, movingMisfit, unwantedFiles } from '../site/joining.ts';
+import { planAddsControllers, missingFiles, whyControllersCannotMove, whyAddedFilesDoNotFit } from '../site/joining.ts';
 import type { Server } from '../site/server.ts';
 
 /** Whether a plan can be rehearsed with the user's files. */
-export interface Fit {
+export interface PlanFit {
   readonly plan: UpgradePlan;
   /** The first of `reasons`; null if the plan fits. */
   readonly reason: string | null;
@@ -30,16 +30,19 @@ export interface Upgrade {
   readonly to: Target;
 }
 
-export function fitOf(plan: UpgradePlan, { servers, from, to }: Upgrade): Fit {
-  const facts = factsOf(servers, joinsControllers(plan), from, to);
+export function planFitOf(plan: UpgradePlan, { servers, from, to }: Upgrade): PlanFit {
+  const facts = factsOf(servers, planAddsControllers(plan), from, to);
   const { apart, within, joining } = facts.controllers;
   const lacksControllers = plan.start.controller !== 'none' && apart + within + joining === 0;
-  const supposed = { ...facts, controllers: joinsControllers(plan) ? { ...none, joining: 1 } : { ...none, apart: 1 } };
+  const supposed = {
+    ...facts,
+    controllers: planAddsControllers(plan) ? { ...none, joining: 1 } : { ...none, apart: 1 },
+  };
   const misfits = [
     ...unmetRequirements(plan, lacksControllers ? supposed : facts),
     releaseMisfit(plan, from, to),
-    unwantedFiles(plan, servers),
-    movingMisfit(plan, servers),
+    whyAddedFilesDoNotFit(plan, servers),
+    whyControllersCannotMove(plan, servers),
   ].filter((reason) => reason !== null);
   const missing = lacksControllers
     ? "the controllers' configuration files: --controller <files>"
@@ -52,13 +55,13 @@ export function fitOf(plan: UpgradePlan, { servers, from, to }: Upgrade): Fit {
  * Returns the plan with the fewest reasons against it. A plan ranks last if it is for another way of assigning broker
  * roles, or keeps the release although an upgrade was requested.
  */
-export function nearestOf(fits: readonly Fit[], { servers, from, to }: Upgrade): Fit {
+export function closestPlanFit(fits: readonly PlanFit[], { servers, from, to }: Upgrade): PlanFit {
   const roles = new Set(
     servers.filter(({ role }) => role === 'broker').map(({ file }) => roleModeOf(settingsOf(file))),
   );
   const isOther = ({ start, stages }: UpgradePlan) =>
     !roles.has(start.roles) || (from.name !== to.name && upgradedRoles({ stages }).size === 0);
-  const distance = ({ plan, reasons }: Fit) => reasons.length + (isOther(plan) ? fits.length : 0);
+  const distance = ({ plan, reasons }: PlanFit) => reasons.length + (isOther(plan) ? fits.length : 0);
   // The sort is stable, so the recommended plan wins a tie.
   return fits.toSorted((a, b) => distance(a) - distance(b))[0]!;
 }
@@ -69,9 +72,9 @@ const none = { apart: 0, within: 0, joining: 0 };
  * Returns the kinds of servers that a plan leaves on the old release (`left`) and those that it expects to run the new
  * one already (`done`).
  */
-export function scopeOf({ start, stages }: UpgradePlan): Record<'left' | 'done', Role[]> {
+export function planScopeOf({ start, stages }: UpgradePlan): Record<'left' | 'done', Role[]> {
   const upgraded = upgradedRoles({ stages });
-  const present = (Object.keys(nouns) as Role[]).filter((role) => ['from', 'to'].includes(start[role]));
+  const present = (Object.keys(pluralRoleNames) as Role[]).filter((role) => ['from', 'to'].includes(start[role]));
   return {
     // Groups that are replaced by new groups are retired, so they do not count as left on the old release.
     left: present.filter((role) => start[role] === 'from' && !upgraded.has(role) && !start.groupsJoin),
@@ -79,9 +82,9 @@ export function scopeOf({ start, stages }: UpgradePlan): Record<'left' | 'done',
   };
 }
 
-/** Describes `scopeOf` in sentences, so that the user does not mistake a partial upgrade for a complete one. */
-export function scopeText(plan: UpgradePlan, from: Target, to: Target): string[] {
-  const { left, done } = scopeOf(plan);
+/** Describes `planScopeOf` in sentences, so that the user does not mistake a partial upgrade for a complete one. */
+export function planScopeText(plan: UpgradePlan, from: Target, to: Target): string[] {
+  const { left, done } = planScopeOf(plan);
   return [
     ...(left.length === 0 ? [] : [`This plan leaves the ${namesOf(left)} on ${from.name}.`]),
     ...(done.length === 0 || from.name === to.name
@@ -91,10 +94,10 @@ export function scopeText(plan: UpgradePlan, from: Target, to: Target): string[]
 }
 
 function namesOf(some: readonly Role[]): string {
-  return some.map((role) => nouns[role]).join(' and the ');
+  return some.map((role) => pluralRoleNames[role]).join(' and the ');
 }
 
-export const nouns: Readonly<Record<Role, string>> = {
+export const pluralRoleNames: Readonly<Record<Role, string>> = {
   namesrv: 'NameServers',
   controller: 'controllers',
   broker: 'brokers',

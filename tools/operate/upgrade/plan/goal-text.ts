@@ -1,11 +1,11 @@
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
-import type { Fit } from './fit.ts';
+import type { PlanFit } from './fit.ts';
 
 /**
  * Describes a goal that the user can choose: its recommended plan, the write outage, the rollback, and when another
  * plan is better. The recommended plan must come first in the list.
  */
-export function goalText(goal: string, [recommended, ...others]: readonly Fit[]): string {
+export function goalText(goal: string, [recommended, ...others]: readonly PlanFit[]): string {
   const { plan, needs } = recommended!;
   const rest = otherPlansText(others.map((fit) => fit.plan));
   return [
@@ -13,7 +13,7 @@ export function goalText(goal: string, [recommended, ...others]: readonly Fit[])
     `    ${plan.title}`,
     ...(needs === null ? [] : [`    Needs ${needs}`]),
     ...(plan.outage === undefined ? [] : [`    Write outage: ${plan.outage}.`]),
-    `    Rollback: ${wayBackOf(plan)}`,
+    `    Rollback: ${rollbackLimitText(plan)}`,
     ...rest.map((text) => `    ${text}`),
   ].join('\n');
 }
@@ -26,7 +26,7 @@ export function otherPlansText(plans: readonly UpgradePlan[]): string[] {
 }
 
 /** Describes up to which point a plan can be rolled back. */
-export function wayBackOf({ stages }: UpgradePlan): string {
+export function rollbackLimitText({ stages }: UpgradePlan): string {
   const last = stages.find(({ steps }) => steps.some(({ noReturn }) => noReturn !== undefined));
   if (last === undefined) return 'every step can be undone.';
   return `not possible from "${last.title}" on. ${last.steps.find(({ noReturn }) => noReturn !== undefined)!.noReturn}`;

@@ -12,26 +12,26 @@ export interface PlannedFiles {
   readonly serverOf: (member: SiteMember) => Server | null;
 }
 
-export type Lines = ConfFile['facts']['pairs'];
+export type ConfLines = ConfFile['facts']['pairs'];
 
 /** Returns the lines of a member's file after the whole plan. Unchanged lines keep their object identity. */
-export function linesAfter(script: readonly ScriptStep[], member: SiteMember, file: ConfFile): Lines {
+export function confLinesAfterPlan(script: readonly ScriptStep[], member: SiteMember, file: ConfFile): ConfLines {
   return linesBy(stepsOn(script, member), member, file);
 }
 
 /** Returns the lines of a member's file at its last start. A later step may remove some of them. */
-export function linesToStart(script: readonly ScriptStep[], member: SiteMember, file: ConfFile): Lines {
+export function confLinesAtLastStart(script: readonly ScriptStep[], member: SiteMember, file: ConfFile): ConfLines {
   const steps = stepsOn(script, member);
   const last = steps.findLastIndex(({ action }) => action.verb === 'start');
   return linesBy(last === -1 ? steps : steps.slice(0, last), member, file);
 }
 
-function linesBy(steps: readonly ScriptStep[], member: SiteMember, file: ConfFile): Lines {
+function linesBy(steps: readonly ScriptStep[], member: SiteMember, file: ConfFile): ConfLines {
   return steps.reduce((lines, step) => changedBy(step, member, file, lines), file.facts.pairs);
 }
 
 /** Applies a `set` or `unset` step to the lines. Other steps leave them unchanged. */
-function changedBy({ action }: ScriptStep, { labels }: SiteMember, file: ConfFile, lines: Lines): Lines {
+function changedBy({ action }: ScriptStep, { labels }: SiteMember, file: ConfFile, lines: ConfLines): ConfLines {
   const without = (keys: readonly string[]) => lines.filter(({ key }) => !keys.includes(key));
   if (action.verb === 'unset') return without(action.of);
   if (action.verb !== 'set') return lines;

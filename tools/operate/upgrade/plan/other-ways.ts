@@ -6,7 +6,7 @@ import type { Target } from '../../../lab/targets/target.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import { roleModeOf } from '../../../lab/upgrade/site.ts';
 import { settingsOf, type Upgrade } from './fit.ts';
-import { wayBackOf } from './goal-text.ts';
+import { rollbackLimitText } from './goal-text.ts';
 
 /** First release with controllers. */
 const controllersSince = '5.0.0';
@@ -14,7 +14,7 @@ const controllersSince = '5.0.0';
 type PlanFor = (upgrade: Upgrade) => UpgradePlan | null;
 
 /** Returns advice for when no plan leads from one release to the other; empty if there is none. */
-export function otherWays(upgrade: Upgrade, planFor: PlanFor): string[] {
+export function alternativesAdvice(upgrade: Upgrade, planFor: PlanFor): string[] {
   const { servers, from, to } = upgrade;
   if (from.rocketmq === null || to.rocketmq === null || from.rocketmq === to.rocketmq) return [];
   const direct = planFor(upgrade);
@@ -35,7 +35,7 @@ function wayBack({ servers, from, to }: Upgrade, planFor: PlanFor): string[] {
   const said = 'An older release is not guaranteed to read data that a newer one has written.';
   if (plan === null) return [`${said} To be able to roll back, back up the stores before an upgrade.`];
   return [
-    `${said} To downgrade, roll back the upgrade: with --from ${to.name} --to ${from.name}, the runbook shows how to undo each step. Rollback: ${wayBackOf(plan)}`,
+    `${said} To downgrade, roll back the upgrade: with --from ${to.name} --to ${from.name}, the runbook shows how to undo each step. Rollback: ${rollbackLimitText(plan)}`,
   ];
 }
 

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import type { Settings } from '../../../base/input/settings-file.ts';
 import { parseOneTarget } from '../../../lab/targets/targets.ts';
-import { assertServing } from './refused-brokers.ts';
+import { assertSettingsSupported } from './refused-brokers.ts';
 import { sampleServers } from '../testing/samples.fixture.ts';
 
 const real = 'npm run rehearse -- conf/ --from apache:4.9.7';
@@ -17,7 +17,7 @@ test('unsupported broker settings are rejected before anything starts, with the 
       writeFileSync(path.join(folder.path, `b${i}.conf`), `brokerIP1=10.0.0.${i}\nnamesrvAddr=ns:9876\n${line}\n`);
     const servers = sampleServers(['b0.conf', 'b1.conf'], { base: folder.path });
     const upgrade = { servers, from: parseOneTarget(from), to: parseOneTarget(to) };
-    assertServing(upgrade, overrides, from.startsWith('reference') ? real : null);
+    assertSettingsSupported(upgrade, overrides, from.startsWith('reference') ? real : null);
   };
   const line = 'storeType = defaultRocksDB';
   assert.throws(() => check(line, 'reference:old', 'reference:new'), {

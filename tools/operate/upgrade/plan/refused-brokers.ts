@@ -16,7 +16,7 @@ interface Refused {
  * @param real the command that rehearses with the real releases, suggested in the error; null if those are already in
  * use
  */
-export function assertServing(upgrade: Upgrade, overrides: Settings, real: string | null): void {
+export function assertSettingsSupported(upgrade: Upgrade, overrides: Settings, real: string | null): void {
   const brokers = upgrade.servers.filter(({ role }) => role === 'broker');
   const refused = Map.groupBy(
     brokers.flatMap((broker) => refusedOf(broker, upgrade, overrides)),

@@ -32,7 +32,7 @@ const rolesOfStep: Readonly<Partial<Record<StepSelector, readonly Role[]>>> = {
 };
 
 /** Determines whether a plan upgrades, reconfigures and stops the servers of a role one by one or together. */
-export function restartsOf(
+export function restartPatternOf(
   { stages }: UpgradePlan,
   role: Role,
 ): Pick<PlatformContext, 'isOneByOne' | 'isConfiguredOneByOne' | 'isStoppedTogether'> {

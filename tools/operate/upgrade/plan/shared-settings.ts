@@ -1,5 +1,5 @@
 import { confIdOf } from '../site/shared-conf.ts';
-import { linesToStart, type PlannedFiles } from './new-files.ts';
+import { confLinesAtLastStart, type PlannedFiles } from './new-files.ts';
 import { stepsOn } from './steps-on.ts';
 
 /** Returns, for each configuration shared by several servers, the keys for which the plan needs different values. */
@@ -8,7 +8,7 @@ export function conflictingKeys({ members, script, serverOf }: PlannedFiles): Ma
     const server = serverOf(member);
     if (server === null || stepsOn(script, member).length === 0) return [];
     const old = server.file.facts.pairs;
-    const lines = linesToStart(script, member, server.file);
+    const lines = confLinesAtLastStart(script, member, server.file);
     const removed = old.filter(({ key }) => !lines.some((line) => line.key === key));
     const set = lines.filter((line) => !old.includes(line));
     const changes = [...set, ...removed.map(({ key }) => ({ key, value: null }))];
@@ -25,7 +25,7 @@ export function conflictingKeys({ members, script, serverOf }: PlannedFiles): Ma
 }
 
 /** Returns a danger message for each shared configuration that has conflicting keys. */
-export function conflictsIn(files: PlannedFiles): string[] {
+export function sharedSettingDangers(files: PlannedFiles): string[] {
   const servers = files.members.flatMap((member) => files.serverOf(member) ?? []);
   return [...conflictingKeys(files)].map(([id, keys]) => {
     const own = servers.filter((server) => confIdOf(server) === id);

@@ -2,7 +2,7 @@ import { command, manualWork, textPart } from '../../../lab/upgrade/instruction.
 import type { Server } from '../site/server.ts';
 import { isBelow } from '../../../model/deployment/place-on-machine.ts';
 import { installationOf, launchOf } from './launch.ts';
-import { hasAccessControl, type Task } from './platform.ts';
+import { hasAccessControl, type PlatformTask } from './platform.ts';
 
 const accountFiles = ['plain_acl.yml', 'acl/plain_acl.yml', 'tools.yml'];
 
@@ -12,11 +12,11 @@ const accountFiles = ['plain_acl.yml', 'acl/plain_acl.yml', 'tools.yml'];
  * @param homes the installation folders of both releases; null if unknown
  * @param neighbours the servers on the same host
  */
-export function carryOver(
+export function copyConfFolderTask(
   server: Server,
   homes: { readonly old: string; readonly new: string } | null,
   neighbours: readonly Server[] = [],
-): Task {
+): PlatformTask {
   const run = (...args: string[]) => command(server.machine, args);
   const startScript = `bin/run${server.role === 'broker' ? 'broker' : 'server'}.sh`;
   const samples = "The new release comes with Apache's published sample accounts";

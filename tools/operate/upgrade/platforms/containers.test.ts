@@ -1,18 +1,24 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { readPlan } from '../../../lab/upgrade/plan-file.ts';
-import { composeFiles, configMap, electedFiles, kubernetesFiles, statefulSet } from '../testing/containers.fixture.ts';
-import { assertRunnable, runningRelease } from '../site/image-release.ts';
-import { notesOf } from '../rehearsal/notes.ts';
+import {
+  composeFiles,
+  configMap,
+  controllerModeFiles,
+  kubernetesFiles,
+  statefulSet,
+} from '../testing/containers.fixture.ts';
+import { assertRunnableOnOwnServer, runningRelease } from '../site/image-release.ts';
+import { generalRunbookNotes } from '../rehearsal/notes.ts';
 import { type Files, serversIn } from '../testing/planned.fixture.ts';
 import type { Server } from '../site/server.ts';
 import { command } from '../../../lab/upgrade/instruction.ts';
 import { commandsAmong, editsAmong, runbookForFiles } from '../testing/cases.fixture.ts';
-import { confOf } from './platform.ts';
+import { confPlaceOf } from './platform.ts';
 
 const placesOf = (servers: readonly Server[]) =>
   servers.map((server) => {
-    const { within, file } = confOf(server);
+    const { within, file } = confPlaceOf(server);
     return [server.name, server.address, within === null ? file : `${within} in ${file}`];
   });
 
@@ -30,7 +36,7 @@ test('a containerized server is named after its service or pod, and an embedded 
 });
 
 test('each replica of a shared configuration is a separate server, as is a controller known only by its address', async () => {
-  const servers = await serversIn(electedFiles());
+  const servers = await serversIn(controllerModeFiles());
   assert.deepEqual(
     servers.map(({ role, group, address }) => [role, group, address]),
     [
@@ -43,7 +49,7 @@ test('each replica of a shared configuration is a separate server, as is a contr
 
 test('several brokers with fixed roles that share one configuration are rejected', async () => {
   await assert.rejects(
-    serversIn(electedFiles([])),
+    serversIn(controllerModeFiles([])),
     /^SetupError: mq\.yaml:\d+ starts 2 brokers with one configuration, .* broker-a with brokerId 0\. Pass the configuration/,
   );
 });
@@ -51,7 +57,7 @@ test('several brokers with fixed roles that share one configuration are rejected
 test('each controller pod gets its own id from the peer list', async () => {
   const peers = [0, 1, 2].map((i) => `n${i}-controller-${i}.controller:9878`).join(';');
   const files = {
-    ...electedFiles(),
+    ...controllerModeFiles(),
     'controllers.yaml': [
       configMap({ 'controller.conf': ['controllerDLegerGroup=c', `controllerDLegerPeers=${peers}`] }).replace(
         'mq-conf',
@@ -170,7 +176,7 @@ test("mqadmin runs from the new release's image, in the network of the servers",
 
 test('the notes say to convert stores outside the containers, which do not include Switchlab', async () => {
   const servers = await serversIn(composeFiles);
-  const notes = (plan: string) => notesOf(readPlan(plan), { servers }).join('\n');
+  const notes = (plan: string) => generalRunbookNotes(readPlan(plan), { servers }).join('\n');
   assert.match(
     notes('dledger-with-its-data'),
     /Convert the stores on a machine that has both Switchlab and the store volumes/,
@@ -180,7 +186,7 @@ test('the notes say to convert stores outside the containers, which do not inclu
 
 test('the notes warn that a store backup must be kept outside the container that makes it', async () => {
   const notesFor = async (files: Files) =>
-    notesOf(readPlan('master-slave-by-copy'), { servers: await serversIn(files) }).join('\n');
+    generalRunbookNotes(readPlan('master-slave-by-copy'), { servers: await serversIn(files) }).join('\n');
   assert.match(
     await notesFor(composeFiles),
     /A backup .* is deleted with the container\. Mount a host folder .* -v \/srv\/kept:/,
@@ -198,7 +204,7 @@ test('a ConfigMap in another manifest is applied before the pods that use it', a
 });
 
 test('pods of one StatefulSet stop and start in the order of their numbers', async () => {
-  const { files } = await runbookForFiles(electedFiles(), {
+  const { files } = await runbookForFiles(controllerModeFiles(), {
     plan: 'controller-mode-from-5.1.0-aligned',
     from: '5.1.0',
   });
@@ -211,11 +217,11 @@ test('pods of one StatefulSet stop and start in the order of their numbers', asy
 });
 
 test('the running release is detected from the image tag', async () => {
-  const brokers = (await serversIn(electedFiles())).filter(({ role }) => role === 'broker');
+  const brokers = (await serversIn(controllerModeFiles())).filter(({ role }) => role === 'broker');
   const { target, origin } = runningRelease(brokers.map(({ file }) => file));
   assert.deepEqual([target.name, target.rocketmq], ['reference:new as 5.1.0', '5.1.0']);
   assert.match(origin!, /^The image of broker-a-0 in mq\.yaml:\d+ is release 5\.1\.0/);
-  const run = (plan: string) => assertRunnable({ target, origin }, readPlan(plan), 'npm run rehearse');
+  const run = (plan: string) => assertRunnableOnOwnServer({ target, origin }, readPlan(plan), 'npm run rehearse');
   assert.throws(() => run('controller-mode-from-5.1.0'), /SetupError: .* behaves as 5\.3\.3, and cannot run the plan/);
   run('fixed-roles');
   assert.equal(runningRelease([]).target.name, 'reference:old');

@@ -23,7 +23,7 @@ export interface Container {
 }
 
 /** A deployment in which each container has its own `ConfFile`. */
-export interface Contained {
+export interface ContainerDeployment {
   readonly deployment: Deployment;
   readonly containerOf: ReadonlyMap<ConfFile, Container>;
 }
@@ -32,7 +32,7 @@ export interface Contained {
  * Gives each container of a deployment its own configuration, with the host name by which other servers reach it.
  * Throws `SetupError` if several containers would have the same broker identity.
  */
-export function eachContainer(deployment: Deployment): Contained {
+export function splitIntoContainers(deployment: Deployment): ContainerDeployment {
   const referenced = referencedHosts(deployment);
   const containerOf = new Map<ConfFile, Container>();
   const files = deployment.files.flatMap((file) => {
@@ -56,7 +56,7 @@ export function hasInternalName({ container, address }: { container: Container |
 }
 
 /** Returns the NameServer or controller pods that the RocketMQ operator manages. They have no configuration file. */
-export function operatedPods({ workloads }: Deployment, role: 'namesrv' | 'controller'): Container[] {
+export function operatorManagedPods({ workloads }: Deployment, role: 'namesrv' | 'controller'): Container[] {
   const workload = workloads.find((one) => one.kind === 'operator' && one.role === role);
   if (workload === undefined) return [];
   const { name, replicas: count } = workload;
@@ -141,7 +141,7 @@ function fileOf(
 
 /** Expands `controllerAddr` to all controller pods. The operator points brokers at a Service in front of them. */
 function withEachController(pairs: ConfFile['facts']['pairs'], deployment: Deployment): ConfFile['facts']['pairs'] {
-  const controllers = operatedPods(deployment, 'controller');
+  const controllers = operatorManagedPods(deployment, 'controller');
   const value = controllers.map(({ name, workload }) => `${name}.${workload.name}-svc-headless:9878`).join(';');
   return pairs.map((pair) => (pair.key === 'controllerAddr' && value !== '' ? { ...pair, value } : pair));
 }

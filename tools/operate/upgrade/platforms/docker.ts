@@ -1,13 +1,13 @@
 import path from 'node:path';
 import type { ComposeCall } from '../../../model/deployment/platforms/workload.ts';
 import { command, manualWork, type InstructionPart, textPart } from '../../../lab/upgrade/instruction.ts';
-import { confOf, type Platform, type PlatformContext, type Task } from './platform.ts';
+import { confPlaceOf, type Platform, type PlatformContext, type PlatformTask } from './platform.ts';
 import type { Server } from '../site/server.ts';
 import { containerRelease, imageIn, runnableImage } from './release-edits.ts';
 import { resolveUserPath } from '../../../base/paths/user-folder.ts';
 import { hasInternalName } from './containers.ts';
-import { isPlainVariable } from './plain-values.ts';
-import { runScript } from './script.ts';
+import { isSafeVariable } from './plain-values.ts';
+import { startByScript } from './script.ts';
 import { withSharedRelease } from './file-edits.ts';
 
 /** Seconds that Docker waits for a server that is shutting down. */
@@ -46,7 +46,7 @@ export function dockerPlatform(server: Server, context: PlatformContext): Platfo
         'mqadmin',
         ...args,
       ]),
-    conf: () => confOf(server),
+    conf: () => confPlaceOf(server),
     tasks: (isUpgraded) => [
       ...(context.joins ? [] : commands.verify),
       ...(image !== null && (isUpgraded || context.joins) ? [{ kind: 'install', parts: pull } as const] : []),
@@ -67,7 +67,9 @@ export function dockerPlatform(server: Server, context: PlatformContext): Platfo
     questions: [...commands.questions, ...(context.joins ? [] : release.questions)],
     releaseEdits: release.edits,
     keepsWorkingFolder: true,
-    ...(shutdownInside(server) !== null && { stopLimit: { seconds: stopSeconds, setting: '-t of the stop command' } }),
+    ...(inContainerShutdownCommand(server) !== null && {
+      stopLimit: { seconds: stopSeconds, setting: '-t of the stop command' },
+    }),
     userHome: workload.docker!.home,
   };
   return withSharedRelease(platform, context.joins ? [] : release.sharing);
@@ -82,21 +84,21 @@ export function adminImage({ container }: Server, { to }: PlatformContext): stri
  * Returns the command that stops a server gracefully from inside its container; null for a NameServer. The images'
  * first process is a shell that does not forward signals, so without `mqshutdown` the server is killed.
  */
-export function shutdownInside({ role }: Server): string[] | null {
+export function inContainerShutdownCommand({ role }: Server): string[] | null {
   return role === 'namesrv' ? null : ['sh', 'mqshutdown', role];
 }
 
 interface Commands {
   readonly stop: InstructionPart[];
   readonly start: InstructionPart[];
-  readonly verify: readonly Task[];
+  readonly verify: readonly PlatformTask[];
   readonly questions: readonly string[];
 }
 
 function composeCommands(server: Server, call: ComposeCall, { joins }: PlatformContext): Commands {
   const { workload, count } = server.container!;
   const service = workload.name;
-  const inside = shutdownInside(server);
+  const inside = inContainerShutdownCommand(server);
   if (call.isUnresolved) {
     const script = `${call.script!.path}:${call.script!.line}`;
     const usual = `with the options and variables that ${script} passes to Compose`;
@@ -114,8 +116,8 @@ function composeCommands(server: Server, call: ComposeCall, { joins }: PlatformC
       ],
     };
   }
-  const env = Object.entries(call.env).filter(([name, value]) => isPlainVariable(name, value));
-  const inherits = Object.keys(call.env).filter((name) => !isPlainVariable(name, call.env[name]!));
+  const env = Object.entries(call.env).filter(([name, value]) => isSafeVariable(name, value));
+  const inherits = Object.keys(call.env).filter((name) => !isSafeVariable(name, call.env[name]!));
   const exportFirst =
     inherits.length === 0
       ? []
@@ -167,12 +169,12 @@ function composeCommands(server: Server, call: ComposeCall, { joins }: PlatformC
 function runCommands(server: Server, { joins }: PlatformContext): Commands {
   const { name, workload } = server.container!;
   const docker = (args: string[], more = {}) => command(server.machine, ['docker', ...args], more);
-  const inside = shutdownInside(server);
+  const inside = inContainerShutdownCommand(server);
   const stop =
     inside === null
       ? docker(['stop', name])
       : docker(['exec', name, ...inside], { followedBy: [['docker', 'stop', '-t', stopTimeout, name]] });
-  const { parts, questions } = runScript(server, workload, {});
+  const { parts, questions } = startByScript(server, workload, {});
   const remove = workload.docker!.isRemovedOnStop ? [] : [docker(['rm', name])];
   return {
     stop: joins ? [stop, ...remove] : [stop],

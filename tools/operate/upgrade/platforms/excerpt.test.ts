@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { excerpt } from './excerpt.ts';
+import { abridgeChangedLine } from './excerpt.ts';
 
-const shown = (line: string) => excerpt(line, line.replaceAll('4.9.7', '5.3.3'))[1];
+const shown = (line: string) => abridgeChangedLine(line, line.replaceAll('4.9.7', '5.3.3'))[1];
 
 test('a line with only syntax, paths and RocketMQ options is shown in full, so that patch can apply it', () => {
   for (const line of [
@@ -28,11 +28,11 @@ test('text that is not known to be harmless is omitted, even within a word', () 
 });
 
 test('a replacement with a different number of words is shown in full', () => {
-  assert.deepEqual(excerpt('TimeoutStopSec=1min 5s', 'TimeoutStopSec=600'), [
+  assert.deepEqual(abridgeChangedLine('TimeoutStopSec=1min 5s', 'TimeoutStopSec=600'), [
     'TimeoutStopSec=1min 5s',
     'TimeoutStopSec=600',
   ]);
-  assert.deepEqual(excerpt('  image: ${R}/mq:${TAG}', '  image: r/mq:5.3.3'), [
+  assert.deepEqual(abridgeChangedLine('  image: ${R}/mq:${TAG}', '  image: r/mq:5.3.3'), [
     '  image: ${R}/mq:${TAG}',
     '  image: r/mq:5.3.3',
   ]);

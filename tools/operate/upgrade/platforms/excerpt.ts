@@ -1,7 +1,7 @@
-import { isPlainText, wordSeparator } from './plain-values.ts';
+import { isSafeToQuote, wordSeparator } from './plain-values.ts';
 
 /** Stands for unchanged text that a diff leaves out. */
-export const omitted = '…';
+export const omissionMark = '…';
 
 type Pair = readonly [before: string, after: string];
 
@@ -12,7 +12,7 @@ const partSeparator = /(@(?!sha256:)|:(?=[/$])|\?)/;
  * Abridges the old and new versions of a line to the words that differ. Unchanged text is shown only if it is known to
  * contain no secret.
  */
-export function excerpt(before: string, after: string): Pair {
+export function abridgeChangedLine(before: string, after: string): Pair {
   const pieces = aligned(before.split(wordSeparator), after.split(wordSeparator)).flatMap((words) =>
     words[0] === words[1] ? [words] : aligned(words[0].split(partSeparator), words[1].split(partSeparator)),
   );
@@ -33,7 +33,7 @@ export function excerpt(before: string, after: string): Pair {
 }
 
 function abridged(text: string): string {
-  return isPlainText(text) ? text : `${/^\s*/.exec(text)![0]}${omitted}${/\s$/.test(text) ? ' ' : ''}`;
+  return isSafeToQuote(text) ? text : `${/^\s*/.exec(text)![0]}${omissionMark}${/\s$/.test(text) ? ' ' : ''}`;
 }
 
 /**

@@ -1,7 +1,7 @@
 import { type FileEdit, type InstructionPart, textPart } from '../../../lab/upgrade/instruction.ts';
 import type { Platform } from './platform.ts';
 import type { Server } from '../site/server.ts';
-import { excerpt, omitted } from './excerpt.ts';
+import { abridgeChangedLine, omissionMark } from './excerpt.ts';
 
 /** The lines in which two versions of a file differ; none if they are equal. Both have the same number of lines. */
 export function editBetween(file: string, before: string, after: string): FileEdit[] {
@@ -17,18 +17,18 @@ export function newFile(file: string, lines: readonly string[]): FileEdit {
 }
 
 /** Formats edits for the runbook: reversed if `release` is the old one, and with unrelated values omitted. */
-export function editsFor(release: 'old' | 'new', edits: readonly FileEdit[]): InstructionPart[] {
+export function editPartsFor(release: 'old' | 'new', edits: readonly FileEdit[]): InstructionPart[] {
   const shown = edits.map(({ kind, file, lines }) => ({
     kind,
     file,
     lines: lines.map(({ line, before, after }) => {
-      const [old, next] = excerpt(before!, after);
+      const [old, next] = abridgeChangedLine(before!, after);
       return release === 'new' ? { line, before: old, after: next } : { line, before: next, after: old };
     }),
   }));
-  const isAbridged = shown.some(({ lines }) => lines.some(({ after }) => after.includes(omitted)));
+  const isAbridged = shown.some(({ lines }) => lines.some(({ after }) => after.includes(omissionMark)));
   const note = textPart(
-    `Change only the words that differ. ${omitted} stands for other text of the line, which stays as it is.`,
+    `Change only the words that differ. ${omissionMark} stands for other text of the line, which stays as it is.`,
   );
   return [...shown, ...(isAbridged ? [note] : [])];
 }
@@ -64,6 +64,6 @@ export function withSharedRelease<P extends Platform>(platform: P, others: reado
 }
 
 /** Escapes text for use in a regular expression. */
-export function literal(text: string): string {
+export function escapeRegExp(text: string): string {
   return text.replaceAll(/[\\^$.*+?()[\]{}|]/g, String.raw`\$&`);
 }

@@ -2,13 +2,13 @@ import { gte } from 'semver';
 import { command, type Command, manualWork, textPart } from '../../../lab/upgrade/instruction.ts';
 import { type HostServer, withoutStartFile } from '../../../lab/upgrade/operations.ts';
 import { isBelow } from '../../../model/deployment/place-on-machine.ts';
-import { type Installation, installationOf, type Launch, newHomeOf, relocated } from './launch.ts';
-import { carryOver } from './carry-over.ts';
-import { confOf, type Platform, type PlatformContext, type Task } from './platform.ts';
+import { type Installation, installationOf, type Launch, newHomeOf, withNewReleaseFolder } from './launch.ts';
+import { copyConfFolderTask } from './carry-over.ts';
+import { confPlaceOf, type Platform, type PlatformContext, type PlatformTask } from './platform.ts';
 import { isLoopback } from '../../../model/deployment/host.ts';
 import type { Server } from '../site/server.ts';
 import type { Target } from '../../../lab/targets/target.ts';
-import { editBetween, editsFor } from './file-edits.ts';
+import { editBetween, editPartsFor } from './file-edits.ts';
 
 /**
  * The part of a platform common to start scripts and systemd units: the release is installed in a folder that their
@@ -60,8 +60,8 @@ export function unknownPlatform(server: Server, context: PlatformContext): Platf
       ],
     }),
     tasks: (isUpgraded) => [
-      ...(isUpgraded || joins ? [install(server, null, context)] : []),
-      ...(isUpgraded && !joins ? [carryOver(server, null)] : []),
+      ...(isUpgraded || joins ? [installReleaseTask(server, null, context)] : []),
+      ...(isUpgraded && !joins ? [copyConfFolderTask(server, null)] : []),
       ...(joins && server.hasFile ? [{ kind: 'add', parts: [copy] } as const] : []),
     ],
     questions: [
@@ -77,7 +77,7 @@ export function hostPlatform(server: Server, launch: Launch, context: PlatformCo
   const { start } = launch;
   const old = installationOf(launch);
   const newHome = old.home === null || context.joins ? old.home : newHomeOf(old.home, context.to);
-  const moved = old.home === null || context.joins ? null : relocated(launch, old.home, newHome!);
+  const moved = old.home === null || context.joins ? null : withNewReleaseFolder(launch, old.home, newHome!);
   const next = moved === null ? old : installationOf(moved);
   const edits =
     moved?.files.flatMap(({ path: file, text }, i) => editBetween(file, launch.files[i]!.text, text)) ?? null;
@@ -103,7 +103,7 @@ export function hostPlatform(server: Server, launch: Launch, context: PlatformCo
               `Point ${start.path}:${start.line}, and ROCKETMQ_HOME if it is set, to ${homes?.[release] ?? `the folder of the ${release} release`}.`,
             ),
           ]
-        : editsFor(release, edits)),
+        : editPartsFor(release, edits)),
       ...launch.missing.map((file) =>
         manualWork(
           'edit',
@@ -115,10 +115,10 @@ export function hostPlatform(server: Server, launch: Launch, context: PlatformCo
         : []),
     ],
     mqadmin: (args, isUpgraded) => mqadminIn(host, home(isUpgraded), /[$`]/.test(javaHome) ? null : javaHome, args),
-    conf: (isSwitched) => confOf(server, server.file.facts.within == null ? (isSwitched ? next : old).conf : null),
+    conf: (isSwitched) => confPlaceOf(server, server.file.facts.within == null ? (isSwitched ? next : old).conf : null),
     tasks: (isUpgraded) => [
-      ...(isUpgraded || context.joins ? [install(server, newHome, context)] : []),
-      ...(isUpgraded && !context.joins ? [carryOver(server, homes, onHost(context.servers, host))] : []),
+      ...(isUpgraded || context.joins ? [installReleaseTask(server, newHome, context)] : []),
+      ...(isUpgraded && !context.joins ? [copyConfFolderTask(server, homes, onHost(context.servers, host))] : []),
       ...(context.joins
         ? [
             {
@@ -185,7 +185,11 @@ export function mqadminIn(
  */
 const ignoresJavaHome = ({ rocketmq }: Target) => rocketmq !== null && gte(rocketmq, '5.1.0');
 
-export function install({ machine }: Server, home: string | null, { from, to }: PlatformContext): Task {
+export function installReleaseTask(
+  { machine }: Server,
+  home: string | null,
+  { from, to }: PlatformContext,
+): PlatformTask {
   const { rocketmq } = to;
   const changesJava = ignoresJavaHome(to) && !ignoresJavaHome(from);
   const why = `From 5.1.0 on, the Linux start scripts may choose the wrong Java. They look for javac in PATH even if JAVA_HOME is set, and fail if they find no javac.`;

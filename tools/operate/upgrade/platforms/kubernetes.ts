@@ -6,14 +6,14 @@ import {
   type InstructionPart,
   textPart,
 } from '../../../lab/upgrade/instruction.ts';
-import { confOf, type Platform, type PlatformContext, type Task } from './platform.ts';
+import { confPlaceOf, type Platform, type PlatformContext, type PlatformTask } from './platform.ts';
 import type { Server } from '../site/server.ts';
 import type { ServerState } from '../../../lab/upgrade/operations.ts';
-import { adminImage, shutdownInside } from './docker.ts';
+import { adminImage, inContainerShutdownCommand } from './docker.ts';
 import { containerRelease } from './release-edits.ts';
 import { programOf } from '../../../model/deployment/platforms/program.ts';
 import { mountSourceOf } from '../../../model/deployment/platforms/docker/container-conf.ts';
-import { editBetween, editsFor, withSharedRelease } from './file-edits.ts';
+import { editBetween, editPartsFor, withSharedRelease } from './file-edits.ts';
 
 /** Long enough for a first probe after a minute, and for the recovery of a large store. */
 const readyTimeout = '--timeout=10m';
@@ -26,24 +26,24 @@ export function kubectl({ container }: Server, ...args: string[]): Command {
 }
 
 /** Returns `kubectl apply` or `kubectl diff` for a server's manifests. Its ConfigMap may be in a separate file. */
-export function withManifests(server: Server, verb: 'apply' | 'diff'): Command {
+export function kubectlOnManifests(server: Server, verb: 'apply' | 'diff'): Command {
   const { container, file } = server;
   const manifests = new Set([...(/\.ya?ml$/.test(file.path) ? [file.path] : []), container!.workload.path]);
   return kubectl(server, verb, ...[...manifests].flatMap((manifest) => ['-f', manifest]));
 }
 
 /** Returns the platform members common to pods from manifests and pods managed by the operator. */
-export function podBasics(server: Server, context: PlatformContext) {
+export function commonPodPlatform(server: Server, context: PlatformContext) {
   const run = ['run', 'mqadmin', '--rm', '-i', '--restart=Never', `--image=${adminImage(server, context)}`];
   return {
     host: null,
     mqadmin: (args: readonly string[]) => kubectl(server, ...run, '--', 'sh', 'mqadmin', ...args),
-    conf: () => confOf(server),
+    conf: () => confPlaceOf(server),
     publishConf: publishConf(server),
     // For a new server, applying the manifest would start it too early.
     applyConf:
       isInConfigMap(server) && !context.joins
-        ? [textPart('Update the ConfigMap. No pod restarts:'), withManifests(server, 'apply')]
+        ? [textPart('Update the ConfigMap. No pod restarts:'), kubectlOnManifests(server, 'apply')]
         : [],
     stopLimit: { seconds: graceOf(server), setting: 'terminationGracePeriodSeconds' },
     keepsWorkingFolder: true,
@@ -60,7 +60,7 @@ const graceOf = ({ container }: Server) => container!.workload.pods!.graceSecond
 function isInConfigMap(server: Server): boolean {
   const { kind, mounts } = server.container!.workload;
   const isMounted = kind === 'operator' || mounts.some((mount) => mount.kind === 'configuration');
-  return isMounted && /^[\w.-]+$/.test(confOf(server).within ?? '');
+  return isMounted && /^[\w.-]+$/.test(confPlaceOf(server).within ?? '');
 }
 
 /**
@@ -91,7 +91,7 @@ function publishConf({ file, hasFile, container }: Server): InstructionPart[] {
  * Kubernetes would restart the container.
  */
 export function shutdownPod(server: Server, pod: string, container: string | undefined): InstructionPart[] {
-  const inside = shutdownInside(server);
+  const inside = inContainerShutdownCommand(server);
   if (inside === null) return [];
   return [
     textPart(
@@ -111,7 +111,7 @@ export function podsOneByOne(server: Server, pods: readonly string[], container:
     kubectl(server, 'wait', '--for=condition=Ready', readyTimeout, `pod/${pod}`),
   ];
   const remove = (pod: string) => [
-    kubectl(server, 'delete', 'pod', pod, ...(shutdownInside(server) === null ? [] : ['--wait=false'])),
+    kubectl(server, 'delete', 'pod', pod, ...(inContainerShutdownCommand(server) === null ? [] : ['--wait=false'])),
     ...shutdownPod(server, pod, container),
   ];
   return {
@@ -131,7 +131,7 @@ export function podsOneByOne(server: Server, pods: readonly string[], container:
 export function onDeleteTasks(
   server: Server,
   setImage: ((release: 'old' | 'new') => InstructionPart[]) | null,
-): Task[] {
+): PlatformTask[] {
   const { owner } = server.container!.workload.pods!;
   const strategy = (updateStrategy: object) =>
     kubectl(server, 'patch', 'statefulset', owner, '-p', JSON.stringify({ spec: { updateStrategy } }));
@@ -170,7 +170,7 @@ export function onDeleteTasks(
 export function kubernetesPlatform(server: Server, context: PlatformContext): Platform {
   const { workload, name, index, count, standsFor = [name] } = server.container!;
   const { resource, owner, names, container } = workload.pods!;
-  const apply = withManifests(server, 'apply');
+  const apply = kubectlOnManifests(server, 'apply');
   const release = containerRelease(server, context);
   const workloadName = `${resource.toLowerCase()}/${owner}`;
   // A StatefulSet stops the pods with the highest numbers first, and starts them last.
@@ -190,10 +190,10 @@ export function kubernetesPlatform(server: Server, context: PlatformContext): Pl
     textPart(
       "This must show no difference. If it does, for example because Helm or Kustomize adds to these files, make the steps' edits in those sources, and deploy them as usual:",
     ),
-    { ...withManifests(server, 'diff'), readOnly: true },
+    { ...kubectlOnManifests(server, 'diff'), readOnly: true },
   ];
   const platform: Platform = {
-    ...podBasics(server, context),
+    ...commonPodPlatform(server, context),
     stop: (state) =>
       context.joins
         ? [kubectl(server, 'scale', workloadName, '--replicas=0'), ...ending]
@@ -204,7 +204,7 @@ export function kubernetesPlatform(server: Server, context: PlatformContext): Pl
     switchTo: (to, state) => single(state)?.switchTo(to) ?? release.switchTo(to),
     tasks: (isUpgraded) => [
       ...(context.joins ? [] : [{ kind: 'verify', parts: diff } as const]),
-      ...(isUpgraded && release.image !== null ? [canPull(release.image)] : []),
+      ...(isUpgraded && release.image !== null ? [checkImagePullTask(release.image)] : []),
       ...(isUpgraded && each !== null && context.isOneByOne
         ? onDeleteTasks(server, (to) => [...release.switchTo(to), apply])
         : each !== null && isTemplateEdited
@@ -220,7 +220,7 @@ export function kubernetesPlatform(server: Server, context: PlatformContext): Pl
   return withSharedRelease(platform, context.joins ? [] : release.sharing);
 }
 
-export function canPull(image: string): Task {
+export function checkImagePullTask(image: string): PlatformTask {
   return { kind: 'install', parts: [manualWork('install', `Make sure that the nodes can pull ${image}.`)] };
 }
 
@@ -231,14 +231,14 @@ function resized({ container, sources }: Server, from: number, to: number): Inst
   if (!number.test(line))
     return [manualWork('edit', `Set spec.replicas of ${owner} to ${to} in ${size.path}:${size.line}.`)];
   const [before, after] = [line.replace(number, String(from)), line.replace(number, String(to))];
-  return editsFor('new', [{ kind: 'edit', file: size.path, lines: [{ line: size.line, before, after }] }]);
+  return editPartsFor('new', [{ kind: 'edit', file: size.path, lines: [{ line: size.line, before, after }] }]);
 }
 
 /**
  * Returns the task that retains the volume claims of a StatefulSet that would delete them on scale-down. Null for any
  * other workload.
  */
-function retainedClaims(server: Server): { task: Task; edits: FileEdit[] | null } | null {
+function retainedClaims(server: Server): { task: PlatformTask; edits: FileEdit[] | null } | null {
   const { deletesClaims: place, owner } = server.container!.workload.pods!;
   if (place === undefined) return null;
   const text = server.sources.get(place.path) ?? '';
@@ -251,8 +251,8 @@ function retainedClaims(server: Server): { task: Task; edits: FileEdit[] | null 
     textPart(`The steps scale ${owner} down, which deletes its volume claims. Have it retain them; no pod restarts.`),
     ...(edits.length === 0
       ? [manualWork('edit', `Set whenScaled to Retain in ${place.path}:${place.line}.`)]
-      : editsFor('new', edits)),
-    withManifests(server, 'apply'),
+      : editPartsFor('new', edits)),
+    kubectlOnManifests(server, 'apply'),
     textPart('This must print Retain:'),
     { ...kubectl(server, 'get', 'statefulset', owner, '-o', policy), readOnly: true },
   ];

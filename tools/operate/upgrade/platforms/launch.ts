@@ -5,7 +5,7 @@ import type { Target } from '../../../lab/targets/target.ts';
 import { commandsIn, isSystemdUnit } from '../../../model/deployment/platforms/shell/script-text.ts';
 import { environmentFiles } from './source-texts.ts';
 import { resolveUserPath } from '../../../base/paths/user-folder.ts';
-import { literal } from './file-edits.ts';
+import { escapeRegExp } from './file-edits.ts';
 import { programOf } from '../../../model/deployment/platforms/program.ts';
 
 /** The files that start a server on its host. */
@@ -37,7 +37,7 @@ export function launchOf({ file, sources }: Server): Launch | null {
   const text = start && sources.get(start.path);
   if (start === undefined || text === undefined) return null;
   const own = { path: start.path, text };
-  const runsScript = new RegExp(String.raw`^\s*ExecStart\s*=.*/${literal(path.basename(start.path))}(\s|$)`, 'm');
+  const runsScript = new RegExp(String.raw`^\s*ExecStart\s*=.*/${escapeRegExp(path.basename(start.path))}(\s|$)`, 'm');
   const beside = [...sources].find(
     ([name, unit]) => isSystemdUnit(name) && path.dirname(name) === path.dirname(start.path) && runsScript.test(unit),
   );
@@ -142,13 +142,16 @@ export function newHomeOf(old: string, { rocketmq }: Target): string {
  * Returns the start files edited to use the new release's folder; null if no simple edit achieves that. Each candidate
  * edit is verified by parsing the result again.
  */
-export function relocated(launch: Launch, old: string, next: string): Launch | null {
+export function withNewReleaseFolder(launch: Launch, old: string, next: string): Launch | null {
   const end = String.raw`(?=/bin\b|/?(?:["'\s;&):]|$))`;
   const versionOf = (home: string) => /\d+\.\d+\.\d+/.exec(path.posix.basename(home))?.[0] ?? home;
   const candidates: readonly (readonly [pattern: string, to: string])[] = [
-    [String.raw`(?<!user\.home=|[\w./])${literal(old)}${end}`, next],
-    [String.raw`(?<!user\.home=\S*)(?<=[/="'])${literal(path.posix.basename(old))}${end}`, path.posix.basename(next)],
-    [String.raw`(?<=\w=["']?)${literal(versionOf(old))}${end}`, versionOf(next)],
+    [String.raw`(?<!user\.home=|[\w./])${escapeRegExp(old)}${end}`, next],
+    [
+      String.raw`(?<!user\.home=\S*)(?<=[/="'])${escapeRegExp(path.posix.basename(old))}${end}`,
+      path.posix.basename(next),
+    ],
+    [String.raw`(?<=\w=["']?)${escapeRegExp(versionOf(old))}${end}`, versionOf(next)],
   ];
   const edited = candidates.map(([pattern, to]) => {
     const replaced = (line: string) =>

@@ -1,12 +1,12 @@
 import path from 'node:path';
 import { command, manualWork, type InstructionPart, textPart } from '../../../lab/upgrade/instruction.ts';
-import { confOf, type Platform, type PlatformContext } from './platform.ts';
+import { confPlaceOf, type Platform, type PlatformContext } from './platform.ts';
 import type { Server } from '../site/server.ts';
-import { hostServer, install, mqadminIn } from './host.ts';
+import { hostServer, installReleaseTask, mqadminIn } from './host.ts';
 import { installationOf, launchOf, newHomeOf, startFolderOf } from './launch.ts';
 import { isBelow } from '../../../model/deployment/place-on-machine.ts';
 import { resolveUserPath } from '../../../base/paths/user-folder.ts';
-import { isPlainJavaOption } from './plain-values.ts';
+import { isSafeJavaOption } from './plain-values.ts';
 import { newFile } from './file-edits.ts';
 import { shellQuoted } from '../../../base/text/own-command.ts';
 import { shutdownParts, withoutStartFile } from '../../../lab/upgrade/operations.ts';
@@ -30,7 +30,7 @@ export function newControllerPlatform(server: Server, context: PlatformContext):
     return /[$`]/.test(value) ? '' : value;
   };
   const options = other.role === 'namesrv' ? (given('JAVA_OPT_EXT').match(/(?:"[^"]*"|'[^']*'|\S)+/g) ?? []) : [];
-  const copied = options.filter(isPlainJavaOption).join(' ');
+  const copied = options.filter(isSafeJavaOption).join(' ');
   const inherited = (
     [
       ['JAVA_HOME', given('JAVA_HOME')],
@@ -80,7 +80,7 @@ export function newControllerPlatform(server: Server, context: PlatformContext):
     ...(isInPlace ? [] : [manualWork('copy', `Copy ${server.file.path} to ${conf} on this host.`)]),
     textPart(`The file below takes its Java settings from ${launch.start.path}. Check that they suit a controller.`),
     ...optionsByHand(
-      options.filter((option) => !isPlainJavaOption(option)),
+      options.filter((option) => !isSafeJavaOption(option)),
       launch.start.path,
     ),
     ...files,
@@ -93,8 +93,8 @@ export function newControllerPlatform(server: Server, context: PlatformContext):
         : [run('systemctl', 'disable', '--now', unit)],
     start: () => [launch.unit === null ? run('sh', script) : run('systemctl', 'enable', '--now', unit)],
     mqadmin: (args) => mqadminIn(host, home, new Map(inherited).get('JAVA_HOME') ?? null, args),
-    conf: () => confOf(server, conf),
-    tasks: () => [install(server, home, context), { kind: 'add', parts }],
+    conf: () => confPlaceOf(server, conf),
+    tasks: () => [installReleaseTask(server, home, context), { kind: 'add', parts }],
     questions: [],
     keepsWorkingFolder: true,
     userHome,

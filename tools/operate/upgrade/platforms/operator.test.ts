@@ -3,7 +3,7 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import { readPlan } from '../../../lab/upgrade/plan-file.ts';
-import { notesOf } from '../rehearsal/notes.ts';
+import { generalRunbookNotes } from '../rehearsal/notes.ts';
 import { sampleServers } from '../testing/samples.fixture.ts';
 import { commandsAmong, editsAmong, runbookFor } from '../testing/cases.fixture.ts';
 
@@ -42,7 +42,7 @@ test('the preparation keeps the operator and Kubernetes from restarting several 
     ),
   );
   assert.match(
-    notesOf(readPlan('fixed-roles'), { servers }).join('\n'),
+    generalRunbookNotes(readPlan('fixed-roles'), { servers }).join('\n'),
     /replace name-service-0:9876, .* with the addresses of their pods/,
   );
 });

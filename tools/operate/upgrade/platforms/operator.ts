@@ -1,9 +1,17 @@
 import { manualWork, type InstructionPart, textPart } from '../../../lab/upgrade/instruction.ts';
-import type { Platform, PlatformContext, Task } from './platform.ts';
+import type { Platform, PlatformContext, PlatformTask } from './platform.ts';
 import type { Server } from '../site/server.ts';
-import { canPull, kubectl, onDeleteTasks, podBasics, podsOneByOne, shutdownPod, withManifests } from './kubernetes.ts';
+import {
+  checkImagePullTask,
+  kubectl,
+  onDeleteTasks,
+  commonPodPlatform,
+  podsOneByOne,
+  shutdownPod,
+  kubectlOnManifests,
+} from './kubernetes.ts';
 import { containerRelease, imageIn } from './release-edits.ts';
-import { editsFor } from './file-edits.ts';
+import { editPartsFor } from './file-edits.ts';
 import { inControllerMode } from '../../../model/deployment/deployment.ts';
 
 /** Names that the RocketMQ operator gives the containers of its pods. */
@@ -33,7 +41,7 @@ export function operatorPlatform(server: Server, context: PlatformContext): Plat
     role === 'broker'
       ? {
           stop: [scale(0), ...shutdownPod(server, pod, container)],
-          start: [withManifests(server, 'apply'), scale(1)],
+          start: [kubectlOnManifests(server, 'apply'), scale(1)],
           switchTo: (release: 'old' | 'new') => [...setImage(release), ...setNamesrvs(server, set, context)],
         }
       : podsOneByOne(server, [pod], container);
@@ -42,7 +50,7 @@ export function operatorPlatform(server: Server, context: PlatformContext): Plat
     "Write the new images into the operator's resources. The operator uses them for pods that it adds.",
   );
   return {
-    ...podBasics(server, context),
+    ...commonPodPlatform(server, context),
     stop: () => commands.stop,
     start: () => commands.start,
     switchTo: commands.switchTo,
@@ -50,7 +58,7 @@ export function operatorPlatform(server: Server, context: PlatformContext): Plat
     tasks: (isUpgraded) =>
       isUpgraded
         ? [
-            ...(image === null ? [] : [canPull(image)]),
+            ...(image === null ? [] : [checkImagePullTask(image)]),
             ...(role === 'namesrv' ? restartTasks(context) : []),
             ...(role === 'broker' ? [] : onDeleteTasks(server, setImage)),
             { kind: 'cleanup', parts: [resources] },
@@ -80,7 +88,7 @@ function setNamesrvs(server: Server, set: string, { servers }: PlatformContext):
   return [kubectl(server, 'set', 'env', `statefulset/${set}`, `NAMESRV_ADDR=${addresses.join(';')}`)];
 }
 
-function restartTasks({ servers }: PlatformContext): Task[] {
+function restartTasks({ servers }: PlatformContext): PlatformTask[] {
   const broker = servers.find(({ container }) => container?.workload.pods?.restarts !== undefined);
   if (broker === undefined) return [];
   const { path: file, line } = broker.container!.workload.pods!.restarts!;
@@ -89,8 +97,8 @@ function restartTasks({ servers }: PlatformContext): Task[] {
   const allow = (isAllowed: boolean) => [
     ...(after === before
       ? [manualWork('edit', `Set allowRestart to ${isAllowed} in ${file}:${line}.`)]
-      : editsFor(isAllowed ? 'old' : 'new', [{ kind: 'edit', file, lines: [{ line, before, after }] }])),
-    withManifests(broker, 'apply'),
+      : editPartsFor(isAllowed ? 'old' : 'new', [{ kind: 'edit', file, lines: [{ line, before, after }] }])),
+    kubectlOnManifests(broker, 'apply'),
   ];
   const moved =
     "After a rollback, the NameServers can have addresses that differ from NAMESRV_ADDR in the brokers' StatefulSets. Changing it there restarts the broker.";

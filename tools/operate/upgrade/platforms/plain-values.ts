@@ -17,7 +17,7 @@ const namingOption = /(?<![\w-])(?:(?:name:|--name|--net|--network|--restart|--v
 export const wordSeparator = /([\s=;,"'&|]+)/;
 
 /** Whether a text has only syntax, RocketMQ's own programs and options, paths and addresses. */
-export function isPlainText(text: string): boolean {
+export function isSafeToQuote(text: string): boolean {
   return text
     .replaceAll(namingOption, '')
     .split(wordSeparator)
@@ -33,15 +33,15 @@ const plainOption =
  * Whether a Java option only sets memory, the garbage collector, the locale, a log folder, or a TLS setting other than
  * a password.
  */
-export function isPlainJavaOption(option: string): boolean {
+export function isSafeJavaOption(option: string): boolean {
   return plainOption.test(option) && !mentionsSecret(option);
 }
 
 /** Whether the value of an environment variable is safe to quote in a runbook. */
-export function isPlainVariable(name: string, value: string): boolean {
+export function isSafeVariable(name: string, value: string): boolean {
   if (mentionsSecret(`${name}=${value}`)) return false;
   if (/^(?:JAVA_OPT|HEAP_OPT)/.test(name))
-    return value.split(/\s+/).every((one) => one === '' || isPlainJavaOption(one));
+    return value.split(/\s+/).every((one) => one === '' || isSafeJavaOption(one));
   if (/^(?:COMPOSE_\w+|DOCKER_(?:HOST|CONTEXT)|NAMESRV_ADDR|TZ|LANG|[UG]ID|\w*(?:TAG|VERSION|IMAGE|PORT))$/.test(name))
     return true;
   // Only lower-case paths are allowed: a Base64 key can begin with a slash, but is very unlikely to be all lower case.

@@ -10,12 +10,12 @@ import { scriptPlatform } from './script.ts';
 import { systemdPlatform } from './systemd.ts';
 import { unknownPlatform } from './host.ts';
 import { withSharedConf } from './shared-conf.ts';
-import { withHostGaps } from './unknown-host.ts';
+import { withHostPlaceholders } from './unknown-host.ts';
 
 /** Chooses the platform of a server from the files that start it. */
 export function platformOf(server: Server, context: PlatformContext): Platform {
   const { servers } = context;
-  return withHostGaps(withSharedConf(byStartFiles(server, context), server, servers), server, servers);
+  return withHostPlaceholders(withSharedConf(byStartFiles(server, context), server, servers), server, servers);
 }
 
 function byStartFiles(server: Server, context: PlatformContext): Platform {

@@ -18,7 +18,7 @@ export const taskTitles = {
   cleanup: 'When you no longer need the rollback',
 } as const;
 
-export interface Task {
+export interface PlatformTask {
   readonly kind: keyof typeof taskTitles;
   readonly parts: readonly InstructionPart[];
 }
@@ -26,7 +26,7 @@ export interface Task {
 /** Describes how one of the user's servers is operated: with a script, systemd, Docker or Kubernetes. */
 export interface Platform extends PlatformOperations {
   /** @param isUpgraded whether the plan upgrades this server */
-  tasks(isUpgraded: boolean): Task[];
+  tasks(isUpgraded: boolean): PlatformTask[];
   /** Questions that the files do not answer and the user must. */
   readonly questions: readonly string[];
   /** Warnings about data that the switch to the new release would leave behind. */
@@ -69,7 +69,7 @@ export function hasAccessControl({ file }: Server): boolean {
   );
 }
 
-export function confOf({ file, container }: Server, pathOnHost: string | null = null): ConfPlace {
+export function confPlaceOf({ file, container }: Server, pathOnHost: string | null = null): ConfPlace {
   const { within = null, start } = file.facts;
   const { docker, pods } = container?.workload ?? {};
   const isText =
@@ -83,7 +83,7 @@ export function platformIn({ operations }: SiteMember): Platform | null {
 }
 
 /** A titled group of instructions outside the numbered steps. */
-export interface Chore {
+export interface TaskSection {
   readonly title: string;
   readonly hand: readonly Instruction[];
 }

@@ -4,7 +4,7 @@ import { hasAccessControl, type PlatformContext } from './platform.ts';
 import type { Server } from '../site/server.ts';
 import type { Target } from '../../../lab/targets/target.ts';
 import { maskSecrets } from '../../../base/secrets.ts';
-import { editBetween, editsFor, literal } from './file-edits.ts';
+import { editBetween, editPartsFor, escapeRegExp } from './file-edits.ts';
 
 /** Returns the image with the target release in its tag; null if the tag contains no release number. */
 function imageOf(image: string, { rocketmq }: Target): string | null {
@@ -77,7 +77,7 @@ export function containerRelease(server: Server, { to, servers }: PlatformContex
           ]
         : []),
     ],
-    switchTo: (release) => (edits === null ? byHand(release) : editsFor(release, edits)),
+    switchTo: (release) => (edits === null ? byHand(release) : editPartsFor(release, edits)),
     sharing: servers.filter(
       ({ container }) => isAt(container?.workload) && ownerOf(container!.workload) !== ownerOf(workload),
     ),
@@ -121,7 +121,7 @@ function lineEdits({ sources }: Server, replacements: readonly Replacement[]): F
     edited.set(file, lines);
     // Do not match the source of a mount, before the colon: it is a host path and does not change.
     const pattern = new RegExp(
-      `${literal(from)}(?=$|[\\s'",;&|?\\]}]|:(?:r[ow]|[zZ])\\b${i === 0 ? '' : '|:(?![/$])'})`,
+      `${escapeRegExp(from)}(?=$|[\\s'",;&|?\\]}]|:(?:r[ow]|[zZ])\\b${i === 0 ? '' : '|:(?![/$])'})`,
       'g',
     );
     const at = valueLines(original, line - 1).find((n) => original[n]!.search(pattern) !== -1);

@@ -17,7 +17,7 @@ export function scriptPlatform(server: Server, launch: Launch, context: Platform
   const run = (isSwitched: boolean) => {
     const home = base.home(isSwitched);
     // If the script does not set `ROCKETMQ_HOME`, it would run whichever release the login shell points to.
-    return runScript(server, launch.start, setsHome || home === null ? {} : { ROCKETMQ_HOME: home }, folder);
+    return startByScript(server, launch.start, setsHome || home === null ? {} : { ROCKETMQ_HOME: home }, folder);
   };
   const platform: Platform = {
     ...base,
@@ -34,7 +34,7 @@ export function scriptPlatform(server: Server, launch: Launch, context: Platform
  * without their lines is run, so that every variable, limit and option still applies.
  * @param folder the script's folder on its host; null if unknown
  */
-export function runScript(
+export function startByScript(
   server: Server,
   start: FileLocation,
   env: Record<string, string>,

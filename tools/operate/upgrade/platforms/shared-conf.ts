@@ -1,6 +1,6 @@
 import { textPart } from '../../../lab/upgrade/instruction.ts';
 import type { Server } from '../site/server.ts';
-import { isGenerated, sharingConf } from '../site/shared-conf.ts';
+import { isGeneratedFromTemplate, serversSharingConf } from '../site/shared-conf.ts';
 import { othersText } from './file-edits.ts';
 import type { Platform } from './platform.ts';
 
@@ -9,7 +9,7 @@ import type { Platform } from './platform.ts';
  * servers.
  */
 export function withSharedConf(platform: Platform, server: Server, servers: readonly Server[]): Platform {
-  if (isGenerated(server)) {
+  if (isGeneratedFromTemplate(server)) {
     const file = server.file.path;
     const question = `Who updates the template ${file}? The steps edit the file that it generated on each host, and the next run of the playbook undoes that. Do not run the playbook until the template and the inventory generate the new settings for every host.`;
     return {
@@ -19,7 +19,7 @@ export function withSharedConf(platform: Platform, server: Server, servers: read
       questions: [...platform.questions, question],
     };
   }
-  const others = sharingConf(server, servers);
+  const others = serversSharingConf(server, servers);
   if (others.length === 0) return platform;
   const shared = textPart(
     `This configuration also applies to ${othersText(others)}, from their next start on. If you have already made this change, leave it as it is.`,

@@ -3,7 +3,7 @@ import { type Launch, launchOf } from './launch.ts';
 import type { Platform, PlatformContext } from './platform.ts';
 import type { Server } from '../site/server.ts';
 import { command, manualWork, textPart } from '../../../lab/upgrade/instruction.ts';
-import { editBetween, editsFor, withSharedRelease } from './file-edits.ts';
+import { editBetween, editPartsFor, withSharedRelease } from './file-edits.ts';
 import { hostPlatform, hostServer } from './host.ts';
 import { stopSecondsOf, withRaisedStopLimit } from './unit-stop-limit.ts';
 
@@ -49,7 +49,7 @@ export function systemdPlatform(server: Server, given: Launch, context: Platform
       'systemd kills a broker that has not flushed its store within the stop timeout. Raise it; no restart is needed.',
     ),
     ...locate,
-    ...editsFor('new', raised),
+    ...editPartsFor('new', raised),
     reload,
   ];
   const isAlone = base.sharing.every((other) => launchOf(other)?.unit?.name !== unit.name);
@@ -64,7 +64,7 @@ export function systemdPlatform(server: Server, given: Launch, context: Platform
       `ExecStop of ${path.basename(unit.path)} runs mqshutdown, which stops every ${server.role} on this host. Without it, systemd sends SIGTERM to the one server.`,
     ),
     ...locate,
-    ...editsFor('new', unstopped),
+    ...editPartsFor('new', unstopped),
     ...(/^\s*KillMode\s*=\s*(?!control-group)/m.test(text)
       ? [manualWork('edit', 'Also remove KillMode: the signal has to reach the java process.')]
       : []),

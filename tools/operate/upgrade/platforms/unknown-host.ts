@@ -9,7 +9,7 @@ const withoutHost = new WeakMap<readonly Server[], readonly Server[]>();
  * Puts a placeholder into commands for each broker whose host no file names. Such a broker has its own name as host,
  * which could resolve to any machine.
  */
-export function withHostGaps(platform: Platform, server: Server, servers: readonly Server[]): Platform {
+export function withHostPlaceholders(platform: Platform, server: Server, servers: readonly Server[]): Platform {
   // Filtered once, so that a cluster whose hosts are known takes linear time.
   if (!withoutHost.has(servers))
     withoutHost.set(

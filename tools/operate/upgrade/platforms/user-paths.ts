@@ -13,7 +13,12 @@ export interface UserPathsOptions {
 }
 
 /** Returns a function that replaces the rehearsal's local addresses and paths in a text with the user's own. */
-export function userPaths({ servers, addresses, folder, evidenceFolder }: UserPathsOptions): (text: string) => string {
+export function userPathTranslator({
+  servers,
+  addresses,
+  folder,
+  evidenceFolder,
+}: UserPathsOptions): (text: string) => string {
   const users = new Map(servers.flatMap((server) => addressesOf(server).flatMap((own) => pairs(own, addresses))));
   // Replace longer names first, because one server's name can be a prefix of another's.
   const longestFirst = servers.toSorted((a, b) => b.name.length - a.name.length);

@@ -1,22 +1,22 @@
 import path from 'node:path';
-import { aroundSteps, type AroundSteps } from '../runbook/around-steps.ts';
-import { type DoctorNote, doctorNotes, notShownByOurs } from './doctor-notes.ts';
+import { runbookSectionsOf, type RunbookSections } from '../runbook/around-steps.ts';
+import { type DoctorNote, doctorNotes, unrehearsedIssueNotes } from './doctor-notes.ts';
 import type { Rehearsal } from './rehearsal.ts';
 import type { ResolvedRequest } from './request.ts';
-import { notesOf, notRehearsedNotes } from './notes.ts';
+import { generalRunbookNotes, notRehearsedNotes } from './notes.ts';
 import { type ReleaseAdvice, releaseAdviceFor } from './release-advice.ts';
-import { scopeText } from '../plan/fit.ts';
+import { planScopeText } from '../plan/fit.ts';
 import { writeNewConf } from '../plan/new-conf/new-conf.ts';
 
 /** What is known about an upgrade before anything runs. */
-export interface Assessment extends AroundSteps, ReleaseAdvice {
+export interface Assessment extends RunbookSections, ReleaseAdvice {
   /** Errors in the files as they are before the upgrade. */
   readonly fixFirst: readonly string[];
   readonly notes: readonly string[];
 }
 
 /** Assesses the upgrade, and writes the final versions of the user's files to `new-conf`. */
-export function assess(
+export function assessUpgrade(
   { files, tlsNotes }: Pick<Rehearsal, 'files' | 'tlsNotes'>,
   { settings, leftOut, proxies }: Pick<ResolvedRequest, 'settings' | 'leftOut' | 'proxies'>,
   argv: readonly string[],
@@ -26,18 +26,18 @@ export function assess(
   const doctors = (time: DoctorNote['when']) => found.flatMap(({ when, text }) => (when === time ? [text] : []));
   const newConf = path.join(evidenceFolder, 'new-conf');
   const notes = [
-    ...scopeText(plan, from, to),
+    ...planScopeText(plan, from, to),
     ...leftOut,
-    ...notesOf(plan, settings),
+    ...generalRunbookNotes(plan, settings),
     ...notRehearsedNotes(settings),
-    ...notShownByOurs(files),
+    ...unrehearsedIssueNotes(files),
     ...(access?.notes ?? []),
     ...tlsNotes,
     ...writeNewConf(files, newConf, shown),
     ...doctors('after'),
   ];
   return {
-    ...aroundSteps({ ...files, proxies }),
+    ...runbookSectionsOf({ ...files, proxies }),
     ...releaseAdviceFor(files, settings, argv),
     fixFirst: doctors('before'),
     notes,

@@ -10,7 +10,7 @@ import type { Target } from '../../../lab/targets/target.ts';
 import { readPlan } from '../../../lab/upgrade/plan-file.ts';
 import { isConfiguredMaster } from '../../../lab/upgrade/site.ts';
 import { scriptOf } from '../../../lab/upgrade/script.ts';
-import { assertLogsFound } from '../plan/left-logs.ts';
+import { assertCommitLogPathKept } from '../plan/left-logs.ts';
 import { sampleControllers, sampleServers } from '../testing/samples.fixture.ts';
 import { type DoctorNote, doctorNotes } from './doctor-notes.ts';
 import { prepareUserSite } from '../site/user-site.ts';
@@ -92,7 +92,7 @@ test('a plan that enters controller mode is checked with the keys that it writes
 test('a commit log that the new release would not find prevents the rehearsal', () => {
   const servers = sampleServers(['production-4.9']);
   const check = (from: string, plan = 'fixed-roles') =>
-    assertLogsFound(readPlan(plan), { servers, from: parseOneTarget(from), to: parseOneTarget('5.3.3') });
+    assertCommitLogPathKept(readPlan(plan), { servers, from: parseOneTarget(from), to: parseOneTarget('5.3.3') });
   assert.throws(
     () => check('4.9.3'),
     /broker-a-0\.conf:10 storePathRootDir = .* \(in this file and 5 more\): .*lose every message/,

@@ -9,7 +9,7 @@ import type { AuxiliaryFile } from '../../../model/deployment/auxiliary-files/au
 import type { Target } from '../../../lab/targets/target.ts';
 import type { SiteMember } from '../../../lab/upgrade/site.ts';
 import type { Upgrade } from '../plan/fit.ts';
-import { type Lines, linesAfter, type PlannedFiles } from '../plan/new-files.ts';
+import { type ConfLines, confLinesAfterPlan, type PlannedFiles } from '../plan/new-files.ts';
 import { isUpgraded } from '../plan/steps-on.ts';
 
 /** A finding of the doctor in the user's files. */
@@ -39,7 +39,7 @@ function deploymentsOf({ members, from, to, script, serverOf, auxiliaryFiles }: 
   // Servers that the plan expects to be upgraded already run the new release from the start.
   const before = given.map(({ file, member }) => readBy(file, begins(member), file.facts.pairs));
   const after = given.map(({ file, member }) => {
-    const pairs = linesAfter(script, member, file);
+    const pairs = confLinesAfterPlan(script, member, file);
     if (!member.joins && !isUpgraded(script, member)) return readBy(file, begins(member), pairs);
     return readBy(file, to, pairs, member.joins ? null : from.rocketmq);
   });
@@ -77,7 +77,7 @@ export function recommendedRelease(files: UserFiles, fits: (version: string) => 
  * Returns notes on the real release's known issues, which a rehearsal on Switchlab's own server cannot show. The most
  * serious are named.
  */
-export function notShownByOurs(files: UserFiles): string[] {
+export function unrehearsedIssueNotes(files: UserFiles): string[] {
   const { from, to } = files;
   const { after } = deploymentsOf(files);
   const count = issueCount(after);
@@ -110,7 +110,7 @@ export function doctorNotes(files: UserFiles): DoctorNote[] {
 }
 
 /** @param from the release that ran before, if any */
-function readBy({ facts }: ConfFile, { rocketmq }: Target, pairs: Lines, from: string | null = null): ConfFile {
+function readBy({ facts }: ConfFile, { rocketmq }: Target, pairs: ConfLines, from: string | null = null): ConfFile {
   const before = from === null ? {} : { from };
   return new ConfFile({ ...facts, ...before, pairs, versionGiven: true, version: rocketmq ?? facts.version });
 }

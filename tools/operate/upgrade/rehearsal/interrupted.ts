@@ -1,7 +1,7 @@
 import { rehearsalCommand } from './command-line.ts';
 
 /** How far a rehearsal has progressed. */
-export interface Reached {
+export interface RehearsalPosition {
   /** A phrase such as `in step [3] …` or `after step 3`. */
   where: string;
   /** The run's results folder; null until it exists. */
@@ -12,7 +12,7 @@ export interface Reached {
  * Returns the message for an interrupted rehearsal.
  * @param argv the rehearsal's command-line arguments
  */
-export function interruptedText({ where, kept }: Reached, argv: readonly string[]): string {
+export function interruptedText({ where, kept }: RehearsalPosition, argv: readonly string[]): string {
   const lines = [
     `Interrupted ${where}.`,
     'All servers have been stopped. Your files and stores are unchanged, and their copies have been deleted.',

@@ -6,7 +6,7 @@ import { processOf, type Site, type SiteMember } from '../../../lab/upgrade/site
  * The cluster did not start in its pre-upgrade state, so nothing was rehearsed. The message names the servers that
  * failed.
  */
-export class NotStarted extends Error {
+export class ClusterNotStarted extends Error {
   override name = 'NotStarted';
 }
 
@@ -20,7 +20,7 @@ const linesMost = 8;
  * @param shown formats a path for the user
  * @param faults the doctor's findings in the user's files that may be the cause
  */
-export async function notStarted(
+export async function clusterNotStartedError(
   site: Site,
   reason: string,
   {
@@ -28,7 +28,7 @@ export async function notStarted(
     shown,
     faults,
   }: { readonly evidenceFolder: string; readonly shown: (file: string) => string; readonly faults: readonly string[] },
-): Promise<NotStarted> {
+): Promise<ClusterNotStarted> {
   const silent = await silentOf(site);
   const logs = silent.slice(0, shownMax).map((member) => {
     const { logFile } = processOf(member);
@@ -38,7 +38,7 @@ export async function notStarted(
   const names = silent.map(({ name }) => name).join(', ');
   const who = silent.length === 0 ? '' : ` Not responding: ${names}.`;
   const [first] = reason.split('\n');
-  return new NotStarted(
+  return new ClusterNotStarted(
     [
       `The cluster did not start in its pre-upgrade state, so nothing was rehearsed.${who}`,
       ...faults,

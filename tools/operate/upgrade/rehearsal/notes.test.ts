@@ -4,11 +4,11 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { readPlan } from '../../../lab/upgrade/plan-file.ts';
-import { notesOf } from './notes.ts';
+import { generalRunbookNotes } from './notes.ts';
 import { sampleServers } from '../testing/samples.fixture.ts';
 
 test('in controller mode, the notes say to look up the current masters and to start each server as its previous user', () => {
-  const notes = notesOf(readPlan('rolling-restart'), { servers: sampleServers(['production']) });
+  const notes = generalRunbookNotes(readPlan('rolling-restart'), { servers: sampleServers(['production']) });
   assert.equal(notes.length, 2);
   assert.match(notes[0]!, /current master of each group with mqadmin getSyncStateSet/);
   assert.match(notes[1]!, /^Start each server as the user who ran it before/);

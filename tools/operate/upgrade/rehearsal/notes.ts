@@ -11,7 +11,7 @@ import { launchOf } from '../platforms/launch.ts';
  * Returns the runbook's general notes: what the files do not show, and what the operator must consider besides the
  * steps.
  */
-export function notesOf(plan: UpgradePlan, { servers }: Pick<Upgrade, 'servers'>): string[] {
+export function generalRunbookNotes(plan: UpgradePlan, { servers }: Pick<Upgrade, 'servers'>): string[] {
   return [
     ...withoutFiles(servers),
     ...misreadNames(servers),

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { parseOneTarget } from '../../../lab/targets/targets.ts';
-import { ownServerOf } from './own-server.ts';
+import { ownServerNoticeOf } from './own-server.ts';
 
 const said = (from: string, to: string, argv: readonly string[]) =>
-  ownServerOf(parseOneTarget(from), parseOneTarget(to), argv);
+  ownServerNoticeOf(parseOneTarget(from), parseOneTarget(to), argv);
 
 test("a rehearsal on Switchlab's own server says so, and gives the full command for the real releases", () => {
   const own = said('reference:old', 'reference:new', ['my conf/', '--goal', 'controller-mode'])!;

@@ -2,7 +2,7 @@ import type { Target } from '../../../lab/targets/target.ts';
 import { rehearsalCommand } from './command-line.ts';
 
 /** A notice that the rehearsal runs Switchlab's own server, with the command that rehearses Apache RocketMQ instead. */
-export interface OwnServer {
+export interface OwnServerNotice {
   readonly said: string;
   readonly command: string;
 }
@@ -11,7 +11,7 @@ export interface OwnServer {
  * Returns null if neither target is Switchlab's own server.
  * @param argv the rehearsal's command-line arguments
  */
-export function ownServerOf(from: Target, to: Target, argv: readonly string[]): OwnServer | null {
+export function ownServerNoticeOf(from: Target, to: Target, argv: readonly string[]): OwnServerNotice | null {
   const own = [from, to].filter(({ isReference }) => isReference);
   if (own.length === 0) return null;
   const what = from === to || own.length === 2 ? '' : ` as ${own[0]!.name}`;

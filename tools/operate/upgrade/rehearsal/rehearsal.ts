@@ -17,10 +17,10 @@ import { type MessageCheck, UpgradeLoad } from '../../../lab/upgrade/upgrade-loa
 import type { SiteAccess } from '../site/access/site-access.ts';
 import { siteTlsOf } from '../site/tls/site-tls.ts';
 import { userFolder } from '../../../base/paths/user-folder.ts';
-import { notStarted } from './not-started.ts';
-import { keptOf, type OwnLogKept } from '../stores/own-messages.ts';
-import { type PendingKept, pendingKept } from '../stores/pending-kept.ts';
-import type { Change } from '../site/rewrite.ts';
+import { clusterNotStartedError } from './not-started.ts';
+import { compareOriginalLog, type OriginalLogComparison } from '../stores/own-messages.ts';
+import { type PendingOutcome, awaitPendingOutcome } from '../stores/pending-kept.ts';
+import type { SettingChange } from '../site/rewrite.ts';
 import type { AuxiliaryFile } from '../../../model/deployment/auxiliary-files/auxiliary-file.ts';
 import type { Server } from '../site/server.ts';
 import { doctorNotes, type UserFiles } from './doctor-notes.ts';
@@ -64,17 +64,17 @@ export interface RehearsalResult {
   readonly masters: Masters;
   readonly run: PlanResult;
   readonly messageCheck: MessageCheck | null;
-  readonly ownLogs: readonly OwnLogKept[];
+  readonly ownLogs: readonly OriginalLogComparison[];
   /** One entry per group whose store had pending messages. */
-  readonly pending: readonly PendingKept[];
+  readonly pending: readonly PendingOutcome[];
   /** Null if no trial failover was requested, or the upgrade did not complete. */
   readonly failover: FailoverTrial | null;
   /** Null if no rollback was requested, or none was possible. */
-  readonly wayBack: WayBack | null;
+  readonly wayBack: RollbackResult | null;
 }
 
 /** The result of rolling back every step under load. */
-export interface WayBack {
+export interface RollbackResult {
   readonly ms: number;
   /** Why the rollback failed; null if the cluster is back in its original state. */
   readonly failure: string | null;
@@ -121,7 +121,7 @@ export class Rehearsal implements AsyncDisposable {
     return new Rehearsal(options, userSite, resources.move(), tls.notes);
   }
 
-  get changes(): ReadonlyMap<Server, readonly Change[]> {
+  get changes(): ReadonlyMap<Server, readonly SettingChange[]> {
     return this.#userSite.changes;
   }
 
@@ -222,9 +222,11 @@ export class Rehearsal implements AsyncDisposable {
     const goesBack = wayBack && isUpgraded && runner.noReturn === null;
     const messageCheck = checked ? withBroken(await load.checkMessages(goesBack), broken) : null;
     await load.off();
-    const ownLogs = checked ? await Promise.all(own.logs.map((log) => keptOf(log, site))) : [];
+    const ownLogs = checked ? await Promise.all(own.logs.map((log) => compareOriginalLog(log, site))) : [];
     if (checked && own.pending.length > 0) onProgress('searching for the messages that were pending in your stores');
-    const pending = checked ? await Promise.all(own.pending.map((group) => pendingKept(group, site, deadline))) : [];
+    const pending = checked
+      ? await Promise.all(own.pending.map((group) => awaitPendingOutcome(group, site, deadline)))
+      : [];
     const triesFailover = failover && isUpgraded;
     if (triesFailover) onProgress('trial failover: freezing the slaves, then killing the masters');
     const killed = triesFailover ? await runFailoverTrial(site, load, synchronous, readProfile(profile)) : null;
@@ -243,7 +245,7 @@ export class Rehearsal implements AsyncDisposable {
   }
 
   /** @param restart starts the brokers that the trial failover has killed */
-  async #rollBack(runner: PlanRunner, load: UpgradeLoad, restart?: () => Promise<void>): Promise<WayBack> {
+  async #rollBack(runner: PlanRunner, load: UpgradeLoad, restart?: () => Promise<void>): Promise<RollbackResult> {
     const { onProgress } = this.#options;
     const { site, withUserPaths } = this.#userSite;
     const groups = site.groups(false);
@@ -273,7 +275,7 @@ export class Rehearsal implements AsyncDisposable {
     await this.#resources.disposeAsync();
   }
 
-  /** Runs a part of the cluster startup. Throws `NotStarted` if it fails. */
+  /** Runs a part of the cluster startup. Throws `ClusterNotStarted` if it fails. */
   async #comesUp(work: () => Promise<void>): Promise<void> {
     try {
       await work();
@@ -282,7 +284,7 @@ export class Rehearsal implements AsyncDisposable {
       const { site, withUserPaths } = this.#userSite;
       const { evidenceFolder, shown } = this.#options;
       const faults = doctorNotes(this.files).flatMap(({ when, text }) => (when === 'before' ? [text] : []));
-      throw await notStarted(site, withUserPaths(errorText(thrown)), { evidenceFolder, shown, faults });
+      throw await clusterNotStartedError(site, withUserPaths(errorText(thrown)), { evidenceFolder, shown, faults });
     }
   }
 

@@ -1,53 +1,53 @@
 import path from 'node:path';
 import { writeFileSync } from 'node:fs';
 import { actionText, type PlanEvent } from '../../../lab/upgrade/plan-runner.ts';
-import type { Reached } from './interrupted.ts';
+import type { RehearsalPosition } from './interrupted.ts';
 import { Rehearsal, type RehearsalResult } from './rehearsal.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script.ts';
-import { assess } from './assessment.ts';
+import { assessUpgrade } from './assessment.ts';
 import { changesSummary, changesText, eventText, stepsText, stepText } from './terminal.ts';
 import { assertStoppedAlone } from '../plan/stopped-together.ts';
 import { createScratch } from '../../../lab/machine/ownership.ts';
-import { displayed } from '../runbook/displayed.ts';
+import { displayText } from '../runbook/displayed.ts';
 import { prepareTargets } from '../../../lab/cluster/prepare-targets.ts';
 import { reapOrphans } from '../../../lab/machine/process-registry.ts';
 import { type RehearseRequest, resolveRequest } from './request.ts';
 import { runbookOf } from '../runbook/runbook.ts';
-import { scopeText } from '../plan/fit.ts';
+import { planScopeText } from '../plan/fit.ts';
 import { startWatcher } from '../../../lab/machine/watcher.ts';
 import { userFolder } from '../../../base/paths/user-folder.ts';
-import { verdictOf } from './verdict.ts';
+import { rehearsalVerdictOf } from './verdict.ts';
 import { within } from '../../../base/waiting/within.ts';
 import { writeRunbooks } from '../runbook/write-runbooks.ts';
 import { writeSteps } from '../runbook/steps-file.ts';
-import { aroundSteps } from '../runbook/around-steps.ts';
+import { runbookSectionsOf } from '../runbook/around-steps.ts';
 import { instructionText } from '../runbook/instruction-text.ts';
 
 /** The rehearsal's interface to its user. */
-export interface Dialogue {
+export interface RehearsalDialogue {
   readonly say: (text: string) => void;
   /** Called before each step. Returning false stops the rehearsal there. */
   readonly confirm?: (() => Promise<boolean>) | undefined;
   readonly interrupted: AbortSignal;
   /** Updated as the rehearsal proceeds, for the message after an interruption or error. */
-  readonly reached: Reached;
+  readonly reached: RehearsalPosition;
 }
 
-export interface Outcome {
+export interface RehearseOutcome {
   readonly exitCode: number;
   /** What `--json` prints. */
   readonly json: string;
 }
 
 /**
- * Runs the command `rehearse`, and writes its results. Throws `SetupError`, `NotStarted` or `Inconclusive`.
+ * Runs the command `rehearse`, and writes its results. Throws `SetupError`, `ClusterNotStarted` or `Inconclusive`.
  * @param held keeps the result folder locked, so that the caller can write an error there too
  */
 export async function rehearse(
   request: RehearseRequest,
-  dialogue: Dialogue,
+  dialogue: RehearsalDialogue,
   held: AsyncDisposableStack,
-): Promise<Outcome> {
+): Promise<RehearseOutcome> {
   const { options, evidenceFolder } = request;
   const { say, confirm, interrupted, reached } = dialogue;
   // Interrupted work is abandoned. Whatever it started is stopped when the resources that own it are disposed.
@@ -80,25 +80,25 @@ export async function rehearse(
     },
   });
   assertStoppedAlone(rehearsal.files);
-  const assessment = assess(rehearsal, resolved, request.argv);
+  const assessment = assessUpgrade(rehearsal, resolved, request.argv);
   const { dangers, decisions, advice, ownServer, fixFirst } = assessment;
-  const open = [...dangers, ...decisions].map(displayed);
+  const open = [...dangers, ...decisions].map(displayText);
   const onRelease = [
     ...(advice === null ? [] : [advice]),
     ...(ownServer === null ? [] : [ownServer.said, `  ${ownServer.command}`]),
   ];
-  say([...open, ...onRelease, ...fixFirst.map((note) => displayed(`Fix first: ${note}`))].join('\n'));
+  say([...open, ...onRelease, ...fixFirst.map((note) => displayText(`Fix first: ${note}`))].join('\n'));
   const names = { from: from.name, to: to.name };
   const notes = [...dangers, ...decisions, ...fixFirst, ...assessment.notes];
   const sayNotes = () => {
     say(`\n${options.changes ? changesText(rehearsal.changes, folder) : changesSummary(rehearsal.changes)}`);
-    for (const note of assessment.notes) say(`\nNote: ${displayed(note)}`);
+    for (const note of assessment.notes) say(`\nNote: ${displayText(note)}`);
   };
   const writeRunbook = (result: RehearsalResult | null, lines: readonly string[]) => {
     // Use the script that actually ran: the controllers may have elected different masters than the dry run assumed.
     const files = { ...rehearsal.files, script: result?.script ?? rehearsal.script() };
     const final =
-      result === null ? assessment : { ...assessment, ...aroundSteps({ ...files, proxies: resolved.proxies }) };
+      result === null ? assessment : { ...assessment, ...runbookSectionsOf({ ...files, proxies: resolved.proxies }) };
     writeSteps(evidenceFolder, settings, files.script, result, final);
     const rehearsed = result && { steps: result.run.steps, lines };
     const masters = result?.masters ?? rehearsal.expectedMasters;
@@ -120,11 +120,11 @@ export async function rehearse(
   }
   sayNotes();
   const result = await untilInterrupted(rehearsal.run());
-  const { lines, exitCode } = verdictOf(result);
+  const { lines, exitCode } = rehearsalVerdictOf(result);
   const [answer, ...figures] = lines;
   const paragraphs = [
-    [answer, ...dangers.map(displayed), ...scopeText(plan, from, to), ...figures],
-    decisions.length === 0 ? [] : ['Open decisions:', ...decisions.map((text) => `- ${displayed(text)}`)],
+    [answer, ...dangers.map(displayText), ...planScopeText(plan, from, to), ...figures],
+    decisions.length === 0 ? [] : ['Open decisions:', ...decisions.map((text) => `- ${displayText(text)}`)],
     onRelease,
   ];
   for (const paragraph of paragraphs) if (paragraph.length > 0) say(`\n${paragraph.join('\n')}`);
@@ -135,7 +135,7 @@ export async function rehearse(
   return { exitCode, json };
 }
 
-function reportEvent(event: PlanEvent, total: number, { say, reached }: Dialogue): void {
+function reportEvent(event: PlanEvent, total: number, { say, reached }: RehearsalDialogue): void {
   const text = eventText(event, total);
   if (text !== null) say(text);
   if ('title' in event) reached.where = `in step ${stepText(event, total)}`;

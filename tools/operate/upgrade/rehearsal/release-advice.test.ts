@@ -3,13 +3,13 @@ import { test } from 'node:test';
 import { withoutLaunching } from '../../../lab/targets/target.ts';
 import { parseOneTarget } from '../../../lab/targets/targets.ts';
 import { readPlan } from '../../../lab/upgrade/plan-file.ts';
-import { plannedFor } from '../testing/planned.fixture.ts';
+import { planForServers } from '../testing/planned.fixture.ts';
 import { sampleControllers, sampleServers } from '../testing/samples.fixture.ts';
 import { releaseAdviceFor } from './release-advice.ts';
 
 async function adviceFor(plan: string, to: string, more: readonly string[] = []) {
   const servers = sampleServers(['production-4.9', ...more]);
-  const files = await plannedFor(servers, plan, withoutLaunching(parseOneTarget(to)));
+  const files = await planForServers(servers, plan, withoutLaunching(parseOneTarget(to)));
   return releaseAdviceFor(files, { ...files, servers, plan: readPlan(plan) }, ['conf/']);
 }
 

@@ -1,14 +1,14 @@
 import { releaseText } from '../../doctor/releases/better-release.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
-import { fitOf, type Upgrade } from '../plan/fit.ts';
+import { planFitOf, type Upgrade } from '../plan/fit.ts';
 import { recommendedRelease, releaseVerdict, type UserFiles } from './doctor-notes.ts';
-import { type OwnServer, ownServerOf } from './own-server.ts';
+import { type OwnServerNotice, ownServerNoticeOf } from './own-server.ts';
 
 export interface ReleaseAdvice {
   /** Advice on which release to upgrade to; null if the release is unchanged or unknown. */
   readonly advice: string | null;
   /** Null when only real releases take part. */
-  readonly ownServer: OwnServer | null;
+  readonly ownServer: OwnServerNotice | null;
 }
 
 /**
@@ -22,10 +22,10 @@ export function releaseAdviceFor(
   argv: readonly string[],
 ): ReleaseAdvice {
   const { plan, from, to } = upgrade;
-  if (!to.isReference) return { advice: releaseVerdict(files), ownServer: ownServerOf(from, to, argv) };
+  if (!to.isReference) return { advice: releaseVerdict(files), ownServer: ownServerNoticeOf(from, to, argv) };
   const as = (rocketmq: string) => ({ ...to, rocketmq });
-  const best = recommendedRelease(files, (version) => fitOf(plan, { ...upgrade, to: as(version) }).reason === null);
-  const ownServer = ownServerOf(from, best === null ? to : as(best.version), argv)!;
+  const best = recommendedRelease(files, (version) => planFitOf(plan, { ...upgrade, to: as(version) }).reason === null);
+  const ownServer = ownServerNoticeOf(from, best === null ? to : as(best.version), argv)!;
   if (best === null) return { advice: null, ownServer };
   const instead = best.version === to.rocketmq ? '' : ` You chose ${to.rocketmq}.`;
   const advice = `Recommended release: ${releaseText(best)}. Of all releases, it has the least serious known issues for your configuration.${instead}`;

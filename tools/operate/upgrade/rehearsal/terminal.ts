@@ -3,8 +3,8 @@ import { secondsText } from '../../../base/text/units.ts';
 import { maskedSettingValue } from '../../../base/secrets.ts';
 import type { PlanEvent } from '../../../lab/upgrade/plan-runner.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script.ts';
-import { displayed } from '../runbook/displayed.ts';
-import type { Change } from '../site/rewrite.ts';
+import { displayText } from '../runbook/displayed.ts';
+import type { SettingChange } from '../site/rewrite.ts';
 import { stageTitle } from '../runbook/runbook.ts';
 import type { Server } from '../site/server.ts';
 import { instructionLines } from '../runbook/instruction-text.ts';
@@ -48,7 +48,7 @@ export function eventText(event: PlanEvent, total: number): string | null {
  * Lists the lines that the rehearsal changed in the copies of the user's files.
  * @param folder the folder of the copies, which is printed once and then abbreviated
  */
-export function changesText(changes: ReadonlyMap<Server, readonly Change[]>, folder: string): string {
+export function changesText(changes: ReadonlyMap<Server, readonly SettingChange[]>, folder: string): string {
   const short = (value: string) => value.replaceAll(folder + path.sep, '…/');
   const files = [...changes].map(([{ file }, made]) => {
     const lines = made.map(({ key, line, from, to }) => {
@@ -56,13 +56,13 @@ export function changesText(changes: ReadonlyMap<Server, readonly Change[]>, fol
       const shown = (value: string) => maskedSettingValue(key, short(value));
       return `  ${where}: ${key} = ${from === null ? '' : `${shown(from)} → `}${shown(to)}`;
     });
-    return [file.path, ...lines].map(displayed).join('\n');
+    return [file.path, ...lines].map(displayText).join('\n');
   });
   return `The rehearsal changed only these lines in the copies of your files (… stands for ${folder}):\n${files.join('\n')}`;
 }
 
 /** Summarizes how many lines the rehearsal changed in the copies of the user's files. */
-export function changesSummary(changes: ReadonlyMap<Server, readonly Change[]>): string {
+export function changesSummary(changes: ReadonlyMap<Server, readonly SettingChange[]>): string {
   const count = [...changes.values()].reduce((sum, made) => sum + made.length, 0);
   return `In the copies of your files, ${count} lines were changed to use local addresses, ports and folders; --changes lists them.`;
 }

@@ -5,7 +5,7 @@ import type { PlanResult, StepResult } from '../../../lab/upgrade/plan-runner.ts
 import type { ScriptStep } from '../../../lab/upgrade/script.ts';
 import type { MessageCheck } from '../../../lab/upgrade/upgrade-load.ts';
 import type { RehearsalResult } from './rehearsal.ts';
-import { verdictOf } from './verdict.ts';
+import { rehearsalVerdictOf } from './verdict.ts';
 
 function step(number: number, verb = 'stop', member = 'b0'): ScriptStep {
   const members = [{ name: member }];
@@ -32,7 +32,7 @@ const ownLog = { group: 'g', of: 'b0', bytes: 100, kept: 100 };
 
 /** @param answer the expected beginning of the first line */
 function expect(result: Partial<RehearsalResult>, exitCode: number, answer: string, ...lines: readonly RegExp[]): void {
-  const verdict = verdictOf({ ...good, ...result });
+  const verdict = rehearsalVerdictOf({ ...good, ...result });
   const text = verdict.lines.join('\n');
   assert.equal(verdict.exitCode, exitCode, text);
   assert.ok(text.startsWith(answer), text);
@@ -78,7 +78,9 @@ test('sends refused during planned downtime are counted separately', () => {
 
 test('timed-out and under-replicated sends are explained, but only when they occur', () => {
   const linesOf = (more: Partial<typeof figures>) =>
-    verdictOf({ ...good, messageCheck: { ...messageCheck, figures: { ...figures, ...more } } }).lines.join('\n');
+    rehearsalVerdictOf({ ...good, messageCheck: { ...messageCheck, figures: { ...figures, ...more } } }).lines.join(
+      '\n',
+    );
   assert.match(linesOf({ sent: 12 }), /SLAVE_NOT_AVAILABLE.*\n"Timed out" means/);
   assert.doesNotMatch(linesOf({ sent: 8, unknown: 0, delivered: 6 }), /SLAVE_NOT|timed out/i);
 });

@@ -1,11 +1,11 @@
 import { counted, secondsText } from '../../../base/text/units.ts';
 import type { PlanResult } from '../../../lab/upgrade/plan-runner.ts';
 import type { MessageCheck } from '../../../lab/upgrade/upgrade-load.ts';
-import type { PendingKept } from '../stores/pending-kept.ts';
+import type { PendingOutcome } from '../stores/pending-kept.ts';
 import { stopsWrites } from '../../../lab/upgrade/planned-stops.ts';
-import { rangeOfTime, secondsByHand } from '../runbook/by-hand.ts';
+import { durationRangeText, manualOutageSeconds } from '../runbook/by-hand.ts';
 import { failoverLines, weakenedGroups } from '../guarantees/failover-text.ts';
-import type { RehearsalResult, WayBack } from './rehearsal.ts';
+import type { RehearsalResult, RollbackResult } from './rehearsal.ts';
 
 /** The summary of a rehearsal for the user, and its exit code. */
 export interface RehearsalVerdict {
@@ -18,7 +18,7 @@ export interface RehearsalVerdict {
 /** Shorter write outages are not reported, because a normal response can take this long on a busy machine. */
 const noticedMs = 500;
 
-export function verdictOf(result: RehearsalResult): RehearsalVerdict {
+export function rehearsalVerdictOf(result: RehearsalResult): RehearsalVerdict {
   const { script, run, messageCheck, ownLogs, pending, failover, wayBack } = result;
   const emptied = emptiedIn(run);
   const cut = ownLogs.filter(({ kept, bytes, of }) => kept < bytes && !emptied.has(of));
@@ -98,13 +98,13 @@ function outageOf({ downtimes, steps }: PlanResult): string[] {
 function byHand({ script, run: { downtimes }, masters }: RehearsalResult): string[] {
   const stops = downtimes
     .filter(({ ms }) => ms >= noticedMs)
-    .map(({ group }) => secondsByHand(script, group, (step) => stopsWrites(step, masters)));
+    .map(({ group }) => manualOutageSeconds(script, group, (step) => stopsWrites(step, masters)));
   const longest = stops.toSorted(([, a], [, b]) => b - a)[0];
   if (longest === undefined || longest[1] === 0) return [];
-  return [`When you run the steps by hand, expect writes to a group to stop for ${rangeOfTime(longest)}.`];
+  return [`When you run the steps by hand, expect writes to a group to stop for ${durationRangeText(longest)}.`];
 }
 
-function wayBackText({ ms, failure, messageCheck }: WayBack, steps: number): string {
+function wayBackText({ ms, failure, messageCheck }: RollbackResult, steps: number): string {
   if (failure !== null) return `The rollback failed: ${failure}`;
   const lost = messageCheck!.lost.length;
   const kept =
@@ -143,7 +143,7 @@ function figuresOf({ figures, repeated }: MessageCheck, onPurpose: number): stri
  * Describes what became of a group's pending messages: those awaiting a transaction's producer, a timer or a POP
  * consumer.
  */
-function pendingLine({ group, waited, isRetired, ...kept }: PendingKept, startsEmpty: boolean): string {
+function pendingLine({ group, waited, isRetired, ...kept }: PendingOutcome, startsEmpty: boolean): string {
   const { delivered, repeated, waiting, givenUp, overdue, lost } = kept;
   const ends = [
     `delivered: ${delivered}${repeated === 0 ? '' : `, of which ${repeated} more than once`}`,

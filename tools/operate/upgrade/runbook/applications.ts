@@ -9,7 +9,7 @@ const stoppedSlave =
  * Returns what client applications must do to keep working during the upgrade. The client versions named are those
  * tested in `features/client`.
  */
-export function applicationsNeed({ members, script }: PlannedFiles): Instruction[] {
+export function applicationRequirements({ members, script }: PlannedFiles): Instruction[] {
   const namesrvs = members[0]?.labels.namesrvs ?? '';
   const list = namesrvs.includes(';') ? [`Applications must list all NameServers: ${namesrvs}.`] : [];
   const isStopped = script.some(({ action, members: own }) => action.verb === 'stop' && own.some(isBroker));

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { applicationsNeed } from './applications.ts';
+import { applicationRequirements } from './applications.ts';
 import { composeFiles, kubernetesFiles } from '../testing/containers.fixture.ts';
 import { liveSettingsNotes } from '../site/live-settings.ts';
-import { openPorts } from './open-ports.ts';
+import { portCheckInstructions } from './open-ports.ts';
 import { readPlan } from '../../../lab/upgrade/plan-file.ts';
-import { type Files, planned, serversIn } from '../testing/planned.fixture.ts';
+import { type Files, planForFiles, serversIn } from '../testing/planned.fixture.ts';
 import { instructionText } from './instruction-text.ts';
 
 const onTwoMachines: Files = {
@@ -21,32 +21,33 @@ const onTwoMachines: Files = {
 };
 
 test('ports that must be open between hosts are listed, but none for a single host', async () => {
-  const [first, ...others] = openPorts(await planned(onTwoMachines, 'fixed-roles'));
+  const [first, ...others] = portCheckInstructions(await planForFiles(onTwoMachines, 'fixed-roles'));
   assert.deepEqual([first!.host, others], [null, []]);
   assert.match(
     instructionText(first!),
     /: 10\.0\.0\.1 9876, 10899, 10901, 10902; 10\.0\.0\.2 9877, 10909, 10911, 10912$/,
   );
-  assert.deepEqual(openPorts(await planned(composeFiles, 'fixed-roles')), []);
+  assert.deepEqual(portCheckInstructions(await planForFiles(composeFiles, 'fixed-roles')), []);
 });
 
 test('applications are told to list every NameServer, and to retry sends if brokers are stopped', async () => {
-  const upgrade = await planned(onTwoMachines, 'fixed-roles');
-  const [need] = applicationsNeed(upgrade);
+  const upgrade = await planForFiles(onTwoMachines, 'fixed-roles');
+  const [need] = applicationRequirements(upgrade);
   assert.match(
     instructionText(need!),
     /must list all NameServers: 10\.0\.0\.1:9876;10\.0\.0\.2:9877\. .* retry failed sends, .*Java 4\.9\.7/,
   );
   const script = upgrade.script.filter(({ members }) => members[0]!.role === 'namesrv');
-  assert.doesNotMatch(instructionText(applicationsNeed({ ...upgrade, script })[0]!), /retry/);
+  assert.doesNotMatch(instructionText(applicationRequirements({ ...upgrade, script })[0]!), /retry/);
   assert.match(
-    instructionText(applicationsNeed(await planned(composeFiles, 'fixed-roles'))[0]!),
+    instructionText(applicationRequirements(await planForFiles(composeFiles, 'fixed-roles'))[0]!),
     /^You do not need to upgrade client libraries.* retry failed sends/,
   );
 });
 
 test('applications are warned of duplicates only where a synchronous master waits for a stopped slave', async () => {
-  const need = async (files: Files) => instructionText(applicationsNeed(await planned(files, 'fixed-roles'))[0]!);
+  const need = async (files: Files) =>
+    instructionText(applicationRequirements(await planForFiles(files, 'fixed-roles'))[0]!);
   const master = onTwoMachines['broker-0.conf']!.replace('ASYNC_MASTER', 'SYNC_MASTER');
   assert.match(await need({ ...onTwoMachines, 'broker-0.conf': master }), /SLAVE_NOT_AVAILABLE .* duplicates/);
   assert.doesNotMatch(await need(onTwoMachines), /duplicates/);

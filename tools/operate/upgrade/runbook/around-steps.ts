@@ -1,22 +1,22 @@
-import { type BackWarning, backWarningsOf } from './way-back.ts';
+import { type RollbackWarning, rollbackWarningsOf } from './way-back.ts';
 import { distinct, type Instruction, textPart } from '../../../lab/upgrade/instruction.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
-import { type Chore, platformIn, type Task, taskTitles } from '../platforms/platform.ts';
+import { type TaskSection, platformIn, type PlatformTask, taskTitles } from '../platforms/platform.ts';
 import type { Upgrade } from '../plan/fit.ts';
-import { applicationsNeed } from './applications.ts';
-import { copiesFirst, dangersTo, storeQuestions } from './kept-data.ts';
-import { conflictsIn } from '../plan/shared-settings.ts';
+import { applicationRequirements } from './applications.ts';
+import { backupInstructions, dataLossDangers, storeQuestions } from './kept-data.ts';
+import { sharedSettingDangers } from '../plan/shared-settings.ts';
 import { isUpgraded, stepsOn } from '../plan/steps-on.ts';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
-import { openedProxies } from './opened-proxies.ts';
-import { openPorts } from './open-ports.ts';
-import { decisionsOn } from '../guarantees/decisions.ts';
+import { unprotectedProxyDangers } from './opened-proxies.ts';
+import { portCheckInstructions } from './open-ports.ts';
+import { guaranteeChangeMessages } from '../guarantees/decisions.ts';
 import { type PlannedChange, plannedChanges } from '../guarantees/planned-changes.ts';
 import { verificationOf } from './verification.ts';
 import { operationsOf } from '../../../lab/upgrade/site.ts';
 
 /** The parts of a runbook other than the numbered steps. */
-export interface AroundSteps {
+export interface RunbookSections {
   /** Data or guarantees that the upgrade would put at risk with the current files. They are shown first. */
   readonly dangers: readonly string[];
   /** What the user has to decide or answer before the first step. */
@@ -24,16 +24,16 @@ export interface AroundSteps {
   /** The guarantees that the plan changes. `dangers` and `decisions` announce all of them. */
   readonly changes: readonly PlannedChange[];
   /** Work before the first step. It causes no downtime. */
-  readonly preparation: readonly Chore[];
-  readonly verification: readonly Chore[];
+  readonly preparation: readonly TaskSection[];
+  readonly verification: readonly TaskSection[];
   readonly beforeRollback: readonly Instruction[];
   readonly cleanup: readonly Instruction[];
-  readonly backWarnings: readonly BackWarning[];
+  readonly backWarnings: readonly RollbackWarning[];
 }
 
-export function aroundSteps(
+export function runbookSectionsOf(
   files: PlannedFiles & Pick<Upgrade, 'from' | 'to'> & { readonly proxies?: readonly ConfFile[] },
-): AroundSteps {
+): RunbookSections {
   const { members, script } = files;
   const touched = members.flatMap((member) => {
     const platform = stepsOn(script, member).length === 0 ? null : platformIn(member);
@@ -42,17 +42,17 @@ export function aroundSteps(
   const tasks = touched.flatMap(({ platform, isSwitched }) =>
     platform.tasks(isSwitched).map(({ kind, parts }) => ({ kind, host: platform.host, parts })),
   );
-  const handOf = (wanted: Task['kind']) =>
+  const handOf = (wanted: PlatformTask['kind']) =>
     distinct(tasks.flatMap(({ kind, host, parts }) => (kind === wanted ? [{ host, parts }] : [])));
   const preparation = [
     ...(['verify', 'install', 'carry over', 'add'] as const).map((kind) => ({
       title: taskTitles[kind],
       hand: handOf(kind),
     })),
-    { title: 'Back up', hand: copiesFirst(files) },
+    { title: 'Back up', hand: backupInstructions(files) },
     {
       title: 'Check the network and the applications',
-      hand: [...openPorts(files), ...adminCheck(files), ...applicationsNeed(files)],
+      hand: [...portCheckInstructions(files), ...adminCheck(files), ...applicationRequirements(files)],
     },
     ...(['keep claims', 'stop limit', 'protect'] as const).map((kind) => ({
       title: taskTitles[kind],
@@ -60,14 +60,14 @@ export function aroundSteps(
     })),
   ];
   const changes = plannedChanges(files);
-  const announced = decisionsOn(changes, files);
+  const announced = guaranteeChangeMessages(changes, files);
   const ofPlatforms = touched.flatMap(({ platform, isSwitched }) => (isSwitched ? (platform.dangers ?? []) : []));
   return {
     dangers: [
       ...new Set(ofPlatforms),
-      ...dangersTo(files),
-      ...conflictsIn(files),
-      ...openedProxies(files, files.proxies ?? []),
+      ...dataLossDangers(files),
+      ...sharedSettingDangers(files),
+      ...unprotectedProxyDangers(files, files.proxies ?? []),
       ...announced.dangers,
     ],
     decisions: [
@@ -80,7 +80,7 @@ export function aroundSteps(
     verification: verificationOf(files),
     beforeRollback: handOf('before rollback'),
     cleanup: handOf('cleanup'),
-    backWarnings: backWarningsOf(files),
+    backWarnings: rollbackWarningsOf(files),
   };
 }
 

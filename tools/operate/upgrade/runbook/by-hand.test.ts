@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ScriptStep } from '../../../lab/upgrade/script.ts';
-import { rangeOfTime, secondsByHand } from './by-hand.ts';
+import { durationRangeText, manualOutageSeconds } from './by-hand.ts';
 
 const step = (verb: string, of: string | null, groups: readonly string[], after: readonly string[] = []) =>
   ({ action: { verb, of }, groups, after, members: [{}] }) as unknown as ScriptStep;
@@ -15,12 +15,12 @@ test('the estimate for running steps by hand adds time for each step and for pre
     step('start', null, ['a'], ['acknowledged']),
     step('start', null, ['a']),
   ];
-  const byHand = secondsByHand(script, 'a', ({ action }) => action.verb === 'forbid writes');
+  const byHand = manualOutageSeconds(script, 'a', ({ action }) => action.verb === 'forbid writes');
   assert.deepEqual(byHand, [95, 195]);
-  assert.equal(rangeOfTime(byHand), '2 to 3 minutes');
-  assert.equal(rangeOfTime([20, 90]), '20 to 90 seconds');
+  assert.equal(durationRangeText(byHand), '2 to 3 minutes');
+  assert.equal(durationRangeText([20, 90]), '20 to 90 seconds');
   assert.deepEqual(
-    secondsByHand(script, 'c', () => true),
+    manualOutageSeconds(script, 'c', () => true),
     [0, 0],
   );
 });

@@ -30,7 +30,7 @@ const stillSeconds = 60;
  * on top.
  * @param stopsWrites whether a step stops writes to its groups
  */
-export function secondsByHand(
+export function manualOutageSeconds(
   script: readonly ScriptStep[],
   group: string,
   stopsWrites: (step: ScriptStep) => boolean,
@@ -51,7 +51,7 @@ export function secondsByHand(
 }
 
 /** Formats a range such as `2 to 5 minutes`, or in seconds if it is below two minutes. */
-export function rangeOfTime([least, most]: readonly [number, number]): string {
+export function durationRangeText([least, most]: readonly [number, number]): string {
   if (most < 120) return `${least} to ${most} seconds`;
   const [low, high] = [Math.max(1, Math.round(least / 60)), Math.round(most / 60)];
   return low === high ? `about ${high} minutes` : `${low} to ${high} minutes`;

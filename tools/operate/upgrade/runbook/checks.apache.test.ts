@@ -16,9 +16,9 @@ import { apacheTarget } from '../../../lab/targets/apache.ts';
 import { parseTargets } from '../../../lab/targets/targets.ts';
 import type { ConditionScope } from '../../../model/cluster/conditions/answer.ts';
 import { type ClusterCondition, evaluate, sourcesOf } from '../../../model/cluster/conditions/conditions.ts';
-import { CheckRunner, type Group } from './testing/check-runner.fixture.ts';
-import { user } from './testing/expectations.fixture.ts';
-import { type PrintedCheck, printedChecks, releases } from './testing/printed-checks.fixture.ts';
+import { CheckRunner, type CheckedGroup } from './testing/check-runner.fixture.ts';
+import { testUserName } from './testing/expectations.fixture.ts';
+import { type PrintedCheck, printedChecks, checkedReleases } from './testing/printed-checks.fixture.ts';
 import { type Mqadmin, stockMqadmin } from './testing/stock-mqadmin.fixture.ts';
 import { skipWithout } from '../../../lab/machine/needs.fixture.ts';
 
@@ -31,7 +31,7 @@ const [topic, consumerGroup] = ['Orders', 'CG_billing'];
 /** A DLedger member with another group name: it runs, and replicates nothing. */
 const stray = 'dledger-2';
 
-for (const release of releases)
+for (const release of checkedReleases)
   test(`every runbook check for ${release} passes and fails in the expected cluster states`, {
     skip,
   }, async (context) => {
@@ -96,7 +96,7 @@ async function prepareCluster(
   return cluster;
 }
 
-async function start(cluster: Cluster, runner: CheckRunner): Promise<Group[]> {
+async function start(cluster: Cluster, runner: CheckRunner): Promise<CheckedGroup[]> {
   const { observer } = cluster;
   const brokers = cluster.plan.servers.filter(({ role }) => role === 'broker');
   await cluster.startAll({ profile, heldBack: brokers.map(({ name }) => name) });
@@ -109,7 +109,7 @@ async function start(cluster: Cluster, runner: CheckRunner): Promise<Group[]> {
     profile,
     heldBack: cluster.plan.servers.flatMap(({ role, name }) => (role === 'broker' ? [] : name)),
   });
-  const groupNamed = async (name: string): Promise<Group> => {
+  const groupNamed = async (name: string): Promise<CheckedGroup> => {
     const listed = await retried(() => observer.master(name));
     const master = cluster.server(listed.name);
     const slave = cluster.replicas(name).find((one) => one !== master)!;
@@ -137,12 +137,12 @@ async function start(cluster: Cluster, runner: CheckRunner): Promise<Group[]> {
  * Runs the checks while producers are sending, consumers have a backlog, and one running slave per group does not
  * replicate.
  */
-async function fallBehind(cluster: Cluster, runner: CheckRunner, groups: readonly Group[]): Promise<void> {
+async function fallBehind(cluster: Cluster, runner: CheckRunner, groups: readonly CheckedGroup[]): Promise<void> {
   const { operator } = cluster.observer;
-  const [pair, dledger] = groups as [Group, Group];
+  const [pair, dledger] = groups as [CheckedGroup, CheckedGroup];
   if (hasControllers(cluster)) await reaches(cluster, 'in the SyncStateSet', { servers: [pair.slave.name] });
   await cluster.link(pair.slave.name, pair.master.name).refuse();
-  const send = ({ name, master }: Group) =>
+  const send = ({ name, master }: CheckedGroup) =>
     operator.send(addressOf(master), 'PG', { topic, brokerName: name, queueId: 0 }, { body: Buffer.from('order') });
   for (const group of [...groups, ...groups]) await retried(() => send(group));
   for (const { master } of groups) await commit(cluster, master, 1);
@@ -180,11 +180,11 @@ async function fallBehind(cluster: Cluster, runner: CheckRunner, groups: readonl
 }
 
 /** Runs the checks after writes are forbidden and all messages are consumed and replicated. */
-async function settle(cluster: Cluster, runner: CheckRunner, groups: readonly Group[]): Promise<void> {
+async function settle(cluster: Cluster, runner: CheckRunner, groups: readonly CheckedGroup[]): Promise<void> {
   const { operator } = cluster.observer;
-  const [pair] = groups as [Group];
+  const [pair] = groups as [CheckedGroup];
   await sendRateIs(cluster, groups, (rate) => rate === 0);
-  const settleGroup = async ({ master, slave }: Group) => {
+  const settleGroup = async ({ master, slave }: CheckedGroup) => {
     const end = await retried(() => operator.maxOffset(addressOf(master), topic, 0));
     await commit(cluster, master, end);
     for (const one of [master, slave])
@@ -204,15 +204,15 @@ async function settle(cluster: Cluster, runner: CheckRunner, groups: readonly Gr
     const entries = [{ resource: `Topic:${topic}`, actions: ['Sub', 'Get'], decision: 'Allow' }];
     await retried(
       async () =>
-        (await operator.user(addressOf(pair.master), user)) ??
+        (await operator.user(addressOf(pair.master), testUserName)) ??
         (await operator.createUser(addressOf(pair.master), {
-          username: user,
+          username: testUserName,
           password: 'not a secret',
           userType: 'Normal',
         })),
     );
     await retried(() =>
-      operator.createAcl(addressOf(pair.master), { subject: `User:${user}`, policies: [{ entries }] }),
+      operator.createAcl(addressOf(pair.master), { subject: `User:${testUserName}`, policies: [{ entries }] }),
     );
   }
   await runner.expect('the groups are idle', groups, {
@@ -234,8 +234,8 @@ async function settle(cluster: Cluster, runner: CheckRunner, groups: readonly Gr
 }
 
 /** Runs the checks after resetting consumer offsets, and again after killing the servers of each role. */
-async function breakDown(cluster: Cluster, runner: CheckRunner, groups: readonly Group[]): Promise<void> {
-  const [pair] = groups as [Group];
+async function breakDown(cluster: Cluster, runner: CheckRunner, groups: readonly CheckedGroup[]): Promise<void> {
+  const [pair] = groups as [CheckedGroup];
   const kill = (...servers: PlannedServer[]) => Promise.all(servers.map(({ name }) => cluster.process(name).kill()));
   for (const { master } of groups) await commit(cluster, master, 0);
   await runner.expect('the offsets are lost', groups, { 'offsets kept': 'not met' });
@@ -287,7 +287,7 @@ async function reaches({ observer }: Cluster, condition: ClusterCondition, scope
 /** Waits until each master's send rate satisfies `accept`. Brokers average the rate over 10 s. */
 async function sendRateIs(
   { observer }: Cluster,
-  groups: readonly Group[],
+  groups: readonly CheckedGroup[],
   accept: (rate: number) => boolean,
 ): Promise<void> {
   for (const { master } of groups) {

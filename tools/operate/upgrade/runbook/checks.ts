@@ -10,7 +10,7 @@ import { listText } from '../../../base/text/list.ts';
 import { readProfile } from '../../../lab/settings/profile.ts';
 
 /** How an operator verifies a condition. */
-export interface Check {
+export interface OperatorCheck {
   /** What the commands must show or, if there are no commands, what must be true. */
   readonly expected: string;
   readonly commands: readonly Command[];
@@ -21,7 +21,7 @@ export interface Check {
 }
 
 /** How long the operator should wait for a condition: the same as the lab's deadline. */
-export const waitMs = readProfile('documented').deadlines.online;
+export const conditionWaitMs = readProfile('documented').deadlines.online;
 
 /** The servers that a step's condition concerns, and the commands that query them. */
 interface Subject {
@@ -166,13 +166,13 @@ const withKnownCause: ReadonlySet<Condition> = new Set(['stopped', 'not written'
 
 export const hasCheck = (condition: Condition) => condition in rows;
 
-export type Checker = (step: ScriptStep, conditions: readonly Condition[]) => Check[];
+export type StepCheckBuilder = (step: ScriptStep, conditions: readonly Condition[]) => OperatorCheck[];
 
 /** Maximum number of groups that a cluster-wide step queries, so that the runbook does not grow quadratically. */
 const groupsMax = 4;
 
 /** Returns a function that gives the checks for a step's conditions, using the user's addresses. */
-export function checkerFor({ members, script }: Pick<PlannedFiles, 'members' | 'script'>): Checker {
+export function stepCheckBuilderFor({ members, script }: Pick<PlannedFiles, 'members' | 'script'>): StepCheckBuilder {
   const byGroup = Map.groupBy(members, ({ group }) => group);
   const addressOf = ({ labels, address }: SiteMember) => labels.address ?? address;
   const lastSteps = (step: ScriptStep) => (member: SiteMember) =>

@@ -4,12 +4,12 @@ import { commandsIn } from '../../../model/deployment/platforms/shell/script-tex
 import type { SourceText } from '../../../model/deployment/platforms/workload.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
 import { launchOf } from '../platforms/launch.ts';
-import { dataFolders, type Keeper, keepersIn } from './keepers.ts';
+import { dataFolders, type StoreOwner, storeOwnersIn } from './keepers.ts';
 import { dataMounts } from './lost-volumes.ts';
 
 /** Returns warnings about stores that the user's own script or unit would delete when a step restarts the server. */
-export function deletedByStartFiles(files: PlannedFiles): string[] {
-  const keepers = keepersIn(files);
+export function storeDeletionDangers(files: PlannedFiles): string[] {
+  const keepers = storeOwnersIn(files);
   const lines = keepers.flatMap((keeper) =>
     startFilesOf(keeper).flatMap((file) =>
       deletingLines(file, keeper).map((line) => `${keeper.member.labels.name} (${file.path}:${line})`),
@@ -34,7 +34,7 @@ export function deletedByStartFiles(files: PlannedFiles): string[] {
  * Returns the scripts and units that the steps run. Compose and Kubernetes are called directly, without the user's
  * scripts.
  */
-function startFilesOf({ server }: Keeper): readonly SourceText[] {
+function startFilesOf({ server }: StoreOwner): readonly SourceText[] {
   if (server.container === null) return launchOf(server)?.files ?? [];
   const { path: file, docker } = server.container.workload;
   return docker === undefined || docker.compose !== undefined
@@ -42,7 +42,7 @@ function startFilesOf({ server }: Keeper): readonly SourceText[] {
     : [{ path: file, text: server.sources.get(file) ?? '' }];
 }
 
-function deletingLines({ path: file, text }: SourceText, keeper: Keeper): number[] {
+function deletingLines({ path: file, text }: SourceText, keeper: StoreOwner): number[] {
   if (!/\b(rm|remove|prune)\b/.test(text)) return [];
   const mounts = keeper.server.container?.workload.mounts;
   const volumes = dataMounts(keeper).flatMap(({ kind, source }) => (kind === 'volume' ? [source] : []));
@@ -75,7 +75,7 @@ function deletingLines({ path: file, text }: SourceText, keeper: Keeper): number
   });
 }
 
-function isInFolderOfUnit(keeper: Keeper): boolean {
+function isInFolderOfUnit(keeper: StoreOwner): boolean {
   const unit = keeper.server.container === null ? (launchOf(keeper.server)?.unit?.text ?? '') : '';
   const valueOf = (key: string) =>
     [...unit.matchAll(new RegExp(String.raw`^\s*${key}\s*=(.*)`, 'gm'))].at(-1)?.[1]!.trim() ?? '';

@@ -5,7 +5,7 @@ import { printable } from '../../../base/text/printable.ts';
  * Prepares one line of text for display: values that RocketMQ reads as ISO-8859-1 are shown as the user wrote them, and
  * terminal control characters are escaped. Commands from `commandLine` are already printable and pass unchanged.
  */
-export function displayed(text: string): string {
+export function displayText(text: string): string {
   // `printable` may have escaped some bytes of a value already.
   const decoded = text.replaceAll(/(?:[\x80-\xff]|\\u00[89a][\da-f]){2,}/g, (run) => {
     const written = decodedForDisplay(
@@ -17,6 +17,6 @@ export function displayed(text: string): string {
 }
 
 /** Applies `displayed` to each line of a text. */
-export function displayedLines(text: string): string {
-  return text.split('\n').map(displayed).join('\n');
+export function displayTextLines(text: string): string {
+  return text.split('\n').map(displayText).join('\n');
 }

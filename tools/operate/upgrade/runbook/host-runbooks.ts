@@ -1,6 +1,6 @@
 import { type Instruction, textPart } from '../../../lab/upgrade/instruction.ts';
 import type { Runbook, RunbookStep } from './runbook.ts';
-import type { Chore } from '../platforms/platform.ts';
+import type { TaskSection } from '../platforms/platform.ts';
 
 /** Returns the hosts that have steps, in step order; empty if all steps run in one place. */
 export function hostsIn({ steps }: Runbook): string[] {
@@ -77,7 +77,7 @@ function byHost(hand: readonly Instruction[]): (host: string) => Instruction[] {
   return (host) => [...(grouped.get(host) ?? []), ...forAll];
 }
 
-function choresByHost(chores: readonly Chore[]): (host: string) => Chore[] {
+function choresByHost(chores: readonly TaskSection[]): (host: string) => TaskSection[] {
   const indexed = chores.map(({ title, hand }) => ({ title, handOf: byHost(hand) }));
   return (host) => indexed.map(({ title, handOf }) => ({ title, hand: handOf(host) }));
 }

@@ -2,7 +2,7 @@
 // nowhere else.
 
 import type { FileEdit, Instruction, InstructionPart, SettingsEdit } from '../../../lab/upgrade/instruction.ts';
-import { displayed } from './displayed.ts';
+import { displayText } from './displayed.ts';
 import { printable } from '../../../base/text/printable.ts';
 import { shellQuoted, shellQuotedPath } from '../../../base/text/own-command.ts';
 import { wrapLines } from '../../../base/text/wrap.ts';
@@ -28,12 +28,12 @@ export function commandLine(part: Runnable): string {
 
 /** Says where to run a command whose folder on the host is unknown; null for any other command. */
 export function folderHint(part: Runnable): string | null {
-  return part.kind === 'shell' || part.beside === undefined ? null : `In the folder of ${displayed(part.beside)}:`;
+  return part.kind === 'shell' || part.beside === undefined ? null : `In the folder of ${displayText(part.beside)}:`;
 }
 
 /** The sentence above the diff of an edit. */
 export function editCaption(part: FileEdit | SettingsEdit): string {
-  if (part.kind === 'edit') return `${isNewFile(part) ? 'Create' : 'Edit'} ${displayed(part.file)}:`;
+  if (part.kind === 'edit') return `${isNewFile(part) ? 'Create' : 'Edit'} ${displayText(part.file)}:`;
   const place = settingsPlace(part);
   if (part.changes.length === 0) return `Leave ${place} as it is.`;
   if (part.changes.every(({ to }) => to === null)) return `Remove these lines from ${place}:`;
@@ -53,7 +53,7 @@ export function diffLines(part: FileEdit | SettingsEdit): string[] {
         ...(from === null || from === to ? [] : [`-${key}=${from}`]),
         ...(to === null ? [] : [`+${key}=${to}`]),
       ])
-      .map(displayed);
+      .map(displayText);
   const hunks = part.lines.flatMap(({ line, before, after }) => [`@@ -${line} +${line} @@`, `-${before}`, `+${after}`]);
   const lines = isNewFile(part)
     ? part.lines.map(({ after }) => after)
@@ -73,7 +73,7 @@ export function instructionLines({ host, parts }: Instruction, width = Number.PO
       (text: string) => ({ text, isProse: true }),
       (text: string) => ({ text, isProse: false }),
     ];
-    if (part.kind === 'text' || part.kind === 'manual') return [sentence(displayed(part.text))];
+    if (part.kind === 'text' || part.kind === 'manual') return [sentence(displayText(part.text))];
     if (part.kind === 'edit' || part.kind === 'settings')
       return [sentence(editCaption(part)), ...diffLines(part).map(verbatim)];
     const before = hint;
@@ -81,7 +81,7 @@ export function instructionLines({ host, parts }: Instruction, width = Number.PO
     return [...(hint === null || hint === before ? [] : [sentence(hint)]), verbatim(commandLine(part))];
   });
   if (host !== null && items[0]?.isProse) items[0].text = onHost(host, items[0].text);
-  else if (host !== null) items.unshift({ text: `On ${displayed(host)}:`, isProse: true });
+  else if (host !== null) items.unshift({ text: `On ${displayText(host)}:`, isProse: true });
   return items.flatMap(({ text, isProse }) => (isProse ? wrapLines(text, width) : [indented(text)]));
 }
 
@@ -97,24 +97,24 @@ export function instructionText({ host, parts }: Instruction): string {
 }
 
 function partText(part: InstructionPart): string {
-  if (part.kind === 'text' || part.kind === 'manual') return displayed(part.text);
+  if (part.kind === 'text' || part.kind === 'manual') return displayText(part.text);
   if (part.kind === 'command' || part.kind === 'shell') return commandLine(part);
   if (part.kind === 'edit') {
     const lines = part.lines.map(({ line, after }) => `line ${line} to ${printable(after.trim())}`);
-    return `In ${displayed(part.file)}, set ${lines.join('; ')}`;
+    return `In ${displayText(part.file)}, set ${lines.join('; ')}`;
   }
   const place = settingsPlace(part);
-  const written = part.changes.flatMap(({ key, to }) => (to === null ? [] : [displayed(`${key}=${to}`)]));
+  const written = part.changes.flatMap(({ key, to }) => (to === null ? [] : [displayText(`${key}=${to}`)]));
   const removed = part.changes.flatMap(({ key, to }) => (to === null ? [key] : []));
   if (removed.length === 0) return written.length === 0 ? editCaption(part) : `Set in ${place}: ${listed(written)}`;
   return `Remove ${listed(removed)} from ${place}${written.length === 0 ? '' : `, and set: ${listed(written)}`}`;
 }
 
 function settingsPlace({ file, within, pathOnHost }: SettingsEdit): string {
-  return displayed(within === null ? (pathOnHost ?? file) : `${within} in ${file}`);
+  return displayText(within === null ? (pathOnHost ?? file) : `${within} in ${file}`);
 }
 
-const onHost = (host: string, text: string) => `On ${displayed(host)}, ${uncapitalized(text)}`;
+const onHost = (host: string, text: string) => `On ${displayText(host)}, ${uncapitalized(text)}`;
 const uncapitalized = (text: string) => text.replace(/^[A-Z](?=[a-z]*[ ,:])/, (letter) => letter.toLowerCase());
 
 function listed(items: readonly string[]): string {

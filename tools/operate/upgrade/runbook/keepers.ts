@@ -5,13 +5,13 @@ import { stepsOn } from '../plan/steps-on.ts';
 import type { Server } from '../site/server.ts';
 
 /** A server that has a store and is affected by the plan's steps. */
-export interface Keeper {
+export interface StoreOwner {
   readonly member: SiteMember;
   readonly server: Server;
   readonly store: string;
 }
 
-export function keepersIn({ members, script, serverOf }: PlannedFiles): Keeper[] {
+export function storeOwnersIn({ members, script, serverOf }: PlannedFiles): StoreOwner[] {
   return members.flatMap((member) => {
     const server = serverOf(member);
     const store = member.labels.store ?? '';
@@ -21,7 +21,7 @@ export function keepersIn({ members, script, serverOf }: PlannedFiles): Keeper[]
 }
 
 /** Returns the store folder and the data folders that the configuration places outside it. */
-export function dataFolders({ server, store }: Keeper): string[] {
+export function dataFolders({ server, store }: StoreOwner): string[] {
   const keys = ['storePathDLedgerCommitLog', 'storePathEpochFile', 'storePathBrokerIdentity'];
   const others = keys.flatMap((key) => foldersIn(server.file.given(key)?.value));
   return [store, ...logFolders(server), ...others].map((folder) => path.posix.normalize(folder));

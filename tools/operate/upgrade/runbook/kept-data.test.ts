@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { composeFiles, kubernetesFiles } from '../testing/containers.fixture.ts';
-import { copiesFirst, dangersTo } from './kept-data.ts';
-import { type Files, planned } from '../testing/planned.fixture.ts';
+import { backupInstructions, dataLossDangers } from './kept-data.ts';
+import { type Files, planForFiles } from '../testing/planned.fixture.ts';
 import { instructionText } from './instruction-text.ts';
 
 /** Returns a copy of the files with a replacement made in one of them. */
@@ -11,7 +11,7 @@ function changed(files: Files, name: string, from: RegExp, to: string): Files {
   return { ...files, [name]: files[name]!.replace(from, to) };
 }
 
-const dangers = async (files: Files) => dangersTo(await planned(files, 'fixed-roles'));
+const dangers = async (files: Files) => dataLossDangers(await planForFiles(files, 'fixed-roles'));
 
 test('a store that would be deleted with its container is reported as a danger', async () => {
   const compose = (from: RegExp, to: string) => changed(composeFiles, 'compose.yaml', from, to);
@@ -22,7 +22,7 @@ test('a store that would be deleted with its container is reported as a danger',
   assert.deepEqual(others, []);
   assert.deepEqual(await dangers(compose(/"broker-a:\/home\/rocketmq\/store"/, '"/home/rocketmq/store"')), []);
   // A broker that no step affects keeps its container.
-  assert.deepEqual(dangersTo({ ...(await planned(unkept, 'fixed-roles')), script: [] }), []);
+  assert.deepEqual(dataLossDangers({ ...(await planForFiles(unkept, 'fixed-roles')), script: [] }), []);
   const logElsewhere = {
     ...composeFiles,
     'broker-a.conf': `${composeFiles['broker-a.conf']}storePathCommitLog=/log\n`,
@@ -42,7 +42,8 @@ test('pod data on an emptyDir volume is reported as a danger', async () => {
 });
 
 test('the backup covers topics and offsets of a replicated group, and all data of a broker without replicas', async () => {
-  const rows = async (files: Files) => copiesFirst(await planned(files, 'fixed-roles')).map(instructionText);
+  const rows = async (files: Files) =>
+    backupInstructions(await planForFiles(files, 'fixed-roles')).map(instructionText);
   assert.deepEqual(await rows(composeFiles), [
     'As a precaution, back up the topics and consumer offsets of broker-a: /home/rocketmq/store/config in the container, on the Docker volume broker-a, mounted at /home/rocketmq/store',
   ]);
@@ -72,13 +73,13 @@ test('a relative store path is a danger if the new release starts in a different
   // With systemd, the working folder stays the same.
   const unit = '[Service]\nExecStart=/opt/mq/bin/mqbroker -c /etc/mq/broker.conf\n';
   assert.deepEqual(await dangers({ ...files, 'mq.service': unit }), []);
-  assert.deepEqual(dangersTo({ ...(await planned(files, 'fixed-roles')), script: [] }), []);
+  assert.deepEqual(dataLossDangers({ ...(await planForFiles(files, 'fixed-roles')), script: [] }), []);
 });
 
 test('the backup of a broker includes commit log folders outside its store', async () => {
   const copied = async (log: string) => {
     const files = onMachine('storePathRootDir=/data/store/', `storePathCommitLog=${log}`);
-    return instructionText(copiesFirst(await planned(files, 'fixed-roles'))[0]!);
+    return instructionText(backupInstructions(await planForFiles(files, 'fixed-roles'))[0]!);
   };
   assert.match(await copied('/data/store/commitlog'), /it has no replica: \/data\/store$/);
   assert.match(await copied('/ssd/1,/ssd/2'), /it has no replica: \/data\/store, \/ssd\/1, \/ssd\/2$/);

@@ -6,17 +6,17 @@ import type { Server } from '../site/server.ts';
 import { isUpgraded, stepsOn } from '../plan/steps-on.ts';
 import { command, type Instruction, manualWork, textPart } from '../../../lab/upgrade/instruction.ts';
 import { hostPathOf } from '../platforms/host-paths.ts';
-import { dataFolders, foldersIn, keepersIn, logFolders } from './keepers.ts';
-import { deletedByStartFiles } from './deleted-stores.ts';
-import { dataMounts, lostVolumes } from './lost-volumes.ts';
+import { dataFolders, foldersIn, storeOwnersIn, logFolders } from './keepers.ts';
+import { storeDeletionDangers } from './deleted-stores.ts';
+import { dataMounts, volumeLossDangers } from './lost-volumes.ts';
 import { platformIn } from '../platforms/platform.ts';
 
 /** Returns warnings about data that would be lost or not found after the upgrade. */
-export function dangersTo(files: PlannedFiles): string[] {
+export function dataLossDangers(files: PlannedFiles): string[] {
   return [
     ...leftBehind(files),
-    ...lostVolumes(files),
-    ...deletedByStartFiles(files),
+    ...volumeLossDangers(files),
+    ...storeDeletionDangers(files),
     ...leftOnNode(files),
     ...inUnknownHome(files),
   ];
@@ -33,7 +33,7 @@ const foldersOf: Readonly<Record<Server['role'], readonly string[]>> = {
  * standard commands are used.
  */
 function leftBehind(files: PlannedFiles): string[] {
-  const places = keepersIn(files).flatMap(({ member, server: { file, role } }) => {
+  const places = storeOwnersIn(files).flatMap(({ member, server: { file, role } }) => {
     if (!isUpgraded(files.script, member) || platformIn(member)!.keepsWorkingFolder) return [];
     return foldersOf[role].flatMap((key) =>
       foldersIn(file.given(key)?.value)
@@ -50,7 +50,7 @@ function leftBehind(files: PlannedFiles): string[] {
 
 /** Warns about data on a `hostPath` volume, which is left behind if the pod moves to another node. */
 function leftOnNode(files: PlannedFiles): string[] {
-  const places = keepersIn(files).flatMap((keeper) => {
+  const places = storeOwnersIn(files).flatMap((keeper) => {
     const { member, server } = keeper;
     const { pods, mounts = [] } = server.container?.workload ?? {};
     if (pods?.keepsNode !== false) return [];
@@ -69,7 +69,7 @@ function leftOnNode(files: PlannedFiles): string[] {
  * another image.
  */
 function inUnknownHome(files: PlannedFiles): string[] {
-  const unpinned = keepersIn(files).filter(
+  const unpinned = storeOwnersIn(files).filter(
     (keeper) =>
       keeper.server.container !== null &&
       keeper.server.container.workload.kind !== 'operator' &&
@@ -88,8 +88,8 @@ function inUnknownHome(files: PlannedFiles): string[] {
  * Returns backup instructions for each broker group and the controllers: all data of a server without replicas, and
  * otherwise the metadata files that a crash can empty.
  */
-export function copiesFirst(files: PlannedFiles): Instruction[] {
-  const keepers = keepersIn(files).filter(({ member }) => !member.joins);
+export function backupInstructions(files: PlannedFiles): Instruction[] {
+  const keepers = storeOwnersIn(files).filter(({ member }) => !member.joins);
   const groups = Map.groupBy(keepers, ({ member }) => member.group);
   return [...groups].flatMap(([group, own]): Instruction[] => {
     const master = own.find(({ member }) => isConfiguredMaster(member.prepared.config)) ?? own[0]!;
@@ -125,7 +125,7 @@ function placeOf(folder: string, server: Server): string {
 
 /** Returns questions about the host paths of the stores that manual steps operate on. */
 export function storeQuestions(files: PlannedFiles): string[] {
-  return keepersIn(files).flatMap(({ member, server, store }) => {
+  return storeOwnersIn(files).flatMap(({ member, server, store }) => {
     const steps = stepsOn(files.script, member).filter(({ hand, rollback }) =>
       [...hand, ...(rollback?.hand ?? [])].some(({ parts }) =>
         parts.some((part) => part.kind === 'manual' && part.task === 'copy' && part.path === store),

@@ -1,15 +1,15 @@
 // The order and wording of a runbook, shared by its HTML and Markdown formats.
 
-import { type Check, waitMs } from './checks.ts';
+import { type OperatorCheck, conditionWaitMs } from './checks.ts';
 import { distinct, type Instruction, type InstructionPart } from '../../../lab/upgrade/instruction.ts';
 import type { Runbook } from './runbook.ts';
 import { commandLine, diffLines, editCaption, folderHint, isNewFile } from './instruction-text.ts';
 import { counted } from '../../../base/text/units.ts';
-import { displayed } from './displayed.ts';
+import { displayText } from './displayed.ts';
 import { outageText } from './outages.ts';
-import { type Chore, taskTitles } from '../platforms/platform.ts';
+import { type TaskSection, taskTitles } from '../platforms/platform.ts';
 
-export type Block =
+export type RunbookBlock =
   | { readonly kind: 'heading'; readonly level: 2 | 3; readonly text: string }
   /** `label` is shown in bold before the text. */
   | {
@@ -21,36 +21,36 @@ export type Block =
   | { readonly kind: 'list'; readonly items: readonly string[] }
   /** The lines are already printable. Each command is one line. */
   | { readonly kind: 'code'; readonly language: 'sh' | 'diff' | 'text'; readonly lines: readonly string[] }
-  | { readonly kind: 'step'; readonly id: string; readonly title: string; readonly blocks: readonly Block[] }
+  | { readonly kind: 'step'; readonly id: string; readonly title: string; readonly blocks: readonly RunbookBlock[] }
   /** The work on one host, shown with a checkbox. */
-  | { readonly kind: 'task'; readonly id: string; readonly label: string; readonly blocks: readonly Block[] }
+  | { readonly kind: 'task'; readonly id: string; readonly label: string; readonly blocks: readonly RunbookBlock[] }
   | {
       readonly kind: 'fold';
       readonly summary: string;
       readonly isRollback: boolean;
-      readonly blocks: readonly Block[];
+      readonly blocks: readonly RunbookBlock[];
     };
 
-type Paragraph = Extract<Block, { kind: 'paragraph' }>;
+type Paragraph = Extract<RunbookBlock, { kind: 'paragraph' }>;
 
-const heading = (level: 2 | 3, text: string): Block => ({ kind: 'heading', level, text: displayed(text) });
-const paragraph = (text: string, more: Pick<Paragraph, 'label' | 'tone'> = {}): Block => ({
+const heading = (level: 2 | 3, text: string): RunbookBlock => ({ kind: 'heading', level, text: displayText(text) });
+const paragraph = (text: string, more: Pick<Paragraph, 'label' | 'tone'> = {}): RunbookBlock => ({
   kind: 'paragraph',
-  text: displayed(text),
+  text: displayText(text),
   ...more,
 });
-const list = (items: readonly string[]): Block[] =>
-  items.length === 0 ? [] : [{ kind: 'list', items: items.map(displayed) }];
-const titled = (level: 2 | 3, title: string, blocks: readonly Block[]) =>
+const list = (items: readonly string[]): RunbookBlock[] =>
+  items.length === 0 ? [] : [{ kind: 'list', items: items.map(displayText) }];
+const titled = (level: 2 | 3, title: string, blocks: readonly RunbookBlock[]) =>
   blocks.length === 0 ? [] : [heading(level, title), ...blocks];
-const step = (id: string, title: string, blocks: readonly Block[]): Block => ({
+const step = (id: string, title: string, blocks: readonly RunbookBlock[]): RunbookBlock => ({
   kind: 'step',
   id,
-  title: displayed(title),
+  title: displayText(title),
   blocks,
 });
 
-export function layoutOf(runbook: Runbook): Block[] {
+export function runbookLayoutOf(runbook: Runbook): RunbookBlock[] {
   return [
     ...titled(2, 'Verdict', verdict(runbook)),
     ...titled(2, 'Open decisions', list(runbook.decisions)),
@@ -68,7 +68,7 @@ export function layoutOf(runbook: Runbook): Block[] {
   ];
 }
 
-function verdict({ dangers, advice, result, ownServer, from, to, about }: Runbook): Block[] {
+function verdict({ dangers, advice, result, ownServer, from, to, about }: Runbook): RunbookBlock[] {
   const [answer, ...figures] = result;
   const releases =
     from === to ? `This runbook keeps the release, ${from}.` : `This runbook upgrades from ${from} to ${to}.`;
@@ -78,7 +78,10 @@ function verdict({ dangers, advice, result, ownServer, from, to, about }: Runboo
     ...(advice === null ? [] : [paragraph(advice, { tone: 'verdict' })]),
     ...(ownServer === null
       ? []
-      : [paragraph(ownServer.said), { kind: 'code', language: 'sh', lines: [displayed(ownServer.command)] } as const]),
+      : [
+          paragraph(ownServer.said),
+          { kind: 'code', language: 'sh', lines: [displayText(ownServer.command)] } as const,
+        ]),
     ...(answer === undefined
       ? [paragraph('This is a dry run: no step was rehearsed.')]
       : [paragraph(answer, { tone: 'verdict' }), ...list(figures)]),
@@ -89,25 +92,25 @@ function verdict({ dangers, advice, result, ownServer, from, to, about }: Runboo
   ];
 }
 
-function chores(prefix: string, all: readonly Chore[]): Block[] {
+function chores(prefix: string, all: readonly TaskSection[]): RunbookBlock[] {
   return all.flatMap(({ title, hand }, i) => {
     const id = `${prefix}${i + 1}`;
     return hand.length === 0 ? [] : [step(id, `${id}. ${title}`, tasks(id, hand))];
   });
 }
 
-function tasks(id: string, hand: readonly Instruction[]): Block[] {
+function tasks(id: string, hand: readonly Instruction[]): RunbookBlock[] {
   return hand.map(({ host, parts }, i) => ({
     kind: 'task',
     id: `${id}-${i + 1}`,
-    label: host === null ? 'On your admin host' : `On ${displayed(host)}`,
+    label: host === null ? 'On your admin host' : `On ${displayText(host)}`,
     blocks: partBlocks(parts),
   }));
 }
 
-function partBlocks(parts: readonly InstructionPart[]): Block[] {
+function partBlocks(parts: readonly InstructionPart[]): RunbookBlock[] {
   let hint: string | null = null;
-  return parts.flatMap((part): Block[] => {
+  return parts.flatMap((part): RunbookBlock[] => {
     if (part.kind === 'text') return [paragraph(part.text)];
     if (part.kind === 'manual') return [paragraph(part.text, { label: 'By hand' })];
     if (part.kind === 'edit' || part.kind === 'settings') {
@@ -127,7 +130,7 @@ function partBlocks(parts: readonly InstructionPart[]): Block[] {
   });
 }
 
-function maintenanceWindow({ outages, hasOneGroup, steps }: Runbook): Block[] {
+function maintenanceWindow({ outages, hasOneGroup, steps }: Runbook): RunbookBlock[] {
   const others = hasOneGroup
     ? 'This is the only group, so the whole cluster refuses writes meanwhile.'
     : 'Meanwhile, producers send to the other groups, provided that those groups also have the topic.';
@@ -174,7 +177,7 @@ function maintenanceWindow({ outages, hasOneGroup, steps }: Runbook): Block[] {
   return [...summary, ...blocks];
 }
 
-function precondition(waitsFor: readonly string[], checks: readonly Check[]): Block[] {
+function precondition(waitsFor: readonly string[], checks: readonly OperatorCheck[]): RunbookBlock[] {
   const texts = [...waitsFor, ...checks.map(({ expected }) => expected)];
   const commands = distinct(checks.flatMap((check) => check.commands));
   return [
@@ -185,7 +188,7 @@ function precondition(waitsFor: readonly string[], checks: readonly Check[]): Bl
   ];
 }
 
-function expectation(checks: readonly Check[], canRollBack: boolean): Block[] {
+function expectation(checks: readonly OperatorCheck[], canRollBack: boolean): RunbookBlock[] {
   if (checks.length === 0) return [];
   const byCommands = Map.groupBy(checks, ({ commands }) => JSON.stringify(commands));
   const remedies = [...new Set(checks.map(({ remedy }) => remedy))];
@@ -198,11 +201,11 @@ function expectation(checks: readonly Check[], canRollBack: boolean): Block[] {
         partBlocks(same[0]!.commands),
       ),
     ),
-    paragraph(specific.join(' '), { label: `If not within ${counted(waitMs / 60_000, 'minute')}` }),
+    paragraph(specific.join(' '), { label: `If not within ${counted(conditionWaitMs / 60_000, 'minute')}` }),
   ];
 }
 
-function rollback({ steps, backWarnings, beforeRollback }: Runbook): Block[] {
+function rollback({ steps, backWarnings, beforeRollback }: Runbook): RunbookBlock[] {
   const reversible = steps.filter((own) => own.rollback.length > 0).reverse();
   if (reversible.length === 0) return [];
   const ends = steps.flatMap(({ number, noReturn }) => (noReturn === null ? [] : [number]));

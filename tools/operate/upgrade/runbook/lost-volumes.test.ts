@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { commandsAmong, editsAmong, runbookForFiles } from '../testing/cases.fixture.ts';
-import { composeFiles, electedFiles, kubernetesFiles } from '../testing/containers.fixture.ts';
-import { type Files, planned } from '../testing/planned.fixture.ts';
-import { dangersTo } from './kept-data.ts';
+import { composeFiles, controllerModeFiles, kubernetesFiles } from '../testing/containers.fixture.ts';
+import { type Files, planForFiles } from '../testing/planned.fixture.ts';
+import { dataLossDangers } from './kept-data.ts';
 
-const dangers = async (files: Files) => dangersTo(await planned(files, 'fixed-roles')).join('\n');
+const dangers = async (files: Files) => dataLossDangers(await planForFiles(files, 'fixed-roles')).join('\n');
 
 /** Asserts that each set of files yields one danger that matches the pattern, or none if the pattern is null. */
 async function assertDangers(cases: readonly (readonly [Files, RegExp | null])[]): Promise<void> {
@@ -101,7 +101,7 @@ test('volume claims are retained in the preparation if the steps scale down, but
   const { preparation } = await runbookForFiles(policy('whenScaled: Delete'));
   assert.equal(editsAmong(preparation).filter((line) => line.endsWith('Policy: { whenScaled: Retain }')).length, 3);
   assert.ok(commandsAmong(preparation).includes('kubectl apply -f mq.yaml'));
-  const elected = policy('whenScaled: Delete', electedFiles());
+  const elected = policy('whenScaled: Delete', controllerModeFiles());
   const oneByOne = await runbookForFiles(elected, { plan: 'elected-roles', from: '5.1.4' });
   assert.doesNotMatch(oneByOne.runbook.dangers.join('\n'), /whenScaled/);
   const together = await runbookForFiles(elected, { plan: 'controller-mode-from-5.1.0-aligned', from: '5.1.0' });

@@ -7,7 +7,7 @@ import type { Mount } from '../../../model/deployment/platforms/workload.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
 import { isUpgraded } from '../plan/steps-on.ts';
 import { platformIn } from '../platforms/platform.ts';
-import { dataFolders, type Keeper, keepersIn } from './keepers.ts';
+import { dataFolders, type StoreOwner, storeOwnersIn } from './keepers.ts';
 
 const unmounted = 'this data is not on a volume, and is deleted with its container';
 const drain = 'Let consumers read all its messages, and mount a volume there.';
@@ -51,8 +51,8 @@ const losses = {
 type Loss = keyof typeof losses;
 
 /** Returns warnings about container data that the steps would lose. */
-export function lostVolumes(files: PlannedFiles): string[] {
-  const found = keepersIn(files).flatMap((keeper) => {
+export function volumeLossDangers(files: PlannedFiles): string[] {
+  const found = storeOwnersIn(files).flatMap((keeper) => {
     if (keeper.server.container === null) return [];
     const isSwitched = isUpgraded(files.script, keeper.member);
     const lost = dataPlaces(keeper).flatMap(({ folder, mount }) => {
@@ -75,7 +75,7 @@ export function lostVolumes(files: PlannedFiles): string[] {
 }
 
 /** Returns the mounts that hold a container's data. */
-export function dataMounts(keeper: Keeper): Mount[] {
+export function dataMounts(keeper: StoreOwner): Mount[] {
   return dataPlaces(keeper).flatMap(({ mount }) => mount ?? []);
 }
 
@@ -83,7 +83,7 @@ export function dataMounts(keeper: Keeper): Mount[] {
  * Returns each data folder with its mount, and each mount inside a data folder. If the home folder is unknown, mounts
  * are matched by name.
  */
-function dataPlaces(keeper: Keeper): { folder: string; mount: Mount | undefined }[] {
+function dataPlaces(keeper: StoreOwner): { folder: string; mount: Mount | undefined }[] {
   const { mounts = [] } = keeper.server.container?.workload ?? {};
   const placed = (mount: Mount) => ({ folder: mount.target, mount });
   return dataFolders(keeper).flatMap((folder) => {
@@ -94,7 +94,7 @@ function dataPlaces(keeper: Keeper): { folder: string; mount: Mount | undefined 
   });
 }
 
-function lossOf(folder: string, mount: Mount | undefined, keeper: Keeper, isSwitched: boolean): Loss | null {
+function lossOf(folder: string, mount: Mount | undefined, keeper: StoreOwner, isSwitched: boolean): Loss | null {
   const { pods, docker } = keeper.server.container!.workload;
   if (!path.posix.isAbsolute(folder)) return folder.includes('$') ? null : 'relative';
   if (pods !== undefined) {
@@ -114,7 +114,7 @@ function lossOf(folder: string, mount: Mount | undefined, keeper: Keeper, isSwit
 /**
  * Whether a script derives a mount's source from the time, a random value, or the variable that holds the image tag.
  */
-function isComputed({ path: file, line, source }: Mount, { server }: Keeper, isSwitched: boolean): boolean {
+function isComputed({ path: file, line, source }: Mount, { server }: StoreOwner, isSwitched: boolean): boolean {
   if (/(\$\(|`)\s*(date|mktemp|uuidgen)|\$\{?(RANDOM|\$)/.test(source)) return true;
   const { imageAt } = server.container!.workload;
   const lines = server.sources.get(file)?.split('\n') ?? [];
@@ -127,7 +127,7 @@ function isComputed({ path: file, line, source }: Mount, { server }: Keeper, isS
 }
 
 /** Whether the folder is the default store under a home folder that is only assumed. */
-function isAssumed(folder: string, { store, server: { container, file, role } }: Keeper): boolean {
+function isAssumed(folder: string, { store, server: { container, file, role } }: StoreOwner): boolean {
   const key = role === 'broker' ? 'storePathRootDir' : 'controllerStorePath';
   return folder === store && file.given(key) === undefined && isHomeAssumed(container!.workload);
 }

@@ -8,7 +8,7 @@ import { operationsOf } from '../../../lab/upgrade/site.ts';
 /**
  * Returns the instruction to check the ports that must be open between hosts after the upgrade; none for a single host.
  */
-export function openPorts({ members, serverOf, to }: PlannedFiles & Pick<Upgrade, 'to'>): Instruction[] {
+export function portCheckInstructions({ members, serverOf, to }: PlannedFiles & Pick<Upgrade, 'to'>): Instruction[] {
   const byHost = new Map<string, Set<number>>();
   for (const member of members) {
     const [host, file] = [operationsOf(member).host, serverOf(member)?.file];

@@ -7,7 +7,7 @@ import type { Server } from '../site/server.ts';
 /**
  * Warns about proxies inside brokers that would lose their access control, because the new release ignores `enableACL`.
  */
-export function openedProxies(
+export function unprotectedProxyDangers(
   { members, script, serverOf, from, to }: PlannedFiles & Pick<Upgrade, 'from' | 'to'>,
   proxies: readonly ConfFile[],
 ): string[] {

@@ -1,6 +1,6 @@
 import type { Masters, ScriptStep } from '../../../lab/upgrade/script.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
-import { rangeOfTime, secondsByHand } from './by-hand.ts';
+import { durationRangeText, manualOutageSeconds } from './by-hand.ts';
 import { stopsWrites } from '../../../lab/upgrade/planned-stops.ts';
 
 /** A period in which a group accepts no writes. */
@@ -32,7 +32,7 @@ export function outagesOf({ members, script }: Pick<PlannedFiles, 'members' | 's
         else if (action.verb === 'start') running.add(member);
       return running.size === 0;
     });
-    const seconds = secondsByHand(steps, group, isStop);
+    const seconds = manualOutageSeconds(steps, group, isStop);
     return [{ group, stops: stop.number, resumes: resume?.number ?? null, readsStop: dark?.number ?? null, seconds }];
   });
 }
@@ -40,5 +40,5 @@ export function outagesOf({ members, script }: Pick<PlannedFiles, 'members' | 's
 export function outageText({ group, stops, resumes, readsStop, seconds }: Outage): string {
   const reads = readsStop === null ? '' : ` Reads stop at step ${readsStop}.`;
   if (resumes === null) return `${group}: writes stop at step ${stops}, and no step resumes them.${reads}`;
-  return `${group}: writes stop at step ${stops} and resume at step ${resumes}. Expect ${rangeOfTime(seconds)}.${reads}`;
+  return `${group}: writes stop at step ${stops} and resume at step ${resumes}. Expect ${durationRangeText(seconds)}.${reads}`;
 }

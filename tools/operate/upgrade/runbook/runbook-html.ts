@@ -1,8 +1,8 @@
 import { hash } from 'node:crypto';
 import { escape } from '../../../base/text/html.ts';
-import { type Block, layoutOf } from './layout.ts';
+import { type RunbookBlock, runbookLayoutOf } from './layout.ts';
 import type { Runbook } from './runbook.ts';
-import { displayed } from './displayed.ts';
+import { displayText } from './displayed.ts';
 
 const style = `:root{color-scheme:light dark;--line:#8886;--code:#8881;--warn:light-dark(#9a3b00,#ffb27a)}
 body{font:16px/1.5 system-ui,sans-serif;max-width:58rem;margin:2rem auto;padding:0 1rem}
@@ -60,8 +60,8 @@ addEventListener('afterprint', () => { for (const one of folded) one.open = fals
 
 /** Renders the runbook as one self-contained HTML file. */
 export function renderRunbookHtml(runbook: Runbook): string {
-  const title = escape(displayed(runbook.title));
-  const blocks = layoutOf(runbook);
+  const title = escape(displayText(runbook.title));
+  const blocks = runbookLayoutOf(runbook);
   // Saved checkboxes are keyed by a hash of the instructions, so that a different runbook at the same path starts
   // unchecked.
   const instructions = [runbook.title, runbook.preparation, runbook.steps.map(({ hand }) => hand)];
@@ -83,9 +83,9 @@ ${htmlOf(blocks)}
 }
 
 const anchorOf = (heading: string) => /^\w+/.exec(heading)![0].toLowerCase();
-const htmlOf = (blocks: readonly Block[]): string => blocks.map(blockHtml).join('\n');
+const htmlOf = (blocks: readonly RunbookBlock[]): string => blocks.map(blockHtml).join('\n');
 
-function blockHtml(block: Block): string {
+function blockHtml(block: RunbookBlock): string {
   switch (block.kind) {
     case 'heading':
       return block.level === 2

@@ -1,12 +1,12 @@
-import { type Block, layoutOf } from './layout.ts';
+import { type RunbookBlock, runbookLayoutOf } from './layout.ts';
 import type { Runbook } from './runbook.ts';
-import { displayed } from './displayed.ts';
+import { displayText } from './displayed.ts';
 
 export function renderMarkdown(runbook: Runbook): string {
-  return `${[`# ${asText(displayed(runbook.title))}`, ...layoutOf(runbook).flatMap(paragraphsOf)].join('\n\n')}\n`;
+  return `${[`# ${asText(displayText(runbook.title))}`, ...runbookLayoutOf(runbook).flatMap(paragraphsOf)].join('\n\n')}\n`;
 }
 
-function paragraphsOf(block: Block): string[] {
+function paragraphsOf(block: RunbookBlock): string[] {
   switch (block.kind) {
     case 'heading':
       return [`${'#'.repeat(block.level)} ${asText(block.text)}`];

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { adminCommands } from '../../../../reference-impl/admin/commands.ts';
-import { checkerFor, hasCheck } from './checks.ts';
+import { stepCheckBuilderFor, hasCheck } from './checks.ts';
 import { command, textPart } from '../../../lab/upgrade/instruction.ts';
 import { conditionSchema } from '../../../lab/upgrade/condition.ts';
 import { instructionLines } from './instruction-text.ts';
@@ -14,7 +14,7 @@ import { renderRunbookHtml } from './runbook-html.ts';
 import { runbookFor } from '../testing/cases.fixture.ts';
 import { runbookOf } from './runbook.ts';
 import { sampleControllers } from '../testing/samples.fixture.ts';
-import { stepsFile } from './steps-file.ts';
+import { stepsFileSchema } from './steps-file.ts';
 
 const samples = path.join(projectRoot, 'configs/samples');
 const aligned = { paths: ['production-4.9', ...sampleControllers], base: samples, plan: 'master-slave-aligned' };
@@ -121,7 +121,7 @@ test('in a terminal, prose is wrapped and each command is unbroken on its own li
 
 test('a version 1 steps.json is read without loss, and parts are derived for its instructions', () => {
   const written = JSON.parse(readFileSync(path.join(import.meta.dirname, 'steps-version-1.json'), 'utf8')) as unknown;
-  const read = stepsFile.parse(written);
+  const read = stepsFileSchema.parse(written);
   assert.deepEqual(
     JSON.parse(JSON.stringify(read, (key, value: unknown) => (key === 'parts' ? undefined : value))),
     written,
@@ -150,7 +150,7 @@ test('every mqadmin command in a plan or check exists and is given valid options
     typeof part === 'string' || 'use' in part ? [] : 'run' in part ? part.run : part.read,
   );
   const { files } = await runbookFor(aligned);
-  const checks = checkerFor(files)(files.script[0]!, conditionSchema.options);
+  const checks = stepCheckBuilderFor(files)(files.script[0]!, conditionSchema.options);
   const ofChecks = checks.flatMap(({ commands }) => commands.map(({ argv }) => ['mqadmin', ...argv.slice(2)]));
   // Switchlab's mqadmin lacks brokerConsumeStats. checks.apache.test.ts runs it with Apache's.
   const calls = [...ofPlans, ...ofChecks].filter(

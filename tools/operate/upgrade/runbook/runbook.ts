@@ -1,6 +1,6 @@
 import type { PlanAction, PlanVerb } from '../../../lab/upgrade/action.ts';
 import type { Assessment } from '../rehearsal/assessment.ts';
-import { type Check, type Checker, checkerFor } from './checks.ts';
+import { type OperatorCheck, type StepCheckBuilder, stepCheckBuilderFor } from './checks.ts';
 import type { Instruction } from '../../../lab/upgrade/instruction.ts';
 import type { Masters, ScriptStep } from '../../../lab/upgrade/script.ts';
 import { type Outage, outagesOf } from './outages.ts';
@@ -10,7 +10,7 @@ import type { Target } from '../../../lab/targets/target.ts';
 import type { Upgrade } from '../plan/fit.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import { conditionMeanings } from '../../../lab/upgrade/condition.ts';
-import { displayed } from './displayed.ts';
+import { displayText } from './displayed.ts';
 import { secondsText } from '../../../base/text/units.ts';
 
 /**
@@ -35,13 +35,13 @@ export interface RunbookStep {
   /** The title of the step's stage. */
   readonly stage: string;
   readonly title: string;
-  readonly before: readonly Check[];
+  readonly before: readonly OperatorCheck[];
   readonly hand: readonly Instruction[];
-  readonly after: readonly Check[];
+  readonly after: readonly OperatorCheck[];
   /** The title of the step's rollback. */
   readonly rollbackTitle: string;
   readonly rollback: readonly Instruction[];
-  readonly rollbackAfter: readonly Check[];
+  readonly rollbackAfter: readonly OperatorCheck[];
   /** Only in a per-host runbook: what other hosts must have done before the step, and before its rollback. */
   readonly waitsFor?: readonly string[];
   readonly rollbackWaitsFor?: readonly string[];
@@ -62,7 +62,7 @@ export interface RunbookInput {
 
 export function runbookOf({ plan, files, masters, assessment, rehearsed }: RunbookInput): Runbook {
   const { title, about } = plan;
-  const checks = checkerFor(files);
+  const checks = stepCheckBuilderFor(files);
   const results = new Map(rehearsed?.steps.map((result) => [result.step.number, result]));
   return {
     ...assessment,
@@ -86,7 +86,7 @@ function releaseOf({ name, isReference, rocketmq }: Target): string {
 export function stageTitle({ stage, members }: ScriptStep): string {
   const groups = new Set(members.map(({ group }) => group));
   const [group] = groups;
-  return groups.size === 1 && group ? `${stage} (${displayed(group)})` : stage;
+  return groups.size === 1 && group ? `${stage} (${displayText(group)})` : stage;
 }
 
 const verbTitles: Readonly<Partial<Record<PlanVerb, string>>> = {
@@ -107,7 +107,11 @@ const verbTitles: Readonly<Partial<Record<PlanVerb, string>>> = {
 
 const outcomes = { held: 'done in', failed: 'failed after', refused: 'not done, stopped after' } as const;
 
-function stepOf(step: ScriptStep, checks: Checker, result: PlanResult['steps'][number] | undefined): RunbookStep {
+function stepOf(
+  step: ScriptStep,
+  checks: StepCheckBuilder,
+  result: PlanResult['steps'][number] | undefined,
+): RunbookStep {
   const { number, action, members, hand, rollback, noReturn, harm } = step;
   const names = members.map(({ labels, name }) => labels.name ?? name).join(', ');
   const titleOf = ({ verb }: PlanAction) =>

@@ -8,12 +8,12 @@ import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script.ts';
 import type { SiteMember } from '../../../lab/upgrade/site.ts';
 import type { RehearsalResult } from '../rehearsal/rehearsal.ts';
-import { guarantee } from '../guarantees/guarantees.ts';
+import { guaranteeSchema } from '../guarantees/guarantees.ts';
 import { stageTitle } from './runbook.ts';
-import type { AroundSteps } from './around-steps.ts';
+import type { RunbookSections } from './around-steps.ts';
 import { type Instruction, instructionPartSchema } from '../../../lab/upgrade/instruction.ts';
 import { commandLine, instructionText } from './instruction-text.ts';
-import { displayed } from './displayed.ts';
+import { displayText } from './displayed.ts';
 import { parseLegacyInstruction } from '../../../lab/upgrade/legacy-sentences.ts';
 
 /** The name of the steps file in the runbook folder. */
@@ -82,7 +82,7 @@ const content = z.strictObject({
   beforeRollback: instructions.optional(),
   cleanup: instructions.optional(),
   /** The guarantees that the plan changes, with their new values. Absent in version 1. */
-  changes: z.array(z.strictObject({ server: z.string(), guarantee, after: z.string() })).optional(),
+  changes: z.array(z.strictObject({ server: z.string(), guarantee: guaranteeSchema, after: z.string() })).optional(),
   /** Reasons not to begin: the dangers, and any advice against the target release. */
   warnings: z.array(z.string()).optional(),
   /** The titles of the verification tasks after the last step. */
@@ -93,7 +93,7 @@ const content = z.strictObject({
  * The schema of `steps.json`, the machine-readable runbook. It accepts both versions, and derives `parts` for the
  * instructions of version 1.
  */
-export const stepsFile = z.preprocess(withParts, content);
+export const stepsFileSchema = z.preprocess(withParts, content);
 
 const sentence = z.strictObject({ host: z.string().nullable(), text: z.string(), commands: z.array(z.string()) });
 
@@ -105,7 +105,7 @@ function withParts(file: unknown): unknown {
   });
 }
 
-export type StepsFile = z.infer<typeof stepsFile>;
+export type StepsFile = z.infer<typeof stepsFileSchema>;
 
 interface Upgrade {
   readonly plan: UpgradePlan;
@@ -114,7 +114,7 @@ interface Upgrade {
 }
 
 /** `advice` is the verdict on the release. */
-type Assessed = AroundSteps & { readonly advice?: string | null };
+type Assessed = RunbookSections & { readonly advice?: string | null };
 
 /**
  * Writes `steps.json` to the runbook folder.
@@ -182,7 +182,7 @@ export function stepsOf(
       preparation: around.preparation.flatMap(({ hand }) => hand.map(stored)),
       beforeRollback: around.beforeRollback.map(stored),
       cleanup: around.cleanup.map(stored),
-      warnings: [...around.dangers, ...(around.advice?.startsWith('Do not ') ? [around.advice] : [])].map(displayed),
+      warnings: [...around.dangers, ...(around.advice?.startsWith('Do not ') ? [around.advice] : [])].map(displayText),
       verification: around.verification.map(({ title }) => title),
       changes: around.changes.map((one) => ({
         server: nameOf(one.member),

@@ -1,14 +1,14 @@
 import { command, type Instruction, textPart } from '../../../lab/upgrade/instruction.ts';
-import { linesAfter, type PlannedFiles } from '../plan/new-files.ts';
+import { confLinesAfterPlan, type PlannedFiles } from '../plan/new-files.ts';
 import { isConfiguredMaster, operationsOf, type SiteMember } from '../../../lab/upgrade/site.ts';
 import { hasInternalName } from '../platforms/containers.ts';
 import { isOn } from '../../../base/input/settings-file.ts';
 import { isUpgraded, stepsOn } from '../plan/steps-on.ts';
 import { switchlabArguments } from '../../../base/text/own-command.ts';
-import type { Chore } from '../platforms/platform.ts';
+import type { TaskSection } from '../platforms/platform.ts';
 
 /** Returns the verification tasks that follow the last step. */
-export function verificationOf(files: PlannedFiles): Chore[] {
+export function verificationOf(files: PlannedFiles): TaskSection[] {
   const namesrvs = files.members[0]?.labels.namesrvs ?? '';
   const servers = files.members.flatMap((member) => files.serverOf(member) ?? []);
   const where = servers.some(hasInternalName)
@@ -58,7 +58,7 @@ function trialFailover({ members, script, serverOf }: PlannedFiles): Instruction
   const isElected = (member: SiteMember) =>
     member.role === 'broker' &&
     stepsOn(script, member).findLast(({ action }) => /^(start|stop)$/.test(action.verb))?.action.verb === 'start' &&
-    linesAfter(script, member, serverOf(member)!.file).some(
+    confLinesAfterPlan(script, member, serverOf(member)!.file).some(
       ({ key, value }) => key === 'enableControllerMode' && isOn(value),
     );
   const replicas = [...Map.groupBy(members.filter(isElected), ({ group }) => group).values()].find(

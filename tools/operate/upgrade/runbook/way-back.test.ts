@@ -3,16 +3,16 @@ import { test } from 'node:test';
 import type { Target } from '../../../lab/targets/target.ts';
 import { parseOneTarget } from '../../../lab/targets/targets.ts';
 import { composeFiles, kubernetesFiles } from '../testing/containers.fixture.ts';
-import { planned } from '../testing/planned.fixture.ts';
-import { backWarningsOf } from './way-back.ts';
+import { planForFiles } from '../testing/planned.fixture.ts';
+import { rollbackWarningsOf } from './way-back.ts';
 import { instructionText } from './instruction-text.ts';
 
 const release = (rocketmq: string): Target => ({ ...parseOneTarget('reference:new'), rocketmq });
 
 test('rollback warnings about data that the old release cannot read apply from the first start of an upgraded master', async () => {
-  const upgrade = await planned(composeFiles, 'fixed-roles');
+  const upgrade = await planForFiles(composeFiles, 'fixed-roles');
   const start = upgrade.script.findLast(({ action }) => action.verb === 'start')!;
-  const warnings = backWarningsOf(upgrade);
+  const warnings = rollbackWarningsOf(upgrade);
   assert.deepEqual(
     warnings.map(({ steps }) => steps),
     [[start.number], [start.number], [start.number]],
@@ -21,12 +21,12 @@ test('rollback warnings about data that the old release cannot read apply from t
     warnings.map(({ instruction }) => instructionText(instruction)).join('\n'),
     /truncates its commit log .* mqadmin topicList/,
   );
-  assert.deepEqual(backWarningsOf({ ...upgrade, from: release('5.1.4') }), []);
+  assert.deepEqual(rollbackWarningsOf({ ...upgrade, from: release('5.1.4') }), []);
 });
 
 test('a plan that upgrades no broker has no warning about stores', async () => {
-  const { script, ...upgrade } = await planned(kubernetesFiles, 'fixed-roles');
-  assert.equal(backWarningsOf({ ...upgrade, script }).length, 3);
+  const { script, ...upgrade } = await planForFiles(kubernetesFiles, 'fixed-roles');
+  assert.equal(rollbackWarningsOf({ ...upgrade, script }).length, 3);
   const ofNamesrv = script.filter(({ members }) => members[0]!.role === 'namesrv');
-  assert.deepEqual(backWarningsOf({ ...upgrade, script: ofNamesrv }), []);
+  assert.deepEqual(rollbackWarningsOf({ ...upgrade, script: ofNamesrv }), []);
 });

@@ -8,13 +8,13 @@ import { type Instruction, textPart } from '../../../lab/upgrade/instruction.ts'
 import { isUpgraded, stepsOn } from '../plan/steps-on.ts';
 
 /** How a rollback can lose data, and what prevents it. */
-export interface BackWarning {
+export interface RollbackWarning {
   readonly instruction: Instruction;
   /** The numbers of the steps after which the warning applies. */
   readonly steps: readonly number[];
 }
 
-export function backWarningsOf(files: PlannedFiles & Pick<Upgrade, 'from' | 'to'>): BackWarning[] {
+export function rollbackWarningsOf(files: PlannedFiles & Pick<Upgrade, 'from' | 'to'>): RollbackWarning[] {
   if (!files.script.some(({ rollback }) => rollback !== null)) return [];
   return [...oldMasters(files), ...unreadByOld(files)];
 }
@@ -23,7 +23,7 @@ export function backWarningsOf(files: PlannedFiles & Pick<Upgrade, 'from' | 'to'
  * Warns that a rollback restores the old master, although a group that entered controller mode may have failed over
  * since.
  */
-function oldMasters({ members, script }: PlannedFiles): BackWarning[] {
+function oldMasters({ members, script }: PlannedFiles): RollbackWarning[] {
   const enters = ({ action }: ScriptStep) => action.verb === 'set' && 'enableControllerMode' in action.of;
   const masters = members.filter(
     (member) => stepsOn(script, member).some(enters) && isConfiguredMaster(member.prepared.config),
@@ -49,7 +49,7 @@ function oldMasters({ members, script }: PlannedFiles): BackWarning[] {
 }
 
 /** Warns about the old release's known issues with stores that the new release has written to. */
-function unreadByOld({ script, from, to }: PlannedFiles & Pick<Upgrade, 'from' | 'to'>): BackWarning[] {
+function unreadByOld({ script, from, to }: PlannedFiles & Pick<Upgrade, 'from' | 'to'>): RollbackWarning[] {
   const first = firstOwnMessages(script);
   const [old, next] = [from.rocketmq, to.rocketmq];
   if (first === null || old === null || next === null) return [];

@@ -6,7 +6,7 @@ import { SetupError } from '../../../base/errors.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 
 /** The release assumed to be running when `--from` is not given. */
-export interface Running {
+export interface RunningRelease {
   readonly target: Target;
   /** A sentence that says where the release was found; null if no image names one. */
   readonly origin: string | null;
@@ -16,7 +16,7 @@ export interface Running {
  * Returns Switchlab's own server standing in for the release in the brokers' image tags. If they differ, the oldest is
  * used.
  */
-export function runningRelease(brokers: readonly ConfFile[]): Running {
+export function runningRelease(brokers: readonly ConfFile[]): RunningRelease {
   const inContainers = brokers.filter(({ facts }) => facts.workload != null && facts.versionGiven);
   const [oldest] = inContainers.toSorted((a, b) => compare(a.version, b.version));
   if (oldest === undefined) return { target: parseOneTarget('reference:old'), origin: null };
@@ -35,7 +35,11 @@ export function runningRelease(brokers: readonly ConfFile[]): Running {
  * emulate. Such a plan can be printed but not run.
  * @param command the command that rehearses with the real releases
  */
-export function assertRunnable({ target, origin }: Running, plan: UpgradePlan, command: string): void {
+export function assertRunnableOnOwnServer(
+  { target, origin }: RunningRelease,
+  plan: UpgradePlan,
+  command: string,
+): void {
   const emulated = parseOneTarget(`reference:${target.release}`).rocketmq!;
   if (origin === null || satisfies(emulated, plan.from)) return;
   throw new SetupError(

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { groupReplacedBy, nobodyJoins } from './joining.ts';
+import { groupReplacedBy, noAddedServers } from './joining.ts';
 
-const { files } = nobodyJoins;
+const { files } = noAddedServers;
 
 test('an added group replaces the only running group, or the one that it is named after', () => {
-  assert.equal(groupReplacedBy('other', ['broker-a'], nobodyJoins), 'broker-a');
-  assert.equal(groupReplacedBy('broker-ab-new', ['broker-a', 'broker-ab', 'broker-b'], nobodyJoins), 'broker-ab');
+  assert.equal(groupReplacedBy('other', ['broker-a'], noAddedServers), 'broker-a');
+  assert.equal(groupReplacedBy('broker-ab-new', ['broker-a', 'broker-ab', 'broker-b'], noAddedServers), 'broker-ab');
 });
 
 test('if the names do not show which group is replaced, --replaces is required', () => {
@@ -14,13 +14,13 @@ test('if the names do not show which group is replaced, --replaces is required',
   const replaces = new Map([['other', 'broker-b']]);
   assert.equal(groupReplacedBy('other', running, { files, replaces }), 'broker-b');
   assert.throws(
-    () => groupReplacedBy('other', running, nobodyJoins),
+    () => groupReplacedBy('other', running, noAddedServers),
     /Add --replaces other=<group>, one of broker-a, /,
   );
 });
 
 test('an added group cannot replace itself or a group that does not run', () => {
-  assert.throws(() => groupReplacedBy('broker-a', ['broker-a'], nobodyJoins), /needs a different brokerName/);
+  assert.throws(() => groupReplacedBy('broker-a', ['broker-a'], noAddedServers), /needs a different brokerName/);
   const replaces = new Map([['other', 'broker-c']]);
   assert.throws(
     () => groupReplacedBy('other', ['broker-a'], { files, replaces }),

@@ -4,15 +4,15 @@ import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import type { Server } from './server.ts';
 
 /** The files of servers that the upgrade adds, and the running group that each added group replaces. */
-export interface Joining {
+export interface AddedServers {
   readonly files: ReadonlySet<string>;
   readonly replaces: ReadonlyMap<string, string>;
 }
 
-export const nobodyJoins: Joining = { files: new Set(), replaces: new Map() };
+export const noAddedServers: AddedServers = { files: new Set(), replaces: new Map() };
 
 /** Whether the plan starts all controllers itself. Their files are then given without `--add`. */
-export function joinsControllers({ start }: UpgradePlan): boolean {
+export function planAddsControllers({ start }: UpgradePlan): boolean {
   return start.controller === 'joins';
 }
 
@@ -20,7 +20,7 @@ export function joinsControllers({ start }: UpgradePlan): boolean {
  * Returns the running group that an added group replaces: the one named with `--replaces`, the only one, or the one
  * whose name is a prefix of the added group's. Throws `SetupError` if none matches.
  */
-export function groupReplacedBy(added: string, running: readonly string[], { replaces }: Joining): string {
+export function groupReplacedBy(added: string, running: readonly string[], { replaces }: AddedServers): string {
   const named = replaces.get(added);
   if (named !== undefined) {
     if (running.includes(named)) return named;
@@ -51,11 +51,11 @@ export function missingFiles({ start }: UpgradePlan, servers: readonly Server[])
 }
 
 /** Returns why the files given with `--add` do not suit the plan; null if they do. */
-export function unwantedFiles(plan: UpgradePlan, servers: readonly Server[]): string | null {
+export function whyAddedFilesDoNotFit(plan: UpgradePlan, servers: readonly Server[]): string | null {
   const { groupsJoin, controllersJoin } = plan.start;
   const unwanted =
     (groupsJoin ? undefined : added(servers, 'broker')) ??
-    (controllersJoin || joinsControllers(plan) ? undefined : added(servers, 'controller')) ??
+    (controllersJoin || planAddsControllers(plan) ? undefined : added(servers, 'controller')) ??
     added(servers, 'namesrv');
   return unwanted === undefined ? null : `it adds no ${unwanted.role}, but --add specifies ${unwanted.name}.`;
 }
@@ -65,9 +65,9 @@ function added(servers: readonly Server[], role: Server['role']): Server | undef
 }
 
 /** For a plan that moves controllers into NameServers, returns why that is impossible; otherwise null. */
-export function movingMisfit({ start }: UpgradePlan, servers: readonly Server[]): string | null {
+export function whyControllersCannotMove({ start }: UpgradePlan, servers: readonly Server[]): string | null {
   if (!start.controllersMove || start.controllers !== 'apart') return null;
-  const homes = homesOfControllers(servers);
+  const homes = namesrvsForControllers(servers);
   const homeless = servers.find((server) => server.role === 'controller' && !homes.has(server));
   return homeless === undefined
     ? null
@@ -75,7 +75,7 @@ export function movingMisfit({ start }: UpgradePlan, servers: readonly Server[])
 }
 
 /** Maps each controller to a NameServer on its host that it can move into. Controllers without one are omitted. */
-export function homesOfControllers(servers: readonly Server[]): Map<Server, Server> {
+export function namesrvsForControllers(servers: readonly Server[]): Map<Server, Server> {
   const free = new Set(
     servers.filter(({ role, controllerAddress }) => role === 'namesrv' && controllerAddress === null),
   );

@@ -9,7 +9,7 @@ const url = /^(?<scheme>[a-z][\w+.-]*:\/\/+)?(?:[^/@]*@)?(?<place>[^/]*)/i;
  * Replaces every address of the user's servers in a value with its address in the rehearsal. Calls `refuse` for any
  * address of another machine, even if its host name has no dot.
  */
-export function ledHome(value: string, addresses: LabAddresses, refuse: (place: string) => never): string {
+export function withLabAddresses(value: string, addresses: LabAddresses, refuse: (place: string) => never): string {
   return value.replaceAll(item, (text) => {
     const { scheme, place = '' } = url.exec(text)?.groups ?? {};
     const known = addresses.get(normalizedAddress(place));

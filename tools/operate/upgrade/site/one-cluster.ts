@@ -6,7 +6,7 @@ import type { Server } from './server.ts';
 const namedMost = 3;
 
 /** Calls `read`. If it fails and the files belong to several clusters, reports that as the cause instead. */
-export function ofOneCluster({ clusters }: Pick<DeploymentReading, 'clusters'>, read: () => Server[]): Server[] {
+export function readAsOneCluster({ clusters }: Pick<DeploymentReading, 'clusters'>, read: () => Server[]): Server[] {
   try {
     return read();
   } catch (thrown) {

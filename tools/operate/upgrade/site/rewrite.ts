@@ -4,7 +4,7 @@ import { isSecret } from '../../../base/secrets.ts';
 import { keepAllMessagesSettings } from '../../../lab/settings/kept-messages.ts';
 import type { Settings } from '../../../base/input/settings-file.ts';
 import { SetupError } from '../../../base/errors.ts';
-import { ledHome } from './local-addresses.ts';
+import { withLabAddresses } from './local-addresses.ts';
 import { type LabAddresses, peerAddress } from './lab-addresses.ts';
 import { isStoreInHome } from './default-log.ts';
 import type { Server } from './server.ts';
@@ -14,7 +14,7 @@ import { splitList } from './namesrvs.ts';
  * A setting that the rehearsal changed so that the cluster runs on this machine and does not touch the user's servers
  * or data.
  */
-export interface Change {
+export interface SettingChange {
   readonly key: string;
   /** The line in the user's file; null for an added key. */
   readonly line: number | null;
@@ -22,9 +22,9 @@ export interface Change {
   readonly to: string;
 }
 
-export interface Rewritten {
+export interface RewrittenConfig {
   readonly config: Settings;
-  readonly changes: readonly Change[];
+  readonly changes: readonly SettingChange[];
 }
 
 export interface RewriteOptions {
@@ -56,9 +56,9 @@ const withoutExporters: Readonly<Record<string, string>> = {
  * Rewrites a user's configuration with local addresses, ports and paths, and with message expiry disabled. All other
  * keys are kept. Throws `SetupError`.
  */
-export function rewrite(server: Server, options: RewriteOptions): Rewritten {
+export function rewriteConfig(server: Server, options: RewriteOptions): RewrittenConfig {
   const { file } = server;
-  const changes: Change[] = [];
+  const changes: SettingChange[] = [];
   const config: Record<string, string> = {};
   for (const { key, value, line } of file.facts.pairs) {
     if (key === 'rocketmqHome') {
@@ -111,7 +111,7 @@ function rewritten(server: Server, key: string, value: string, options: RewriteO
     const kept = keepAllMessagesSettings[key];
     if (kept !== undefined) return kept;
   }
-  const home = ledHome(value, options.addresses, (place) => {
+  const home = withLabAddresses(value, options.addresses, (place) => {
     const remedy = `${server.role === 'broker' ? `give another value with --set ${key}=…, or ` : ''}leave the key out of a copy of the file`;
     throw new SetupError(
       `${server.file.path}:${server.file.line(key)} ${key} points to another machine, ${place}, which is not part of the rehearsal: ${remedy}.`,
@@ -137,7 +137,7 @@ function movedPaths({ file }: Server, key: string, value: string, folder: string
     throw new SetupError(
       `${file.path}:${file.line(key)} ${key} = ${value} mixes absolute and relative paths. Use absolute paths only.`,
     );
-  return paths.map((part) => below(folder, part)).join(',');
+  return paths.map((part) => pathInRehearsal(folder, part)).join(',');
 }
 
 /** Returns settings for keys that the file omits and whose defaults do not suit the rehearsal. */
@@ -169,7 +169,7 @@ function placed({ file }: Server, key: string, address: string, addresses: LabAd
 }
 
 /** Maps one of the user's absolute paths to its location in the rehearsal. */
-export function below(folder: string, absolute: string): string {
+export function pathInRehearsal(folder: string, absolute: string): string {
   return path.join(folder, 'files', absolute);
 }
 

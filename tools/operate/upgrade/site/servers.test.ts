@@ -6,8 +6,8 @@ import { readDeployment } from '../../../model/deployment/read/read-deployment.t
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { readPlan } from '../../../lab/upgrade/plan-file.ts';
-import { leftOutNotes, notesOf } from '../rehearsal/notes.ts';
-import { ofOneCluster } from './one-cluster.ts';
+import { leftOutNotes, generalRunbookNotes } from '../rehearsal/notes.ts';
+import { readAsOneCluster } from './one-cluster.ts';
 import { serversOf } from './servers.ts';
 import { serversIn } from '../testing/planned.fixture.ts';
 import { sampleServers } from '../testing/samples.fixture.ts';
@@ -35,7 +35,7 @@ test('a listed NameServer without a file runs with default settings, and a note 
       ['mq-1:9876', false],
     ],
   );
-  const [note] = notesOf(readPlan('fixed-roles'), { servers });
+  const [note] = generalRunbookNotes(readPlan('fixed-roles'), { servers });
   assert.match(note!, /^No file was given for the NameServer mq-1:9876: it runs with default settings here/);
   assert.throws(
     () => sampleServers(['broker-a.conf', 'namesrv.conf'], { base: folder.path, namesrvAddrs: ['mq-3:9876'] }),
@@ -90,7 +90,7 @@ test('files from two clusters are rejected, and a proxy is left out of the rehea
   };
   const two = read('28-two-environments');
   assert.throws(
-    () => ofOneCluster(two, () => serversOf(two.deployment)),
+    () => readAsOneCluster(two, () => serversOf(two.deployment)),
     /^SetupError: These files belong to 2 clusters\. .*\n +28-two-environments\/prod\/\n +28-two-environments\/test\/$/,
   );
   const proxied = read('26-proxy-cluster');

@@ -6,8 +6,8 @@ import { parseEndpoint, parseAddress, normalizedAddress } from '../../../model/d
 import { listenPort } from '../../../model/deployment/ports.ts';
 import { isJinjaName } from '../../../model/deployment/platforms/ansible/ansible.ts';
 import { SetupError } from '../../../base/errors.ts';
-import { type Container, eachContainer, operatedPods } from '../platforms/containers.ts';
-import { groupReplacedBy, nobodyJoins } from './joining.ts';
+import { type Container, splitIntoContainers, operatorManagedPods } from '../platforms/containers.ts';
+import { groupReplacedBy, noAddedServers } from './joining.ts';
 import { namesrvsOf } from './namesrvs.ts';
 import type { Server } from './server.ts';
 import { controllersWithoutFile } from './unfiled-controllers.ts';
@@ -24,7 +24,7 @@ type Own = Pick<Server, 'role' | 'group' | 'address' | 'controllerAddress'>;
  */
 export function serversOf(
   given: Deployment,
-  joining = nobodyJoins,
+  joining = noAddedServers,
   namesrvAddrs: readonly string[] = [],
   base = userFolder(),
 ): Server[] {
@@ -34,9 +34,9 @@ export function serversOf(
     throw new SetupError(
       `${together.path} runs its brokers in one process, and no plan has steps for that. Leave it out to rehearse them as separate processes.`,
     );
-  const { deployment, containerOf: containersOfFiles } = eachContainer(given);
+  const { deployment, containerOf: containersOfFiles } = splitIntoContainers(given);
   const { brokers, files } = deployment;
-  const operated = operatedPods(given, 'namesrv');
+  const operated = operatorManagedPods(given, 'namesrv');
   // Without `namesrvAddr`, use the NameServer pods, whose addresses the operator passes to its brokers.
   const hasNamesrvAddr = namesrvAddrs.length > 0 || brokers.some((broker) => broker.text('namesrvAddr') !== '');
   const namesrvs = namesrvsOf(deployment, hasNamesrvAddr ? namesrvAddrs : operated.map(({ name }) => `${name}:9876`));
@@ -46,7 +46,7 @@ export function serversOf(
   const containerOf = new Map([
     ...containersOfFiles,
     ...pairedWith(alone, operated),
-    ...pairedWith(unfiled, operatedPods(given, 'controller')),
+    ...pairedWith(unfiled, operatorManagedPods(given, 'controller')),
   ]);
   const joins = (file: ConfFile) => joining.files.has(file.path);
   const running = [...new Set(brokers.filter((file) => !joins(file)).map((file) => file.text('brokerName')))];

@@ -7,7 +7,7 @@ import { readProfile } from '../../../lab/settings/profile.ts';
 import { parseOneTarget } from '../../../lab/targets/targets.ts';
 import { readPlan } from '../../../lab/upgrade/plan-file.ts';
 import { siteAccessOf } from './access/site-access.ts';
-import { planned } from '../testing/planned.fixture.ts';
+import { planForFiles } from '../testing/planned.fixture.ts';
 import { sampleServers } from '../testing/samples.fixture.ts';
 import { prepareUserSite } from './user-site.ts';
 import { instructionText } from '../runbook/instruction-text.ts';
@@ -66,7 +66,7 @@ test("a broker's new configuration does not contain the account that exists only
 test('a broker that shares its host with another is not stopped with mqshutdown, which would stop both', async () => {
   const broker = (name: string, port: number, ip: string) =>
     `brokerName=${name}\nbrokerIP1=${ip}\nlistenPort=${port}\nnamesrvAddr=10.0.0.9:9876\n`;
-  const { script } = await planned(
+  const { script } = await planForFiles(
     {
       'a.conf': broker('a', 10911, '10.0.0.1'),
       'b.conf': broker('b', 11011, '10.0.0.1'),

@@ -13,17 +13,17 @@ import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import { standaloneControllerOf, namesrvWithControllerKeys } from '../../../lab/upgrade/move-controller.ts';
 import { SetupError } from '../../../base/errors.ts';
 import { Site, type SiteMember } from '../../../lab/upgrade/site.ts';
-import { openToAll, type SiteAccess } from './access/site-access.ts';
+import { withoutAccessControl, type SiteAccess } from './access/site-access.ts';
 import { settingsOf } from '../plan/fit.ts';
-import { homesOfControllers, joinsControllers } from './joining.ts';
+import { namesrvsForControllers, planAddsControllers } from './joining.ts';
 import { labAddresses } from './lab-addresses.ts';
-import { below, type Change, rewrite, takesFreePort } from './rewrite.ts';
+import { pathInRehearsal, type SettingChange, rewriteConfig, takesFreePort } from './rewrite.ts';
 import type { Server } from './server.ts';
-import { plainSite, type SiteTls } from './tls/site-tls.ts';
-import { userPaths } from '../platforms/user-paths.ts';
+import { plaintextSiteTls, type SiteTls } from './tls/site-tls.ts';
+import { userPathTranslator } from '../platforms/user-paths.ts';
 import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import type { Platform } from '../platforms/platform.ts';
-import { restartsOf } from '../plan/restarts.ts';
+import { restartPatternOf } from '../plan/restarts.ts';
 import { platformOf } from '../platforms/platform-of.ts';
 import { replicaCounts } from '../../../lab/upgrade/placeholders.ts';
 import { withoutStartFile } from '../../../lab/upgrade/operations.ts';
@@ -48,7 +48,7 @@ export interface UserSiteOptions {
 /** The user's cluster in its pre-upgrade state, rewritten for this machine. No process has been started. */
 export interface UserSite extends AsyncDisposable {
   readonly site: Site;
-  readonly changes: ReadonlyMap<Server, readonly Change[]>;
+  readonly changes: ReadonlyMap<Server, readonly SettingChange[]>;
   /** Returns null for a process that has no file yet: a controller that will move out of its NameServer. */
   readonly serverOf: (member: SiteMember) => Server | null;
   /** Replaces the rehearsal's addresses and paths in a text with the user's own. */
@@ -59,7 +59,17 @@ const blankAccount = { accessKey: storedSecretMask, secretKey: storedSecretMask 
 
 /** Prepares a process for every server. Throws `SetupError` if the files are inconsistent. */
 export async function prepareUserSite(options: UserSiteOptions): Promise<UserSite> {
-  const { servers, plan, from, to, folder, evidenceFolder, overrides, access = openToAll, tls = plainSite } = options;
+  const {
+    servers,
+    plan,
+    from,
+    to,
+    folder,
+    evidenceFolder,
+    overrides,
+    access = withoutAccessControl,
+    tls = plaintextSiteTls,
+  } = options;
   await using resources = new AsyncDisposableStack();
   const ports = clusterPorts();
   const addresses = await labAddresses(servers, ports);
@@ -70,7 +80,7 @@ export async function prepareUserSite(options: UserSiteOptions): Promise<UserSit
   const serverLogs = path.join(evidenceFolder, 'server-logs');
   const timeline = createTimeline(path.join(evidenceFolder, 'timeline.ndjson'));
   const labels = labelsOfSite(servers);
-  const changes = new Map<Server, readonly Change[]>();
+  const changes = new Map<Server, readonly SettingChange[]>();
   const at = (address: string) => addresses.get(normalizedAddress(address))!;
   const controllers = servers.flatMap(({ controllerAddress }) => controllerAddress ?? []).map(at);
   const namesrvs = servers.filter(({ role }) => role === 'namesrv').map(({ address }) => at(address));
@@ -83,7 +93,7 @@ export async function prepareUserSite(options: UserSiteOptions): Promise<UserSit
         `${begins.name} has no ${server.role} here: ${begins.support.whyNot ?? 'its file names none.'}`,
       );
     const storeFolder = storeFolderOf(server, home, begins);
-    const rewritten = rewrite(server, {
+    const rewritten = rewriteConfig(server, {
       addresses,
       controllers,
       namesrvs,
@@ -119,13 +129,13 @@ export async function prepareUserSite(options: UserSiteOptions): Promise<UserSit
     resources.use(prepared);
     const { host } = parseAddress(server.address);
     const { address, name } = server;
-    const joins = server.joins || (server.role === 'controller' && joinsControllers(plan));
+    const joins = server.joins || (server.role === 'controller' && planAddsControllers(plan));
     const platform = platformOf(server, {
       from,
       to,
       joins,
       servers,
-      ...restartsOf(plan, server.role),
+      ...restartPatternOf(plan, server.role),
     });
     const { file: conf, within, pathOnHost } = platform.conf(false);
     return {
@@ -172,7 +182,7 @@ export async function prepareUserSite(options: UserSiteOptions): Promise<UserSit
   const servedBy = new Map([...byServer].map(([server, member]) => [member, server]));
   const serverOf = (member: SiteMember) => servedBy.get(member) ?? null;
   const owned = resources.move();
-  const withUserPaths = userPaths({ servers, addresses, folder, evidenceFolder: serverLogs });
+  const withUserPaths = userPathTranslator({ servers, addresses, folder, evidenceFolder: serverLogs });
   return { site, changes, serverOf, withUserPaths, [Symbol.asyncDispose]: () => owned.disposeAsync() };
 }
 
@@ -180,7 +190,7 @@ export async function prepareUserSite(options: UserSiteOptions): Promise<UserSit
  * Sets an absolute `controllerStorePath`. In the rehearsal each process has its own home, so a NameServer and its
  * controller would not share a default folder.
  */
-function sharedFolder({ file }: Server, storeFolder: string | null): Change[] {
+function sharedFolder({ file }: Server, storeFolder: string | null): SettingChange[] {
   const key = 'controllerStorePath';
   const given = file.given(key);
   if (storeFolder === null || file.role === 'broker' || path.isAbsolute(given?.value.trim() ?? '')) return [];
@@ -192,7 +202,7 @@ function sharedFolder({ file }: Server, storeFolder: string | null): Change[] {
  * the standalone processes for controllers that leave a NameServer; their files are not written yet.
  */
 function secondPlaces(byServer: Map<Server, SiteMember>): SiteMember[] {
-  for (const [controller, namesrv] of homesOfControllers([...byServer.keys()]))
+  for (const [controller, namesrv] of namesrvsForControllers([...byServer.keys()]))
     byServer.set(namesrv, namesrvWithControllerKeys(byServer.get(controller)!, byServer.get(namesrv)!));
   const leaving = [...byServer].filter(
     ([{ role, controllerAddress }]) => role === 'namesrv' && controllerAddress !== null,
@@ -235,7 +245,7 @@ function storeFolderOf(server: Server, home: string, begins: Target): string | n
   const given = givenStore(server);
   // Each process in the rehearsal has its own home folder, which contains the default store.
   if (given === null) return path.join(home, defaultFolder(server, begins));
-  if (path.isAbsolute(given)) return below(home, given);
+  if (path.isAbsolute(given)) return pathInRehearsal(home, given);
   const place = path.resolve(home, given);
   if (place.startsWith(`${home}/`)) return place;
   const { file } = server;

@@ -3,10 +3,10 @@ import path from 'node:path';
 import { type SegmentFile, segmentFiles } from '../../../lab/traffic/commit-log.ts';
 import { isRunning, type Site, type SiteMember } from '../../../lab/upgrade/site.ts';
 import { commitLogFolders, type LogEnds, logEndsOnDisk } from '../../../lab/upgrade/stores.ts';
-import { sameUntil } from './same-log.ts';
+import { commonPrefixEnd } from './same-log.ts';
 
 /** The commit log of a user's store before the rehearsal. */
-export interface OwnLog {
+export interface OriginalLog {
   readonly member: SiteMember;
   readonly ends: LogEnds;
   /** The commit log files of the user's original store, which are only read. */
@@ -14,7 +14,7 @@ export interface OwnLog {
 }
 
 /** How much of a user's commit log the group still has after the rehearsal. */
-export interface OwnLogKept {
+export interface OriginalLogComparison {
   readonly group: string;
   readonly of: string;
   /** The size of the original log, counting complete messages only. */
@@ -27,17 +27,20 @@ export interface OwnLogKept {
  * Inspects the commit log of a copied store before any server starts on it.
  * @param original the user's store folder
  */
-export function ownLogOf(member: SiteMember, original: string): OwnLog {
+export function originalLogOf(member: SiteMember, original: string): OriginalLog {
   return { member, ends: logEndsOnDisk(member), files: logFiles([path.join(original, 'commitlog')]) };
 }
 
 /** Compares the original commit log byte by byte with that of the group's current master. */
-export async function keptOf({ member, ends, files }: OwnLog, site: Site): Promise<OwnLogKept> {
+export async function compareOriginalLog(
+  { member, ends, files }: OriginalLog,
+  site: Site,
+): Promise<OriginalLogComparison> {
   const group = member.group!;
   const bytes = ends.maxOffset - ends.minOffset;
   const running = site.replicas(group).filter(isRunning);
   const master = running.length === 0 ? member : await site.masterOf(group);
-  const same = sameUntil(files, logFiles(commitLogFolders(master)), ends);
+  const same = commonPrefixEnd(files, logFiles(commitLogFolders(master)), ends);
   return { group, of: member.name, bytes, kept: same - ends.minOffset };
 }
 

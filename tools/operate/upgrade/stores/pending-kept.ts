@@ -6,7 +6,7 @@ import { waitingMessagesIn, type WaitingMessage } from '../../../lab/upgrade/wai
 import type { GroupPending } from './pending.ts';
 
 /** What became of the messages that were pending in a group's store. */
-export interface PendingKept {
+export interface PendingOutcome {
   readonly group: string;
   /** The number of pending messages before the rehearsal. */
   readonly waited: number;
@@ -30,14 +30,18 @@ export interface PendingKept {
 const lateMs = 8_000;
 
 /** Polls the store of the group's current master until all due messages are delivered or the deadline passes. */
-export async function pendingKept(pending: GroupPending, site: Site, deadline: Deadline): Promise<PendingKept> {
+export async function awaitPendingOutcome(
+  pending: GroupPending,
+  site: Site,
+  deadline: Deadline,
+): Promise<PendingOutcome> {
   const { group } = pending;
-  const seen: { kept: PendingKept | null } = { kept: null };
+  const seen: { kept: PendingOutcome | null } = { kept: null };
   const poll = async () => {
     const running = site.replicas(group).filter(isRunning);
     const isRetired = running.length === 0;
     const master = isRetired ? site.replicas(group)[0]! : await site.masterOf(group);
-    seen.kept = { ...compareWith(master.storeFolder!, pending, Date.now()), isRetired };
+    seen.kept = { ...comparePendingWithStore(master.storeFolder!, pending, Date.now()), isRetired };
     return seen.kept;
   };
   try {
@@ -49,7 +53,7 @@ export async function pendingKept(pending: GroupPending, site: Site, deadline: D
   }
 }
 
-function isSettled({ overdue, lost, isRetired }: PendingKept): boolean {
+function isSettled({ overdue, lost, isRetired }: PendingOutcome): boolean {
   return isRetired || overdue + lost === 0;
 }
 
@@ -58,7 +62,11 @@ function isSettled({ overdue, lost, isRetired }: PendingKept): boolean {
  * @param root the store folder, which a broker may have open
  * @param nowMs the current time, which decides whether a message is overdue
  */
-export function compareWith(root: string, pending: GroupPending, nowMs: number): Omit<PendingKept, 'isRetired'> {
+export function comparePendingWithStore(
+  root: string,
+  pending: GroupPending,
+  nowMs: number,
+): Omit<PendingOutcome, 'isRetired'> {
   const { group, messages } = pending;
   const came = arrivalsIn(root, messages, pending.queueEnds);
   const waits = new Set(waitingMessagesIn(root).messages.map(nameOf));

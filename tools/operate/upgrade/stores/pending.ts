@@ -33,7 +33,7 @@ export function pendingOf({ of, group, folder }: BrokerStoreFolder): GroupPendin
 }
 
 /** Formats counts such as `5 half messages of transactions and 6 timer messages`; null if nothing is pending. */
-export function waitingText({ messages, isAll }: WaitingInStore): string | null {
+export function pendingCountsText({ messages, isAll }: WaitingInStore): string | null {
   const parts = (Object.keys(names) as WaitingKind[]).flatMap((kind) => {
     const count = messages.filter((message) => message.kind === kind).length;
     return count === 0 ? [] : [`${isAll ? '' : 'at least '}${count} ${names[kind][count === 1 ? 0 : 1]}`];

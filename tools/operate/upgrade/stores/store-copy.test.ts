@@ -14,7 +14,14 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { SetupError } from '../../../base/errors.ts';
-import { assertRoom, assertSegments, assertStore, copyStore, measureStore, type StoreCopy } from './store-copy.ts';
+import {
+  assertEnoughDiskSpace,
+  assertSegmentSize,
+  assertStore,
+  copyStore,
+  measureStore,
+  type StoreCopy,
+} from './store-copy.ts';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 
 const golden = path.join(projectRoot, 'golden/store/old-4.9.7.tar.gz');
@@ -69,23 +76,23 @@ test('the required disk space excludes holes in sparse files and includes the co
   writeFileSync(sparse, '');
   truncateSync(sparse, 2 ** 40);
   const measured = await measureStore(copy);
-  await assertRoom([measured], folder.path);
+  await assertEnoughDiskSpace([measured], folder.path);
   const [tooLarge] = measured.files;
   const large = { ...measured, files: [{ ...tooLarge!, bytesOnDisk: 2 ** 50 }] };
   await assert.rejects(
-    assertRoom([large], folder.path),
+    assertEnoughDiskSpace([large], folder.path),
     setupError(/need 1073741888 MiB, but .* has only \d+ MiB free.*--folder/),
   );
-  await assert.rejects(assertRoom([{ ...large, again: 2 }], folder.path), setupError(/need 3221225536 MiB/));
+  await assert.rejects(assertEnoughDiskSpace([{ ...large, again: 2 }], folder.path), setupError(/need 3221225536 MiB/));
 });
 
 test('a folder that is not a store, or has the wrong segment size, is rejected with a remedy', async () => {
   await using folder = await temporaryFolder();
   const copy = copyOf(folder.path);
   assertStore(copy);
-  assertSegments(copy, 32_768);
+  assertSegmentSize(copy, 32_768);
   assert.throws(
-    () => assertSegments(copy, 1_073_741_824),
+    () => assertSegmentSize(copy, 1_073_741_824),
     setupError(/a\.conf: .*files of 32768 bytes.*--set mappedFileSizeCommitLog=32768/),
   );
   mkdirSync(path.join(folder.path, 'other'));

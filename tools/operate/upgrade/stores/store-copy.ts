@@ -37,7 +37,7 @@ export async function measureStore(copy: StoreCopy): Promise<MeasuredCopy> {
 }
 
 /** Throws `SetupError` with the required size if the copies do not fit on the file system of `folder`. */
-export async function assertRoom(copies: readonly MeasuredCopy[], folder: string): Promise<void> {
+export async function assertEnoughDiskSpace(copies: readonly MeasuredCopy[], folder: string): Promise<void> {
   const needed = copies.reduce((sum, copy) => sum + bytesNeeded(copy), 0);
   const { bavail, bsize } = await statfs(folder);
   if (needed <= bavail * bsize) return;
@@ -104,7 +104,7 @@ export function assertStore({ from, to, of, commitLog }: StoreCopy): void {
 }
 
 /** Rejects a store whose segment size differs from the configuration, because no broker would start on it. */
-export function assertSegments({ from, of }: StoreCopy, configuredBytes: number): void {
+export function assertSegmentSize({ from, of }: StoreCopy, configuredBytes: number): void {
   const folder = path.join(from, commitLogName);
   const [first] = existsSync(folder) ? segmentFiles(folder) : [];
   if (first === undefined || first.size === configuredBytes) return;

@@ -5,7 +5,7 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { readBrokerStore } from '../../../model/deployment/store/store-facts.ts';
 import { type Folder, temporaryFolder } from '../../../lab/machine/folders.ts';
-import { type GivenStore, harmsOf } from './store-harms.ts';
+import { type GivenStore, storeProblemsOf } from './store-harms.ts';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 
 const golden = path.join(projectRoot, 'golden');
@@ -50,9 +50,9 @@ function expectHarm(harms: readonly string[], ...texts: readonly RegExp[]): void
 test("replicas of the same log are accepted, even if the slave's log is shorter", async () => {
   await using folder = await temporaryFolder();
   const master = given(folder, 'a0', { isMaster: true });
-  assert.deepEqual(harmsOf([master, given(folder, 'a1')], false), []);
+  assert.deepEqual(storeProblemsOf([master, given(folder, 'a1')], false), []);
   const change = (store: string) => shorten(store, 5);
-  assert.deepEqual(harmsOf([master, given(folder, 'a2', { change })], false), []);
+  assert.deepEqual(storeProblemsOf([master, given(folder, 'a2', { change })], false), []);
 });
 
 test("a slave whose log is longer than its master's is reported", async () => {
@@ -60,7 +60,7 @@ test("a slave whose log is longer than its master's is reported", async () => {
   const change = (store: string) => shorten(store, 5);
   const master = given(folder, 'a0', { isMaster: true, change });
   expectHarm(
-    harmsOf([master, given(folder, 'a1')], false),
+    storeProblemsOf([master, given(folder, 'a1')], false),
     /^a1: its log ends at 37038, after .* a0 at \d+\. .*CTL-UPG-03/,
   );
 });
@@ -72,17 +72,20 @@ test('diverged logs are reported with fixed roles, but accepted in controller mo
     writeFileSync(path.join(store, firstSegment), bytes.fill(7, 1000, 1001));
   };
   const stores = [given(folder, 'a0', { isMaster: true }), given(folder, 'a1', { change })];
-  expectHarm(harmsOf(stores, false), /^a1: its log differs from that of a0 from offset 1000 on/);
+  expectHarm(storeProblemsOf(stores, false), /^a1: its log differs from that of a0 from offset 1000 on/);
   const elected = (store: GivenStore): GivenStore => ({ ...store, roles: 'elected' });
-  assert.deepEqual(harmsOf(stores.map(elected), true), []);
+  assert.deepEqual(storeProblemsOf(stores.map(elected), true), []);
 });
 
 test('a DLedger store with a non-DLedger configuration is reported, and so is the reverse', async () => {
   await using folder = await temporaryFolder();
   const dledger = given(folder, 'd', { archive: 'old-4.9.7-dledger' });
-  expectHarm(harmsOf([dledger], false), /^d: .*DLedger log \(dledger-n0\).*CTL-UPG-05/);
-  assert.deepEqual(harmsOf([{ ...dledger, roles: 'dledger' }], false), []);
-  expectHarm(harmsOf([given(folder, 'p', { roles: 'dledger' })], false), /^p: its store has a plain commit log/);
+  expectHarm(storeProblemsOf([dledger], false), /^d: .*DLedger log \(dledger-n0\).*CTL-UPG-05/);
+  assert.deepEqual(storeProblemsOf([{ ...dledger, roles: 'dledger' }], false), []);
+  expectHarm(
+    storeProblemsOf([given(folder, 'p', { roles: 'dledger' })], false),
+    /^p: its store has a plain commit log/,
+  );
 });
 
 test("an epoch file from earlier controllers is reported unless the controllers' stores are given too", async () => {
@@ -91,22 +94,22 @@ test("an epoch file from earlier controllers is reported unless the controllers'
     copyFileSync(path.join(golden, 'ha/epochFileCheckpoint'), path.join(store, 'epochFileCheckpoint'));
   const left = given(folder, 'e', { change: epochs });
   expectHarm(
-    harmsOf([left], false),
+    storeProblemsOf([left], false),
     /^e: its store has epochFileCheckpoint from earlier controllers.*Delete these controller-mode files/,
   );
   const elected = { ...left, roles: 'elected' as const };
-  expectHarm(harmsOf([elected], false), /^e: .*Pass the controllers' stores too/);
-  assert.deepEqual(harmsOf([elected], true), []);
+  expectHarm(storeProblemsOf([elected], false), /^e: .*Pass the controllers' stores too/);
+  assert.deepEqual(storeProblemsOf([elected], true), []);
 });
 
 test('a brokerIdentity that is in two stores, or belongs to another group, is reported', async () => {
   await using folder = await temporaryFolder();
   const wanted: Wanted = { change: identityOf('brokerIdentity'), roles: 'elected' };
   const twins = [given(folder, 'i0', wanted), given(folder, 'i1', wanted)];
-  expectHarm(harmsOf(twins, true), /^i1: .*same brokerIdentity as the store of i0.*CTL-ID-02/);
+  expectHarm(storeProblemsOf(twins, true), /^i1: .*same brokerIdentity as the store of i0.*CTL-ID-02/);
   const other = { ...twins[0]!, group: 'broker-b' };
   expectHarm(
-    harmsOf([other], true),
+    storeProblemsOf([other], true),
     /^i0: its store belongs to broker-a of DefaultCluster, but brokerName is broker-b/,
   );
 });

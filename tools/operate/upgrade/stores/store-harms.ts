@@ -3,7 +3,7 @@ import path from 'node:path';
 import type { BrokerStore } from '../../../model/deployment/store/store-facts.ts';
 import { logEnd, segmentFiles } from '../../../lab/traffic/commit-log.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
-import { sameUntil } from './same-log.ts';
+import { commonPrefixEnd } from './same-log.ts';
 
 /** A store that the user gave for a broker. */
 export interface GivenStore {
@@ -21,7 +21,7 @@ export interface GivenStore {
  * rehearse on.
  * @param controllersGiven whether the controllers' stores were given too
  */
-export function harmsOf(stores: readonly GivenStore[], controllersGiven: boolean): string[] {
+export function storeProblemsOf(stores: readonly GivenStore[], controllersGiven: boolean): string[] {
   const groups = [...Map.groupBy(stores, ({ group }) => group).values()];
   return [
     ...stores.flatMap((given) => [formHarm(given), pastHarm(given, controllersGiven), nameHarm(given)]),
@@ -80,7 +80,7 @@ function logHarms(group: readonly GivenStore[]): string[] {
     const [files, otherFiles] = [segmentFiles(logOf(first.store)), segmentFiles(logOf(other.store))];
     const minOffset = Math.max(files[0]?.startOffset ?? 0, otherFiles[0]?.startOffset ?? 0);
     const maxOffset = Math.min(end, otherEnd);
-    const equal = maxOffset <= minOffset ? maxOffset : sameUntil(files, otherFiles, { minOffset, maxOffset });
+    const equal = maxOffset <= minOffset ? maxOffset : commonPrefixEnd(files, otherFiles, { minOffset, maxOffset });
     if (equal < maxOffset)
       return [
         `${other.of}: its log differs from that of ${first.of} from offset ${equal} on: they are not replicas of one group, and RocketMQ would not notice before a failover (CTL-UPG-03).`,

@@ -5,19 +5,19 @@ import { isConfiguredMaster, roleModeOf, type SiteMember } from '../../../lab/up
 import { commitLogFolders, hasDledgerLog } from '../../../lab/upgrade/stores.ts';
 import { SetupError } from '../../../base/errors.ts';
 import { readBrokerStore } from '../../../model/deployment/store/store-facts.ts';
-import { type OwnLog, ownLogOf } from './own-messages.ts';
-import { type GroupPending, pendingOf, waitingText } from './pending.ts';
+import { type OriginalLog, originalLogOf } from './own-messages.ts';
+import { type GroupPending, pendingOf, pendingCountsText } from './pending.ts';
 import type { Server } from '../site/server.ts';
 import {
-  assertRoom,
-  assertSegments,
+  assertEnoughDiskSpace,
+  assertSegmentSize,
   assertStore,
   copyStore,
   type MeasuredCopy,
   measureStore,
   type StoreCopy,
 } from './store-copy.ts';
-import { type GivenStore, harmsOf } from './store-harms.ts';
+import { type GivenStore, storeProblemsOf } from './store-harms.ts';
 import type { UserSite } from '../site/user-site.ts';
 
 export interface UserStoresOptions {
@@ -33,8 +33,8 @@ export interface UserStoresOptions {
 }
 
 /** The messages in the user's stores before the rehearsal. */
-export interface OwnMessages {
-  readonly logs: readonly OwnLog[];
+export interface OriginalMessages {
+  readonly logs: readonly OriginalLog[];
   readonly pending: readonly GroupPending[];
 }
 
@@ -61,7 +61,7 @@ export async function checkUserStores(options: UserStoresOptions): Promise<Check
   for (const { member, server, from } of given)
     copies.push(await measureStore(storeCopyOf(member, server, from, script)));
   const brokers = given.filter(({ server }) => server.role === 'broker');
-  const harms = harmsOf(
+  const harms = storeProblemsOf(
     brokers.map(({ member, server, from }) => givenStoreOf(member, server, from)),
     given.some(({ server }) => server.role !== 'broker'),
   );
@@ -71,8 +71,8 @@ export async function checkUserStores(options: UserStoresOptions): Promise<Check
     );
   for (const harm of harms) onProgress(`continuing, to show the loss: ${harm}`);
   const pending = pendingIn(brokers);
-  for (const store of pending) onProgress(`the store of ${store.of} has ${waitingText(store)}`);
-  await assertRoom(copies, folder);
+  for (const store of pending) onProgress(`the store of ${store.of} has ${pendingCountsText(store)}`);
+  await assertEnoughDiskSpace(copies, folder);
   return { given, copies, pending };
 }
 
@@ -80,7 +80,7 @@ export async function checkUserStores(options: UserStoresOptions): Promise<Check
  * Checks the user's stores with `checkUserStores` and copies them to the store folders of the rehearsal. Returns the
  * brokers' initial commit logs and pending messages.
  */
-export async function copyUserStores(options: UserStoresOptions, signal: AbortSignal): Promise<OwnMessages> {
+export async function copyUserStores(options: UserStoresOptions, signal: AbortSignal): Promise<OriginalMessages> {
   const { onProgress, script } = options;
   const { given, copies, pending } = await checkUserStores(options);
   for (const copy of copies) {
@@ -90,7 +90,7 @@ export async function copyUserStores(options: UserStoresOptions, signal: AbortSi
   }
   const brokers = given.filter(({ server }) => server.role === 'broker');
   const logs = brokers.flatMap(({ member, from }) => {
-    if (!hasDledgerLog(member)) return [ownLogOf(member, from)];
+    if (!hasDledgerLog(member)) return [originalLogOf(member, from)];
     const isConverted = script.some(({ action, members }) => action.verb === 'convert' && members.includes(member));
     // A conversion verifies the messages itself.
     if (!isConverted) onProgress(`${member.name} keeps its messages in a DLedger log, so they are not compared`);
@@ -117,7 +117,7 @@ function storeCopyOf(member: SiteMember, server: Server, from: string, script: r
   if (server.role !== 'broker') return copy;
   assertStore(copy);
   const { mappedFileSizeCommitLog } = member.prepared.config;
-  assertSegments(copy, Number(mappedFileSizeCommitLog ?? server.file.number('mappedFileSizeCommitLog')));
+  assertSegmentSize(copy, Number(mappedFileSizeCommitLog ?? server.file.number('mappedFileSizeCommitLog')));
   return copy;
 }
 

@@ -1,14 +1,16 @@
 import assert from 'node:assert/strict';
 import path from 'node:path';
 import { test } from 'node:test';
-import { dangersTo } from '../runbook/kept-data.ts';
-import { plannedFor } from './planned.fixture.ts';
+import { dataLossDangers } from '../runbook/kept-data.ts';
+import { planForServers } from './planned.fixture.ts';
 import { sampleServers } from './samples.fixture.ts';
 
 const base = path.join(import.meta.dirname, '../../doctor/testing/cases');
 
 test('a store under a home folder that is only assumed gives a conditional warning, not "Do not begin"', async () => {
-  const dangers = dangersTo(await plannedFor(sampleServers(['93-image-of-ones-own'], { base }), 'fixed-roles'));
+  const dangers = dataLossDangers(
+    await planForServers(sampleServers(['93-image-of-ones-own'], { base }), 'fixed-roles'),
+  );
   assert.equal(dangers.length, 1);
   assert.match(dangers[0]!, /^Assuming that the image .* Only if it prints/);
 });

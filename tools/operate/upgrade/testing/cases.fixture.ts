@@ -1,8 +1,8 @@
 import path from 'node:path';
-import { type Files, plannedFor } from './planned.fixture.ts';
+import { type Files, planForServers } from './planned.fixture.ts';
 import type { InstructionPart } from '../../../lab/upgrade/instruction.ts';
 import type { PlanVerb } from '../../../lab/upgrade/action.ts';
-import { aroundSteps } from '../runbook/around-steps.ts';
+import { runbookSectionsOf } from '../runbook/around-steps.ts';
 import { commandLine } from '../runbook/instruction-text.ts';
 import { readPlan } from '../../../lab/upgrade/plan-file.ts';
 import { referenceTarget } from '../../../lab/targets/reference.ts';
@@ -14,7 +14,7 @@ import { writeFiles } from './containers.fixture.ts';
 /** Regression cases: deployments whose runbook could lose a store, an account or an option. */
 export const casesFolder = path.join(import.meta.dirname, 'cases');
 
-export interface Case {
+export interface RunbookCase {
   readonly paths: readonly string[];
   readonly base?: string;
   readonly plan?: string;
@@ -29,14 +29,14 @@ export async function runbookFor({
   plan: name = 'fixed-roles',
   from = '4.9.7',
   to = '5.3.3',
-}: Case) {
+}: RunbookCase) {
   const release = (rocketmq: string) => ({
     ...referenceTarget(rocketmq.startsWith('4.') ? 'old' : 'new'),
     name: rocketmq,
     rocketmq,
   });
-  const files = await plannedFor(sampleServers(paths, { base }), name, release(to), release(from));
-  const assessment = { ...aroundSteps(files), advice: null, ownServer: null, fixFirst: [], notes: [] };
+  const files = await planForServers(sampleServers(paths, { base }), name, release(to), release(from));
+  const assessment = { ...runbookSectionsOf(files), advice: null, ownServer: null, fixFirst: [], notes: [] };
   const input = { plan: readPlan(name), files, masters: files.masters, assessment, rehearsed: null };
   const stepOf = (verb: PlanVerb, server: string) =>
     files.script.find(
@@ -65,7 +65,7 @@ export async function runbookFor({
 /** Like `runbookFor`, for files given by their contents. */
 export async function runbookForFiles(
   files: Files,
-  more: Omit<Case, 'paths' | 'base'> = {},
+  more: Omit<RunbookCase, 'paths' | 'base'> = {},
 ): ReturnType<typeof runbookFor> {
   await using folder = await temporaryFolder();
   writeFiles(folder.path, files);

@@ -77,7 +77,7 @@ export const kubernetesFiles: Readonly<Record<string, string>> = {
 };
 
 /** A Kubernetes manifest for two brokers in controller mode that share one configuration. */
-export const electedFiles = (
+export const controllerModeFiles = (
   more: readonly string[] = ['enableControllerMode=true'],
 ): Readonly<Record<string, string>> => ({
   'mq.yaml': [

@@ -23,11 +23,11 @@ export async function serversIn(files: Files): Promise<Server[]> {
 }
 
 /** Applies a plan to the servers of these files, without starting anything. */
-export async function planned(files: Files, planName: string, to?: Target): ReturnType<typeof plannedFor> {
-  return await plannedFor(await serversIn(files), planName, to);
+export async function planForFiles(files: Files, planName: string, to?: Target): ReturnType<typeof planForServers> {
+  return await planForServers(await serversIn(files), planName, to);
 }
 
-export async function plannedFor(
+export async function planForServers(
   servers: readonly Server[],
   planName: string,
   to: Target = parseOneTarget('reference:new'),

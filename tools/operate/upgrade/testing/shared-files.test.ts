@@ -3,15 +3,15 @@ import { test } from 'node:test';
 import type { InstructionPart } from '../../../lab/upgrade/instruction.ts';
 import { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { proxyLines } from '../../../model/deployment/read/proxy-file.ts';
-import { aroundSteps } from '../runbook/around-steps.ts';
-import { conflictsIn } from '../plan/shared-settings.ts';
+import { runbookSectionsOf } from '../runbook/around-steps.ts';
+import { sharedSettingDangers } from '../plan/shared-settings.ts';
 import { commandLine, instructionText } from '../runbook/instruction-text.ts';
 import { commandsAmong, runbookForFiles } from './cases.fixture.ts';
-import { electedFiles, kubernetesFiles } from './containers.fixture.ts';
+import { controllerModeFiles, kubernetesFiles } from './containers.fixture.ts';
 import { serversIn } from './planned.fixture.ts';
 
 const oneSet = {
-  'mq.yaml': electedFiles()['mq.yaml']!.replace('replicas: 2', 'replicas: 3').replace('5.1.0', '5.3.3'),
+  'mq.yaml': controllerModeFiles()['mq.yaml']!.replace('replicas: 2', 'replicas: 3').replace('5.1.0', '5.3.3'),
 };
 const upgrade = { plan: 'elected-roles', from: '5.3.3', to: '5.5.0' };
 
@@ -46,12 +46,12 @@ test('a ConfigMap edit is applied even if no restart follows', async () => {
 
 test('different values for servers that share one configuration are reported as a danger', async () => {
   const { files } = await runbookForFiles(oneSet, upgrade);
-  assert.deepEqual(conflictsIn(files), []);
+  assert.deepEqual(sharedSettingDangers(files), []);
   const script = files.script.map((step) =>
     step.action.verb === 'set' ? { ...step, action: { verb: 'set', of: { brokerIP1: '{name}' } } as const } : step,
   );
   assert.match(
-    conflictsIn({ ...files, script }).join(),
+    sharedSettingDangers({ ...files, script }).join(),
     /^Do not begin yet: broker-a-0, .* different values of brokerIP1\./,
   );
 });
@@ -117,7 +117,10 @@ test('a proxy inside a broker is reported as a danger if the new release ignores
   const dangers = async (to: string, json: string) => {
     const { files } = await runbookForFiles(withProxy, { from: '5.1.4', to });
     const facts = { path: 'rmq-proxy.json', role: 'proxy', version: '5.1.4', versionGiven: true, host: null } as const;
-    return aroundSteps({ ...files, proxies: [new ConfFile({ ...facts, pairs: proxyLines(json) })] }).dangers.join();
+    return runbookSectionsOf({
+      ...files,
+      proxies: [new ConfFile({ ...facts, pairs: proxyLines(json) })],
+    }).dangers.join();
   };
   assert.match(await dangers('5.3.3', '{ "enableACL": true }'), /^Do not begin yet: 5\.3\.3 ignores enableACL/);
   assert.equal(await dangers('5.3.2', '{ "enableACL": true }'), '');

@@ -5,12 +5,12 @@ import { parseOneTarget } from '../../../lab/targets/targets.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { planNames, readPlan, type UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import { upgradedRoles } from '../../../lab/upgrade/plan-requirements.ts';
-import { aroundSteps } from '../runbook/around-steps.ts';
+import { runbookSectionsOf } from '../runbook/around-steps.ts';
 import { writeFiles } from './containers.fixture.ts';
-import { linesToStart } from '../plan/new-files.ts';
-import { plannedFor } from './planned.fixture.ts';
+import { confLinesAtLastStart } from '../plan/new-files.ts';
+import { planForServers } from './planned.fixture.ts';
 import { sampleServers } from './samples.fixture.ts';
-import { decisionsOn } from '../guarantees/decisions.ts';
+import { guaranteeChangeMessages } from '../guarantees/decisions.ts';
 import { plannedChanges } from '../guarantees/planned-changes.ts';
 
 interface Cluster {
@@ -50,19 +50,19 @@ async function planOn(plan: UpgradePlan, { replicas, to, isAsynchronous, more = 
   writeFiles(folder.path, Object.fromEntries(all));
   const servers = sampleServers(['.'], { base: folder.path, add: added.map(([file]) => file!) });
   const from = ['4.9.7', '5.1.0', '5.1.4', '5.3.2'].find((release) => satisfies(release, plan.from))!;
-  const files = await plannedFor(servers, plan.name, targetOf(to), targetOf(from));
+  const files = await planForServers(servers, plan.name, targetOf(to), targetOf(from));
   const brokers = files.members.filter(({ group }) => group === (groupsJoin ? 'b' : 'a'));
   const keys = ['allAckInSyncStateSet', 'inSyncReplicas', 'minInSyncReplicas', 'totalReplicas'];
   /** Each broker's values of these keys when it starts on the new release, as written to `new-conf`. */
   const settings = brokers.map((member) =>
-    linesToStart(files.script, member, files.serverOf(member)!.file)
+    confLinesAtLastStart(files.script, member, files.serverOf(member)!.file)
       .filter(({ key }) => keys.includes(key))
       .map(({ key, value }) => `${key}=${value}`)
       .toSorted()
       .join(' '),
   );
   const changes = plannedChanges(files).filter(({ guarantee }) => ['replication', 'copies'].includes(guarantee));
-  const { dangers, decisions } = decisionsOn(changes, files);
+  const { dangers, decisions } = guaranteeChangeMessages(changes, files);
   return { files, settings: [...new Set(settings)], warnings: [...dangers, ...decisions].join('\n') };
 }
 
@@ -127,7 +127,10 @@ test('a value that the user set is kept, with a warning if it makes the group le
 test('a custom plan that omits the step for synchronous replication gets a warning', async () => {
   const { files } = await planOn(readPlan('master-slave-aligned'), { replicas: 2, to: '5.3.3' });
   const script = files.script.filter(({ action }) => action.verb !== 'set' || !('allAckInSyncStateSet' in action.of));
-  assert.match(aroundSteps({ ...files, script }).dangers.join(), /a needs allAckInSyncStateSet=true on every replica/);
+  assert.match(
+    runbookSectionsOf({ ...files, script }).dangers.join(),
+    /a needs allAckInSyncStateSet=true on every replica/,
+  );
 });
 
 test('no step waits for acknowledgements while the slaves that the master needs are stopped', async () => {

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { casesFolder, commandsAmong, editsAmong, runbookFor, runbookForFiles } from './cases.fixture.ts';
-import { assertLogsFound } from '../plan/left-logs.ts';
+import { assertCommitLogPathKept } from '../plan/left-logs.ts';
 import { assertStoppedAlone } from '../plan/stopped-together.ts';
 import { instructionText } from '../runbook/instruction-text.ts';
 import { parseOneTarget } from '../../../lab/targets/targets.ts';
@@ -54,7 +54,7 @@ test('an edit of a file that a pod reads from a ConfigMap must be repeated in th
 
 test('a store in the home folder keeps its commit log path across 4.9.4, in the rehearsal too', async () => {
   const check = async (from: string, to: string) =>
-    assertLogsFound(readPlan('fixed-roles'), {
+    assertCommitLogPathKept(readPlan('fixed-roles'), {
       servers: await serversIn(changed('host-path', from, to)),
       from: parseOneTarget('4.9.3'),
       to: parseOneTarget('5.3.3'),

@@ -4,7 +4,7 @@ import { parseAllProperties } from '../../../../../reference-impl/config/propert
 import { mentionsSecret } from '../../../../base/secrets.ts';
 import { keysOfRole } from '../../../../model/deployment/conf-file.ts';
 import { readYamlTrees, type YamlTree } from '../../../../model/deployment/platforms/yaml-tree.ts';
-import { isPlainText, isPlainVariable } from '../../platforms/plain-values.ts';
+import { isSafeToQuote, isSafeVariable } from '../../platforms/plain-values.ts';
 
 /** Whether a configuration contains only RocketMQ settings that are not secret, and comments that mention no secret. */
 export function isCopyableConf(text: string): boolean {
@@ -12,7 +12,7 @@ export function isCopyableConf(text: string): boolean {
   // Many files have misspelled or former keys, such as mapedFileSizeCommitLog and storePathIndex.
   const isHarmless = (key: string, value: string) =>
     (/size|num|time|interval|ratio|pages|max|min/i.test(key) && /^\d+$/.test(value)) ||
-    (value !== '' && isPlainVariable(key, value));
+    (value !== '' && isSafeVariable(key, value));
   return (
     !mentionsSecret(text) &&
     parseAllProperties(text).every(({ key, value }) => isKnown(key) || isHarmless(key, value.trim()))
@@ -35,7 +35,7 @@ export function isCopyableYaml(text: string, isServerImage: (image: YamlTree) =>
       if (key === 'image') return isServerImage(below);
       if (key === 'env' || key === 'environment') return below.entries.every((entry) => isPlainEntry(below, ...entry));
       if (/^(command|args|entrypoint|test)$/.test(key))
-        return [below, ...below.items].every((word) => isPlainText(word.text ?? ''));
+        return [below, ...below.items].every((word) => isSafeToQuote(word.text ?? ''));
       if (key === 'data' && tree.at('kind').exists)
         return below.entries.every(([, conf]) => isCopyableConf(conf.text ?? ''));
       if (key === 'content') return isCopyableConf(below.text ?? '');
@@ -52,8 +52,8 @@ export function isCopyableYaml(text: string, isServerImage: (image: YamlTree) =>
  * Whether an environment entry is free of secrets. Its form is `NAME: value`, `- NAME=value` or `- { name, value }`.
  */
 function isPlainEntry(list: YamlTree, key: string, entry: YamlTree): boolean {
-  if (list.form === 'map') return isPlainVariable(key, entry.text ?? '');
-  if (entry.form === 'map') return isPlainVariable(entry.at('name').text ?? '', entry.at('value').text ?? '');
+  if (list.form === 'map') return isSafeVariable(key, entry.text ?? '');
+  if (entry.form === 'map') return isSafeVariable(entry.at('name').text ?? '', entry.at('value').text ?? '');
   const [, name = '', value = ''] = /^([^=]*)=?(.*)$/s.exec(entry.text ?? '')!;
-  return isPlainVariable(name, value);
+  return isSafeVariable(name, value);
 }

@@ -2,8 +2,8 @@ import type { FileEdit } from '../../../../lab/upgrade/instruction.ts';
 import { propertiesText } from '../../../../base/text/properties-text.ts';
 import { platformIn } from '../../platforms/platform.ts';
 import type { Server } from '../../site/server.ts';
-import { confIdOf, isGenerated } from '../../site/shared-conf.ts';
-import { type Lines, linesAfter, linesToStart, type PlannedFiles } from '../new-files.ts';
+import { confIdOf, isGeneratedFromTemplate } from '../../site/shared-conf.ts';
+import { type ConfLines, confLinesAfterPlan, confLinesAtLastStart, type PlannedFiles } from '../new-files.ts';
 import { conflictingKeys } from '../shared-settings.ts';
 import { isUpgraded, stepsOn } from '../steps-on.ts';
 import type { StoredText } from './stored-text.ts';
@@ -19,7 +19,7 @@ export interface FileChanges {
   /** The removed settings: the key of each, by the number of its first line. */
   readonly removed: Map<number, string>;
   /** Settings to insert after the setting `after`, or at the end of the file if `after` is null. */
-  readonly added: Map<string, { readonly after: Lines[number] | null; readonly settings: Map<string, string> }>;
+  readonly added: Map<string, { readonly after: ConfLines[number] | null; readonly settings: Map<string, string> }>;
   /** False if some change cannot be applied automatically and is left to the user. */
   isExact: boolean;
 }
@@ -54,10 +54,11 @@ export function fileChangesOf(files: PlannedFiles): FileChanges[] {
       edit(workload.path, platformIn(member)!.lastingEdits);
     }
     // A manifest is compared after the last step. A configuration is installed before its server starts.
-    const linesOf = workload?.pods !== undefined && server.file.facts.within != null ? linesAfter : linesToStart;
+    const linesOf =
+      workload?.pods !== undefined && server.file.facts.within != null ? confLinesAfterPlan : confLinesAtLastStart;
     const { removed, added } = differences(server.file.facts.pairs, linesOf(script, member, server.file));
     if (!server.hasFile || removed.length + added.length === 0) continue;
-    const changes = of(server.file.path, isGenerated(server) ? server : null);
+    const changes = of(server.file.path, isGeneratedFromTemplate(server) ? server : null);
     changes.isExact &&= !conflicts.has(confIdOf(server)) && workload?.kind !== 'operator';
     changeSettings(changes, server, removed, added);
   }
@@ -65,21 +66,21 @@ export function fileChangesOf(files: PlannedFiles): FileChanges[] {
 }
 
 /** Returns the removed and added lines. Setting a key to its current value is not a change. */
-function differences(old: Lines, lines: Lines): { removed: Lines; added: Lines } {
-  const textOf = (some: Lines, key: string) =>
+function differences(old: ConfLines, lines: ConfLines): { removed: ConfLines; added: ConfLines } {
+  const textOf = (some: ConfLines, key: string) =>
     JSON.stringify(some.filter((line) => line.key === key).map(({ value }) => value));
-  const isChanged = ({ key }: Lines[number]) => textOf(old, key) !== textOf(lines, key);
+  const isChanged = ({ key }: ConfLines[number]) => textOf(old, key) !== textOf(lines, key);
   return {
     removed: old.filter((line) => !lines.includes(line) && isChanged(line)),
     added: lines.filter((line) => !old.includes(line) && isChanged(line)),
   };
 }
 
-function changeSettings(changes: FileChanges, server: Server, removed: Lines, added: Lines): void {
+function changeSettings(changes: FileChanges, server: Server, removed: ConfLines, added: ConfLines): void {
   const { path, pairs, within, isPartial } = server.file.facts;
-  const isHere = (pair: Lines[number]) => (pair.path ?? path) === path;
+  const isHere = (pair: ConfLines[number]) => (pair.path ?? path) === path;
   const own = pairs.filter(isHere);
-  const isWhole = within == null || isGenerated(server);
+  const isWhole = within == null || isGeneratedFromTemplate(server);
   // Do not insert after `namesrvAddr`, which may come from the command line rather than the file.
   const after = isWhole ? null : own.findLast(({ key }) => key !== 'namesrvAddr');
   if (after === undefined || !removed.every(isHere)) return void (changes.isExact = false);
@@ -87,7 +88,8 @@ function changeSettings(changes: FileChanges, server: Server, removed: Lines, ad
   const id = confIdOf(server);
   if (!changes.added.has(id)) changes.added.set(id, { after, settings: new Map() });
   for (const { key, value } of added) changes.added.get(id)!.settings.set(key, value);
-  if (isGenerated(server)) changes.isExact &&= isPartial !== true && !own.some(({ isUnresolved }) => isUnresolved);
+  if (isGeneratedFromTemplate(server))
+    changes.isExact &&= isPartial !== true && !own.some(({ isUnresolved }) => isUnresolved);
 }
 
 /** Returns the lines of the changed file; null if a setting is not on a line of its own, as in a quoted YAML string. */

@@ -4,8 +4,8 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from '../../../../lab/machine/folders.ts';
 import { parseOneTarget } from '../../../../lab/targets/targets.ts';
-import { composeFiles, electedFiles, kubernetesFiles, writeFiles } from '../../testing/containers.fixture.ts';
-import { plannedFor } from '../../testing/planned.fixture.ts';
+import { composeFiles, controllerModeFiles, kubernetesFiles, writeFiles } from '../../testing/containers.fixture.ts';
+import { planForServers } from '../../testing/planned.fixture.ts';
 import { sampleServers } from '../../testing/samples.fixture.ts';
 import { writeNewConf } from './new-conf.ts';
 
@@ -17,7 +17,7 @@ async function written(files: Site, plan = 'fixed-roles', from?: string, to?: st
   const [given, next] = [path.join(folder.path, 'site'), path.join(folder.path, 'new')];
   writeFiles(given, files);
   const release = (rocketmq?: string) => (rocketmq ? { ...parseOneTarget('reference:new'), rocketmq } : undefined);
-  const upgrade = await plannedFor(sampleServers([given]), plan, release(to), release(from));
+  const upgrade = await planForServers(sampleServers([given]), plan, release(to), release(from));
   const notes = writeNewConf(upgrade, next, (place) => path.relative(folder.path, place));
   const names = globSync('**/*.*', { cwd: next }).toSorted();
   const contents = new Map(names.map((name) => [name, readFileSync(path.join(next, name))]));
@@ -77,7 +77,7 @@ test('a manifest is copied with the settings in its ConfigMap changed, and no ot
 
 test('a configuration shared by several pods gets each new setting once', async () => {
   const files = {
-    'mq.yaml': electedFiles()['mq.yaml']!.replace('replicas: 2', 'replicas: 3').replace('5.1.0', '5.3.3'),
+    'mq.yaml': controllerModeFiles()['mq.yaml']!.replace('replicas: 2', 'replicas: 3').replace('5.1.0', '5.3.3'),
   };
   const { names, text } = await written(files, 'elected-roles', '5.3.3', '5.5.0');
   assert.deepEqual(names, ['mq.yaml']);

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import type { Cluster } from '../../../../lab/cluster/cluster.ts';
 import { addressOf, type PlannedServer } from '../../../../lab/cluster/plan-servers.ts';
-import { type Claim, type Console, expectations } from './expectations.fixture.ts';
+import { type Claim, type CheckContext, expectations } from './expectations.fixture.ts';
 import type { PrintedCheck } from './printed-checks.fixture.ts';
-import type { Mqadmin, Output } from './stock-mqadmin.fixture.ts';
+import type { Mqadmin, MqadminOutput } from './stock-mqadmin.fixture.ts';
 
-export interface Group {
+export interface CheckedGroup {
   readonly name: string;
   readonly isDledger: boolean;
   readonly master: PlannedServer;
@@ -23,7 +23,7 @@ export class CheckRunner {
   readonly #cluster: Cluster;
   readonly #checks: readonly PrintedCheck[];
   readonly #mqadmins: ReadonlyMap<string, readonly Mqadmin[]>;
-  readonly #outputs = new Map<string, Promise<Output>>();
+  readonly #outputs = new Map<string, Promise<MqadminOutput>>();
   readonly #seen = new Map<PrintedCheck, Set<boolean>>();
   readonly #wrong: string[] = [];
   /** The earlier cluster state whose output serves as the baseline that an operator would have noted. */
@@ -37,7 +37,7 @@ export class CheckRunner {
     return this.#outputs.size;
   }
 
-  async expect(state: string, groups: readonly Group[], outcomes: Outcomes): Promise<void> {
+  async expect(state: string, groups: readonly CheckedGroup[], outcomes: Outcomes): Promise<void> {
     await Promise.all(
       this.#checks.map(async (check) => {
         const expected = outcomes[check.claim as Claim];
@@ -60,14 +60,14 @@ export class CheckRunner {
     return this.#mqadmins.get(version)!.toSorted((a, b) => a.waiting - b.waiting)[0]!;
   }
 
-  async #run(state: string, check: PrintedCheck, group: Group, expected: Outcome): Promise<void> {
-    const outputs: Output[] = [];
+  async #run(state: string, check: PrintedCheck, group: CheckedGroup, expected: Outcome): Promise<void> {
+    const outputs: MqadminOutput[] = [];
     const cluster = this.#cluster;
     const namesrv = cluster.plan.servers.find(
       ({ role, name }) => role === 'namesrv' && cluster.prepared(name).target.rocketmq === check.namesrv,
     );
     const controllers = cluster.running('controller').map(addressOf);
-    const run: Console['run'] = async (address, which) => {
+    const run: CheckContext['run'] = async (address, which) => {
       const values: Record<string, string | undefined> = {
         '{group}': group.name,
         '{namesrv}': namesrv && addressOf(namesrv),

@@ -1,7 +1,7 @@
 // Compares the output of each check with the runbook's expectation, as an operator would.
 
 /** The servers of one broker group, by address, and a way to run the printed command against them. */
-export interface Console {
+export interface CheckContext {
   readonly group: string;
   readonly release: string;
   readonly master: string;
@@ -19,10 +19,10 @@ export interface Console {
 interface Expectation {
   /** The commands whose output `isMet` can interpret. */
   readonly commands: readonly string[];
-  readonly isMet: (console: Console) => Promise<boolean>;
+  readonly isMet: (console: CheckContext) => Promise<boolean>;
 }
 
-export const user = 'billing';
+export const testUserName = 'billing';
 
 const brokerStatus = 'brokerStatus -b {broker}';
 const consumeStats = 'brokerConsumeStats -b {broker}';
@@ -49,9 +49,9 @@ function hasOffsetsOf(wanted: string | null, output: string | null): boolean {
   return expected.size > 0 && [...expected].every(([queue, offset]) => (actual.get(queue) ?? -1) >= offset);
 }
 
-const listed = async ({ group, run }: Console) => rowsOf(await run()).filter(([, name]) => name === group);
+const listed = async ({ group, run }: CheckContext) => rowsOf(await run()).filter(([, name]) => name === group);
 
-async function responds({ run, release }: Console): Promise<boolean> {
+async function responds({ run, release }: CheckContext): Promise<boolean> {
   const output = await run();
   if (output?.includes('#Cluster Name') || output?.includes('#ControllerGroup')) return true;
   return field(output, 'brokerVersionDesc') === `V${release.replaceAll('.', '_')}`;
@@ -124,12 +124,12 @@ export const expectations = {
   },
   'user listed': {
     commands: ['listUser -b {broker}'],
-    isMet: async ({ run, master }) => field(await run(master), user) !== undefined,
+    isMet: async ({ run, master }) => field(await run(master), testUserName) !== undefined,
   },
   'permission listed': {
     commands: ['listAcl -b {broker}'],
     isMet: async ({ run, master }) =>
-      rowsOf(await run(master)).some((row) => row[0] === `User:${user}` && /\bGet\b/.test(row.join(' '))),
+      rowsOf(await run(master)).some((row) => row[0] === `User:${testUserName}` && /\bGet\b/.test(row.join(' '))),
   },
 } satisfies Record<string, Expectation>;
 

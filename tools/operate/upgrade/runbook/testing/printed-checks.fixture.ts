@@ -12,10 +12,10 @@ import { type ScriptStep, scriptOf } from '../../../../lab/upgrade/script.ts';
 import { operationsOf, roleModeOf, type SiteMember } from '../../../../lab/upgrade/site.ts';
 import type { PlanAction } from '../../../../lab/upgrade/action.ts';
 import { stepsOn } from '../../plan/steps-on.ts';
-import { checkerFor } from '../checks.ts';
+import { stepCheckBuilderFor } from '../checks.ts';
 
 /** The releases on which the checks are run. */
-export const releases: readonly string[] = ['4.9.7', '5.3.3', '5.5.1'];
+export const checkedReleases: readonly string[] = ['4.9.7', '5.3.3', '5.5.1'];
 
 /** One read-only `mqadmin` command of a runbook, and the releases that are involved when it is run. */
 export interface PrintedCheck {
@@ -52,13 +52,13 @@ export async function printedChecks(): Promise<PrintedCheck[]> {
 }
 
 function pairsFor(plan: UpgradePlan): (readonly [from: string, to: string])[] {
-  const accepted = releases.filter((release) => satisfies(release, plan.from));
+  const accepted = checkedReleases.filter((release) => satisfies(release, plan.from));
   const origins = accepted.length > 0 ? accepted : ['5.1.0', '5.1.4'].filter((one) => satisfies(one, plan.from));
   const upgrades = upgradedRoles(plan).size > 0 || plan.start.groupsJoin;
   const isPossible = (from: string, to: string) =>
     from === to ? !upgrades || plan.mayKeepRelease : upgrades && satisfies(to, `>${from}`);
   const pairs = origins.flatMap((from) =>
-    releases.filter((to) => satisfies(to, plan.to) && isPossible(from, to)).map((to) => [from, to] as const),
+    checkedReleases.filter((to) => satisfies(to, plan.to) && isPossible(from, to)).map((to) => [from, to] as const),
   );
   if (pairs.length === 0) throw new Error(`The plan ${plan.name} accepts none of the tested releases.`);
   return pairs;
@@ -87,7 +87,7 @@ async function checksOf(plan: UpgradePlan, from: string, to: string): Promise<Pr
     Object.assign(member, { labels, operations: { ...operationsOf(member), mqadmin } });
   }
   const script = scriptOf(plan, site, new Map(site.groups(false).map((group) => [group, site.replicas(group)[0]!])));
-  const checker = checkerFor({ members, script });
+  const checker = stepCheckBuilderFor({ members, script });
 
   /** Returns a server's release and mode after the first `done` steps. */
   const stateOf = (member: SiteMember, done: number) => {

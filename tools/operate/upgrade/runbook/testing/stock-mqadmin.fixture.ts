@@ -10,7 +10,7 @@ import { javaArguments } from '../../../../lab/stock-clients/java-client.ts';
 import { withoutVerification } from '../../../../lab/targets/apache-archives.ts';
 import { installApache } from '../../../../lab/targets/apache-installation.ts';
 
-export interface Output {
+export interface MqadminOutput {
   readonly stdout: string;
   /** The exception that ended the command; null if none did. The exit code is 0 either way. */
   readonly error: string | null;
@@ -20,7 +20,7 @@ export interface Mqadmin extends AsyncDisposable {
   /** The number of commands that are queued or running. */
   readonly waiting: number;
   /** Commands run one after another. */
-  run(args: readonly string[]): Promise<Output>;
+  run(args: readonly string[]): Promise<MqadminOutput>;
 }
 
 /** Timed-out commands are retried, because mqadmin's 3 s request timeout can expire on a busy machine. */
@@ -55,7 +55,7 @@ export async function stockMqadmin(version: string, cluster: Cluster, scratch: s
     }
     throw new Error(`mqadmin ${version} has exited: ${(await java).stderr}`);
   };
-  const withRetries = async (args: readonly string[]): Promise<Output> => {
+  const withRetries = async (args: readonly string[]): Promise<MqadminOutput> => {
     for (let attempt = 1; ; attempt++) {
       const [stdout = '', stderr = ''] = await once(args);
       if (!stderr.includes('RemotingTimeoutException') || attempt === attemptsMax)

@@ -6,7 +6,7 @@ import { readAccounts } from '../../../../model/deployment/auxiliary-files/accou
 import type { AccountsFile, AuxiliaryFile } from '../../../../model/deployment/auxiliary-files/auxiliary-file.ts';
 import type { Account } from '../../../../../reference-impl/remoting/types.ts';
 import { SetupError } from '../../../../base/errors.ts';
-import { nearest, textOf } from '../../plan/nearest.ts';
+import { findNearFile, readUserFile } from '../../plan/nearest.ts';
 import type { Server } from '../server.ts';
 
 /** The accounts files in order of precedence: the first definition of an account wins. */
@@ -22,7 +22,7 @@ export function accountsFor(
   base: string,
 ): readonly AccountsFile[] {
   const given = accountsOf(file, { auxiliaryFiles });
-  const files = given.length > 0 ? given : (nearest(file.path, base, (folder) => accountsIn(folder, base)) ?? []);
+  const files = given.length > 0 ? given : (findNearFile(file.path, base, (folder) => accountsIn(folder, base)) ?? []);
   for (const { path: name, damage, illegal } of files) {
     const fault = damage ?? illegal[0];
     if (fault !== undefined)
@@ -34,7 +34,7 @@ export function accountsFor(
 function accountsIn(folder: string, base: string): AccountsFile[] | null {
   const names = accountsFiles.flatMap((pattern) => globSync(pattern, { cwd: path.resolve(base, folder) }).sort());
   const files = names.map((name) => path.join(folder, name));
-  return files.length === 0 ? null : files.map((file) => readAccounts({ path: file, text: textOf(file, base) }));
+  return files.length === 0 ? null : files.map((file) => readAccounts({ path: file, text: readUserFile(file, base) }));
 }
 
 /** Returns the accounts that have full permissions, and the same credentials, in every release. */

@@ -2,8 +2,8 @@ import { type Document, isMap, isSeq, parseDocument, Scalar } from 'yaml';
 import type { AccountsFile } from '../../../../model/deployment/auxiliary-files/auxiliary-file.ts';
 import type { HomeFiles } from '../../../../lab/access/access-control.ts';
 import type { Account } from '../../../../../reference-impl/remoting/types.ts';
-import type { Change } from '../rewrite.ts';
-import { replaceWhite, serverAddress } from './white-addresses.ts';
+import type { SettingChange } from '../rewrite.ts';
+import { rewriteAllowList, serverAddress } from './white-addresses.ts';
 
 const mainFile = 'plain_acl.yml';
 const white = 'globalWhiteRemoteAddresses';
@@ -15,11 +15,11 @@ const white = 'globalWhiteRemoteAddresses';
  * @param own an admin account to add; null if the lab signs with one of the user's accounts
  * @param hosts the hosts of brokers and controllers
  */
-export function labFiles(accounts: readonly AccountsFile[], own: Account | null, hosts: readonly string[]) {
+export function labAccountsFiles(accounts: readonly AccountsFile[], own: Account | null, hosts: readonly string[]) {
   const homeFiles: Record<string, string> = {};
-  const changes: Change[] = [];
+  const changes: SettingChange[] = [];
   for (const [i, file] of accounts.entries()) {
-    const replaced = replaceWhite(file.white.entries, hosts);
+    const replaced = rewriteAllowList(file.white.entries, hosts);
     changes.push(...replaced.changes.map((change) => ({ key: `${white} in ${file.path}`, ...change })));
     // Keep the order of the files, because it decides between duplicate accounts.
     const name = i === accounts.length - 1 && !isInFolder(file) ? mainFile : `acl/${i}.yml`;

@@ -4,13 +4,13 @@ import type { Account } from '../../../../../reference-impl/remoting/types.ts';
 import { parseAddress } from '../../../../model/deployment/host.ts';
 import { isOn, type Settings } from '../../../../base/input/settings-file.ts';
 import { settingsOf } from '../../plan/fit.ts';
-import type { Change } from '../rewrite.ts';
+import type { SettingChange } from '../rewrite.ts';
 import type { Server } from '../server.ts';
 import type { AccountsFile, AuxiliaryFile } from '../../../../model/deployment/auxiliary-files/auxiliary-file.ts';
 import { accountsFor, adminsIn } from './accounts-files.ts';
-import { labFiles } from './lab-files.ts';
+import { labAccountsFiles } from './lab-files.ts';
 import { toolsAccountIn, toolsAccountOf } from './tools-file.ts';
-import { leftOutOf } from './white-addresses.ts';
+import { hostsOutsideAllowList } from './white-addresses.ts';
 
 export interface SiteAccessOptions {
   readonly servers: readonly Server[];
@@ -30,7 +30,7 @@ export interface SiteAccessOptions {
 export interface BrokerAccess {
   readonly config: Settings;
   readonly homeFiles: HomeFiles;
-  readonly changes: readonly Change[];
+  readonly changes: readonly SettingChange[];
 }
 
 /** How the lab authenticates to brokers that have access control. */
@@ -52,7 +52,7 @@ interface Checking {
 const nothing: BrokerAccess = { config: {}, homeFiles: {}, changes: [] };
 
 /** The access for a cluster without access control. */
-export const openToAll: SiteAccess = { account: null, notes: [], of: () => nothing };
+export const withoutAccessControl: SiteAccess = { account: null, notes: [], of: () => nothing };
 
 /**
  * Chooses the lab's account from the user's own files: the account of mqadmin, a user that brokers create at startup,
@@ -73,7 +73,7 @@ export function siteAccessOf({
     const accounts = accountsFor(server, auxiliaryFiles, base);
     return [{ server, settings, accounts, hasStore: stores.has(server) }];
   });
-  if (checking.length === 0) return openToAll;
+  if (checking.length === 0) return withoutAccessControl;
   const ofTools = [
     ...tools.map((file) => toolsAccountIn(file, base)),
     ...checking.map(({ server }) => toolsAccountOf(server.file.path, base)),
@@ -122,7 +122,7 @@ function accessOf(
   const made = { key, line: given?.line ?? null, from: given?.value ?? null, to: value };
   // A 5.3 broker can import the accounts of a file even when `aclEnable` is off.
   const readsFiles = isOn(settings.aclEnable) || accounts.length > 0;
-  const { homeFiles, changes } = readsFiles ? labFiles(accounts, own, hosts) : nothing;
+  const { homeFiles, changes } = readsFiles ? labAccountsFiles(accounts, own, hosts) : nothing;
   return {
     config: user === null ? {} : { [key]: value },
     homeFiles,
@@ -136,7 +136,7 @@ function notesOf(checking: readonly Checking[], own: Account | null, hosts: read
   const lacking = inFile.filter(({ accounts }) => accounts.length === 0).map(({ server }) => server.file.path);
   const files = inFile.flatMap(({ accounts }) => accounts);
   const white = [...new Set(files.flatMap((file) => file.white.entries.map(({ text }) => text)))];
-  const outside = white.length === 0 ? [] : leftOutOf(white, hosts);
+  const outside = white.length === 0 ? [] : hostsOutsideAllowList(white, hosts);
   return [
     own === null
       ? []

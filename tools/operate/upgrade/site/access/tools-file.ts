@@ -2,7 +2,7 @@ import { statSync } from 'node:fs';
 import path from 'node:path';
 import { readToolsFile } from '../../../../model/deployment/auxiliary-files/tools-file.ts';
 import type { Account } from '../../../../../reference-impl/remoting/types.ts';
-import { nearest, textOf } from '../../plan/nearest.ts';
+import { findNearFile, readUserFile } from '../../plan/nearest.ts';
 
 const toolsFile = 'tools.yml';
 
@@ -12,7 +12,7 @@ export function isToolsFile(file: string): boolean {
 
 /** Returns mqadmin's account from the `tools.yml` nearest to a configuration file; null if there is none. */
 export function toolsAccountOf(file: string, base: string): Account | null {
-  return nearest(file, base, (folder) => {
+  return findNearFile(file, base, (folder) => {
     const tools = path.join(folder, toolsFile);
     const isThere = statSync(path.resolve(base, tools), { throwIfNoEntry: false })?.isFile();
     return isThere ? toolsAccountIn(tools, base) : null;
@@ -21,5 +21,5 @@ export function toolsAccountOf(file: string, base: string): Account | null {
 
 /** Returns mqadmin's account from the given `tools.yml`. Throws `SetupError` if it cannot be read. */
 export function toolsAccountIn(file: string, base: string): Account | null {
-  return readToolsFile({ path: file, text: textOf(file, base) }).account;
+  return readToolsFile({ path: file, text: readUserFile(file, base) }).account;
 }

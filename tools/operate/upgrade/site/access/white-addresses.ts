@@ -17,7 +17,7 @@ interface Replaced {
  * Entries that match everyone or are invalid are kept.
  * @param hosts the hosts of brokers and controllers
  */
-export function replaceWhite(given: readonly ScalarAtLine[], hosts: readonly string[]): Replaced {
+export function rewriteAllowList(given: readonly ScalarAtLine[], hosts: readonly string[]): Replaced {
   const replaced = given.map(({ line, text: from }) => {
     const lets = compileAddressPattern(from);
     if (lets === null || matchesAllHosts(from)) return { line, from, to: from };
@@ -35,7 +35,7 @@ export function replaceWhite(given: readonly ScalarAtLine[], hosts: readonly str
  * Returns the servers that the allow list excludes but the rehearsal admits, because all servers share one address
  * there.
  */
-export function leftOutOf(entries: readonly string[], hosts: readonly string[]): string[] {
+export function hostsOutsideAllowList(entries: readonly string[], hosts: readonly string[]): string[] {
   const isLetIn = (host: string) => !isIpAddress(host) || entries.some((entry) => compileAddressPattern(entry)?.(host));
   const outside = hosts.filter((host) => !isLetIn(host));
   return outside.length === hosts.length ? [] : outside;

@@ -9,7 +9,7 @@ import { readTlsSettings } from '../../../../../reference-impl/tls/settings.ts';
 import { temporaryFolder } from '../../../../lab/machine/folders.ts';
 import { projectRoot } from '../../../../base/paths/project-root.ts';
 import { sampleServers } from '../../testing/samples.fixture.ts';
-import { plainSite, siteTlsOf } from './site-tls.ts';
+import { plaintextSiteTls, siteTlsOf } from './site-tls.ts';
 
 test('servers keep their own TLS settings, with generated certificates in place of those not on this machine', async () => {
   await using folder = await temporaryFolder();
@@ -38,7 +38,7 @@ test('TLS is off without Java TLS options, and options in a start script are pas
     cpSync(path.join(projectRoot, 'golden/acl/samples/tls-5.3.3', name), path.join(folder.path, name));
   const servers = sampleServers(['.'], { base: folder.path });
   const site = () => siteTlsOf(servers, folder.path, path.join(folder.path, 'tls'));
-  assert.equal(site(), plainSite);
+  assert.equal(site(), plaintextSiteTls);
   writeFileSync(path.join(folder.path, 'start.sh'), 'export JAVA_OPT_EXT="-Xmx4g -Dtls.enable=true"\n');
   const { client, notes, optionsOf } = site();
   assert.ok(client !== null);

@@ -2,26 +2,26 @@ import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { prepareTls, type TlsOfProcesses } from '../../../../lab/access/tls.ts';
 import type { JavaProperties } from '../../../../../reference-impl/base/java-options.ts';
-import { nearest } from '../../plan/nearest.ts';
+import { findNearFile } from '../../plan/nearest.ts';
 import type { Server } from '../server.ts';
-import { type KnownFolders, tlsOptionsOf } from './tls-options.ts';
+import { type TlsOptionsCache, tlsOptionsOf } from './tls-options.ts';
 
 /** The TLS settings of a rehearsal's servers and of the lab's clients. */
 export interface SiteTls extends Pick<TlsOfProcesses<Server>, 'client' | 'optionsOf'> {
   readonly notes: readonly string[];
 }
 
-export const plainSite: SiteTls = { client: null, notes: [], optionsOf: () => [] };
+export const plaintextSiteTls: SiteTls = { client: null, notes: [], optionsOf: () => [] };
 
 /**
  * Derives the rehearsal's TLS settings from those of the user's servers.
  * @param folder where certificates and settings are written
  */
 export function siteTlsOf(servers: readonly Server[], base: string, folder: string): SiteTls {
-  const known: KnownFolders = new Map();
+  const known: TlsOptionsCache = new Map();
   const options = servers.map((server) => [server, optionsHere(server, base, known)] as const);
   const given = new Map(options.filter(([, { size }]) => size > 0));
-  if (given.size === 0) return plainSite;
+  if (given.size === 0) return plaintextSiteTls;
   const { client, optionsOf, unusable } = prepareTls(given, folder);
   const lacking = [...given.values()].map((own) => own.get(settingsFile)).find((file) => file && !existsSync(file));
   return {
@@ -44,13 +44,13 @@ const settingsFile = 'tls.config.file';
  * Returns a server's TLS options, with `tls.config.file` pointing to a local copy if one is found through a mount or
  * next to the configuration.
  */
-function optionsHere(server: Server, base: string, known: KnownFolders): JavaProperties {
+function optionsHere(server: Server, base: string, known: TlsOptionsCache): JavaProperties {
   const options = tlsOptionsOf(server, base, known);
   const named = options.get(settingsFile);
   if (named === undefined || existsSync(named)) return options;
   const mount = server.container?.workload.mounts.find(({ target }) => target === named);
   const places = [mount?.source ?? [], path.basename(named)].flat();
-  const here = nearest(server.file.path, base, (folder) => {
+  const here = findNearFile(server.file.path, base, (folder) => {
     const found = places.map((place) => path.resolve(base, folder, place)).find((file) => existsSync(file));
     return found ?? null;
   });

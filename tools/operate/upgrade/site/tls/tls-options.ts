@@ -2,13 +2,13 @@ import { globSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { isStartFile, readJavaOptions } from '../../../../model/deployment/auxiliary-files/java-options.ts';
 import type { JavaProperties } from '../../../../../reference-impl/base/java-options.ts';
-import { nearest, textOf } from '../../plan/nearest.ts';
+import { findNearFile, readUserFile } from '../../plan/nearest.ts';
 import type { Server } from '../server.ts';
 
 /** Larger files are skipped, because they cannot be start scripts. */
 const bytesMost = 1024 * 1024;
 
-export type KnownFolders = Map<string, JavaProperties | null>;
+export type TlsOptionsCache = Map<string, JavaProperties | null>;
 
 /**
  * Returns the `-Dtls.` options of a server's process: from its container, or from a script or options file next to its
@@ -18,14 +18,14 @@ export type KnownFolders = Map<string, JavaProperties | null>;
 export function tlsOptionsOf(
   { container, file }: Server,
   base: string,
-  known: KnownFolders = new Map(),
+  known: TlsOptionsCache = new Map(),
 ): JavaProperties {
   const inFolder = (folder: string) => {
     if (!known.has(folder)) known.set(folder, inFiles(folder));
     return known.get(folder) ?? null;
   };
   if (container === null)
-    return nearest(file.path, base, (folder) => inFolder(path.resolve(base, folder))) ?? new Map();
+    return findNearFile(file.path, base, (folder) => inFolder(path.resolve(base, folder))) ?? new Map();
   const { environment, command } = container.workload;
   return optionsIn([...environment.map(({ value }) => value), ...(command?.words ?? [])].join(' ')) ?? new Map();
 }
@@ -35,7 +35,7 @@ function inFiles(folder: string): JavaProperties | null {
   return optionsIn(
     files
       .filter((file) => isShortFile(path.join(folder, file)))
-      .map((file) => textOf(file, folder))
+      .map((file) => readUserFile(file, folder))
       .join('\n'),
   );
 }

@@ -6,7 +6,7 @@ const peer = /^[a-z]+\d+-/;
 const onThisMachine = /127\.0\.0\.1:\d+/g;
 
 /** Maps each address of the simulated machines to a local port. All processes and commands share one table. */
-export class Addresses {
+export class SimulatedAddresses {
   readonly #here = new Map<string, string>();
 
   /** Assigns a free local port to each published port of a host. A broker's three ports keep their relative offsets. */
@@ -27,7 +27,7 @@ export class Addresses {
    * Replaces the user's addresses in a text with local ones. Throws for an unknown address, which would reach a real
    * machine.
    */
-  here(text: string): string {
+  toLocal(text: string): string {
     return text.replaceAll(address, (there) => {
       const known = this.#here.get(there);
       if (known !== undefined) return known;
@@ -39,7 +39,7 @@ export class Addresses {
   }
 
   /** Replaces local addresses in a text with the user's. */
-  there(text: string): string {
+  toUser(text: string): string {
     const back = new Map([...this.#here].map(([there, here]) => [here, there]));
     return text.replaceAll(onThisMachine, (here) => back.get(here) ?? here);
   }

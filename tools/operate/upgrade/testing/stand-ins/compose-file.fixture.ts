@@ -3,7 +3,7 @@ import path from 'node:path';
 import { parse } from 'yaml';
 
 /** A service of a Compose file, as Docker reads it. */
-export interface Service {
+export interface SimulatedService {
   readonly name: string;
   readonly image: string;
   readonly command: readonly string[];
@@ -23,7 +23,7 @@ interface Written {
 export const composeFile = 'docker-compose.yml';
 
 /** Reads all services of the Compose project in a folder. */
-export function servicesIn(folder: string): Service[] {
+export function servicesIn(folder: string): SimulatedService[] {
   const { services } = parse(readFileSync(path.join(folder, composeFile), 'utf8')) as {
     services: Readonly<Record<string, Written>>;
   };

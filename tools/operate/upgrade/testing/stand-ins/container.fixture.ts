@@ -1,15 +1,15 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { propertiesText } from '../../../../base/text/properties-text.ts';
-import type { Service } from './compose-file.fixture.ts';
-import { folders, placeInContainer, placeOnMachine, startedBy } from './image.fixture.ts';
-import { defaultPorts, type Program, type Surroundings, UserProcess } from './user-process.fixture.ts';
+import type { SimulatedService } from './compose-file.fixture.ts';
+import { defaultStoreSettings, placeInContainer, placeOnMachine, serverStartedBy } from './image.fixture.ts';
+import { defaultPorts, type Program, type StandInEnvironment, UserProcess } from './user-process.fixture.ts';
 
 export interface ContainerOptions {
   readonly name: string;
   /** The address of the container's host, or its own address in a shared network. */
   readonly host: string;
-  readonly service: Service;
+  readonly service: SimulatedService;
   /** The local port on which it listens if its port is not published. */
   readonly ownPort: number;
   /** Whether other servers can reach the container at its own address, as with pods. */
@@ -19,13 +19,13 @@ export interface ContainerOptions {
 }
 
 /** A simulated container. Its process gets the configuration that the real one would read. */
-export class Container {
+export class SimulatedContainer {
   readonly process: UserProcess;
   readonly #options: ContainerOptions;
-  readonly #around: Surroundings;
-  #service: Service;
+  readonly #around: StandInEnvironment;
+  #service: SimulatedService;
 
-  constructor(options: ContainerOptions, around: Surroundings) {
+  constructor(options: ContainerOptions, around: StandInEnvironment) {
     [this.#options, this.#around, this.#service] = [options, around, options.service];
     this.process = new UserProcess(options.name, this.#program(), options.joins, around);
   }
@@ -36,14 +36,14 @@ export class Container {
 
   /** The user's configuration file that the process reads; null if there is none. */
   get conf(): string | null {
-    return startedBy(this.#service).file;
+    return serverStartedBy(this.#service).file;
   }
 
   /**
    * Simulates `docker compose up`: a running container with an unchanged definition keeps running; any other is
    * recreated or started.
    */
-  async up(service: Service): Promise<void> {
+  async up(service: SimulatedService): Promise<void> {
     const isSame = JSON.stringify(service) === JSON.stringify(this.#service);
     if (this.process.isRunning && isSame) return;
     await this.process.kill();
@@ -56,7 +56,7 @@ export class Container {
   async end(role: string): Promise<void> {
     const { isRunning, program, member } = this.process;
     if (!isRunning || role !== program.role) throw new Error(`No mq${role} running in ${member.name}.`);
-    await this.process.end();
+    await this.process.stop();
   }
 
   /** Removes the container and all its data that is not on a volume. */
@@ -70,7 +70,7 @@ export class Container {
    * replaces the file instead of writing to it, so a mounted file stays unchanged.
    */
   takeOverSettings(): void {
-    const { file, pairs, version, distribution } = startedBy(this.#service);
+    const { file, pairs, version, distribution } = serverStartedBy(this.#service);
     if (file === null || version.startsWith('4.')) return;
     const changed = this.process.writtenSettings.map(([key, value]) => [
       key,
@@ -85,7 +85,7 @@ export class Container {
 
   #program(): Program {
     const service = this.#service;
-    const { role, version, pairs } = startedBy(service);
+    const { role, version, pairs } = serverStartedBy(service);
     const { NAMESRV_ADDR: namesrvAddr = '' } = service.environment;
     const { host, ownPort, isReachedItself } = this.#options;
     const port = Number(pairs.listenPort ?? defaultPorts[role]);
@@ -93,8 +93,9 @@ export class Container {
     return {
       role,
       version,
-      pairs: { ...folders[role], ...(role === 'broker' ? { namesrvAddr } : {}), ...pairs },
-      listens: published === undefined ? `127.0.0.1:${ownPort}` : this.#around.addresses.here(`${host}:${published}`),
+      pairs: { ...defaultStoreSettings[role], ...(role === 'broker' ? { namesrvAddr } : {}), ...pairs },
+      listens:
+        published === undefined ? `127.0.0.1:${ownPort}` : this.#around.addresses.toLocal(`${host}:${published}`),
       place: (inside) => placeOnMachine(inside, service, this.#layer),
       isReached: (announced) => (announced === undefined ? isReachedItself : announced === host),
     };

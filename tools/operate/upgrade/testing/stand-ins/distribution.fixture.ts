@@ -4,7 +4,7 @@ import { propertiesText } from '../../../../base/text/properties-text.ts';
 import type { Role } from '../../../../lab/settings/role.ts';
 import { type HostStart, programOnHost, publishPorts } from './host-program.fixture.ts';
 import { pairsIn } from './image.fixture.ts';
-import type { SetUp, StandIn, UsersFiles } from './stand-in.fixture.ts';
+import type { StandInFactory, StandIn, UsersFiles } from './stand-in.fixture.ts';
 import { UserProcess } from './user-process.fixture.ts';
 import type { Command, ManualWork } from '../../../../lab/upgrade/instruction.ts';
 
@@ -18,7 +18,7 @@ export interface Releases {
  * Simulates machines with unpacked RocketMQ distributions and a shell on each.
  * @param hosts the host of each configuration file
  */
-export function distributions(hosts: Readonly<Record<string, string>>, releases: Releases): SetUp {
+export function distributionHosts(hosts: Readonly<Record<string, string>>, releases: Releases): StandInFactory {
   return async (files) => {
     const machines = new Map<string, Machine>();
     for (const [file, host] of Object.entries(hosts)) {
@@ -115,7 +115,7 @@ class Distributions implements StandIn {
     const { addresses, folder, scratch } = this.#files;
     for (const { host, processes } of this.#machines.values())
       for (const [file, { member, writtenSettings }] of processes) {
-        if (!words.includes(addresses.there(member.address))) continue;
+        if (!words.includes(addresses.toUser(member.address))) continue;
         const conf = path.join(folder, file);
         const root = path.join(scratch, 'machines', host);
         const written = writtenSettings.map(([key, value]) => [key, value.replace(root, '')]);
@@ -143,7 +143,7 @@ class Distributions implements StandIn {
 async function shutDown(machine: Machine, role: string): Promise<void> {
   const running = machine.running(role);
   if (running.length === 0) throw new Error(`No mq${role} running on ${machine.host}.`);
-  await Promise.all(running.map((process) => process.end()));
+  await Promise.all(running.map((process) => process.stop()));
 }
 
 /** Whether the upgrade adds this server. Before 5.0 there were no controllers, so they are started on new machines. */

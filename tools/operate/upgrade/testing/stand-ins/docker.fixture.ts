@@ -1,8 +1,8 @@
 import path from 'node:path';
 import { servicesIn } from './compose-file.fixture.ts';
-import { Container } from './container.fixture.ts';
+import { SimulatedContainer } from './container.fixture.ts';
 import { versionOf } from './image.fixture.ts';
-import type { SetUp, StandIn, UsersFiles } from './stand-in.fixture.ts';
+import type { StandInFactory, StandIn, UsersFiles } from './stand-in.fixture.ts';
 import type { UserProcess } from './user-process.fixture.ts';
 import type { Command } from '../../../../lab/upgrade/instruction.ts';
 
@@ -10,7 +10,7 @@ import type { Command } from '../../../../lab/upgrade/instruction.ts';
  * Simulates Docker hosts, each with a Compose project.
  * @param projects the host address for each project folder
  */
-export function dockerHosts(projects: Readonly<Record<string, string>>): SetUp {
+export function dockerHosts(projects: Readonly<Record<string, string>>): StandInFactory {
   return async (files) => {
     const { folder, addresses, ports } = files;
     const services = Object.entries(projects).flatMap(([project, host]) =>
@@ -22,7 +22,7 @@ export function dockerHosts(projects: Readonly<Record<string, string>>): SetUp {
         service.ports.map(({ published }) => published),
         ports,
       );
-    const containers = new Map<string, Container>();
+    const containers = new Map<string, SimulatedContainer>();
     for (const { project, host, service } of services) {
       const name = `${project.replaceAll('/', '-')}-${service.name}`;
       const options = {
@@ -33,7 +33,7 @@ export function dockerHosts(projects: Readonly<Record<string, string>>): SetUp {
         isReachedItself: false,
         joins: service.command.includes('mqcontroller'),
       };
-      containers.set(path.join(project, service.name), new Container(options, files));
+      containers.set(path.join(project, service.name), new SimulatedContainer(options, files));
     }
     return new Docker(files, containers);
   };
@@ -42,10 +42,10 @@ export function dockerHosts(projects: Readonly<Record<string, string>>): SetUp {
 /** Simulates Docker on all hosts: commands act on containers as the real ones would, based on the current files. */
 class Docker implements StandIn {
   readonly #files: UsersFiles;
-  readonly #containers: ReadonlyMap<string, Container>;
+  readonly #containers: ReadonlyMap<string, SimulatedContainer>;
 
   /** @param containers keyed by project and service, such as `mq1/broker` */
-  constructor(files: UsersFiles, containers: ReadonlyMap<string, Container>) {
+  constructor(files: UsersFiles, containers: ReadonlyMap<string, SimulatedContainer>) {
     [this.#files, this.#containers] = [files, containers];
   }
 
@@ -90,7 +90,7 @@ class Docker implements StandIn {
     return '';
   }
 
-  async #inside([shell, program, ...words]: readonly string[], image: string, container: Container | null) {
+  async #inside([shell, program, ...words]: readonly string[], image: string, container: SimulatedContainer | null) {
     const version = versionOf(image);
     if (shell === 'sh' && program === 'mqadmin') {
       const printed = await this.#files.mqadmin(version, words);
@@ -106,7 +106,7 @@ class Docker implements StandIn {
   #takeOverSettings(words: readonly string[]): void {
     const { addresses } = this.#files;
     for (const container of this.#containers.values())
-      if (words.includes(addresses.there(container.process.member.address))) container.takeOverSettings();
+      if (words.includes(addresses.toUser(container.process.member.address))) container.takeOverSettings();
   }
 }
 

@@ -1,8 +1,8 @@
 import path from 'node:path';
 import { readFileSync, writeFileSync } from 'node:fs';
 import type { FileEdit, SettingsEdit } from '../../../../lab/upgrade/instruction.ts';
-import { omitted } from '../../platforms/excerpt.ts';
-import { literal } from '../../platforms/file-edits.ts';
+import { omissionMark } from '../../platforms/excerpt.ts';
+import { escapeRegExp } from '../../platforms/file-edits.ts';
 
 /** Applies a runbook's edits to the files in a folder, as an operator would. */
 export class Editor {
@@ -44,13 +44,13 @@ function withLines({ file, lines: changes }: FileEdit, lines: readonly Line[]): 
       return { text, number };
     const rest = omittedIn(text, change.before ?? '');
     if (rest === null) throw new Error(`${file}:${number} is "${text}", not "${change.before}".`);
-    return { text: change.after.replaceAll(omitted, () => rest.shift()!), number };
+    return { text: change.after.replaceAll(omissionMark, () => rest.shift()!), number };
   });
 }
 
 /** Returns the parts of a line that an excerpt omits; null if the excerpt does not match the line. */
 function omittedIn(line: string, excerpt: string): string[] | null {
-  return new RegExp(`^${excerpt.split(omitted).map(literal).join('(.*)')}$`).exec(line)?.slice(1) ?? null;
+  return new RegExp(`^${excerpt.split(omissionMark).map(escapeRegExp).join('(.*)')}$`).exec(line)?.slice(1) ?? null;
 }
 
 function withSettings({ within, changes }: SettingsEdit, lines: readonly Line[]): Line[] {

@@ -7,11 +7,11 @@ import { projectRoot } from '../../../../base/paths/project-root.ts';
 import { readProfile } from '../../../../lab/settings/profile.ts';
 import { createLoadTopic, topic } from '../../../../lab/upgrade/load-topic.ts';
 import { type MessageCheck, UpgradeLoad } from '../../../../lab/upgrade/upgrade-load.ts';
-import { type Machines, machinesWith, startAll } from './machines.fixture.ts';
+import { type Machines, createMachines, startAll } from './machines.fixture.ts';
 import { Operator } from './operator.fixture.ts';
-import type { SetUp } from './stand-in.fixture.ts';
+import type { StandInFactory } from './stand-in.fixture.ts';
 import type { InstructionPart } from '../../../../lab/upgrade/instruction.ts';
-import { stepsFile, stepsFileName } from '../../runbook/steps-file.ts';
+import { stepsFileSchema, stepsFileName } from '../../runbook/steps-file.ts';
 
 const profile = readProfile('compressed');
 const deadline = { deadlineMs: profile.deadlines.online };
@@ -20,7 +20,7 @@ const messagesBefore = 20;
 export interface UpgradeToExecute {
   /** The folder with the user's files. The test works on a copy. */
   readonly files: string;
-  readonly setUp: SetUp;
+  readonly setUp: StandInFactory;
   /** Arguments for `rehearse`, relative to that folder. */
   readonly asked: readonly string[];
   /** The releases before and after the upgrade. Default: those of Switchlab's own server. */
@@ -43,8 +43,10 @@ export async function executeUpgrade(upgrade: UpgradeToExecute): Promise<Message
   const printed = await printRunbook(folder, scratch, upgrade);
   const misprinted = (key: string, value: unknown) =>
     key === 'parts' ? (value as InstructionPart[]).flatMap(misprint) : value;
-  const runbook = stepsFile.parse(JSON.parse(readFileSync(path.join(printed, stepsFileName), 'utf8'), misprinted));
-  await using machines = await machinesWith({ folder, setUp, profile, scratch });
+  const runbook = stepsFileSchema.parse(
+    JSON.parse(readFileSync(path.join(printed, stepsFileName), 'utf8'), misprinted),
+  );
+  await using machines = await createMachines({ folder, setUp, profile, scratch });
   const { site } = machines;
   await startAll(machines, profile);
   const groups = site.groups(false);
@@ -76,7 +78,7 @@ export async function executeAndRollBack(upgrade: Omit<UpgradeToExecute, 'work'>
       const reached = versionsOf(machines);
       for (const name of part?.processes ?? Object.keys(versions))
         assert.notEqual(reached[name], versions[name], `${name} still runs the old release`);
-      await operator.back(steps);
+      await operator.rollBack(steps);
       await operator.cleanUp();
       assert.deepEqual([linesOf(machines.folder), versionsOf(machines)], [lines, versions]);
     },

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Role } from '../../../../lab/settings/role.ts';
-import { folders, pairsIn } from './image.fixture.ts';
+import { defaultStoreSettings, pairsIn } from './image.fixture.ts';
 import type { UsersFiles } from './stand-in.fixture.ts';
 import { defaultPorts, type Program } from './user-process.fixture.ts';
 
@@ -20,8 +20,8 @@ export function programOnHost({ host, role, version, conf }: HostStart, files: U
   return {
     role,
     version,
-    pairs: { ...folders[role], ...pairs },
-    listens: files.addresses.here(`${host}:${portIn(role, pairs)}`),
+    pairs: { ...defaultStoreSettings[role], ...pairs },
+    listens: files.addresses.toLocal(`${host}:${portIn(role, pairs)}`),
     place: (there) => path.join(files.scratch, 'machines', host, there),
     isReached: (announced = host) => announced === host,
   };

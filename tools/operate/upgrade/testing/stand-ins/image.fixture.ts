@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Role } from '../../../../lab/settings/role.ts';
-import type { Service } from './compose-file.fixture.ts';
+import type { SimulatedService } from './compose-file.fixture.ts';
 
 const home = '/home/rocketmq';
 
@@ -35,7 +35,7 @@ export function versionOf(image: string): string {
 }
 
 /** Determines which server a service starts. Throws if the real program would exit at once. */
-export function startedBy(service: Service): Started {
+export function serverStartedBy(service: SimulatedService): Started {
   const { image, command, mounts } = service;
   const version = versionOf(image);
   if (image.includes('operator')) return startedForOperator(service, version);
@@ -62,7 +62,7 @@ export function startedBy(service: Service): Started {
  * Images for the RocketMQ operator build a broker's configuration from a common file and the pod's environment
  * variables.
  */
-function startedForOperator({ name, image, environment, mounts }: Service, version: string): Started {
+function startedForOperator({ name, image, environment, mounts }: SimulatedService, version: string): Started {
   const distribution = '/root/rocketmq/broker';
   const alone = { version, distribution, file: null };
   if (image.includes('nameserver')) return { ...alone, role: 'namesrv', pairs: {} };
@@ -92,24 +92,24 @@ export function pairsIn(text: string): Record<string, string> {
  * Maps a path in a container to its path on the host.
  * @param layer the folder for data that is on no volume, which is removed with the container
  */
-export function placeOnMachine(inside: string, { mounts }: Service, layer: string): string {
+export function placeOnMachine(inside: string, { mounts }: SimulatedService, layer: string): string {
   return mountedAt(inside, mounts) ?? path.join(layer, inside);
 }
 
-function mountedAt(inside: string, mounts: Service['mounts']): string | null {
+function mountedAt(inside: string, mounts: SimulatedService['mounts']): string | null {
   const mount = mounts.find(({ target }) => `${inside}/`.startsWith(`${target}/`));
   return mount === undefined ? null : path.join(mount.source, inside.slice(mount.target.length));
 }
 
 /** Maps a host path to the path in the container; the inverse of `placeOnMachine`. */
-export function placeInContainer(place: string, { mounts }: Service, layer: string): string {
+export function placeInContainer(place: string, { mounts }: SimulatedService, layer: string): string {
   const mount = mounts.find(({ source }) => `${place}/`.startsWith(`${source}/`));
   if (mount !== undefined) return mount.target + place.slice(mount.source.length);
   return place.startsWith(`${layer}/`) ? place.slice(layer.length) : place;
 }
 
 /** The default store folder settings of each role. */
-export const folders: Readonly<Record<Role, Readonly<Record<string, string>>>> = {
+export const defaultStoreSettings: Readonly<Record<Role, Readonly<Record<string, string>>>> = {
   namesrv: {},
   controller: { controllerStorePath: `${home}/DLedgerController` },
   broker: { storePathRootDir: `${home}/store` },

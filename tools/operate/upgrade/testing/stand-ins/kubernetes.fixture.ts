@@ -1,11 +1,17 @@
 import path from 'node:path';
-import type { Service } from './compose-file.fixture.ts';
-import { Container } from './container.fixture.ts';
+import type { SimulatedService } from './compose-file.fixture.ts';
+import { SimulatedContainer } from './container.fixture.ts';
 import { versionOf } from './image.fixture.ts';
 import { changedSet } from './kubectl-changes.fixture.ts';
-import { containerOf, provide, type Resource, resourcesIn, type StatefulSet } from './manifests.fixture.ts';
-import { addressNameOf, operatedSets } from './operated.fixture.ts';
-import type { SetUp, StandIn, UsersFiles } from './stand-in.fixture.ts';
+import {
+  containerOf,
+  writeConfigMapVolume,
+  type Resource,
+  resourcesIn,
+  type StatefulSet,
+} from './manifests.fixture.ts';
+import { addressNameOf, operatorStatefulSets } from './operated.fixture.ts';
+import type { StandInFactory, StandIn, UsersFiles } from './stand-in.fixture.ts';
 import type { UserProcess } from './user-process.fixture.ts';
 import type { Command } from '../../../../lab/upgrade/instruction.ts';
 
@@ -13,7 +19,7 @@ import type { Command } from '../../../../lab/upgrade/instruction.ts';
 const graceMs = 15_000;
 
 /** Simulates a Kubernetes cluster with the resources of a manifest. */
-export function kubernetes(manifest: string): SetUp {
+export function kubernetes(manifest: string): StandInFactory {
   return async (files) => {
     const cluster = new Kubernetes(files);
     await cluster.begin(resourcesIn(path.join(files.folder, manifest)));
@@ -23,7 +29,7 @@ export function kubernetes(manifest: string): SetUp {
 
 /** A simulated pod of a StatefulSet. */
 interface Pod {
-  readonly container: Container;
+  readonly container: SimulatedContainer;
   readonly namespace: string;
   readonly set: string;
   readonly index: number;
@@ -48,10 +54,10 @@ class Kubernetes implements StandIn {
   async begin(resources: readonly Resource[]): Promise<void> {
     const { addresses, ports } = this.#files;
     const written = resources.filter((resource) => resource.kind === 'StatefulSet');
-    const sets = [...written, ...operatedSets(resources)];
+    const sets = [...written, ...operatorStatefulSets(resources)];
     for (const resource of resources) this.#takeOver(resource);
     const pods = sets.flatMap((set) => Array.from({ length: set.spec.replicas }, (_, index) => ({ set, index })));
-    const hostOf = ({ spec }: StatefulSet, { name }: Service) =>
+    const hostOf = ({ spec }: StatefulSet, { name }: SimulatedService) =>
       spec.serviceName === undefined ? addressNameOf(name) : `${name}.${spec.serviceName}`;
     for (const { set, index } of pods) {
       const service = containerOf(set, index, this.#volumes);
@@ -65,7 +71,7 @@ class Kubernetes implements StandIn {
       const service = containerOf(set, index, this.#volumes);
       const { name } = service;
       const options = { name, host: hostOf(set, service), service, ownPort: 0, isReachedItself: true, joins: false };
-      const container = new Container(options, this.#files);
+      const container = new SimulatedContainer(options, this.#files);
       const namespace = set.metadata.namespace ?? 'default';
       this.#pods.set(name, { container, namespace, set: set.metadata.name, index, isEnding: false });
       this.#sets.set(set.metadata.name, set);
@@ -181,7 +187,7 @@ class Kubernetes implements StandIn {
    * change.
    */
   #takeOver(resource: Resource): void {
-    if (resource.kind === 'ConfigMap') provide(resource, this.#volumes);
+    if (resource.kind === 'ConfigMap') writeConfigMapVolume(resource, this.#volumes);
     if (resource.kind === 'Broker')
       this.#restartsBrokers = resource.spec.allowRestart && resource.spec.nameServers === '';
   }

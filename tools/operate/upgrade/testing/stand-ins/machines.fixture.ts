@@ -8,30 +8,30 @@ import type { Profile } from '../../../../lab/settings/profile.ts';
 import { referenceTarget } from '../../../../lab/targets/reference.ts';
 import { awaitCondition } from '../../../../lab/upgrade/hold.ts';
 import { isConfiguredMaster, Site, type SiteMember } from '../../../../lab/upgrade/site.ts';
-import { Addresses } from './addresses.fixture.ts';
-import type { SetUp, StandIn } from './stand-in.fixture.ts';
+import { SimulatedAddresses } from './addresses.fixture.ts';
+import type { StandInFactory, StandIn } from './stand-in.fixture.ts';
 
 /** The user's machines, all simulated on this one. */
 export interface Machines extends AsyncDisposable {
   readonly site: Site;
   readonly standIn: StandIn;
-  readonly addresses: Addresses;
+  readonly addresses: SimulatedAddresses;
   /** The folder with the user's files as given to the rehearsal. */
   readonly folder: string;
 }
 
 export interface MachinesOptions {
   readonly folder: string;
-  readonly setUp: SetUp;
+  readonly setUp: StandInFactory;
   readonly profile: Profile;
   /** The folder for logs and for data that processes write outside the user's files. */
   readonly scratch: string;
 }
 
 /** Creates the simulated machines and processes for the files, without starting anything. */
-export async function machinesWith({ folder, setUp, profile, scratch }: MachinesOptions): Promise<Machines> {
+export async function createMachines({ folder, setUp, profile, scratch }: MachinesOptions): Promise<Machines> {
   await using resources = new AsyncDisposableStack();
-  const [addresses, ports] = [new Addresses(), clusterPorts()];
+  const [addresses, ports] = [new SimulatedAddresses(), clusterPorts()];
   const timeline = createTimeline(path.join(scratch, 'timeline.ndjson'));
   const mqadmin = (version: string, words: readonly string[]) => runMqadmin(version, words, addresses);
   const standIn = await setUp({ folder, scratch, addresses, ports, profile, note: timeline.note, mqadmin });
@@ -71,11 +71,11 @@ export async function startAll({ site }: Machines, profile: Profile): Promise<vo
   await awaitCondition('online', site, groups, profile);
 }
 
-async function runMqadmin(version: string, words: readonly string[], addresses: Addresses): Promise<string> {
+async function runMqadmin(version: string, words: readonly string[], addresses: SimulatedAddresses): Promise<string> {
   const program = path.join(projectRoot, 'reference-impl/bin/mqadmin.ts');
   const release = version.startsWith('4.') ? 'old' : 'new';
-  const asked = words.map((word) => addresses.here(word));
+  const asked = words.map((word) => addresses.toLocal(word));
   const args = ['--disable-warning=ExperimentalWarning', program, '--release', release, ...asked];
   const { all } = await execa(process.execPath, args, { all: true, reject: false });
-  return addresses.there(all);
+  return addresses.toUser(all);
 }

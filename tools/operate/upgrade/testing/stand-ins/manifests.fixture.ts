@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { parseAllDocuments } from 'yaml';
-import type { Service } from './compose-file.fixture.ts';
+import type { SimulatedService } from './compose-file.fixture.ts';
 
 interface Metadata {
   readonly name: string;
@@ -86,14 +86,14 @@ export function resourcesIn(file: string): Resource[] {
  * Writes the files of a ConfigMap to the folder that pods mount.
  * @param volumes the folder with the volumes of all pods
  */
-export function provide({ metadata, data }: ConfigMap, volumes: string): void {
+export function writeConfigMapVolume({ metadata, data }: ConfigMap, volumes: string): void {
   const folder = path.join(volumes, metadata.name);
   mkdirSync(folder, { recursive: true });
   for (const [name, text] of Object.entries(data)) writeFileSync(path.join(folder, name), text);
 }
 
 /** Describes the container of a pod as an equivalent Compose service. */
-export function containerOf({ metadata, spec }: StatefulSet, index: number, volumes: string): Service {
+export function containerOf({ metadata, spec }: StatefulSet, index: number, volumes: string): SimulatedService {
   const [container] = spec.template.spec.containers;
   const { image, command = [], env = [], ports = [], volumeMounts = [] } = container!;
   const name = `${metadata.name}-${index}`;

@@ -19,7 +19,7 @@ test('a rollback that omits the volume mounts is detected, because the broker lo
     async work(operator) {
       const ofLastMaster = operator.steps.slice(-3);
       await operator.forward(ofLastMaster);
-      await operator.back(ofLastMaster);
+      await operator.rollBack(ofLastMaster);
     },
   });
   await assert.rejects(executed, /^Error: Rollback of step 22: .* lists no running master of broker-b/);

@@ -1,7 +1,7 @@
 import type { Broker, Controller, NameService, Resource, StatefulSet } from './manifests.fixture.ts';
 
 /** Returns the StatefulSets that the RocketMQ operator initially creates for its resources. */
-export function operatedSets(resources: readonly Resource[]): StatefulSet[] {
+export function operatorStatefulSets(resources: readonly Resource[]): StatefulSet[] {
   const services = resources.filter((resource) => resource.kind === 'NameService');
   const controllers = resources.filter((resource) => resource.kind === 'Controller');
   const brokers = resources.filter((resource) => resource.kind === 'Broker');

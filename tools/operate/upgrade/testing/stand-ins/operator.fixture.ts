@@ -44,7 +44,7 @@ export class Operator {
   }
 
   /** Rolls back the steps, from the last to the first. */
-  async back(steps = this.steps): Promise<void> {
+  async rollBack(steps = this.steps): Promise<void> {
     await this.#inStep('Before the rollback', () => this.execute(this.#runbook.beforeRollback ?? []));
     for (const step of steps.toReversed())
       await this.#inStep(`Rollback of step ${step.number}`, async () => {
@@ -87,7 +87,7 @@ export class Operator {
     const { addresses, site } = this.#machines;
     const known = this.#runbook.servers
       .filter(({ name }) => servers.includes(name))
-      .map(({ address }) => addresses.here(address));
+      .map(({ address }) => addresses.toLocal(address));
     return site.members.filter(({ address }) => known.includes(address));
   }
 }

@@ -1,7 +1,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { projectRoot } from '../../../../base/paths/project-root.ts';
-import { distributions, type Releases } from './distribution.fixture.ts';
+import { distributionHosts, type Releases } from './distribution.fixture.ts';
 import { dockerHosts } from './docker.fixture.ts';
 import { kubernetes } from './kubernetes.fixture.ts';
 import { systemd } from './systemd.fixture.ts';
@@ -78,5 +78,5 @@ function shipped(name: string, releases: Releases): Pick<Sample, 'files' | 'setU
 export function onDistributions(files: string, releases: Releases): Pick<Sample, 'files' | 'setUp'> {
   const hostOf = (file: string) => / on (\S+)$/m.exec(readFileSync(path.join(files, file), 'utf8'))![1]!;
   const confs = globSync('*.conf', { cwd: files }).toSorted();
-  return { files, setUp: distributions(Object.fromEntries(confs.map((file) => [file, hostOf(file)])), releases) };
+  return { files, setUp: distributionHosts(Object.fromEntries(confs.map((file) => [file, hostOf(file)])), releases) };
 }

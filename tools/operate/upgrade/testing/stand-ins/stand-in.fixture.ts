@@ -1,5 +1,5 @@
 import type { PortSource } from '../../../../lab/machine/ports.ts';
-import type { Surroundings, UserProcess } from './user-process.fixture.ts';
+import type { StandInEnvironment, UserProcess } from './user-process.fixture.ts';
 import type { Command, ManualWork } from '../../../../lab/upgrade/instruction.ts';
 
 /** A simulation of the user's machines, on which a runbook's commands can be run. */
@@ -17,7 +17,7 @@ export interface StandIn {
 /** Runs `mqadmin` of a release, and resolves with what it prints. */
 export type Mqadmin = (version: string, words: readonly string[]) => Promise<string>;
 
-export interface UsersFiles extends Surroundings {
+export interface UsersFiles extends StandInEnvironment {
   /** The folder with the user's files as given to the rehearsal. */
   readonly folder: string;
   readonly ports: PortSource;
@@ -25,4 +25,4 @@ export interface UsersFiles extends Surroundings {
 }
 
 /** Creates the simulated machines for the files, without starting anything. */
-export type SetUp = (files: UsersFiles) => Promise<StandIn>;
+export type StandInFactory = (files: UsersFiles) => Promise<StandIn>;

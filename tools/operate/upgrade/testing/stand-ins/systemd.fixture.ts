@@ -2,7 +2,7 @@ import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Role } from '../../../../lab/settings/role.ts';
 import { type HostStart, programOnHost, publishPorts } from './host-program.fixture.ts';
-import type { SetUp, StandIn, UsersFiles } from './stand-in.fixture.ts';
+import type { StandInFactory, StandIn, UsersFiles } from './stand-in.fixture.ts';
 import { UserProcess } from './user-process.fixture.ts';
 import type { Command, ManualWork } from '../../../../lab/upgrade/instruction.ts';
 
@@ -10,7 +10,7 @@ import type { Command, ManualWork } from '../../../../lab/upgrade/instruction.ts
  * Simulates machines on which systemd runs RocketMQ.
  * @param hosts the host address for each folder of units
  */
-export function systemd(hosts: Readonly<Record<string, string>>): SetUp {
+export function systemd(hosts: Readonly<Record<string, string>>): StandInFactory {
   return async (files) => {
     const found = Object.entries(hosts).flatMap(([folder, host]) =>
       globSync(`${folder}/*.service`, { cwd: files.folder }).map((file) => new Unit(file, host, files)),
@@ -90,7 +90,7 @@ class Systemd implements StandIn {
     else {
       const unit = this.#on(host).find(({ name }) => name === words.at(-1));
       if (unit === undefined) throw new Error(`Unit ${words.at(-1)}.service not found on ${host}.`);
-      if (verb === 'stop') await unit.process.end();
+      if (verb === 'stop') await unit.process.stop();
       else if (verb === 'start') await this.#start(unit);
       else if (verb !== 'cat' && verb !== 'status') throw new Error(`systemctl: nobody knows ${verb} here.`);
     }

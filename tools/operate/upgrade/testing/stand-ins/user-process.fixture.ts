@@ -9,7 +9,7 @@ import type { Settings } from '../../../../base/input/settings-file.ts';
 import { referenceTarget } from '../../../../lab/targets/reference.ts';
 import type { Target } from '../../../../lab/targets/target.ts';
 import type { SiteMember } from '../../../../lab/upgrade/site.ts';
-import type { Addresses } from './addresses.fixture.ts';
+import type { SimulatedAddresses } from './addresses.fixture.ts';
 import { pairsIn } from './image.fixture.ts';
 
 /** A RocketMQ server as one of the user's machines would start it. */
@@ -30,8 +30,8 @@ export interface Program {
   readonly isReached: (announced: string | undefined) => boolean;
 }
 
-export interface Surroundings {
-  readonly addresses: Addresses;
+export interface StandInEnvironment {
+  readonly addresses: SimulatedAddresses;
   readonly profile: Profile;
   /** The folder for logs and for data that processes write outside the user's files. */
   readonly scratch: string;
@@ -43,11 +43,11 @@ export const defaultPorts = { namesrv: 9876, controller: 9878, broker: 10911 } a
 /** A process of Switchlab's own server that stands in for one of the user's servers. */
 export class UserProcess {
   readonly member: SiteMember;
-  readonly #around: Surroundings;
+  readonly #around: StandInEnvironment;
   #program: Program;
 
   /** @param joins the process does not run until the upgrade starts it */
-  constructor(name: string, program: Program, joins: boolean, around: Surroundings) {
+  constructor(name: string, program: Program, joins: boolean, around: StandInEnvironment) {
     [this.#program, this.#around] = [program, around];
     const { role, pairs, listens } = program;
     const config = this.#config();
@@ -95,7 +95,7 @@ export class UserProcess {
     const { config, configFile } = this.member.prepared;
     return Object.entries(pairsIn(readFileSync(configFile, 'utf8')))
       .filter(([key, value]) => key !== 'rocketmqHome' && String(config[key]) !== value)
-      .map(([key, value]) => [key, this.#around.addresses.there(value)]);
+      .map(([key, value]) => [key, this.#around.addresses.toUser(value)]);
   }
 
   async start(program: Program): Promise<void> {
@@ -107,7 +107,7 @@ export class UserProcess {
   }
 
   /** Stops the process gracefully, as `mqshutdown` does. */
-  async end(): Promise<void> {
+  async stop(): Promise<void> {
     await this.member.prepared.process.stop(this.#around.profile.deadlines.stop);
   }
 
@@ -120,7 +120,7 @@ export class UserProcess {
     const { role, pairs, listens, place, isReached } = this.#program;
     const config = Object.entries(pairs).map(([key, value]) => [
       key,
-      value.startsWith('/') ? place(value) : addresses.here(value),
+      value.startsWith('/') ? place(value) : addresses.toLocal(value),
     ]);
     const announced = (key: string) => ({ [key]: isReached(pairs[key]) ? '127.0.0.1' : '127.0.0.2' });
     return {
