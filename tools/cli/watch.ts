@@ -1,7 +1,7 @@
 import { interruptSignal } from '../lab/machine/interrupts.ts';
 import { accessOf } from '../model/cluster/access.ts';
 import { ReadOnlyClient } from '../model/cluster/read-only-client.ts';
-import { lines, screen } from '../operate/watch/view.ts';
+import { lineView, screenView } from '../operate/watch/view.ts';
 import { watch } from '../operate/watch/watch.ts';
 import { parseNamesrvAddresses } from './doctor-live.ts';
 import { runWithExitCode, createProgram } from './program.ts';
@@ -21,7 +21,7 @@ program.action((namesrvAddr: string, { json = false, probe = null }: { json?: bo
     await using client = new ReadOnlyClient({ ...access, answerMs: 3000 });
     const { stdout } = process;
     const isScreen = stdout.isTTY && process.env.TERM !== 'dumb' && !json;
-    let view: ReturnType<typeof lines> | null = null;
+    let view: ReturnType<typeof lineView> | null = null;
     const unread = new AbortController();
     // Stop when the reader, such as `head`, closes the pipe.
     stdout.on('error', () => unread.abort());
@@ -34,7 +34,7 @@ program.action((namesrvAddr: string, { json = false, probe = null }: { json?: bo
       signal,
       // Once the full-screen view is up, extra lines would corrupt it.
       say: (line) => (view === null || !isScreen ? console.error(line) : undefined),
-      viewOf: () => (view = isScreen ? screen(stdout) : lines((line) => console.log(line), json)),
+      viewOf: () => (view = isScreen ? screenView(stdout) : lineView((line) => console.log(line), json)),
     });
     for (const line of summary) (json ? console.error : console.log)(line);
     return 0;

@@ -1,11 +1,11 @@
 import { secondsText } from '../../base/text/units.ts';
-import type { Attempt } from './probe.ts';
+import type { ProbeAttempt } from './probe.ts';
 import type { WatchEvent } from './events.ts';
 
 /** The outages of one kind in one group. Each lasts from the first failed attempt to the next successful one. */
-export interface Outage {
+export interface ProbeOutage {
   readonly group: string;
-  readonly what: Attempt['what'];
+  readonly what: ProbeAttempt['what'];
   readonly times: number;
   /** The total duration of these outages. */
   readonly ms: number;
@@ -17,13 +17,13 @@ export interface Outage {
 }
 
 /** Turns the probe's attempts into events, one for each change between success and failure. */
-export class Outages {
-  readonly #since = new Map<string, Attempt>();
+export class OutageTracker {
+  readonly #since = new Map<string, ProbeAttempt>();
   readonly #readOnly = new Set<string>();
   /** Finished outages are summed up by group and kind, because `watch` can run for weeks. */
-  readonly #over = new Map<string, Outage>();
+  readonly #over = new Map<string, ProbeOutage>();
 
-  add(attempt: Attempt): WatchEvent[] {
+  add(attempt: ProbeAttempt): WatchEvent[] {
     const { group, what, endedMs, failure } = attempt;
     const key = `${what} ${group}`;
     const first = this.#since.get(key);
@@ -50,8 +50,8 @@ export class Outages {
   }
 
   /** Returns the finished outages, followed by the ongoing ones. */
-  all(nowMs: number): Outage[] {
-    const open = Array.from(this.#since, ([key, { group, what, beganMs }]): Outage => {
+  all(nowMs: number): ProbeOutage[] {
+    const open = Array.from(this.#since, ([key, { group, what, beganMs }]): ProbeOutage => {
       const ms = nowMs - beganMs;
       return { group, what, times: 1, ms, longestMs: ms, isOpen: true, isReadOnly: this.#readOnly.has(key) };
     });

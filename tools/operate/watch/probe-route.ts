@@ -13,14 +13,14 @@ import type { TopicRouteData } from '../../../reference-impl/remoting/commands/g
 /**
  * Why a probe attempt failed. For every cause except `error`, the route ruled the attempt out and no request was sent.
  */
-export interface Failure {
+export interface ProbeFailure {
   readonly cause: 'no-route' | 'no-master' | 'not-writable' | 'not-readable' | 'error';
   readonly text: string;
 }
 
-export const errorFailure = (thrown: unknown): Failure => ({ cause: 'error', text: errorText(thrown) });
+export const errorFailure = (thrown: unknown): ProbeFailure => ({ cause: 'error', text: errorText(thrown) });
 
-const noRoute: Failure = { cause: 'no-route', text: 'the group is not in the route of the topic' };
+const noRoute: ProbeFailure = { cause: 'no-route', text: 'the group is not in the route of the topic' };
 
 /** Decides where the probe may send and read, based on the latest route of its topic. */
 export class ProbeRoute {
@@ -59,7 +59,7 @@ export class ProbeRoute {
    * Returns the master and writable queues of a group. The probe must check permissions itself, because only producers
    * enforce them; brokers accept sends regardless.
    */
-  forSending(group: string): { readonly address: string; readonly queues: readonly MessageQueue[] } | Failure {
+  forSending(group: string): { readonly address: string; readonly queues: readonly MessageQueue[] } | ProbeFailure {
     const route = this.#routeOf(group);
     if (route === null) return noRoute;
     const address = brokerAddress(route, group, 0);
@@ -69,7 +69,7 @@ export class ProbeRoute {
     return { cause: 'not-writable', text: 'the route has no writable queue in this group, so the probe sends nothing' };
   }
 
-  forReading(group: string): { readonly address: string } | Failure {
+  forReading(group: string): { readonly address: string } | ProbeFailure {
     const route = this.#routeOf(group);
     const { brokerAddrs } = route?.brokerDatas.find(({ brokerName }) => brokerName === group) ?? {};
     const address = brokerAddrs?.get(0) ?? brokerAddrs?.values().next().value;

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
 import { RequestCode, ResponseCode } from '../../../reference-impl/remoting/codes.ts';
 import { fakeServer, response } from '../../model/cluster/fake-server.fixture.ts';
-import { type Attempt, Probe } from './probe.ts';
+import { type ProbeAttempt, Probe } from './probe.ts';
 
 const { GET_ROUTEINFO_BY_TOPIC, SEND_MESSAGE_V2, PULL_MESSAGE, GET_ALL_SUBSCRIPTIONGROUP_CONFIG } = RequestCode;
 const noTopic = { code: ResponseCode.TOPIC_NOT_EXIST };
@@ -26,7 +26,7 @@ async function probed(t: TestContext, topic = 'Orders') {
   t.after(() => probe[Symbol.asyncDispose]());
   /** Runs a round, and returns the requests that it caused and why sending to broker-a failed. */
   const round = async () => {
-    const attempts: Attempt[] = [];
+    const attempts: ProbeAttempt[] = [];
     reached.length = 0;
     await probe.round((attempt) => attempts.push(attempt));
     const sending = attempts.find(({ group, what }) => group === 'broker-a' && what === 'sending');

@@ -5,23 +5,23 @@ import { createOperator, type Operator } from '../../../reference-impl/client/op
 import { TOOLS_CONSUMER } from '../../../reference-impl/client/pull.ts';
 import type { MessageQueue } from '../../../reference-impl/client/queues.ts';
 import type { ClientOptions } from '../../model/cluster/read-only-client.ts';
-import { errorFailure, type Failure, ProbeRoute } from './probe-route.ts';
+import { errorFailure, type ProbeFailure, ProbeRoute } from './probe-route.ts';
 import { withDeadline } from '../../model/cluster/tls-deadline.ts';
-import { ToolsGroup } from './tools-group.ts';
+import { ToolsGroupCheck } from './tools-group.ts';
 import type { Unchecked } from '../../model/cluster/unchecked.ts';
 
 /** The outcome of one send to a group, or of one read. */
-export interface Attempt {
+export interface ProbeAttempt {
   readonly group: string;
   readonly what: 'sending' | 'reading';
   readonly beganMs: number;
   readonly endedMs: number;
   /** Null if the attempt succeeded. */
-  readonly failure: Failure | null;
+  readonly failure: ProbeFailure | null;
 }
 
 /** Null means success. */
-type Result = Failure | 'skipped' | null;
+type Result = ProbeFailure | 'skipped' | null;
 
 /** How long a round waits for a new route. */
 const routeWaitMs = 1000;
@@ -45,14 +45,14 @@ export class Probe implements AsyncDisposable {
   /** Groups from which the probe does not read, with the reason. */
   readonly #unread = new Map<string, string>();
   readonly #route: ProbeRoute;
-  readonly #toolsGroup: ToolsGroup;
+  readonly #toolsGroup: ToolsGroupCheck;
 
   constructor(topic: string, namesrvAddrs: readonly string[], { account, tls, answerMs = 3000 }: ClientOptions) {
     this.#topic = topic;
     const client = { release: 'new', log: silentLog, addressBook: directDial, account } as const;
     this.#operator = createOperator({ namesrvAddrs, ...client, tls: tls && withDeadline(tls, answerMs) });
     this.#route = new ProbeRoute(this.#operator, topic);
-    this.#toolsGroup = new ToolsGroup(this.#operator);
+    this.#toolsGroup = new ToolsGroupCheck(this.#operator);
   }
 
   get unchecked(): Unchecked[] {
@@ -70,7 +70,7 @@ export class Probe implements AsyncDisposable {
    * Sends to and reads from every group once. An attempt that is still in progress is not repeated, and does not delay
    * the others.
    */
-  async round(report: (attempt: Attempt) => void): Promise<void> {
+  async round(report: (attempt: ProbeAttempt) => void): Promise<void> {
     // Like other clients, the probe keeps the last route while no NameServer responds.
     await Promise.race([this.#route.refresh().catch(() => undefined), delay(routeWaitMs, undefined, { ref: false })]);
     await Promise.all(
@@ -88,8 +88,8 @@ export class Probe implements AsyncDisposable {
 
   async #attempt(
     group: string,
-    what: Attempt['what'],
-    report: (attempt: Attempt) => void,
+    what: ProbeAttempt['what'],
+    report: (attempt: ProbeAttempt) => void,
     request: () => Promise<Result>,
   ) {
     const attempt = `${what} ${group}`;

@@ -13,7 +13,7 @@ import {
   type Snapshot,
 } from '../../model/cluster/snapshot.ts';
 
-export interface Size {
+export interface ScreenSize {
   readonly columns: number;
   readonly rows: number;
 }
@@ -23,13 +23,13 @@ const heading = ['GROUP', 'BROKER', 'ROLE', 'BEHIND', 'SENDS/S'];
 const [nameColumns, nameMin] = [[1, 0], 16];
 
 /** Renders a snapshot as lines that fit the screen. Brokers that do not fit are summarized as a count. */
-export function renderSnapshot(now: Snapshot, { columns, rows }: Size): string[] {
+export function renderSnapshot(now: Snapshot, { columns, rows }: ScreenSize): string[] {
   const { controllers, namesrvs, unchecked } = now;
   const others = [
     ...(controllers.length === 0 ? [] : [`controllers  ${controllers.map(controllerText).join(', ')}`]),
     `NameServers  ${namesrvs.map(serverText).join(', ')}`,
     ...uncheckedLines(unchecked),
-  ].flatMap((line) => folded(line, columns));
+  ].flatMap((line) => wrapForScreen(line, columns));
   const brokers = groupsOf(now).flatMap((group) => groupRows(now, group));
   const room = Math.max(1, rows - others.length - 2);
   const shown = brokers.length <= room ? brokers : brokers.slice(0, room - 1);
@@ -103,7 +103,7 @@ function controllerText(controller: ControllerSnapshot): string {
 const indent = ' '.repeat(9);
 
 /** Wraps a line for the screen. A word that is wider than the screen is split, because the screen cuts off long lines. */
-export function folded(line: string, columns: number): string[] {
+export function wrapForScreen(line: string, columns: number): string[] {
   const width = Math.max(columns - indent.length, indent.length);
   if (line.length <= width + indent.length) return [line];
   const pieces = new RegExp(`.{1,${width}}`, 'g');

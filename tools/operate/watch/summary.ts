@@ -3,11 +3,11 @@ import { groupsOf } from '../../model/cluster/groups.ts';
 import { allServers, responds, type Snapshot } from '../../model/cluster/snapshot.ts';
 import { type Unchecked, uncheckedKey } from '../../model/cluster/unchecked.ts';
 import type { WatchEvent } from './events.ts';
-import { type Outage } from './outages.ts';
+import { type ProbeOutage } from './outages.ts';
 import { secondsText } from '../../base/text/units.ts';
 
 /** Counts events instead of keeping them, because `watch` can run for weeks. */
-export class Tally {
+export class EventTally {
   events = 0;
   readonly #lastMasters = new Map<string, unknown>();
   /** How often the master of each group changed to another broker. */
@@ -32,11 +32,11 @@ export class Tally {
 }
 
 /** The lines that `watch` prints when it ends. */
-export function summary(
+export function watchSummary(
   watchedMs: number,
   last: Snapshot,
-  { events, masters, unchecked }: Tally,
-  outages: readonly Outage[] | null,
+  { events, masters, unchecked }: EventTally,
+  outages: readonly ProbeOutage[] | null,
 ): string[] {
   const changes = groupsOf(last).flatMap(({ name, master, record }) => {
     const count = masters.get(name);

@@ -14,7 +14,7 @@ const reuseRefusalMs = 60_000;
  * Brokers create it at startup, but it can be deleted. The check must list all groups: the request for a single group
  * also creates it.
  */
-export class ToolsGroup {
+export class ToolsGroupCheck {
   readonly #calls: Pick<GroupCalls, 'subscriptionGroups'>;
   readonly #answers = new Map<string, { readonly untilMs: number; readonly obstacle: string | null }>();
 

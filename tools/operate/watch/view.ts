@@ -1,7 +1,7 @@
 import type { WriteStream } from 'node:tty';
 import type { Snapshot } from '../../model/cluster/snapshot.ts';
 import { eventJson, eventText, type WatchEvent } from './events.ts';
-import { folded, renderSnapshot } from './render-snapshot.ts';
+import { wrapForScreen, renderSnapshot } from './render-snapshot.ts';
 
 /** The output of `watch`. */
 export interface View {
@@ -11,7 +11,7 @@ export interface View {
 }
 
 /** Returns a view that prints one line per event, as text or JSON. */
-export function lines(print: (line: string) => void, asJson: boolean): View {
+export function lineView(print: (line: string) => void, asJson: boolean): View {
   const text = asJson ? eventJson : eventText;
   return { show: (_, events) => events.forEach((event) => print(text(event))), end: () => undefined };
 }
@@ -28,7 +28,7 @@ const [home, clearLine, clearBelow] = ['\u001B[H', '\u001B[K', '\u001B[J'];
  * Returns a full-screen view with the cluster at the top and the latest events below. It uses the alternate screen, so
  * the previous content is restored at the end.
  */
-export function screen(stream: Pick<WriteStream, 'columns' | 'rows' | 'write'>): View {
+export function screenView(stream: Pick<WriteStream, 'columns' | 'rows' | 'write'>): View {
   const past: string[] = [];
   stream.write(otherScreen.begin);
   return {
@@ -36,7 +36,7 @@ export function screen(stream: Pick<WriteStream, 'columns' | 'rows' | 'write'>):
       const columns = stream.columns || usualSize.columns;
       // The last line stays empty: a newline after it would scroll the screen.
       const rows = (stream.rows || usualSize.rows) - 1;
-      past.push(...events.flatMap((event) => folded(eventText(event), columns)));
+      past.push(...events.flatMap((event) => wrapForScreen(eventText(event), columns)));
       const above = [...renderSnapshot(now, { columns, rows: rows - eventRows - 1 }), ''];
       past.splice(0, Math.max(0, past.length - Math.max(1, rows - above.length)));
       const shown = [...above, ...past].slice(0, rows).map((line) => line.slice(0, columns));

@@ -13,12 +13,12 @@ import {
   replica,
 } from '../../model/cluster/snapshot.fixture.ts';
 import { type BrokerSnapshot, emptySnapshot, type Snapshot } from '../../model/cluster/snapshot.ts';
-import type { Attempt } from './probe.ts';
+import type { ProbeAttempt } from './probe.ts';
 import { eventJson, eventsBetween, type WatchEvent } from './events.ts';
-import { Outages } from './outages.ts';
-import { folded, renderSnapshot } from './render-snapshot.ts';
-import { summary, Tally } from './summary.ts';
-import { lines as printed, screen } from './view.ts';
+import { OutageTracker } from './outages.ts';
+import { wrapForScreen, renderSnapshot } from './render-snapshot.ts';
+import { watchSummary, EventTally } from './summary.ts';
+import { lineView as printed, screenView } from './view.ts';
 import { watch } from './watch.ts';
 
 const [one, other] = ['10.0.1.1:10911', '10.0.1.2:10911'] as const;
@@ -60,7 +60,7 @@ function snapshot(group: Group = {}, more: Partial<Snapshot> = {}): Snapshot {
 }
 
 const tallyOf = (events: readonly WatchEvent[]) => {
-  const tally = new Tally();
+  const tally = new EventTally();
   tally.add(events);
   return tally;
 };
@@ -113,16 +113,16 @@ test('the screen shows the master, lagging slaves and unresponsive brokers withi
 
 test('a long event wraps onto the next line', () => {
   const line = `14:02:11 broker-a: ${'word '.repeat(30)}end`;
-  const lines = folded(line, 80);
-  assert.equal(folded(`14:02:11 ${'x'.repeat(100)}`, 80).length, 2);
-  assert.deepEqual(folded('12:00:00', 4), ['12:00:00']);
+  const lines = wrapForScreen(line, 80);
+  assert.equal(wrapForScreen(`14:02:11 ${'x'.repeat(100)}`, 80).length, 2);
+  assert.deepEqual(wrapForScreen('12:00:00', 4), ['12:00:00']);
   assert.ok(lines.length === 3 && lines.every(({ length }) => length <= 80));
   assert.equal(lines.map((part) => part.trim()).join(' '), line);
 });
 
 test('an outage lasts from the first failed attempt to the next successful one', () => {
-  const outages = new Outages();
-  const tried = (beganMs: number, text: string | null): Attempt => {
+  const outages = new OutageTracker();
+  const tried = (beganMs: number, text: string | null): ProbeAttempt => {
     const failure = text === null ? null : ({ cause: 'no-master', text } as const);
     return { group: 'broker-a', what: 'sending', beganMs, endedMs: beganMs + 100, failure };
   };
@@ -133,7 +133,7 @@ test('an outage lasts from the first failed attempt to the next successful one',
   );
   outages.add(tried(4000, 'no master'));
   const events = eventsBetween(snapshot(), snapshot({ master: other, epoch: 7 }));
-  assert.deepEqual(summary(9000, snapshot({ master: other, epoch: 7 }), tallyOf(events), outages.all(9000)), [
+  assert.deepEqual(watchSummary(9000, snapshot({ master: other, epoch: 7 }), tallyOf(events), outages.all(9000)), [
     'Watched for 9.0 s: 1 event.',
     `broker-a changed its master once: now ${other}, epoch 7.`,
     'broker-a: sending stopped for 2.1 s.',
@@ -142,7 +142,7 @@ test('an outage lasts from the first failed attempt to the next successful one',
 });
 
 test('a group that returns read-only after a failure is reported as such, once', () => {
-  const outages = new Outages();
+  const outages = new OutageTracker();
   const heard = (['error', 'not-writable', 'not-writable'] as const).flatMap((cause) =>
     outages.add({ group: 'broker-a', what: 'sending', beganMs: 0, endedMs: 0, failure: { cause, text: cause } }),
   );
@@ -150,7 +150,7 @@ test('a group that returns read-only after a failure is reported as such, once',
     heard.map(({ facts }) => facts.cause),
     ['error', 'not-writable'],
   );
-  const lines = summary(3000, snapshot(), new Tally(), outages.all(3000));
+  const lines = watchSummary(3000, snapshot(), new EventTally(), outages.all(3000));
   assert.equal(lines.at(-1), 'broker-a: sending has been stopped for 3.0 s: no writable queue.');
 });
 
@@ -163,7 +163,7 @@ test('a replica on which no controller reports is shown as "sync unknown", not a
 function shownOn(columns: number, rows: number, now: Snapshot) {
   let written = '';
   const write = (text: string) => (written = text) !== '';
-  screen({ columns, rows, write }).show(now, eventsBetween(emptySnapshot, now));
+  screenView({ columns, rows, write }).show(now, eventsBetween(emptySnapshot, now));
   const commands = new Set(written.match(/\p{Cc}(\[\d*\w)?/gu));
   const lines = stripVTControlCharacters(written).split('\n').slice(0, -1);
   return { lines, commands };
@@ -205,13 +205,13 @@ test('control characters from servers are escaped in all output', () => {
   assert.deepEqual(shownOn(80, 24, now).commands, shownOn(80, 24, snapshot()).commands);
   const all: string[] = [];
   printed((line) => all.push(line), false).show(now, eventsBetween(emptySnapshot, now));
-  all.push(...summary(1000, now, tallyOf(eventsBetween(snapshot({ name, master: other }), now)), []));
+  all.push(...watchSummary(1000, now, tallyOf(eventsBetween(snapshot({ name, master: other }), now)), []));
   assert.match(all.join(''), /broker\\u001b\[2J/);
   assert.doesNotMatch(all.join(''), /\p{Cc}/u);
 });
 
 test('a thousand repeated failovers and outages are summarized in a few lines', () => {
-  const [tally, outages] = [new Tally(), new Outages()];
+  const [tally, outages] = [new EventTally(), new OutageTracker()];
   const now = snapshot({ master: other, epoch: 7 });
   for (let i = 0; i < 1000; i++) {
     tally.add(eventsBetween(snapshot(), now));
@@ -219,7 +219,7 @@ test('a thousand repeated failovers and outages are summarized in a few lines', 
     outages.add({ ...attempt, failure: { cause: 'no-master', text: 'no master' } });
     outages.add({ ...attempt, failure: null });
   }
-  assert.deepEqual(summary(9000, now, tally, outages.all(9000)), [
+  assert.deepEqual(watchSummary(9000, now, tally, outages.all(9000)), [
     'Watched for 9.0 s: 1000 events.',
     `broker-a changed its master 1000 times: now ${other}, epoch 7.`,
     'broker-a: sending stopped 1000 times, for 499.5 s in total (longest: 1.0 s).',

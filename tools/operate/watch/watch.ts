@@ -10,8 +10,8 @@ import { emptySnapshot, runsInControllerMode, type Snapshot } from '../../model/
 import type { Unchecked } from '../../model/cluster/unchecked.ts';
 import { Probe } from './probe.ts';
 import { eventsBetween, type WatchEvent } from './events.ts';
-import { Outages } from './outages.ts';
-import { summary, Tally } from './summary.ts';
+import { OutageTracker } from './outages.ts';
+import { watchSummary, EventTally } from './summary.ts';
 import type { View } from './view.ts';
 
 export interface WatchOptions {
@@ -40,7 +40,7 @@ export async function watch({
   signal,
 }: WatchOptions): Promise<string[]> {
   const reader = new ClusterReader({ client, namesrvAddrs, detail: 'status', announce: say });
-  const outages = new Outages();
+  const outages = new OutageTracker();
   await using probe = probeTopic === null ? null : new Probe(probeTopic, namesrvAddrs, access);
   let last: Snapshot = emptySnapshot;
   const poll = async (): Promise<Snapshot> => {
@@ -56,7 +56,7 @@ export async function watch({
     throw new SetupError(oneLine(`--probe ${probeTopic}: ${errorText(thrown)} Specify an existing, ordinary topic.`));
   });
   const beganMs = Date.now();
-  const tally = new Tally();
+  const tally = new EventTally();
   const probed: WatchEvent[] = [];
   const view = viewOf();
   const tryOnce = () => void probe?.round((attempt) => probed.push(...outages.add(attempt)));
@@ -84,7 +84,7 @@ export async function watch({
     view.end();
   }
   const endMs = Date.now();
-  return summary(endMs - beganMs, now, tally, probe === null ? null : outages.all(endMs));
+  return watchSummary(endMs - beganMs, now, tally, probe === null ? null : outages.all(endMs));
 }
 
 function unknownSyncStates(snapshot: Snapshot): Unchecked[] {
