@@ -1,5 +1,5 @@
-import { checks } from './checks.ts';
-import { commandPart, type Job, nodeOptions, type Part } from './part.ts';
+import { staticChecks } from './checks.ts';
+import { commandPart, type Job, nodeOptions, type TestPart } from './part.ts';
 import { labDefectJob, plantedJob, scenarioPart } from './scenario-jobs.ts';
 import { testFiles } from './test-files.ts';
 import { fileJobs, testJob } from './test-jobs.ts';
@@ -8,7 +8,7 @@ const alone = Number.POSITIVE_INFINITY;
 const java = ['java', 'mvn'] as const;
 const isOfPackage = (file: string) => file.startsWith('tools/dev/package/');
 
-const unit: Part = {
+const unit: TestPart = {
   name: 'unit',
   title: 'unit and golden tests',
   items: testFiles('unit'),
@@ -19,7 +19,7 @@ const unit: Part = {
     ),
 };
 
-const coverage: Part = {
+const coverage: TestPart = {
   name: 'coverage',
   title: 'unit and golden tests, with the coverage thresholds of .c8rc.json',
   items: unit.items,
@@ -33,7 +33,7 @@ const coverage: Part = {
   },
 };
 
-const system: Part = {
+const system: TestPart = {
   name: 'system',
   title: 'tests that start programs or clusters',
   items: testFiles('system'),
@@ -58,7 +58,7 @@ const apacheScenario = scenarioPart({
   clusters: 3,
 });
 
-const packaged: Part = {
+const packaged: TestPart = {
   name: 'package',
   title: 'the installed package and the archive',
   items: testFiles('long').filter(isOfPackage),
@@ -66,7 +66,7 @@ const packaged: Part = {
   jobs: (files) => [testJob('the installed package and the archive', files)],
 };
 
-const long: Part = {
+const long: TestPart = {
   name: 'long',
   title: "long tests on Switchlab's own server",
   items: testFiles('long').filter((file) => !isOfPackage(file)),
@@ -81,7 +81,7 @@ const labDefects: Readonly<Record<string, readonly string[]>> = {
   FORGETS_TAIL_AT_RESTART: ['features/replication/sync-state-set.feature', '--tags', '@CTL-DSN-20'],
 };
 
-const defects: Part = {
+const defects: TestPart = {
   name: 'defects',
   title: 'the lab defects and five planted defects are detected',
   items: [
@@ -117,7 +117,7 @@ const scenarios = scenarioPart({
   minutes: 45,
 });
 
-const apacheTests: Part = {
+const apacheTests: TestPart = {
   name: 'apache-tests',
   title: 'test files that start a JVM',
   items: testFiles('apache'),
@@ -137,9 +137,20 @@ const onApache = (name: string, title: string, feature: string, ...options: read
 
 /** The parts of each test command, in the order in which they start. */
 export const testCommands = {
-  test: [...checks, unit, compatibility, system, apacheScenario],
+  test: [...staticChecks, unit, compatibility, system, apacheScenario],
   // `coverage` contains `unit`, and `scenarios` contains `compatibility`.
-  'test:all': [...checks, coverage, packaged, system, long, defects, drill, targetFile, apacheScenario, scenarios],
+  'test:all': [
+    ...staticChecks,
+    coverage,
+    packaged,
+    system,
+    long,
+    defects,
+    drill,
+    targetFile,
+    apacheScenario,
+    scenarios,
+  ],
   'test:apache': [
     apacheTests,
     onApache('mixed', 'groups mixed with Apache RocketMQ 5.3.3', 'features/mixed', '--guest', 'apache:5.3.3'),
@@ -154,4 +165,4 @@ export const testCommands = {
       'apache:5.3.3,apache:4.9.7',
     ),
   ],
-} as const satisfies Record<string, readonly Part[]>;
+} as const satisfies Record<string, readonly TestPart[]>;

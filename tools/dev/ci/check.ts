@@ -1,4 +1,4 @@
-import { checks } from './checks.ts';
+import { staticChecks } from './checks.ts';
 import { testCommand } from './test-command.ts';
 
-process.exitCode = await testCommand('check', checks, process.argv.slice(2));
+process.exitCode = await testCommand('check', staticChecks, process.argv.slice(2));

@@ -1,3 +1,3 @@
-import { run } from './run.ts';
+import { runTool } from './run.ts';
 
-process.exitCode = await run('biome', ['format', '--write', '.']);
+process.exitCode = await runTool('biome', ['format', '--write', '.']);

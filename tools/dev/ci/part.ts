@@ -1,7 +1,7 @@
 import type { Tool } from '../../lab/machine/tool-remedies.ts';
 
 /** A group of tests that can be selected by name. */
-export interface Part {
+export interface TestPart {
   readonly name: string;
   readonly title: string;
   /** The part is skipped if one of these is not installed. */
@@ -44,6 +44,6 @@ export interface JobResult {
 export const nodeOptions = ['--disable-warning=ExperimentalWarning'];
 
 /** A part that is a single command. */
-export function commandPart(name: string, title: string, job: Omit<Job, 'title' | 'items'>): Part {
+export function commandPart(name: string, title: string, job: Omit<Job, 'title' | 'items'>): TestPart {
   return { name, title, items: [name], jobs: (items) => [{ title, items, ...job }] };
 }

@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { resultsFolder } from '../../base/paths/user-folder.ts';
 import type { RunReport } from '../../suite/report/types.ts';
-import { type Job, type JobResult, type JobVerdict, nodeOptions, type Part } from './part.ts';
+import { type Job, type JobResult, type JobVerdict, nodeOptions, type TestPart } from './part.ts';
 
 const conformance = [...nodeOptions, 'tools/cli/conformance.ts'];
 
@@ -10,14 +10,14 @@ const conformance = [...nodeOptions, 'tools/cli/conformance.ts'];
 const verdicts: readonly JobVerdict[] = ['passed', 'failed', 'inconclusive'];
 
 interface ScenarioPartOptions
-  extends Pick<Part, 'name' | 'title' | 'needs' | 'items'>,
+  extends Pick<TestPart, 'name' | 'title' | 'needs' | 'items'>,
     Pick<Job, 'clusters' | 'minutes'> {
   /** Further options of `conformance`. */
   readonly options?: readonly string[];
 }
 
 /** A `conformance` run whose results go to `test-results/test-<name>`. Its items are features or scenario ids. */
-export function scenarioPart({ clusters, minutes, options = [], ...part }: ScenarioPartOptions): Part {
+export function scenarioPart({ clusters, minutes, options = [], ...part }: ScenarioPartOptions): TestPart {
   const jobOf = (items: readonly string[]): Job => {
     // A rerun gets its own folder, so that it does not overwrite the first run's evidence.
     const run = `test-${part.name}${items === part.items ? '' : '-rerun'}`;

@@ -5,16 +5,16 @@ import { test } from 'node:test';
 import { onlyInTestAll } from '../../../reference-impl/base/repeated.fixture.ts';
 import { withEnv } from '../../base/with-env.fixture.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
-import { commandPart, type Job, type Part } from './part.ts';
+import { commandPart, type Job, type TestPart } from './part.ts';
 import { runParts } from './scheduler.ts';
 import { hasPassed, jobText, summaryText } from './summary.ts';
 import { testJob } from './test-jobs.ts';
 import { recordUnpassed, unpassedParts } from './unpassed.ts';
 
-const shell = (name: string, script: string, more: Partial<Job> = {}): Part =>
+const shell = (name: string, script: string, more: Partial<Job> = {}): TestPart =>
   commandPart(name, name, { command: 'sh', args: () => ['-c', script], clusters: 1, ...more });
 
-const run = (parts: readonly Part[], clusters = 2) =>
+const run = (parts: readonly TestPart[], clusters = 2) =>
   runParts(parts, { clusters, interrupted: new AbortController().signal, onFinished: () => undefined });
 
 test('jobs run concurrently, but never exceed the cluster budget', async () => {
@@ -88,7 +88,7 @@ test('a test job reports its failed files, whether the failures were inconclusiv
     'inconclusive',
     "test('a', (t) => t.test('b', () => { throw Object.assign(new Error('busy'), { name: 'Inconclusive' }); }));",
   );
-  const part = (name: string, ...items: string[]): Part => ({
+  const part = (name: string, ...items: string[]): TestPart => ({
     name,
     title: name,
     items,

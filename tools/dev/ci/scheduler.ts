@@ -1,6 +1,6 @@
 import { startWatcher } from '../../lab/machine/watcher.ts';
 import { whatToInstall } from '../../lab/machine/tool-remedies.ts';
-import type { Job, Part } from './part.ts';
+import type { Job, TestPart } from './part.ts';
 import { type FinishedJob, runJob } from './run-job.ts';
 
 export interface PartResult {
@@ -21,7 +21,7 @@ export interface SchedulerOptions {
 }
 
 interface QueuedJob {
-  readonly part: Part;
+  readonly part: TestPart;
   readonly job: Job;
 }
 
@@ -29,11 +29,11 @@ interface QueuedJob {
  * Starts the jobs of all parts in order, each as soon as the cluster budget has room for it. A failure stops nothing. Inconclusive
  * jobs are rerun once at the end, one at a time; a failed job is never rerun.
  */
-export async function runParts(parts: readonly Part[], options: SchedulerOptions): Promise<PartResult[]> {
+export async function runParts(parts: readonly TestPart[], options: SchedulerOptions): Promise<PartResult[]> {
   const { clusters, interrupted, onFinished } = options;
   // The watcher kills leftover processes: if a tool is a wrapper script, its child would survive the signal.
   await using _watcher = startWatcher([]);
-  const results = new Map<Part, { skipped: string | null; jobs: FinishedJob[]; replaced: FinishedJob[] }>();
+  const results = new Map<TestPart, { skipped: string | null; jobs: FinishedJob[]; replaced: FinishedJob[] }>();
   for (const part of parts)
     results.set(part, { skipped: await whatToInstall(part.needs ?? []), jobs: [], replaced: [] });
 

@@ -5,7 +5,7 @@ import { projectRoot } from '../../base/paths/project-root.ts';
 import { didYouMean } from '../../base/text/nearest.ts';
 import { tableLines } from '../../base/text/table.ts';
 import { interruptedCode, interruptSignal } from '../../lab/machine/interrupts.ts';
-import type { Part } from './part.ts';
+import type { TestPart } from './part.ts';
 import { runParts } from './scheduler.ts';
 import { hasPassed, jobText, summaryText } from './summary.ts';
 import { recordUnpassed, unpassedParts } from './unpassed.ts';
@@ -17,7 +17,11 @@ interface Options {
 }
 
 /** Implements the npm script `script`: parses its options, runs the selected parts, and returns the exit code. */
-export async function testCommand(script: string, parts: readonly Part[], args: readonly string[]): Promise<number> {
+export async function testCommand(
+  script: string,
+  parts: readonly TestPart[],
+  args: readonly string[],
+): Promise<number> {
   const partLines = tableLines(
     parts.map(({ name, title }) => [name, title]),
     { indent: '  ' },

@@ -17,7 +17,7 @@ export function testFiles(kind: TestKind): string[] {
 }
 
 /** Node's arguments for running test files. Options in `args` come first. */
-export function testRun(...args: readonly string[]): string[] {
+export function nodeTestArgs(...args: readonly string[]): string[] {
   return [
     ...nodeOptions,
     '--test',

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import type { Job, JobResult } from './part.ts';
-import { testRun } from './test-files.ts';
+import { nodeTestArgs } from './test-files.ts';
 import type { TestRecord } from './test-reporter.ts';
 
 const reporter = new URL('test-reporter.ts', import.meta.url).href;
@@ -24,7 +24,7 @@ export function testJob(title: string, files: readonly string[], options: TestJo
     minutes,
     command: process.execPath,
     args: (resultFile) =>
-      testRun(
+      nodeTestArgs(
         sharesProcess ? '--test-isolation=none' : '--test-concurrency=1',
         `--test-reporter=${reporter}`,
         `--test-reporter-destination=${resultFile}`,

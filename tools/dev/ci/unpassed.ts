@@ -1,13 +1,13 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import type { Part } from './part.ts';
+import type { TestPart } from './part.ts';
 import type { PartResult } from './scheduler.ts';
 
 /** The items that did not pass when their part last ran, by the name of the part. */
 type Unpassed = Readonly<Record<string, readonly string[]>>;
 
 /** The parts, reduced to the items that `file` records as not passed. */
-export function unpassedParts(parts: readonly Part[], file: string): Part[] {
+export function unpassedParts(parts: readonly TestPart[], file: string): TestPart[] {
   const unpassed = read(file);
   return parts.flatMap((part) => (unpassed[part.name]?.length ? [{ ...part, items: unpassed[part.name]! }] : []));
 }
