@@ -14,7 +14,7 @@ import { distTarget } from '../../lab/targets/dist.ts';
 import { fetchModules } from './fetch-modules.ts';
 import { mergeRelease } from './merge-release.ts';
 import { replaceTable } from './print-table.ts';
-import { type ReadClasses, readClasses } from './read-classes.ts';
+import { type ConfigKeysByClass, readClasses } from './read-classes.ts';
 
 /** Adds the configuration keys of a release to the tables: `npm run keys -- 5.6.0`, or `dist:<folder>`. */
 
@@ -59,7 +59,7 @@ async function addRelease(version: string, lib: string): Promise<void> {
 }
 
 /** Returns the table files that have keys for `version`, but whose configuration class was not found in the jars. */
-function missingTables(version: string, classes: ReadClasses): string[] {
+function missingTables(version: string, classes: ConfigKeysByClass): string[] {
   const names = Object.keys(files) as ConfigClass[];
   const hasKeys = (name: ConfigClass) =>
     Object.values<KeySpec<unknown>>(configClasses[name]).some((spec) => releaseHasKey(spec, version));

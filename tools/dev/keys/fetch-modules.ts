@@ -6,7 +6,7 @@ import { parentPomText, pomText } from '../../lab/targets/pom.ts';
 import { isOffline } from '../../base/offline.ts';
 
 /** The RocketMQ modules that define or read configuration classes. */
-export const modules = [
+export const rocketmqModules = [
   'common',
   'remoting',
   'store',
@@ -33,14 +33,14 @@ export async function fetchModules(version: string, folder: string): Promise<str
   await requireMaven();
   const lib = path.join(folder, 'lib');
   await mkdir(lib);
-  const without = modules.map((module) => `rocketmq-${module}`);
-  for (const module of modules) {
+  const without = rocketmqModules.map((module) => `rocketmq-${module}`);
+  for (const module of rocketmqModules) {
     await mkdir(path.join(folder, module));
     const pom = pomText(module, [{ artifact: `rocketmq-${module}`, version, without }], lib);
     await writeFile(path.join(folder, module, 'pom.xml'), pom);
   }
   const pom = path.join(folder, 'pom.xml');
-  await writeFile(pom, parentPomText('modules', modules));
+  await writeFile(pom, parentPomText('modules', rocketmqModules));
   const options = ['--quiet', '--fail-at-end', ...(isOffline() ? ['--offline'] : [])];
   const answer = await runMaven([...options, '--file', pom, 'dependency:copy-dependencies'], fetchMs);
   if (!answer.succeeded) isArtifactUnavailable(answer, version);

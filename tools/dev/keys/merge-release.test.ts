@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { bool, int, type KeyTable, oneOf, text, unread } from '../../../reference-impl/config/key-table.ts';
 import { mergeRelease } from './merge-release.ts';
 import { replaceTable } from './print-table.ts';
-import { home, machines, type ReadKey } from './read-classes.ts';
+import { simulatedHome, simulatedCoreCounts, type ConfigKeyInfo } from './read-classes.ts';
 
 const table = {
   kept: int('4.2.0-', 8, 'threads', 'What it is for.'),
@@ -14,9 +14,9 @@ const table = {
 } satisfies KeyTable;
 const releases = ['4.2.0', '5.0.0', '5.1.0', '5.2.0'];
 
-/** Builds a `ReadKey`. `few` and `many` are its defaults on machines with few and many cores. */
-function read(type: string, few: string, many = few, facts: Partial<ReadKey> = {}): ReadKey {
-  const [small, large] = machines;
+/** Builds a `ConfigKeyInfo`. `few` and `many` are its defaults on machines with few and many cores. */
+function read(type: string, few: string, many = few, facts: Partial<ConfigKeyInfo> = {}): ConfigKeyInfo {
+  const [small, large] = simulatedCoreCounts;
   return {
     type,
     defaults: new Map<number, string>([[small, few]]).set(large, many),
@@ -32,7 +32,7 @@ const found = new Map([
   ['other', read('int', '3')],
   ['idle', read('String', '', '', { isRead: false })],
   ['pools', read('int', '7', '81')],
-  ['folder', read('String', `${home}/index`)],
+  ['folder', read('String', `${simulatedHome}/index`)],
   ['mode', read('String', 'A', 'A', { words: ['A', 'B'] })],
   ['isMode', read('written', '')],
 ]);

@@ -8,8 +8,8 @@ import {
 } from '../../../reference-impl/config/key-table.ts';
 import { configClasses } from '../../../reference-impl/config/keys-at.ts';
 import { releasesInclude, type ReleaseRanges } from '../../../reference-impl/config/releases.ts';
-import { type PrintedKey, Source } from './print-table.ts';
-import { home, machines, type ReadKey } from './read-classes.ts';
+import { type PrintedKey, VerbatimSource } from './print-table.ts';
+import { simulatedHome, simulatedCoreCounts, type ConfigKeyInfo } from './read-classes.ts';
 
 const kinds = {
   int: 'int',
@@ -28,7 +28,7 @@ export function mergeRelease(
   table: KeyTable,
   releases: readonly string[],
   version: string,
-  found: ReadonlyMap<string, ReadKey>,
+  found: ReadonlyMap<string, ConfigKeyInfo>,
 ): Readonly<Record<string, PrintedKey>> {
   const added = [...found].flatMap(([key, { type }]) => (type === 'written' || Object.hasOwn(table, key) ? [] : [key]));
   const merged = [...Object.keys(table), ...added.sort()].flatMap((key): [string, PrintedKey][] => {
@@ -52,7 +52,7 @@ export function mergeRelease(
   return Object.fromEntries(merged);
 }
 
-function kindOf({ type, words }: ReadKey): KeySpec<unknown>['kind'] {
+function kindOf({ type, words }: ConfigKeyInfo): KeySpec<unknown>['kind'] {
   return words.length > 0 ? 'enum' : kinds[type as keyof typeof kinds];
 }
 
@@ -79,12 +79,13 @@ function stepsOf(values: readonly (readonly [release: string, value: unknown])[]
  * Returns a key's default in the new release: the table's current one if it still matches, otherwise a literal or a
  * formula that fits.
  */
-function valueOf(read: ReadKey, spec: KeySpec<unknown> | undefined, version: string): unknown {
+function valueOf(read: ConfigKeyInfo, spec: KeySpec<unknown> | undefined, version: string): unknown {
   const before = spec === undefined ? undefined : defaultAt(spec, version);
   if (before !== undefined && gives(before, read)) return before;
-  const [few, many] = machines.map((cores) => read.defaults.get(cores)!);
+  const [few, many] = simulatedCoreCounts.map((cores) => read.defaults.get(cores)!);
   if (few !== many) return formulas.find((formula) => gives(formula, read)) ?? lineThrough(Number(few), Number(many));
-  if (few!.startsWith(`${home}/`)) return new Source(`({ home }) => \`\${home}${few!.slice(home.length)}\``);
+  if (few!.startsWith(`${simulatedHome}/`))
+    return new VerbatimSource(`({ home }) => \`\${home}${few!.slice(simulatedHome.length)}\``);
   const kind = spec?.kind ?? kindOf(read);
   if (kind === 'boolean') return few === 'true';
   return kind === 'string' || kind === 'enum' ? few : Number(few);
@@ -97,19 +98,19 @@ const formulas = Object.values<KeyTable>(configClasses)
   .flatMap((spec) => (typeof spec.default === 'object' ? Object.values(spec.default as object) : [spec.default]))
   .filter((value) => typeof value === 'function');
 
-function gives(value: DefaultValue<unknown>, { defaults }: ReadKey): boolean {
-  return machines.every((cores) => {
+function gives(value: DefaultValue<unknown>, { defaults }: ConfigKeyInfo): boolean {
+  return simulatedCoreCounts.every((cores) => {
     const unknown = '\0';
     // `ProxyConfig` is read before its home folder is initialized, so its default paths contain "null".
     const env = { RMQ_PROXY_HOME: 'null' };
-    const machine: Machine = { cores, home, hostName: unknown, address: unknown, env };
+    const machine: Machine = { cores, home: simulatedHome, hostName: unknown, address: unknown, env };
     const own = typeof value === 'function' ? (value as (machine: Machine) => unknown)(machine) : value;
     const read = defaults.get(cores)!;
     return own === unknown || String(own) === read || (typeof own === 'number' && own === Number(read));
   });
 }
 
-function lineThrough(few: number, many: number): Source {
-  const slope = (many - few) / (machines[1] - machines[0]);
-  return new Source(`({ cores }) => ${few - slope * machines[0]} + ${slope} * cores`);
+function lineThrough(few: number, many: number): VerbatimSource {
+  const slope = (many - few) / (simulatedCoreCounts[1] - simulatedCoreCounts[0]);
+  return new VerbatimSource(`({ cores }) => ${few - slope * simulatedCoreCounts[0]} + ${slope} * cores`);
 }

@@ -1,7 +1,7 @@
 import type { KeySpec } from '../../../reference-impl/config/key-table.ts';
 
 /** TypeScript source text that is printed into a key table verbatim. */
-export class Source {
+export class VerbatimSource {
   readonly text: string;
 
   constructor(text: string) {
@@ -9,7 +9,7 @@ export class Source {
   }
 }
 
-/** A key to print. Its defaults may be `Source`. */
+/** A key to print. Its defaults may be `VerbatimSource`. */
 export type PrintedKey = Omit<KeySpec<unknown>, 'default'> & { readonly default: unknown };
 
 const builders = { int: 'int', long: 'long', double: 'double', boolean: 'bool', string: 'text', enum: 'oneOf' };
@@ -26,7 +26,7 @@ function printKey(spec: PrintedKey): string {
 }
 
 function printDefault(value: unknown): string {
-  if (value instanceof Source) return value.text;
+  if (value instanceof VerbatimSource) return value.text;
   if (typeof value === 'function') return String(value);
   if (typeof value !== 'object' || value === null) return JSON.stringify(value);
   const steps = Object.entries(value).map(([from, step]) => `${JSON.stringify(from)}: ${printDefault(step)}`);

@@ -4,10 +4,10 @@ import { execa } from 'execa';
 import type { ConfigClass } from '../../../reference-impl/config/keys-at.ts';
 import { SetupError } from '../../base/errors.ts';
 import { requireJava } from '../../lab/targets/java.ts';
-import { modules } from './fetch-modules.ts';
+import { rocketmqModules } from './fetch-modules.ts';
 
 /** A configuration key, as read from the Java class of one release. */
-export interface ReadKey {
+export interface ConfigKeyInfo {
   /** The Java type name, or `written` for a field that the server writes out but that no key can set. */
   readonly type: string;
   /** The default value, by number of processors. */
@@ -17,7 +17,7 @@ export interface ReadKey {
   /** The constants of an enum key; empty for other types. */
   readonly words: readonly string[];
 }
-export type ReadClasses = ReadonlyMap<ConfigClass, ReadonlyMap<string, ReadKey>>;
+export type ConfigKeysByClass = ReadonlyMap<ConfigClass, ReadonlyMap<string, ConfigKeyInfo>>;
 
 const rocketmq = 'org.apache.rocketmq';
 /** The Java names of each class, relative to `org.apache.rocketmq`. Some differ between releases. */
@@ -36,21 +36,21 @@ const names: Readonly<Record<ConfigClass, readonly string[]>> = {
 };
 
 /** Processor counts of two simulated machines. A default that differs between them depends on the processor count. */
-export const machines = [3, 40] as const;
+export const simulatedCoreCounts = [3, 40] as const;
 /** The `user.home` under which defaults are read. */
-export const home = '/home/u';
+export const simulatedHome = '/home/u';
 const runMs = 600_000;
 
 /**
  * Reads the configuration classes from a folder of jars. Throws `SetupError` if Java is missing or `ReadKeys.java`
  * fails.
  */
-export async function readClasses(lib: string): Promise<ReadClasses> {
+export async function readClasses(lib: string): Promise<ConfigKeysByClass> {
   await requireJava();
   const jars = await readdir(lib);
-  const isWhole = modules.every((module) => jars.some((jar) => jar.startsWith(`rocketmq-${module}-`)));
-  const classes = new Map<ConfigClass, Map<string, ReadKey>>();
-  for (const cores of machines) {
+  const isWhole = rocketmqModules.every((module) => jars.some((jar) => jar.startsWith(`rocketmq-${module}-`)));
+  const classes = new Map<ConfigClass, Map<string, ConfigKeyInfo>>();
+  for (const cores of simulatedCoreCounts) {
     for (const line of (await run(lib, cores)).split('\n')) {
       const [owner, key, type, value, isRead, words, ...more] = line.split('\t');
       // Skip log lines, which RocketMQ's loggers also write to stdout.
@@ -58,7 +58,7 @@ export async function readClasses(lib: string): Promise<ReadClasses> {
       const configClass = (Object.keys(names) as ConfigClass[]).find((name) =>
         names[name].some((known) => owner === `${rocketmq}.${known}`),
       )!;
-      const keys = classes.get(configClass) ?? new Map<string, ReadKey>();
+      const keys = classes.get(configClass) ?? new Map<string, ConfigKeyInfo>();
       classes.set(configClass, keys);
       const defaults = new Map(keys.get(key!)?.defaults).set(cores, value!);
       keys.set(key!, {
@@ -77,7 +77,7 @@ async function run(lib: string, cores: number): Promise<string> {
     '-XX:TieredStopAtLevel=1',
     '-XX:+UseSerialGC',
     `-XX:ActiveProcessorCount=${cores}`,
-    `-Duser.home=${home}`,
+    `-Duser.home=${simulatedHome}`,
     '-cp',
     path.join(lib, '*'),
     path.join(import.meta.dirname, 'ReadKeys.java'),
