@@ -9,7 +9,7 @@ const oldestNode = '22.12.0';
 const hidden = ['go', 'toxiproxy-server'];
 
 /** The packed Switchlab package, installed in a temporary project. */
-export interface Installed extends AsyncDisposable {
+export interface InstalledPackage extends AsyncDisposable {
   readonly folder: string;
   /** Runs a program in `folder`, with Switchlab in offline mode. Never throws. */
   run(command: string, args: readonly string[], options?: Options): Promise<{ code: number; out: string; all: string }>;
@@ -19,7 +19,7 @@ export interface Installed extends AsyncDisposable {
  * Packs the checkout and installs it in a new project, with the oldest supported Node.js and an empty cache. The folder
  * name contains a space, and Go and Toxiproxy are removed from the PATH.
  */
-export async function installPackage(): Promise<Installed> {
+export async function installPackage(): Promise<InstalledPackage> {
   const scratch = await temporaryFolder();
   const folder = path.join(scratch.path, 'my project');
   mkdirSync(folder);
@@ -56,6 +56,6 @@ export async function installPackage(): Promise<Installed> {
 }
 
 /** Copies files of the checkout to the user's folder. */
-export function copyTo({ folder }: Installed, from: string, to: string): void {
+export function copyToProject({ folder }: InstalledPackage, from: string, to: string): void {
   cpSync(path.join(projectRoot, from), path.join(folder, to), { recursive: true });
 }

@@ -2,13 +2,13 @@ import assert from 'node:assert/strict';
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { after, before, test } from 'node:test';
-import { copyTo, type Installed, installPackage } from './installed.fixture.ts';
-import { runPasted } from './pasted.fixture.ts';
+import { copyToProject, type InstalledPackage, installPackage } from './installed.fixture.ts';
+import { runDocumentedTest } from './pasted.fixture.ts';
 
-let user: Installed;
+let user: InstalledPackage;
 before(async () => {
   user = await installPackage();
-  copyTo(user, 'configs/samples', 'conf');
+  copyToProject(user, 'configs/samples', 'conf');
 });
 after(() => user[Symbol.asyncDispose]());
 
@@ -55,19 +55,19 @@ test('the installed package starts a named cluster, and mqadmin lists its broker
 });
 
 test('the example for Node passes', async () => {
-  copyTo(user, 'examples/node/failover.test.js', 'failover.test.js');
+  copyToProject(user, 'examples/node/failover.test.js', 'failover.test.js');
   const { code, all } = await user.run('node', ['--test', 'failover.test.js']);
   assert.equal(code, 0, all);
   assert.match(all, /pass 1\b/);
 });
 
 test('the node:test example in the documentation passes unmodified', async () => {
-  assert.match(await runPasted(user, 'node'), /\bpass 1\b/);
+  assert.match(await runDocumentedTest(user, 'node'), /\bpass 1\b/);
 });
 
 for (const runner of ['vitest', 'jest'] as const)
   test(`the ${runner} example in the documentation passes unmodified`, async () => {
-    assert.match(await runPasted(user, runner), /Tests:? +1 passed/);
+    assert.match(await runDocumentedTest(user, runner), /Tests:? +1 passed/);
   });
 
 test('the installed package rehearses an upgrade of the sample files', async () => {

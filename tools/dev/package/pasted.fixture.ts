@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { projectRoot } from '../../base/paths/project-root.ts';
-import type { Installed } from './installed.fixture.ts';
+import type { InstalledPackage } from './installed.fixture.ts';
 
 const sources = {
   node: 'docs/cluster.md',
@@ -18,7 +18,7 @@ const sources = {
 const pastedForm = /\/\/ (\S+), run it with: (.+)\n[^]*?(?=```|$)/;
 
 /** Pastes the documented test for `runner` into a new project and runs it. Returns the output, without colours. */
-export async function runPasted(user: Installed, runner: keyof typeof sources): Promise<string> {
+export async function runDocumentedTest(user: InstalledPackage, runner: keyof typeof sources): Promise<string> {
   const found = pastedForm.exec(readFileSync(path.join(projectRoot, sources[runner]), 'utf8'));
   assert.ok(found, `${sources[runner]} has no test`);
   const [text, file, command] = found;
