@@ -2,9 +2,9 @@ harm: Consumers with an SQL filter miss the messages whose value is the upper bo
 changes:
   - file: reference-impl/filter/comparisons.ts
     from: |-
-      ordered(operand, '<=', high)
+      orderComparison(operand, '<=', high)
     to: |-
-      ordered(operand, '<', high)
+      orderComparison(operand, '<', high)
 noticedBy:
   - features/client/filters.feature
 says: withheld from consumers that filter by properties

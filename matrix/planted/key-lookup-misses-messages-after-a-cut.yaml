@@ -7,7 +7,7 @@ changes:
           this.#disk.run(() => {
             log.truncateTo(offset);
             queues.truncateTo(offset);
-            index.forgetBehind(offset);
+            index.reindexFrom(offset);
           });
     to: |-
       const { log, queues, dispatcher, checkpoint } = this.#parts;

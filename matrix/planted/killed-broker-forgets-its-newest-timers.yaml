@@ -3,12 +3,12 @@ changes:
   - file: reference-impl/broker/timer/files/timer-files.ts
     from: |-
       this.units.walk(hasWheel ? flushedPos : 0, ({ slotMs }, pos) => {
-            if (slotMs >= keptMs) this.wheel.hang(slotMs, pos, hasWheel ? 0 : 1);
+            if (slotMs >= keptMs) this.wheel.linkUnit(slotMs, pos, hasWheel ? 0 : 1);
           });
     to: |-
       if (hasWheel) return;
           this.units.walk(0, ({ slotMs }, pos) => {
-            if (slotMs >= keptMs) this.wheel.hang(slotMs, pos, 1);
+            if (slotMs >= keptMs) this.wheel.linkUnit(slotMs, pos, 1);
           });
 noticedBy:
   - features/replication/epochs.feature

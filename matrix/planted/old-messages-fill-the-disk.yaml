@@ -2,9 +2,9 @@ harm: Old messages stay until the disk is nearly full, whatever fileReservedTime
 changes:
   - file: reference-impl/store/retention/retention-service.ts
     from: |-
-      mayGo(first, { ...pass, neededFrom: neededFrom() }, config())
+      mayDeleteSegment(first, { ...pass, neededFrom: neededFrom() }, config())
     to: |-
-      mayGo(first, pass, config())
+      mayDeleteSegment(first, pass, config())
 noticedBy:
   - features/replication/old-messages.feature
 proves: [CTL-DSN-20]

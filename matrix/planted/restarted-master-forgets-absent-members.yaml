@@ -2,9 +2,9 @@ harm: A master that restarts before its slave acknowledges messages alone, while
 changes:
   - file: reference-impl/ha/auto-switch.ts
     from: |-
-      state = new SyncState(settings, set, store.safeOffset);
+      state = new SyncStateTracker(settings, set, store.safeOffset);
     to: |-
-      state = new SyncState(settings, isResumed ? { ...set, members: new Set([selfBrokerId]) } : set, store.safeOffset);
+      state = new SyncStateTracker(settings, isResumed ? { ...set, members: new Set([selfBrokerId]) } : set, store.safeOffset);
 noticedBy:
   - killed-twice-without-slave
 proves: [CTL-PAR-10]

@@ -60,7 +60,7 @@ export function histogramTable(
   return new SeriesTable(names, () => new Histogram(bounds), max);
 }
 
-/** Converts a counter table to the series of a `Family`. */
+/** Converts a counter table to the series of a `MetricFamily`. */
 export function counterSeries(table: SeriesTable<CounterValue>): Series<number>[] {
   return table.all().map(({ labels, value }) => ({ labels, value: value.value }));
 }

@@ -44,8 +44,8 @@ export async function assertOnlyTailLost(trial: Trial): Promise<void> {
  * new master's fault and the old master's kill.
  */
 export async function assertOnlyUnreplicatedLost(trial: Trial): Promise<void> {
-  const { lastSlaveFault: hitSlave, lostMaster } = trial.faults;
-  const lost = await countLost(trial, uncleanElectionWindow((hitSlave ?? lostMaster).atMs, lostMaster.doneMs));
+  const { lastSlaveFault, lostMaster } = trial.faults;
+  const lost = await countLost(trial, uncleanElectionWindow((lastSlaveFault ?? lostMaster).atMs, lostMaster.doneMs));
   if (lost === 0)
     throw new ConditionFailure(
       'Some messages should have been lost, but none was: the elected replica had all of them.',

@@ -2,11 +2,11 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { execa } from 'execa';
 
-test('outliveReaders lets a program finish after its stdout is closed', async () => {
+test('tolerateClosedOutput lets a program finish after its stdout is closed', async () => {
   const program = `
     import { setTimeout as delay } from 'node:timers/promises';
-    import { outliveReaders } from ${JSON.stringify(new URL('closed-output.ts', import.meta.url))};
-    outliveReaders();
+    import { tolerateClosedOutput } from ${JSON.stringify(new URL('closed-output.ts', import.meta.url))};
+    tolerateClosedOutput();
     for (let line = 0; line < 5; line++) { console.log(line); await delay(10); }
     console.error('the end');`;
   const args = ['--disable-warning=ExperimentalWarning', '--input-type=module', '--eval', program];

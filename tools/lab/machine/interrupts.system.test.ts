@@ -10,9 +10,9 @@ test('a program started by npm is interrupted when its parent shell is killed', 
   const note = path.join(folder.path, 'note');
   const program = `
     import { writeFileSync } from 'node:fs';
-    import { interruption } from ${JSON.stringify(new URL('interrupts.ts', import.meta.url))};
+    import { interruptSignal } from ${JSON.stringify(new URL('interrupts.ts', import.meta.url))};
     const busy = setInterval(() => undefined, 1000);
-    interruption().addEventListener('abort', ({ target }) => {
+    interruptSignal().addEventListener('abort', ({ target }) => {
       writeFileSync(${JSON.stringify(note)}, target.reason);
       clearInterval(busy);
     });

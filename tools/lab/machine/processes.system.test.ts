@@ -177,11 +177,11 @@ test('children of a terminated worker thread are killed while its process keeps 
     import { once } from 'node:events';
     import { Worker } from 'node:worker_threads';
     import { until } from ${moduleUrl('../../base/waiting/until.ts')};
-    import { startOf } from ${moduleUrl('process-registry.ts')};
+    import { startTimeOf } from ${moduleUrl('process-registry.ts')};
     const worker = new Worker(${JSON.stringify(`${post} ${startChild('post')} for (;;);`)}, { eval: true });
     const [pid] = await once(worker, 'message');
     await worker.terminate();
-    await until('the child has ended', () => startOf(pid), (start) => start === null, { deadlineMs: 10_000 });
+    await until('the child has ended', () => startTimeOf(pid), (start) => start === null, { deadlineMs: 10_000 });
     console.log('gone');`);
   assert.equal(printed.trim(), 'gone');
 });

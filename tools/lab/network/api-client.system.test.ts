@@ -13,7 +13,7 @@ test('requests to a loopback server bypass HTTP_PROXY', async () => {
   const server = createServer((_, response) => response.end('here')).listen(0, '127.0.0.1');
   await once(server, 'listening');
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
-  const script = `const { apiAt } = await import(${JSON.stringify(client)}); console.log(await apiAt('${url}').getVersion());`;
+  const script = `const { linkServerClient } = await import(${JSON.stringify(client)}); console.log(await linkServerClient('${url}').getVersion());`;
   // Nothing listens at the address of the proxy.
   const env = {
     NODE_USE_ENV_PROXY: '1',

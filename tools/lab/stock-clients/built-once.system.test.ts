@@ -21,7 +21,7 @@ const build = async (target: string) => {
   writeFileSync(target, 'program');
 };
 
-test('builtOnce rebuilds only when the sources change', async () => {
+test('cachedBuild rebuilds only when the sources change', async () => {
   writeFileSync(path.join(sources.path, 'a.go'), 'one');
   const first = await cachedBuild('x', sources.path, build);
   assert.equal(await cachedBuild('x', sources.path, build), first);

@@ -64,9 +64,9 @@ interface Machine {
 }
 
 const program = `
-import { settleTargets } from ${JSON.stringify(path.join(import.meta.dirname, 'settle-targets.ts'))};
+import { resolveTargets } from ${JSON.stringify(path.join(import.meta.dirname, 'resolve-targets.ts'))};
 import { parseTargets } from ${JSON.stringify(path.join(import.meta.dirname, 'targets.ts'))};
-const list = await settleTargets(process.argv[1]).catch((thrown) => { console.log(thrown.name + ': ' + thrown.message); process.exit(3); });
+const list = await resolveTargets(process.argv[1]).catch((thrown) => { console.log(thrown.name + ': ' + thrown.message); process.exit(3); });
 console.log(list);
 if (process.env.PREPARE) {
   const target = parseTargets(list).new;

@@ -47,7 +47,7 @@ const mistakes: [title: string, why: RegExp, spoil: (cursor: LogCursor) => void]
 for (const [title, why, spoil] of mistakes) {
   test(`verification detects ${title}`, (t) => {
     const spoilOne = (cursor: LogCursor, number: number) => number === 33 && spoil(cursor);
-    assert.throws(() => copy(t, spoilOne, () => {}), { name: 'ProofFailure', message: why });
+    assert.throws(() => copy(t, spoilOne, () => {}), { name: 'VerificationFailure', message: why });
   });
 }
 
@@ -56,5 +56,5 @@ test('verification detects bytes that were corrupted on disk', (t) => {
     const fd = openSync(path.join(folder, 'commitlog', '0'.repeat(20)), 'r+');
     writeSync(fd, Buffer.alloc(16, 0xff), 0, 16, 10_000);
   };
-  assert.throws(() => copy(t, () => {}, damage), { name: 'ProofFailure' });
+  assert.throws(() => copy(t, () => {}, damage), { name: 'VerificationFailure' });
 });

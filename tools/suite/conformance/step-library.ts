@@ -56,7 +56,7 @@ export type ParameterValues = ReadonlyMap<string, readonly string[]>;
  */
 export async function loadParameterValues(): Promise<ParameterValues> {
   const file = path.join(projectRoot, `steps/support/params${moduleExtension}`);
-  return ((await import(file)) as { placeValues: ParameterValues }).placeValues;
+  return ((await import(file)) as { parameterExamples: ParameterValues }).parameterExamples;
 }
 
 /** The internals of the support code library, which Cucumber's public type omits. */

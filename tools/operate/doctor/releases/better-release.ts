@@ -42,8 +42,8 @@ export function laterReleases(deployment: Deployment, from: string): ReleaseHits
   });
 }
 
-function fewestReplicasOf({ groups, controllerModeBrokers: switchingBrokers }: Deployment): number {
-  const electable = switchingBrokers.filter((broker) => !broker.flag('asyncLearner'));
+function fewestReplicasOf({ groups, controllerModeBrokers }: Deployment): number {
+  const electable = controllerModeBrokers.filter((broker) => !broker.flag('asyncLearner'));
   return Math.min(
     ...groups
       .map(({ replicas }) => replicas.filter((one) => electable.includes(one)).length)

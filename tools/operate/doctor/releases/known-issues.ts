@@ -61,8 +61,8 @@ function isHit({ role, affected, hits, avoid }: KnownIssue, file: ConfFile, depl
 
 const preconditions = {
   proxy: ({ files }: Deployment) => files.some(({ role }) => role === 'proxy'),
-  learner: ({ controllerModeBrokers: switchingBrokers }: Deployment) =>
-    switchingBrokers.some((broker) => broker.flag('asyncLearner')),
+  learner: ({ controllerModeBrokers }: Deployment) =>
+    controllerModeBrokers.some((broker) => broker.flag('asyncLearner')),
   'ha-probe': ({ probes }: Deployment) => probes.length > 0,
   'dashed-peer': ({ brokers }: Deployment) => brokers.flatMap(membersOf).some(({ host }) => host.includes('-')),
   'small-log-files': ({ brokers }: Deployment) =>

@@ -10,9 +10,9 @@ import { settingsOf } from './fit.ts';
 export function entersControllerMode({
   controllers,
   brokers,
-  controllerModeBrokers: switchingBrokers,
+  controllerModeBrokers,
 }: Deployment): boolean {
-  return controllers.length > 0 && brokers.length > 0 && switchingBrokers.length === 0;
+  return controllers.length > 0 && brokers.length > 0 && controllerModeBrokers.length === 0;
 }
 
 const replacedKeys = new Set(['brokerRole', 'brokerId', 'enableDLegerCommitLog', 'enableControllerMode']);

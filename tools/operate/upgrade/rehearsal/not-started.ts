@@ -7,7 +7,7 @@ import { processOf, type Site, type SiteMember } from '../../../lab/upgrade/site
  * failed.
  */
 export class ClusterNotStarted extends Error {
-  override name = 'NotStarted';
+  override name = 'ClusterNotStarted';
 }
 
 /** Maximum number of processes whose logs are quoted. */

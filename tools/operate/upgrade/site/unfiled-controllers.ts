@@ -8,8 +8,8 @@ import { type Namesrv, splitList } from './namesrvs.ts';
  * none if the controllers may run inside NameServers that have no file either, because those are upgraded differently.
  */
 export function controllersWithoutFile(deployment: Deployment, namesrvs: readonly Namesrv[]): ConfFile[] {
-  const { controllers, controllerModeBrokers: switchingBrokers } = deployment;
-  const listing = switchingBrokers.filter((broker) => !broker.flag('fetchControllerAddrByDnsLookup'));
+  const { controllers, controllerModeBrokers } = deployment;
+  const listing = controllerModeBrokers.filter((broker) => !broker.flag('fetchControllerAddrByDnsLookup'));
   if (controllers.length > 0 || listing.length === 0) return [];
   const addresses = [...new Set(listing.flatMap((broker) => splitList(broker.text('controllerAddr'))))];
   const unknown = new Set(namesrvs.filter(({ hasFile }) => !hasFile).map(({ address }) => hostOf(address)));

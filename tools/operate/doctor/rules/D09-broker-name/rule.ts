@@ -35,8 +35,8 @@ export const rule: Rule = {
       proof: { scenario: 'id-after-restart' },
     },
   },
-  check: ({ controllerModeBrokers: switchingBrokers }) =>
-    switchingBrokers.flatMap((broker) => {
+  check: ({ controllerModeBrokers }) =>
+    controllerModeBrokers.flatMap((broker) => {
       const hash = keys.find((key) => broker.text(key).includes('#'));
       if (hash !== undefined)
         return [diagnosticAt('hash', broker, hash, `${hash} = ${broker.text(hash)} contains a #`)];

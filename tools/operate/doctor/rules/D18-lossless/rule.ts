@@ -103,8 +103,8 @@ function group({ replicas }: ConfiguredGroup, deployment: Deployment) {
   );
 }
 
-function unclean({ controllers, controllerModeBrokers: switchingBrokers }: Deployment) {
-  const waiting = switchingBrokers.find((broker) => broker.flag(allAck));
+function unclean({ controllers, controllerModeBrokers }: Deployment) {
+  const waiting = controllerModeBrokers.find((broker) => broker.flag(allAck));
   const key = 'enableElectUncleanMaster';
   return controllers
     .filter((file) => file.flag(key))

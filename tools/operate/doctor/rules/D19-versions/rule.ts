@@ -6,8 +6,8 @@ import { issueCases, knownIssueDiagnostics } from './issues.ts';
 /** The first release whose controllers identify brokers by id instead of by address. */
 const byId = '5.1.1';
 
-function pairs({ controllerModeBrokers: switchingBrokers, controllers, namesrvs }: Deployment): Diagnostic[] {
-  const broker = switchingBrokers[0];
+function pairs({ controllerModeBrokers, controllers, namesrvs }: Deployment): Diagnostic[] {
+  const broker = controllerModeBrokers[0];
   if (broker === undefined) return [];
   if (controllers.length === 0) {
     if (namesrvs.length === 0) return [];
@@ -17,7 +17,7 @@ function pairs({ controllerModeBrokers: switchingBrokers, controllers, namesrvs 
   }
   const newer = controllers.find(({ version }) => gte(version, byId));
   const older = controllers.find(({ version }) => !gte(version, byId));
-  return switchingBrokers.flatMap((file) => {
+  return controllerModeBrokers.flatMap((file) => {
     const isNew = gte(file.version, byId);
     const odd = isNew ? older : newer;
     if (odd === undefined) return [];

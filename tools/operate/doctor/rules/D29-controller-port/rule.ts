@@ -70,9 +70,9 @@ export const rule: Rule = {
       proof: { scenario: 'controllers-form-group' },
     },
   },
-  check: ({ controllers, controllerModeBrokers: switchingBrokers }: Deployment) => {
+  check: ({ controllers, controllerModeBrokers }: Deployment) => {
     const dialled = new Set(
-      switchingBrokers.flatMap((broker) => splitAddresses(broker.text('controllerAddr')).map(normalizedAddress)),
+      controllerModeBrokers.flatMap((broker) => splitAddresses(broker.text('controllerAddr')).map(normalizedAddress)),
     );
     return controllers.flatMap((file) => findProblems(file, dialled));
   },
