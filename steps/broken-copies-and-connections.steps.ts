@@ -1,6 +1,6 @@
 import { When } from '@cucumber/cucumber';
-import { interruptLastCopy } from '../tools/lab/actions/interrupted-copy.ts';
-import { RefusedConnections } from '../tools/lab/actions/refused-connections.ts';
+import { interruptLastCopy } from '../tools/lab/actions/faults/interrupted-copy.ts';
+import { RefusedConnections } from '../tools/lab/actions/faults/refused-connections.ts';
 import { serversOf } from '../tools/lab/trial/who.ts';
 import { after } from './support/after.ts';
 import type { SwitchlabWorld } from './support/world.ts';

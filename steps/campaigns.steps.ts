@@ -1,8 +1,8 @@
 import { Then, When } from '@cucumber/cucumber';
-import { healEverything } from '../tools/lab/actions/heal-everything.ts';
-import { awaitAcknowledgements, awaitEvent } from '../tools/lab/actions/moments.ts';
-import { measureSpeed } from '../tools/lab/actions/sending-speed.ts';
-import { assertProtectedMessagesKept } from '../tools/lab/assertions/acknowledged-messages.ts';
+import { healEverything } from '../tools/lab/actions/faults/heal-everything.ts';
+import { awaitAcknowledgements, awaitEvent } from '../tools/lab/actions/awaited-events.ts';
+import { measureSpeed } from '../tools/lab/actions/clients/sending-speed.ts';
+import { assertProtectedMessagesKept } from '../tools/lab/assertions/messages/acknowledged-messages.ts';
 import { afterTraffic } from './support/after.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 

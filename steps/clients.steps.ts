@@ -1,7 +1,7 @@
 import { Given, Then, When } from '@cucumber/cucumber';
 import { StockTools } from '../tools/lab/stock-clients/mqadmin.ts';
 import { prepareStockClient } from '../tools/lab/stock-clients/stock-client.ts';
-import { StockWorkload } from '../tools/lab/stock-clients/stock-work.ts';
+import { StockWorkload } from '../tools/lab/stock-clients/stock-workload.ts';
 import { after } from './support/after.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 

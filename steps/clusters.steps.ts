@@ -6,9 +6,9 @@ import {
 } from '../tools/lab/actions/mixed-cluster.ts';
 import { giveTopicToSlaves } from '../tools/lab/actions/operator.ts';
 import { StoreHandover } from '../tools/lab/actions/store-handover.ts';
-import { assertOnlySlavesConnected } from '../tools/lab/assertions/connections.ts';
-import { assertOneControllerGroup } from '../tools/lab/assertions/controllers.ts';
-import { awaitTraffic } from '../tools/lab/assertions/group.ts';
+import { assertOnlySlavesConnected } from '../tools/lab/assertions/replication/connections.ts';
+import { assertOneControllerGroup } from '../tools/lab/assertions/controllers/controllers.ts';
+import { awaitTraffic } from '../tools/lab/assertions/roles/group.ts';
 import { after, beforeCluster } from './support/after.ts';
 import { startGroup } from './support/groups.ts';
 import type { Setting } from './support/params.ts';

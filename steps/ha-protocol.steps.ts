@@ -1,5 +1,5 @@
 import { Then, When } from '@cucumber/cucumber';
-import { WireLearner } from '../tools/lab/actions/wire-learner.ts';
+import { WireLearner } from '../tools/lab/actions/protocol/wire-learner.ts';
 import { after } from './support/after.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 

@@ -1,18 +1,18 @@
 import { Then, When } from '@cucumber/cucumber';
 import { MasterChanges } from '../tools/lab/actions/master-changes.ts';
 import { assertOldMasterStaysUnlisted } from '../tools/lab/actions/operator.ts';
-import { FakeBrokerGroup } from '../tools/lab/actions/reported-logs.ts';
-import { WaitingSends } from '../tools/lab/actions/waiting-sends.ts';
-import { ControllerRecord } from '../tools/lab/assertions/controller-record.ts';
-import { assertElectionRefused } from '../tools/lab/assertions/elect-master.ts';
-import { awaitGroupOnline, assertStaysOffline } from '../tools/lab/assertions/group.ts';
+import { FakeBrokerGroup } from '../tools/lab/actions/protocol/fake-broker-group.ts';
+import { WaitingSends } from '../tools/lab/actions/clients/waiting-sends.ts';
+import { ControllerRecord } from '../tools/lab/assertions/controllers/controller-record.ts';
+import { assertElectionRefused } from '../tools/lab/assertions/roles/elect-master.ts';
+import { awaitGroupOnline, assertStaysOffline } from '../tools/lab/assertions/roles/group.ts';
 import {
   awaitFailover,
   assertOneMasterPerEpoch,
   assertReplacedInTime,
   assertNoFailover,
-} from '../tools/lab/assertions/masters.ts';
-import { awaitFailoverIfPossible } from '../tools/lab/assertions/successor.ts';
+} from '../tools/lab/assertions/roles/masters.ts';
+import { awaitFailoverIfPossible } from '../tools/lab/assertions/roles/successor.ts';
 import { serversOf } from '../tools/lab/trial/who.ts';
 import { after, afterLostMaster, afterTraffic } from './support/after.ts';
 import type { SwitchlabWorld } from './support/world.ts';

@@ -1,29 +1,29 @@
 import { Given, Then, When } from '@cucumber/cucumber';
-import { injectFaultIntoAll } from '../tools/lab/actions/faults.ts';
-import { LargeMessages } from '../tools/lab/actions/large-messages.ts';
-import { UnreplicatedWrites } from '../tools/lab/actions/lonely-writes.ts';
+import { injectFaultIntoAll } from '../tools/lab/actions/faults/faults.ts';
+import { LargeMessages } from '../tools/lab/actions/clients/large-messages.ts';
+import { UnreplicatedWrites } from '../tools/lab/actions/faults/unreplicated-writes.ts';
 import { deleteOldMessages } from '../tools/lab/actions/operator.ts';
-import { PendingMessages } from '../tools/lab/actions/pending-messages.ts';
-import { PinnedProducer } from '../tools/lab/actions/pinned-producer.ts';
-import { sendInPieces } from '../tools/lab/actions/sliced-producer.ts';
+import { PendingMessages } from '../tools/lab/actions/clients/pending-messages.ts';
+import { PinnedProducer } from '../tools/lab/actions/clients/pinned-producer.ts';
+import { sendInPieces } from '../tools/lab/actions/clients/sliced-producer.ts';
 import { StoreHandover } from '../tools/lab/actions/store-handover.ts';
 import {
   assertMessagesKept,
   assertOnlyTailLost,
   assertOnlyUnreplicatedLost,
-} from '../tools/lab/assertions/acknowledged-messages.ts';
-import * as answers from '../tools/lab/assertions/answers.ts';
+} from '../tools/lab/assertions/messages/acknowledged-messages.ts';
+import * as answers from '../tools/lab/assertions/messages/send-outcomes.ts';
 import {
   assertNoRoute,
   awaitGroupOnline,
   awaitTraffic,
   awaitTrafficOlderThanLag,
-} from '../tools/lab/assertions/group.ts';
-import { awaitTopicOnReplicas } from '../tools/lab/assertions/replica-logs.ts';
-import { awaitLeaveSet } from '../tools/lab/assertions/sync-state-set.ts';
+} from '../tools/lab/assertions/roles/group.ts';
+import { awaitTopicOnReplicas } from '../tools/lab/assertions/replication/replica-logs.ts';
+import { awaitLeaveSet } from '../tools/lab/assertions/roles/sync-state-set.ts';
 import type { OutcomeKind } from '../tools/lab/check/ledger.ts';
 import { serversOf } from '../tools/lab/trial/who.ts';
-import { assertDeliveredWereFlushed, assertUnflushed } from '../tools/lab/assertions/flushed-messages.ts';
+import { assertDeliveredWereFlushed, assertUnflushed } from '../tools/lab/assertions/messages/flushed-messages.ts';
 import { after, afterFault, afterLostMaster, afterTraffic } from './support/after.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 

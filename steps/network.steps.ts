@@ -1,6 +1,6 @@
 import { When } from '@cucumber/cucumber';
-import { joinWithLostResponse } from '../tools/lab/actions/lost-answer.ts';
-import { freezeLinksBriefly, Partition, type PartitionShape } from '../tools/lab/actions/partition.ts';
+import { joinWithLostResponse } from '../tools/lab/actions/faults/lost-response.ts';
+import { freezeLinksBriefly, Partition, type PartitionShape } from '../tools/lab/actions/faults/partition.ts';
 import { serversOf } from '../tools/lab/trial/who.ts';
 import { after, afterFault } from './support/after.ts';
 import type { SwitchlabWorld } from './support/world.ts';

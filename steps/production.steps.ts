@@ -1,9 +1,9 @@
 import { Given, When } from '@cucumber/cucumber';
-import { metricsSettings } from '../tools/lab/assertions/controller-metrics.ts';
-import { fillSingleQueue } from '../tools/lab/assertions/copied-queue.ts';
-import { ForwardedTimers } from '../tools/lab/assertions/forwarded-timers.ts';
-import { commitLightOffset } from '../tools/lab/assertions/light-queue-offset.ts';
-import { ManyTopics } from '../tools/lab/assertions/many-topics.ts';
+import { metricsSettings } from '../tools/lab/assertions/controllers/controller-metrics.ts';
+import { fillSingleQueue } from '../tools/lab/assertions/replication/copied-queue.ts';
+import { ForwardedTimers } from '../tools/lab/assertions/messages/forwarded-timers.ts';
+import { commitLightOffset } from '../tools/lab/assertions/metadata/light-queue-offset.ts';
+import { ManyTopics } from '../tools/lab/assertions/metadata/many-topics.ts';
 import { after, beforeCluster } from './support/after.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 

@@ -1,15 +1,19 @@
 import { Then, When } from '@cucumber/cucumber';
-import { ArmedFaults, startIntoFailpoint } from '../tools/lab/actions/failpoints.ts';
-import { injectFaultIntoAll, injectFaultFor } from '../tools/lab/actions/faults.ts';
-import { probeHaPort } from '../tools/lab/actions/health-check.ts';
-import { UnreplicatedWrites, tearLog } from '../tools/lab/actions/lonely-writes.ts';
+import { ArmedFaults, startIntoFailpoint } from '../tools/lab/actions/faults/failpoints.ts';
+import { injectFaultIntoAll, injectFaultFor } from '../tools/lab/actions/faults/faults.ts';
+import { probeHaPort } from '../tools/lab/actions/protocol/health-check.ts';
+import { UnreplicatedWrites, tearLog } from '../tools/lab/actions/faults/unreplicated-writes.ts';
 import { killInTurn } from '../tools/lab/actions/master-changes.ts';
-import { killBefore, type RegistrationMoment, startTogether } from '../tools/lab/actions/registration.ts';
-import { recoverServers, restartServers, type RecoveryVariant } from '../tools/lab/actions/returns.ts';
-import { ControllerRecord } from '../tools/lab/assertions/controller-record.ts';
+import { killBefore, type RegistrationMoment, startTogether } from '../tools/lab/actions/faults/registration.ts';
+import { recoverServers, restartServers, type RecoveryVariant } from '../tools/lab/actions/faults/recovery.ts';
+import { ControllerRecord } from '../tools/lab/assertions/controllers/controller-record.ts';
 import { assertState } from '../tools/lab/assertions/states.ts';
-import { awaitOnlyInSync, assertSetUnchanged, assertSetStaysTheSame } from '../tools/lab/assertions/sync-state-set.ts';
-import { assertMasterCoversLogEnd } from '../tools/lab/assertions/log-files.ts';
+import {
+  awaitOnlyInSync,
+  assertSetUnchanged,
+  assertSetStaysTheSame,
+} from '../tools/lab/assertions/roles/sync-state-set.ts';
+import { assertMasterCoversLogEnd } from '../tools/lab/assertions/replication/log-files.ts';
 import type { FaultName } from '../tools/lab/faults/faults.ts';
 import { serversOf } from '../tools/lab/trial/who.ts';
 import { after, afterFault, afterLostMaster, afterTraffic } from './support/after.ts';

@@ -1,8 +1,8 @@
 import { Given, Then, When } from '@cucumber/cucumber';
-import { CopiedTables } from '../tools/lab/assertions/copied-tables.ts';
-import { ReadOnlyUser } from '../tools/lab/assertions/given-user.ts';
-import { awaitOffsetsCopied, assertCommittedOffsetsKept } from '../tools/lab/assertions/group-progress.ts';
-import { NewTopics } from '../tools/lab/assertions/new-topics.ts';
+import { CopiedTables } from '../tools/lab/assertions/metadata/copied-tables.ts';
+import { ReadOnlyUser } from '../tools/lab/assertions/metadata/read-only-user.ts';
+import { awaitOffsetsCopied, assertCommittedOffsetsKept } from '../tools/lab/assertions/metadata/committed-offsets.ts';
+import { NewTopics } from '../tools/lab/assertions/metadata/new-topics.ts';
 import { after, afterTraffic } from './support/after.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 

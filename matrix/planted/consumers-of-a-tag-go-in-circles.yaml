@@ -1,6 +1,6 @@
 harm: Consumers that ask for some tags get messages again and again, and never pass a long row of other ones.
 changes:
-  - file: reference-impl/store/get-messages.ts
+  - file: reference-impl/store/reads/get-messages.ts
     from: |-
       nextBeginOffset: next,
     to: |-

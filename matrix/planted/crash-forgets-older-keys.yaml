@@ -1,6 +1,6 @@
 harm: After a broker was killed, an operator does not find older messages by their keys.
 changes:
-  - file: reference-impl/store/recovery.ts
+  - file: reference-impl/store/recovery/recovery.ts
     from: |-
       index.truncateTo(start);
     to: |-

@@ -1,6 +1,6 @@
 harm: After a planned restart, or after old files were deleted, consumers never get the oldest message that the commit log still holds.
 changes:
-  - file: reference-impl/store/consume-queue.ts
+  - file: reference-impl/store/queues/consume-queue.ts
     from: |-
       isFiller(view, at) || readInt64(view, at) < minPhysicOffset;
     to: |-

@@ -1,6 +1,6 @@
 harm: A former master that has truncated timer messages skips as many new ones. They are never delivered once it is master again.
 changes:
-  - file: reference-impl/broker/timer/intake.ts
+  - file: reference-impl/broker/timer/enqueuer.ts
     from: |-
       this.#options.files.cut(physicalOffset);
           this.#resume(0);

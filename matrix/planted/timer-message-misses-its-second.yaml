@@ -1,6 +1,6 @@
 harm: A timer message that replicas confirm only after its time is never delivered.
 changes:
-  - file: reference-impl/broker/timer/intake.ts
+  - file: reference-impl/broker/timer/enqueuer.ts
     from: |-
       freeFrom(Math.max(place.slotMs, openMs), openMs)
     to: |-

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { replaceDurably } from './durable-file.ts';
-import { StallableDisk } from './held-disk.fixture.ts';
+import { StallableDisk } from './stallable-disk.fixture.ts';
 import { throughPowerFailures } from '../simulation/power-failure.fixture.ts';
 
 test('replaceDurably syncs the new file, renames it, and then syncs the directory', (t) => {

@@ -3,12 +3,12 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { temporaryHome } from '../access/accounts/home.fixture.ts';
 import { runAdmin } from '../admin/run.ts';
-import { ManualClock } from '../base/held-clock.fixture.ts';
+import { ManualClock } from '../base/manual-clock.fixture.ts';
 import { type Log, silentLog } from '../base/log.ts';
-import { onlyInFullRun } from '../base/repeated.fixture.ts';
+import { onlyInFullRun } from '../base/full-run.fixture.ts';
 import { startTestBroker } from '../broker/lab.ts';
 import type { BrokerConfig } from '../config/broker.ts';
-import { startTestNamesrv } from '../namesrv/lab.ts';
+import { startTestNamesrv } from '../namesrv/test-namesrv.ts';
 import { RequestCode, ResponseCode } from '../remoting/codes.ts';
 import { signedFields } from '../remoting/signing.ts';
 

@@ -11,7 +11,7 @@ import { decodeRecord } from '../message/record.ts';
 import { createRemotingClient } from '../remoting/client.ts';
 import { RequestCode, ResponseCode } from '../remoting/codes.ts';
 import type { RemotingClient, RemotingCommand } from '../remoting/types.ts';
-import { testVariants } from '../base/repeated.fixture.ts';
+import { testVariants } from '../base/full-run.fixture.ts';
 import { BrokerProcess, writeBrokerConfigFile } from './broker-process.fixture.ts';
 
 const killAfterAnswers = 400;

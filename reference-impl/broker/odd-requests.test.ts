@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { decodeSingleFrame, readGolden } from '../remoting/golden.ts';
 import type { RemotingCommand } from '../remoting/types.ts';
-import { readResponseCases, replayResponseCase } from './differences.fixture.ts';
+import { readResponseCases, replayResponseCase } from './recorded-responses.fixture.ts';
 import { type TestBroker, startTestBroker } from './lab.ts';
 
 // Replays golden/remoting/odd-requests-5.3.3.json: requests with missing, empty or invalid fields. Compares the

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { closeSync, ftruncateSync, openSync, readFileSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import type { TestContext } from 'node:test';
-import { ManualClock } from '../base/held-clock.fixture.ts';
+import { ManualClock } from '../base/manual-clock.fixture.ts';
 import type { Release } from '../base/release.ts';
 import type { BrokerConfig } from '../config/broker.ts';
 import { decodeProperties } from '../message/properties.ts';

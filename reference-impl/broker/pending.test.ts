@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { ManualClock } from '../base/held-clock.fixture.ts';
+import { ManualClock } from '../base/manual-clock.fixture.ts';
 import { type Log, silentLog } from '../base/log.ts';
 import { encodeProperties } from '../message/properties.ts';
 import { pendingText } from '../message/pending/pending.ts';

@@ -6,11 +6,11 @@ import { scanHeldPulls } from './pull/scan-held-pulls.ts';
 import { SendPath } from './send/send-path.ts';
 import type { BrokerService } from './service.ts';
 import { brokerServices } from './services.ts';
-import { AdminChangeReplicator } from './slave/copied-changes.ts';
+import { AdminChangeReplicator } from './slave/admin-change-replicator.ts';
 import { MetadataCopy } from './slave/metadata-copy.ts';
 import { LogicalRequests } from './static-topics/logical-requests.ts';
 import { OtherBrokers } from './static-topics/other-brokers.ts';
-import { restoreTopicsFromLog } from './topics/topics-of-log.ts';
+import { restoreTopicsFromLog } from './topics/restore-topics.ts';
 
 /** Interval of the check for timed-out sends. The shortest documented timeout is 3 s. */
 const acknowledgementSweepMs = 100;

@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { SwitchlabError } from '../base/errors.ts';
-import { startTestNamesrv } from '../namesrv/lab.ts';
+import { startTestNamesrv } from '../namesrv/test-namesrv.ts';
 import { startTestBroker } from './lab.ts';
 
 function hasCode(code: string) {

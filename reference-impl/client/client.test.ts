@@ -6,7 +6,7 @@ import { directDial } from '../base/address.ts';
 import { silentLog } from '../base/log.ts';
 import { releases, type Release } from '../base/release.ts';
 import { startTestBroker } from '../broker/lab.ts';
-import { startTestNamesrv } from '../namesrv/lab.ts';
+import { startTestNamesrv } from '../namesrv/test-namesrv.ts';
 import { createConsumer } from './consumer.ts';
 import { createOperator } from './operator.ts';
 import { createProducer } from './producer.ts';

@@ -10,7 +10,7 @@ import { type ControllerCalls, createControllerCalls } from './controller-calls.
 import { createGroupCalls, type GroupCalls } from './group-calls.ts';
 import { createNamesrvCalls, type NamesrvCalls } from './namesrv-calls.ts';
 import { createOffsetCalls, type OffsetCalls } from './offset-calls.ts';
-import { createNamesrvAdminCalls, type NamesrvAdminCalls } from './one-namesrv-calls.ts';
+import { createNamesrvAdminCalls, type NamesrvAdminCalls } from './namesrv-admin-calls.ts';
 import { createPopCalls, type PopCalls } from './pop-calls.ts';
 import { createSendCalls, type SendCalls } from './send-calls.ts';
 import { createUserCalls, type UserCalls } from './user-calls.ts';

@@ -1,4 +1,4 @@
-import { stringEditDistance } from '../base/edits.ts';
+import { stringEditDistance } from '../base/edit-distance.ts';
 
 /**
  * Returns the candidate with the smallest case-insensitive edit distance from `word`, or undefined if none is close

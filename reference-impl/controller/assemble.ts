@@ -12,7 +12,7 @@ import { RaftDriver } from '../dledger/driver.ts';
 import { handlePeerRequests, createPeerSender, createTransferSender } from '../dledger/peers.ts';
 import { Elections } from './elections.ts';
 import { handleControllerRequests } from './handlers.ts';
-import { withRequestMetrics } from './metrics/measured.ts';
+import { withRequestMetrics } from './metrics/request-metrics.ts';
 import { type ControllerMetrics, noMetrics } from './metrics/metrics.ts';
 import type { MetricSources } from './metrics/prometheus.ts';
 import { RoleNotifier } from './role-notifier.ts';

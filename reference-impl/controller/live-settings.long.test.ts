@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { ManualClock } from '../base/held-clock.fixture.ts';
+import { ManualClock } from '../base/manual-clock.fixture.ts';
 import { silentLog } from '../base/log.ts';
 import { seededRandom } from '../base/random.ts';
 import { controllerConfig, controllerMembers, controllerServerKeys } from '../config/controller.ts';

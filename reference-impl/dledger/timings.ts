@@ -1,4 +1,4 @@
-import { millisecondsFromEnv } from '../base/own-settings.ts';
+import { millisecondsFromEnv } from '../base/env-settings.ts';
 import { dledgerTimings, type RaftTimings } from '../raft/options.ts';
 
 /**

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
-import { StallableDisk } from '../base/held-disk.fixture.ts';
+import { StallableDisk } from '../base/stallable-disk.fixture.ts';
 import { Replica, ReplicaSandbox, until } from './replica.fixture.ts';
 import type { AutoSwitchHaService } from './types.ts';
 

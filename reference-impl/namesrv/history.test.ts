@@ -9,7 +9,7 @@ import { silentLog } from '../base/log.ts';
 import { createRemotingClient } from '../remoting/client.ts';
 import { parseFastjson } from '../base/fastjson.ts';
 import type { RemotingClient, RemotingCommand } from '../remoting/types.ts';
-import { startTestNamesrv } from './lab.ts';
+import { startTestNamesrv } from './test-namesrv.ts';
 
 interface Recorded {
   readonly code: number;

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { seededRandom, type Random } from '../base/random.ts';
-import { onlyInFullRun } from '../base/repeated.fixture.ts';
+import { onlyInFullRun } from '../base/full-run.fixture.ts';
 import { decodeJsonHeader } from './json-header.ts';
 import { PlainHeaderReader } from './plain-json-header.ts';
 import type { RemotingCommand } from './types.ts';

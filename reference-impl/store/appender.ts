@@ -4,11 +4,11 @@ import { blankSize, propertiesSizeMax, recordMagic, recordSizeBound } from '../m
 import { hasConsumeQueueEntry, type MessageToStore, SysFlag } from '../message/types.ts';
 import { entryHeaderBytes } from '../raft/entry.ts';
 import { innerNumMax, innerNumOf, isInnerBatch, withInnerBase } from './batch-queues/inner-batch.ts';
-import { propertiesTooLong, recordTooLong } from './commit-log.ts';
+import { propertiesTooLong, recordTooLong } from './commit-log/commit-log.ts';
 import type { DiskGuard } from './disk-guard.ts';
-import type { DLedgerLog } from './dledger-log.ts';
-import { type LightMessage, withLightQueueOffsets, withoutLightQueueOffsets } from './light-queues.ts';
-import { looksTorn, type StoreParts } from './recovery.ts';
+import type { DLedgerLog } from './dledger/dledger-log.ts';
+import { type LightMessage, withLightQueueOffsets, withoutLightQueueOffsets } from './queues/light-queues.ts';
+import { looksTorn, type StoreParts } from './recovery/recovery.ts';
 import type { AppendRefusal, AppendResult, StoreOptions } from './types.ts';
 
 /** The size of DLedger's entry buffers. A larger entry would stop the other members. */

@@ -5,7 +5,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { seededRandom } from '../base/random.ts';
-import { testVariants } from '../base/repeated.fixture.ts';
+import { testVariants } from '../base/full-run.fixture.ts';
 import { decodeRecord } from '../message/record.ts';
 import { openStore } from './open.ts';
 import { storeOptions, temporaryFolder } from './store.fixture.ts';

@@ -4,11 +4,11 @@ import { test } from 'node:test';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Clock } from '../base/clock.ts';
 import { type Disk, systemDisk } from '../base/disk.ts';
-import { ManualClock } from '../base/held-clock.fixture.ts';
-import { StallableDisk } from '../base/held-disk.fixture.ts';
-import { CommitLog } from './commit-log.ts';
-import { Flusher } from './flusher.ts';
-import { logFolders } from './log-folders.ts';
+import { ManualClock } from '../base/manual-clock.fixture.ts';
+import { StallableDisk } from '../base/stallable-disk.fixture.ts';
+import { CommitLog } from './commit-log/commit-log.ts';
+import { Flusher } from './commit-log/flusher.ts';
+import { logFolders } from './commit-log/log-folders.ts';
 import { openStore } from './open.ts';
 import { crashCopyOf, testMessage, assertAppended, storeOptions, temporaryFolder } from './store.fixture.ts';
 

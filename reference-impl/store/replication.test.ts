@@ -4,7 +4,7 @@ import { basename, join } from 'node:path';
 import { test } from 'node:test';
 import { type Disk, systemDisk } from '../base/disk.ts';
 import { seededRandom, type Random } from '../base/random.ts';
-import { testVariants } from '../base/repeated.fixture.ts';
+import { testVariants } from '../base/full-run.fixture.ts';
 import { decodeRecord } from '../message/record.ts';
 import { openStore } from './open.ts';
 import {

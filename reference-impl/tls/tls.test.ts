@@ -4,7 +4,7 @@ import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { connect, type ConnectionOptions } from 'node:tls';
-import { ManualClock } from '../base/held-clock.fixture.ts';
+import { ManualClock } from '../base/manual-clock.fixture.ts';
 import { javaProperties } from '../base/java-options.ts';
 import { silentLog } from '../base/log.ts';
 import type { Release } from '../base/release.ts';

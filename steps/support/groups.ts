@@ -1,4 +1,4 @@
-import { awaitGroupOnline, awaitTraffic } from '../../tools/lab/assertions/group.ts';
+import { awaitGroupOnline, awaitTraffic } from '../../tools/lab/assertions/roles/group.ts';
 import type { SwitchlabWorld } from './world.ts';
 
 const old = 'nameservers/old';

@@ -1,11 +1,11 @@
 import { defineParameterType } from '@cucumber/cucumber';
-import { idRequests, shrinkRequestSenders } from '../../tools/lab/actions/controller-requests.ts';
-import { awaitableEvents } from '../../tools/lab/actions/moments.ts';
-import { operatorCommands } from '../../tools/lab/actions/orders.ts';
-import { partitionShapes } from '../../tools/lab/actions/partition.ts';
-import { pendingGivenSteps, pendingThenSteps } from '../../tools/lab/actions/pending-messages.ts';
-import { registrationMoments } from '../../tools/lab/actions/registration.ts';
-import { recoveryVariants } from '../../tools/lab/actions/returns.ts';
+import { idRequests, shrinkRequestSenders } from '../../tools/lab/actions/protocol/controller-requests.ts';
+import { awaitableEvents } from '../../tools/lab/actions/awaited-events.ts';
+import { operatorCommands } from '../../tools/lab/actions/operator-commands.ts';
+import { partitionShapes } from '../../tools/lab/actions/faults/partition.ts';
+import { pendingGivenSteps, pendingThenSteps } from '../../tools/lab/actions/clients/pending-messages.ts';
+import { registrationMoments } from '../../tools/lab/actions/faults/registration.ts';
+import { recoveryVariants } from '../../tools/lab/actions/faults/recovery.ts';
 import { serverStates } from '../../tools/lab/assertions/states.ts';
 import { failpointFaultNames } from '../../tools/lab/faults/failpoint-faults.ts';
 import { type FaultName, faultNames, faults } from '../../tools/lab/faults/faults.ts';

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { errorText } from '../../reference-impl/base/errors.ts';
-import { keepProcessAlive } from './alive.ts';
+import { keepProcessAlive } from './keep-alive.ts';
 import type { Operations, IpcReply, IpcRequest } from './operations.ts';
 
 /** The child's entry point. It has this module's extension: .ts in a checkout, .js in the package. */

@@ -3,8 +3,8 @@ import { errorText } from '../../reference-impl/base/errors.ts';
 import { type Consumer, createConsumer, type PollResult } from '../../reference-impl/client/consumer.ts';
 import type { ClientOptions } from '../../reference-impl/client/operator.ts';
 import type { MessageQueue } from '../../reference-impl/client/queues.ts';
-import { keepProcessAlive } from './alive.ts';
-import { OffsetTracker, type OffsetTrackerOptions } from './progress.ts';
+import { keepProcessAlive } from './keep-alive.ts';
+import { OffsetTracker, type OffsetTrackerOptions } from './offset-tracker.ts';
 import { receivedMessage } from './received-message.ts';
 import type { ConsumeOptions, ReceivedMessage } from './types.ts';
 

@@ -11,11 +11,11 @@ import { SetupError } from '../base/errors.ts';
 import { until } from '../base/waiting/until.ts';
 import { type Profile, withAccessControlIf, readProfile } from '../lab/settings/profile.ts';
 import { readTopology } from '../lab/settings/topology.ts';
-import { resolveTargets } from '../lab/targets/settle-targets.ts';
+import { resolveTargets } from '../lab/targets/resolve-targets.ts';
 import { parseTargets } from '../lab/targets/targets.ts';
-import { assertSettingsApplied } from './asked-keys.ts';
+import { assertSettingsApplied } from './applied-settings.ts';
 import type { Operations, StartedCluster, StartRequest } from './operations.ts';
-import { groupNamed, serversNamed } from './places.ts';
+import { groupNamed, serversNamed } from './server-names.ts';
 
 interface Parts {
   readonly cluster: Cluster;

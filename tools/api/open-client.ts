@@ -2,7 +2,7 @@ import { type AddressBook, parseAddress, splitAddresses } from '../../reference-
 import { errorText } from '../../reference-impl/base/errors.ts';
 import type { Log } from '../../reference-impl/base/log.ts';
 import { createOperator } from '../../reference-impl/client/operator.ts';
-import { keepProcessAlive } from './alive.ts';
+import { keepProcessAlive } from './keep-alive.ts';
 import { consumeTopic } from './consume.ts';
 import {
   abortSignal,
@@ -15,7 +15,7 @@ import {
   describeValue,
   text,
 } from './options.ts';
-import type { ConsumePositions } from './progress.ts';
+import type { ConsumePositions } from './offset-tracker.ts';
 import { Sender } from './send.ts';
 import type { Client, ClientOptions, ConsumeOptions, Message, ReceivedMessage } from './types.ts';
 

@@ -7,7 +7,7 @@ import { test } from 'node:test';
 import { probe } from '../lab/machine/probe.ts';
 import { until } from '../base/waiting/until.ts';
 import { type Cluster, createClient, startCluster } from './index.ts';
-import { onlyInFullRun } from '../../reference-impl/base/repeated.fixture.ts';
+import { onlyInFullRun } from '../../reference-impl/base/full-run.fixture.ts';
 
 const deadlineMs = 15_000;
 

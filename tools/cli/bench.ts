@@ -3,7 +3,7 @@ import { positiveInteger } from './arguments.ts';
 import { createProgram, printError } from './program.ts';
 import { exitWhenInterrupted } from '../lab/machine/interrupts.ts';
 import { prepareTargets } from '../lab/cluster/prepare-targets.ts';
-import { resolveTargets } from '../lab/targets/settle-targets.ts';
+import { resolveTargets } from '../lab/targets/resolve-targets.ts';
 import { parseTargets, type Targets } from '../lab/targets/targets.ts';
 import { watchedScratch } from '../lab/machine/watcher.ts';
 import { benchBoot } from '../suite/bench/boot-bench.ts';

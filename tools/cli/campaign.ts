@@ -10,7 +10,7 @@ import { interruptedCode, interruptSignal, withTimeLimit } from '../lab/machine/
 import { watchedScratch } from '../lab/machine/watcher.ts';
 import { SetupError } from '../base/errors.ts';
 import { switchlabCommand, shellQuoted } from '../base/text/own-command.ts';
-import { resolveTargets } from '../lab/targets/settle-targets.ts';
+import { resolveTargets } from '../lab/targets/resolve-targets.ts';
 import { whyNoRollingUpgrade } from '../lab/targets/support.ts';
 import { absoluteTargets, parseOneTarget, parseTargets } from '../lab/targets/targets.ts';
 import { parseDurationSeconds, positiveInteger } from './arguments.ts';

@@ -10,8 +10,8 @@ import { readLocalCluster, type LocalCluster } from '../lab/local-cluster/state.
 import { groupsOf, type ServerStatus } from '../lab/local-cluster/status.ts';
 import { until } from '../base/waiting/until.ts';
 import { projectRoot } from '../base/paths/project-root.ts';
-import { clusterDocument } from './cluster-document.ts';
-import { onlyInFullRun } from '../../reference-impl/base/repeated.fixture.ts';
+import { clusterDocument } from './cluster/document.ts';
+import { onlyInFullRun } from '../../reference-impl/base/full-run.fixture.ts';
 
 interface Status {
   readonly servers: readonly ServerStatus[];

@@ -8,7 +8,7 @@ import { holdRunFolder } from '../suite/conformance/finish.ts';
 import { temporaryFolder } from '../lab/machine/folders.ts';
 import { projectRoot } from '../base/paths/project-root.ts';
 import type { RunReport } from '../suite/report/types.ts';
-import { onlyInFullRun } from '../../reference-impl/base/repeated.fixture.ts';
+import { onlyInFullRun } from '../../reference-impl/base/full-run.fixture.ts';
 
 /** Runs `conformance` against the reference server, with one scenario made of `steps`. */
 const conformance = (t: TestContext, name: string, ...steps: readonly string[]) =>

@@ -8,7 +8,7 @@ import { asUserError, assertStoreConvertible } from '../operate/convert/refusals
 import { choiceText, progressPrinter, resultText, verifiedText } from '../operate/convert/report.ts';
 import { SetupError } from '../base/errors.ts';
 import { resolveUserPath } from '../base/paths/user-folder.ts';
-import type { ConversionSummary } from '../lab/upgrade/store-conversion.ts';
+import type { ConversionSummary } from '../lab/upgrade/stores/store-conversion.ts';
 import { positiveInteger } from './arguments.ts';
 import { runWithExitCode, createProgram } from './program.ts';
 

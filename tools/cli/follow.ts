@@ -6,7 +6,7 @@ import { readProgress, writeProgress } from '../operate/upgrade/follow/progress.
 import { readRunbook } from '../operate/upgrade/follow/read-runbook.ts';
 import { upgradeRecordMarkdown } from '../operate/upgrade/follow/record.ts';
 import { rollbackInstructions } from '../operate/upgrade/follow/rollback.ts';
-import { wrapMessage } from '../operate/upgrade/follow/line.ts';
+import { wrapMessage } from '../operate/upgrade/follow/operator-message.ts';
 import { SetupError } from '../base/errors.ts';
 import { interruptSignal } from '../lab/machine/interrupts.ts';
 import { resolveUserPath } from '../base/paths/user-folder.ts';
@@ -14,7 +14,7 @@ import { accessOf } from '../model/cluster/access.ts';
 import { ReadOnlyClient } from '../model/cluster/read-only-client.ts';
 import { timeText } from '../operate/watch/events.ts';
 import { positiveInteger } from './arguments.ts';
-import { parseNamesrvAddresses } from './doctor-live.ts';
+import { parseNamesrvAddresses } from './doctor/live.ts';
 import { runWithExitCode, createProgram } from './program.ts';
 
 interface Options {

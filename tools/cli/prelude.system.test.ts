@@ -8,7 +8,7 @@ import { execa } from 'execa';
 import { temporaryFolder } from '../lab/machine/folders.ts';
 import { projectRoot } from '../base/paths/project-root.ts';
 import { until } from '../base/waiting/until.ts';
-import { onlyInFullRun } from '../../reference-impl/base/repeated.fixture.ts';
+import { onlyInFullRun } from '../../reference-impl/base/full-run.fixture.ts';
 
 const deadline = { deadlineMs: 30_000 };
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { testVariants } from '../../reference-impl/base/repeated.fixture.ts';
+import { testVariants } from '../../reference-impl/base/full-run.fixture.ts';
 import { temporaryFolder } from '../lab/machine/folders.ts';
 import { composeFiles, kubernetesFiles, writeFiles } from '../operate/upgrade/testing/containers.fixture.ts';
 import { rehearse } from './rehearse.fixture.ts';

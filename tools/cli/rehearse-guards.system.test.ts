@@ -4,7 +4,7 @@ import path from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { temporaryFolder } from '../lab/machine/folders.ts';
 import { rehearse, fileFingerprints, type UsersCluster, writeCluster } from './rehearse.fixture.ts';
-import { onlyInFullRun } from '../../reference-impl/base/repeated.fixture.ts';
+import { onlyInFullRun } from '../../reference-impl/base/full-run.fixture.ts';
 
 const files = [
   ...[1, 2].map((n) => `production-4.9/namesrv-${n}.conf`),

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { stateIn } from '../lab/cluster/group-state.ts';
-import type { ConditionContext } from '../lab/upgrade/condition-context.ts';
-import { checkCondition } from '../lab/upgrade/conditions.ts';
+import type { ConditionContext } from '../lab/upgrade/conditions/condition-context.ts';
+import { checkCondition } from '../lab/upgrade/conditions/conditions.ts';
 import { addressOf, stoppedServerFields, healthySnapshot, replica } from '../model/cluster/snapshot.fixture.ts';
 import { Deployment } from '../model/deployment/deployment.ts';
 import { diagnose } from '../operate/doctor/diagnose.ts';

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { execa } from 'execa';
 import { temporaryFolder } from '../lab/machine/folders.ts';
 import { projectRoot } from '../base/paths/project-root.ts';
-import { onlyInFullRun, testVariants } from '../../reference-impl/base/repeated.fixture.ts';
+import { onlyInFullRun, testVariants } from '../../reference-impl/base/full-run.fixture.ts';
 
 /** Runs `npm run <line>`, with `npmrc` as the contents of the user's .npmrc. */
 async function npmRun(line: string, npmrc = ''): Promise<{ exitCode?: number; stdout: string; stderr: string }> {

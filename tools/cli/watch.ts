@@ -3,7 +3,7 @@ import { accessOf } from '../model/cluster/access.ts';
 import { ReadOnlyClient } from '../model/cluster/read-only-client.ts';
 import { lineView, screenView } from '../operate/watch/view.ts';
 import { watch } from '../operate/watch/watch.ts';
-import { parseNamesrvAddresses } from './doctor-live.ts';
+import { parseNamesrvAddresses } from './doctor/live.ts';
 import { runWithExitCode, createProgram } from './program.ts';
 
 const program = createProgram('watch')

@@ -5,7 +5,7 @@ import type { Connection, RemotingCommand } from '../../remoting/types.ts';
 import type { AccessControl, AccessDependencies } from '../access-control.ts';
 import { isSignedWith } from '../signature-check.ts';
 import { Accounts } from './accounts.ts';
-import { missingPermission } from './judge.ts';
+import { missingPermission } from './authorize.ts';
 import { accountRequests } from './requests.ts';
 
 /** Interval at which the ACL files are polled for changes. */

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { onlyInFullRun } from '../../base/repeated.fixture.ts';
+import { onlyInFullRun } from '../../base/full-run.fixture.ts';
 import { sendFuzzedRequests } from './run.fixture.ts';
 import type { FuzzedRole } from './server.fixture.ts';
 

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { seededRandom } from '../../base/random.ts';
-import { RawConnection } from './line.fixture.ts';
+import { RawConnection } from './raw-connection.fixture.ts';
 import { fuzzingAccount, recordedRequests, RequestFuzzer } from './requests.fixture.ts';
 import type { FuzzedRole } from './server.fixture.ts';
 

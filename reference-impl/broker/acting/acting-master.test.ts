@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { testVariants } from '../../base/repeated.fixture.ts';
-import { startTestNamesrv } from '../../namesrv/lab.ts';
+import { testVariants } from '../../base/full-run.fixture.ts';
+import { startTestNamesrv } from '../../namesrv/test-namesrv.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import { startTestBroker, until } from '../lab.ts';
 

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { connect } from 'node:net';
 import { test } from 'node:test';
 import { parseFastjson } from '../../base/fastjson.ts';
-import { ManualClock } from '../../base/held-clock.fixture.ts';
+import { ManualClock } from '../../base/manual-clock.fixture.ts';
 import type { TopicConfig } from '../../remoting/bodies/topic-config.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import type { Connection } from '../../remoting/types.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { startTestNamesrv } from '../../namesrv/lab.ts';
+import { startTestNamesrv } from '../../namesrv/test-namesrv.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import { type TestBroker, startTestBroker } from '../lab.ts';
 import { readLockedQueues } from './queue-locks.ts';

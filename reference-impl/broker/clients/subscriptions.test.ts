@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { parseFastjson } from '../../base/fastjson.ts';
-import { ManualClock } from '../../base/held-clock.fixture.ts';
+import { ManualClock } from '../../base/manual-clock.fixture.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import { startTestBroker, pullFields } from '../lab.ts';
 import { testConsumer, heartbeatBody } from './consumer.fixture.ts';

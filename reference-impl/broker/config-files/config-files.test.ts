@@ -18,7 +18,7 @@ import { TopicTable } from '../topics/topic-table.ts';
 import { ConfigFile } from '../../base/config-file.ts';
 import { type FileValue, writePretty } from './pretty.ts';
 import { ConfigFolder } from './config-folder.ts';
-import { StallableDisk } from '../../base/held-disk.fixture.ts';
+import { StallableDisk } from '../../base/stallable-disk.fixture.ts';
 import { until } from '../lab.ts';
 
 function inFolder(use: (root: string) => void): void {

@@ -1,6 +1,6 @@
 import type { BrokerConfig } from '../../config/broker.ts';
 import type { TopicConfig } from '../../remoting/bodies/topic-config.ts';
-import { isLightQueue, LMQ_PREFIX } from '../../store/light-queues.ts';
+import { isLightQueue, LMQ_PREFIX } from '../../store/queues/light-queues.ts';
 import { type GroupConfig, groupConfig } from '../groups/group-config.ts';
 import { topicConfig } from '../topics/topic-config.ts';
 

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { startTestNamesrv } from '../../namesrv/lab.ts';
+import { startTestNamesrv } from '../../namesrv/test-namesrv.ts';
 import { decodeRecords } from '../../message/record.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import { parseFastjson } from '../../base/fastjson.ts';

@@ -3,11 +3,11 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { samplesOf } from '../../metrics/samples.fixture.ts';
-import { ManualClock } from '../../base/held-clock.fixture.ts';
+import { ManualClock } from '../../base/manual-clock.fixture.ts';
 import { silentLog } from '../../base/log.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import { startTestBroker, until } from '../lab.ts';
-import { runMetricsWorkload } from './conversation.fixture.ts';
+import { runMetricsWorkload } from './workload.fixture.ts';
 
 const recorded = readFileSync(new URL('../../../golden/broker/metrics-5.3.3.txt', import.meta.url), 'utf8');
 const exported = {

@@ -6,7 +6,7 @@ import type { MetricFamily } from '../../metrics/families.ts';
 import { counterSeries, countTable, histogramTable } from '../../metrics/series-table.ts';
 import type { DispatchEvent, MessageStore } from '../../store/types.ts';
 import { type CheckPoint, CheckPointTag, readAcknowledgement, readCheckPoint } from '../pop/check-point.ts';
-import { REVIVED_FROM } from '../pop/returned-message.ts';
+import { REVIVED_FROM } from '../pop/retry-message.ts';
 import { originalTopic, retryTopic } from '../pop/retry-topic.ts';
 import { REVIVE_GROUP } from '../pop/revival.ts';
 import { DLQ_PREFIX, RETRY_PREFIX } from '../topics/topic-name.ts';

@@ -1,6 +1,6 @@
 import type { RemotingCommand, ResponseInit } from '../../remoting/types.ts';
 import type { Connection } from '../../remoting/types.ts';
-import { RewritingConnection } from '../static-topics/answering-connection.ts';
+import { RewritingConnection } from '../static-topics/rewriting-connection.ts';
 
 /** Bounds the table of pending requests, some of which never get a response. */
 const waitingMax = 65_536;

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
-import { onlyInFullRun } from '../../base/repeated.fixture.ts';
+import { onlyInFullRun } from '../../base/full-run.fixture.ts';
 import { listedKeyUses } from '../../config/key-use.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import { decodeSingleFrame, readGolden } from '../../remoting/golden.ts';
@@ -18,7 +18,12 @@ import { pullRows } from './live-settings/pulls.fixture.ts';
 import { queryRows } from './live-settings/queries.fixture.ts';
 import { replicaRows } from './live-settings/replicas.fixture.ts';
 import { retentionRows } from './live-settings/retention.fixture.ts';
-import { type SettingCase, sharedBroker, stopSharedBrokers, updateSettings } from './live-settings/row.fixture.ts';
+import {
+  type SettingCase,
+  sharedBroker,
+  stopSharedBrokers,
+  updateSettings,
+} from './live-settings/setting-case.fixture.ts';
 import { sendRows } from './live-settings/sends.fixture.ts';
 import { storageRows } from './live-settings/storage.fixture.ts';
 

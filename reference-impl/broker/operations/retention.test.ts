@@ -4,7 +4,7 @@ import { freePort } from '../../base/free-port.fixture.ts';
 import { directDial } from '../../base/address.ts';
 import { type Clock, systemClock } from '../../base/clock.ts';
 import { systemDisk } from '../../base/disk.ts';
-import { ManualClock } from '../../base/held-clock.fixture.ts';
+import { ManualClock } from '../../base/manual-clock.fixture.ts';
 import { silentLog } from '../../base/log.ts';
 import { type BrokerConfig, brokerConfig } from '../../config/broker.ts';
 import { RequestCode } from '../../remoting/codes.ts';

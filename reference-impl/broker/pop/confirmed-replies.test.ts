@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { ManualClock } from '../../base/held-clock.fixture.ts';
+import { ManualClock } from '../../base/manual-clock.fixture.ts';
 import { ConfirmedReplies } from './confirmed-replies.ts';
 
 test('a response waits for replication, and becomes the fallback response on timeout or close', () => {

@@ -11,7 +11,7 @@ import { isTagType, SQL92, parseSubscription } from '../clients/subscription.ts'
 import { subscriptionFilter } from '../filters/subscription-filter.ts';
 import { inMemory, joinRecords } from '../pull/pull-answer.ts';
 import { storeRefusal } from '../send/refusals.ts';
-import { PopCollector, type PopCollectorSources, type PopParameters } from './hand-out.ts';
+import { PopCollector, type PopCollectorSources, type PopParameters } from './pop-collector.ts';
 import { checkPopTarget, type PopTarget, readPermissionRefusal } from './pop-checks.ts';
 import type { PopParts } from './pop-parts.ts';
 import { orderlyReviveQid } from './receipt-handle.ts';

@@ -6,7 +6,7 @@ import type { Broker, Handlers } from '../broker.ts';
 import { countedStore } from '../metrics/counted-store.ts';
 import { storeMessage } from '../send/storing.ts';
 import type { BrokerService } from '../service.ts';
-import { ensureInternalTopic } from '../topics/group-topic.ts';
+import { ensureInternalTopic } from '../topics/internal-topic.ts';
 import { AckPath } from './ack-path.ts';
 import { assignmentHandlers } from './assignment/assignments.ts';
 import { ConfirmedReplies } from './confirmed-replies.ts';

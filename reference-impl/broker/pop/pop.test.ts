@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { cpSync } from 'node:fs';
 import { type TestContext, test } from 'node:test';
-import { ManualClock } from '../../base/held-clock.fixture.ts';
-import { onlyInFullRun } from '../../base/repeated.fixture.ts';
+import { ManualClock } from '../../base/manual-clock.fixture.ts';
+import { onlyInFullRun } from '../../base/full-run.fixture.ts';
 import { decodeProperties } from '../../message/properties.ts';
 import { decodeRecords } from '../../message/record.ts';
 import { decodeSingleFrame, type GoldenEntry, readGolden } from '../../remoting/golden.ts';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { ManualClock } from '../../base/held-clock.fixture.ts';
+import { ManualClock } from '../../base/manual-clock.fixture.ts';
 import { decodeProperties, encodeProperties } from '../../message/properties.ts';
 import { decodeRecords } from '../../message/record.ts';
 import { parseFastjson } from '../../base/fastjson.ts';

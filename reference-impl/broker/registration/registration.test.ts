@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { startTestNamesrv } from '../../namesrv/lab.ts';
+import { startTestNamesrv } from '../../namesrv/test-namesrv.ts';
 import { decodeClusterInfo, getBrokerClusterInfo } from '../../remoting/commands/get-broker-cluster-info.ts';
-import { ManualClock } from '../../base/held-clock.fixture.ts';
+import { ManualClock } from '../../base/manual-clock.fixture.ts';
 import { silentLog } from '../../base/log.ts';
 import type { TopicConfig } from '../../remoting/bodies/topic-config.ts';
 import { RequestCode } from '../../remoting/codes.ts';

@@ -12,7 +12,7 @@ import { type BrokerConfig, brokerConfig } from '../../config/broker.ts';
 import { controllerConfig } from '../../config/controller.ts';
 import { startController } from '../../controller/start.ts';
 import { decodeRecords } from '../../message/record.ts';
-import { type TestNamesrv, startTestNamesrv } from '../../namesrv/lab.ts';
+import { type TestNamesrv, startTestNamesrv } from '../../namesrv/test-namesrv.ts';
 import { createRemotingClient } from '../../remoting/client.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import { parseFastjson } from '../../base/fastjson.ts';

@@ -12,7 +12,7 @@ import type { RaftOptions } from '../../raft/options.ts';
 import { createRemotingClient } from '../../remoting/client.ts';
 import { createRemotingServer } from '../../remoting/server.ts';
 import type { RemotingClient, RemotingServer } from '../../remoting/types.ts';
-import type { DLedgerLog } from '../../store/dledger-log.ts';
+import type { DLedgerLog } from '../../store/dledger/dledger-log.ts';
 import type { RoleDependencies } from './types.ts';
 
 /**

@@ -6,7 +6,7 @@ import { ResponseCode } from '../../remoting/codes.ts';
 import type { Connection, RemotingCommand } from '../../remoting/types.ts';
 import type { BrokerRole } from '../role/types.ts';
 import { type AcknowledgedWhen, Acknowledgements } from './acknowledgements.ts';
-import { type PendingSend, PendingSendQueue } from './waiting-answers.ts';
+import { type PendingSend, PendingSendQueue } from './pending-sends.ts';
 
 /** Creates `Acknowledgements` on a fake store and role, and records its responses. */
 function bench(flushDiskType: 'ASYNC_FLUSH' | 'SYNC_FLUSH') {

@@ -7,7 +7,7 @@ import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
 import type { Connection, ExtFields, RemotingCommand, RequestHandler, ResponseInit } from '../../remoting/types.ts';
 import type { Handlers } from '../broker.ts';
 import { PullSysFlag } from '../pull/pull-request.ts';
-import { RewritingConnection } from './answering-connection.ts';
+import { RewritingConnection } from './rewriting-connection.ts';
 import { type LogicalQueue, logicalQueue, toLogical, toPhysical } from './logical-queue.ts';
 import type { MappingTable } from './mapping-table.ts';
 import type { OtherBrokers } from './other-brokers.ts';

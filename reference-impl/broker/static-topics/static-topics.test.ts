@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import { test } from 'node:test';
 import { silentLog } from '../../base/log.ts';
 import { decodeRecords } from '../../message/record.ts';
-import { type TestNamesrv, startTestNamesrv } from '../../namesrv/lab.ts';
+import { type TestNamesrv, startTestNamesrv } from '../../namesrv/test-namesrv.ts';
 import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
 import { parseFastjson } from '../../base/fastjson.ts';
 import { writeFastjson } from '../../base/fastjson-writer.ts';

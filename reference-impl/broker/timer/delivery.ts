@@ -5,7 +5,7 @@ import { decodeProperties, PropertyName } from '../../message/properties.ts';
 import { decodeRecord } from '../../message/record.ts';
 import type { MessageToStore, StoredMessage } from '../../message/types.ts';
 import type { MessageStore } from '../../store/types.ts';
-import { PreviousDeliveries } from './deliveries-in-log.ts';
+import { PreviousDeliveries } from './previous-deliveries.ts';
 import { TimerSlotReader } from './slot.ts';
 import type { TimerFiles } from './files/timer-files.ts';
 import { MovedUnits } from './overdue-rolls.ts';

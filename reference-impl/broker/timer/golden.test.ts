@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { decodeProperties } from '../../message/properties.ts';
-import { testVariants } from '../../base/repeated.fixture.ts';
+import { testVariants } from '../../base/full-run.fixture.ts';
 import { until } from '../lab.ts';
 import { countKeys, startPendingStoreBroker, unpackPendingStore } from '../pending.fixture.ts';
 

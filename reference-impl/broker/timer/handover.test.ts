@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { directDial } from '../../base/address.ts';
-import { ManualClock } from '../../base/held-clock.fixture.ts';
+import { ManualClock } from '../../base/manual-clock.fixture.ts';
 import { silentLog } from '../../base/log.ts';
 import { createRemotingClient } from '../../remoting/client.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import { startTestBroker, until } from '../lab.ts';
-import { decodeTimerCheckpoint } from './files/timer-check.ts';
+import { decodeTimerCheckpoint } from './files/timer-checkpoint.ts';
 
 test('a graceful shutdown waits until an Apache slave has the final timer checkpoint', async () => {
   const clock = new ManualClock(Date.now());

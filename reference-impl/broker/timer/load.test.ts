@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { onlyInFullRun } from '../../base/repeated.fixture.ts';
+import { onlyInFullRun } from '../../base/full-run.fixture.ts';
 import { TestTimer } from './timer.fixture.ts';
 
 /** This process's CPU time, which other load on the machine does not affect. */

@@ -5,7 +5,7 @@ import type { BrokerService } from '../service.ts';
 import { TimerHandover } from './handover.ts';
 import { TimerCheckpointSync } from './timer-sync.ts';
 import { recall } from './recall.ts';
-import { encodeTimerCheckpoint } from './files/timer-check.ts';
+import { encodeTimerCheckpoint } from './files/timer-checkpoint.ts';
 
 /** Handles the timer checkpoint, timer metrics and recall requests (60, 61, 370). `broker.timer` does the delivery. */
 export function timerRequests(broker: Broker, acknowledgements: Acknowledgements): BrokerService {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { testVariants } from '../../base/repeated.fixture.ts';
+import { testVariants } from '../../base/full-run.fixture.ts';
 import { TestTimer } from './timer.fixture.ts';
 
 test('messages are delivered in order of due time, at most one period and one tick late', async (t) => {

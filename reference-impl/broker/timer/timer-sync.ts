@@ -2,7 +2,7 @@ import type { Timer } from '../../base/clock.ts';
 import { errorText } from '../../base/errors.ts';
 import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
 import { type Broker, isSlave } from '../broker.ts';
-import { decodeTimerCheckpoint } from './files/timer-check.ts';
+import { decodeTimerCheckpoint } from './files/timer-checkpoint.ts';
 
 const lookMs = 3000;
 const metricsMs = 60_000;

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import type { TestContext } from 'node:test';
 import { systemDisk } from '../../base/disk.ts';
-import { ManualClock } from '../../base/held-clock.fixture.ts';
+import { ManualClock } from '../../base/manual-clock.fixture.ts';
 import { silentLog } from '../../base/log.ts';
 import { type BrokerConfig, brokerConfig } from '../../config/broker.ts';
 import { decodeProperties } from '../../message/properties.ts';

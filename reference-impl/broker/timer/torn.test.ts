@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { statSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { testVariants } from '../../base/repeated.fixture.ts';
+import { testVariants } from '../../base/full-run.fixture.ts';
 import { temporaryFolder } from '../../store/store.fixture.ts';
 import { unitBytes } from './files/timer-unit.ts';
 import { TestTimer } from './timer.fixture.ts';

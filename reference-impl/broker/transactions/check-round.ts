@@ -5,7 +5,7 @@ import type { Connection } from '../../remoting/types.ts';
 import type { AppendRefusal, AppendResult, MessageStore } from '../../store/types.ts';
 import { transactionCheckRequest } from './check-request.ts';
 import { givenUpMessage, halfCopy } from './half-message.ts';
-import type { OpenHalfMessage, OpenHalfMessages } from './open-halves.ts';
+import type { OpenHalfMessage, OpenHalfMessages } from './open-half-messages.ts';
 import type { SlicedWork } from './slices.ts';
 import { type CheckLimits, checkVerdict } from './verdict.ts';
 

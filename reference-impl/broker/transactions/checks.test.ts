@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { ManualClock } from '../../base/held-clock.fixture.ts';
+import { ManualClock } from '../../base/manual-clock.fixture.ts';
 import { silentLog } from '../../base/log.ts';
-import { onlyInFullRun } from '../../base/repeated.fixture.ts';
+import { onlyInFullRun } from '../../base/full-run.fixture.ts';
 import { decodeProperties, encodeProperties } from '../../message/properties.ts';
 import { decodeRecord } from '../../message/record.ts';
 import { TRANS_CHECK_MAX_TIME_TOPIC, HALF_TOPIC } from '../../message/transaction-topics.ts';

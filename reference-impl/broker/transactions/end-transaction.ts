@@ -11,7 +11,7 @@ import { type Broker, isSlave } from '../broker.ts';
 import { notAvailable, overloadResponse } from '../send/refusals.ts';
 import type { SendPath } from '../send/send-path.ts';
 import { commitTransaction, commitRefusal } from './commit.ts';
-import { toOpenHalfMessage } from './open-halves.ts';
+import { toOpenHalfMessage } from './open-half-messages.ts';
 import { isPastImmunityTime } from './verdict.ts';
 
 type Header = HeaderOf<typeof endTransaction.request>;

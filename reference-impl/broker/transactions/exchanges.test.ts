@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { ManualClock } from '../../base/held-clock.fixture.ts';
+import { ManualClock } from '../../base/manual-clock.fixture.ts';
 import { HALF_TOPIC } from '../../message/transaction-topics.ts';
 import { hostHex, offsetMsgId } from '../../message/ids.ts';
-import { testVariants } from '../../base/repeated.fixture.ts';
+import { testVariants } from '../../base/full-run.fixture.ts';
 import { decodeProperties } from '../../message/properties.ts';
 import { decodeRecord, decodeRecords } from '../../message/record.ts';
 import type { StoredMessage } from '../../message/types.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { testVariants } from '../../base/repeated.fixture.ts';
+import { testVariants } from '../../base/full-run.fixture.ts';
 import { until } from '../lab.ts';
 import { countKeys, startPendingStoreBroker } from '../pending.fixture.ts';
 import { TransactionProducer } from './producer.fixture.ts';

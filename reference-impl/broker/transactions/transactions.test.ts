@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { ManualClock } from '../../base/held-clock.fixture.ts';
-import { testVariants } from '../../base/repeated.fixture.ts';
+import { ManualClock } from '../../base/manual-clock.fixture.ts';
+import { testVariants } from '../../base/full-run.fixture.ts';
 import { decodeProperties } from '../../message/properties.ts';
 import { decodeRecords } from '../../message/record.ts';
 import type { StoredMessage } from '../../message/types.ts';

@@ -12,7 +12,7 @@ import type { RunningServer } from '../../base/running.ts';
 import { type ControllerConfig, controllerConfig } from '../../config/controller.ts';
 import { samplesOf } from '../../metrics/samples.fixture.ts';
 import { startController } from '../start.ts';
-import { runControllerMetricsWorkload } from './conversation.fixture.ts';
+import { runControllerMetricsWorkload } from './workload.fixture.ts';
 
 const recorded = readFileSync(new URL('../../../golden/controller/metrics-5.3.3.txt', import.meta.url), 'utf8');
 

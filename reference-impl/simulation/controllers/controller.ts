@@ -12,7 +12,7 @@ import { ReplicasInfo } from '../../controller/state/replicas.ts';
 import { ControllerDisk } from './disk.ts';
 import type { Endpoint } from '../network.ts';
 import type { SimulatedProcess } from '../virtual-time.ts';
-import { ControllerObserver } from './watch.ts';
+import { ControllerObserver } from './observer.ts';
 import type { ControllerWorld } from './world.ts';
 
 /** Segments are small so that one schedule fills several of them. */

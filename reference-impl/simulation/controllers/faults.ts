@@ -2,7 +2,7 @@ import type { Random } from '../../base/random.ts';
 import type { SimulatedBroker } from './broker.ts';
 import type { SimulatedController } from './controller.ts';
 import type { SimulatedTool } from './tool.ts';
-import { dummyEventBrokerName } from './watch.ts';
+import { dummyEventBrokerName } from './observer.ts';
 import type { ControllerWorld } from './world.ts';
 
 const frozenMaxMs = 2000;

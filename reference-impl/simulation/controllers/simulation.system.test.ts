@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { type CountName, zeroCounts } from './counts.ts';
 import { runSchedule } from './simulation.ts';
-import { testVariants } from '../../base/repeated.fixture.ts';
+import { testVariants } from '../../base/full-run.fixture.ts';
 
 const schedules = testVariants([10, 25]).at(-1)!;
 

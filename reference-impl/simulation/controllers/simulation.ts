@@ -10,7 +10,7 @@ import { type CountName, type Counts, zeroCounts } from './counts.ts';
 import { type ControllerDefectName, type ControllerDefect, defects } from './defects.ts';
 import { Faults } from './faults.ts';
 import { SimulatedNetwork } from '../network.ts';
-import { ScheduleLog } from '../notes.ts';
+import { ScheduleLog } from '../schedule-log.ts';
 import type { ScheduleOutcome } from '../program.ts';
 import { ControllerInvariantChecker } from './safety.ts';
 import { SimulatedTool } from './tool.ts';

@@ -11,7 +11,7 @@ import { ConfigFolder } from '../../broker/config-files/config-folder.ts';
 import { assembleBroker } from '../../broker/create.ts';
 import { ControlledRole } from '../../broker/role/controlled.ts';
 import { Acknowledgements } from '../../broker/send/acknowledgements.ts';
-import type { PendingSend } from '../../broker/send/waiting-answers.ts';
+import type { PendingSend } from '../../broker/send/pending-sends.ts';
 import { Settings } from '../../broker/settings.ts';
 import { TopicTable } from '../../broker/topics/topic-table.ts';
 import { RunningBroker } from '../../broker/running-broker.ts';

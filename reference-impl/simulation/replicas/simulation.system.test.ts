@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { runSchedule } from './simulation.ts';
-import { testVariants } from '../../base/repeated.fixture.ts';
+import { testVariants } from '../../base/full-run.fixture.ts';
 
 const firstSeed = 57;
 const schedules = testVariants([5, 25]).at(-1)!;

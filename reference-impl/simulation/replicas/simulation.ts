@@ -5,7 +5,7 @@ import { type Random, seededRandom } from '../../base/random.ts';
 import { raftTimings } from '../../dledger/timings.ts';
 import { VirtualTime } from '../virtual-time.ts';
 import { SimulatedNetwork } from '../network.ts';
-import { ScheduleLog } from '../notes.ts';
+import { ScheduleLog } from '../schedule-log.ts';
 import type { ScheduleOutcome } from '../program.ts';
 import { controllerGroup, type SimulatedController } from '../controllers/controller.ts';
 import { ControllerInvariantChecker as ControllerSafety } from '../controllers/safety.ts';

@@ -2,8 +2,8 @@ import { join } from 'node:path';
 import { readInt64, writeInt64 } from '../../base/bytes.ts';
 import type { OpenFiles } from '../../base/open-files.ts';
 import { Segments } from '../../base/segments.ts';
-import type { PutResult } from '../consume-queue.ts';
-import { UnitLog, type Units } from '../unit-log.ts';
+import type { PutResult } from '../queues/consume-queue.ts';
+import { UnitLog, type Units } from '../queues/unit-log.ts';
 
 // Batch consume queue unit, 46 bytes, big-endian:
 //    0 physicalOffset i64 | 8 size i32 | 12 tagsCode i64 | 20 storeTimestamp i64 | 28 msgBaseOffset i64 | 36 batchNum i16

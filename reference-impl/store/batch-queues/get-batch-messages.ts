@@ -1,5 +1,5 @@
-import type { CommitLog } from '../commit-log.ts';
-import { emptyGetMessageResult, totalMemoryBytes, matchesTagsCode, RecordReader } from '../record-reader.ts';
+import type { CommitLog } from '../commit-log/commit-log.ts';
+import { emptyGetMessageResult, totalMemoryBytes, matchesTagsCode, RecordReader } from '../reads/record-reader.ts';
 import type { GetMessageResult, GetMessageStatus, MessageFilter, TransferLimits } from '../types.ts';
 import { type BatchConsumeQueue, batchUnitSize, readBatchUnit } from './batch-consume-queue.ts';
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { seededRandom } from '../../base/random.ts';
-import { testVariants } from '../../base/repeated.fixture.ts';
+import { testVariants } from '../../base/full-run.fixture.ts';
 import { decodeProperties } from '../../message/properties.ts';
 import { decodeRecord } from '../../message/record.ts';
 import { openStore } from '../open.ts';

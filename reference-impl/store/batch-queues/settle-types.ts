@@ -1,6 +1,6 @@
 import { viewOf } from '../../base/bytes.ts';
-import { lookMessage } from '../queries.ts';
-import type { StoreParts } from '../recovery.ts';
+import { lookMessage } from '../reads/queries.ts';
+import type { StoreParts } from '../recovery/recovery.ts';
 
 /** Rebuilds ordinary consume queues as batch queues, for topics whose configuration turns out to be BatchCQ. */
 export function convertMistypedQueues({ log, queues, dispatcher }: StoreParts): void {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { type Random, seededRandom } from '../../base/random.ts';
-import { testVariants } from '../../base/repeated.fixture.ts';
+import { testVariants } from '../../base/full-run.fixture.ts';
 import { SimulatedDisk } from '../../simulation/disk.ts';
 import { type SimulatedProcess, VirtualTime } from '../../simulation/virtual-time.ts';
 import { decodeRecord } from '../../message/record.ts';

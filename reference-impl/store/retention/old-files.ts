@@ -1,8 +1,8 @@
 import type { Disk } from '../../base/disk.ts';
-import type { AnyQueue } from '../queue-table.ts';
-import type { Checkpointer } from '../checkpointer.ts';
-import type { DLedgerLog } from '../dledger-log.ts';
-import type { StoreParts } from '../recovery.ts';
+import type { AnyQueue } from '../queues/queue-table.ts';
+import type { Checkpointer } from '../recovery/checkpointer.ts';
+import type { DLedgerLog } from '../dledger/dledger-log.ts';
+import type { StoreParts } from '../recovery/recovery.ts';
 import type { RetentionTarget } from './types.ts';
 
 type Parts = Pick<StoreParts, 'log' | 'queues' | 'index'> & { readonly dledger: DLedgerLog | null };

@@ -3,7 +3,7 @@ import { readdirSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { systemDisk } from '../../base/disk.ts';
-import { ManualClock } from '../../base/held-clock.fixture.ts';
+import { ManualClock } from '../../base/manual-clock.fixture.ts';
 import { silentLog } from '../../base/log.ts';
 import type { Release } from '../../base/release.ts';
 import { until } from '../../broker/lab.ts';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { notValidMessage, mustBeMessage } from './mistakes.ts';
+import { notValidMessage, mustBeMessage } from './schema-errors.ts';
 
 /** Configuration keys and values as they go into a properties file. */
 export type Settings = Readonly<Record<string, string | number | boolean>>;

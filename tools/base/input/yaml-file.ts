@@ -10,7 +10,7 @@ import { resolveUserPath } from '../paths/user-folder.ts';
 import { decodeText } from './decoded.ts';
 import { readInput } from './input-file.ts';
 import { inputLimits } from './input-limits.ts';
-import { schemaErrorMap } from './mistakes.ts';
+import { schemaErrorMap } from './schema-errors.ts';
 import { didYouMean, nearestFirst } from '../text/nearest.ts';
 import { parseWithinLimits } from './yaml-documents.ts';
 

@@ -1,4 +1,4 @@
-import { stringEditDistance } from '../../../reference-impl/base/edits.ts';
+import { stringEditDistance } from '../../../reference-impl/base/edit-distance.ts';
 
 /** A name is close if it differs by at most this fraction. */
 const differenceMax = 1 / 2;

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { setTimeout as delay } from 'node:timers/promises';
 import { throughout, until } from './until.ts';
 import { ConditionFailure, Inconclusive, ProcessExit } from '../errors.ts';
-import type { MachineLoad } from './fair-deadline.ts';
+import type { MachineLoad } from './load-aware-deadline.ts';
 
 const machine = (stretch: number): MachineLoad => ({
   stretch: () => stretch,

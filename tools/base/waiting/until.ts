@@ -12,7 +12,7 @@ import {
   Unsupported,
 } from '../errors.ts';
 import type { FailedWait, FailureFields } from '../failure.ts';
-import { LoadAwareDeadline, type MachineLoad } from './fair-deadline.ts';
+import { LoadAwareDeadline, type MachineLoad } from './load-aware-deadline.ts';
 import { Late, within } from './within.ts';
 
 export interface Deadline {

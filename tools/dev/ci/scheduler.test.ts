@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
-import { onlyInTestAll } from '../../../reference-impl/base/repeated.fixture.ts';
+import { onlyInTestAll } from '../../../reference-impl/base/full-run.fixture.ts';
 import { withEnv } from '../../base/with-env.fixture.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { commandPart, type Job, type TestPart } from './part.ts';

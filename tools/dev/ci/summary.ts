@@ -1,4 +1,4 @@
-import { onlyInTestAll } from '../../../reference-impl/base/repeated.fixture.ts';
+import { onlyInTestAll } from '../../../reference-impl/base/full-run.fixture.ts';
 import { tableLines } from '../../base/text/table.ts';
 import { counted } from '../../base/text/units.ts';
 import type { JobVerdict } from './part.ts';

@@ -4,7 +4,7 @@ import { testCommand } from './test-command.ts';
 import { testFiles } from './test-files.ts';
 
 const [script, ...args] = process.argv.slice(2) as [keyof typeof testCommands, ...string[]];
-// Read by reference-impl/base/repeated.fixture.ts.
+// Read by reference-impl/base/full-run.fixture.ts.
 if (script !== 'test') process.env.SWITCHLAB_TESTS = 'all';
 process.exitCode = await testCommand(script, testCommands[script], args);
 if (script === 'test')

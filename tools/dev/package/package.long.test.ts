@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { after, before, test } from 'node:test';
 import { copyToProject, type InstalledPackage, installPackage } from './installed.fixture.ts';
-import { runDocumentedTest } from './pasted.fixture.ts';
+import { runDocumentedTest } from './documented-tests.fixture.ts';
 
 let user: InstalledPackage;
 before(async () => {

@@ -1,12 +1,12 @@
 import type { BrokerEpochs } from '../../../reference-impl/client/broker-calls.ts';
-import { electMaster } from '../assertions/elect-master.ts';
-import { awaitFailover, awaitListedAsMaster } from '../assertions/masters.ts';
-import { awaitInSync } from '../assertions/sync-state-set.ts';
+import { electMaster } from '../assertions/roles/elect-master.ts';
+import { awaitFailover, awaitListedAsMaster } from '../assertions/roles/masters.ts';
+import { awaitInSync } from '../assertions/roles/sync-state-set.ts';
 import type { PlannedServer } from '../cluster/plan-servers.ts';
 import { BrokenPromise, ConditionFailure } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
 import type { Trial } from '../trial/trial.ts';
-import { injectFault } from './faults.ts';
+import { injectFault } from './faults/faults.ts';
 
 /** One master change: the epoch that the controller assigned, and the elected replica's log end before and after. */
 interface MasterChange {

@@ -1,6 +1,6 @@
-import { assertOneControllerGroup } from '../assertions/controllers.ts';
-import { awaitGroupOnline } from '../assertions/group.ts';
-import { awaitListedAsMaster } from '../assertions/masters.ts';
+import { assertOneControllerGroup } from '../assertions/controllers/controllers.ts';
+import { awaitGroupOnline } from '../assertions/roles/group.ts';
+import { awaitListedAsMaster } from '../assertions/roles/masters.ts';
 import { addressOf, type PlannedServer } from '../cluster/plan-servers.ts';
 import { Inconclusive } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';

@@ -1,5 +1,5 @@
 import { RequestCode } from '../../../reference-impl/remoting/codes.ts';
-import { logEnds } from '../assertions/log-files.ts';
+import { logEnds } from '../assertions/replication/log-files.ts';
 import type { GroupView } from '../cluster/observer.ts';
 import { addressOf, type PlannedServer } from '../cluster/plan-servers.ts';
 import { ConditionFailure } from '../../base/errors.ts';

@@ -1,4 +1,4 @@
-import { messagesWithOffsets } from '../assertions/replica-logs.ts';
+import { messagesWithOffsets } from '../assertions/replication/replica-logs.ts';
 import type { PlannedServer } from '../cluster/plan-servers.ts';
 import { ScenarioError } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';

@@ -1,8 +1,8 @@
-import { awaitInSync, awaitListed } from '../assertions/sync-state-set.ts';
+import { awaitInSync, awaitListed } from '../assertions/roles/sync-state-set.ts';
 import { ScenarioError } from '../../base/errors.ts';
 import type { Trial } from '../trial/trial.ts';
 import { serversOf } from '../trial/who.ts';
-import { injectFault } from './faults.ts';
+import { injectFault } from './faults/faults.ts';
 
 /**
  * Upgrades servers to the release under test by a rolling restart. Before the next one stops, a broker must be back in

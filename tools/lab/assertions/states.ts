@@ -3,45 +3,50 @@ import { ScenarioError } from '../../base/errors.ts';
 import type { Role } from '../settings/role.ts';
 import type { Trial } from '../trial/trial.ts';
 import { serversOf } from '../trial/who.ts';
-import { assertUnreplicatedWithheld, assertReadableFrom, assertAcksWaitForFlush, assertAckJitter } from './answers.ts';
-import { assertNewId, assertSingleId, assertKeptId } from './broker-ids.ts';
-import { assertOnlySlavesConnected, assertBrokersRefuseSends } from './connections.ts';
-import { ControllerRecord } from './controller-record.ts';
+import {
+  assertUnreplicatedWithheld,
+  assertReadableFrom,
+  assertAcksWaitForFlush,
+  assertAckJitter,
+} from './messages/send-outcomes.ts';
+import { assertNewId, assertSingleId, assertKeptId } from './controllers/broker-ids.ts';
+import { assertOnlySlavesConnected, assertBrokersRefuseSends } from './replication/connections.ts';
+import { ControllerRecord } from './controllers/controller-record.ts';
 import {
   assertOneControllerGroup,
   assertNoControllerLeader,
   assertGroupUnknown,
   assertRefusesToStart,
   assertControllerStaysOut,
-} from './controllers.ts';
-import { assertActiveBrokerMetric } from './controller-metrics.ts';
-import { assertAppendsToSingleQueue } from './copied-queue.ts';
-import { CopiedTables } from './copied-tables.ts';
-import { assertEpochFile } from './epoch-file.ts';
-import { ForwardedTimers } from './forwarded-timers.ts';
-import { assertLookupByKey } from './found-by-key.ts';
-import { ReadOnlyUser } from './given-user.ts';
-import { OffsetReset } from './group-set-back.ts';
+} from './controllers/controllers.ts';
+import { assertActiveBrokerMetric } from './controllers/controller-metrics.ts';
+import { assertAppendsToSingleQueue } from './replication/copied-queue.ts';
+import { CopiedTables } from './metadata/copied-tables.ts';
+import { assertEpochFile } from './replication/epoch-file.ts';
+import { ForwardedTimers } from './messages/forwarded-timers.ts';
+import { assertLookupByKey } from './messages/found-by-key.ts';
+import { ReadOnlyUser } from './metadata/read-only-user.ts';
+import { OffsetReset } from './metadata/offset-reset.ts';
 import {
   assertStaysUnwritable,
   awaitNoWritableQueue,
   awaitSameRoutes,
   awaitActingMaster,
   assertStayListed,
-} from './group.ts';
-import { awaitLightOffset } from './light-queue-offset.ts';
-import { assertLogBeginsAt } from './log-files.ts';
-import { ManyTopics } from './many-topics.ts';
-import { assertElected, awaitListedAsMaster, awaitListedAsSlave, assertStaysListedAsMaster } from './masters.ts';
-import { NewTopics } from './new-topics.ts';
-import { assertOversizedMessageRefused } from './oversized-message.ts';
-import { assertStoreTimeAhead } from './own-clock.ts';
-import { assertOneVotePerTerm } from './own-vote.ts';
-import { divergentControllers } from './raft-logs.ts';
+} from './roles/group.ts';
+import { awaitLightOffset } from './metadata/light-queue-offset.ts';
+import { assertLogBeginsAt } from './replication/log-files.ts';
+import { ManyTopics } from './metadata/many-topics.ts';
+import { assertElected, awaitListedAsMaster, awaitListedAsSlave, assertStaysListedAsMaster } from './roles/masters.ts';
+import { NewTopics } from './metadata/new-topics.ts';
+import { assertOversizedMessageRefused } from './messages/oversized-message.ts';
+import { assertStoreTimeAhead } from './clock-jump.ts';
+import { assertOneVotePerTerm } from './controllers/one-vote-per-term.ts';
+import { divergentControllers } from './controllers/raft-logs.ts';
 import { assertNoViolations } from '../run/violations.ts';
-import * as logs from './replica-logs.ts';
-import { assertNoHaThreadLeak, assertSingleSendsQuick } from './replication-costs.ts';
-import * as set from './sync-state-set.ts';
+import * as logs from './replication/replica-logs.ts';
+import { assertNoHaThreadLeak, assertSingleSendsQuick } from './replication/replication-costs.ts';
+import * as set from './roles/sync-state-set.ts';
 
 type Servers = readonly PlannedServer[];
 type Holds = (trial: Trial, servers: Servers) => Promise<void>;

@@ -7,10 +7,10 @@ import type { Timed } from '../run/timeline.ts';
 import { reusedBrokerIds } from './broker-ids.ts';
 import { deadBrokersInSyncStateSet, flappingMaster, flappingSyncStateSet } from './elected-sets.ts';
 import { DiscardedLogDetector } from './kept-logs.ts';
-import { type MetadataChange, allowedValues } from './operator-changes.ts';
+import { type MetadataChange, allowedValues } from './changes/operator-changes.ts';
 import { routeGaps } from './route-gaps.ts';
 import type { Trial } from '../trial/trial.ts';
-import { changedTopic } from './changed-entries.ts';
+import { changedTopic } from './changes/changed-entries.ts';
 import { wrongRoutes } from './listed-routes.ts';
 
 const group = 'broker-a';

@@ -1,4 +1,4 @@
-import { ControllerRecord } from '../assertions/controller-record.ts';
+import { ControllerRecord } from '../assertions/controllers/controller-record.ts';
 import type { Trial } from '../trial/trial.ts';
 
 /** Kills and restarts every controller. Throws `ConditionFailure` if they forget the last elected master. */

@@ -4,7 +4,7 @@ import { refusalCode } from '../../../reference-impl/client/refused.ts';
 import type { StoredMessage } from '../../../reference-impl/message/types.ts';
 import { keyOf } from '../check/contents.ts';
 import { type Delivery, groupBy, type Violation, violationsOf } from '../check/ledger.ts';
-import { isReadable } from '../assertions/found-by-key.ts';
+import { isReadable } from '../assertions/messages/found-by-key.ts';
 import type { Trial } from '../trial/trial.ts';
 
 /** Only this many messages, from the newest files, are checked, to save time. */

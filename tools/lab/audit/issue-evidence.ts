@@ -7,7 +7,7 @@ import type { MessageOrigin, ViolatedInvariant } from '../../base/failure.ts';
 import { isOn, type Settings } from '../../base/input/settings-file.ts';
 import type { KnownIssue, LogSignature, Mode } from '../../model/known-issues/known-issue.ts';
 import { liveChangesFile } from '../run/evidence-folder.ts';
-import { defaultsOf, roleOf } from '../settings/asked-settings.ts';
+import { defaultsOf, roleOf } from '../settings/overridden-settings.ts';
 
 /** The settings and logs that one process left in the evidence folder. */
 export interface ProcessEvidence {

@@ -1,9 +1,9 @@
 import { type Violation, violationsOf } from '../check/ledger.ts';
-import { staleRoutes } from '../assertions/stale-routes.ts';
+import { staleRoutes } from '../assertions/roles/stale-routes.ts';
 import { ConditionFailure, Inconclusive } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
 import type { Trial } from '../trial/trial.ts';
-import { changedTopic, deletedTopic, metadataEntries } from './changed-entries.ts';
+import { changedTopic, deletedTopic, metadataEntries } from './changes/changed-entries.ts';
 
 /** Reports routes that differ from the master's topic configuration or contain stale entries. */
 export async function wrongRoutes(trial: Trial): Promise<Violation[]> {

@@ -7,7 +7,7 @@ import { type Violation, violationsOf } from '../check/ledger.ts';
 import { clientOptions } from '../cluster/client-options.ts';
 import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import type { Trial } from '../trial/trial.ts';
-import { changedTopic } from './changed-entries.ts';
+import { changedTopic } from './changes/changed-entries.ts';
 
 const clientId = 'switchlab@requester';
 const producerGroup = 'PG_requester';

@@ -1,9 +1,9 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { BrokerEpochs, EpochEntry } from '../../../reference-impl/client/broker-calls.ts';
 import type { Violation } from '../check/ledger.ts';
-import { awaitGroupOnline } from '../assertions/group.ts';
+import { awaitGroupOnline } from '../assertions/roles/group.ts';
 import { brokerIntervalMs } from '../assertions/intervals.ts';
-import { assertLogsConverge, awaitCaughtUp } from '../assertions/replica-logs.ts';
+import { assertLogsConverge, awaitCaughtUp } from '../assertions/replication/replica-logs.ts';
 import { startWaves } from '../cluster/cluster.ts';
 import type { FaultName } from '../faults/faults.ts';
 import type { Trial } from '../trial/trial.ts';
@@ -11,7 +11,7 @@ import { SteadyWrites } from './steady-writes.ts';
 import { logStartsMayDiffer, queuesOfMaster, shortenedQueues } from './stored-queues.ts';
 import { loseMaster } from './succession.ts';
 import { wrongRoutes } from './listed-routes.ts';
-import { ScheduledMessages } from './waiting-messages.ts';
+import { ScheduledMessages } from './scheduled-messages.ts';
 
 /** Time for the broker's timer service, which polls every 100 ms, to pick up new messages. */
 const takenMs = 200;

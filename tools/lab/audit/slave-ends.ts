@@ -1,5 +1,5 @@
 import { type Violation, violationsOf } from '../check/ledger.ts';
-import { faultFreePeriodsOf } from '../assertions/calm-times.ts';
+import { faultFreePeriodsOf } from '../assertions/messages/fault-free-periods.ts';
 import { ConditionFailure } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
 import { nameAt } from '../trial/descriptions.ts';

@@ -1,14 +1,14 @@
 import { mayBeLost, storedBy } from '../check/checker.ts';
 import type { SendAttempt, Violation } from '../check/ledger.ts';
-import { isCurrentMaster } from '../assertions/certain-loss.ts';
-import { allowedLossWindows, lossWindowsUnderAnyTiming } from '../assertions/loss-windows.ts';
-import { brokerNames } from '../assertions/message-evidence.ts';
-import { withOrigins } from '../assertions/when-lost.ts';
+import { isCurrentMaster } from '../assertions/messages/certain-loss.ts';
+import { allowedLossWindows, lossWindowsUnderAnyTiming } from '../assertions/messages/loss-windows.ts';
+import { brokerNames } from '../assertions/messages/message-evidence.ts';
+import { withOrigins } from '../assertions/messages/loss-context.ts';
 import { ConditionFailure } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
-import { type BackgroundLoop, atFixedRate } from '../traffic/steady.ts';
+import { type BackgroundLoop, atFixedRate } from '../traffic/loops.ts';
 import type { Trial } from '../trial/trial.ts';
-import { changedTopic } from './changed-entries.ts';
+import { changedTopic } from './changes/changed-entries.ts';
 
 /** No other check sends to this queue. */
 const queueId = 2;

@@ -1,21 +1,21 @@
 import type { Operator } from '../../../reference-impl/client/operator.ts';
 import type { Violation } from '../check/ledger.ts';
-import { awaitGroupOnline } from '../assertions/group.ts';
+import { awaitGroupOnline } from '../assertions/roles/group.ts';
 import { deadDetectionRangeMs } from '../assertions/intervals.ts';
-import { awaitCaughtUp } from '../assertions/replica-logs.ts';
-import { assertNoStaleRoutes } from '../assertions/stale-routes.ts';
+import { awaitCaughtUp } from '../assertions/replication/replica-logs.ts';
+import { assertNoStaleRoutes } from '../assertions/roles/stale-routes.ts';
 import { addressOf, type PlannedServer } from '../cluster/plan-servers.ts';
 import type { FaultName } from '../faults/faults.ts';
 import { until } from '../../base/waiting/until.ts';
 import { isOn } from '../../base/input/settings-file.ts';
 import type { Trial } from '../trial/trial.ts';
-import { inAuditPhase } from './afterwards.ts';
-import { changedTopic } from './changed-entries.ts';
-import { checkLookupByKey } from '../assertions/found-by-key.ts';
+import { inAuditPhase } from './audit-phase.ts';
+import { changedTopic } from './changes/changed-entries.ts';
+import { checkLookupByKey } from '../assertions/messages/found-by-key.ts';
 import { restartControllers } from './controllers.ts';
 import { SteadyWrites } from './steady-writes.ts';
 import { queuesOfMaster, shortenedQueues } from './stored-queues.ts';
-import { ScheduledMessages } from './waiting-messages.ts';
+import { ScheduledMessages } from './scheduled-messages.ts';
 
 const sends = 5;
 /**

@@ -2,7 +2,7 @@ import { hostText } from '../../../reference-impl/message/host.ts';
 import { parseOffsetMsgId } from '../../../reference-impl/message/ids.ts';
 import { contentsKept } from './contents.ts';
 import { type FilteredDeliveries, checkFilter } from './filtered.ts';
-import { deliveredMessagesKept } from './given-out.ts';
+import { deliveredMessagesKept } from './delivered.ts';
 import type { SendAttempt, Delivery, ConsumerProgress, ReplicaLog, Violation } from './ledger.ts';
 import {
   exactlyOnce,
@@ -12,7 +12,7 @@ import {
   orderWithinQueue,
   storedWithoutResponse,
 } from './messages.ts';
-import { type FaultFreePeriod, checkConsumerOffsets } from './progress.ts';
+import { type FaultFreePeriod, checkConsumerOffsets } from './consumer-offsets.ts';
 import { acknowledgedInEverySyncReplica } from './replicas.ts';
 import type { Tally } from './tally.ts';
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { fc } from '../../../reference-impl/base/fast-check.fixture.ts';
-import { correctRun } from './honest-run.fixture.ts';
+import { correctRun } from './correct-run.fixture.ts';
 import type { SendAttempt, Delivery } from './ledger.ts';
 import {
   exactlyOnce,

@@ -4,7 +4,7 @@ import { globSync } from 'node:fs';
 import path from 'node:path';
 import { satisfies, validRange } from 'semver';
 import { z } from 'zod';
-import { mustBeMessage } from '../../base/input/mistakes.ts';
+import { mustBeMessage } from '../../base/input/schema-errors.ts';
 import { text } from '../../base/input/settings-file.ts';
 import { readYaml } from '../../base/input/yaml-file.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';

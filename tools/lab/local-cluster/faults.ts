@@ -8,7 +8,7 @@ import { ProcessExit, SetupError } from '../../base/errors.ts';
 import { switchlabCommand } from '../../base/text/own-command.ts';
 import { until } from '../../base/waiting/until.ts';
 import { launchDetached } from './launch.ts';
-import { stopProcesses, isStillAlive } from './end-processes.ts';
+import { stopProcesses, isStillAlive } from './stop-processes.ts';
 import {
   type ClusterName,
   nameOption,

@@ -5,7 +5,7 @@ import type { ObservedCluster } from '../cluster/observed.ts';
 import { Observer } from '../cluster/observer.ts';
 import { probeRequests } from '../cluster/prepared-process.ts';
 import { discardEvent } from '../run/timeline.ts';
-import { isStillAlive } from './end-processes.ts';
+import { isStillAlive } from './stop-processes.ts';
 import type { LocalCluster, LocalProcess, LocalServer } from './state.ts';
 import type { ServerIdentity } from '../../model/cluster/server.ts';
 

@@ -15,7 +15,7 @@ import type { Profile } from '../settings/profile.ts';
 import type { Targets } from '../targets/targets.ts';
 import { readTopology } from '../settings/topology.ts';
 import { until } from '../../base/waiting/until.ts';
-import { stopProcesses, isStillAlive } from './end-processes.ts';
+import { stopProcesses, isStillAlive } from './stop-processes.ts';
 import { launchDetached } from './launch.ts';
 import {
   clusterFolder,

@@ -47,7 +47,7 @@ test('every recursive delete of the tools goes through ownership.ts', () => {
   const allowed = [
     'tools/cli/install.mjs',
     'tools/lab/machine/ownership.ts',
-    'tools/operate/upgrade/platforms/carry-over.ts',
+    'tools/operate/upgrade/platforms/copy-conf-folder.ts',
   ];
   assert.deepEqual(deleting.sort(), allowed);
 });

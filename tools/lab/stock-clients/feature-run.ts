@@ -7,7 +7,7 @@ import { ProcessExit } from '../../base/errors.ts';
 import { hostsText } from '../settings/hosts-text.ts';
 import { assertParts, installApache } from '../targets/apache-installation.ts';
 import { jarsOfArtifact } from '../targets/apache-library.ts';
-import { cachedBuild } from './built-once.ts';
+import { cachedBuild } from './cached-build.ts';
 import { startProgram } from './client-program.ts';
 import type { Account } from '../../../reference-impl/remoting/types.ts';
 import { signingEnvironment } from './signing.ts';

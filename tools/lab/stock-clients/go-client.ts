@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { execa } from 'execa';
-import { cachedBuild } from './built-once.ts';
+import { cachedBuild } from './cached-build.ts';
 import type { StockClient } from './client-program.ts';
 
 const sourceFolder = path.join(import.meta.dirname, 'go');

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { execa } from 'execa';
 import { hostsText } from '../settings/hosts-text.ts';
 import { assertParts, installApache } from '../targets/apache-installation.ts';
-import { cachedBuild } from './built-once.ts';
+import { cachedBuild } from './cached-build.ts';
 import type { StockClient } from './client-program.ts';
 
 /** The releases whose client and tools the lab uses. */

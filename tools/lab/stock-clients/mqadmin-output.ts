@@ -1,5 +1,5 @@
 import { lt, minor, patch } from 'semver';
-import { typedTopic } from '../audit/changed-entries.ts';
+import { typedTopic } from '../audit/changes/changed-entries.ts';
 
 /** The actual state of a healthy pair of brokers in controller mode. */
 export interface PairFacts {

@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { changedTopic } from '../audit/changed-entries.ts';
+import { changedTopic } from '../audit/changes/changed-entries.ts';
 import { addressOf, type PlannedServer } from '../cluster/plan-servers.ts';
 import { assertBrokerIds } from '../targets/support.ts';
 import type { Trial } from '../trial/trial.ts';

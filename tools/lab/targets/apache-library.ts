@@ -8,7 +8,7 @@ import { SetupError } from '../../base/errors.ts';
 import { isOffline } from '../../base/offline.ts';
 import { type MavenResult, requireMaven, runMaven } from './maven.ts';
 import { type Dependency, parentPomText, pomText } from './pom.ts';
-import { type ReleasePart, recentlyUnavailableParts, cacheUnavailableParts } from './refused-parts.ts';
+import { type ReleasePart, recentlyUnavailableParts, cacheUnavailableParts } from './unavailable-parts.ts';
 import { removeOwnedAsync } from '../machine/ownership.ts';
 
 const wanted: Record<Release, readonly ReleasePart[]> = {

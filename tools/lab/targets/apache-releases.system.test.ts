@@ -4,7 +4,7 @@ import path from 'node:path';
 import { test, type TestContext } from 'node:test';
 import { execa } from 'execa';
 import { temporaryFolder } from '../machine/folders.ts';
-import { onlyInFullRun } from '../../../reference-impl/base/repeated.fixture.ts';
+import { onlyInFullRun } from '../../../reference-impl/base/full-run.fixture.ts';
 
 // A fake `mvn`. It serves the repository described by `repository.json` in its folder, and imitates Maven's output.
 const mvn = `#!${process.execPath}

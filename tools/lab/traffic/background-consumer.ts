@@ -3,9 +3,9 @@ import { createConsumer } from '../../../reference-impl/client/consumer.ts';
 import type { ClientOptions } from '../../../reference-impl/client/operator.ts';
 import type { MessageQueue } from '../../../reference-impl/client/queues.ts';
 import { deliveryOf } from './deliveries.ts';
-import { OffsetCommitter } from './group-progress.ts';
+import { OffsetCommitter } from './offset-committer.ts';
 import type { Ledger } from './ledger-files.ts';
-import { startLoop } from './steady.ts';
+import { startLoop } from './loops.ts';
 
 export interface BackgroundConsumerOptions {
   readonly client: ClientOptions;

@@ -7,7 +7,7 @@ import { checkPop, type PopStep, unacknowledgedPopKeys } from '../check/pop.ts';
 import { type PendingOptions, pendingIntervals } from './pending-options.ts';
 import { pendingSends } from './pending-sends.ts';
 import type { PendingTraffic } from './pending-traffic.ts';
-import { startLoop } from './steady.ts';
+import { startLoop } from './loops.ts';
 
 export interface BackgroundPop extends PendingTraffic {
   readonly steps: readonly PopStep[];

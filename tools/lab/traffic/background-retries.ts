@@ -8,7 +8,7 @@ import { checkRetries, type RetryStep, unconsumedRetryKeys } from '../check/retr
 import { type PendingOptions, pendingIntervals } from './pending-options.ts';
 import { pendingSends } from './pending-sends.ts';
 import type { PendingTraffic } from './pending-traffic.ts';
-import { startLoop } from './steady.ts';
+import { startLoop } from './loops.ts';
 
 export interface BackgroundRetries extends PendingTraffic {
   readonly steps: readonly RetryStep[];

@@ -1,5 +1,5 @@
 import { type ClientOptions, createOperator, type Operator } from '../../../reference-impl/client/operator.ts';
-import { startLoop } from './steady.ts';
+import { startLoop } from './loops.ts';
 
 /** One broker from the route of a topic, with a client to query it. */
 export interface VisitedBroker {

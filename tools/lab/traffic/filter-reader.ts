@@ -3,7 +3,7 @@ import type { Filter } from '../check/filters.ts';
 import { type Delivery, queueName } from '../check/ledger.ts';
 import type { VisitedBroker } from './broker-visits.ts';
 import { deliveryOf } from './deliveries.ts';
-import type { QueueLocks } from './held-queues.ts';
+import type { QueueLocks } from './queue-locks.ts';
 
 const pullMost = 32;
 

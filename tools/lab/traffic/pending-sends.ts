@@ -6,7 +6,7 @@ import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import { LineFile } from './line-file.ts';
 import type { PendingOptions } from './pending-options.ts';
 import type { RepeatableRequest } from './pending-traffic.ts';
-import { atFixedRate } from './steady.ts';
+import { atFixedRate } from './loops.ts';
 
 /** The number of recent successful requests to keep. */
 const keptMax = 200;

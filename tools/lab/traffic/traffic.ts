@@ -23,7 +23,7 @@ import {
 import { type BrokerVisits, type VisitedBroker, visitBrokers } from './broker-visits.ts';
 import { describeKeys, describeSends } from './descriptions.ts';
 import { FilterReader } from './filter-reader.ts';
-import { QueueLocks, type StolenQueue } from './held-queues.ts';
+import { QueueLocks, type StolenQueue } from './queue-locks.ts';
 import { createLedger, type Ledger } from './ledger-files.ts';
 import { SlaveReader } from './slave-reader.ts';
 

@@ -1,4 +1,4 @@
-import type { Condition } from './condition.ts';
+import type { Condition } from './conditions/condition.ts';
 
 /** The conditions after a step or after its rollback. */
 export interface Checkpoint {

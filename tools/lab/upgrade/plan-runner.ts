@@ -5,19 +5,19 @@ import type { Profile } from '../settings/profile.ts';
 import type { Settings } from '../../base/input/settings-file.ts';
 import type { Deadline } from '../../base/waiting/until.ts';
 import type { PlanAction } from './action.ts';
-import type { Condition } from './condition.ts';
+import type { Condition } from './conditions/condition.ts';
 import { runAction } from './run-action.ts';
-import { type Downtime, downtimes, type Load, type LoadCounts } from './load.ts';
-import { checkCondition } from './conditions.ts';
-import type { ConditionContext } from './condition-context.ts';
+import { type Downtime, downtimes, type Load, type LoadCounts } from './load/load.ts';
+import { checkCondition } from './conditions/conditions.ts';
+import type { ConditionContext } from './conditions/condition-context.ts';
 import type { PlanHarm, UpgradePlan } from './plan-file.ts';
 import { refusedOnPurpose, type StepTime } from './planned-stops.ts';
 import { type Masters, mastersOf, scriptOf, type ScriptStep } from './script.ts';
 import type { Site, SiteMember } from './site.ts';
-import { offsetsCopyPeriodMs } from './slave-conditions.ts';
-import { convertStores } from './store-conversion.ts';
-import { untilHolds } from './until-holds.ts';
-import type { Instruction } from './instruction.ts';
+import { offsetsCopyPeriodMs } from './conditions/slave-conditions.ts';
+import { convertStores } from './stores/store-conversion.ts';
+import { untilHolds } from './conditions/until-holds.ts';
+import type { Instruction } from './instructions/instruction.ts';
 
 /** A progress event of a running plan. `number` is the step number. */
 export type PlanEvent = { readonly atMs: number; readonly number: number; readonly load: LoadCounts } & (

@@ -1,7 +1,7 @@
 import type { Settings } from '../../base/input/settings-file.ts';
 import type { Target } from '../targets/target.ts';
 import type { PlanAction } from './action.ts';
-import { changedSettings, type KeyChange, keyChanges } from './key-changes.ts';
+import { changedSettings, type KeyChange, keyChanges } from './instructions/key-changes.ts';
 import type { UpgradePlan } from './plan-file.ts';
 import { roleModeOf, type Site, type SiteMember } from './site.ts';
 import { replicasNeeded, synchronousSettings } from './synchronous-replication.ts';

@@ -6,7 +6,7 @@ import { maskedSettingValue } from '../../base/secrets.ts';
 import type { Profile } from '../settings/profile.ts';
 import type { Settings } from '../../base/input/settings-file.ts';
 import type { PlanAction } from './action.ts';
-import type { Load } from './load.ts';
+import type { Load } from './load/load.ts';
 import { isRunning, processOf, type Site, type SiteMember } from './site.ts';
 import {
   clearStore,
@@ -16,10 +16,10 @@ import {
   storeOf,
   storeOfStopped,
   type StoreLocation,
-} from './store-files.ts';
-import { unconvertStore } from './store-conversion.ts';
+} from './stores/store-files.ts';
+import { unconvertStore } from './stores/store-conversion.ts';
 import type { Masters } from './script.ts';
-import { fillSettings, placeholderValuesOf } from './placeholders.ts';
+import { fillSettings, placeholderValuesOf } from './instructions/placeholders.ts';
 
 export interface ActionContext {
   readonly site: Site;

@@ -3,11 +3,11 @@ import path from 'node:path';
 import { type Violation, violationsOf } from '../check/ledger.ts';
 import { DiscardedLogDetector, type LogOwner } from '../audit/kept-logs.ts';
 import { KnownFindings } from '../audit/known-findings.ts';
-import { OperatorChanges } from '../audit/operator-changes.ts';
+import { OperatorChanges } from '../audit/changes/operator-changes.ts';
 import type { PlanAction } from './action.ts';
 import type { UpgradePlan } from './plan-file.ts';
 import { isRunning, roleModeOf, type Site } from './site.ts';
-import { commitLogFolders } from './stores.ts';
+import { commitLogFolders } from './stores/stores.ts';
 
 /**
  * Checks the invariants of every upgrade: no broker loses an operator's changes, and none discards its log and copies

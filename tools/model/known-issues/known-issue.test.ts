@@ -6,8 +6,8 @@ import { satisfies, validRange } from 'semver';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { namesStep } from '../../suite/report/credit.ts';
 import { regressions } from '../../suite/report/known-issues.ts';
-import { scenariosWithId } from '../../suite/report/scenario-ids.ts';
-import { readRequirements } from '../../suite/report/requirements.ts';
+import { scenariosWithId } from '../../suite/report/scenarios/scenario-ids.ts';
+import { readRequirements } from '../../suite/report/scenarios/requirements.ts';
 import { knownIssues } from './known-issue.ts';
 
 const families = readRequirements();

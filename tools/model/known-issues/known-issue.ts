@@ -5,7 +5,7 @@ import { globSync } from 'node:fs';
 import { gtr, satisfies } from 'semver';
 import { z } from 'zod';
 import { projectRoot } from '../../base/paths/project-root.ts';
-import { mustBeMessage } from '../../base/input/mistakes.ts';
+import { mustBeMessage } from '../../base/input/schema-errors.ts';
 import { optional, requirement, text, version } from '../../base/input/settings-file.ts';
 import { readYaml } from '../../base/input/yaml-file.ts';
 import { unknownScope } from '../procedures/instructions.ts';
@@ -31,11 +31,9 @@ export type Mode = (typeof modes)[number];
 
 const scalar = z.union([z.string(), z.number(), z.boolean()]);
 const settings = optional(z.record(z.string(), scalar), {});
-const releaseRange = z
-  .string()
-  .regex(/^((>=|<=)?\d+\.\d+\.\d+( \|\| | |$))+$/, {
-    error: mustBeMessage('a range of releases such as ">=5.0.0 <=5.5.1"'),
-  });
+const releaseRange = z.string().regex(/^((>=|<=)?\d+\.\d+\.\d+( \|\| | |$))+$/, {
+  error: mustBeMessage('a range of releases such as ">=5.0.0 <=5.5.1"'),
+});
 
 const logSignature = z.strictObject({
   /**

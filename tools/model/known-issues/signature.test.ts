@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { ConditionFailure, failureDetails } from '../../base/errors.ts';
 import { shortDeadline } from '../../base/waiting/failed-wait.fixture.ts';
 import { until } from '../../base/waiting/until.ts';
-import { inAuditPhase } from '../../lab/audit/afterwards.ts';
+import { inAuditPhase } from '../../lab/audit/audit-phase.ts';
 import { contentsKept } from '../../lab/check/contents.ts';
 import { type Delivery, type Violation, violation } from '../../lab/check/ledger.ts';
 import { nothingInvented } from '../../lab/check/messages.ts';

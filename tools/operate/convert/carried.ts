@@ -5,7 +5,7 @@ import { systemDisk } from '../../../reference-impl/base/disk.ts';
 import { errorText } from '../../../reference-impl/base/errors.ts';
 import { silentLog } from '../../../reference-impl/base/log.ts';
 import { ConfigFile } from '../../../reference-impl/base/config-file.ts';
-import { consumeQueueUnitSize } from '../../../reference-impl/store/consume-queue.ts';
+import { consumeQueueUnitSize } from '../../../reference-impl/store/queues/consume-queue.ts';
 import { SetupError } from '../../base/errors.ts';
 
 /** Offsets by a name, such as `TopicA@GroupA`, and by queue or delay level. */

@@ -1,4 +1,4 @@
-import { DLedgerFraming } from '../../../reference-impl/store/dledger-framing.ts';
+import { DLedgerFraming } from '../../../reference-impl/store/dledger/dledger-framing.ts';
 import { entryMagic } from '../../../reference-impl/dledger/entry-format.ts';
 import { entryHeaderBytes } from '../../../reference-impl/raft/entry.ts';
 

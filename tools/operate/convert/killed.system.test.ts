@@ -5,7 +5,7 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { seededRandom } from '../../../reference-impl/base/random.ts';
-import { testVariants } from '../../../reference-impl/base/repeated.fixture.ts';
+import { testVariants } from '../../../reference-impl/base/full-run.fixture.ts';
 import { contents, newConf, temporaryFolder, unpack } from './convert.fixture.ts';
 import type { ConvertOptions } from './convert.ts';
 

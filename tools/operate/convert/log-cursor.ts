@@ -1,7 +1,7 @@
 import { closeSync, openSync, readSync } from 'node:fs';
 import { viewOf } from '../../../reference-impl/base/bytes.ts';
 import { blankRecord, blankSize, incompleteRecord } from '../../../reference-impl/message/record.ts';
-import { type Framing, plainFraming } from '../../../reference-impl/store/framing.ts';
+import { type Framing, plainFraming } from '../../../reference-impl/store/commit-log/framing.ts';
 import { EntryFraming } from './entry-framing.ts';
 
 /** One segment file of a log. */

@@ -1,8 +1,8 @@
 import { readInt64 } from '../../../reference-impl/base/bytes.ts';
 import { physicalOffsetOf, propertiesLengthPosition, recordPosition } from '../../../reference-impl/message/record.ts';
 import { hasConsumeQueueEntry } from '../../../reference-impl/message/types.ts';
-import { type ConsumeQueue, consumeQueueUnitSize } from '../../../reference-impl/store/consume-queue.ts';
-import type { Units } from '../../../reference-impl/store/unit-log.ts';
+import { type ConsumeQueue, consumeQueueUnitSize } from '../../../reference-impl/store/queues/consume-queue.ts';
+import type { Units } from '../../../reference-impl/store/queues/unit-log.ts';
 import { LogCursor, type LogFile } from './log-cursor.ts';
 import type { NewStore } from './new-store.ts';
 import { VerificationFailure } from './proof-failure.ts';

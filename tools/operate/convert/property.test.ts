@@ -5,7 +5,7 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { javaCrc32, readInt64, viewOf } from '../../../reference-impl/base/bytes.ts';
 import { seededRandom } from '../../../reference-impl/base/random.ts';
-import { testVariants } from '../../../reference-impl/base/repeated.fixture.ts';
+import { testVariants } from '../../../reference-impl/base/full-run.fixture.ts';
 import { decodeRecord, propertiesLengthPosition } from '../../../reference-impl/message/record.ts';
 import { openStore } from '../../../reference-impl/store/open.ts';
 import { storeOptions } from '../../../reference-impl/store/store.fixture.ts';

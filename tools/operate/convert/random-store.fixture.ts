@@ -3,7 +3,7 @@ import { systemDisk } from '../../../reference-impl/base/disk.ts';
 import type { Random } from '../../../reference-impl/base/random.ts';
 import { encodeRecord, magicV1, recordSizeBound } from '../../../reference-impl/message/record.ts';
 import { hasConsumeQueueEntry, type MessageToStore, SysFlag } from '../../../reference-impl/message/types.ts';
-import { QueueTable } from '../../../reference-impl/store/queue-table.ts';
+import { QueueTable } from '../../../reference-impl/store/queues/queue-table.ts';
 import { OldLog } from './old-log.fixture.ts';
 
 /** A generated record with its queue offset and log offset. */

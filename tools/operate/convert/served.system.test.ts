@@ -5,7 +5,7 @@ import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
 import { test, type TestContext } from 'node:test';
-import { testVariants } from '../../../reference-impl/base/repeated.fixture.ts';
+import { testVariants } from '../../../reference-impl/base/full-run.fixture.ts';
 import { createClient } from '../../api/index.ts';
 import { reserveBrokerPort, reservePort } from '../../lab/machine/ports.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { javaCrc32 } from '../../../reference-impl/base/bytes.ts';
 import { decodeEntryHeader, decodeIndexUnit, indexUnitBytes } from '../../../reference-impl/dledger/entry-format.ts';
 import { entryHeaderBytes } from '../../../reference-impl/raft/entry.ts';
-import { indexSegmentBytes } from '../../../reference-impl/store/dledger-index.ts';
+import { indexSegmentBytes } from '../../../reference-impl/store/dledger/dledger-index.ts';
 import { SetupError } from '../../base/errors.ts';
 import { entryOf, isIntactFrame } from './entries.ts';
 import { LogCursor, type LogFile } from './log-cursor.ts';

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { folderWith } from '../../model/deployment/folder.fixture.ts';
 import { readDeployment, type DeploymentRequest } from '../../model/deployment/read/read-deployment.ts';
-import { readReferences } from '../../cli/doctor-references.ts';
+import { readReferences } from '../../cli/doctor/references.ts';
 import { diagnose } from './diagnose.ts';
 import { renderJson } from './output/render-machine.ts';
 import { withUnresolved } from './unresolved-values.ts';

@@ -2,7 +2,7 @@ import { ConfFile } from '../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../model/deployment/deployment.ts';
 import type { Setting } from './rule.ts';
 import type { FileLocation, PlacedLine } from '../../model/deployment/platforms/workload.ts';
-import { intendedLines } from './text/meant.ts';
+import { intendedLines } from './text/intended.ts';
 
 /** Lines that do not have their intended effect, or a setting that is missing. */
 export interface Mistake {

@@ -1,4 +1,4 @@
-import { awaitGroupOnline } from '../../lab/assertions/group.ts';
+import { awaitGroupOnline } from '../../lab/assertions/roles/group.ts';
 import type { GroupView } from '../../lab/cluster/observer.ts';
 import { addressOf } from '../../lab/cluster/plan-servers.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';

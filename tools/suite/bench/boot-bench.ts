@@ -1,5 +1,5 @@
 import { availableParallelism } from 'node:os';
-import { awaitGroupOnline } from '../../lab/assertions/group.ts';
+import { awaitGroupOnline } from '../../lab/assertions/roles/group.ts';
 import { Cluster, type ClusterOptions } from '../../lab/cluster/cluster.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { readProfile } from '../../lab/settings/profile.ts';

@@ -8,7 +8,7 @@ import { processStat } from '../../lab/machine/process-stat.ts';
 import { ProcessExit } from '../../base/errors.ts';
 import { hostsText } from '../../lab/settings/hosts-text.ts';
 import { assertParts, installApache } from '../../lab/targets/apache-installation.ts';
-import { cachedBuild } from '../../lab/stock-clients/built-once.ts';
+import { cachedBuild } from '../../lab/stock-clients/cached-build.ts';
 import { javaArguments } from '../../lab/stock-clients/java-client.ts';
 import { withServerJvmOptions } from './java-options.ts';
 

@@ -1,9 +1,9 @@
-import { injectFaultIntoAll } from '../../lab/actions/faults.ts';
-import { recoverServers, recoveryVariants } from '../../lab/actions/returns.ts';
-import { assertMessagesKept } from '../../lab/assertions/acknowledged-messages.ts';
-import { assertOneControllerGroup } from '../../lab/assertions/controllers.ts';
-import { awaitGroupOnline } from '../../lab/assertions/group.ts';
-import { awaitFailover } from '../../lab/assertions/masters.ts';
+import { injectFaultIntoAll } from '../../lab/actions/faults/faults.ts';
+import { recoverServers, recoveryVariants } from '../../lab/actions/faults/recovery.ts';
+import { assertMessagesKept } from '../../lab/assertions/messages/acknowledged-messages.ts';
+import { assertOneControllerGroup } from '../../lab/assertions/controllers/controllers.ts';
+import { awaitGroupOnline } from '../../lab/assertions/roles/group.ts';
+import { awaitFailover } from '../../lab/assertions/roles/masters.ts';
 import { availableParallelism } from 'node:os';
 import type { FaultName } from '../../lab/faults/faults.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';

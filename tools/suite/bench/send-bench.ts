@@ -11,7 +11,7 @@ import {
   type SubprocessMeasurement,
   measureSendsInSubprocess,
   type SendProcessInput,
-} from '../../lab/traffic/sends-apart.ts';
+} from '../../lab/traffic/sends-subprocess.ts';
 import { benchTopologies, startBenchCluster } from './bench-cluster.ts';
 import { median, table } from './table.ts';
 import { moduleExtension } from '../../base/paths/project-root.ts';

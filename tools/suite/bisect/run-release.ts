@@ -9,9 +9,9 @@ import { reportOfScenarios } from '../matrix/assemble.ts';
 import { type CellCache, copyEvidence, type CellResult } from '../matrix/cache.ts';
 import { hashOf, hashOfFeature, hashOfStockClient, hashOfTarget } from '../matrix/content-hash.ts';
 import { writeLineUpReport } from '../matrix/write.ts';
-import type { NamedScenario } from '../report/scenario-names.ts';
+import type { NamedScenario } from '../report/scenarios/scenario-names.ts';
 import { reasonOf } from '../report/verdict.ts';
-import { isInvalidScenario } from '../report/wrong-feature.ts';
+import { isInvalidScenario } from '../report/invalid-scenario.ts';
 import { answerOf, type ReleaseRun, type TestedRelease } from './tested-release.ts';
 
 /** The scenario and options to run on every release. */

@@ -1,9 +1,9 @@
 import type { FailureDetails, FailureFields } from '../../base/failure.ts';
 import { violationsIn } from '../../lab/check/checks.ts';
-import { decisiveViolation } from '../report/reason.ts';
+import { decisiveViolation } from '../report/text/reason.ts';
 import { detailsOf, violationParts } from '../report/failure-details.ts';
-import { capitalized, withFullStop } from '../report/plain-failure.ts';
-import { withoutData } from '../report/readable-json.ts';
+import { capitalized, withFullStop } from '../report/text/plain-failure.ts';
+import { withoutData } from '../report/text/readable-json.ts';
 import type { ScenarioResult } from '../report/types.ts';
 
 /** What identifies a failure, without any wording that a later version may change. */

@@ -1,4 +1,4 @@
-import { masterObservations, noSuccessor } from '../../lab/assertions/lost-masters.ts';
+import { masterObservations, noSuccessor } from '../../lab/assertions/roles/lost-masters.ts';
 import type { Observation } from '../report/types.ts';
 import { counted, secondsText } from '../../base/text/units.ts';
 

@@ -1,5 +1,5 @@
 import type { Random } from '../../../reference-impl/base/random.ts';
-import { campaignPendingSteps } from '../../lab/actions/pending-messages.ts';
+import { campaignPendingSteps } from '../../lab/actions/clients/pending-messages.ts';
 import { failpoints } from '../../lab/faults/failpoint.ts';
 import { type FaultName, faultNamed, faultNames, faults } from '../../lab/faults/faults.ts';
 import { type Action, allFaultedServers, faultOf, killedControllers, type Operation } from './action.ts';

@@ -1,7 +1,7 @@
 import { appendFileSync, existsSync, mkdirSync, readFileSync, renameSync, truncateSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { severityRank } from '../report/reason.ts';
+import { severityRank } from '../report/text/reason.ts';
 import type { FailureCause, CauseKey } from './cause.ts';
 import { type FailoverCost, failoverCostsIn } from './cost.ts';
 import { inCurrentWording } from './former-causes.ts';

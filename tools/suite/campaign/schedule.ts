@@ -1,4 +1,4 @@
-import { campaignPendingSteps } from '../../lab/actions/pending-messages.ts';
+import { campaignPendingSteps } from '../../lab/actions/clients/pending-messages.ts';
 import { type Action, stepText } from './action.ts';
 
 /** A generated test case: a cluster and a sequence of actions. Actions are triggered by events, not by the clock. */

@@ -1,9 +1,9 @@
 import { isDeepStrictEqual } from 'node:util';
-import { speedObservation } from '../../lab/actions/sending-speed.ts';
+import { speedObservation } from '../../lab/actions/clients/sending-speed.ts';
 import { SetupError } from '../../base/errors.ts';
 import { failoverCostSummary } from './cost.ts';
 import type { JournalEntry } from './journal.ts';
-import { readUserConfig, type UserConfigParts } from './own-files.ts';
+import { readUserConfig, type UserConfigParts } from './user-config.ts';
 import { keepEvidence, type ScheduleRunOptions, runSchedules } from './run-schedules.ts';
 import type { Schedule } from './schedule.ts';
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { locationKey } from '../../lab/settings/endings.ts';
-import { builtInScenarios, type DefinedScenario, scenariosWithId } from '../report/scenario-ids.ts';
+import { builtInScenarios, type DefinedScenario, scenariosWithId } from '../report/scenarios/scenario-ids.ts';
 import { planEndings } from './ending-plan.ts';
 
 function endingsById(scenarios: readonly DefinedScenario[], seed = 1): Map<string, string> {

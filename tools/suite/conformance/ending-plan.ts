@@ -6,8 +6,8 @@ import { faults } from '../../lab/faults/faults.ts';
 import { type AssignedEnding, type Ending, endingNames, locationKey } from '../../lab/settings/endings.ts';
 import { pluralVerb } from '../../lab/trial/plural.ts';
 import { SetupError } from '../../base/errors.ts';
-import type { DefinedScenario } from '../report/scenario-ids.ts';
-import { withStableKeys } from '../report/scenario-names.ts';
+import type { DefinedScenario } from '../report/scenarios/scenario-ids.ts';
+import { withStableKeys } from '../report/scenarios/scenario-names.ts';
 
 const endingTagPrefix = '@ending:';
 const faultTexts = [...Object.values(faults).map(({ what }) => what), 'restarts'];

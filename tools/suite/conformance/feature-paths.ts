@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { resolveUserPath } from '../../base/paths/user-folder.ts';
-import { pathsOf, scenariosWithId } from '../report/scenario-ids.ts';
+import { pathsOf, scenariosWithId } from '../report/scenarios/scenario-ids.ts';
 
 /**
  * Converts the user's arguments to Cucumber paths, relative to the project's folder. Each is tried as the user's own

@@ -7,7 +7,7 @@ import { violatedSafety } from '../report/decide.ts';
 import { renderRun } from '../report/outputs/console.ts';
 import type { RunReport, Verdict } from '../report/types.ts';
 import { readOtherReports, reportToGitHub, writeReports } from '../report/outputs/write.ts';
-import { isInvalidScenario } from '../report/wrong-feature.ts';
+import { isInvalidScenario } from '../report/invalid-scenario.ts';
 import { switchlabCommand } from '../../base/text/own-command.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { didYouMean } from '../../base/text/nearest.ts';

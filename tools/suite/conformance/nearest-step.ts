@@ -1,5 +1,5 @@
 import { editDistanceRatio } from '../../base/text/nearest.ts';
-import { editDistance as align } from '../../../reference-impl/base/edits.ts';
+import { editDistance as align } from '../../../reference-impl/base/edit-distance.ts';
 import type { StepText } from './step-library.ts';
 
 /** A `{…}` parameter in a step pattern. */

@@ -4,7 +4,7 @@ import { SetupError, UnfitRelease } from '../../base/errors.ts';
 import { switchlabCommand } from '../../base/text/own-command.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { didYouMean } from '../../base/text/nearest.ts';
-import { builtInScenarios } from '../report/scenario-ids.ts';
+import { builtInScenarios } from '../report/scenarios/scenario-ids.ts';
 import { selectScenarios } from './select-scenarios.ts';
 
 /** Scenarios that a run excludes automatically. */

@@ -1,8 +1,8 @@
 import path from 'node:path';
 import { replayRunCommand } from '../report/replay.ts';
-import type { NamedScenario } from '../report/scenario-names.ts';
+import type { NamedScenario } from '../report/scenarios/scenario-names.ts';
 import type { RunReport } from '../report/types.ts';
-import { pathsOf } from '../report/scenario-ids.ts';
+import { pathsOf } from '../report/scenarios/scenario-ids.ts';
 import { outputArguments } from '../../base/paths/user-folder.ts';
 import { shellQuoted } from '../../base/text/own-command.ts';
 

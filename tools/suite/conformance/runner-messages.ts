@@ -1,6 +1,6 @@
 import type { RunSettings } from '../../lab/settings/run-settings.ts';
 import type { ScenarioResult } from '../report/types.ts';
-import type { ScenarioPrerequisites } from './asked.ts';
+import type { ScenarioPrerequisites } from './prerequisites.ts';
 import type { ScenarioSelection } from './step-library.ts';
 import type { UnmatchedStep } from './wrong-steps.ts';
 

@@ -5,7 +5,7 @@ import { tolerateClosedOutput } from '../../lab/machine/closed-output.ts';
 import { settingsToEnv } from '../../lab/settings/run-settings.ts';
 import { programsVariable } from '../../lab/targets/reference-programs.ts';
 import { MessageStream } from '../report/messages.ts';
-import { PrerequisiteCollector } from './asked.ts';
+import { PrerequisiteCollector } from './prerequisites.ts';
 import type { RunnerCommand, RunnerMessage } from './runner-messages.ts';
 import { nullStream } from './silent.ts';
 import { cucumberEnvironment, loadSteps, runConfigurationOf } from './step-library.ts';

@@ -5,8 +5,8 @@ import { readInput } from '../../base/input/input-file.ts';
 import { inputLimits } from '../../base/input/input-limits.ts';
 import { SetupError } from '../../base/errors.ts';
 import { mostlyWaits } from '../../lab/settings/waiting.ts';
-import { type DefinedScenario, scenariosOfFile } from '../report/scenario-ids.ts';
-import { readDurations, scenariosOfShard, timeEach } from '../report/shards.ts';
+import { type DefinedScenario, scenariosOfFile } from '../report/scenarios/scenario-ids.ts';
+import { readDurations, scenariosOfShard, timeEach } from '../report/scenarios/shards.ts';
 import type { Shard } from '../report/types.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 

@@ -1,6 +1,6 @@
 import { observeCell } from '../report/compatibility.ts';
 import { scenarioAnchor } from '../report/html/text.ts';
-import { byFileAndLine } from '../report/scenario-names.ts';
+import { byFileAndLine } from '../report/scenarios/scenario-names.ts';
 import { reportSchema, type RunReport, type ScenarioResult } from '../report/types.ts';
 import { reasonOf } from '../report/verdict.ts';
 import { stockClientVersions } from '../../lab/stock-clients/stock-client.ts';

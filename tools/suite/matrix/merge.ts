@@ -2,7 +2,7 @@ import { cpSync, existsSync } from 'node:fs';
 import path from 'node:path';
 import { SetupError } from '../../base/errors.ts';
 import { assertAllShards } from '../report/merge.ts';
-import { byFileAndLine } from '../report/scenario-names.ts';
+import { byFileAndLine } from '../report/scenarios/scenario-names.ts';
 import type { RunReport } from '../report/types.ts';
 import { readReport } from '../report/outputs/write.ts';
 import { referenceFor } from './line-up.ts';

@@ -1,4 +1,4 @@
-import { itemsOfShard } from '../report/shards.ts';
+import { itemsOfShard } from '../report/scenarios/shards.ts';
 import type { Shard } from '../report/types.ts';
 import type { CellState, CellStates } from './assemble.ts';
 import type { CellResult } from './cache.ts';

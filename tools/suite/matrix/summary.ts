@@ -1,4 +1,4 @@
-import { reportTitle } from '../report/report-name.ts';
+import { reportTitle } from '../report/text/report-name.ts';
 import type { Verdict } from '../report/types.ts';
 import { counted } from '../../base/text/units.ts';
 import { type Matrix, type MatrixCell, type MatrixLineUp, type CellSource, cellSources } from './result.ts';

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { assertSelectsScenarios } from '../conformance/nothing-selected.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { featurePaths } from '../conformance/feature-paths.ts';
-import { builtInScenarios } from '../report/scenario-ids.ts';
+import { builtInScenarios } from '../report/scenarios/scenario-ids.ts';
 import { applyDefect, plantedDefects } from './planted-defect.ts';
 
 test('each planted defect applies to the current sources and names existing scenarios', async () => {

@@ -1,6 +1,6 @@
 import { isSameStep } from '../../lab/settings/former-steps.ts';
-import { failedStep } from './reason.ts';
-import { withStableKeys } from './scenario-names.ts';
+import { failedStep } from './text/reason.ts';
+import { withStableKeys } from './scenarios/scenario-names.ts';
 import type { RunReport, ScenarioResult, Verdict } from './types.ts';
 import { reasonOf } from './verdict.ts';
 import { counted, secondsText } from '../../base/text/units.ts';

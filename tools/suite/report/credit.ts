@@ -5,7 +5,7 @@ import { isLogged, type ProcessEvidence, settingsApply } from '../../lab/audit/i
 import { isLoss } from '../../lab/check/checks.ts';
 import { formerTextsOf, currentStepsOf } from '../../lab/settings/former-steps.ts';
 import { detailsOfStep } from './failure-details.ts';
-import { refersTo } from './scenario-ids.ts';
+import { refersTo } from './scenarios/scenario-ids.ts';
 import type { ScenarioResult, StepResult } from './types.ts';
 
 /** The issues that explain a failed step, one per part of the failure. Null if any part is unexplained. */

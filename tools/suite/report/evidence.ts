@@ -1,7 +1,7 @@
 import { existsSync, globSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { type SendAttempt, exampleRows, type Violation } from '../../lab/check/ledger.ts';
-import type { OverriddenSetting } from '../../lab/settings/asked-settings.ts';
+import type { OverriddenSetting } from '../../lab/settings/overridden-settings.ts';
 import { evidenceFolder } from '../../lab/run/evidence-folder.ts';
 import { type ClientRecovery, recoveryFile } from '../../lab/run/recovery.ts';
 import { parseStoredEvent, type Timed } from '../../lab/run/timeline.ts';

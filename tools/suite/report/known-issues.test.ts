@@ -13,7 +13,7 @@ import {
 import type { ScenarioResult, StepResult, Verdict } from './types.ts';
 import { ConditionFailure, failureDetails, ProcessExit } from '../../base/errors.ts';
 import type { Settings } from '../../base/input/settings-file.ts';
-import { auditRemarks } from './audit-remarks.ts';
+import { auditRemarks } from './text/audit-remarks.ts';
 import type { Signature } from '../../model/known-issues/signature.ts';
 
 const issue: KnownIssue = {

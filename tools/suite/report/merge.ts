@@ -2,7 +2,7 @@ import { cpSync, existsSync } from 'node:fs';
 import path from 'node:path';
 import { SetupError } from '../../base/errors.ts';
 import { messagesAgainFile, messagesFile } from './messages.ts';
-import { byFileAndLine } from './scenario-names.ts';
+import { byFileAndLine } from './scenarios/scenario-names.ts';
 import type { RunReport } from './types.ts';
 
 /** A report and the folder of its run. */

@@ -9,9 +9,9 @@ import {
   type ThrownError,
 } from './types.ts';
 import { failedSteps, failureFieldsOf, worstVerdict } from './decide.ts';
-import { scenarioId } from './scenario-ids.ts';
+import { scenarioId } from './scenarios/scenario-ids.ts';
 import { verdictOfFailure, wasOverloaded } from './verdict-of-error.ts';
-import { describeScenarioError, isScenarioError } from './wrong-feature.ts';
+import { describeScenarioError, isScenarioError } from './invalid-scenario.ts';
 import type { FailureDetails } from '../../base/failure.ts';
 
 /** The file in a run's folder that holds its Cucumber messages, one JSON envelope per line. */

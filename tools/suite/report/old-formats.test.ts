@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { oldFailure, oldViolation, withOldExit } from './old-formats.ts';
-import { plainFailure } from './plain-failure.ts';
+import { plainFailure } from './text/plain-failure.ts';
 
 // The texts are as released versions wrote them. Do not adapt them to today's messages.
 const stack = '\n    at until (until.ts:1:1)';

@@ -12,8 +12,8 @@ import { fixtureReport, runFixture, withFixtureEvidence } from './fixture/run.ts
 import { renderJUnit } from './outputs/junit.ts';
 import { readScenarioResults } from './messages.ts';
 import { replayRunCommand } from './replay.ts';
-import { reportName } from './report-name.ts';
-import { readRequirements } from './requirements.ts';
+import { reportName } from './text/report-name.ts';
+import { readRequirements } from './scenarios/requirements.ts';
 import { jsonSchema, schemaFile } from './json-schema.ts';
 import { renderSarif } from './outputs/sarif.ts';
 import type { RunReport, ScenarioResult } from './types.ts';

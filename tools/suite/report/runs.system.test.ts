@@ -7,7 +7,7 @@ import { SetupError } from '../../base/errors.ts';
 import { compareRuns, renderComparison } from './compare.ts';
 import { fixtureReport, runFixture, withFixtureEvidence } from './fixture/run.ts';
 import { joinEvidence, mergeReports } from './merge.ts';
-import { durationsOf, scenariosOfShard } from './shards.ts';
+import { durationsOf, scenariosOfShard } from './scenarios/shards.ts';
 import type { RunReport, ScenarioResult } from './types.ts';
 import { readOtherReports, readReport, writeReports } from './outputs/write.ts';
 import { runInProcess } from '../../cli/in-process.fixture.ts';

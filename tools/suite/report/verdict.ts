@@ -1,9 +1,9 @@
 import { counted } from '../../base/text/units.ts';
-import { shortened } from './readable-json.ts';
-import { auditRemarks } from './audit-remarks.ts';
+import { shortened } from './text/readable-json.ts';
+import { auditRemarks } from './text/audit-remarks.ts';
 import { missedMessages, violatedSafety } from './decide.ts';
 import { auditNotes } from '../../lab/audit/notes.ts';
-import { severityRank, reasonFor } from './reason.ts';
+import { severityRank, reasonFor } from './text/reason.ts';
 import { type RunReport, type ScenarioResult, type Verdict, verdicts } from './types.ts';
 import { verdictWords } from './verdicts.ts';
 

@@ -7,7 +7,7 @@ import { parseTargets } from '../../lab/targets/targets.ts';
 import { evidenceOf, evidenceText } from '../../model/known-issues/evidence.ts';
 import { knownIssues } from '../../model/known-issues/known-issue.ts';
 import { recordedRuns, recordRun } from '../../model/known-issues/track-record.ts';
-import { scenariosWithId } from '../report/scenario-ids.ts';
+import { scenariosWithId } from '../report/scenarios/scenario-ids.ts';
 import type { ScenarioResult } from '../report/types.ts';
 import { plannedRuns } from './pairs.ts';
 import { outcomeOf } from './run.ts';

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { type Disk, systemDisk } from '../../../base/disk.ts';
-import { onlyInFullRun } from '../../../base/repeated.fixture.ts';
+import { onlyInFullRun } from '../../../base/full-run.fixture.ts';
 import { KeyValueFolder } from './key-value-folder.ts';
 
 function temporaryFolder(t: TestContext): string {

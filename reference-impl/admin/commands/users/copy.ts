@@ -1,6 +1,6 @@
 import { type AdminCommand, requiredValue, optionalValue } from '../../command.ts';
 import { option, requiredOption } from '../../options.ts';
-import { splitCommaList } from './where.ts';
+import { splitCommaList } from './broker-selection.ts';
 
 /** Reads users from one broker (request 3004 or 3005), and creates or updates them on another (3001 or 3002). */
 export const copyUser: AdminCommand = {

@@ -1,6 +1,6 @@
 import { type AdminCommand, requiredValue, optionalValue } from '../../command.ts';
 import { option, requiredOption } from '../../options.ts';
-import { changeOnSelectedBrokers, clusterOrBrokerOptions } from './where.ts';
+import { changeOnSelectedBrokers, clusterOrBrokerOptions } from './broker-selection.ts';
 
 /** Sends request 3008 to one broker, or to all brokers of a cluster. Without -r, deletes the subject's whole ACL. */
 export const deleteAcl: AdminCommand = {

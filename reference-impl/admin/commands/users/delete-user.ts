@@ -1,6 +1,6 @@
 import { type AdminCommand, requiredValue } from '../../command.ts';
 import { requiredOption } from '../../options.ts';
-import { changeOnSelectedBrokers, clusterOrBrokerOptions } from './where.ts';
+import { changeOnSelectedBrokers, clusterOrBrokerOptions } from './broker-selection.ts';
 
 /** Sends request 3003 to one broker, or to all brokers of a cluster. The user's ACL is deleted too. */
 export const deleteUser: AdminCommand = {

@@ -1,7 +1,7 @@
 import type { AclInfo } from '../../../client/user-calls.ts';
 import { type AdminCommand, type AdminContext, requiredValue, optionalValue } from '../../command.ts';
 import { option, requiredOption } from '../../options.ts';
-import { changeOnSelectedBrokers, splitCommaList, clusterOrBrokerOptions } from './where.ts';
+import { changeOnSelectedBrokers, splitCommaList, clusterOrBrokerOptions } from './broker-selection.ts';
 
 /** Sends request 3006 to one broker, or to all brokers of a cluster. */
 export const createAcl: AdminCommand = {

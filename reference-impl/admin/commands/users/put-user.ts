@@ -1,7 +1,7 @@
 import type { UserInfo } from '../../../client/user-calls.ts';
 import { type AdminCommand, type AdminContext, requiredValue, optionalValue } from '../../command.ts';
 import { option, requiredOption } from '../../options.ts';
-import { changeOnSelectedBrokers, clusterOrBrokerOptions } from './where.ts';
+import { changeOnSelectedBrokers, clusterOrBrokerOptions } from './broker-selection.ts';
 
 /** Sends request 3001 to one broker, or to all brokers of a cluster. */
 export const createUser: AdminCommand = {

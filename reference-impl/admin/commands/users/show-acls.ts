@@ -1,7 +1,7 @@
 import { type AdminCommand, optionalValue } from '../../command.ts';
 import { option } from '../../options.ts';
 import { aclsText } from './tables.ts';
-import { brokersToQuery, clusterOrBrokerOptions } from './where.ts';
+import { brokersToQuery, clusterOrBrokerOptions } from './broker-selection.ts';
 
 /** Sends request 3009 to one broker, or to all masters of a cluster. */
 export const getAcl: AdminCommand = {

@@ -1,7 +1,7 @@
 import { type AdminCommand, optionalValue } from '../../command.ts';
 import { option } from '../../options.ts';
 import { usersText } from './tables.ts';
-import { brokersToQuery, clusterOrBrokerOptions } from './where.ts';
+import { brokersToQuery, clusterOrBrokerOptions } from './broker-selection.ts';
 
 /** Sends request 3004 to one broker, or to a cluster's masters until one has the user. */
 export const getUser: AdminCommand = {

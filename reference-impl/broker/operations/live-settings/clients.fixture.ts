@@ -1,7 +1,13 @@
 import { RequestCode } from '../../../remoting/codes.ts';
 import { parseFastjson } from '../../../base/fastjson.ts';
 import { readLockedQueues } from '../../clients/queue-locks.ts';
-import { responseCodeProbe, uniqueName, groupClient, type SettingProbe, type SettingCase } from './row.fixture.ts';
+import {
+  responseCodeProbe,
+  uniqueName,
+  groupClient,
+  type SettingProbe,
+  type SettingCase,
+} from './setting-case.fixture.ts';
 
 const pullOfNewGroup =
   (prefix: string): SettingProbe =>

@@ -5,9 +5,9 @@ import { mock } from 'node:test';
 import { RequestCode } from '../../../remoting/codes.ts';
 import { until } from '../../lab.ts';
 import { createTopicAsBarrier, requestCountProbe } from './namesrv.fixture.ts';
-import { secondControlPlane } from './outside.fixture.ts';
+import { secondControlPlane } from './control-plane.fixture.ts';
 import { delayedSendProbe } from './replicas.fixture.ts';
-import { type SettingProbe, type SettingCase } from './row.fixture.ts';
+import { type SettingProbe, type SettingCase } from './setting-case.fixture.ts';
 
 // Cases for a master's requests to its controllers, and for its behaviour while a SyncStateSet member is offline.
 

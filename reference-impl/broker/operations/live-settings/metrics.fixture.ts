@@ -5,7 +5,7 @@ import {
   type LiveSettingsBroker,
   type SettingProbe,
   type SettingCase,
-} from './row.fixture.ts';
+} from './setting-case.fixture.ts';
 
 /** A group's lag in topic `Ten` according to the metrics, or null if it is not reported. */
 async function lagOf(lab: LiveSettingsBroker, group: string): Promise<number | null> {

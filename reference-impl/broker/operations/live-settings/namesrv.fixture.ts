@@ -8,8 +8,8 @@ import {
   type SettingProbe,
   type SettingCase,
   updateSettings,
-} from './row.fixture.ts';
-import { secondControlPlane } from './outside.fixture.ts';
+} from './setting-case.fixture.ts';
+import { secondControlPlane } from './control-plane.fixture.ts';
 
 // Cases for the broker's requests to NameServers.
 

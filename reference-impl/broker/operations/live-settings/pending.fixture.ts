@@ -12,7 +12,7 @@ import {
   type SettingProbe,
   type SettingCase,
   updateSettings,
-} from './row.fixture.ts';
+} from './setting-case.fixture.ts';
 
 // Cases for timer messages and transactional half messages.
 

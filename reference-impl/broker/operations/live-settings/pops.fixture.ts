@@ -10,7 +10,7 @@ import {
   type LiveSettingsBroker,
   type SettingProbe,
   type SettingCase,
-} from './row.fixture.ts';
+} from './setting-case.fixture.ts';
 
 const popFields = (consumerGroup: string, topic: string, more: ExtFields = {}): ExtFields => {
   const fields = { consumerGroup, topic, queueId: '-1', maxMsgNums: '32', invisibleTime: '10000', initMode: '0' };

@@ -8,7 +8,7 @@ import {
   groupClient,
   type SettingProbe,
   type SettingCase,
-} from './row.fixture.ts';
+} from './setting-case.fixture.ts';
 
 const pulled: SettingProbe = async (lab) => decodeRecords((await lab.pull('Ten', 0, 0)).body!).length;
 const pullBySql: SettingProbe = async (lab) =>

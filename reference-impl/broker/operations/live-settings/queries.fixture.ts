@@ -7,7 +7,7 @@ import {
   type SettingProbe,
   type SettingCase,
   updateSettings,
-} from './row.fixture.ts';
+} from './setting-case.fixture.ts';
 
 const query = (lab: LiveSettingsBroker, topic: string, key: string, isUnique = false) => {
   const fields = { topic, key, maxNum: '5', beginTimestamp: '0', endTimestamp: String(lab.clock.nowMs() + 1000) };

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { RequestCode } from '../../../remoting/codes.ts';
 import { until } from '../../lab.ts';
 import { flushCounts } from './disk.fixture.ts';
-import { uniqueName, type LiveSettingsBroker, type SettingProbe, type SettingCase } from './row.fixture.ts';
+import { uniqueName, type LiveSettingsBroker, type SettingProbe, type SettingCase } from './setting-case.fixture.ts';
 
 const segmentBytes = 8192;
 

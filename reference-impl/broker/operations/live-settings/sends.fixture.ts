@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { decodeProperties } from '../../../message/properties.ts';
 import { decodeRecords } from '../../../message/record.ts';
 import { RequestCode } from '../../../remoting/codes.ts';
-import { responseCodeProbe, uniqueName, type SettingProbe, type SettingCase } from './row.fixture.ts';
+import { responseCodeProbe, uniqueName, type SettingProbe, type SettingCase } from './setting-case.fixture.ts';
 
 const send: SettingProbe = async (lab) => (await lab.send('T')).code;
 const sendWith =

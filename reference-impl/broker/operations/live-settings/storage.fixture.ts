@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { RequestCode } from '../../../remoting/codes.ts';
 import { sendFields } from '../../lab.ts';
 import { flushCounts, waitForFlushes, withoutFlushes } from './disk.fixture.ts';
-import { answersWithin, uniqueName, type SettingProbe, type SettingCase } from './row.fixture.ts';
+import { answersWithin, uniqueName, type SettingProbe, type SettingCase } from './setting-case.fixture.ts';
 
 /** Probe: whether a send completes within a second while flushes are stalled. */
 const isSent: SettingProbe = (lab) =>

@@ -11,7 +11,7 @@ import { RequestCode, ResponseCode } from '../../../remoting/codes.ts';
 import { decodeTopicRoute, getRouteinfoByTopic } from '../../../remoting/commands/get-routeinfo-by-topic.ts';
 import { encodeHeader } from '../../../remoting/header.ts';
 import type { ExtFields, RemotingCommand, ResponseInit } from '../../../remoting/types.ts';
-import { isLightQueue } from '../../../store/light-queues.ts';
+import { isLightQueue } from '../../../store/queues/light-queues.ts';
 import { jsonResponse, topicNotExist } from '../../answers.ts';
 import type { Broker, Handlers } from '../../broker.ts';
 import type { MessageQueue } from '../../clients/queue-locks.ts';

@@ -9,7 +9,7 @@ import {
   readTimerCheckpoint,
   type TimerCheckpoint,
   writeTimerCheckpoint,
-} from './timer-check.ts';
+} from './timer-checkpoint.ts';
 import { TimerLog } from './timer-log.ts';
 import { type TimerUnit, UnitMagic } from './timer-unit.ts';
 import { readTimerMetrics, type TimerMetrics } from './timer-metrics.ts';

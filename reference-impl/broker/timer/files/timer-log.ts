@@ -3,7 +3,7 @@ import type { Disk } from '../../../base/disk.ts';
 import { makeFolderDurably } from '../../../base/durable-file.ts';
 import { OpenFiles } from '../../../base/open-files.ts';
 import { Segments } from '../../../base/segments.ts';
-import { UnitLog } from '../../../store/unit-log.ts';
+import { UnitLog } from '../../../store/queues/unit-log.ts';
 import { isEndMark, markBytes, type TimerUnit, unitAt, unitBytes, writeEndMark, writeUnit } from './timer-unit.ts';
 
 /** The size of the read cache in units, since adjacent units are usually read together. */

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import { execaSync } from 'execa';
-import { readReferences } from '../../../cli/doctor-references.ts';
+import { readReferences } from '../../../cli/doctor/references.ts';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import { inputLimits, limitText } from '../../../base/input/input-limits.ts';
 import { folderWith, readDeploymentIn } from '../folder.fixture.ts';

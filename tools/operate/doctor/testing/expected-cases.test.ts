@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { parse } from 'yaml';
-import { readReferences } from '../../../cli/doctor-references.ts';
+import { readReferences } from '../../../cli/doctor/references.ts';
 import { coverageText } from '../output/coverage.ts';
 import { diagnose, type Finding } from '../diagnose.ts';
 import { readDeployment } from '../../../model/deployment/read/read-deployment.ts';

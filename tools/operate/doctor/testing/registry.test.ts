@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { readReferences } from '../../../cli/doctor-references.ts';
+import { readReferences } from '../../../cli/doctor/references.ts';
 import { basisOf, basisText } from '../references.ts';
 import { renderRules } from '../output/rules-table.ts';
 import { rules } from '../rules/index.ts';

@@ -1,5 +1,5 @@
 import type { LogEvidence, SignatureMatch } from '../input/evidence.ts';
-import { firstIndex } from '../timeline/timed.ts';
+import { firstIndex } from '../timeline/time-search.ts';
 import type { Timeline } from '../timeline/timeline.ts';
 import { impacts, type LogLineSignature } from './signatures.ts';
 

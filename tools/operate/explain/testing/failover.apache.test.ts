@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { execa } from 'execa';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import { explain } from '../explain.ts';
-import { assertMatchesLabTimeline } from './truth.fixture.ts';
+import { assertMatchesLabTimeline } from './lab-timeline.fixture.ts';
 import { skipWithout } from '../../../lab/machine/needs.fixture.ts';
 
 const skip = await skipWithout('java', 'mvn');

@@ -23,7 +23,7 @@ import { lineMax } from '../input/read-log.ts';
 import { writerOf } from '../input/writers.ts';
 import { incidentText } from '../output/text.ts';
 import { groupSummary } from '../output/timeline-text.ts';
-import { assertMatchesLabTimeline } from './truth.fixture.ts';
+import { assertMatchesLabTimeline } from './lab-timeline.fixture.ts';
 
 const golden = path.join(projectRoot, 'golden/logs');
 const folder = path.join(golden, '5.3.3');

@@ -1,4 +1,4 @@
-import { firstIndex } from './timed.ts';
+import { firstIndex } from './time-search.ts';
 
 const secondsPerHour = 3600;
 

@@ -1,5 +1,5 @@
 import type { LogEvent, LogEvidence } from '../input/evidence.ts';
-import { firstAfter, firstIndex, lastUpTo } from './timed.ts';
+import { firstAfter, firstIndex, lastUpTo } from './time-search.ts';
 
 /** The clock skew of one machine: how far its clock is ahead of the controllers' clock. */
 export interface ClockSkew {

@@ -2,7 +2,7 @@ import type { ClockSkew } from './clocks.ts';
 import type { LogEvent, LogEvidence, QuotedLine } from '../input/evidence.ts';
 import type { LoggedBroker } from './servers.ts';
 import type { EventName } from './event-lines.ts';
-import { lastUpTo } from './timed.ts';
+import { lastUpTo } from './time-search.ts';
 
 /** An event of the timeline, with the log lines that are evidence for it. */
 export interface TimelineEvent {

@@ -2,7 +2,7 @@ import { type ClusterLogs, clockTimeText, type TimelineEvent } from './cluster-l
 import { secondsText } from '../../../base/text/units.ts';
 import type { LogEvent } from '../input/evidence.ts';
 import type { LoggedBroker } from './servers.ts';
-import { firstAfter, firstFrom, lastUpTo } from './timed.ts';
+import { firstAfter, firstFrom, lastUpTo } from './time-search.ts';
 
 /** Why the controllers or a NameServer lost contact with a broker. */
 export interface Disconnect {

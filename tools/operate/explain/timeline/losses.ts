@@ -3,7 +3,7 @@ import type { ClusterLogs, TimelineEvent } from './cluster-logs.ts';
 import { isBefore, relatedEventsMs } from './disconnects.ts';
 import type { LoggedBroker } from './servers.ts';
 import { storedSyncStateSets } from './sync-sets.ts';
-import { findLastUpTo } from './timed.ts';
+import { findLastUpTo } from './time-search.ts';
 
 /**
  * Returns a group's possible data losses: log truncations by replicas that joined a new master, and unclean elections.

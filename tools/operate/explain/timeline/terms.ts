@@ -4,7 +4,7 @@ import type { EventName } from './event-lines.ts';
 import { masterOutagesOf } from './fixed-roles.ts';
 import type { LogEvent } from '../input/evidence.ts';
 import type { LoggedBroker } from './servers.ts';
-import { findBetween, firstFrom, firstIndex, lastUpTo } from './timed.ts';
+import { findBetween, firstFrom, firstIndex, lastUpTo } from './time-search.ts';
 
 /** Why a broker became master. */
 export type ElectionCause = 'first' | 'silent' | 'ended' | 'asked' | 'new controller' | 'no master' | 'unknown';

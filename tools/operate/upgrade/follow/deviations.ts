@@ -4,7 +4,7 @@ import { responds, serverNamed, type Snapshot, takesWrites } from '../../../mode
 import type { StepsFile } from '../runbook/steps-file.ts';
 import { equalOrUnknown, expectedAfter, type StoredStep } from './expected-state.ts';
 import { instructionBlock, instructionsFor, startInstructionBlock, startCommands } from './instruction.ts';
-import { deviationMessage, type OperatorMessage } from './line.ts';
+import { deviationMessage, type OperatorMessage } from './operator-message.ts';
 import { changedGuarantees } from './live-guarantees.ts';
 import { checkChangedStore, checkLostStore, type RestartedLogs } from './lost-store.ts';
 import type { Baseline } from './progress.ts';

@@ -16,7 +16,7 @@ import { type Machines, createMachines, startAll } from '../testing/stand-ins/ma
 import { onDistributions } from '../testing/stand-ins/samples.fixture.ts';
 import { copySamples, deadlineMs, startFollow, withLocalAddresses } from './followed.fixture.ts';
 import { execute } from '../testing/stand-ins/operator.fixture.ts';
-import { manualWork } from '../../../lab/upgrade/instruction.ts';
+import { manualWork } from '../../../lab/upgrade/instructions/instruction.ts';
 
 const profile = readProfile('compressed');
 

@@ -8,7 +8,7 @@ import { responds, serverNamed, type Snapshot } from '../../../model/cluster/sna
 import { uncheckedKey } from '../../../model/cluster/unchecked.ts';
 import type { StepsFile } from '../runbook/steps-file.ts';
 import { UpgradeTracker } from './tracker.ts';
-import type { OperatorMessage } from './line.ts';
+import type { OperatorMessage } from './operator-message.ts';
 import { equalOrUnknown } from './expected-state.ts';
 import type { UpgradeProgress } from './progress.ts';
 import { hasContainers, ServerNames } from './server-names.ts';

@@ -1,6 +1,6 @@
 // This is the only file of `follow` that looks inside the instructions of a step.
 import type { StoredStep } from './expected-state.ts';
-import { type Instruction, type InstructionPart, textPart } from '../../../lab/upgrade/instruction.ts';
+import { type Instruction, type InstructionPart, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import { instructionLines } from '../runbook/instruction-text.ts';
 
 type Instructions = StoredStep['hand'];

@@ -18,7 +18,7 @@ import {
 } from '../guarantees/guarantees.ts';
 import type { StepsFile } from '../runbook/steps-file.ts';
 import type { StoredStep } from './expected-state.ts';
-import { deviationMessage, type OperatorMessage } from './line.ts';
+import { deviationMessage, type OperatorMessage } from './operator-message.ts';
 import type { Baseline, UpgradeProgress } from './progress.ts';
 
 /** The input of the checks that run after a broker's restart. */

@@ -15,7 +15,7 @@ import {
 } from '../../../model/cluster/snapshot.ts';
 import { controllerScope, withProcedures } from '../../../model/procedures/references.ts';
 import { groupLedBy } from './expected-state.ts';
-import { deviationMessage, type OperatorMessage } from './line.ts';
+import { deviationMessage, type OperatorMessage } from './operator-message.ts';
 import { type RestartCheckInput, skipStepAdvice } from './live-guarantees.ts';
 
 /** The start of a commit log, and the age of its first message when the broker started. */

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { wrapMessage } from './line.ts';
+import { wrapMessage } from './operator-message.ts';
 import { readProgress } from './progress.ts';
 import { upgradeRecordMarkdown } from './record.ts';
 import { rollbackInstructions } from './rollback.ts';

@@ -13,7 +13,7 @@ import {
 import { isOutOfReach, isStopped, unreachableText } from '../../../model/cluster/unreachable.ts';
 import type { StepsFile } from '../runbook/steps-file.ts';
 import { expectedAfter, changesServerState } from './expected-state.ts';
-import type { OperatorMessage } from './line.ts';
+import type { OperatorMessage } from './operator-message.ts';
 
 /**
  * The number of consecutive failed polls before a server may count as stopped. It is higher for NameServers and

@@ -1,6 +1,6 @@
 import { durationText } from '../../../base/text/units.ts';
 import { controllerScope, withProcedures } from '../../../model/procedures/references.ts';
-import { deviationMessage, type OperatorMessage } from './line.ts';
+import { deviationMessage, type OperatorMessage } from './operator-message.ts';
 import { meaningOf, type StepRequirement, type RequirementResult } from './step-conditions.ts';
 
 /** How long a condition may stay unmet before the operator is told what to check. */

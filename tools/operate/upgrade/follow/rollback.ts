@@ -1,4 +1,4 @@
-import { conditionMeanings } from '../../../lab/upgrade/condition.ts';
+import { conditionMeanings } from '../../../lab/upgrade/conditions/condition.ts';
 import type { StepsFile } from '../runbook/steps-file.ts';
 import { changesServerState, type StoredStep } from './expected-state.ts';
 import { instructionBlock } from './instruction.ts';

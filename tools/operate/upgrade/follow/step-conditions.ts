@@ -1,4 +1,4 @@
-import { type Condition, conditionMeanings } from '../../../lab/upgrade/condition.ts';
+import { type Condition, conditionMeanings } from '../../../lab/upgrade/conditions/condition.ts';
 import { type ConditionAnswer, final, yes } from '../../../model/cluster/conditions/answer.ts';
 import { type ClusterCondition, evaluate, isClusterCondition } from '../../../model/cluster/conditions/conditions.ts';
 import { brokerNamed, type Snapshot } from '../../../model/cluster/snapshot.ts';

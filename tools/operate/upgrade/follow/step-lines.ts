@@ -3,7 +3,7 @@ import type { Snapshot } from '../../../model/cluster/snapshot.ts';
 import type { StepsFile } from '../runbook/steps-file.ts';
 import { expectedAfter, groupLedBy, hidesRelease, type StoredStep } from './expected-state.ts';
 import { instructionBlock } from './instruction.ts';
-import type { OperatorMessage } from './line.ts';
+import type { OperatorMessage } from './operator-message.ts';
 import { meaningOf, type RequirementResult } from './step-conditions.ts';
 
 /**

@@ -8,7 +8,7 @@ import {
   inferReachedStep,
   type StoredStep,
 } from './expected-state.ts';
-import { deviationMessage, type OperatorMessage } from './line.ts';
+import { deviationMessage, type OperatorMessage } from './operator-message.ts';
 import { uncomparedBrokerMessages, withBaseline } from './live-guarantees.ts';
 import { RestartedLogs } from './lost-store.ts';
 import type { UpgradeProgress } from './progress.ts';

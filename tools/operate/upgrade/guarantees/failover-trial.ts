@@ -2,13 +2,13 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { until } from '../../../base/waiting/until.ts';
 import type { Profile } from '../../../lab/settings/profile.ts';
 import { keysInCommitLog } from '../../../lab/traffic/commit-log.ts';
-import { awaitCondition } from '../../../lab/upgrade/hold.ts';
-import { topic } from '../../../lab/upgrade/load-topic.ts';
-import type { Load } from '../../../lab/upgrade/load.ts';
+import { awaitCondition } from '../../../lab/upgrade/conditions/await-condition.ts';
+import { topic } from '../../../lab/upgrade/load/load-topic.ts';
+import type { Load } from '../../../lab/upgrade/load/load.ts';
 import { isRunning, processOf, roleModeOf, type Site, type SiteMember } from '../../../lab/upgrade/site.ts';
-import { commitLogFolders, logEndsOnDisk } from '../../../lab/upgrade/stores.ts';
+import { commitLogFolders, logEndsOnDisk } from '../../../lab/upgrade/stores/stores.ts';
 import { isSynchronous } from '../../../lab/upgrade/synchronous-replication.ts';
-import { nextMaster } from '../../../lab/upgrade/upgrade-load.ts';
+import { nextMaster } from '../../../lab/upgrade/load/upgrade-load.ts';
 
 /** The result of killing a group's master after the upgrade. These fields appear in the JSON output. */
 export interface GroupFailover {

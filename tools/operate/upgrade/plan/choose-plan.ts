@@ -1,10 +1,10 @@
-import { nearest } from '../../../base/input/mistakes.ts';
+import { nearest } from '../../../base/input/schema-errors.ts';
 import { SetupError } from '../../../base/errors.ts';
 import { switchlabCommand } from '../../../base/text/own-command.ts';
 import { planNames, readPlan, type UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import { type PlanFit, planFitOf, closestPlanFit, pluralRoleNames, planScopeOf, type Upgrade } from './fit.ts';
 import { goalText, otherPlansText } from './goal-text.ts';
-import { alternativesAdvice } from './other-ways.ts';
+import { alternativesAdvice } from './alternatives.ts';
 
 /** The plan or goal that the user requested. With neither, the plan is chosen from the files. */
 export interface PlanRequest {

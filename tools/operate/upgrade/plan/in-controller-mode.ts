@@ -7,11 +7,7 @@ import { synchronousSettings } from '../../../lab/upgrade/synchronous-replicatio
 import { settingsOf } from './fit.ts';
 
 /** Whether the deployment has controllers that no broker uses yet, which indicates a migration to controller mode. */
-export function entersControllerMode({
-  controllers,
-  brokers,
-  controllerModeBrokers,
-}: Deployment): boolean {
+export function entersControllerMode({ controllers, brokers, controllerModeBrokers }: Deployment): boolean {
   return controllers.length > 0 && brokers.length > 0 && controllerModeBrokers.length === 0;
 }
 

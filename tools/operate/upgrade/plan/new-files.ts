@@ -3,7 +3,7 @@ import type { ScriptStep } from '../../../lab/upgrade/script.ts';
 import type { SiteMember } from '../../../lab/upgrade/site.ts';
 import type { Server } from '../site/server.ts';
 import { stepsOn } from './steps-on.ts';
-import { fillSettings } from '../../../lab/upgrade/placeholders.ts';
+import { fillSettings } from '../../../lab/upgrade/instructions/placeholders.ts';
 
 /** The files of the user's servers, and the steps that change them. */
 export interface PlannedFiles {

@@ -12,7 +12,7 @@ import { assertRunnableOnOwnServer, runningRelease } from '../site/image-release
 import { generalRunbookNotes } from '../rehearsal/notes.ts';
 import { type Files, serversIn } from '../testing/planned.fixture.ts';
 import type { Server } from '../site/server.ts';
-import { command } from '../../../lab/upgrade/instruction.ts';
+import { command } from '../../../lab/upgrade/instructions/instruction.ts';
 import { commandsAmong, editsAmong, runbookForFiles } from '../testing/cases.fixture.ts';
 import { confPlaceOf } from './platform.ts';
 

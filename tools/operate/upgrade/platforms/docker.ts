@@ -1,6 +1,6 @@
 import path from 'node:path';
 import type { ComposeCall } from '../../../model/deployment/platforms/workload.ts';
-import { command, manualWork, type InstructionPart, textPart } from '../../../lab/upgrade/instruction.ts';
+import { command, manualWork, type InstructionPart, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import { confPlaceOf, type Platform, type PlatformContext, type PlatformTask } from './platform.ts';
 import type { Server } from '../site/server.ts';
 import { containerRelease, imageIn, runnableImage } from './release-edits.ts';

@@ -1,4 +1,4 @@
-import { type FileEdit, type InstructionPart, textPart } from '../../../lab/upgrade/instruction.ts';
+import { type FileEdit, type InstructionPart, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import type { Platform } from './platform.ts';
 import type { Server } from '../site/server.ts';
 import { abridgeChangedLine, omissionMark } from './excerpt.ts';

@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { persistentLocationOf } from '../../../model/deployment/place-on-machine.ts';
-import type { HostPath } from '../../../lab/upgrade/operations.ts';
+import type { HostPath } from '../../../lab/upgrade/instructions/operations.ts';
 import type { Server } from '../site/server.ts';
 
 /**

@@ -1,9 +1,9 @@
 import { gte } from 'semver';
-import { command, type Command, manualWork, textPart } from '../../../lab/upgrade/instruction.ts';
-import { type HostServer, withoutStartFile } from '../../../lab/upgrade/operations.ts';
+import { command, type Command, manualWork, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
+import { type HostServer, withoutStartFile } from '../../../lab/upgrade/instructions/operations.ts';
 import { isBelow } from '../../../model/deployment/place-on-machine.ts';
 import { type Installation, installationOf, type Launch, newHomeOf, withNewReleaseFolder } from './launch.ts';
-import { copyConfFolderTask } from './carry-over.ts';
+import { copyConfFolderTask } from './copy-conf-folder.ts';
 import { confPlaceOf, type Platform, type PlatformContext, type PlatformTask } from './platform.ts';
 import { isLoopback } from '../../../model/deployment/host.ts';
 import type { Server } from '../site/server.ts';

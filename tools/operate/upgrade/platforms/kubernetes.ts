@@ -5,10 +5,10 @@ import {
   manualWork,
   type InstructionPart,
   textPart,
-} from '../../../lab/upgrade/instruction.ts';
+} from '../../../lab/upgrade/instructions/instruction.ts';
 import { confPlaceOf, type Platform, type PlatformContext, type PlatformTask } from './platform.ts';
 import type { Server } from '../site/server.ts';
-import type { ServerState } from '../../../lab/upgrade/operations.ts';
+import type { ServerState } from '../../../lab/upgrade/instructions/operations.ts';
 import { adminImage, inContainerShutdownCommand } from './docker.ts';
 import { containerRelease } from './release-edits.ts';
 import { programOf } from '../../../model/deployment/platforms/program.ts';

@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { command, manualWork, type InstructionPart, textPart } from '../../../lab/upgrade/instruction.ts';
+import { command, manualWork, type InstructionPart, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import { confPlaceOf, type Platform, type PlatformContext } from './platform.ts';
 import type { Server } from '../site/server.ts';
 import { hostServer, installReleaseTask, mqadminIn } from './host.ts';
@@ -9,7 +9,7 @@ import { resolveUserPath } from '../../../base/paths/user-folder.ts';
 import { isSafeJavaOption } from './plain-values.ts';
 import { newFile } from './file-edits.ts';
 import { shellQuoted } from '../../../base/text/own-command.ts';
-import { shutdownParts, withoutStartFile } from '../../../lab/upgrade/operations.ts';
+import { shutdownParts, withoutStartFile } from '../../../lab/upgrade/instructions/operations.ts';
 
 /**
  * Returns the platform for a new controller that has only a configuration. It gets a unit or script modeled on that of

@@ -1,4 +1,4 @@
-import { manualWork, type InstructionPart, textPart } from '../../../lab/upgrade/instruction.ts';
+import { manualWork, type InstructionPart, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import type { Platform, PlatformContext, PlatformTask } from './platform.ts';
 import type { Server } from '../site/server.ts';
 import {

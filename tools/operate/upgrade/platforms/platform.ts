@@ -1,5 +1,5 @@
-import type { ConfPlace, PlatformOperations } from '../../../lab/upgrade/operations.ts';
-import type { FileEdit, Instruction, InstructionPart } from '../../../lab/upgrade/instruction.ts';
+import type { ConfPlace, PlatformOperations } from '../../../lab/upgrade/instructions/operations.ts';
+import type { FileEdit, Instruction, InstructionPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import type { Server } from '../site/server.ts';
 import type { SiteMember } from '../../../lab/upgrade/site.ts';
 import type { Target } from '../../../lab/targets/target.ts';

@@ -1,4 +1,9 @@
-import { distinct, type FileEdit, manualWork, type InstructionPart } from '../../../lab/upgrade/instruction.ts';
+import {
+  distinct,
+  type FileEdit,
+  manualWork,
+  type InstructionPart,
+} from '../../../lab/upgrade/instructions/instruction.ts';
 import type { FileLocation, Workload } from '../../../model/deployment/platforms/workload.ts';
 import { hasAccessControl, type PlatformContext } from './platform.ts';
 import type { Server } from '../site/server.ts';

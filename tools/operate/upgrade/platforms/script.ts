@@ -1,12 +1,12 @@
 import path from 'node:path';
 import { installationOf, type Launch, startFolderOf } from './launch.ts';
-import { command, manualWork, type InstructionPart, textPart } from '../../../lab/upgrade/instruction.ts';
+import { command, manualWork, type InstructionPart, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import type { FileLocation } from '../../../model/deployment/platforms/workload.ts';
 import type { Platform, PlatformContext } from './platform.ts';
 import type { Server } from '../site/server.ts';
 import { hostPlatform, hostServer } from './host.ts';
 import { isWindowsScript } from '../../../model/deployment/platforms/shell/script-text.ts';
-import { shutdownParts } from '../../../lab/upgrade/operations.ts';
+import { shutdownParts } from '../../../lab/upgrade/instructions/operations.ts';
 import { withSharedRelease } from './file-edits.ts';
 
 /** Returns the platform for a server started by a shell script. */

@@ -1,4 +1,4 @@
-import { textPart } from '../../../lab/upgrade/instruction.ts';
+import { textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import type { Server } from '../site/server.ts';
 import { isGeneratedFromTemplate, serversSharingConf } from '../site/shared-conf.ts';
 import { othersText } from './file-edits.ts';

@@ -2,7 +2,7 @@ import path from 'node:path';
 import { type Launch, launchOf } from './launch.ts';
 import type { Platform, PlatformContext } from './platform.ts';
 import type { Server } from '../site/server.ts';
-import { command, manualWork, textPart } from '../../../lab/upgrade/instruction.ts';
+import { command, manualWork, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import { editBetween, editPartsFor, withSharedRelease } from './file-edits.ts';
 import { hostPlatform, hostServer } from './host.ts';
 import { stopSecondsOf, withRaisedStopLimit } from './unit-stop-limit.ts';

@@ -10,7 +10,7 @@ import type { Target } from '../../../lab/targets/target.ts';
 import { readPlan } from '../../../lab/upgrade/plan-file.ts';
 import { isConfiguredMaster } from '../../../lab/upgrade/site.ts';
 import { scriptOf } from '../../../lab/upgrade/script.ts';
-import { assertCommitLogPathKept } from '../plan/left-logs.ts';
+import { assertCommitLogPathKept } from '../plan/commit-log-path.ts';
 import { sampleControllers, sampleServers } from '../testing/samples.fixture.ts';
 import { type DoctorNote, doctorNotes } from './doctor-notes.ts';
 import { prepareUserSite } from '../site/user-site.ts';

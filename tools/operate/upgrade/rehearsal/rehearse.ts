@@ -8,7 +8,7 @@ import { assessUpgrade } from './assessment.ts';
 import { changesSummary, changesText, eventText, stepsText, stepText } from './terminal.ts';
 import { assertStoppedAlone } from '../plan/stopped-together.ts';
 import { createScratch } from '../../../lab/machine/ownership.ts';
-import { displayText } from '../runbook/displayed.ts';
+import { displayText } from '../runbook/display-text.ts';
 import { prepareTargets } from '../../../lab/cluster/prepare-targets.ts';
 import { reapOrphans } from '../../../lab/machine/process-registry.ts';
 import { type RehearseRequest, resolveRequest } from './request.ts';

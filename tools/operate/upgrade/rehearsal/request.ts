@@ -8,9 +8,9 @@ import type { RehearsalOptions } from './rehearsal.ts';
 import type { Server } from '../site/server.ts';
 import { SetupError } from '../../../base/errors.ts';
 import { withoutLaunching, type Target } from '../../../lab/targets/target.ts';
-import { assertCommitLogPathKept } from '../plan/left-logs.ts';
+import { assertCommitLogPathKept } from '../plan/commit-log-path.ts';
 import { assertRunnableOnOwnServer, runningRelease } from '../site/image-release.ts';
-import { assertSettingsSupported } from '../plan/refused-brokers.ts';
+import { assertSettingsSupported } from '../plan/unsupported-settings.ts';
 import { choosePlan } from '../plan/choose-plan.ts';
 import { resolveUserPath, samplePath, userFolder } from '../../../base/paths/user-folder.ts';
 import { isToolsFile } from '../site/access/tools-file.ts';
@@ -24,7 +24,7 @@ import { readDeployment } from '../../../model/deployment/read/read-deployment.t
 import { refuseDamaged } from '../../../model/deployment/read/damaged-files.ts';
 import { removeOwned } from '../../../lab/machine/ownership.ts';
 import { serversOf } from '../site/servers.ts';
-import { resolveTargets } from '../../../lab/targets/settle-targets.ts';
+import { resolveTargets } from '../../../lab/targets/resolve-targets.ts';
 import { siteAccessOf } from '../site/access/site-access.ts';
 import { writeControllers } from '../plan/new-controllers.ts';
 

@@ -4,7 +4,7 @@ import type { PlanEvent } from '../../../lab/upgrade/plan-runner.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script.ts';
 import type { Server } from '../site/server.ts';
 import { changesSummary, changesText, eventText, stepsText } from './terminal.ts';
-import { textPart } from '../../../lab/upgrade/instruction.ts';
+import { textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 
 const step = (number: number, stage: string, group: string | null, hand: readonly string[]) =>
   ({

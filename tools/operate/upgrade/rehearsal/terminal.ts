@@ -3,7 +3,7 @@ import { secondsText } from '../../../base/text/units.ts';
 import { maskedSettingValue } from '../../../base/secrets.ts';
 import type { PlanEvent } from '../../../lab/upgrade/plan-runner.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script.ts';
-import { displayText } from '../runbook/displayed.ts';
+import { displayText } from '../runbook/display-text.ts';
 import type { SettingChange } from '../site/rewrite.ts';
 import { stageTitle } from '../runbook/runbook.ts';
 import type { Server } from '../site/server.ts';

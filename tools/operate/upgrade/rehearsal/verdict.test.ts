@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import type { SendAttempt } from '../../../lab/check/ledger.ts';
 import type { PlanResult, StepResult } from '../../../lab/upgrade/plan-runner.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script.ts';
-import type { MessageCheck } from '../../../lab/upgrade/upgrade-load.ts';
+import type { MessageCheck } from '../../../lab/upgrade/load/upgrade-load.ts';
 import type { RehearsalResult } from './rehearsal.ts';
 import { rehearsalVerdictOf } from './verdict.ts';
 

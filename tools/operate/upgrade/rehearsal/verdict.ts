@@ -1,9 +1,9 @@
 import { counted, secondsText } from '../../../base/text/units.ts';
 import type { PlanResult } from '../../../lab/upgrade/plan-runner.ts';
-import type { MessageCheck } from '../../../lab/upgrade/upgrade-load.ts';
-import type { PendingOutcome } from '../stores/pending-kept.ts';
+import type { MessageCheck } from '../../../lab/upgrade/load/upgrade-load.ts';
+import type { PendingOutcome } from '../stores/pending-outcome.ts';
 import { stopsWrites } from '../../../lab/upgrade/planned-stops.ts';
-import { durationRangeText, manualOutageSeconds } from '../runbook/by-hand.ts';
+import { durationRangeText, manualOutageSeconds } from '../runbook/manual-duration.ts';
 import { failoverLines, weakenedGroups } from '../guarantees/failover-text.ts';
 import type { RehearsalResult, RollbackResult } from './rehearsal.ts';
 

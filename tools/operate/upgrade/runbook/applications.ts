@@ -1,5 +1,5 @@
 import type { PlannedFiles } from '../plan/new-files.ts';
-import { type Instruction, textPart } from '../../../lab/upgrade/instruction.ts';
+import { type Instruction, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import { roleModeOf } from '../../../lab/upgrade/site.ts';
 
 const stoppedSlave =

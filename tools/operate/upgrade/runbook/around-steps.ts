@@ -1,5 +1,5 @@
-import { type RollbackWarning, rollbackWarningsOf } from './way-back.ts';
-import { distinct, type Instruction, textPart } from '../../../lab/upgrade/instruction.ts';
+import { type RollbackWarning, rollbackWarningsOf } from './rollback-warnings.ts';
+import { distinct, type Instruction, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
 import { type TaskSection, platformIn, type PlatformTask, taskTitles } from '../platforms/platform.ts';
 import type { Upgrade } from '../plan/fit.ts';
@@ -8,7 +8,7 @@ import { backupInstructions, dataLossDangers, storeQuestions } from './kept-data
 import { sharedSettingDangers } from '../plan/shared-settings.ts';
 import { isUpgraded, stepsOn } from '../plan/steps-on.ts';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
-import { unprotectedProxyDangers } from './opened-proxies.ts';
+import { unprotectedProxyDangers } from './unprotected-proxies.ts';
 import { portCheckInstructions } from './open-ports.ts';
 import { guaranteeChangeMessages } from '../guarantees/decisions.ts';
 import { type PlannedChange, plannedChanges } from '../guarantees/planned-changes.ts';

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { setTimeout as delay } from 'node:timers/promises';
 import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import { until } from '../../../base/waiting/until.ts';
-import { subscriptionGroupDefaults } from '../../../lab/assertions/copied-tables.ts';
+import { subscriptionGroupDefaults } from '../../../lab/assertions/metadata/copied-tables.ts';
 import { Cluster } from '../../../lab/cluster/cluster.ts';
 import { addressOf, type PlannedServer } from '../../../lab/cluster/plan-servers.ts';
 import { prepareTargets } from '../../../lab/cluster/prepare-targets.ts';

@@ -1,5 +1,5 @@
-import type { Command } from '../../../lab/upgrade/instruction.ts';
-import { type Condition, conditionMeanings } from '../../../lab/upgrade/condition.ts';
+import type { Command } from '../../../lab/upgrade/instructions/instruction.ts';
+import { type Condition, conditionMeanings } from '../../../lab/upgrade/conditions/condition.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script.ts';
 import { operationsOf, type SiteMember } from '../../../lab/upgrade/site.ts';

@@ -4,7 +4,7 @@ import { commandsIn } from '../../../model/deployment/platforms/shell/script-tex
 import type { SourceText } from '../../../model/deployment/platforms/workload.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
 import { launchOf } from '../platforms/launch.ts';
-import { dataFolders, type StoreOwner, storeOwnersIn } from './keepers.ts';
+import { dataFolders, type StoreOwner, storeOwnersIn } from './store-owners.ts';
 import { dataMounts } from './lost-volumes.ts';
 
 /** Returns warnings about stores that the user's own script or unit would delete when a step restarts the server. */

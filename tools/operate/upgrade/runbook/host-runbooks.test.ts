@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { hostRunbooks, hostsIn } from './host-runbooks.ts';
 import type { Runbook, RunbookStep } from './runbook.ts';
 import { instructionText } from './instruction-text.ts';
-import { textPart } from '../../../lab/upgrade/instruction.ts';
+import { textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 
 const step = (number: number, ...hosts: readonly (string | null)[]): RunbookStep => {
   const hand = hosts.map((host) => ({ host, parts: [textPart(`Do ${number}.`)] }));

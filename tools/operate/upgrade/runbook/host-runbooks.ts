@@ -1,4 +1,4 @@
-import { type Instruction, textPart } from '../../../lab/upgrade/instruction.ts';
+import { type Instruction, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import type { Runbook, RunbookStep } from './runbook.ts';
 import type { TaskSection } from '../platforms/platform.ts';
 

@@ -1,8 +1,13 @@
 // Instructions are converted to text only in this file. All results are printable, and commands are quoted here and
 // nowhere else.
 
-import type { FileEdit, Instruction, InstructionPart, SettingsEdit } from '../../../lab/upgrade/instruction.ts';
-import { displayText } from './displayed.ts';
+import type {
+  FileEdit,
+  Instruction,
+  InstructionPart,
+  SettingsEdit,
+} from '../../../lab/upgrade/instructions/instruction.ts';
+import { displayText } from './display-text.ts';
 import { printable } from '../../../base/text/printable.ts';
 import { shellQuoted, shellQuotedPath } from '../../../base/text/own-command.ts';
 import { wrapLines } from '../../../base/text/wrap.ts';

@@ -1,11 +1,11 @@
 // The order and wording of a runbook, shared by its HTML and Markdown formats.
 
 import { type OperatorCheck, conditionWaitMs } from './checks.ts';
-import { distinct, type Instruction, type InstructionPart } from '../../../lab/upgrade/instruction.ts';
+import { distinct, type Instruction, type InstructionPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import type { Runbook } from './runbook.ts';
 import { commandLine, diffLines, editCaption, folderHint, isNewFile } from './instruction-text.ts';
 import { counted } from '../../../base/text/units.ts';
-import { displayText } from './displayed.ts';
+import { displayText } from './display-text.ts';
 import { outageText } from './outages.ts';
 import { type TaskSection, taskTitles } from '../platforms/platform.ts';
 

@@ -7,7 +7,7 @@ import type { Mount } from '../../../model/deployment/platforms/workload.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
 import { isUpgraded } from '../plan/steps-on.ts';
 import { platformIn } from '../platforms/platform.ts';
-import { dataFolders, type StoreOwner, storeOwnersIn } from './keepers.ts';
+import { dataFolders, type StoreOwner, storeOwnersIn } from './store-owners.ts';
 
 const unmounted = 'this data is not on a volume, and is deleted with its container';
 const drain = 'Let consumers read all its messages, and mount a volume there.';

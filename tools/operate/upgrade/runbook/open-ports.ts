@@ -2,7 +2,7 @@ import { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { portsOf } from '../../../model/deployment/ports.ts';
 import type { Upgrade } from '../plan/fit.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
-import { type Instruction, textPart } from '../../../lab/upgrade/instruction.ts';
+import { type Instruction, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import { operationsOf } from '../../../lab/upgrade/site.ts';
 
 /**

@@ -1,6 +1,6 @@
 import type { Masters, ScriptStep } from '../../../lab/upgrade/script.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
-import { durationRangeText, manualOutageSeconds } from './by-hand.ts';
+import { durationRangeText, manualOutageSeconds } from './manual-duration.ts';
 import { stopsWrites } from '../../../lab/upgrade/planned-stops.ts';
 
 /** A period in which a group accepts no writes. */

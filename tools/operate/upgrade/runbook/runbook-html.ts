@@ -2,7 +2,7 @@ import { hash } from 'node:crypto';
 import { escape } from '../../../base/text/html.ts';
 import { type RunbookBlock, runbookLayoutOf } from './layout.ts';
 import type { Runbook } from './runbook.ts';
-import { displayText } from './displayed.ts';
+import { displayText } from './display-text.ts';
 
 const style = `:root{color-scheme:light dark;--line:#8886;--code:#8881;--warn:light-dark(#9a3b00,#ffb27a)}
 body{font:16px/1.5 system-ui,sans-serif;max-width:58rem;margin:2rem auto;padding:0 1rem}

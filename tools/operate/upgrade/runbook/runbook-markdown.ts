@@ -1,6 +1,6 @@
 import { type RunbookBlock, runbookLayoutOf } from './layout.ts';
 import type { Runbook } from './runbook.ts';
-import { displayText } from './displayed.ts';
+import { displayText } from './display-text.ts';
 
 export function renderMarkdown(runbook: Runbook): string {
   return `${[`# ${asText(displayText(runbook.title))}`, ...runbookLayoutOf(runbook).flatMap(paragraphsOf)].join('\n\n')}\n`;

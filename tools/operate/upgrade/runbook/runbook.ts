@@ -1,7 +1,7 @@
 import type { PlanAction, PlanVerb } from '../../../lab/upgrade/action.ts';
 import type { Assessment } from '../rehearsal/assessment.ts';
 import { type OperatorCheck, type StepCheckBuilder, stepCheckBuilderFor } from './checks.ts';
-import type { Instruction } from '../../../lab/upgrade/instruction.ts';
+import type { Instruction } from '../../../lab/upgrade/instructions/instruction.ts';
 import type { Masters, ScriptStep } from '../../../lab/upgrade/script.ts';
 import { type Outage, outagesOf } from './outages.ts';
 import type { PlanResult } from '../../../lab/upgrade/plan-runner.ts';
@@ -9,8 +9,8 @@ import type { PlannedFiles } from '../plan/new-files.ts';
 import type { Target } from '../../../lab/targets/target.ts';
 import type { Upgrade } from '../plan/fit.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
-import { conditionMeanings } from '../../../lab/upgrade/condition.ts';
-import { displayText } from './displayed.ts';
+import { conditionMeanings } from '../../../lab/upgrade/conditions/condition.ts';
+import { displayText } from './display-text.ts';
 import { secondsText } from '../../../base/text/units.ts';
 
 /**

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { z } from 'zod';
 import { roles } from '../../../lab/settings/role.ts';
 import type { Target } from '../../../lab/targets/target.ts';
-import { conditionSchema } from '../../../lab/upgrade/condition.ts';
+import { conditionSchema } from '../../../lab/upgrade/conditions/condition.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script.ts';
 import type { SiteMember } from '../../../lab/upgrade/site.ts';
@@ -11,10 +11,10 @@ import type { RehearsalResult } from '../rehearsal/rehearsal.ts';
 import { guaranteeSchema } from '../guarantees/guarantees.ts';
 import { stageTitle } from './runbook.ts';
 import type { RunbookSections } from './around-steps.ts';
-import { type Instruction, instructionPartSchema } from '../../../lab/upgrade/instruction.ts';
+import { type Instruction, instructionPartSchema } from '../../../lab/upgrade/instructions/instruction.ts';
 import { commandLine, instructionText } from './instruction-text.ts';
-import { displayText } from './displayed.ts';
-import { parseLegacyInstruction } from '../../../lab/upgrade/legacy-sentences.ts';
+import { displayText } from './display-text.ts';
+import { parseLegacyInstruction } from '../../../lab/upgrade/instructions/legacy-sentences.ts';
 
 /** The name of the steps file in the runbook folder. */
 export const stepsFileName = 'steps.json';

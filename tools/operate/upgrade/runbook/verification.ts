@@ -1,4 +1,4 @@
-import { command, type Instruction, textPart } from '../../../lab/upgrade/instruction.ts';
+import { command, type Instruction, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import { confLinesAfterPlan, type PlannedFiles } from '../plan/new-files.ts';
 import { isConfiguredMaster, operationsOf, type SiteMember } from '../../../lab/upgrade/site.ts';
 import { hasInternalName } from '../platforms/containers.ts';

@@ -1,12 +1,12 @@
 import path from 'node:path';
 import { parseAddress, normalizedAddress } from '../../../model/deployment/host.ts';
 import { isSecret } from '../../../base/secrets.ts';
-import { keepAllMessagesSettings } from '../../../lab/settings/kept-messages.ts';
+import { keepAllMessagesSettings } from '../../../lab/settings/keep-all-messages.ts';
 import type { Settings } from '../../../base/input/settings-file.ts';
 import { SetupError } from '../../../base/errors.ts';
 import { withLabAddresses } from './local-addresses.ts';
 import { type LabAddresses, peerAddress } from './lab-addresses.ts';
-import { isStoreInHome } from './default-log.ts';
+import { isStoreInHome } from './store-in-home.ts';
 import type { Server } from './server.ts';
 import { splitList } from './namesrvs.ts';
 

@@ -10,7 +10,7 @@ import { type Container, splitIntoContainers, operatorManagedPods } from '../pla
 import { groupReplacedBy, noAddedServers } from './joining.ts';
 import { namesrvsOf } from './namesrvs.ts';
 import type { Server } from './server.ts';
-import { controllersWithoutFile } from './unfiled-controllers.ts';
+import { controllersWithoutFile } from './controllers-without-file.ts';
 import { readSourceTexts } from '../platforms/source-texts.ts';
 import { userFolder } from '../../../base/paths/user-folder.ts';
 

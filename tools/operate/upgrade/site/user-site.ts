@@ -25,8 +25,8 @@ import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import type { Platform } from '../platforms/platform.ts';
 import { restartPatternOf } from '../plan/restarts.ts';
 import { platformOf } from '../platforms/platform-of.ts';
-import { replicaCounts } from '../../../lab/upgrade/placeholders.ts';
-import { withoutStartFile } from '../../../lab/upgrade/operations.ts';
+import { replicaCounts } from '../../../lab/upgrade/instructions/placeholders.ts';
+import { withoutStartFile } from '../../../lab/upgrade/instructions/operations.ts';
 
 export interface UserSiteOptions {
   readonly servers: readonly Server[];

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { startPendingStoreBroker, unpackPendingStore } from '../../../../reference-impl/broker/pending.fixture.ts';
 import { until } from '../../../base/waiting/until.ts';
 import { pendingOf, pendingCountsText } from './pending.ts';
-import { comparePendingWithStore } from './pending-kept.ts';
+import { comparePendingWithStore } from './pending-outcome.ts';
 
 const minuteMs = 60_000;
 

@@ -1,5 +1,9 @@
-import { readPendingSource } from '../../../lab/upgrade/closed-store.ts';
-import { waitingMessagesIn, type WaitingInStore, type WaitingKind } from '../../../lab/upgrade/waiting-messages.ts';
+import { readPendingSource } from '../../../lab/upgrade/stores/closed-store.ts';
+import {
+  waitingMessagesIn,
+  type WaitingInStore,
+  type WaitingKind,
+} from '../../../lab/upgrade/stores/waiting-messages.ts';
 
 /** A store folder that the user gave for a broker. `of` is the broker's configuration file. */
 export interface BrokerStoreFolder {

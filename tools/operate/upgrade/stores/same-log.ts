@@ -1,6 +1,6 @@
 import { closeSync, openSync, readSync } from 'node:fs';
 import type { SegmentFile } from '../../../lab/traffic/commit-log.ts';
-import type { LogEnds } from '../../../lab/upgrade/stores.ts';
+import type { LogEnds } from '../../../lab/upgrade/stores/stores.ts';
 
 const chunkBytes = 4 * 1024 * 1024;
 

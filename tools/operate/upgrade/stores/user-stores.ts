@@ -1,11 +1,11 @@
 import { groupBy } from '../../../lab/check/ledger.ts';
-import { closedLogEnd } from '../../../lab/upgrade/closed-store.ts';
+import { closedLogEnd } from '../../../lab/upgrade/stores/closed-store.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script.ts';
 import { isConfiguredMaster, roleModeOf, type SiteMember } from '../../../lab/upgrade/site.ts';
-import { commitLogFolders, hasDledgerLog } from '../../../lab/upgrade/stores.ts';
+import { commitLogFolders, hasDledgerLog } from '../../../lab/upgrade/stores/stores.ts';
 import { SetupError } from '../../../base/errors.ts';
 import { readBrokerStore } from '../../../model/deployment/store/store-facts.ts';
-import { type OriginalLog, originalLogOf } from './own-messages.ts';
+import { type OriginalLog, originalLogOf } from './original-log.ts';
 import { type GroupPending, pendingOf, pendingCountsText } from './pending.ts';
 import type { Server } from '../site/server.ts';
 import {
@@ -17,7 +17,7 @@ import {
   measureStore,
   type StoreCopy,
 } from './store-copy.ts';
-import { type GivenStore, storeProblemsOf } from './store-harms.ts';
+import { type GivenStore, storeProblemsOf } from './store-problems.ts';
 import type { UserSite } from '../site/user-site.ts';
 
 export interface UserStoresOptions {

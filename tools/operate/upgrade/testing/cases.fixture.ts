@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { type Files, planForServers } from './planned.fixture.ts';
-import type { InstructionPart } from '../../../lab/upgrade/instruction.ts';
+import type { InstructionPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import type { PlanVerb } from '../../../lab/upgrade/action.ts';
 import { runbookSectionsOf } from '../runbook/around-steps.ts';
 import { commandLine } from '../runbook/instruction-text.ts';

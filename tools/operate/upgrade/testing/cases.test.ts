@@ -7,7 +7,7 @@ import { diagnose } from '../../doctor/diagnose.ts';
 import { doctorNotes } from '../rehearsal/doctor-notes.ts';
 import { instructionText } from '../runbook/instruction-text.ts';
 import { parseOneTarget } from '../../../lab/targets/targets.ts';
-import { textPart } from '../../../lab/upgrade/instruction.ts';
+import { textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import { readDeployment } from '../../../model/deployment/read/read-deployment.ts';
 import { renderMarkdown } from '../runbook/runbook-markdown.ts';
 import { sampleServers } from './samples.fixture.ts';

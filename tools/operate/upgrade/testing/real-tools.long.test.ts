@@ -5,7 +5,7 @@ import { execa } from 'execa';
 import path from 'node:path';
 import { test } from 'node:test';
 import type { Files } from './planned.fixture.ts';
-import type { InstructionPart } from '../../../lab/upgrade/instruction.ts';
+import type { InstructionPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import { casesFolder, commandsAmong, runbookFor } from './cases.fixture.ts';
 import { diffLines, isNewFile } from '../runbook/instruction-text.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { InstructionPart } from '../../../lab/upgrade/instruction.ts';
+import type { InstructionPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { proxyLines } from '../../../model/deployment/read/proxy-file.ts';
 import { runbookSectionsOf } from '../runbook/around-steps.ts';

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { casesFolder, commandsAmong, editsAmong, runbookFor, runbookForFiles } from './cases.fixture.ts';
-import { assertCommitLogPathKept } from '../plan/left-logs.ts';
+import { assertCommitLogPathKept } from '../plan/commit-log-path.ts';
 import { assertStoppedAlone } from '../plan/stopped-together.ts';
 import { instructionText } from '../runbook/instruction-text.ts';
 import { parseOneTarget } from '../../../lab/targets/targets.ts';

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { setTimeout } from 'node:timers/promises';
 import type { Targets } from '../../../lab/targets/targets.ts';
-import { measureSendsInSubprocess } from '../../../lab/traffic/sends-apart.ts';
+import { measureSendsInSubprocess } from '../../../lab/traffic/sends-subprocess.ts';
 import { type GrowthTable, type GrowthRow, type OneBroker, prepareBroker } from './one-broker.ts';
 
 const sizes = [100, 1_000, 5_000];

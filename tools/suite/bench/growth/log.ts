@@ -1,5 +1,5 @@
 import type { Targets } from '../../../lab/targets/targets.ts';
-import { measureSendsInSubprocess } from '../../../lab/traffic/sends-apart.ts';
+import { measureSendsInSubprocess } from '../../../lab/traffic/sends-subprocess.ts';
 import { type GrowthTable, type GrowthRow, type OneBroker, prepareBroker } from './one-broker.ts';
 
 const sizesMiB = [50, 200, 800];

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { readEvidence } from '../evidence.ts';
-import { reportTitle } from '../report-name.ts';
-import { readRequirements } from '../requirements.ts';
+import { reportTitle } from '../text/report-name.ts';
+import { readRequirements } from '../scenarios/requirements.ts';
 import { type RunReport, type ScenarioResult, verdicts } from '../types.ts';
 import { runSummary } from '../verdict.ts';
 import type { ExcerptBudget } from './failure.ts';

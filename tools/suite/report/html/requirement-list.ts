@@ -1,4 +1,4 @@
-import type { RequirementFamily, Requirement } from '../requirements.ts';
+import type { RequirementFamily, Requirement } from '../scenarios/requirements.ts';
 import type { ScenarioResult, Verdict } from '../types.ts';
 import { scenarioAnchor, badge, lazyMarkup } from './text.ts';
 import { escape } from '../../../base/text/html.ts';

@@ -1,6 +1,6 @@
 import type { ScenarioEvidence } from '../evidence.ts';
 import { failurePointOf } from '../failure.ts';
-import { plainFailure } from '../plain-failure.ts';
+import { plainFailure } from '../text/plain-failure.ts';
 import { replayCommand } from '../replay.ts';
 import type { LedgerSummary, RunReport, ScenarioResult, StepResult } from '../types.ts';
 import { verdictLabel } from '../verdict.ts';

@@ -1,4 +1,4 @@
-import { reportTitle, withTitles } from '../report-name.ts';
+import { reportTitle, withTitles } from '../text/report-name.ts';
 import { replayRunCommand } from '../replay.ts';
 import { type RunReport, type Verdict, verdicts } from '../types.ts';
 import { overallVerdict, runRemarks, runSummary } from '../verdict.ts';

@@ -5,7 +5,7 @@ import {
   testedRows,
   readCompatibilityTable,
 } from '../compatibility.ts';
-import { reportTitle } from '../report-name.ts';
+import { reportTitle } from '../text/report-name.ts';
 import type { RunReport } from '../types.ts';
 import { verdictWords } from '../verdicts.ts';
 import { tableLines } from '../../../base/text/table.ts';

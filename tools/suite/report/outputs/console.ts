@@ -1,5 +1,5 @@
 import { replayCommand } from '../replay.ts';
-import { reportTitle } from '../report-name.ts';
+import { reportTitle } from '../text/report-name.ts';
 import type { RunReport, ScenarioResult, Verdict } from '../types.ts';
 import { countVerdicts, reasonOf, runRemarks, runSummary, verdictLabel } from '../verdict.ts';
 import { counted, secondsText } from '../../../base/text/units.ts';

@@ -1,5 +1,5 @@
-import { markdownCodeCell, markdownCode, markdownText } from '../markdown.ts';
-import { reportTitle } from '../report-name.ts';
+import { markdownCodeCell, markdownCode, markdownText } from '../text/markdown.ts';
+import { reportTitle } from '../text/report-name.ts';
 import { replayCommand, replayRunCommand } from '../replay.ts';
 import { countVerdicts, reasonOf, runRemarks, runSummary, verdictLabel } from '../verdict.ts';
 import type { RunReport, ScenarioResult, Verdict } from '../types.ts';

@@ -1,4 +1,4 @@
-import { reportName } from '../report-name.ts';
+import { reportName } from '../text/report-name.ts';
 import type { RunReport, ScenarioResult } from '../types.ts';
 import { reasonOf, verdictLabel } from '../verdict.ts';
 

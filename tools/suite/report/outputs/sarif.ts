@@ -1,6 +1,6 @@
 import type { Log, ReportingDescriptor, Result } from 'sarif';
-import { reportName } from '../report-name.ts';
-import type { RequirementFamily } from '../requirements.ts';
+import { reportName } from '../text/report-name.ts';
+import type { RequirementFamily } from '../scenarios/requirements.ts';
 import type { RunReport, ScenarioResult } from '../types.ts';
 import { reasonOf } from '../verdict.ts';
 

@@ -6,8 +6,8 @@ import { observeCell, readCompatibilityTable } from '../compatibility.ts';
 import { renderAnnotations, renderStepSummary } from './github.ts';
 import { renderHtml } from '../html/page.ts';
 import { renderJUnit } from './junit.ts';
-import { reportName } from '../report-name.ts';
-import { readRequirements } from '../requirements.ts';
+import { reportName } from '../text/report-name.ts';
+import { readRequirements } from '../scenarios/requirements.ts';
 import { renderSarif } from './sarif.ts';
 import { reportSchema, type RunReport } from '../types.ts';
 

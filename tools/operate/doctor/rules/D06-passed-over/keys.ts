@@ -10,7 +10,7 @@ import { settingText } from '../../../../model/deployment/shown.ts';
 import type { PlacedLine } from '../../../../model/deployment/platforms/workload.ts';
 import { remedyForExistingStore, shapesStore } from '../../analysis/stored-keys.ts';
 import { valueInForce } from '../../text/in-force.ts';
-import { intendedKey } from '../../text/meant.ts';
+import { intendedKey } from '../../text/intended.ts';
 import { diagnosticForLines, settingsListText } from './lines.ts';
 import { otherReleaseKeyDiagnostics } from './other-releases.ts';
 

@@ -8,7 +8,7 @@ import { isSecret } from '../../../../base/secrets.ts';
 import type { PlacedLine } from '../../../../model/deployment/platforms/workload.ts';
 import { remedyForExistingStore, shapesStore } from '../../analysis/stored-keys.ts';
 import { damageAt } from '../../text/damage.ts';
-import { intendedValue } from '../../text/meant.ts';
+import { intendedValue } from '../../text/intended.ts';
 import { isPlaceholder } from '../../../../model/deployment/text/placeholder.ts';
 import { diagnosticForLines, settingsListText } from './lines.ts';
 

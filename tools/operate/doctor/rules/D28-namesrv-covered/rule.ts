@@ -1,7 +1,7 @@
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import type { Rule } from '../../rule.ts';
 import { differingLists } from './differing-lists.ts';
-import { unreachedNamesrvs } from './unheard-namesrvs.ts';
+import { unreachedNamesrvs } from './unreached-namesrvs.ts';
 
 export const rule: Rule = {
   title: 'Every broker registers with every NameServer',

@@ -2,7 +2,7 @@ import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { diagnosticAtLines, type Rule, type Diagnostic } from '../../rule.ts';
 import { damagesOf } from '../../text/damage.ts';
 import { valueInForce } from '../../text/in-force.ts';
-import { storeSafeRemedy } from '../../text/over-store.ts';
+import { storeSafeRemedy } from '../../text/store-safe-remedy.ts';
 
 function findProblems(file: ConfFile): Diagnostic[] {
   return damagesOf(file).flatMap((damage) => {

@@ -2,7 +2,7 @@ import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { diagnosticAtLines, type Rule, type Diagnostic } from '../../rule.ts';
 import { shapesStore } from '../../analysis/stored-keys.ts';
 import { damagesOf } from '../../text/damage.ts';
-import { storeSafeRemedy } from '../../text/over-store.ts';
+import { storeSafeRemedy } from '../../text/store-safe-remedy.ts';
 
 /** Reports all quoted values of a file as one finding. */
 function findProblems(file: ConfFile): Diagnostic[] {

@@ -3,7 +3,7 @@ import { diagnosticAtLines, type Rule, type Diagnostic } from '../../rule.ts';
 import { settingText } from '../../../../model/deployment/shown.ts';
 import { checkStoreFirstRemedy, shapesStore } from '../../analysis/stored-keys.ts';
 import { type LineDamage, damagesOf } from '../../text/damage.ts';
-import { storeSafeRemedy } from '../../text/over-store.ts';
+import { storeSafeRemedy } from '../../text/store-safe-remedy.ts';
 
 /** The finding's text for each kind of damage. */
 const texts: Readonly<Partial<Record<LineDamage['kind'], (damage: LineDamage) => string>>> = {

@@ -5,7 +5,7 @@ import { settingText } from '../../../../model/deployment/shown.ts';
 import { oneLine } from '../../../../base/text/one-line.ts';
 import type { PlacedLine } from '../../../../model/deployment/platforms/workload.ts';
 import { damageAt } from '../../text/damage.ts';
-import { storeSafeRemedy } from '../../text/over-store.ts';
+import { storeSafeRemedy } from '../../text/store-safe-remedy.ts';
 import { isPlaceholder } from '../../../../model/deployment/text/placeholder.ts';
 import { decodedForDisplay } from '../../../../model/deployment/text/readable.ts';
 

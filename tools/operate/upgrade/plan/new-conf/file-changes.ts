@@ -1,4 +1,4 @@
-import type { FileEdit } from '../../../../lab/upgrade/instruction.ts';
+import type { FileEdit } from '../../../../lab/upgrade/instructions/instruction.ts';
 import { propertiesText } from '../../../../base/text/properties-text.ts';
 import { platformIn } from '../../platforms/platform.ts';
 import type { Server } from '../../site/server.ts';

@@ -7,7 +7,7 @@ import type { Cluster } from '../../../../lab/cluster/cluster.ts';
 import { clusterPorts } from '../../../../lab/machine/ports.ts';
 import { hostsOf } from '../../../../lab/stock-clients/hosts.ts';
 import { javaArguments } from '../../../../lab/stock-clients/java-client.ts';
-import { withoutVerification } from '../../../../lab/targets/apache-archives.ts';
+import { withoutVerification } from '../../../../lab/targets/class-data-archives.ts';
 import { installApache } from '../../../../lab/targets/apache-installation.ts';
 
 export interface MqadminOutput {

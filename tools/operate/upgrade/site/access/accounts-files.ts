@@ -6,7 +6,7 @@ import { readAccounts } from '../../../../model/deployment/auxiliary-files/accou
 import type { AccountsFile, AuxiliaryFile } from '../../../../model/deployment/auxiliary-files/auxiliary-file.ts';
 import type { Account } from '../../../../../reference-impl/remoting/types.ts';
 import { SetupError } from '../../../../base/errors.ts';
-import { findNearFile, readUserFile } from '../../plan/nearest.ts';
+import { findNearFile, readUserFile } from '../../plan/find-near-file.ts';
 import type { Server } from '../server.ts';
 
 /** The accounts files in order of precedence: the first definition of an account wins. */

@@ -3,7 +3,7 @@ import type { AccountsFile } from '../../../../model/deployment/auxiliary-files/
 import type { HomeFiles } from '../../../../lab/access/access-control.ts';
 import type { Account } from '../../../../../reference-impl/remoting/types.ts';
 import type { SettingChange } from '../rewrite.ts';
-import { rewriteAllowList, serverAddress } from './white-addresses.ts';
+import { rewriteAllowList, serverAddress } from './allow-list.ts';
 
 const mainFile = 'plain_acl.yml';
 const white = 'globalWhiteRemoteAddresses';

@@ -10,7 +10,7 @@ import type { AccountsFile, AuxiliaryFile } from '../../../../model/deployment/a
 import { accountsFor, adminsIn } from './accounts-files.ts';
 import { labAccountsFiles } from './lab-files.ts';
 import { toolsAccountIn, toolsAccountOf } from './tools-file.ts';
-import { hostsOutsideAllowList } from './white-addresses.ts';
+import { hostsOutsideAllowList } from './allow-list.ts';
 
 export interface SiteAccessOptions {
   readonly servers: readonly Server[];

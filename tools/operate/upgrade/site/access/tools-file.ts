@@ -2,7 +2,7 @@ import { statSync } from 'node:fs';
 import path from 'node:path';
 import { readToolsFile } from '../../../../model/deployment/auxiliary-files/tools-file.ts';
 import type { Account } from '../../../../../reference-impl/remoting/types.ts';
-import { findNearFile, readUserFile } from '../../plan/nearest.ts';
+import { findNearFile, readUserFile } from '../../plan/find-near-file.ts';
 
 const toolsFile = 'tools.yml';
 

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { prepareTls, type TlsOfProcesses } from '../../../../lab/access/tls.ts';
 import type { JavaProperties } from '../../../../../reference-impl/base/java-options.ts';
-import { findNearFile } from '../../plan/nearest.ts';
+import { findNearFile } from '../../plan/find-near-file.ts';
 import type { Server } from '../server.ts';
 import { type TlsOptionsCache, tlsOptionsOf } from './tls-options.ts';
 

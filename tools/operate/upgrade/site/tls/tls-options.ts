@@ -2,7 +2,7 @@ import { globSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { isStartFile, readJavaOptions } from '../../../../model/deployment/auxiliary-files/java-options.ts';
 import type { JavaProperties } from '../../../../../reference-impl/base/java-options.ts';
-import { findNearFile, readUserFile } from '../../plan/nearest.ts';
+import { findNearFile, readUserFile } from '../../plan/find-near-file.ts';
 import type { Server } from '../server.ts';
 
 /** Larger files are skipped, because they cannot be start scripts. */

@@ -2,11 +2,11 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { readProfile } from '../../../../lab/settings/profile.ts';
 import { until } from '../../../../base/waiting/until.ts';
-import { awaitCondition } from '../../../../lab/upgrade/hold.ts';
+import { awaitCondition } from '../../../../lab/upgrade/conditions/await-condition.ts';
 import { composeToControllerMode } from './samples.fixture.ts';
 import { executeUpgrade } from './execution.fixture.ts';
 import type { StepsFile } from '../../runbook/steps-file.ts';
-import { command } from '../../../../lab/upgrade/instruction.ts';
+import { command } from '../../../../lab/upgrade/instructions/instruction.ts';
 
 test("the runbook's rollback works after a failover, without message loss", async () => {
   const profile = readProfile('compressed');

@@ -6,7 +6,7 @@ import { type HostStart, programOnHost, publishPorts } from './host-program.fixt
 import { pairsIn } from './image.fixture.ts';
 import type { StandInFactory, StandIn, UsersFiles } from './stand-in.fixture.ts';
 import { UserProcess } from './user-process.fixture.ts';
-import type { Command, ManualWork } from '../../../../lab/upgrade/instruction.ts';
+import type { Command, ManualWork } from '../../../../lab/upgrade/instructions/instruction.ts';
 
 /** The releases before and after an upgrade, each installed in its own folder. */
 export interface Releases {

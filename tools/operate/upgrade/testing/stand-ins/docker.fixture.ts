@@ -4,7 +4,7 @@ import { SimulatedContainer } from './container.fixture.ts';
 import { versionOf } from './image.fixture.ts';
 import type { StandInFactory, StandIn, UsersFiles } from './stand-in.fixture.ts';
 import type { UserProcess } from './user-process.fixture.ts';
-import type { Command } from '../../../../lab/upgrade/instruction.ts';
+import type { Command } from '../../../../lab/upgrade/instructions/instruction.ts';
 
 /**
  * Simulates Docker hosts, each with a Compose project.

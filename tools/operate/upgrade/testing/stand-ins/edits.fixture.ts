@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { readFileSync, writeFileSync } from 'node:fs';
-import type { FileEdit, SettingsEdit } from '../../../../lab/upgrade/instruction.ts';
+import type { FileEdit, SettingsEdit } from '../../../../lab/upgrade/instructions/instruction.ts';
 import { omissionMark } from '../../platforms/excerpt.ts';
 import { escapeRegExp } from '../../platforms/file-edits.ts';
 

@@ -5,12 +5,12 @@ import { execa } from 'execa';
 import { temporaryFolder } from '../../../../lab/machine/folders.ts';
 import { projectRoot } from '../../../../base/paths/project-root.ts';
 import { readProfile } from '../../../../lab/settings/profile.ts';
-import { createLoadTopic, topic } from '../../../../lab/upgrade/load-topic.ts';
-import { type MessageCheck, UpgradeLoad } from '../../../../lab/upgrade/upgrade-load.ts';
+import { createLoadTopic, topic } from '../../../../lab/upgrade/load/load-topic.ts';
+import { type MessageCheck, UpgradeLoad } from '../../../../lab/upgrade/load/upgrade-load.ts';
 import { type Machines, createMachines, startAll } from './machines.fixture.ts';
 import { Operator } from './operator.fixture.ts';
 import type { StandInFactory } from './stand-in.fixture.ts';
-import type { InstructionPart } from '../../../../lab/upgrade/instruction.ts';
+import type { InstructionPart } from '../../../../lab/upgrade/instructions/instruction.ts';
 import { stepsFileSchema, stepsFileName } from '../../runbook/steps-file.ts';
 
 const profile = readProfile('compressed');

@@ -10,10 +10,10 @@ import {
   resourcesIn,
   type StatefulSet,
 } from './manifests.fixture.ts';
-import { addressNameOf, operatorStatefulSets } from './operated.fixture.ts';
+import { addressNameOf, operatorStatefulSets } from './operator-stateful-sets.fixture.ts';
 import type { StandInFactory, StandIn, UsersFiles } from './stand-in.fixture.ts';
 import type { UserProcess } from './user-process.fixture.ts';
-import type { Command } from '../../../../lab/upgrade/instruction.ts';
+import type { Command } from '../../../../lab/upgrade/instructions/instruction.ts';
 
 /** The termination grace period. Real pods have 30 s or more. */
 const graceMs = 15_000;

@@ -6,7 +6,7 @@ import { projectRoot } from '../../../../base/paths/project-root.ts';
 import { createTimeline } from '../../../../lab/run/timeline.ts';
 import type { Profile } from '../../../../lab/settings/profile.ts';
 import { referenceTarget } from '../../../../lab/targets/reference.ts';
-import { awaitCondition } from '../../../../lab/upgrade/hold.ts';
+import { awaitCondition } from '../../../../lab/upgrade/conditions/await-condition.ts';
 import { isConfiguredMaster, Site, type SiteMember } from '../../../../lab/upgrade/site.ts';
 import { SimulatedAddresses } from './addresses.fixture.ts';
 import type { StandInFactory, StandIn } from './stand-in.fixture.ts';

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { withCompose, withDistributions, withKubernetes, withOperator, withSystemd } from './samples.fixture.ts';
 import { executeAndRollBack, executeUpgrade } from './execution.fixture.ts';
-import type { InstructionPart } from '../../../../lab/upgrade/instruction.ts';
+import type { InstructionPart } from '../../../../lab/upgrade/instructions/instruction.ts';
 
 /** Returns a runbook mutation that removes the commands containing `argument`. */
 const without = (argument: string) => (part: InstructionPart) =>

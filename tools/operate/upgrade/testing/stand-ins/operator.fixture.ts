@@ -1,14 +1,14 @@
 import { execa } from 'execa';
 import path from 'node:path';
 import type { Deadline } from '../../../../base/waiting/until.ts';
-import type { Condition } from '../../../../lab/upgrade/condition.ts';
-import { checkCondition } from '../../../../lab/upgrade/conditions.ts';
+import type { Condition } from '../../../../lab/upgrade/conditions/condition.ts';
+import { checkCondition } from '../../../../lab/upgrade/conditions/conditions.ts';
 import type { SiteMember } from '../../../../lab/upgrade/site.ts';
-import { untilHolds } from '../../../../lab/upgrade/until-holds.ts';
-import type { UpgradeLoad } from '../../../../lab/upgrade/upgrade-load.ts';
+import { untilHolds } from '../../../../lab/upgrade/conditions/until-holds.ts';
+import type { UpgradeLoad } from '../../../../lab/upgrade/load/upgrade-load.ts';
 import { Editor } from './edits.fixture.ts';
 import type { Machines } from './machines.fixture.ts';
-import type { Command, Instruction } from '../../../../lab/upgrade/instruction.ts';
+import type { Command, Instruction } from '../../../../lab/upgrade/instructions/instruction.ts';
 import type { StepsFile } from '../../runbook/steps-file.ts';
 
 type Step = StepsFile['steps'][number];

@@ -1,6 +1,6 @@
 import type { PortSource } from '../../../../lab/machine/ports.ts';
 import type { StandInEnvironment, UserProcess } from './user-process.fixture.ts';
-import type { Command, ManualWork } from '../../../../lab/upgrade/instruction.ts';
+import type { Command, ManualWork } from '../../../../lab/upgrade/instructions/instruction.ts';
 
 /** A simulation of the user's machines, on which a runbook's commands can be run. */
 export interface StandIn {

@@ -4,7 +4,7 @@ import type { Role } from '../../../../lab/settings/role.ts';
 import { type HostStart, programOnHost, publishPorts } from './host-program.fixture.ts';
 import type { StandInFactory, StandIn, UsersFiles } from './stand-in.fixture.ts';
 import { UserProcess } from './user-process.fixture.ts';
-import type { Command, ManualWork } from '../../../../lab/upgrade/instruction.ts';
+import type { Command, ManualWork } from '../../../../lab/upgrade/instructions/instruction.ts';
 
 /**
  * Simulates machines on which systemd runs RocketMQ.

@@ -3,7 +3,7 @@ import path from 'node:path';
 import type { Role } from '../../../../lab/settings/role.ts';
 import { PreparedProcess } from '../../../../lab/cluster/prepared-process.ts';
 import type { TimelineRecorder } from '../../../../lab/run/timeline.ts';
-import { keepAllMessagesSettings } from '../../../../lab/settings/kept-messages.ts';
+import { keepAllMessagesSettings } from '../../../../lab/settings/keep-all-messages.ts';
 import type { Profile } from '../../../../lab/settings/profile.ts';
 import type { Settings } from '../../../../base/input/settings-file.ts';
 import { referenceTarget } from '../../../../lab/targets/reference.ts';

@@ -1,0 +1,67 @@
+import assert from 'node:assert/strict';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { type TestContext, test } from 'node:test';
+import { directDial } from '../../base/address.ts';
+import { silentLog } from '../../base/log.ts';
+import { brokerConfig } from '../../config/broker.ts';
+import type { Broker } from '../broker.ts';
+import { createBroker } from '../create.ts';
+import { testBrokerSettings } from '../lab.ts';
+import { topicConfig } from './topic-config.ts';
+import { restoreTopicsFromLog } from './restore-topics.ts';
+
+const host = { ip: Buffer.from([127, 0, 0, 1]), port: 1 };
+const minuteMs = 60_000;
+
+/** Creates an unstarted broker with messages in queues 0 and 5 of a topic. */
+async function brokerWithMessages(t: TestContext): Promise<Broker> {
+  const folder = mkdtempSync(join(tmpdir(), 'topics-'));
+  t.after(() => rmSync(folder, { recursive: true, force: true }));
+  const config = brokerConfig('new', { ...(await testBrokerSettings(folder)), enableControllerMode: true });
+  const broker = await createBroker({ config, release: 'new', log: silentLog, addressBook: directDial, defect: null });
+  t.after(() => broker.store.close());
+  t.after(() => broker.remotingClient.close());
+  for (const queueId of [0, 5]) {
+    const result = broker.store.append({
+      topic: 'Orders',
+      queueId,
+      flag: 0,
+      sysFlag: 0,
+      bornTimestamp: 0,
+      bornHost: host,
+      storeHost: host,
+      reconsumeTimes: 0,
+      preparedTransactionOffset: 0,
+      body: Buffer.from('paid'),
+      properties: '',
+    });
+    assert.equal(typeof result, 'object');
+  }
+  broker.store.writeNow();
+  return broker;
+}
+
+for (const isConfirmed of [true, false]) {
+  const which = isConfirmed ? 'messages' : 'messages that consumers may not get yet';
+  test(`a new master restores the queues added since its last table copy, based on its ${which}`, async (t) => {
+    const { store, topics, ...broker } = await brokerWithMessages(t);
+    topics.put({ ...topicConfig('Orders', 4), order: true });
+    topics.version.timestamp -= minuteMs;
+    topics.bumpVersion(2, true);
+    if (isConfirmed) store.setConfirmOffset(store.maxPhyOffset);
+    restoreTopicsFromLog({ store, topics, ...broker });
+    const { readQueueNums, writeQueueNums, order } = topics.get('Orders')!;
+    assert.deepEqual({ readQueueNums, writeQueueNums, order }, { readQueueNums: 8, writeQueueNums: 8, order: true });
+  });
+}
+
+test('a new master does not restore queues that an operator removed', async (t) => {
+  const broker = await brokerWithMessages(t);
+  broker.topics.put(topicConfig('Orders', 4));
+  broker.store.setConfirmOffset(broker.store.maxPhyOffset);
+  broker.topics.version.timestamp += 2 * minuteMs;
+  restoreTopicsFromLog(broker);
+  assert.equal(broker.topics.get('Orders')!.readQueueNums, 4);
+});

@@ -1,0 +1,28 @@
+import { SwitchlabError } from '../../base/errors.ts';
+
+/** The directories that hold a log's segments, possibly on different disks. */
+export interface LogFolders {
+  readonly all: readonly string[];
+  /** The directories in which new segments are created. */
+  readonly writable: readonly string[];
+}
+
+/**
+ * Parses the comma-separated `storePathCommitLog`. With several paths, segments are also read from
+ * `readOnlyCommitLogStorePaths`, which get no new ones (`MultiPathMappedFileQueue`). Throws STORE_READ_ONLY.
+ */
+export function logFolders(paths: string, readOnlyPaths: string): LogFolders {
+  const own = split(paths);
+  if (!paths.includes(',')) return { all: own, writable: own };
+  const readOnly = split(readOnlyPaths);
+  const writable = own.filter((folder) => !readOnly.includes(folder)).sort();
+  if (writable.length === 0) {
+    throw new SwitchlabError('STORE_READ_ONLY', `No folder of ${paths} takes new messages.`);
+  }
+  return { all: [...new Set([...own, ...readOnly])], writable };
+}
+
+function split(paths: string): string[] {
+  const folders = paths.split(',').map((folder) => folder.trim());
+  return [...new Set(folders.filter((folder) => folder !== ''))];
+}

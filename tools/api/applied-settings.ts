@@ -1,0 +1,38 @@
+import type { ClusterPlan } from '../lab/cluster/plan.ts';
+import { SetupError } from '../base/errors.ts';
+import type { Role } from '../lab/settings/role.ts';
+import { keyInFile, whyUnknownKey } from '../lab/settings/server-keys.ts';
+import { type Settings } from '../base/input/settings-file.ts';
+import type { StartRequest } from './operations.ts';
+import { serversNamed } from './server-names.ts';
+
+/** Throws `SetupError` if a requested setting reaches no server of the plan with the requested value. */
+export function assertSettingsApplied({ servers, processes }: ClusterPlan, { config, configOf }: StartRequest): void {
+  const configured = (name: string) => processes.find((process) => process.name === name)!.config;
+  for (const [role, settings] of Object.entries(config) as [Role, Settings][]) {
+    const own = servers.filter((server) => server.role === role);
+    if (own.length === 0) throw new SetupError(`config.${role}: this cluster has no ${role}.`);
+    assertKeys(
+      `config.${role}`,
+      role,
+      settings,
+      own.map(({ process }) => configured(process)),
+    );
+  }
+  for (const [name, settings] of Object.entries(configOf)) {
+    const [server] = serversNamed(servers, name);
+    assertKeys(`configOf['${name}']`, server!.role, settings, [configured(server!.process)]);
+  }
+}
+
+function assertKeys(where: string, role: Role, settings: Settings, configs: readonly Settings[]): void {
+  for (const [key, value] of Object.entries(settings)) {
+    if (configs.some((config) => config[keyInFile(key)] === value)) continue;
+    const unknown = whyUnknownKey(role, key);
+    if (unknown !== null) throw new SetupError(`${where}.${key}: ${unknown}`);
+    const why = configs.some((config) => keyInFile(key) in config)
+      ? 'it determines how the servers of the cluster find each other'
+      : 'the release of these servers does not have it';
+    throw new SetupError(`${where}.${key} cannot be set here: ${why}.`);
+  }
+}

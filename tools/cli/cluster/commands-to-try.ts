@@ -1,0 +1,40 @@
+import { existsSync } from 'node:fs';
+import { toolsFile } from '../../lab/access/tools-account.ts';
+import { switchlabCommand, shellQuoted } from '../../base/text/own-command.ts';
+import {
+  type ClusterName,
+  nameOption,
+  type LocalCluster,
+  clusterFolder,
+  type LocalServer,
+} from '../../lab/local-cluster/state.ts';
+
+/** Returns example commands that work on a running cluster, for first-time users. */
+export function commandsToTry(name: ClusterName, { processes }: LocalCluster): string[] {
+  const servers = processes.flatMap((process) => process.servers);
+  const first = (role: LocalServer['role']) => servers.find((server) => server.role === role);
+  const [namesrv, controller, broker] = [first('namesrv'), first('controller'), first('broker')];
+  // With access control, the commands find their account in the cluster's folder.
+  const home = existsSync(toolsFile(clusterFolder(name))) ? `ROCKETMQ_HOME=${shellQuoted(clusterFolder(name))} ` : '';
+  const admin = (args: string) => home + switchlabCommand('mqadmin', args);
+  const own = (verb: string) => switchlabCommand('cluster', `${verb}${nameOption(name)}`);
+  const lines: string[] = [];
+  if (namesrv !== undefined && broker !== undefined) {
+    lines.push(
+      admin(`clusterList -n ${namesrv.address}`),
+      admin(`updateTopic -n ${namesrv.address} -c switchlab -t Hello`),
+      admin(`topicRoute -n ${namesrv.address} -t Hello`),
+    );
+  }
+  if (namesrv !== undefined)
+    lines.push(`${home}${switchlabCommand('watch', namesrv.address)}    # in another terminal`);
+  if (controller !== undefined) lines.push(admin(`getControllerMetaData -a ${controller.address}`));
+  if (controller !== undefined && broker?.group?.elected) {
+    lines.push(
+      admin(`getSyncStateSet -a ${controller.address} -b ${broker.group.name}`),
+      `${own(`kill ${broker.name}`)}    # kill the first master; another broker takes over`,
+      own(`start ${broker.name}`),
+    );
+  }
+  return [...lines, own('status'), own('down')];
+}

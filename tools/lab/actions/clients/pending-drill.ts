@@ -1,0 +1,75 @@
+import path from 'node:path';
+import type { Release } from '../../../../reference-impl/base/release.ts';
+import type { ClientOptions, Operator } from '../../../../reference-impl/client/operator.ts';
+import type { Violation } from '../../check/ledger.ts';
+import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
+import { until } from '../../../base/waiting/until.ts';
+import { timedDeliveryOf } from '../../traffic/deliveries.ts';
+import { drainAs, type DrainedBroker } from '../../traffic/drain.ts';
+import { pendingKinds } from '../../traffic/pending-kinds.ts';
+import type { PendingTraffic } from '../../traffic/pending-traffic.ts';
+
+export interface PendingDrillOptions {
+  readonly client: ClientOptions;
+  readonly operator: Operator;
+  /** The broker to read messages from. */
+  readonly from: Omit<DrainedBroker, 'topic'>;
+  readonly release: Release;
+  readonly seed: number;
+  readonly evidenceFolder: string;
+}
+
+/** A low rate is enough: all that matters is that some messages are pending at each kill. */
+const perSecond = 20;
+/** The longest time until an unacknowledged POP message is redelivered. */
+const comesAgainMs = 20_000;
+
+/** Runs every kind of pending traffic that a release supports, while a broker is killed repeatedly. */
+export class PendingDrill implements AsyncDisposable {
+  readonly #options: PendingDrillOptions;
+  /** Keyed by topic. */
+  readonly #traffic: ReadonlyMap<string, PendingTraffic>;
+
+  private constructor(options: PendingDrillOptions, traffic: ReadonlyMap<string, PendingTraffic>) {
+    this.#options = options;
+    this.#traffic = traffic;
+  }
+
+  static async start(options: PendingDrillOptions): Promise<PendingDrill> {
+    const { client, operator, from, release, seed, evidenceFolder } = options;
+    const traffic = new Map<string, PendingTraffic>();
+    for (const [kind, start] of Object.entries(pendingKinds(release))) {
+      const topic = `CrashDrill${kind}`;
+      await operator.createTopic(from.address, { topicName: topic, readQueueNums: 2, writeQueueNums: 2, perm: 6 });
+      const file = path.join(evidenceFolder, `${topic}.jsonl`);
+      traffic.set(topic, await start({ client, topic, run: `${seed}-${kind}`, seed, perSecond, file }));
+    }
+    return new PendingDrill(options, traffic);
+  }
+
+  /** Stops sending, waits until no message is pending, and returns the violations. */
+  async settle(deadlineMs: number): Promise<Violation[]> {
+    const settling = [...this.#traffic].map(async ([topic, traffic]) => {
+      await traffic.stopSending();
+      const read = () => drainAs(timedDeliveryOf, this.#options.operator, { ...this.#options.from, topic });
+      const look = async () => traffic.waiting(await read());
+      const none = (waiting: readonly string[]) => waiting.length === 0;
+      const deadline = { deadlineMs: deadlineMs + comesAgainMs, pollMs: 250 };
+      await until(`no message is pending in ${topic}`, look, none, deadline);
+      return traffic.violations(await read());
+    });
+    return (await Promise.all(settling)).flat();
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await using ending = new AsyncDisposableStack();
+    for (const traffic of this.#traffic.values()) ending.use(traffic);
+  }
+}
+
+const duplicates: ReadonlySet<string> = new Set(['committed-once', 'timer-once', 'pop-invisible', 'pop-acknowledged']);
+
+/** Whether a check is about duplicate deliveries. */
+export function isDuplicateCheck(check: string): boolean {
+  return duplicates.has(check);
+}

@@ -1,0 +1,318 @@
+import { wantedTimers } from '../../check/timers.ts';
+import type { Violation } from '../../check/ledger.ts';
+import {
+  earlyTransactionChecks,
+  type BornDelivery,
+  bornDeliveryOf,
+} from '../../assertions/messages/early-transaction-checks.ts';
+import { brokerIntervalMs } from '../../assertions/intervals.ts';
+import { RevocableResponses } from '../../assertions/messages/revocable-responses.ts';
+import { clientOptions } from '../../cluster/client-options.ts';
+import type { GroupView } from '../../cluster/observer.ts';
+import { addressOf } from '../../cluster/plan-servers.ts';
+import { ConditionFailure, Inconclusive, NotYet, ScenarioError, Unsupported } from '../../../base/errors.ts';
+import { throughout, until } from '../../../base/waiting/until.ts';
+import { assertNoViolations } from '../../run/violations.ts';
+import { isOn } from '../../../base/input/settings-file.ts';
+import { startBackgroundDelays } from '../../traffic/background-delays.ts';
+import { startBackgroundPop } from '../../traffic/background-pop.ts';
+import { retryTopicOf, startBackgroundRetries } from '../../traffic/background-retries.ts';
+import { startBackgroundTimers } from '../../traffic/background-timers.ts';
+import { startBackgroundTransactions } from '../../traffic/background-transactions.ts';
+import { drainAs } from '../../traffic/drain.ts';
+import type { PendingOptions } from '../../traffic/pending-options.ts';
+import type { PendingTraffic } from '../../traffic/pending-traffic.ts';
+import type { Trial } from '../../trial/trial.ts';
+import { repeatToNewMaster } from './repeated-requests.ts';
+import { sendFirstDelayedMessage, startForgetfulPopConsumer } from './single-messages.ts';
+
+/** Running traffic of one kind. */
+interface Begun {
+  readonly traffic: PendingTraffic;
+  /** The numbers of completed and pending messages. `begin` also waits until `recalled` is not 0. */
+  readonly count: () => { readonly ended: number; readonly waiting: number; readonly recalled?: number | null };
+  readonly summary: () => string;
+}
+
+interface Kind {
+  /** The texts of the `Given` step that starts this traffic, and of the `Then` step that checks it. */
+  readonly begins: string;
+  readonly ends: string;
+  readonly topic: string;
+  /** The topic through which its messages are retried. */
+  readonly comesAgainIn?: (topic: string) => string;
+  /** The feature's name, if it needs release 5.0 or later. */
+  readonly since5?: string;
+  /** How many messages must be completed and pending before the scenario continues. Default: `enough` of both. */
+  readonly least?: { readonly ended: number; readonly waiting: number };
+  readonly start: (options: PendingOptions, trial: Trial) => Begun | Promise<Begun>;
+  /**
+   * `waitMs`: the longest time until the last message completes. `quietMs`: how long to watch for duplicates
+   * afterwards.
+   */
+  readonly waits: (trial: Trial) => { readonly waitMs: number; readonly quietMs: number };
+}
+
+/** A low rate is enough: all that matters is that some messages are pending at any time. */
+const perSecond = 20;
+const enough = 5;
+/**
+ * A bug in truncating timer messages shows only for those that are still pending when the old master is elected again.
+ */
+const twoFailoversMs = 8_000;
+
+/** A message is redelivered up to 7 s after its invisible time ends. */
+const popWaits = { waitMs: 20_000, quietMs: 2_000 };
+
+const numberOf = (steps: readonly { readonly what: string }[]) => (kind: string) =>
+  steps.filter(({ what }) => what === kind).length;
+
+const kinds: readonly Kind[] = [
+  {
+    begins: 'transactions, some of them open',
+    ends: 'every transaction ends once, as its producer decided',
+    topic: 'SwitchlabTransactions',
+    async start(options, trial) {
+      const sent = await startBackgroundTransactions(options);
+      const timeOutMs = brokerIntervalMs(trial, 'transactionTimeOut');
+      const traffic = {
+        ...sent,
+        violations: (log: readonly BornDelivery[]) => [
+          ...sent.violations(log),
+          ...earlyTransactionChecks(sent.steps, log, timeOutMs),
+        ],
+      };
+      const number = (kind: string) => numberOf(traffic.steps)(kind);
+      const count = () => ({
+        ended: number('ended'),
+        waiting: number('sent') - number('ended') - number('asked'),
+      });
+      const summary = () => {
+        const asked = new Set(traffic.steps.filter(({ what }) => what === 'asked').map(({ key }) => key)).size;
+        return `${number('sent')} transactions ended as decided, ${asked} of them by a transaction check`;
+      };
+      return { traffic, count, summary };
+    },
+    waits(trial) {
+      // A broker that forgot that a transaction ended checks it again in the next round.
+      const roundMs =
+        brokerIntervalMs(trial, 'transactionCheckInterval') + brokerIntervalMs(trial, 'transactionTimeOut');
+      return { waitMs: 2 * roundMs, quietMs: roundMs + 500 };
+    },
+  },
+  {
+    begins: 'timer messages, some of them due every second',
+    ends: 'every timer message is delivered once, not before its time',
+    topic: 'SwitchlabTimers',
+    since5: 'timer messages',
+    start(options, trial) {
+      const { cluster, replicas } = trial;
+      const traffic = startBackgroundTimers(
+        options,
+        trial.with(RevocableResponses).arePossible ? twoFailoversMs : undefined,
+      );
+      const mayRecall = replicas.every((one) => isOn(cluster.configOf(one).recallMessageEnable));
+      const done = (kind: string) =>
+        traffic.steps.filter(({ what, outcome }) => what === kind && outcome === 'SEND_OK');
+      const count = () => {
+        const ended = done('sent').filter(({ dueMs }) => dueMs < Date.now()).length;
+        const recalled = mayRecall && traffic.areRecallable ? done('recalled').length : null;
+        return { ended, waiting: done('sent').length - ended, recalled, lastFailure: traffic.lastFailure };
+      };
+      const summary = () =>
+        `${wantedTimers(traffic.steps).length} timer messages were delivered once, ${done('recalled').length} were recalled`;
+      return { traffic, count, summary };
+    },
+    // The timer delivers each second's messages together, so duplicates arrive within the next few seconds.
+    waits: () => ({ waitMs: 5_000, quietMs: 2_000 }),
+  },
+  {
+    begins: 'a POP consumer with messages that it has not acknowledged',
+    ends: 'every message is consumed once, and comes again only when it was not acknowledged',
+    topic: 'SwitchlabPop',
+    since5: 'POP consumers',
+    start(options) {
+      const traffic = startBackgroundPop(options);
+      const number = (kind: string) => numberOf(traffic.steps)(kind);
+      const count = () => ({
+        ended: number('acknowledged'),
+        waiting: number('given') - number('acknowledged'),
+      });
+      const summary = () =>
+        `${number('sent')} messages, delivered ${number('given')} times and acknowledged ${number('acknowledged')} times`;
+      return { traffic, count, summary };
+    },
+    waits: () => popWaits,
+  },
+  {
+    begins: 'a consumer that fails at times',
+    ends: 'failed messages come again in time',
+    topic: 'SwitchlabRetries',
+    comesAgainIn: retryTopicOf,
+    start(options) {
+      const traffic = startBackgroundRetries(options);
+      const number = (kind: string) => numberOf(traffic.steps)(kind);
+      const count = () => ({ ended: number('consumed'), waiting: number('sent') - number('consumed') });
+      const summary = () => `${number('sent')} messages, on which a consumer failed ${number('failed')} times`;
+      return { traffic, count, summary };
+    },
+    waits: () => ({ waitMs: 5_000, quietMs: 500 }),
+  },
+  {
+    begins: 'delayed messages of two levels',
+    ends: 'every delayed message is delivered once, not before its time',
+    topic: 'SwitchlabLevels',
+    least: { ended: 0, waiting: enough },
+    start(options) {
+      const traffic = startBackgroundDelays(options);
+      const count = () => {
+        const ended = traffic.steps.filter(({ dueMs }) => dueMs < Date.now()).length;
+        return { ended, waiting: traffic.steps.length - ended };
+      };
+      const summary = () => `${wantedTimers(traffic.steps).length} delayed messages were delivered once`;
+      return { traffic, count, summary };
+    },
+    waits: () => ({ waitMs: 5_000, quietMs: 500 }),
+  },
+  {
+    begins: 'the first delayed message of a level',
+    ends: 'every timer message is delivered once, not before its time',
+    topic: 'SwitchlabDelayed',
+    ...single(sendFirstDelayedMessage, 'the first message of a delay level was delivered'),
+    waits: () => ({ waitMs: 10_000, quietMs: 500 }),
+  },
+  {
+    begins: 'a POP consumer that forgets its second message',
+    ends: 'every message is consumed once, and comes again only when it was not acknowledged',
+    topic: 'SwitchlabForgotten',
+    since5: 'POP consumers',
+    ...single(startForgetfulPopConsumer, 'a message that was never acknowledged was redelivered'),
+    waits: () => ({ ...popWaits, quietMs: 500 }),
+  },
+];
+
+/** A kind of traffic with a single pending message. */
+function single(
+  start: (options: PendingOptions, trial: Trial) => Promise<PendingTraffic>,
+  summary: string,
+): Pick<Kind, 'least' | 'start'> {
+  const one = { ended: 0, waiting: 1 };
+  return {
+    least: one,
+    start: async (options, trial) => ({
+      traffic: await start(options, trial),
+      count: () => one,
+      summary: () => summary,
+    }),
+  };
+}
+
+/**
+ * The kinds of traffic that can continue through any fault: the text of each `Given` step, mapped to that of its `Then`
+ * step.
+ */
+export const campaignPendingSteps: Readonly<Record<string, string>> = Object.fromEntries(
+  kinds.filter(({ least }) => least === undefined).map(({ begins, ends }) => [begins, ends]),
+);
+export const pendingGivenSteps = kinds.map(({ begins }) => begins);
+export const pendingThenSteps = [...new Set(kinds.map(({ ends }) => ends))];
+
+/** Traffic of messages that brokers hold back, such as transactions and timers. Each kind has its own topic. */
+export class PendingMessages implements AsyncDisposable {
+  readonly #trial: Trial;
+  readonly #begun = new Map<Kind, Begun>();
+
+  constructor(trial: Trial) {
+    this.#trial = trial;
+  }
+
+  /** Starts a kind of traffic, and resolves when some messages have completed and others are pending. */
+  async begin(text: string): Promise<void> {
+    const kind = kinds.find(({ begins }) => begins === text)!;
+    const begun = await kind.start(await this.#prepare(kind), this.#trial);
+    this.#begun.set(kind, begun);
+    const { least = { ended: enough, waiting: enough } } = kind;
+    const isEnough = ({ ended, waiting, recalled }: ReturnType<Begun['count']>) =>
+      ended >= least.ended && waiting >= least.waiting && recalled !== 0;
+    await until(text, begun.count, isEnough, this.#trial.within('switch'));
+    await this.#trial.with(RevocableResponses).settle();
+  }
+
+  /** Repeats all requests that have succeeded so far against the new master. */
+  async repeatRequests(): Promise<void> {
+    const requests = [...this.#begun.values()].flatMap(({ traffic }) => traffic.succeeded ?? []);
+    await repeatToNewMaster(this.#trial, requests);
+  }
+
+  /**
+   * Stops sending, and resolves when every message has completed and no violation has appeared for a while. Throws
+   * `ConditionFailure` for violations, and writes their rows to the evidence folder.
+   */
+  async end(text: string): Promise<void> {
+    const isMeant = ({ ends }: Kind) => ends === text;
+    const kind = [...this.#begun.keys()].find(isMeant);
+    if (kind === undefined)
+      throw new ScenarioError(`This step requires an earlier step: "Given ${kinds.find(isMeant)!.begins}".`);
+    const begun = this.#begun.get(kind)!;
+    const { traffic, summary } = begun;
+    const { options, observe } = this.#trial;
+    const { waitMs, quietMs } = kind.waits(this.#trial);
+    // All kinds stop together, so that their last messages wait at the same time.
+    await Promise.all([...this.#begun.values()].map((one) => one.traffic.stopSending()));
+    const seen: { violations: readonly Violation[] } = { violations: [] };
+    const look = async () => {
+      const log = await this.#read(kind.topic);
+      seen.violations = traffic.violations(log);
+      return { waiting: traffic.waiting(log), broken: seen.violations.map(({ text }) => text) };
+    };
+    try {
+      const deadlineMs = options.profile.deadlines.switch + waitMs;
+      await until(text, look, ({ waiting }) => waiting.length === 0, { deadlineMs, pollMs: 250 });
+      await throughout(text, look, ({ broken }) => broken.length === 0, { deadlineMs: quietMs, pollMs: 250 });
+    } catch (thrown) {
+      if (thrown instanceof ConditionFailure) assertNoViolations(seen.violations, options.evidenceFolder);
+      if (thrown instanceof Inconclusive) assertNoViolations(seen.violations, options.evidenceFolder, thrown);
+      throw thrown;
+    }
+    observe(kind.topic, begun.count().ended, summary());
+  }
+
+  /**
+   * Creates the topic. In controller mode it is created on every replica, because a slave may become master before it
+   * has copied the topic. Throws `Unsupported` if the brokers lack the feature.
+   */
+  async #prepare({ topic, since5, comesAgainIn }: Kind): Promise<PendingOptions> {
+    const { cluster, options, operator, isElected } = this.#trial;
+    const master = await this.#trial.master();
+    const { release, name } = master.target;
+    if (since5 !== undefined && release === 'old')
+      throw new Unsupported(`${name} has no ${since5}: they were added in 5.0.`);
+    const heirs = isElected ? await this.#trial.slaves() : [];
+    for (const topicName of [topic, ...(comesAgainIn === undefined ? [] : [comesAgainIn(topic)])])
+      for (const server of [master, ...heirs])
+        await operator.createTopic(addressOf(server), { topicName, readQueueNums: 2, writeQueueNums: 2, perm: 6 });
+    const isRouted = (routes: readonly GroupView[]) => routes.every((route) => route.master !== null);
+    await until(`${topic} has a route`, () => this.#trial.routes(topic), isRouted, this.#trial.within('online'));
+    return {
+      client: clientOptions(cluster, cluster.addresses('namesrv'), release),
+      topic,
+      run: `${options.seed}-${topic}`,
+      seed: options.seed,
+      perSecond,
+      file: `${options.evidenceFolder}/${topic}.jsonl`,
+      isRevocable: (address, atMs) => this.#trial.with(RevocableResponses).includes(address, atMs),
+    };
+  }
+
+  /** Reads all messages of a topic from the master in its route. */
+  async #read(topic: string): Promise<BornDelivery[]> {
+    const [view] = await this.#trial.routes(topic);
+    if (!view?.master) throw new NotYet('The NameServer lists no master to read from.');
+    const from = { topic, brokerName: this.#trial.group, address: view.master, consumer: 'verdict' };
+    return await drainAs(bornDeliveryOf, this.#trial.operator, from);
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await Promise.all([...this.#begun.values()].map(({ traffic }) => traffic[Symbol.asyncDispose]()));
+  }
+}

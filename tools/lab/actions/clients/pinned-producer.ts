@@ -1,0 +1,106 @@
+import { addressBook } from '../../../../reference-impl/base/address.ts';
+import { RefusedError } from '../../../../reference-impl/client/refused.ts';
+import type { SendAttempt } from '../../check/ledger.ts';
+import { allEndWith, conclusiveStreak, sentSince } from '../../check/sends.ts';
+import { clientOptions } from '../../cluster/client-options.ts';
+import type { PlannedServer } from '../../cluster/plan-servers.ts';
+import { addressOf } from '../../cluster/plan-servers.ts';
+import type { BackgroundProducer } from '../../traffic/background-producer.ts';
+import { drainBroker } from '../../traffic/drain.ts';
+import type { Trial } from '../../trial/trial.ts';
+import { ConditionFailure } from '../../../base/errors.ts';
+import { until } from '../../../base/waiting/until.ts';
+
+const name = 'pinned';
+
+/**
+ * A producer that sends to one replica regardless of the routes, like one that has missed a failover. Its sends go into
+ * the trial's ledger.
+ */
+export class PinnedProducer implements AsyncDisposable {
+  readonly #trial: Trial;
+  #producer: BackgroundProducer | null = null;
+  #server: PlannedServer | null = null;
+
+  constructor(trial: Trial) {
+    this.#trial = trial;
+  }
+
+  /** Starts sending to this replica, and resolves when it has acknowledged some messages. */
+  async pinTo(server: PlannedServer): Promise<void> {
+    const { cluster, traffic, group } = this.#trial;
+    this.#server = server;
+    // Map every replica's address to the same server.
+    const onlyOne = cluster.replicas(group).map((replica) => [addressOf(replica), server.ports[0].listens] as const);
+    const client = {
+      ...clientOptions(cluster, cluster.addresses('namesrv'), 'new'),
+      addressBook: addressBook(Object.fromEntries(onlyOne)),
+    };
+    const producer = await traffic.startExtraProducer({ name, client, rate: 50 });
+    this.#producer = producer;
+    const enough = (acknowledged: number) => acknowledged >= conclusiveStreak;
+    const look = () => producer.acknowledged;
+    await until(
+      'the old master acknowledges sends from the producer pinned to it',
+      look,
+      enough,
+      this.#trial.within('switch'),
+    );
+  }
+
+  /**
+   * Asserts that the replica neither acknowledges nor delivers messages sent after `sinceMs`. It may store or refuse
+   * them.
+   */
+  async assertNothingConfirmed(sinceMs: number): Promise<void> {
+    const answered = () => this.#since(sinceMs).filter(({ outcome }) => outcome !== 'SEND_OK');
+    const enough = (rows: readonly SendAttempt[]) => rows.length >= conclusiveStreak;
+    const deadline = { ...this.#trial.within('switch'), id: 'old-master-withholds-acknowledgement' };
+    const rows = await until('it responds without an acknowledgement', answered, enough, deadline);
+    this.nothingIsAcknowledged(sinceMs);
+    const { operator, traffic, group } = this.#trial;
+    const from = { topic: traffic.topic, brokerName: group, address: addressOf(this.#server!), consumer: name };
+    const drained = drainBroker(operator, from).catch((thrown: unknown) => {
+      // A broker that has fenced itself refuses pulls too.
+      if (thrown instanceof RefusedError) return [];
+      throw thrown;
+    });
+    const given = new Set((await drained).map(({ key }) => key));
+    const early = rows.find(({ key }) => given.has(key));
+    if (early)
+      throw new ConditionFailure(
+        `The old master delivered message ${early.key} to a consumer, although no other replica has it.`,
+      );
+  }
+
+  /** Asserts that the replica eventually refuses every send. */
+  async assertRefused(sinceMs: number): Promise<void> {
+    const look = () => this.#since(sinceMs).slice(-conclusiveStreak);
+    const all = (rows: readonly SendAttempt[]) => allEndWith(rows, 'refused');
+    const [row] = await until('the old master refuses sends', look, all, this.#trial.within('switch'));
+    this.nothingIsAcknowledged(sinceMs);
+    this.#trial.observe('refused', row!.code ?? 0, `the old master refuses sends with ${row!.code}: ${row!.remark}`);
+  }
+
+  nothingIsAcknowledged(sinceMs: number): void {
+    const row = this.#since(sinceMs).find(({ outcome }) => outcome === 'SEND_OK');
+    if (row)
+      throw new ConditionFailure(`${row.key} was acknowledged by the old master.`, {
+        id: 'old-master-acknowledges-nothing',
+      });
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.stop();
+  }
+
+  /** Stops sending and waits for the sends in flight. */
+  async stop(): Promise<void> {
+    await this.#producer?.stop();
+    this.#producer = null;
+  }
+
+  #since(sinceMs: number): SendAttempt[] {
+    return sentSince(this.#trial.traffic.ledger.attempts, sinceMs).filter(({ producer }) => producer === name);
+  }
+}

@@ -1,0 +1,117 @@
+import { createOperator } from '../../../../reference-impl/client/operator.ts';
+import type { PoppedMessage } from '../../../../reference-impl/client/pop-calls.ts';
+import { createProducer, type Producer } from '../../../../reference-impl/client/producer.ts';
+import { brokerAddress } from '../../../../reference-impl/client/queues.ts';
+import { PropertyName } from '../../../../reference-impl/message/properties.ts';
+import { contentsOf, keyOf } from '../../check/contents.ts';
+import { checkPop, type PopStep, unacknowledgedPopKeys } from '../../check/pop.ts';
+import { checkTimers, type TimerStep, wantedTimers } from '../../check/timers.ts';
+import { awaitOffsetsOnSlaves } from '../../assertions/metadata/consumer-offsets.ts';
+import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
+import { ConditionFailure } from '../../../base/errors.ts';
+import { until } from '../../../base/waiting/until.ts';
+import { type PendingOptions, pendingIntervals } from '../../traffic/pending-options.ts';
+import type { PendingTraffic } from '../../traffic/pending-traffic.ts';
+import { atFixedRate } from '../../traffic/loops.ts';
+import type { Trial } from '../../trial/trial.ts';
+
+/** A delay level that no other traffic uses, so the broker has no offset for it yet. */
+const level = { number: 2, delayMs: 5_000 };
+
+/** Sends one message with a delay level, the first of that level. */
+export async function sendFirstDelayedMessage(options: PendingOptions): Promise<PendingTraffic> {
+  const producer = createProducer({ ...options.client, ...pendingIntervals, producerGroup: `PG_${options.topic}` });
+  const key = `${options.run}-0`;
+  const dueMs = Date.now() + level.delayMs;
+  await send(producer, options.topic, key, { [PropertyName.DELAY]: String(level.number) });
+  const steps: readonly TimerStep[] = [{ what: 'sent', key, dueMs, atMs: Date.now(), outcome: 'SEND_OK' }];
+  return {
+    waiting: (log) => wantedTimers(steps).filter((wanted) => !log.some((row) => row.key === wanted)),
+    violations: (log) => checkTimers(steps, log),
+    stopSending: () => Promise.resolve(),
+    [Symbol.asyncDispose]: () => producer.close(),
+  };
+}
+
+const reviveGroup = 'CID_RMQ_SYS_REVIVE_GROUP';
+/** The invisible time of a popped message, in ms. */
+const invisibleTime = 2_000;
+
+/**
+ * A POP consumer pops and acknowledges one message. Once the slaves have copied that progress, it pops a second one,
+ * and acknowledges it only when it is redelivered.
+ */
+export async function startForgetfulPopConsumer(options: PendingOptions, trial: Trial): Promise<PendingTraffic> {
+  const { client, topic, run } = options;
+  await using resources = new AsyncDisposableStack();
+  const producer = resources.use(createProducer({ ...client, ...pendingIntervals, producerGroup: `PG_${topic}` }));
+  const operator = resources.use(createOperator(client));
+  const consumerGroup = `CG_${topic}`;
+  const forgotten = `${run}-1`;
+  const steps: PopStep[] = [];
+
+  async function take(): Promise<void> {
+    const route = await operator.topicRoute(topic);
+    const address = brokerAddress(route, trial.group, 0);
+    if (address === null) return;
+    const request = { brokerName: trial.group, consumerGroup, topic, maxMsgNums: 1, invisibleTime, pollTime: 200 };
+    for (const popped of await operator.pop(address, request)) await consume(address, popped);
+  }
+
+  async function consume(address: string, popped: PoppedMessage): Promise<void> {
+    const key = keyOf(popped.message);
+    const seen = { key, untilMs: popped.popTime + popped.invisibleTime };
+    const isFirst = !steps.some((step) => step.what === 'given' && step.key === key);
+    steps.push({ what: 'given', ...seen, atMs: popped.popTime });
+    if (key === forgotten && isFirst) return;
+    await operator.ack(address, consumerGroup, popped);
+    steps.push({ what: 'acknowledged', ...seen, atMs: Date.now() });
+  }
+
+  async function sent(key: string): Promise<void> {
+    await send(producer, topic, key);
+    steps.push({ what: 'sent', key, outcome: 'SEND_OK', atMs: Date.now() });
+  }
+
+  const has = (what: PopStep['what'], key: string) => () =>
+    steps.some((step) => step.what === what && step.key === key);
+  // Ignore errors, since there may be no master.
+  const taking = atFixedRate(10, () => take().catch(() => undefined));
+  resources.defer(() => taking.stop());
+  await sent(`${run}-0`);
+  await until(
+    'a POP consumer acknowledges a message',
+    has('acknowledged', `${run}-0`),
+    Boolean,
+    trial.within('switch'),
+  );
+  const isDone = (name: string) => name.endsWith(`@${reviveGroup}`);
+  await awaitOffsetsOnSlaves(trial, "the master's progress with POP messages", (offsets) =>
+    Object.keys(offsets).some(isDone),
+  );
+  await sent(forgotten);
+  await until('a POP consumer receives another message', has('given', forgotten), Boolean, trial.within('switch'));
+  const ending = resources.move();
+  return {
+    waiting: () => unacknowledgedPopKeys(steps),
+    violations: () => checkPop(steps),
+    stopSending: () => Promise.resolve(),
+    [Symbol.asyncDispose]: () => ending.disposeAsync(),
+  };
+}
+
+/** Sends one message to the first queue. Throws `ConditionFailure` unless it is acknowledged. */
+async function send(
+  producer: Producer,
+  topic: string,
+  key: string,
+  properties: Readonly<Record<string, string>> = {},
+): Promise<void> {
+  const [queue] = await producer.publishQueues(topic);
+  const contents = contentsOf(key);
+  const outcome = await producer.send(queue ?? { topic, brokerName: '', queueId: 0 }, {
+    ...contents,
+    properties: { ...contents.properties, ...properties },
+  });
+  if (outcome.kind !== 'SEND_OK') throw new ConditionFailure(`A message ended with ${outcome.kind}: ${outcome.remark}`);
+}

@@ -1,0 +1,51 @@
+import { addressBook } from '../../../../reference-impl/base/address.ts';
+import { clientOptions } from '../../cluster/client-options.ts';
+import { reservePort } from '../../machine/ports.ts';
+import { createLink } from '../../network/link.ts';
+import { createProxy } from '../../network/proxy.ts';
+import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
+import { ConditionFailure, Inconclusive } from '../../../base/errors.ts';
+import { discardEvent } from '../../run/timeline.ts';
+import { until } from '../../../base/waiting/until.ts';
+import type { Trial } from '../../trial/trial.ts';
+
+const name = 'sliced';
+const sends = 100;
+
+/**
+ * Sends messages over connections to NameServers and brokers that deliver their data in small pieces. The sends are in the ledger of the
+ * trial. Throws `ConditionFailure` when one of them is not acknowledged.
+ */
+export async function sendInPieces(trial: Trial): Promise<void> {
+  const { cluster, traffic } = trial;
+  await using resources = new AsyncDisposableStack();
+  const proxies = await openSlicingProxies(trial, resources);
+  const client = { ...clientOptions(cluster, cluster.addresses('namesrv'), 'new'), addressBook: addressBook(proxies) };
+  const producer = resources.use(await traffic.startExtraProducer({ name, client, rate: 200 }));
+  const isDone = (acknowledged: number) => acknowledged >= sends || producer.failed > 0;
+  await until(`${sends} sends are acknowledged`, () => producer.acknowledged, isDone, trial.within('switch'));
+  await producer.stop();
+  const failed = traffic.ledger.attempts.find((row) => row.producer === name && row.outcome !== 'SEND_OK');
+  if (failed !== undefined)
+    throw new ConditionFailure(`${failed.key}, sent in small pieces, ended with ${failed.outcome}: ${failed.remark}`);
+}
+
+/** Returns the address of a proxy for the announced address of each NameServer and broker. */
+async function openSlicingProxies(
+  { cluster, options: { toxiproxyUrl } }: Trial,
+  resources: AsyncDisposableStack,
+): Promise<Record<string, string>> {
+  if (toxiproxyUrl === null)
+    throw new Inconclusive('The connections of a producer cannot be sliced, because no link server could be started.');
+  const proxies: Record<string, string> = {};
+  for (const server of [...cluster.running('namesrv'), ...cluster.running('broker')]) {
+    const [{ announced, listens }] = server.ports;
+    const port = await reservePort();
+    const proxy = await createProxy(toxiproxyUrl, `producer_${server.name}_${port}`, `127.0.0.1:${port}`, listens);
+    resources.defer(() => proxy.remove());
+    const ends = { from: 'producer', to: server.name };
+    await createLink({ ...ends, proxies: [{ proxy, question: null }], unbreakable: null, note: discardEvent }).slice();
+    proxies[announced] = proxy.listen;
+  }
+  return proxies;
+}

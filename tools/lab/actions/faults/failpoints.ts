@@ -1,0 +1,62 @@
+import { setTimeout as delay } from 'node:timers/promises';
+import { ScenarioError } from '../../../base/errors.ts';
+import { ControllerRecord } from '../../assertions/controllers/controller-record.ts';
+import type { PlannedServer } from '../../cluster/plan-servers.ts';
+import { type FaultName, faults } from '../../faults/faults.ts';
+import type { Trial } from '../../trial/trial.ts';
+import { injectFault } from './faults.ts';
+
+/**
+ * Starts stopped servers with a failpoint armed, and resolves when they reach it, which can be before they are ready.
+ * @param durationMs how long the fault lasts, or null if a later step clears it
+ */
+export async function startIntoFailpoint(
+  trial: Trial,
+  servers: readonly PlannedServer[],
+  fault: FaultName,
+  durationMs: number | null,
+): Promise<void> {
+  await trial.with(ControllerRecord).rememberBeforeFault();
+  const start = async (server: PlannedServer) => {
+    trial.cluster.arm(server, fault);
+    // A server that is held or killed during startup never becomes ready. If it exits unexpectedly, the next step
+    // reports that.
+    trial.cluster.mend(server).catch(() => undefined);
+    await injectFault(trial, server, fault, false);
+    if (durationMs === null) return;
+    await delay(durationMs);
+    await trial.cluster.mend(server);
+  };
+  await Promise.all(servers.map(start));
+}
+
+/** Faults at failpoints that a later step will trigger. */
+export class ArmedFaults {
+  readonly #trial: Trial;
+  readonly #armed: { readonly servers: readonly PlannedServer[]; readonly fault: FaultName }[] = [];
+
+  constructor(trial: Trial) {
+    this.#trial = trial;
+  }
+
+  arm(servers: readonly PlannedServer[], fault: FaultName): void {
+    for (const server of servers) this.#trial.cluster.arm(server, fault);
+    this.#armed.push({ servers, fault });
+  }
+
+  /** Throws `Inconclusive` if the failpoint that was armed last is not reached. */
+  async awaitLast(): Promise<void> {
+    const last = this.#armed.pop();
+    if (last === undefined) throw new ScenarioError('No earlier step begins with "from now on".');
+    await Promise.all(last.servers.map((server) => injectFault(this.#trial, server, last.fault)));
+  }
+
+  /** A scenario that does not wait for its failpoint could pass without having reached it. */
+  assertAllAwaited(): void {
+    const [left] = this.#armed;
+    if (left !== undefined)
+      throw new ScenarioError(
+        `No step waits until ${left.servers[0]!.name} ${faults[left.fault].what}: add "And that failpoint is reached".`,
+      );
+  }
+}

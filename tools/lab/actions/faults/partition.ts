@@ -1,0 +1,130 @@
+import { ControllerRecord } from '../../assertions/controllers/controller-record.ts';
+import { assertEpochsStayUnique } from '../../assertions/roles/masters.ts';
+import type { PlannedServer } from '../../cluster/plan-servers.ts';
+import type { Link } from '../../network/link.ts';
+import type { ProxyDirection } from '../../network/proxy.ts';
+import { ScenarioError } from '../../../base/errors.ts';
+import type { Trial } from '../../trial/trial.ts';
+import { serversOf } from '../../trial/who.ts';
+
+type Servers = readonly PlannedServer[];
+
+interface Cut {
+  readonly link: Link;
+  readonly streams: Set<ProxyDirection>;
+  /** How many of `streams` are already cut. */
+  made: number;
+}
+
+/**
+ * Network partitions between the processes of a trial. Everything sent over a cut link is dropped, including closes,
+ * and healing closes the old connections. Links are blackholed, not frozen, because Toxiproxy cannot resume a frozen
+ * connection that one side has abandoned.
+ */
+export class Partition {
+  readonly #trial: Trial;
+  readonly #cut = new Map<string, Cut>();
+
+  constructor(trial: Trial) {
+    this.#trial = trial;
+  }
+
+  /**
+   * Drops everything that `from` sends to `to`, both requests and responses. The reverse direction stays open. A cut
+   * from the controllers is noticed late, so the step then waits for the profile's quiet period.
+   */
+  async cut(from: string, to: string): Promise<void> {
+    await this.#trial.with(ControllerRecord).rememberBeforeFault();
+    const senders = await serversOf(this.#trial, from);
+    await this.oneWay(senders, await serversOf(this.#trial, to));
+    if (senders.some(({ role }) => role === 'controller')) await assertEpochsStayUnique(this.#trial);
+  }
+
+  async oneWay(from: Servers, to: Servers): Promise<void> {
+    for (const sender of from) for (const receiver of to) this.#hold(sender, receiver);
+    await this.#inject();
+  }
+
+  /** Partitions controllers and brokers in this shape, and waits longer than failure detection and an election take. */
+  async form(shape: PartitionShape): Promise<void> {
+    const { servers, areJoined } = partitionShapes[shape](this.#trial);
+    for (const [i, one] of servers.entries())
+      for (const other of servers.slice(i + 1))
+        if (!areJoined(i, servers.indexOf(other))) {
+          this.#hold(one, other);
+          this.#hold(other, one);
+        }
+    await this.#inject();
+    await assertEpochsStayUnique(this.#trial);
+  }
+
+  async heal(): Promise<void> {
+    if (this.#cut.size === 0) return;
+    await Promise.all([...this.#cut.values()].map(({ link }) => link.heal()));
+    this.#trial.observe('healed', this.#cut.size, `${this.#cut.size} links restored`);
+    this.#cut.clear();
+  }
+
+  /** Bytes travel upstream on the link that their sender opened, downstream on the one that their receiver opened. */
+  #hold(sender: PlannedServer, receiver: PlannedServer): void {
+    this.#add(sender, receiver, 'upstream');
+    this.#add(receiver, sender, 'downstream');
+  }
+
+  #add(from: PlannedServer, to: PlannedServer, stream: ProxyDirection): void {
+    const { plan } = this.#trial.cluster;
+    if (!plan.links.some((link) => link.from === from && link.to === to)) return;
+    const link = this.#trial.cluster.link(from.name, to.name);
+    const path = `${from.name} ${to.name}`;
+    const cut = this.#cut.get(path) ?? { link, streams: new Set(), made: 0 };
+    cut.streams.add(stream);
+    this.#cut.set(path, cut);
+  }
+
+  async #inject(): Promise<void> {
+    await Promise.all([...this.#cut.values()].map(make));
+    const paths = [...this.#cut].map(([path, { streams }]) => `${path} ${[...streams].join(' and ')}`);
+    this.#trial.observe('cut', paths.length, `${paths.length} links cut: ${paths.join(', ')}`);
+  }
+}
+
+/** A link has one fault at a time, so adding a direction heals the link and cuts it again. */
+async function make(cut: Cut): Promise<void> {
+  if (cut.made === cut.streams.size) return;
+  if (cut.made > 0) await cut.link.heal();
+  cut.made = cut.streams.size;
+  await cut.link.blackhole([...cut.streams]);
+}
+
+/** A list of servers, and which pairs of indexes `i < j` can still reach each other. */
+interface Shape {
+  readonly servers: Servers;
+  readonly areJoined: (i: number, j: number) => boolean;
+}
+
+export const partitionShapes = {
+  'form a ring and reach only their neighbours': ({ controllers, replicas }) => {
+    const servers = [...controllers, ...replicas];
+    return { servers, areJoined: (i, j) => j - i === 1 || j - i === servers.length - 1 };
+  },
+  'form two halves with one controller between them': ({ controllers, replicas }) => {
+    const [first, bridge, last] = controllers;
+    const [one, other] = replicas;
+    if (!last || !other)
+      throw new ScenarioError('This step needs three controllers and two replicas: "a group under three controllers".');
+    return { servers: [first!, one!, bridge!, other, last], areJoined: (i, j) => i >= 2 || j <= 2 };
+  },
+} satisfies Record<string, (trial: Trial) => Shape>;
+export type PartitionShape = keyof typeof partitionShapes;
+
+/** Briefly freezes the links from the brokers to all servers of a role. A probe verifies each freeze. */
+export async function freezeLinksBriefly(
+  { cluster, replicas, observe }: Trial,
+  role: 'namesrv' | 'controller',
+): Promise<void> {
+  const peers = cluster.plan.servers.filter((server) => server.role === role);
+  const links = replicas.flatMap((broker) => peers.map((peer) => cluster.link(broker.name, peer.name)));
+  await Promise.all(links.map((link) => link.freeze()));
+  await Promise.all(links.map((link) => link.heal()));
+  observe('cut', links.length, `${links.length} links to the ${role} were cut and restored`);
+}

@@ -1,0 +1,148 @@
+import { appendFileSync } from 'node:fs';
+import { access, readdir } from 'node:fs/promises';
+import path from 'node:path';
+import { assert } from '../../../../reference-impl/base/assert.ts';
+import { ControllerRecord } from '../../assertions/controllers/controller-record.ts';
+import { IdentityFile } from '../../assertions/controllers/identity-file.ts';
+import { awaitListedAsMaster } from '../../assertions/roles/masters.ts';
+import { assertLogsConverge } from '../../assertions/replication/replica-logs.ts';
+import { assertNoStaleRoutes } from '../../assertions/roles/stale-routes.ts';
+import { awaitInSync, awaitListed } from '../../assertions/roles/sync-state-set.ts';
+import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
+import { ConditionFailure } from '../../../base/errors.ts';
+import { reserveBrokerPort } from '../../machine/ports.ts';
+import type { Trial } from '../../trial/trial.ts';
+import { followingControllers, serversOf } from '../../trial/who.ts';
+import { addEmptyLogFile, addUnwrittenQueueFile, raiseTopicVersion } from './damaged-store.ts';
+import { injectFault, isAlive } from './faults.ts';
+import { UnreplicatedWrites } from './unreplicated-writes.ts';
+import { removeOwnedAsync } from '../../machine/ownership.ts';
+
+type OfServer = (trial: Trial, server: PlannedServer, sinceMs: number) => Promise<void> | void;
+
+/**
+ * A variation of a server's recovery. `change` is applied while the server is stopped, and `outcome` is awaited once it
+ * is ready.
+ */
+export interface RecoveryVariant {
+  readonly change?: OfServer;
+  readonly outcome?: OfServer;
+}
+
+/** A recovery without any change. */
+export const plainRecovery: RecoveryVariant = {};
+
+/** The variations of "comes back" and "restarts", by their phrase in the step. */
+export const recoveryVariants: Readonly<Record<string, RecoveryVariant>> = {
+  '': plainRecovery,
+  ' as a slave': { outcome: followsAnother },
+  ' as master': { outcome: awaitListedAsMaster },
+  ' and truncates its log to match the new master': {
+    async outcome(trial, server, sinceMs) {
+      await followsAnother(trial, server, sinceMs);
+      await trial.with(UnreplicatedWrites).assertTruncated();
+      await assertLogsConverge(trial);
+    },
+  },
+  ' at another address': { change: move },
+  ' without its data': { change: loseData },
+  ' without their data': { change: loseData },
+  ' without its messages': { change: (trial, server) => loseStore(trial, server, ['brokerIdentity']) },
+  ' without its identity files': { change: (trial, server) => new IdentityFile(trial, server).lose() },
+  ' with a peer missing in its file': { change: lackPeer },
+  ' with diskMaxUsedSpaceRatio=90 added to its file': { change: addLine },
+  ' with an empty file at the end of its commit log': { change: addEmptyLogFile },
+  ' with an unwritten file in a consume queue': { change: addUnwrittenQueueFile },
+  ' with a version counter of 3000000000 in its topic table': { change: raiseTopicVersion },
+};
+
+/** Clears the servers' faults and restarts stopped ones with their data. Resolves when all are ready. */
+export async function recoverServers(trial: Trial, who: string, way: RecoveryVariant): Promise<void> {
+  const servers = await serversOf(trial, who);
+  if (way.change !== undefined) await end(trial, servers);
+  // Check first, because the restarted broker's registration would hide a stale entry.
+  if (!trial.hurries && servers.some((server) => server.role === 'broker' && !isAlive(trial, server)))
+    await assertNoStaleRoutes(trial);
+  await mendAll(trial, servers, way);
+  // Wait until the old master can be elected again, in case the next step takes down the new one. Campaigns skip the
+  // wait on purpose.
+  if (who === 'the old master' && way === plainRecovery && trial.isElected && !trial.hurries)
+    await awaitInSync(trial, trial.replicas);
+}
+
+/** Kills the servers if they are running, and starts them again. */
+export async function restartServers(trial: Trial, who: string, way: RecoveryVariant): Promise<void> {
+  const servers = await serversOf(trial, who);
+  await end(trial, servers);
+  await mendAll(trial, servers, way);
+}
+
+async function end(trial: Trial, servers: readonly PlannedServer[]): Promise<void> {
+  await trial.with(ControllerRecord).rememberBeforeFault();
+  await Promise.all(
+    servers.filter((server) => isAlive(trial, server)).map((server) => injectFault(trial, server, 'killed')),
+  );
+}
+
+async function mendAll(
+  trial: Trial,
+  servers: readonly PlannedServer[],
+  { change, outcome }: RecoveryVariant,
+): Promise<void> {
+  const sinceMs = Date.now();
+  for (const server of servers) await change?.(trial, server, sinceMs);
+  await Promise.all(servers.map((server) => trial.cluster.mend(server)));
+  for (const server of servers) await outcome?.(trial, server, sinceMs);
+}
+
+/** Asserts that the server is a slave and, in controller mode, that all replicas are in the SyncStateSet. */
+async function followsAnother(trial: Trial, server: PlannedServer, sinceMs: number): Promise<void> {
+  await (trial.isElected ? awaitInSync : awaitListed)(trial, trial.replicas);
+  if ((await trial.master()) === server)
+    throw new ConditionFailure(`${server.name} should be a slave of the new master, but is master again.`);
+  const afterMs = Date.now() - sinceMs;
+  trial.observe('returned', afterMs, `${server.name} is a slave of the new master after ${afterMs} ms`);
+}
+
+async function move({ cluster, observe }: Trial, { name }: PlannedServer): Promise<void> {
+  const prepared = cluster.prepared(name);
+  const port = await reserveBrokerPort();
+  const address = `127.0.0.1:${port}`;
+  // Announce 127.0.0.1, because the lab's host name would lead others to a proxy for the old port.
+  const config = { ...prepared.config, listenPort: port, brokerIP1: '127.0.0.1' };
+  prepared.reconfigure({ config, serves: [{ role: 'broker', listens: address }] });
+  observe('moved', address, `${name} listens at ${address}`);
+}
+
+/** Deletes a broker's store and identity, or a controller's log. A NameServer stores nothing essential. */
+async function loseData(trial: Trial, server: PlannedServer): Promise<void> {
+  if (server.role === 'broker') return await loseStore(trial, server);
+  const { cluster } = trial;
+  const { controllerStorePath, kvConfigPath } = cluster.configOf(server);
+  const data = server.role === 'controller' ? controllerStorePath : kvConfigPath;
+  if (typeof data !== 'string') throw new ConditionFailure(`${server.name} has no data that could be lost.`);
+  if (server.role === 'controller') await access(data);
+  await removeOwnedAsync(data, 'private');
+  if (server.role === 'controller' && cluster.running('controller').length === 0) trial.epochsSinceMs = Date.now();
+}
+
+async function loseStore(trial: Trial, server: PlannedServer, kept: readonly string[] = []): Promise<void> {
+  const store = String(trial.cluster.configOf(server).storePathRootDir);
+  for (const name of await readdir(store))
+    if (!kept.includes(name)) await removeOwnedAsync(path.join(store, name), 'private');
+  trial.wiped.add(server.name);
+}
+
+async function lackPeer(trial: Trial, server: PlannedServer): Promise<void> {
+  const other = (await followingControllers(trial)).find((follower) => follower !== server);
+  const prepared = trial.cluster.prepared(server.name);
+  const peers = String(prepared.config.controllerDLegerPeers).split(';');
+  const fewer = peers.filter((peer) => !peer.endsWith(`-${addressOf(other!)}`));
+  assert(fewer.length === peers.length - 1, 'a controller lists all the others as peers');
+  prepared.reconfigure({ config: { ...prepared.config, controllerDLegerPeers: fewer.join(';') } });
+}
+
+/** Appends a key that already occurs earlier in every broker's file. */
+function addLine({ cluster }: Trial, { process }: PlannedServer): void {
+  appendFileSync(cluster.prepared(process).configFile, '\n# since today\ndiskMaxUsedSpaceRatio = 90\n');
+}

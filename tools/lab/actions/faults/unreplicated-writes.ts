@@ -1,0 +1,86 @@
+import type { EpochEntry } from '../../../../reference-impl/client/broker-calls.ts';
+import { historiesOf, logFolder, type ReplicaHistory } from '../../assertions/replication/replica-logs.ts';
+import type { PlannedServer } from '../../cluster/plan-servers.ts';
+import { Inconclusive } from '../../../base/errors.ts';
+import { until } from '../../../base/waiting/until.ts';
+import { appendTornRecord } from '../../traffic/commit-log.ts';
+import type { Trial } from '../../trial/trial.ts';
+import { injectFault } from './faults.ts';
+
+/** Tracks messages that only the master has, and their truncation after a failover. */
+export class UnreplicatedWrites {
+  readonly #trial: Trial;
+  #end = 0;
+  #epoch = 0;
+
+  constructor(trial: Trial) {
+    this.#trial = trial;
+  }
+
+  /** Waits until the master's log has grown by `bytes`. */
+  async grow(bytes: number): Promise<void> {
+    const master = await this.#trial.master();
+    const look = async () => (await historiesOf(this.#trial, [master]))[0]!;
+    const { maxOffset: from } = await look();
+    const hasGrown = ({ maxOffset }: ReplicaHistory) => maxOffset >= from + bytes;
+    this.#note(await until(`the log of ${master.name} grows`, look, hasGrown, this.#trial.within('online')));
+  }
+
+  /** Waits until the master of a pair has messages that its slave lacks. */
+  async awaitMasterAhead(): Promise<void> {
+    const servers = [await this.#trial.master(), ...(await this.#trial.slaves())];
+    const isAhead = ([master, slave]: readonly ReplicaHistory[]) => master!.maxOffset > slave!.maxOffset;
+    const look = () => historiesOf(this.#trial, servers);
+    const what = 'the master has messages that its slave lacks';
+    const [master] = await until(what, look, isAhead, this.#trial.within('switch'));
+    this.#note(master!);
+  }
+
+  /** Asserts that the next epoch starts before the old master's log end, so that it had to truncate its log. */
+  async assertTruncated(): Promise<void> {
+    const { startOffset } = await this.#nextEpoch();
+    const text = `the old master truncated its log from ${this.#end} to ${startOffset}`;
+    this.#trial.observe('cut', this.#end - startOffset, text);
+  }
+
+  /**
+   * Kills the old master as soon as its epoch list has the new epoch, which means that it has just truncated its log.
+   */
+  async killAfterTruncation(server: PlannedServer): Promise<void> {
+    const next = await this.#nextEpoch();
+    const follows = ([history]: readonly ReplicaHistory[]) =>
+      history!.epochList.some(({ epoch }) => epoch === next.epoch);
+    const deadline = { ...this.#trial.within('online'), pollMs: 10 };
+    const look = () => historiesOf(this.#trial, [server]);
+    await until(`${server.name} is a slave in epoch ${next.epoch}`, look, follows, deadline);
+    await injectFault(this.#trial, server, 'killed');
+    const text = `${server.name} truncated its log from ${this.#end} to ${next.startOffset}`;
+    this.#trial.observe('cut', this.#end - next.startOffset, text);
+  }
+
+  #note({ server, maxOffset, epochList }: ReplicaHistory): void {
+    this.#end = maxOffset;
+    this.#epoch = epochList.at(-1)!.epoch;
+    this.#trial.observe('alone', maxOffset, `${server.name} has the log up to ${maxOffset}, epoch ${this.#epoch}`);
+  }
+
+  /**
+   * The first epoch after the one with the unreplicated writes. Throws `Inconclusive` if there was nothing to truncate.
+   */
+  async #nextEpoch(): Promise<EpochEntry> {
+    const [{ epochList }] = (await historiesOf(this.#trial, [await this.#trial.master()])) as [ReplicaHistory];
+    const next = epochList.find(({ epoch }) => epoch > this.#epoch);
+    if (next === undefined || next.startOffset >= this.#end)
+      throw new Inconclusive(
+        `The old master had nothing to truncate: the next epoch starts at ${next?.startOffset}, at or after its log end.`,
+      );
+    return next;
+  }
+}
+
+/** Appends half a message to the log of a killed replica. Throws `Inconclusive` if the file has no room for it. */
+export function tearLog(trial: Trial, server: PlannedServer): void {
+  const bytes = appendTornRecord(logFolder(trial, server));
+  if (bytes === 0) throw new Inconclusive(`The last file of ${server.name} has no room for half a message.`);
+  trial.observe('torn', bytes, `the log of ${server.name} ends with ${bytes} bytes of a message`);
+}

@@ -1,0 +1,115 @@
+import { createServer, type Server } from 'node:net';
+import { once } from 'node:events';
+import type { AddressInfo } from 'node:net';
+import { call } from '../../../../reference-impl/client/call.ts';
+import { createRemotingClient } from '../../../../reference-impl/remoting/client.ts';
+import { brokerHeartbeat } from '../../../../reference-impl/remoting/commands/broker-heartbeat.ts';
+import { controllerApplyBrokerId } from '../../../../reference-impl/remoting/commands/controller-apply-broker-id.ts';
+import { controllerElectMaster } from '../../../../reference-impl/remoting/commands/controller-elect-master.ts';
+import { controllerRegisterBroker } from '../../../../reference-impl/remoting/commands/controller-register-broker.ts';
+import type { RemotingClient } from '../../../../reference-impl/remoting/types.ts';
+import { clientOptions } from '../../cluster/client-options.ts';
+import { addressOf } from '../../cluster/plan-servers.ts';
+import { ConditionFailure } from '../../../base/errors.ts';
+import { until } from '../../../base/waiting/until.ts';
+import { assertBrokerIds } from '../../targets/support.ts';
+import type { Trial } from '../../trial/trial.ts';
+
+const clusterName = 'DefaultCluster';
+const brokerName = 'broker-reported';
+const gib = 1024 ** 3;
+/** The log ends by broker id. The slaves are between 2^31 and 2^32 bytes apart, which overflows a 32-bit comparison. */
+const maxOffsets: ReadonlyMap<number, number> = new Map([
+  [1, 5 * gib],
+  [2, 1 * gib],
+  [3, 4 * gib],
+]);
+const masterId = 1;
+const longestSlaveId = 3;
+const heartbeatMs = 1_000;
+const heartbeatTimeoutMills = 60_000;
+
+/**
+ * A fake broker group that only registers and sends heartbeats, so that it can report logs of several GiB without
+ * storing them.
+ */
+export class FakeBrokerGroup implements AsyncDisposable {
+  readonly #trial: Trial;
+  readonly #clients = new Map<number, RemotingClient>();
+  #listener: Server | null = null;
+  #timer: NodeJS.Timeout | undefined;
+
+  constructor(trial: Trial) {
+    this.#trial = trial;
+  }
+
+  /** Registers all replicas, the first as master. Throws `Unsupported` for controllers that know brokers by address. */
+  async begin(): Promise<void> {
+    assertBrokerIds(this.#trial.options.targets, 'This group');
+    // Accept the controllers' role change notifications, without responding.
+    this.#listener = createServer((socket) => socket.on('error', () => undefined).resume());
+    await once(this.#listener.listen(0, '127.0.0.1'), 'listening');
+    const brokerAddress = `127.0.0.1:${(this.#listener.address() as AddressInfo).port}`;
+    const own = { clusterName, brokerName };
+    for (const brokerId of maxOffsets.keys()) {
+      const client = createRemotingClient(clientOptions(this.#trial.cluster, [], 'new'));
+      this.#clients.set(brokerId, client);
+      const registerCheckCode = `${brokerAddress};${brokerId}`;
+      await call(client, this.#controller, controllerApplyBrokerId, {
+        ...own,
+        appliedBrokerId: brokerId,
+        registerCheckCode,
+      });
+      const registration = { ...own, brokerId, brokerAddress, invokeTime: Date.now() };
+      await call(client, this.#controller, controllerRegisterBroker, registration);
+      await this.#report(brokerId, brokerAddress);
+      if (brokerId !== masterId) continue;
+      const election = { ...own, brokerId, designateElect: false, invokeTime: Date.now() };
+      await call(client, this.#controller, controllerElectMaster, election);
+    }
+    this.#timer = setInterval(() => {
+      for (const brokerId of this.#clients.keys()) this.#report(brokerId, brokerAddress).catch(() => undefined);
+    }, heartbeatMs);
+  }
+
+  /** Closes the master's connection, which the controllers take as its failure. */
+  async loseMaster(): Promise<void> {
+    const client = this.#clients.get(masterId);
+    this.#clients.delete(masterId);
+    await client?.close();
+  }
+
+  /** Asserts that the slave with the longest log is elected. */
+  async assertLongestLogElected(): Promise<void> {
+    const { observe, operator } = this.#trial;
+    const look = async () => (await operator.syncStateSet(this.#controller, [brokerName])).get(brokerName);
+    const isAnother = (info: Awaited<ReturnType<typeof look>>) =>
+      info !== undefined && info.masterBrokerId !== null && info.masterBrokerId !== masterId;
+    const info = await until('a slave is elected', look, isAnother, this.#trial.within('switch'));
+    const elected = info!.masterBrokerId!;
+    const text = `replica ${elected} was elected with a log that ends at ${maxOffsets.get(elected)! / gib} GiB`;
+    observe('elected', elected, text);
+    if (elected !== longestSlaveId)
+      throw new ConditionFailure(
+        `${text}; the log of replica ${longestSlaveId} ends at ${maxOffsets.get(longestSlaveId)! / gib} GiB.`,
+        { id: 'longest-log-elected' },
+      );
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    clearInterval(this.#timer);
+    await Promise.all([...this.#clients.values()].map((client) => client.close()));
+    this.#listener?.close();
+  }
+
+  get #controller(): string {
+    return addressOf(this.#trial.controllers[0]!);
+  }
+
+  async #report(brokerId: number, brokerAddr: string): Promise<void> {
+    const maxOffset = maxOffsets.get(brokerId)!;
+    const log = { epoch: 1, maxOffset, confirmOffset: maxOffset, electionPriority: 0 };
+    const header = { clusterName, brokerName, brokerAddr, brokerId, heartbeatTimeoutMills, ...log };
+    await call(this.#clients.get(brokerId)!, this.#controller, brokerHeartbeat, header);
+  }
+}

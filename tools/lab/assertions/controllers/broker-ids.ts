@@ -1,0 +1,144 @@
+import type { ReplicaIdentity } from '../../../../reference-impl/client/controller-calls.ts';
+import { ResponseCode } from '../../../../reference-impl/remoting/codes.ts';
+import { controllerGetNextBrokerId } from '../../../../reference-impl/remoting/commands/controller-get-next-broker-id.ts';
+import { decodeHeader, encodeHeader } from '../../../../reference-impl/remoting/header.ts';
+import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
+import { BrokenPromise, ConditionFailure, NotYet } from '../../../base/errors.ts';
+import { until } from '../../../base/waiting/until.ts';
+import { withNames } from '../../trial/descriptions.ts';
+import type { Trial } from '../../trial/trial.ts';
+import { leadingController } from '../../trial/who.ts';
+import { ControllerRecord } from './controller-record.ts';
+import { awaitInSync } from '../roles/sync-state-set.ts';
+import { TrialCondition } from '../trial-condition.ts';
+import { replicasAt, replicasIn } from '../../../model/cluster/conditions/record-conditions.ts';
+
+const masterRoleId = 0;
+
+/** Every replica that the controllers know, by id. */
+export async function knownIds(trial: Trial): Promise<readonly ReplicaIdentity[]> {
+  return replicasIn(await trial.record());
+}
+
+/** All ids at a replica's address. A replica that lost its identity files has two. */
+export async function idsOf(trial: Trial, server: PlannedServer): Promise<readonly ReplicaIdentity[]> {
+  const own = replicasAt(await trial.record(), trial.cluster.addressOf(server));
+  if (own.length === 0) throw new NotYet(`The controllers have no broker id for ${server.name}.`);
+  return own;
+}
+
+/** The id that the next new broker will get, according to the leading controller. */
+export async function nextId(trial: Trial): Promise<number> {
+  const { request, response, code } = controllerGetNextBrokerId;
+  const header = { clusterName: await clusterNameOf(trial), brokerName: trial.group };
+  const answer = await trial.ask(await leadingController(trial), { code, extFields: encodeHeader(request, header) });
+  if (answer.code !== ResponseCode.SUCCESS)
+    throw new NotYet(`The controllers returned no next broker id: ${answer.code} ${answer.remark}`);
+  return decodeHeader(response, answer.extFields).nextBrokerId!;
+}
+
+export async function clusterNameOf({ operator }: Trial): Promise<string> {
+  return [...(await operator.clusterInfo()).clusterAddrTable.keys()][0]!;
+}
+
+/** Asserts that the n running replicas have the ids 1 to n, and that the next id is n + 1. */
+export async function assertIdsStartAtOne(trial: Trial): Promise<void> {
+  await awaitInSync(trial, trial.replicas);
+  const ids = (await knownIds(trial)).map(({ brokerId }) => brokerId);
+  const next = await nextId(trial);
+  trial.observe('ids', ids.join(', '), `ids ${ids.join(', ')}, the next one is ${next}`);
+  const wanted = trial.running.map((_, i) => i + 1);
+  if (ids.join() !== wanted.join() || next !== wanted.length + 1)
+    throw new ConditionFailure(`The ids of ${wanted.length} replicas should start at 1 without a gap.`, {
+      seen: `the ids were ${ids.join(', ')}, and the next one was ${next}`,
+    });
+}
+
+/** Waits until the NameServers list the master under id 0 and each slave under its own id. */
+export async function assertIdsListed(trial: Trial): Promise<void> {
+  await awaitInSync(trial, trial.replicas);
+  const master = addressOf(await trial.master());
+  const entries = (await knownIds(trial)).map(({ brokerId, brokerAddress }) =>
+    brokerAddress === master ? `${masterRoleId} ${master}` : `${brokerId} ${brokerAddress}`,
+  );
+  const wanted = entries.sort().join(', ');
+  const poll = async () => {
+    const listed = [...((await trial.operator.clusterInfo()).brokerAddrTable.get(trial.group)?.brokerAddrs ?? [])];
+    const texts = listed.map(([id, address]) => `${id} ${address}`);
+    return texts.sort().join(', ');
+  };
+  await until(
+    `NameServers list ${wanted}`,
+    poll,
+    (listed) => listed === wanted,
+    { ...trial.within('switch'), expected: `NameServers list ${withNames(trial, wanted)}` },
+    (listed) => `they listed ${withNames(trial, listed) || 'no broker'}`,
+  );
+  trial.observe('listed', wanted, `NameServers list ${wanted}`);
+}
+
+/**
+ * Waits until a moved replica is in sync under its previous id at its new address, and the NameServers list it there.
+ */
+export async function assertKeptId(trial: Trial, server: PlannedServer): Promise<void> {
+  const address = trial.cluster.addressOf(server);
+  const { inSyncReplicas, notInSyncReplicas } = trial.with(ControllerRecord).remembered;
+  const before = [...inSyncReplicas, ...notInSyncReplicas].find((one) => one.brokerAddress === addressOf(server));
+  const brokerId = before?.brokerId;
+  await new TrialCondition(trial, 'same broker id', [server], { brokerId }).until(
+    `id ${brokerId} is in the SyncStateSet at ${address}`,
+    {
+      ...trial.within('online'),
+      expected: `${server.name} is in the SyncStateSet with id ${brokerId} at its new address`,
+    },
+  );
+  await new TrialCondition(trial, 'listed as only slave', [server]).until(`the NameServers list ${address}`, {
+    ...trial.within('online'),
+    expected: `the NameServers list ${server.name} as the only slave, at its new address`,
+  });
+}
+
+/**
+ * Waits until the replica is in the SyncStateSet under the next id, and its old id at the same address counts as dead.
+ */
+export async function assertNewId(trial: Trial, server: PlannedServer): Promise<void> {
+  const what = `${server.name} has a new broker id, and its old one counts as dead`;
+  const { records } = await new TrialCondition(trial, 'new broker id', [server]).until(what, trial.within('online'));
+  const own = replicasAt(records!.get(trial.group)!, trial.cluster.addressOf(server));
+  const ids = own.map(({ brokerId, alive }) => `${brokerId} ${alive ? 'alive' : 'dead'}`).join(', ');
+  trial.observe('ids', ids, `ids: ${ids}`);
+}
+
+/** Asserts that the controllers know the replica under exactly one id. */
+export async function assertSingleId(trial: Trial, server: PlannedServer): Promise<void> {
+  await new TrialCondition(trial, 'one broker id', [server]).assert(`${server.name} should have one broker id`);
+}
+
+/** Records the replicas' ids, the next id, and the master with its epoch, for a later comparison. */
+export class BrokerIdSnapshot {
+  readonly #trial: Trial;
+  #noted = '';
+
+  constructor(trial: Trial) {
+    this.#trial = trial;
+  }
+
+  async note(): Promise<void> {
+    this.#noted = await this.#text();
+  }
+
+  async assertUnchanged(): Promise<void> {
+    await awaitInSync(this.#trial, this.#trial.replicas);
+    const now = await this.#text();
+    if (now !== this.#noted)
+      throw new BrokenPromise('The broker ids should stay the same.', {
+        seen: withNames(this.#trial, `the ids changed from (${this.#noted}) to (${now})`),
+      });
+  }
+
+  async #text(): Promise<string> {
+    const { masterBrokerId, masterEpoch } = await this.#trial.record();
+    const ids = (await knownIds(this.#trial)).map(({ brokerId, brokerAddress }) => `${brokerId} at ${brokerAddress}`);
+    return `${ids.join(', ')}, next ${await nextId(this.#trial)}, master ${masterBrokerId} for epoch ${masterEpoch}`;
+  }
+}

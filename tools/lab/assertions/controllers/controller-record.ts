@@ -1,0 +1,230 @@
+import type { BrokerEpochs } from '../../../../reference-impl/client/broker-calls.ts';
+import type { ElectedMaster, ReplicasInfo } from '../../../../reference-impl/client/controller-calls.ts';
+import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
+import { ConditionFailure, Inconclusive, ScenarioError } from '../../../base/errors.ts';
+import { until } from '../../../base/waiting/until.ts';
+import { assertBrokerIds } from '../../targets/support.ts';
+import { describeControllerRecord, withNames } from '../../trial/descriptions.ts';
+import type { Trial } from '../../trial/trial.ts';
+import { electMaster } from '../roles/elect-master.ts';
+import { TrialCondition } from '../trial-condition.ts';
+import type { ClusterCondition } from '../../../model/cluster/conditions/conditions.ts';
+import { memberIds } from '../../../model/cluster/conditions/record-conditions.ts';
+
+/** How long a busy machine may keep a replica out of the SyncStateSet, ms. */
+const settlingMs = 2_000;
+
+/** Saves and checks the controllers' record of a trial's group: its master, epoch and SyncStateSet. */
+export class ControllerRecord {
+  readonly #trial: Trial;
+  #before: ReplicasInfo | null = null;
+  #masterBefore: BrokerEpochs | null = null;
+  #named: ElectedMaster | null = null;
+
+  constructor(trial: Trial) {
+    this.#trial = trial;
+  }
+
+  /**
+   * Saves the record for later comparisons, once there is a master and `inSyncLeast` replicas are in sync. It waits
+   * because load can drop a replica from the set briefly.
+   */
+  async remember(inSyncLeast = 2): Promise<void> {
+    assertBrokerIds(this.#trial.options.targets, 'The record');
+    const isLed = ({ masterBrokerId, inSyncReplicas }: ReplicasInfo) =>
+      masterBrokerId !== null && inSyncReplicas.length >= inSyncLeast;
+    const what = `a master leads ${inSyncLeast} in-sync replicas`;
+    this.#before = await until(
+      what,
+      () => this.#trial.record(),
+      isLed,
+      this.#trial.within('switch'),
+      describeControllerRecord(this.#trial),
+    );
+  }
+
+  /**
+   * Saves the record before a fault, which may follow other faults. Waits only briefly for the running replicas to be
+   * in sync. Keeps the previous record if no controller responds, or if the trial `hurries`.
+   */
+  async rememberBeforeFault(): Promise<void> {
+    const { cluster, isElected, running, hurries } = this.#trial;
+    if (hurries || !isElected || cluster.running('controller').length === 0) return;
+    this.#masterBefore = (await this.#askMaster().catch(() => null)) ?? this.#masterBefore;
+    const followers = running.filter((server) => cluster.configOf(server).asyncLearner !== true);
+    const isSettled = (info: ReplicasInfo) => info.inSyncReplicas.length >= followers.length;
+    try {
+      const all = 'every running replica is in sync';
+      this.#before = await until(all, () => this.#trial.record(), isSettled, { deadlineMs: settlingMs });
+    } catch (thrown) {
+      if (!(thrown instanceof ConditionFailure || thrown instanceof Inconclusive)) throw thrown;
+      this.#before = (await this.#trial.record().catch(() => null)) ?? this.#before;
+    }
+  }
+
+  async #askMaster(): Promise<BrokerEpochs | null> {
+    const { cluster, group, running } = this.#trial;
+    const { name } = await cluster.observer.master(group);
+    return running.some((server) => server.name === name) ? await cluster.observer.epochs(name) : null;
+  }
+
+  /**
+   * Waits until the record has the saved master and epoch, and either the saved SyncStateSet or one with a larger
+   * epoch.
+   */
+  async assertKept(): Promise<void> {
+    const info = await this.#until('record kept', `the controllers still have ${text(this.remembered)}`);
+    this.#trial.observe('record', text(info), `the controllers have ${text(info)}`);
+  }
+
+  /** Asserts that the master and its epoch do not change during the profile's quiet period. */
+  async assertNoElection(): Promise<void> {
+    const span = { ...this.#trial.within('quiet'), needsHeartbeats: true };
+    await this.#sinceFault('same master').throughout('no election takes place', span);
+  }
+
+  /** Waits until the record has no master. */
+  async awaitNoMaster(): Promise<void> {
+    const isGone = ({ masterBrokerId }: ReplicasInfo) => masterBrokerId === null;
+    await until(
+      'the controllers count the master as dead',
+      () => this.#trial.record(),
+      isGone,
+      this.#trial.within('switch'),
+      describeControllerRecord(this.#trial),
+    );
+  }
+
+  /** Waits until the saved master has been elected again, with a larger epoch. */
+  async awaitSameMasterReelected(): Promise<void> {
+    const { masterBrokerId, masterEpoch } = this.remembered;
+    const isAgain = (info: ReplicasInfo) => info.masterBrokerId === masterBrokerId && info.masterEpoch > masterEpoch;
+    const info = await until(
+      'the same master has a newer epoch',
+      () => this.#trial.record(),
+      isAgain,
+      this.#trial.within('switch'),
+      describeControllerRecord(this.#trial),
+    );
+    const text = `${masterBrokerId} is master again, epoch ${info.masterEpoch} after ${masterEpoch}`;
+    this.#trial.observe('again', info.masterEpoch, text);
+  }
+
+  /** Waits for another master, and asserts that it is alive, was in the saved SyncStateSet and has a larger epoch. */
+  async awaitAnotherMaster(): Promise<void> {
+    const { masterEpoch } = this.remembered;
+    const startedMs = Date.now();
+    const now = await this.#until('master changed', 'the controllers elect another master');
+    const master = now.inSyncReplicas.find(({ brokerId }) => brokerId === now.masterBrokerId);
+    if (now.masterEpoch <= masterEpoch || master?.alive !== true)
+      throw new ConditionFailure(
+        `The new master should be a running replica with a larger epoch: ${JSON.stringify(now)}`,
+        {
+          expected: `the new master is alive, in sync, and has an epoch above ${masterEpoch}`,
+          seen: describeControllerRecord(this.#trial)(now),
+        },
+      );
+    if (!memberIds(this.remembered).includes(now.masterBrokerId!))
+      throw new ConditionFailure(
+        `Replica ${now.masterBrokerId} was elected, but was not in the SyncStateSet: ${memberIds(this.remembered).join(', ')}.`,
+      );
+    const afterMs = Date.now() - startedMs;
+    const what = `replica ${now.masterBrokerId} was elected for epoch ${now.masterEpoch} after ${afterMs} ms`;
+    this.#trial.observe('elected', now.masterBrokerId!, what);
+  }
+
+  /** Waits until every running controller reports exactly the group's replicas as in sync, including the master. */
+  async everyControllerListsEveryReplica(): Promise<void> {
+    assertBrokerIds(this.#trial.options.targets, 'The record');
+    const { cluster, group, operator, replicas } = this.#trial;
+    const wanted = replicas.map(addressOf).sort().join(', ');
+    const complete = (info: ReplicasInfo | undefined) =>
+      info?.inSyncReplicas
+        .map(({ brokerAddress }) => brokerAddress)
+        .sort()
+        .join(', ') === wanted && info.inSyncReplicas.some(({ brokerId }) => brokerId === info.masterBrokerId);
+    for (const controller of cluster.running('controller')) {
+      const poll = async () => (await operator.syncStateSet(addressOf(controller), [group])).get(group);
+      await until(
+        `${controller.name} reports ${wanted} as in sync`,
+        poll,
+        complete,
+        {
+          ...this.#trial.within('switch'),
+          expected: `${controller.name} reports ${withNames(this.#trial, wanted)} as in sync`,
+        },
+        describeControllerRecord(this.#trial),
+      );
+    }
+  }
+
+  /** Saves the record, waits until this replica is in sync, and elects it with `electMaster`. */
+  async moveMaster(next: PlannedServer): Promise<void> {
+    await this.remember();
+    const isIn = ({ inSyncReplicas }: ReplicasInfo) =>
+      inSyncReplicas.some(({ brokerAddress }) => brokerAddress === this.#trial.cluster.addressOf(next));
+    await until(
+      `${next.name} is in sync`,
+      () => this.#trial.record(),
+      isIn,
+      this.#trial.within('switch'),
+      describeControllerRecord(this.#trial),
+    );
+    this.#named = await electMaster(this.#trial, next);
+    const { masterBrokerId, masterEpoch } = this.#named;
+    const what = `replica ${masterBrokerId} was elected for epoch ${masterEpoch}`;
+    this.#trial.observe('moved', masterBrokerId, what);
+  }
+
+  /** Asserts that the record has the master and epoch from `moveMaster`, and saves it. */
+  async assertRequestedMaster(): Promise<void> {
+    const named = this.#named;
+    if (named === null)
+      throw new ScenarioError('This step requires an earlier step: "When an operator elects another replica".');
+    await this.remember(1);
+    const { masterBrokerId, masterEpoch } = this.remembered;
+    if (masterBrokerId !== named.masterBrokerId || masterEpoch !== named.masterEpoch)
+      throw new ConditionFailure(
+        `The controllers should have replica ${named.masterBrokerId} as master, but have ${text(this.remembered)}.`,
+      );
+  }
+
+  #sinceFault(condition: ClusterCondition): TrialCondition {
+    return new TrialCondition(this.#trial, condition, [], { earlierRecord: this.remembered });
+  }
+
+  /** Resolves with the first record that meets the condition. */
+  async #until(condition: ClusterCondition, what: string): Promise<ReplicasInfo> {
+    const { records } = await this.#sinceFault(condition).until(what, this.#trial.within('switch'));
+    return records!.get(this.#trial.group)!;
+  }
+
+  /** The record before the last fault. */
+  get remembered(): ReplicasInfo {
+    assertBrokerIds(this.#trial.options.targets, 'The record');
+    return this.before;
+  }
+
+  /** Like `remembered`, but also works with controllers that identify replicas by address. */
+  get before(): ReplicasInfo {
+    return known(this.#before);
+  }
+
+  /** Epochs and log end of the master before the last fault. */
+  get masterBefore(): BrokerEpochs {
+    return known(this.#masterBefore);
+  }
+}
+
+function known<T>(before: T | null): T {
+  if (before !== null) return before;
+  throw new ScenarioError(
+    'This step compares with the state before a fault, but no earlier step kills or pauses a server.',
+  );
+}
+
+/** Formats the part of the record that controllers persist, which excludes addresses and liveness. */
+function text(info: ReplicasInfo): string {
+  const { masterBrokerId, masterEpoch, syncStateSetEpoch } = info;
+  return `master ${masterBrokerId}, master epoch ${masterEpoch}, set {${memberIds(info).join(', ')}}, set epoch ${syncStateSetEpoch}`;
+}

@@ -1,0 +1,58 @@
+import { parseAddress } from '../../../../reference-impl/base/address.ts';
+import { silentLog } from '../../../../reference-impl/base/log.ts';
+import { DLedgerCode } from '../../../../reference-impl/remoting/codes.ts';
+import { createRemotingServer } from '../../../../reference-impl/remoting/server.ts';
+import type { PlannedServer } from '../../cluster/plan-servers.ts';
+import { BrokenPromise, NotYet, ScenarioError } from '../../../base/errors.ts';
+import { until } from '../../../base/waiting/until.ts';
+import type { Trial } from '../../trial/trial.ts';
+
+/** The relevant fields of a DLedger vote request. */
+interface VoteRequest {
+  /** The sender. `remoteId` is the receiver, and `leaderId` the candidate. */
+  readonly localId: string;
+  readonly remoteId: string;
+  readonly leaderId: string;
+  readonly term: number;
+}
+
+/**
+ * Asserts that a candidate, which has voted for itself, grants no second vote in its term. The lab impersonates a
+ * stopped controller, captures the candidate's vote request, and requests its vote in the same term.
+ */
+export async function assertOneVotePerTerm(trial: Trial, server: PlannedServer): Promise<void> {
+  const absent = trial.controllers.find(({ process }) => trial.cluster.process(process).state !== 'running');
+  if (absent === undefined)
+    throw new ScenarioError('This step needs a controller that is down: add "And 2 controllers are killed".');
+  const { host, port } = parseAddress(absent.ports[0].listens);
+  const listener = createRemotingServer({ release: 'new', log: silentLog, bindAddress: host, port });
+  let received: VoteRequest | null = null;
+  // Send no response, like a controller that is down.
+  listener.handle(DLedgerCode.VOTE, ({ body }) => void (received = JSON.parse(String(body)) as VoteRequest));
+  await listener.start();
+  try {
+    const poll = async () => {
+      if (received === null) throw new NotYet(`${server.name} has not requested a vote.`);
+      const { localId: candidate, remoteId: own } = received;
+      const request = { ...received, localId: own, remoteId: candidate, leaderId: own };
+      const { body } = await trial.ask(server, { code: DLedgerCode.VOTE, body: Buffer.from(JSON.stringify(request)) });
+      return { term: request.term, ...(JSON.parse(String(body)) as { readonly voteResult: string }) };
+    };
+    // Other results concern a different term, or a leader that the controller still knows.
+    const isDecided = ({ voteResult }: { voteResult: string }) =>
+      ['ACCEPT', 'REJECT_ALREADY_VOTED'].includes(voteResult);
+    const { term, voteResult } = await until(
+      `${server.name} is asked for its vote`,
+      poll,
+      isDecided,
+      { ...trial.within('switch'), expected: `${server.name} grants or refuses a second vote in its own term` },
+      (seen) => `it answered ${seen.voteResult} in term ${seen.term}`,
+    );
+    const text = `${server.name} requested votes in term ${term}, and answered ${voteResult} to another candidate's vote request`;
+    if (voteResult === 'ACCEPT')
+      throw new BrokenPromise(`${text}: it voted twice, so two controllers can become leader in one term.`);
+    trial.observe('vote', voteResult, text);
+  } finally {
+    await listener.stop();
+  }
+}

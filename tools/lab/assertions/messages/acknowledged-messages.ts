@@ -1,0 +1,60 @@
+import { type LossWindow, replicationLagMs, tailLossWindow, uncleanElectionWindow } from '../../check/checker.ts';
+import { ConditionFailure, Inconclusive } from '../../../base/errors.ts';
+import { assertNoViolations } from '../../run/violations.ts';
+import type { Trial } from '../../trial/trial.ts';
+import { LedgerCheck } from './ledger-check.ts';
+import { allowedLossWindows } from './loss-windows.ts';
+import { reportLostMasters } from '../roles/lost-masters.ts';
+
+/**
+ * Asserts that every acknowledged message was delivered and is on every in-sync replica, once, at its offset and in
+ * order.
+ * @param mayLose the periods in which the settings allow messages to be lost
+ */
+export async function assertMessagesKept(trial: Trial, mayLose: readonly LossWindow[] = []): Promise<void> {
+  const { traffic } = trial;
+  await traffic.stopProducing();
+  const mayMiss = mayLose.length > 0;
+  const undelivered = mayMiss
+    ? undefined
+    : await traffic.awaitDelivered({ unlessLost: true }).catch((thrown: unknown) => thrown);
+  const { lost, text, violations, overload } = await trial.with(LedgerCheck).checkAll(mayLose);
+  trial.observe('ledger', traffic.acknowledged, text);
+  reportLostMasters(trial, lost);
+  // Report a loss first: a lost message is also undelivered, and the loss is the cause.
+  assertNoViolations(violations, trial.options.evidenceFolder, overload);
+  if (undelivered !== undefined) throw undelivered;
+}
+
+/** Like `assertMessagesKept`, but allows the losses that the group's settings permit. */
+export async function assertProtectedMessagesKept(trial: Trial): Promise<void> {
+  await assertMessagesKept(trial, allowedLossWindows(trial));
+}
+
+/** Counts the lost messages, and asserts that all were acknowledged just before the kill. */
+export async function assertOnlyTailLost(trial: Trial): Promise<void> {
+  const { doneMs } = trial.faults.lostMaster;
+  if (trial.traffic.firstAcknowledgedMs > doneMs - replicationLagMs)
+    throw new Inconclusive('No message was acknowledged early enough before the kill to be safe.');
+  await countLost(trial, tailLossWindow(doneMs));
+}
+
+/**
+ * Counts the messages lost in an unclean election. Asserts that some were, and that all were acknowledged between the
+ * new master's fault and the old master's kill.
+ */
+export async function assertOnlyUnreplicatedLost(trial: Trial): Promise<void> {
+  const { lastSlaveFault, lostMaster } = trial.faults;
+  const lost = await countLost(trial, uncleanElectionWindow((lastSlaveFault ?? lostMaster).atMs, lostMaster.doneMs));
+  if (lost === 0)
+    throw new ConditionFailure(
+      'Some messages should have been lost, but none was: the elected replica had all of them.',
+    );
+}
+
+async function countLost(trial: Trial, mayLose: LossWindow): Promise<number> {
+  const { lost, text, violations, overload } = await trial.with(LedgerCheck).checkAll([mayLose]);
+  trial.observe('lost', lost.length, `${lost.length} acknowledged messages lost as documented. ${text}`);
+  assertNoViolations(violations, trial.options.evidenceFolder, overload);
+  return lost.length;
+}

@@ -1,0 +1,35 @@
+import { BrokenPromise, ConditionFailure, Inconclusive } from '../../../base/errors.ts';
+import { counted } from '../../../base/text/units.ts';
+import { addressOf } from '../../cluster/plan-servers.ts';
+import { keysInCommitLog } from '../../traffic/commit-log.ts';
+import { topic, type Trial } from '../../trial/trial.ts';
+import { storedAt } from '../roles/masters.ts';
+import { logFolder } from '../replication/replica-logs.ts';
+
+/**
+ * Reads the failed master's commit log from disk, and asserts that it lacks acknowledged messages if and only if
+ * `isExpected`.
+ */
+export function assertUnflushed(trial: Trial, isExpected: boolean): void {
+  const { server } = trial.faults.lostMaster;
+  const kept = keysInCommitLog(logFolder(trial, server), topic);
+  const acknowledged = trial.traffic.ledger.attempts.filter(
+    (attempt) => attempt.outcome === 'SEND_OK' && storedAt(attempt) === server.ports[0].listens,
+  );
+  const missing = acknowledged.filter(({ key }) => !kept.has(key)).length;
+  const seen = `the commit log of ${server.name} lacks ${missing} of ${counted(acknowledged.length, 'acknowledged message')}`;
+  trial.observe('unflushed', missing, seen);
+  const Failure = isExpected ? ConditionFailure : BrokenPromise;
+  if (missing > 0 !== isExpected) throw new Failure(`${seen}.`, { id: 'flushed-messages', seen });
+}
+
+/** Asserts that the failed master's commit log has every message that it delivered. */
+export function assertDeliveredWereFlushed(trial: Trial): void {
+  const { server } = trial.faults.lostMaster;
+  const kept = keysInCommitLog(logFolder(trial, server), topic);
+  const given = trial.traffic.ledger.deliveries.filter(({ address }) => address === addressOf(server));
+  if (given.length === 0) throw new Inconclusive(`No consumer read from ${server.name}.`);
+  const missing = given.filter(({ key }) => !kept.has(key)).length;
+  const seen = `the commit log of ${server.name} lacks ${counted(missing, 'message')} that consumers got`;
+  if (missing > 0) throw new BrokenPromise(`${seen}.`, { id: 'delivered-were-flushed', seen });
+}

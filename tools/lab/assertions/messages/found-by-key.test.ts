@@ -1,0 +1,36 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { directDial } from '../../../../reference-impl/base/address.ts';
+import { silentLog } from '../../../../reference-impl/base/log.ts';
+import { startTestBroker } from '../../../../reference-impl/broker/lab.ts';
+import { createOperator, type Operator } from '../../../../reference-impl/client/operator.ts';
+import { contentsOf } from '../../check/contents.ts';
+import type { Delivery } from '../../check/ledger.ts';
+import { drainBroker } from '../../traffic/drain.ts';
+import type { Trial } from '../../trial/trial.ts';
+import { checkLookupByKey } from './found-by-key.ts';
+
+test('the key lookup check covers the newest message, and skips messages that were overwritten', async () => {
+  await using broker = await startTestBroker('new');
+  const client = { namesrvAddrs: [], release: 'new' as const, log: silentLog, addressBook: directDial };
+  await using operator = createOperator(client);
+  const { address } = broker;
+  const [topic, group] = ['T', 'broker-a'];
+  await operator.createTopic(address, { topicName: topic, readQueueNums: 1, writeQueueNums: 1, perm: 6 });
+  for (let i = 0; i < 5; i++)
+    await operator.send(address, 'PG', { topic, brokerName: group, queueId: 0 }, contentsOf(`7-new-${i}`));
+  const given = await drainBroker(operator, { topic, brokerName: group, address, consumer: 'c' });
+  const unfound = async (deliveries: readonly Delivery[], own = operator) => {
+    const listedMaster = () => Promise.resolve({ name: 'broker-a-0', address });
+    const trial = { traffic: { topic, ledger: { deliveries } }, group, operator: own, listedMaster };
+    return await checkLookupByKey(trial as unknown as Trial);
+  };
+  assert.deepEqual(await unfound(given), []);
+  const cut = given.map((row) => Object.assign({}, row, { key: `${row.key}9` }));
+  assert.deepEqual(await unfound(cut), []);
+  // Simulates a broker that has stopped indexing.
+  const queryMessage: Operator['queryMessage'] = async (to, request) =>
+    (await operator.queryMessage(to, request)).filter((message) => message.queueOffset < 4);
+  const [found] = await unfound(given, { ...operator, queryMessage });
+  assert.match(found!.text, /^1 key lookups do not return their message.*"7-new-4"/);
+});

@@ -1,0 +1,75 @@
+import type { Operator } from '../../../../reference-impl/client/operator.ts';
+import { refusalCode } from '../../../../reference-impl/client/refused.ts';
+import { ResponseCode } from '../../../../reference-impl/remoting/codes.ts';
+import { contentsOf, keyOf } from '../../check/contents.ts';
+import { type Delivery, type Violation, violationsOf } from '../../check/ledger.ts';
+import type { PlannedServer } from '../../cluster/plan-servers.ts';
+import { assertNoViolations } from '../../run/violations.ts';
+import type { Trial } from '../../trial/trial.ts';
+import { awaitListedAsMaster } from '../roles/masters.ts';
+
+/** Maximum number of messages that are looked up besides the first. */
+const pollsMax = 40;
+
+/**
+ * Checks that the master finds delivered messages by key, as operators look them up. Tests the first message that still
+ * exists, and a sample of the others up to the newest.
+ */
+export async function checkLookupByKey(trial: Trial): Promise<Violation[]> {
+  const { traffic, group, operator } = trial;
+  const { address } = await trial.listedMaster();
+  const queues = await operator.topicStats(address, traffic.topic);
+  // Skip older messages that have been deleted.
+  const isThere = ({ brokerName, queueId, queueOffset }: Delivery) =>
+    brokerName === group &&
+    queues.some(({ queue, minOffset }) => queue.queueId === queueId && minOffset <= queueOffset);
+  const { deliveries } = traffic.ledger;
+  const first = deliveries.find(isThere);
+  const others = spread(deliveries.filter(isThere));
+  // A query returns at most 64 messages, and deleted ones may count. So use the first message's shared key only if none
+  // were deleted.
+  const isWhole = queues.every(({ minOffset }) => minOffset === 0);
+  const queries = [
+    ...(first === undefined ? [] : isWhole ? contentsOf(first.key).keys.split(' ') : [first.key]).map((key) => ({
+      key,
+      message: first!,
+      endTimestamp: first!.readMs + 1,
+    })),
+    ...others.map((message) => ({ key: message.key, message, endTimestamp: Number.MAX_SAFE_INTEGER })),
+  ];
+  const unfound: object[] = [];
+  for (const { key, message, endTimestamp } of queries) {
+    const range = { topic: traffic.topic, maxNum: 64, beginTimestamp: 0, endTimestamp };
+    const found = await operator.queryMessage(address, { ...range, key }).catch((thrown: unknown) => {
+      if (refusalCode(thrown) === null) throw thrown;
+      // A release 4 broker with ACLs refuses queries from newer clients, because they sign a different string.
+      return refusalCode(thrown) === ResponseCode.QUERY_NOT_FOUND ? [] : null;
+    });
+    const isMissed = found?.some((one) => keyOf(one) === message.key) === false;
+    // The broker may have deleted its file meanwhile.
+    if (isMissed && (await isReadable(operator, address, message)))
+      unfound.push({ key, message: message.key, address });
+  }
+  return violationsOf('index', unfound, 'key lookups do not return their message', { id: 'key-lookup' });
+}
+
+/** Waits until the server is master, and asserts that it finds messages by key. */
+export async function assertLookupByKey(trial: Trial, server: PlannedServer): Promise<void> {
+  await awaitListedAsMaster(trial, server);
+  assertNoViolations(await checkLookupByKey(trial), trial.options.evidenceFolder);
+}
+
+/** An evenly spaced sample that includes the newest delivery. */
+function spread(all: readonly Delivery[]): Delivery[] {
+  const step = Math.ceil(all.length / pollsMax);
+  return all.filter((_, i) => (all.length - 1 - i) % step === 0);
+}
+
+/** Whether the master still has this message at its offset. After a failover, the offset may hold another message. */
+export async function isReadable(operator: Operator, address: string, message: Delivery): Promise<boolean> {
+  const { topic, queueId, queueOffset } = message;
+  const range = { topic, queueId, fromOffset: queueOffset, toOffset: queueOffset + 1 };
+  for await (const [found] of operator.readQueue(address, range))
+    if (found !== undefined) return found.queueOffset === queueOffset && keyOf(found) === message.key;
+  return false;
+}

@@ -1,0 +1,101 @@
+import { checkHistory, type CheckResult, type MessageEvidence, type LossWindow } from '../../check/checker.ts';
+import type { Violation } from '../../check/ledger.ts';
+import type { Inconclusive } from '../../../base/errors.ts';
+import type { Trial } from '../../trial/trial.ts';
+import { isCurrentMaster } from './certain-loss.ts';
+import { lossWindowsUnderAnyTiming } from './loss-windows.ts';
+import { fullEvidence, ledgerEvidence, type MasterReadResult, readUntilComplete } from './message-evidence.ts';
+import { withLossContext, withOrigins } from './loss-context.ts';
+
+export interface LedgerResult extends CheckResult {
+  readonly text: string;
+  /** Present if the machine was too slow to wait for the missing messages. */
+  readonly overload?: Inconclusive;
+}
+
+/**
+ * The checks whose violations are certain from any read, regardless of which broker served it and of what else is
+ * missing.
+ */
+const inAnyRead: ReadonlySet<string> = new Set(['contents', 'nothing-invented', 'filter-position']);
+
+/** Compares the ledger of a trial with what its brokers have. Remembers the result, so that the final audit repeats nothing. */
+export class LedgerCheck {
+  /** Keys of the messages that earlier checks have reported or accepted as lost. */
+  readonly settled = new Set<string>();
+  readonly #trial: Trial;
+  #checkedState: string | null = null;
+
+  constructor(trial: Trial) {
+    this.#trial = trial;
+  }
+
+  /** Whether the ledger has been checked since the last send and the last fault or process event. */
+  get isUpToDate(): boolean {
+    return this.#checkedState === this.#state;
+  }
+
+  /** Stops the traffic, and checks the master, the in-sync replicas and what consumers got. */
+  async checkAll(mayLose: readonly LossWindow[]): Promise<LedgerResult> {
+    await this.#trial.traffic.stop();
+    const ledger = ledgerEvidence(this.#trial, mayLose);
+    const reading = await readUntilComplete(this.#trial, ledger);
+    // After a loss, skip the other checks: they wait too, and their timeout must not mask the loss.
+    const isComplete = reading.gone.size === 0 && reading.overload === undefined;
+    return await this.evaluate(isComplete ? await fullEvidence(this.#trial, ledger, reading) : ledger, reading);
+  }
+
+  /** Runs the checker, and marks the violations that unusual timing could have caused. */
+  async evaluate(ledger: MessageEvidence, reading: MasterReadResult): Promise<LedgerResult> {
+    const { cluster, traffic } = this.#trial;
+    const evidence = { ...ledger, readable: reading.readable };
+    const { lost, violations } = checkHistory(evidence);
+    const certain = violations.length === 0 ? [] : await this.#certainViolations(evidence, reading);
+    const marked = violations.map((one) =>
+      certain.some(({ check }) => check === one.check) ? one : { ...one, dependsOnTiming: true as const },
+    );
+    const { history } = cluster.observer;
+    for (const key of [...lost.map((one) => one.key), ...violations.flatMap(({ keys = [] }) => keys)])
+      this.settled.add(key);
+    this.markChecked();
+    return {
+      lost,
+      violations: withLossContext(withOrigins(marked, evidence, history), evidence, history),
+      text: traffic.summary(reading.readable),
+      overload: reading.overload,
+    };
+  }
+
+  markChecked(): void {
+    this.#checkedState = this.#state;
+  }
+
+  /**
+   * The violations that remain if replication may take arbitrarily long, and every message that could still become
+   * readable does.
+   */
+  async #certainViolations(
+    evidence: MessageEvidence,
+    { master, gone, readable }: MasterReadResult,
+  ): Promise<readonly Violation[]> {
+    const found = new Set(readable.map(({ key }) => key));
+    const isDecided = ({ key }: { readonly key: string }) => found.has(key) || gone.has(key);
+    const { violations } = checkHistory({
+      ...evidence,
+      mayLose: [...evidence.mayLose, ...lossWindowsUnderAnyTiming(this.#trial)],
+      attempts: evidence.attempts.map((one) =>
+        one.outcome !== 'SEND_OK' || isDecided(one) ? one : { ...one, outcome: 'unknown' },
+      ),
+      deliveries: evidence.deliveries.filter(isDecided),
+      replicas: evidence.givesOutSafely ? evidence.replicas : [],
+    });
+    const isCurrent = gone.size > 0 || (await isCurrentMaster(this.#trial, master));
+    return isCurrent ? violations : violations.filter(({ check }) => inAnyRead.has(check));
+  }
+
+  get #state(): string {
+    const { cluster, traffic } = this.#trial;
+    const events = cluster.observer.history.filter(({ kind }) => kind !== 'route' && kind !== 'record');
+    return `${traffic.ledger.attempts.length} ${events.length}`;
+  }
+}

@@ -1,0 +1,74 @@
+import type { MessageOrigin } from '../../../base/failure.ts';
+import { type MessageEvidence, storedBy } from '../../check/checker.ts';
+import type { SendAttempt, Violation } from '../../check/ledger.ts';
+import { type FaultName, faults } from '../../faults/faults.ts';
+import type { RecordEvent, Timed } from '../../run/timeline.ts';
+import { masterTerms } from '../roles/master-terms.ts';
+
+type Sends = Pick<MessageEvidence, 'attempts' | 'brokerAt'>;
+
+/** Adds to each violation which brokers stored its messages, and when. A known issue's log line must match those. */
+export function withOrigins(violations: readonly Violation[], sends: Sends, history: readonly Timed[]): Violation[] {
+  return violations.map((violation) => {
+    const keys = new Set(violation.keys);
+    const own = sends.attempts.filter(({ key, outcome }) => keys.has(key) && outcome !== 'refused');
+    return own.length === 0 ? violation : { ...violation, origins: originsOf(own, sends, history) };
+  });
+}
+
+function originsOf(attempts: readonly SendAttempt[], sends: Sends, history: readonly Timed[]): MessageOrigin[] {
+  const terms = masterTerms(history, attempts[0]!.brokerName);
+  // A send without a response does not say who stored it, or when.
+  const answered = attempts.filter((attempt) => storedBy(attempt, sends) !== undefined);
+  const stored = (answered.length > 0 ? answered : attempts).map((attempt) => {
+    const atMs = answered.length > 0 ? attempt.answeredMs : attempt.sentMs;
+    const begun = terms.filter(({ seenMs }) => seenMs <= atMs);
+    const broker = storedBy(attempt, sends) ?? begun.at(-1)?.broker ?? attempt.brokerName;
+    return { broker, atMs, term: begun.findLastIndex((term) => term.broker === broker) };
+  });
+  const inOrder = stored.sort((a, b) => a.atMs - b.atMs);
+  return [...Map.groupBy(inOrder, ({ broker, term }) => `${broker} ${term}`).values()].map((rows) => ({
+    broker: rows[0]!.broker,
+    fromMs: rows[0]!.atMs,
+    untilMs: rows.at(-1)!.atMs,
+  }));
+}
+
+/**
+ * Adds to a data loss which broker acknowledged the first lost message, and the faults at that time, because the step
+ * that detects a loss is seldom the one that caused it.
+ * @param history the cluster's events, in order
+ */
+export function withLossContext(
+  violations: readonly Violation[],
+  sends: Sends,
+  history: readonly Timed[],
+): readonly Violation[] {
+  const keys = new Set(violations.find(({ check }) => check === 'no-acknowledged-loss')?.keys);
+  const lost = sends.attempts.filter(({ key, outcome }) => keys.has(key) && outcome === 'SEND_OK');
+  const [first] = lost.toSorted((a, b) => a.answeredMs - b.answeredMs);
+  if (first === undefined) return violations;
+  const before = history.filter(({ atMs }) => atMs <= first.answeredMs);
+  const record = before.findLast(
+    (event): event is Timed<RecordEvent> => event.kind === 'record' && event.group === first.brokerName,
+  );
+  const set = record === undefined ? [] : [`the SyncStateSet is ${record.inSync.join(' and ')}`];
+  const state = [...openFaults(before), ...set];
+  const then = state.length === 0 ? '' : ` in this state: ${state.join(', ')}`;
+  const who = storedBy(first, sends) ?? record?.master ?? first.brokerName;
+  const what = `acknowledged messages are lost. ${who} acknowledged the first of them${then}`;
+  const [text, singular] = [`${lost.length} ${what}`, lost.length === 1 ? what : undefined];
+  return violations.map((one) =>
+    one.check === 'no-acknowledged-loss' ? { ...one, text, summary: text, singular } : one,
+  );
+}
+
+function openFaults(history: readonly Timed[]): string[] {
+  const open = new Map<string, string>();
+  for (const event of history) {
+    if (event.kind !== 'fault') continue;
+    if (event.what === 'mended') open.delete(`${event.server} ${event.fault}`);
+    else open.set(`${event.server} ${event.fault}`, `${event.server} ${faults[event.fault as FaultName].what}`);
+  }
+  return [...open.values()];
+}

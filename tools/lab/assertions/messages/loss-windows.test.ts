@@ -1,0 +1,94 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { Settings } from '../../../base/input/settings-file.ts';
+import type { Timed } from '../../run/timeline.ts';
+import { lossWindows } from './loss-windows.ts';
+
+const [first, second] = ['broker-a-0', 'broker-a-1'] as const;
+const allAck = { allAckInSyncStateSet: true };
+const unclean = { enableElectUncleanMaster: true };
+
+const record = (atMs: number, master: string, masterEpoch: number, ...inSync: string[]): Timed => {
+  return {
+    kind: 'record',
+    controller: 'controller-0',
+    group: 'broker-a',
+    master,
+    masterEpoch,
+    syncStateSetEpoch: 1,
+    inSync,
+    atMs,
+  };
+};
+const begins = record(0, first, 1, first, second);
+const failover = record(102_000, second, 2, second);
+
+/** The events of a 5 s fault. If it kills the process, that exits after 0.5 s and restarts after 4 s. */
+function fault(server: string, name: string, atMs = 100_000): Timed[] {
+  const process: Timed[] = [
+    { kind: 'process', process: server, what: 'ended, SIGKILL', isExit: true, atMs: atMs + 500 },
+    { kind: 'process', process: server, what: 'started', atMs: atMs + 4_000 },
+  ];
+  return [
+    { kind: 'fault', server, fault: name, what: 'begins', atMs },
+    ...(['killed', 'power-loss'].includes(name) ? process : []),
+    { kind: 'fault', server, fault: name, what: 'mended', atMs: atMs + 5_000 },
+  ];
+}
+
+function windows(
+  events: readonly Timed[],
+  broker: Settings | Settings[] = {},
+  controller: Settings = {},
+  lagMs = 2_000,
+) {
+  const brokers = new Map([first, second].map((name) => [name, [broker].flat()]));
+  const history = [begins, ...events].sort((a, b) => a.atMs - b.atMs);
+  const found = lossWindows(history, { group: 'broker-a', brokers, controllers: [controller], lagMs });
+  return found.map((window) => [window.broker, window.afterMs, window.untilMs]);
+}
+
+test('there is no loss window without a failover, whatever happens to other servers', () => {
+  const events = [...fault(second, 'killed'), ...fault('controller-0', 'paused'), ...fault(first, 'disconnected')];
+  assert.deepEqual(windows(events), []);
+  assert.deepEqual(windows(events, {}, unclean, Infinity), []);
+});
+
+test('a killed master that comes back as master may lose nothing', () => {
+  assert.deepEqual(windows([...fault(first, 'killed'), record(104_500, first, 2, first)]), []);
+});
+
+test('a replaced master may lose its last messages, unless every electable replica has them', () => {
+  const events = [...fault(first, 'killed'), failover];
+  assert.deepEqual(windows(events), [[first, 98_000, 100_500]]);
+  assert.deepEqual(windows(events, allAck), []);
+  assert.deepEqual(windows(events, { inSyncReplicas: 2 }), []);
+  assert.deepEqual(windows(events, [allAck, { allAckInSyncStateSet: false }]), [[first, 98_000, 100_500]]);
+});
+
+test('a master that keeps running may lose messages until it has learned of its successor', () => {
+  assert.deepEqual(windows([...fault(first, 'disconnected'), failover]), [[first, 98_000, 107_000]]);
+  assert.deepEqual(windows([failover]), [[first, 100_000, 104_000]]);
+});
+
+test('the loss window starts with an outage of the successor, unless that ended long before', () => {
+  const lost = [...fault(first, 'killed'), failover];
+  assert.deepEqual(windows([...fault(second, 'paused', 94_000), ...lost]), [[first, 92_000, 100_500]]);
+  assert.deepEqual(windows([...fault(second, 'paused', 50_000), ...lost]), [[first, 98_000, 100_500]]);
+});
+
+test('an unclean election may lose everything since the successor left the SyncStateSet', () => {
+  const events = [record(60_000, first, 1, first), ...fault(first, 'killed'), failover];
+  assert.deepEqual(windows(events, allAck, unclean), [[first, 58_000, 100_500]]);
+});
+
+test('a power loss may lose the messages that a broker had not flushed', () => {
+  assert.deepEqual(windows(fault(first, 'power-loss'), allAck), [[first, 90_000, 100_500]]);
+  assert.deepEqual(windows(fault(first, 'power-loss'), { ...allAck, flushDiskType: 'SYNC_FLUSH' }), []);
+  assert.deepEqual(windows(fault('controller-0', 'power-loss'), allAck), []);
+});
+
+test('under any timing, a replaced master may lose all of its messages, and its successor none', () => {
+  assert.deepEqual(windows([...fault(first, 'killed'), failover], {}, {}, Infinity), [[first, -Infinity, 100_500]]);
+  assert.deepEqual(windows([...fault(first, 'killed'), failover], allAck, {}, Infinity), []);
+});

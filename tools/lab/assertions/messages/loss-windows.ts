@@ -1,0 +1,159 @@
+// Computes when a group's settings allow acknowledged messages to be lost. A window opens only for a broker that was
+// replaced as master or lost unflushed data, and covers only the messages that this broker acknowledged.
+import type { LossWindow } from '../../check/checker.ts';
+import { type FaultName, faults } from '../../faults/faults.ts';
+import type { Timed } from '../../run/timeline.ts';
+import { isOn, type Settings } from '../../../base/input/settings-file.ts';
+import type { Trial } from '../../trial/trial.ts';
+import { syncRemovalRangeMs } from '../intervals.ts';
+import { type MasterTerm, masterTerms } from '../roles/master-terms.ts';
+
+/** With ASYNC_FLUSH, a message is on the disk at most this long after its acknowledgement (flushCommitLogThoroughInterval). */
+const flushedAfterMs = 10_000;
+/**
+ * With the transient store pool, a message reaches the page cache within `commitCommitLogThoroughInterval`, 200 ms. The
+ * rest is a margin.
+ */
+const committedAfterMs = 2_000;
+
+/** The settings that decide what a group may lose. Each server has one entry for its file, and one for each change at run time. */
+export interface Durability {
+  readonly group: string;
+  /** Keyed by replica name. */
+  readonly brokers: ReadonlyMap<string, readonly Settings[]>;
+  readonly controllers: readonly Settings[];
+  /** How far a slave in the SyncStateSet may lag behind. */
+  readonly lagMs: number;
+}
+
+function durabilityOf(trial: Trial): Durability {
+  const { cluster, replicas, controllers, group } = trial;
+  return {
+    group,
+    brokers: new Map(replicas.map((server) => [server.name, cluster.settingsOverTime(server)])),
+    controllers: controllers.flatMap((server) => cluster.settingsOverTime(server)),
+    lagMs: syncRemovalRangeMs(trial)[1],
+  };
+}
+
+/** The loss windows if the servers meet their timeouts. */
+export function allowedLossWindows(trial: Trial): LossWindow[] {
+  return lossWindows(trial.cluster.observer.history, durabilityOf(trial));
+}
+
+/** The loss windows if replication and flushes can be arbitrarily late. No overload excuses a loss outside them. */
+export function lossWindowsUnderAnyTiming(trial: Trial): LossWindow[] {
+  return lossWindows(trial.cluster.observer.history, { ...durabilityOf(trial), lagMs: Infinity });
+}
+
+/** @param history the cluster's events, in order */
+export function lossWindows(history: readonly Timed[], durability: Durability): LossWindow[] {
+  const terms = masterTerms(history, durability.group);
+  const outages = outagesIn(history);
+  const ofFailovers = terms.slice(0, -1).flatMap((term, i) => {
+    if (isReplicatedSafely(term.broker, durability)) return [];
+    return failoverWindow({ term, later: terms.slice(i + 1), outages, history }, durability);
+  });
+  return [...ofFailovers, ...outages.flatMap((outage) => unflushedWindow(outage, durability))];
+}
+
+/** Whether every replica that can be elected has a message before this master acknowledges it. */
+function isReplicatedSafely(master: string, { brokers, controllers }: Durability): boolean {
+  const isClean = !controllers.some(({ enableElectUncleanMaster }) => isOn(enableElectUncleanMaster));
+  return (brokers.get(master) ?? []).every(({ allAckInSyncStateSet, inSyncReplicas = 1 }) =>
+    isOn(allAckInSyncStateSet) ? isClean : Number(inSyncReplicas) >= brokers.size,
+  );
+}
+
+/** A fault of a server or a link, and how long it lasted. */
+interface Outage {
+  readonly servers: readonly string[];
+  readonly fault: FaultName | null;
+  readonly fromMs: number;
+  readonly untilMs: number;
+  /** When the process of the server exited, for a fault that ends it. */
+  readonly exitMs: number | null;
+}
+
+function outagesIn(history: readonly Timed[]): Outage[] {
+  return history.flatMap((event, i): Outage[] => {
+    const nextMs = (matches: (later: Timed) => boolean) =>
+      history.find((one, j) => j > i && matches(one))?.atMs ?? Infinity;
+    if (event.kind === 'link' && event.what !== 'healed') {
+      const untilMs = nextMs((one) => one.kind === 'link' && one.link.join() === event.link.join());
+      return [{ servers: event.link, fault: null, fromMs: event.atMs, untilMs, exitMs: null }];
+    }
+    if (event.kind !== 'fault' || event.what !== 'begins') return [];
+    const { server, atMs: fromMs } = event;
+    const fault = event.fault as FaultName;
+    const untilMs = nextMs(
+      (one) => one.kind === 'fault' && one.what === 'mended' && one.server === server && one.fault === fault,
+    );
+    const isExit = (one: Timed) => one.kind === 'process' && one.process === server && one.isExit === true;
+    return [{ servers: [server], fault, fromMs, untilMs, exitMs: faults[fault].endsProcess ? nextMs(isExit) : null }];
+  });
+}
+
+interface Failover {
+  /** The term of the master that was replaced. */
+  readonly term: MasterTerm;
+  /** The terms after it; at least one. */
+  readonly later: readonly MasterTerm[];
+  readonly outages: readonly Outage[];
+  readonly history: readonly Timed[];
+}
+
+/** The window of a replaced master's messages that its successor may lack. */
+function failoverWindow(
+  { term, later, outages, history }: Failover,
+  { group, brokers, lagMs }: Durability,
+): LossWindow {
+  const { broker } = term;
+  const { broker: successor, seenMs: replacedMs } = later[0]!;
+  // The failover is seen late, so an outage that ended shortly before can be its cause.
+  const own = outages.filter(
+    ({ servers, fromMs, untilMs }) => servers.includes(broker) && fromMs <= replacedMs && untilMs + lagMs > replacedMs,
+  );
+  const lostMs = Math.min(replacedMs, ...own.map(({ fromMs }) => fromMs));
+  // A lagging successor is removed from the SyncStateSet only if the controllers are reachable, so their outages count
+  // too.
+  const isInvolved = (name: string) => name === successor || (!brokers.has(name) && !/^namesrv-\d+$/.test(name));
+  const hindering = outages.filter(
+    ({ servers, fromMs, untilMs }) => servers.some(isInvolved) && fromMs <= replacedMs && untilMs + lagMs > lostMs,
+  );
+  const behindMs = Math.min(
+    lostMs,
+    outOfSyncSince(history, group, later[0]!),
+    ...hindering.map(({ fromMs }) => fromMs),
+  );
+  // A master that keeps running can acknowledge until it learns of its successor.
+  const exitMs = Math.min(...own.map((outage) => outage.exitMs ?? Infinity).filter((ms) => ms >= term.seenMs));
+  const learnedMs = Math.max(replacedMs, ...own.map(({ untilMs }) => untilMs)) + lagMs;
+  const electedAgainMs = later.find((one) => one.broker === broker)?.seenMs ?? Infinity;
+  const hasEnded = exitMs !== Infinity && !startedBetween(history, broker, exitMs, replacedMs);
+  return { broker, afterMs: behindMs - lagMs, untilMs: Math.min(hasEnded ? exitMs : learnedMs, electedAgainMs) };
+}
+
+/** When a replica that won an unclean election had left the SyncStateSet. Infinity if it was a member. */
+function outOfSyncSince(history: readonly Timed[], group: string, { broker, seenMs }: MasterTerm): number {
+  const records = history.filter((event) => event.kind === 'record').filter((record) => record.group === group);
+  const before = records.filter(({ atMs, master }) => atMs < seenMs && master !== null);
+  const lastInSync = before.findLastIndex(({ inSync }) => inSync.includes(broker));
+  return lastInSync === -1 ? -Infinity : (before[lastInSync + 1]?.atMs ?? Infinity);
+}
+
+function startedBetween(history: readonly Timed[], name: string, fromMs: number, untilMs: number): boolean {
+  const isStart = (event: Timed) => event.kind === 'process' && event.process === name && event.what === 'started';
+  return history.some((event) => isStart(event) && event.atMs > fromMs && event.atMs < untilMs);
+}
+
+/** The window of messages that a broker had acknowledged but not yet written when its process exited. */
+function unflushedWindow({ servers, fault, fromMs, exitMs }: Outage, { brokers, lagMs }: Durability): LossWindow[] {
+  const broker = servers[0]!;
+  const lazy = (brokers.get(broker) ?? []).filter(({ flushDiskType }) => flushDiskType !== 'SYNC_FLUSH');
+  if (exitMs === null || fault === 'terminated' || lazy.length === 0) return [];
+  const isPooled = lazy.some(({ transientStorePoolEnable }) => isOn(transientStorePoolEnable));
+  if (fault !== 'power-loss' && !isPooled) return [];
+  const writtenAfterMs = fault === 'power-loss' ? flushedAfterMs : committedAfterMs;
+  return [{ broker, afterMs: lagMs === Infinity ? -Infinity : fromMs - writtenAfterMs, untilMs: exitMs }];
+}

@@ -1,0 +1,253 @@
+import type { SendAttempt, OutcomeKind } from '../../check/ledger.ts';
+import { allEndWith, conclusiveStreak, sentSince } from '../../check/sends.ts';
+import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
+import { jitterMs, slowFlushMs } from '../../faults/faults.ts';
+import { ConditionFailure, Inconclusive, ScenarioError } from '../../../base/errors.ts';
+import { tooEarlyFailure } from '../../../base/waiting/too-early.ts';
+import { throughout, until } from '../../../base/waiting/until.ts';
+import { describeKeys, describeSends } from '../../traffic/descriptions.ts';
+import { drainBroker } from '../../traffic/drain.ts';
+import type { Trial } from '../../trial/trial.ts';
+import { syncRemovalRangeMs } from '../intervals.ts';
+import { syncStateSetNames } from '../roles/sync-state-set.ts';
+
+/** Tolerance for rounding: client and broker each measure in whole ms, with separate clocks. */
+const roundingMs = 5;
+
+/** The attempts sent after `sinceMs`, by default after the last broker fault, in the order of their responses. */
+function since({ traffic, faults }: Trial, sinceMs = faults.lastMs): SendAttempt[] {
+  return sentSince(traffic.ledger.attempts, sinceMs);
+}
+
+/** Describes how the last sends ended, for a wait whose own value does not show that. */
+function lastSends(trial: Trial, sinceMs?: number): () => string {
+  return () => describeSends(since(trial, sinceMs).slice(-conclusiveStreak));
+}
+
+const describeSend = (row: SendAttempt | null) => describeSends(row === null ? [] : [row]);
+
+/** Waits until `conclusiveStreak` consecutive sends have this outcome, and returns them. */
+export async function awaitSendOutcome(trial: Trial, outcome: OutcomeKind): Promise<readonly SendAttempt[]> {
+  const poll = () => since(trial).slice(-conclusiveStreak);
+  const all = (rows: readonly SendAttempt[]) => allEndWith(rows, outcome);
+  return await until(
+    `sends end with ${outcome}`,
+    poll,
+    all,
+    {
+      ...trial.within('switch'),
+      id: 'send-outcome',
+      expected: outcome === 'refused' ? 'sends are refused' : undefined,
+    },
+    (rows) => ({
+      seen: describeSends(rows),
+      fields: { outcome: rows.at(-1)?.outcome ?? '', remark: rows.at(-1)?.remark ?? '' },
+    }),
+  );
+}
+
+/** Asserts that every send has this outcome during the profile's quiet period, and that at least one completes. */
+export async function assertSendOutcomeStays(trial: Trial, outcome: OutcomeKind): Promise<void> {
+  const sinceMs = Date.now();
+  const strange = () => since(trial, sinceMs).find((row) => row.outcome !== outcome) ?? null;
+  const span = { ...trial.within('quiet'), needsHeartbeats: true };
+  await throughout(`sends end with ${outcome}`, strange, (row) => row === null, span, describeSend);
+  if (since(trial, sinceMs).length === 0) throw new ConditionFailure('No send was answered at all.');
+}
+
+/**
+ * Asserts that no send since the last fault is acknowledged during the profile's quiet period, and that at least one
+ * completes.
+ */
+export async function assertNoSendAcknowledged(trial: Trial): Promise<void> {
+  const acknowledged = () => since(trial).find((row) => row.outcome === 'SEND_OK') ?? null;
+  await throughout('no send is acknowledged', acknowledged, (row) => row === null, trial.within('quiet'), describeSend);
+  const tried = () => since(trial).length;
+  await until(
+    'a send was answered',
+    tried,
+    (count) => count > 0,
+    { ...trial.within('switch'), expected: 'a send is answered' },
+    lastSends(trial),
+  );
+}
+
+/** Waits until sends are refused, and asserts that they have this code and text. */
+export async function assertSendsRefused(trial: Trial, code: number, text: string): Promise<void> {
+  const rows = await awaitSendOutcome(trial, 'refused');
+  const other = rows.find((row) => row.code !== code || !row.remark?.includes(text));
+  if (other)
+    throw new ConditionFailure(
+      `Sends should be refused with ${code} ${text}, but one was refused with ${other.code} ${other.remark}.`,
+    );
+  const first = since(trial).find((row) => row.outcome === 'refused')!;
+  const afterMs = first.answeredMs - trial.faults.lastMs;
+  trial.observe('refuses', afterMs, `the first send was refused after ${afterMs} ms: ${first.remark}`);
+}
+
+/** Asserts that no message with this outcome is in the master's log. */
+export async function assertNotStored(trial: Trial, outcome: OutcomeKind): Promise<void> {
+  const { operator, traffic, group } = trial;
+  const [view] = await trial.routes();
+  const address = view?.master;
+  if (!address) throw new ConditionFailure('The NameServer lists no master to read from.');
+  const from = { topic: traffic.topic, brokerName: group, address, consumer: 'answers' };
+  const keys = new Set(traffic.ledger.attempts.filter((row) => row.outcome === outcome).map(({ key }) => key));
+  const stored = (await drainBroker(operator, from)).filter(({ key }) => keys.has(key));
+  if (stored.length > 0) throw new ConditionFailure(`${stored.length} messages were ${outcome}, but are stored.`);
+}
+
+/** Waits until this replica serves every message acknowledged so far. */
+export async function assertReadableFrom(trial: Trial, server: PlannedServer): Promise<void> {
+  const { operator, traffic, group } = trial;
+  const acknowledged = traffic.ledger.attempts.filter(({ outcome }) => outcome === 'SEND_OK').map(({ key }) => key);
+  const from = { topic: traffic.topic, brokerName: group, address: addressOf(server), consumer: server.name };
+  const missing = async () => {
+    const readable = new Set((await drainBroker(operator, from)).map(({ key }) => key));
+    return acknowledged.filter((key) => !readable.has(key));
+  };
+  const deadline = { ...trial.within('online'), pollMs: 500 };
+  await until(
+    `${server.name} returns every acknowledged message`,
+    missing,
+    (keys) => keys.length === 0,
+    deadline,
+    describeKeys('it lacked'),
+  );
+}
+
+/** Asserts that sends stall until the faulty replica can be removed from the SyncStateSet, and resume soon after. */
+export async function assertSendsStallAsConfigured(trial: Trial): Promise<void> {
+  const { server, atMs } = lastFault(trial);
+  const [leastMs, mostMs] = syncRemovalRangeMs(trial);
+  const first = () => since(trial, atMs).find(({ outcome }) => outcome === 'SEND_OK') ?? null;
+  const deadlineMs = Math.max(1, atMs + mostMs - Date.now());
+  const seen = await until(
+    'a send is acknowledged again',
+    first,
+    (row) => row !== null,
+    { deadlineMs },
+    lastSends(trial, atMs),
+  );
+  const stallMs = seen!.answeredMs - atMs;
+  const text = `no send was acknowledged for ${stallMs} ms after ${server.name} was paused or killed`;
+  trial.observe('stall', stallMs, text);
+  if (stallMs < leastMs)
+    throw tooEarlyFailure(`${text}: shorter than ${leastMs} ms`, leastMs - stallMs, atMs - leastMs);
+}
+
+/** Asserts that sends after a server's fault are acknowledged sooner than it could be removed from the SyncStateSet. */
+export async function assertSendsDoNotWaitFor(trial: Trial, server: PlannedServer): Promise<void> {
+  const { atMs } = trial.faults.of(server);
+  const acknowledged = () => since(trial, atMs).filter(({ outcome }) => outcome === 'SEND_OK').length;
+  const deadlineMs = Math.max(1, atMs + syncRemovalRangeMs(trial)[0] - Date.now());
+  const enough = (count: number) => count >= conclusiveStreak;
+  await until(
+    `sends are acknowledged without ${server.name}`,
+    acknowledged,
+    enough,
+    { deadlineMs },
+    lastSends(trial, atMs),
+  );
+}
+
+/** Asserts that, with a slow disk on this broker, no send is acknowledged sooner than one flush takes. */
+export async function assertAcksWaitForFlush(trial: Trial, server: PlannedServer): Promise<void> {
+  const enough = (times: readonly number[]) => times.length >= conclusiveStreak;
+  const times = await until(
+    'sends are acknowledged',
+    () => answerTimes(trial, server),
+    enough,
+    trial.within('switch'),
+    lastSends(trial),
+  );
+  const soonestMs = Math.min(...times);
+  const text = `${server.name} acknowledged a send after ${soonestMs} ms, while each flush takes ${slowFlushMs} ms`;
+  trial.observe('flush', soonestMs, text);
+  if (soonestMs < slowFlushMs - roundingMs) throw new ConditionFailure(`${text}: it did not wait for the disk.`);
+}
+
+/** Asserts that network jitter delays acknowledgements: none is immediate, and their latencies vary. */
+export async function assertAckJitter(trial: Trial, server: PlannedServer): Promise<void> {
+  const spread = (times: readonly number[]) => Math.max(...times) - Math.min(...times);
+  // Keep polling, because the first latencies may be similar by chance.
+  const uneven = (times: readonly number[]) => times.length >= conclusiveStreak && spread(times) >= jitterMs.least;
+  const times = await until(
+    `send latency varies while packets between ${server.name} and its slaves are delayed`,
+    () => answerTimes(trial, server),
+    uneven,
+    trial.within('switch'),
+    (seen) =>
+      seen.length === 0
+        ? 'no send was acknowledged'
+        : `${seen.length} sends took ${Math.min(...seen)} to ${Math.max(...seen)} ms`,
+  );
+  const soonestMs = Math.min(...times);
+  const text = `sends were acknowledged after ${soonestMs} to ${Math.max(...times)} ms`;
+  trial.observe('uneven', spread(times), text);
+  // An acknowledgement needs a round trip to a slave, so it is delayed twice.
+  if (soonestMs < 2 * jitterMs.least - roundingMs)
+    throw new ConditionFailure(`${text}: packets between ${server.name} and its slaves were not delayed.`);
+}
+
+/** The latencies, in ms, of the acknowledged sends since a server's last fault. */
+function answerTimes(trial: Trial, server: PlannedServer): number[] {
+  const { doneMs } = trial.faults.of(server);
+  const acknowledged = since(trial, doneMs).filter(({ outcome }) => outcome === 'SEND_OK');
+  return acknowledged.map(({ sentMs, answeredMs }) => answeredMs - sentMs);
+}
+
+/** Asserts that consumers get no message sent since a replica's fault while that replica is in the SyncStateSet. */
+export async function assertUndeliveredWhileInSet(trial: Trial, server: PlannedServer): Promise<void> {
+  const { atMs } = trial.faults.of(server);
+  const stored = () => since(trial, atMs).filter(({ outcome }) => outcome === 'FLUSH_SLAVE_TIMEOUT');
+  const enough = (rows: readonly SendAttempt[]) => rows.length >= conclusiveStreak;
+  const deadline = { ...trial.within('switch'), id: 'sends-wait-for-member' };
+  await until(`sends wait for ${server.name}`, stored, enough, deadline, lastSends(trial, atMs));
+  const keys = new Set(since(trial, atMs).map(({ key }) => key));
+  const seen = trial.traffic.given.find(({ key }) => keys.has(key));
+  if (!(await syncStateSetNames(trial)).includes(server.name))
+    throw new Inconclusive(`${server.name} left the SyncStateSet before sends could wait for it.`);
+  const giver = seen?.isFromSlave === true ? 'a slave' : 'the master';
+  if (seen)
+    throw new ConditionFailure(`${giver} delivered ${seen.key} although ${server.name} does not have it.`, {
+      id: 'delivered-only-when-confirmed',
+    });
+}
+
+/**
+ * Asserts that this replica delivers no message sent since its slaves went down, because the next master may lack it.
+ */
+export async function assertUnreplicatedWithheld(trial: Trial, server: PlannedServer): Promise<void> {
+  const { operator, traffic, group, faults } = trial;
+  const alone = faults.lastSlaveFault;
+  if (alone === undefined)
+    throw new ScenarioError('This step needs slaves that are down: add "When 2 slaves are killed".');
+  const keys = new Set(since(trial, alone.doneMs).map(({ key }) => key));
+  const from = { topic: traffic.topic, brokerName: group, address: addressOf(server), consumer: server.name };
+  const poll = async () => (await drainBroker(operator, from)).filter(({ key }) => keys.has(key)).map(({ key }) => key);
+  const what = `${server.name} delivers no unreplicated message`;
+  await throughout(what, poll, (given) => given.length === 0, trial.within('quiet'), describeKeys('it returned'));
+}
+
+/** Waits until every message with this outcome since the last fault has been delivered. */
+export async function assertDelivered(trial: Trial, outcome: OutcomeKind): Promise<void> {
+  const wanted = since(trial).filter((row) => row.outcome === outcome);
+  if (wanted.length === 0) throw new ConditionFailure(`No send ended with ${outcome}.`);
+  const missing = () => {
+    const seen = new Set(trial.traffic.ledger.deliveries.map(({ key }) => key));
+    return wanted.filter(({ key }) => !seen.has(key)).map(({ key }) => key);
+  };
+  const what = `messages that ended with ${outcome} are delivered`;
+  await until(
+    what,
+    missing,
+    (keys) => keys.length === 0,
+    trial.within('switch'),
+    describeKeys('consumers did not get'),
+  );
+}
+
+function lastFault({ faults }: Trial) {
+  return faults.lastSlaveFault ?? faults.lostMaster;
+}

@@ -1,0 +1,21 @@
+import type { ConsumerOffsets } from '../../../../reference-impl/client/offset-calls.ts';
+import { offsetCopyMs } from '../../check/consumer-offsets.ts';
+import { addressOf } from '../../cluster/plan-servers.ts';
+import { listText } from '../../../base/text/list.ts';
+import { until } from '../../../base/waiting/until.ts';
+import type { Trial } from '../../trial/trial.ts';
+
+/** Waits until `accept` holds for every slave's consumer offsets, which slaves copy every few seconds. */
+export async function awaitOffsetsOnSlaves(
+  trial: Trial,
+  what: string,
+  accept: (offsets: ConsumerOffsets) => boolean,
+): Promise<void> {
+  const slaves = await trial.slaves();
+  const poll = () => Promise.all(slaves.map((slave) => trial.operator.consumerOffsets(addressOf(slave))));
+  const deadlineMs = offsetCopyMs() + trial.within('switch').deadlineMs;
+  const describe = (tables: readonly ConsumerOffsets[]) =>
+    `the offsets of ${listText(slaves.filter((_, i) => !accept(tables[i]!)).map(({ name }) => name))} did not have it`;
+  const deadline = { deadlineMs, id: 'slaves-have-offsets' };
+  await until(`every slave has ${what}`, poll, (tables) => tables.every(accept), deadline, describe);
+}

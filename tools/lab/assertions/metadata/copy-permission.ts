@@ -1,0 +1,62 @@
+import { createRemotingClient } from '../../../../reference-impl/remoting/client.ts';
+import { RequestCode, ResponseCode } from '../../../../reference-impl/remoting/codes.ts';
+import { innerUser } from '../../access/account.ts';
+import { clientOptions } from '../../cluster/client-options.ts';
+import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
+import { ConditionFailure } from '../../../base/errors.ts';
+import type { Trial } from '../../trial/trial.ts';
+
+const timeoutMs = 5_000;
+/**
+ * The key of a broker's own credentials. Without it, a master with access control refuses to let its slaves copy its
+ * tables.
+ */
+export const brokerAccountKey = 'innerClientAuthenticationCredentials';
+
+/**
+ * Requests each running broker's topics with the credentials of each other replica. Returns the first refusal, or null
+ * if access control does not block copying.
+ */
+export async function whyCopyIsRefused(trial: Trial): Promise<string | null> {
+  for (const master of trial.running)
+    for (const slave of trial.replicas.filter((replica) => replica !== master)) {
+      const refusal = await refusalOf(trial, master, slave);
+      if (refusal !== null) return refusal;
+    }
+  return null;
+}
+
+/** Adds the cause to a failure about missing tables, if access control blocks copying. */
+export async function explainRefusedCopy(trial: Trial, thrown: unknown): Promise<unknown> {
+  if (!(thrown instanceof ConditionFailure)) return thrown;
+  const refused = await whyCopyIsRefused(trial).catch(() => null);
+  return refused === null
+    ? thrown
+    : new ConditionFailure(`${refused}.\n${thrown.message}`, {
+        expected: thrown.details.expected,
+        seen: refused,
+        busy: thrown.details.busy,
+      });
+}
+
+async function refusalOf(trial: Trial, master: PlannedServer, slave: PlannedServer): Promise<string | null> {
+  const account = innerUser(trial.cluster.configOf(slave));
+  // Connect from the brokers' address, which may be on an allow list, not from that of the lab's clients.
+  const client = createRemotingClient({
+    ...clientOptions(trial.cluster, [], 'new'),
+    account,
+    localAddress: undefined,
+  });
+  try {
+    const { code, remark } = await client.invoke(
+      addressOf(master),
+      { code: RequestCode.GET_ALL_TOPIC_CONFIG },
+      timeoutMs,
+    );
+    if (code === ResponseCode.SUCCESS) return null;
+    const signer = account === null ? `${brokerAccountKey} is missing` : `it signs as ${account.accessKey}`;
+    return `${master.name} does not allow ${slave.name} to copy topics, groups and offsets (${code}, ${remark}): ${signer}`;
+  } finally {
+    await client.close();
+  }
+}

@@ -1,0 +1,27 @@
+import { RequestCode } from '../../../../reference-impl/remoting/codes.ts';
+import { until } from '../../../base/waiting/until.ts';
+import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
+import type { Trial } from '../../trial/trial.ts';
+
+const committed = { topic: '%LMQ%queue', consumerGroup: '%LMQ%group', queueId: 0, offset: 7 };
+
+export async function commitLightOffset(trial: Trial): Promise<void> {
+  const master = await trial.master();
+  await trial.operator.commitOffset(addressOf(master), committed);
+  await awaitLightOffset(trial, master);
+}
+
+export async function awaitLightOffset(trial: Trial, server: PlannedServer): Promise<void> {
+  const { topic, consumerGroup, queueId, offset } = committed;
+  const request = {
+    code: RequestCode.QUERY_CONSUMER_OFFSET,
+    extFields: { topic, consumerGroup, queueId: String(queueId) },
+  };
+  await until(
+    `${server.name} has offset ${offset} of ${consumerGroup}`,
+    async () => (await trial.ask(server, request)).extFields?.offset ?? 'none',
+    (found) => found === String(offset),
+    { ...trial.within('switch'), pollMs: 250, id: 'light-offset-copied' },
+    (found) => ({ seen: `it had ${found}`, fields: { offset: found } }),
+  );
+}

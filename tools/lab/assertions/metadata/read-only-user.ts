@@ -1,0 +1,79 @@
+import { createOperator, type Operator } from '../../../../reference-impl/client/operator.ts';
+import { TOOLS_CONSUMER } from '../../../../reference-impl/client/pull.ts';
+import { refusalCode } from '../../../../reference-impl/client/refused.ts';
+import { ResponseCode } from '../../../../reference-impl/remoting/codes.ts';
+import { newAccount } from '../../access/account.ts';
+import { clientOptions } from '../../cluster/client-options.ts';
+import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
+import { ConditionFailure } from '../../../base/errors.ts';
+import { until } from '../../../base/waiting/until.ts';
+import { drainBroker } from '../../traffic/drain.ts';
+import { topic, type Trial } from '../../trial/trial.ts';
+
+/** A consumer group that the user must not be allowed to use, since that would take other consumers' messages. */
+const groupOfOthers = 'GID_of_others';
+
+/**
+ * A user who may read the topic but not send to it. It is created on every broker, because brokers do not replicate
+ * users.
+ */
+export class ReadOnlyUser {
+  readonly #trial: Trial;
+  readonly #account = { ...newAccount(), accessKey: 'reader' };
+
+  constructor(trial: Trial) {
+    this.#trial = trial;
+  }
+
+  async create(): Promise<void> {
+    const { operator } = this.#trial;
+    const { accessKey: username, secretKey: password } = this.#account;
+    const entries = [
+      { resource: `Topic:${topic}`, actions: ['Sub', 'Get'], decision: 'Allow' },
+      { resource: `Group:${TOOLS_CONSUMER}`, actions: ['Sub'], decision: 'Allow' },
+    ];
+    for (const address of this.#trial.running.map(addressOf)) {
+      await operator.createUser(address, { username, password });
+      await operator.createAcl(address, { subject: `User:${username}`, policies: [{ entries }] });
+    }
+  }
+
+  /** Asserts that this master enforces the user's permissions. */
+  async assertKnownTo(server: PlannedServer): Promise<void> {
+    const address = addressOf(server);
+    await using reader = createOperator({ ...clientOptions(this.#trial.cluster, [], 'new'), account: this.#account });
+    const from = { topic, brokerName: this.#trial.group, address, consumer: 'reader' };
+    const poll = async () => (await drainBroker(reader, from)).length;
+    const read = await until(
+      'the user can read',
+      poll,
+      (count) => count > 0,
+      this.#trial.within('switch'),
+      () => `${server.name} returned no message`,
+    );
+    await this.#assertCannotSend(reader, address);
+    await assertCannotTakePart(reader, address);
+    this.#trial.observe('user', read, `the user read ${read} messages from the new master, and could not send`);
+  }
+
+  async #assertCannotSend(reader: Operator, address: string): Promise<void> {
+    const queue = { topic, brokerName: this.#trial.group, queueId: 0 };
+    const { outcome } = await reader.send(address, 'PID_reader', queue, { body: Buffer.from('not allowed') });
+    if (outcome.kind === 'refused' && outcome.code === ResponseCode.NO_PERMISSION) return;
+    throw new ConditionFailure(
+      `The new master should refuse the user's sends, but responded with ${outcome.kind} (${outcome.code}, ${outcome.remark}).`,
+    );
+  }
+}
+
+async function assertCannotTakePart(reader: Operator, address: string): Promise<void> {
+  const place = { consumerGroup: groupOfOthers, topic, queueId: 0, queueOffset: 0 };
+  const code = await reader.pull(address, { ...place, maxMsgNums: 1, suspendTimeoutMillis: 0 }).then(
+    () => ResponseCode.SUCCESS,
+    (thrown: unknown) => refusalCode(thrown) ?? Promise.reject(thrown),
+  );
+  if (code !== ResponseCode.NO_PERMISSION)
+    throw new ConditionFailure(
+      `The new master should refuse a user who reads with another user's consumer group, but responded with code ${code}.`,
+    );
+}

@@ -1,0 +1,37 @@
+import type { HaStatus } from '../../../../reference-impl/client/broker-calls.ts';
+import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
+import { ConditionFailure } from '../../../base/errors.ts';
+import { until } from '../../../base/waiting/until.ts';
+import type { Trial } from '../../trial/trial.ts';
+
+/** Waits until the master has exactly one replication connection for each running slave. */
+export async function assertOnlySlavesConnected(trial: Trial): Promise<void> {
+  const slaves = (await trial.slaves()).length;
+  const master = addressOf(await trial.master());
+  const only = ({ haConnectionInfo }: HaStatus) => haConnectionInfo.length === slaves;
+  const what = `the master counts ${slaves} replication connections, one for each slave`;
+  await until(
+    what,
+    () => trial.operator.haStatus(master),
+    only,
+    { ...trial.within('switch'), id: 'replication-connections' },
+    ({ haConnectionInfo: { length } }) => ({
+      seen: `it counted ${length}`,
+      fields: { surplus: String(length - slaves) },
+    }),
+  );
+}
+
+/** Asserts that each of these brokers refuses a message sent directly to it. */
+export async function assertBrokersRefuseSends(trial: Trial, servers: readonly PlannedServer[]): Promise<void> {
+  // Every broker has this topic from the start, so a refusal cannot be due to a missing topic.
+  const queue = { topic: 'BenchmarkTest', brokerName: trial.group, queueId: 0 };
+  for (const server of servers) {
+    const message = { body: Buffer.from('x') };
+    const { outcome } = await trial.operator.send(addressOf(server), 'PG_stranger', queue, message);
+    const text = `${server.name} answers a send with ${outcome.kind}, ${outcome.code}: ${outcome.remark}`;
+    trial.observe('refused', outcome.code ?? 0, text);
+    if (outcome.kind !== 'refused')
+      throw new ConditionFailure(text, { id: 'send-refused', fields: { outcome: outcome.kind } });
+  }
+}

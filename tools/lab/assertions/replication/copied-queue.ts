@@ -1,0 +1,62 @@
+import type { MessageInit } from '../../../../reference-impl/client/send-request.ts';
+import { ConditionFailure } from '../../../base/errors.ts';
+import { until } from '../../../base/waiting/until.ts';
+import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
+import type { Trial } from '../../trial/trial.ts';
+import { logEnds } from './log-files.ts';
+
+/** A topic with one queue, separate from the traffic's topic. */
+export const singleQueueTopic = 'SwitchlabSingleQueue';
+const copiedMessages = 3;
+
+export async function createSingleQueue(
+  { cluster, operator }: Trial,
+  brokers = cluster.running('broker'),
+): Promise<void> {
+  const config = { topicName: singleQueueTopic, readQueueNums: 1, writeQueueNums: 1, perm: 6 };
+  for (const broker of brokers) await operator.createTopic(addressOf(broker), config);
+}
+
+/** Resolves with the queue offset. Throws `ConditionFailure` unless the message is acknowledged. */
+export async function sendToSingleQueue(
+  { operator, group }: Trial,
+  server: PlannedServer,
+  message: MessageInit = { body: Buffer.from(singleQueueTopic) },
+): Promise<number> {
+  const queue = { topic: singleQueueTopic, brokerName: group, queueId: 0 };
+  const { outcome } = await operator.send(addressOf(server), 'PID_single_queue', queue, message);
+  if (outcome.kind !== 'SEND_OK')
+    throw new ConditionFailure(`A send to ${server.name} ended with ${outcome.kind}: ${outcome.remark}`);
+  return outcome.queueOffset!;
+}
+
+/** Sends to the master, and waits until every slave has the messages in its log. */
+export async function sendAndReplicate(trial: Trial, messages: readonly MessageInit[]): Promise<void> {
+  const master = await trial.master();
+  for (const message of messages) await sendToSingleQueue(trial, master, message);
+  const { maxOffset } = await logEnds(trial, master);
+  for (const slave of await trial.slaves())
+    await until(
+      `${slave.name} has copied the messages`,
+      () => logEnds(trial, slave),
+      (ends) => ends.maxOffset >= maxOffset,
+      trial.within('online'),
+    );
+}
+
+export async function fillSingleQueue(trial: Trial): Promise<void> {
+  await createSingleQueue(trial);
+  await sendAndReplicate(
+    trial,
+    Array.from({ length: copiedMessages }, (_, i) => ({ body: Buffer.from(`copied-${i}`) })),
+  );
+}
+
+export async function assertAppendsToSingleQueue(trial: Trial, server: PlannedServer): Promise<void> {
+  const offset = await sendToSingleQueue(trial, server);
+  if (offset !== copiedMessages)
+    throw new ConditionFailure(
+      `${server.name} stored a message at queue offset ${offset}, but the queue had ${copiedMessages} messages.`,
+      { id: 'next-queue-offset', fields: { offset: String(offset) } },
+    );
+}

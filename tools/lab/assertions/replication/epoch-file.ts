@@ -1,0 +1,29 @@
+// The epoch file of a broker: a line with the number of entries, one with their checksum, then `<epoch>-<start offset>` for each.
+import { existsSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { until } from '../../../base/waiting/until.ts';
+import type { PlannedServer } from '../../cluster/plan-servers.ts';
+import type { Trial } from '../../trial/trial.ts';
+
+/** Waits until the file at `storePathEpochFile`, or at its default path, has the epochs that the broker reports. */
+export async function assertEpochFile(trial: Trial, server: PlannedServer): Promise<void> {
+  const { folder, config } = trial.cluster.prepared(server.name);
+  const byDefault = path.join(String(config.storePathRootDir), 'epochFileCheckpoint');
+  const file = path.resolve(folder, String(config.storePathEpochFile ?? byDefault));
+  const poll = async () => ({
+    reported: (await trial.cluster.observer.epochs(server.name)).epochList.map(
+      (one) => `${one.epoch}-${one.startOffset}`,
+    ),
+    stored: existsSync(file) ? readFileSync(file, 'utf8').trim().split(/\r?\n/).slice(2) : null,
+  });
+  await until(
+    `${server.name} has its epochs in its epoch file`,
+    poll,
+    ({ reported, stored }) => reported.length > 0 && stored?.join() === reported.join(),
+    { ...trial.within('switch'), id: 'epoch-file' },
+    ({ reported, stored }) =>
+      stored === null
+        ? `${file} does not exist`
+        : `the file has ${stored.join(', ')}, and it reports ${reported.join(', ')}`,
+  );
+}

@@ -1,0 +1,61 @@
+import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
+import { ConditionFailure } from '../../../base/errors.ts';
+import { until } from '../../../base/waiting/until.ts';
+import type { Trial } from '../../trial/trial.ts';
+import { ControllerRecord } from '../controllers/controller-record.ts';
+
+interface LogEnds {
+  readonly minOffset: number;
+  readonly maxOffset: number;
+}
+
+/** Asserts that a new replica's log starts at the master's first file, or at a file that was the master's last. */
+export async function assertLogBeginsAt(trial: Trial, server: PlannedServer, file: 'first' | 'last'): Promise<void> {
+  const hasLog = ({ maxOffset }: LogEnds) => maxOffset > 0;
+  const poll = () => logEnds(trial, server);
+  const { minOffset } = await until(
+    `${server.name} has a log`,
+    poll,
+    hasLog,
+    trial.within('online'),
+    () => 'its commit log was empty',
+  );
+  // Under traffic, the master may have started a new file before the replica requested its log.
+  const master = await answered(trial, await trial.master());
+  const { mappedFileSizeCommitLog } = trial.cluster.configOf(server);
+  const fileStart = (offset: number) => offset - (offset % Number(mappedFileSizeCommitLog));
+  const [least, most] =
+    file === 'first'
+      ? [master.minOffset, master.minOffset]
+      : [fileStart(trial.with(ControllerRecord).masterBefore.maxOffset), fileStart(master.maxOffset)];
+  const text = `the log of ${server.name} begins at ${minOffset}, the ${file} file of the master at ${least} to ${most}`;
+  trial.observe('begins', minOffset, text);
+  if (minOffset < least || minOffset > most) throw new ConditionFailure(text);
+}
+
+/**
+ * Asserts that the master's log starts no later than this replica's ends, so that the replica can continue without a
+ * gap.
+ */
+export async function assertMasterCoversLogEnd(trial: Trial, server: PlannedServer): Promise<void> {
+  const { maxOffset } = await answered(trial, server);
+  const { minOffset } = await answered(trial, await trial.master());
+  const text = `the log of ${server.name} ends at ${maxOffset}, and the master's log begins at ${minOffset}`;
+  trial.observe('goes on', minOffset <= maxOffset, text);
+  if (minOffset > maxOffset) throw new ConditionFailure(text);
+}
+
+/** The min and max offset of a broker's commit log. */
+export async function logEnds({ operator }: Trial, server: PlannedServer): Promise<LogEnds> {
+  const info = await operator.brokerRuntimeInfo(addressOf(server));
+  return { minOffset: Number(info.commitLogMinOffset), maxOffset: Number(info.commitLogMaxOffset) };
+}
+
+/**
+ * `logEnds` with retries. Release 5 scans its whole timer wheel for this request, so the first one can time out on a
+ * busy machine.
+ */
+async function answered(trial: Trial, server: PlannedServer): Promise<LogEnds> {
+  const poll = () => logEnds(trial, server);
+  return await until(`${server.name} answers`, poll, () => true, trial.within('online'));
+}

@@ -1,0 +1,46 @@
+// How the logs of replicas differ, as the clause after "Expected that …, but".
+import type { BrokerEpochs } from '../../../../reference-impl/client/broker-calls.ts';
+import { listText } from '../../../base/text/list.ts';
+
+interface Named {
+  readonly name: string;
+}
+type Epochs = readonly { readonly epoch: number; readonly startOffset: number }[];
+type History = Pick<BrokerEpochs, 'maxOffset'> & { readonly server: Named; readonly epochList: Epochs };
+
+/** Formats an epoch list: `epoch 1 from 0, epoch 2 from 4096`. */
+export function epochsText(epochs: Epochs): string {
+  return epochs.map(({ epoch, startOffset }) => `epoch ${epoch} from ${startOffset}`).join(', ') || 'no epoch';
+}
+
+/** The epoch lists from the first entry in which they differ, and the log ends if those differ. */
+export function describeHistories(histories: readonly History[]): string {
+  const ends = histories.map(({ maxOffset }) => maxOffset);
+  const endsText = describeEnds(histories.map(({ server }) => server))(ends);
+  const lengthMax = Math.max(...histories.map(({ epochList }) => epochList.length));
+  const differs = (at: number) =>
+    new Set(histories.map(({ epochList }) => epochsText(epochList.slice(at, at + 1)))).size > 1;
+  const from = Array.from({ length: lengthMax }, (_, at) => at).find(differs);
+  if (from === undefined) return `with equal epochs ${endsText}`;
+  const lists = histories.map(({ server, epochList }) => `${server.name} had ${epochsText(epochList.slice(from))}`);
+  const epochs = `the epoch lists differed from entry ${from + 1} on (${lists.join('; ')})`;
+  return new Set(ends).size === 1 ? epochs : `${epochs}, and ${endsText}`;
+}
+
+/** Describes log ends: `the logs ended at 4096 on broker-a-0, 1024 on broker-a-1`. */
+export function describeEnds(servers: readonly Named[]): (ends: readonly number[]) => string {
+  return (ends) => `the logs ended at ${servers.map(({ name }, i) => `${ends[i]} on ${name}`).join(', ')}`;
+}
+
+/** Compares the first replica with the first one that returns other messages. Each message is `queue/offset key`. */
+export function describePlaces(servers: readonly Named[]): (logs: readonly (readonly string[])[]) => string {
+  return (logs) => {
+    const other = logs.findIndex((log) => log.join() !== logs[0]!.join());
+    const only = (one: number, beside: number) => {
+      const shared = new Set(logs[beside]);
+      const own = logs[one]!.filter((place) => !shared.has(place));
+      return own.length === 0 ? [] : [`only ${servers[one]!.name} returned ${listText(own)}`];
+    };
+    return [...only(0, other), ...only(other, 0)].join(', and ');
+  };
+}

@@ -1,0 +1,203 @@
+import { setTimeout as delay } from 'node:timers/promises';
+import type { BrokerEpochs, EpochEntry } from '../../../../reference-impl/client/broker-calls.ts';
+import type { Violation } from '../../check/ledger.ts';
+import { epochsEqual } from '../../check/replicas.ts';
+import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
+import { BrokenPromise, ConditionFailure } from '../../../base/errors.ts';
+import { throughout, until } from '../../../base/waiting/until.ts';
+import { segmentsUpTo, wholeRecordsEnd } from '../../traffic/commit-log.ts';
+import { drainBroker } from '../../traffic/drain.ts';
+import type { Trial } from '../../trial/trial.ts';
+import { ControllerRecord } from '../controllers/controller-record.ts';
+import { brokerIntervalMs } from '../intervals.ts';
+import { describeEnds, describeHistories, describePlaces, epochsText } from './replica-descriptions.ts';
+
+type Servers = readonly PlannedServer[];
+
+const writtenMs = 500;
+/** The number of heartbeat intervals to wait, so that at least one heartbeat reports the final log end. */
+const reports = 3;
+
+export interface ReplicaHistory extends BrokerEpochs {
+  readonly server: PlannedServer;
+}
+
+/** The epoch list and log end that each replica reports. */
+export async function historiesOf({ cluster }: Trial, servers: Servers): Promise<ReplicaHistory[]> {
+  return await Promise.all(
+    servers.map(async (server) => ({ server, ...(await cluster.observer.epochs(server.name)) })),
+  );
+}
+
+export function logFolder({ cluster }: Trial, server: PlannedServer): string {
+  return String(cluster.configOf(server).storePathCommitLog);
+}
+
+/** Waits until these replicas have the traffic's topic, which slaves copy every few seconds. */
+export async function awaitTopicOnReplicas(trial: Trial, servers: Servers = trial.running): Promise<void> {
+  const poll = () => Promise.all(servers.map((one) => trial.operator.topicStats(addressOf(one), trial.traffic.topic)));
+  await until('every replica has the topic', poll, () => true, trial.within('online'));
+}
+
+/** Stops the producers, and asserts that the running replicas converge on the same epochs and byte-identical logs. */
+export async function assertLogsConverge(
+  trial: Trial,
+  servers: Servers = trial.replicas,
+  counts: (epoch: EpochEntry, history: ReplicaHistory) => boolean = () => true,
+): Promise<void> {
+  await trial.traffic.stopProducing();
+  const running = trial.running.filter((server) => servers.includes(server));
+  let histories: readonly ReplicaHistory[] = [];
+  const violations = async () => {
+    histories = await historiesOf(trial, running);
+    return epochsEqual(
+      histories.map((history) => ({
+        address: history.server.name,
+        epochs: history.epochList.filter((epoch) => counts(epoch, history)),
+        maxOffset: history.maxOffset,
+      })),
+    );
+  };
+  const none = (found: readonly Violation[]) => found.length === 0;
+  await until(
+    'replicas report the same epoch history',
+    violations,
+    none,
+    {
+      ...trial.within('switch'),
+      id: 'replica-logs-equal',
+      expected: 'the replicas have the same epochs and the same log end',
+    },
+    () => describeHistories(histories),
+  );
+  const [{ server: first, maxOffset, epochList }, ...others] = histories as [ReplicaHistory, ...ReplicaHistory[]];
+  trial.observe('history', maxOffset, `logs of ${maxOffset} bytes, epochs ${JSON.stringify(epochList)}`);
+  for (const { server } of others) {
+    const poll = () => firstDifference(logFolder(trial, first), logFolder(trial, server), maxOffset);
+    // Check again after a pause, because a broker advances its log end just before it writes the file.
+    const at = poll() === null ? null : await delay(writtenMs).then(poll);
+    if (at !== null)
+      throw new BrokenPromise(
+        `The logs of ${first.name} and ${server.name} differ from ${at} on, although both end at ${maxOffset}.`,
+      );
+  }
+}
+
+/** The first offset at which two commit logs differ in a byte or a segment, or null if they are equal. */
+function firstDifference(one: string, other: string, maxOffset: number): number | null {
+  const [segments, others] = [one, other].map((folder) => Array.from(segmentsUpTo(folder, maxOffset)));
+  for (const [i, { startOffset, bytes }] of segments!.entries()) {
+    const beside = others![i];
+    if (beside?.startOffset !== startOffset) return startOffset;
+    if (bytes.equals(beside.bytes)) continue;
+    return startOffset + bytes.findIndex((byte, at) => byte !== beside.bytes[at]);
+  }
+  return segments!.length === others!.length ? null : maxOffset;
+}
+
+/**
+ * Waits until every running replica has reached the currently longest log, so that a failover loses none of it,
+ * whatever the settings.
+ */
+export async function awaitCaughtUp(trial: Trial): Promise<void> {
+  const poll = async () => (await historiesOf(trial, trial.running)).map(({ maxOffset }) => maxOffset);
+  const wanted = Math.max(...(await poll()));
+  const all = (ends: readonly number[]) => ends.every((end) => end >= wanted);
+  await until(`every replica has a log of ${wanted} bytes`, poll, all, trial.within('switch'), (ends) =>
+    describeEnds(trial.running)(ends),
+  );
+}
+
+/**
+ * Waits until all logs are equal and the controllers know it, so that only election priority decides the next election.
+ */
+export async function assertSameLogEndReported(trial: Trial, servers: Servers): Promise<void> {
+  await awaitTopicOnReplicas(trial);
+  await assertLogsConverge(trial, servers);
+  const ends = async () => (await historiesOf(trial, servers)).map(({ maxOffset }) => maxOffset);
+  const equal = (offsets: readonly number[]) => new Set(offsets).size === 1;
+  const deadlineMs = reports * brokerIntervalMs(trial, 'brokerHeartbeatInterval');
+  await throughout('every replica keeps the same log end', ends, equal, { deadlineMs }, describeEnds(servers));
+}
+
+/** Asserts that each replica's log ends at a message boundary. */
+export async function assertOnlyWholeMessages(trial: Trial, servers: Servers): Promise<void> {
+  for (const { server, maxOffset } of await historiesOf(trial, servers)) {
+    const end = wholeRecordsEnd(logFolder(trial, server), maxOffset);
+    if (end !== maxOffset)
+      throw new ConditionFailure(`The log of ${server.name} should end with a whole message.`, {
+        seen: `the log of ${server.name} ended at ${maxOffset}, and its last whole message at ${end}`,
+      });
+  }
+}
+
+/**
+ * Asserts that each replica's epoch list begins with the master's list from before the last fault. End offsets are
+ * ignored.
+ */
+export async function assertEpochsKept(trial: Trial, servers: Servers): Promise<void> {
+  const before = trial.with(ControllerRecord).masterBefore.epochList;
+  const starts = (epochs: readonly EpochEntry[]) =>
+    JSON.stringify(epochs.map(({ epoch, startOffset }) => [epoch, startOffset]));
+  for (const { server, epochList } of await historiesOf(trial, servers)) {
+    if (starts(epochList.slice(0, before.length)) === starts(before)) continue;
+    throw new ConditionFailure(
+      `The epoch list of ${server.name} should begin with ${starts(before)}, but is ${starts(epochList)}.`,
+      {
+        expected: `the epoch list of ${server.name} begins with ${epochsText(before)}`,
+        seen: `it had ${epochsText(epochList)}`,
+      },
+    );
+  }
+}
+
+/** Waits until each replica's epoch list ends with the current master's epoch. */
+export async function awaitCurrentEpoch(trial: Trial, servers: Servers): Promise<void> {
+  const poll = async () => ({
+    masterEpoch: (await trial.record()).masterEpoch,
+    last: (await historiesOf(trial, servers)).map(({ epochList }) => epochList.at(-1)?.epoch ?? null),
+  });
+  const all = ({ masterEpoch, last }: Awaited<ReturnType<typeof poll>>) => last.every((epoch) => epoch === masterEpoch);
+  await until(
+    'every epoch list ends with the epoch of the master',
+    poll,
+    all,
+    trial.within('switch'),
+    ({ masterEpoch, last }) =>
+      `the master epoch was ${masterEpoch}, and the last epoch was ${servers.map(({ name }, i) => `${last[i] ?? 'missing'} on ${name}`).join(', ')}`,
+  );
+}
+
+/** Stops the producers, and waits until the running replicas serve the same messages at the same offsets. */
+export async function assertSameMessagesServed(trial: Trial, servers: Servers): Promise<void> {
+  await trial.traffic.stopProducing();
+  const running = trial.running.filter((server) => servers.includes(server));
+  const poll = async () => await Promise.all(running.map((server) => messagesWithOffsets(trial, server)));
+  const equal = (logs: readonly string[][]) => logs.every((log) => JSON.stringify(log) === JSON.stringify(logs[0]));
+  const logs = await until(
+    'every replica returns the same messages',
+    poll,
+    equal,
+    trial.within('switch'),
+    describePlaces(running),
+  ).catch((thrown: unknown) => {
+    // Replace the error, whose raw value would list every message of every replica.
+    if (!(thrown instanceof ConditionFailure)) throw thrown;
+    throw new ConditionFailure('The replicas return different messages.', { seen: thrown.details.seen });
+  });
+  const count = logs[0]!.length;
+  trial.observe('equal', count, `${logs.length} replicas return the same ${count} messages`);
+}
+
+/** Every message of the traffic that a broker serves, as `queueId/queueOffset key`. */
+export async function messagesWithOffsets(trial: Trial, server: PlannedServer): Promise<string[]> {
+  const from = {
+    topic: trial.traffic.topic,
+    brokerName: trial.group,
+    address: addressOf(server),
+    consumer: server.name,
+  };
+  const rows = await drainBroker(trial.operator, from);
+  // Sort, because brokers list their queues in any order.
+  return rows.map(({ key, queueId, queueOffset }) => `${queueId}/${queueOffset} ${key}`).sort();
+}

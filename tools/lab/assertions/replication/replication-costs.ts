@@ -1,0 +1,67 @@
+import { once } from 'node:events';
+import { existsSync, readdirSync } from 'node:fs';
+import { connect } from 'node:net';
+import { parseAddress } from '../../../../reference-impl/base/address.ts';
+import { Unsupported } from '../../../base/errors.ts';
+import { until } from '../../../base/waiting/until.ts';
+import type { PlannedServer } from '../../cluster/plan-servers.ts';
+import type { Trial } from '../../trial/trial.ts';
+import { createSingleQueue, sendToSingleQueue } from './copied-queue.ts';
+
+/** Enough that a thread for each cannot be mistaken for the growth of thread pools. */
+const connections = 100;
+
+/**
+ * Opens and closes connections to the master's HA port, like reconnecting slaves, and asserts that they leak no
+ * threads.
+ */
+export async function assertNoHaThreadLeak(trial: Trial, master: PlannedServer): Promise<void> {
+  const tasks = `/proc/${trial.cluster.process(master.name).pid}/task`;
+  if (!existsSync(tasks)) throw new Unsupported('Threads are counted in /proc, which this system does not have.');
+  const before = readdirSync(tasks).length;
+  const { host, port } = parseAddress(master.ports[1]!.listens);
+  for (let i = 0; i < connections; i++) {
+    // The master closes its end once it has accepted the connection and seen the end of the stream.
+    const socket = connect(port, host).end().resume();
+    try {
+      await once(socket, 'close', { signal: AbortSignal.timeout(trial.within('switch').deadlineMs) });
+    } finally {
+      socket.destroy();
+    }
+  }
+  await until(
+    `${master.name} keeps no thread for a closed connection`,
+    () => readdirSync(tasks).length - before,
+    (added) => added < connections / 2,
+    { ...trial.within('quiet'), id: 'ha-threads-end' },
+    (added) => `it had ${added} more threads after ${connections} connections`,
+  );
+}
+
+/** A master that misses the last acknowledgement of a slave checks again after this time. */
+const recheckMs = 1_000;
+const sendsInRow = 3;
+
+/**
+ * Asserts that sequential sends do not wait for `recheckMs`. One quick series is enough, so machine load only delays
+ * the result.
+ */
+export async function assertSingleSendsQuick(trial: Trial, master: PlannedServer): Promise<void> {
+  await createSingleQueue(trial, [master]);
+  const slowestOfSeries = async () => {
+    let slowestMs = 0;
+    for (let i = 0; i < sendsInRow; i++) {
+      const startMs = performance.now();
+      await sendToSingleQueue(trial, master);
+      slowestMs = Math.max(slowestMs, Math.round(performance.now() - startMs));
+    }
+    return slowestMs;
+  };
+  await until(
+    `${sendsInRow} consecutive sends take less than a second each`,
+    slowestOfSeries,
+    (slowestMs) => slowestMs < recheckMs,
+    { ...trial.within('switch'), id: 'single-sends-quick' },
+    (slowestMs) => ({ seen: `one took ${slowestMs} ms`, fields: { ms: String(slowestMs) } }),
+  );
+}

@@ -1,0 +1,61 @@
+import type { SendAttempt } from '../../check/ledger.ts';
+import { sentSince } from '../../check/sends.ts';
+import type { InjectedFault } from '../../cluster/fault-list.ts';
+import { faults } from '../../faults/faults.ts';
+import { isProcessFault, type Timed } from '../../run/timeline.ts';
+import type { Trial } from '../../trial/trial.ts';
+
+/** The downtime and data loss caused by one master failure. */
+export interface LostMaster {
+  readonly fault: InjectedFault;
+  /** The time from the fault to the next acknowledgement. Null if none came before a fault was cleared. */
+  readonly awayMs: number | null;
+  /** The number of acknowledged messages lost with this master. */
+  readonly lost: number;
+}
+
+/** The names of the two observations recorded for each failed master, in this order. */
+export const masterObservations = { away: 'without a master', lost: 'lost with a master' } as const;
+/** The value that replaces the downtime if no replica took over. */
+export const noSuccessor = 'no successor';
+
+/** Records the downtime and data loss of each master failure in a trial. */
+export function reportLostMasters(
+  { faults: list, cluster, traffic, observe }: Trial,
+  lost: readonly SendAttempt[],
+): void {
+  const { history } = cluster.observer;
+  for (const { fault, awayMs, lost: count } of lostMasters(list.ofMasters, traffic.ledger.attempts, lost, history)) {
+    const what = `${fault.server.name} ${faults[fault.name].what} as master`;
+    const then =
+      awayMs === null
+        ? 'no replica took over before a server recovered'
+        : `sends were acknowledged again after ${awayMs} ms`;
+    observe(masterObservations.away, awayMs ?? noSuccessor, `${what}: ${then}`);
+    observe(masterObservations.lost, count, `${what}: ${count} acknowledged messages are lost`);
+  }
+}
+
+/**
+ * @param hits the faults of masters, in order. Only process faults count, since clients can still reach a master with a
+ * network fault.
+ * @param lost the lost acknowledged messages. Each is attributed to the next master failure.
+ */
+export function lostMasters(
+  hits: readonly InjectedFault[],
+  attempts: readonly SendAttempt[],
+  lost: readonly SendAttempt[],
+  history: readonly Timed[],
+): LostMaster[] {
+  const losses = hits.filter(({ name }) => isProcessFault({ fault: name }));
+  return losses.map((fault, i) => {
+    const next = sentSince(attempts, fault.atMs).find(({ outcome }) => outcome === 'SEND_OK')?.answeredMs ?? Infinity;
+    const isHelp = (event: Timed) => event.kind === 'fault' && event.what === 'mended' && event.atMs > fault.atMs;
+    const helpedMs = history.find(isHelp)?.atMs ?? Infinity;
+    const formerMs = losses[i - 1]?.doneMs ?? -Infinity;
+    const wentWithIt = lost.filter(
+      ({ answeredMs }) => answeredMs > formerMs && (answeredMs <= fault.doneMs || i === losses.length - 1),
+    );
+    return { fault, awayMs: next < helpedMs ? next - fault.atMs : null, lost: wentWithIt.length };
+  });
+}

@@ -1,0 +1,167 @@
+import type { ReplicaIdentity } from '../../../../reference-impl/client/controller-calls.ts';
+import type { FaultStart } from '../../cluster/fault-list.ts';
+import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
+import { ConditionFailure } from '../../../base/errors.ts';
+import { tooEarlyFailure } from '../../../base/waiting/too-early.ts';
+import { throughout, until } from '../../../base/waiting/until.ts';
+import type { Trial } from '../../trial/trial.ts';
+import { ControllerRecord } from '../controllers/controller-record.ts';
+import { syncRemovalRangeMs, scanIntervalMs, deadDetectionRangeMs } from '../intervals.ts';
+import { TrialCondition } from '../trial-condition.ts';
+
+type Servers = readonly PlannedServer[];
+
+const textOf = (servers: Servers) => servers.map(({ name }) => name).join(', ');
+const hasAll = (servers: Servers) => (names: readonly string[]) => servers.every(({ name }) => names.includes(name));
+const describeSet = (names: readonly string[]) => `the set was {${names.join(', ')}}`;
+
+/** Names of the members of a trial's SyncStateSet, sorted. */
+export async function syncStateSetNames(trial: Trial): Promise<string[]> {
+  return namesOf(trial, (await trial.record()).inSyncReplicas);
+}
+
+function namesOf({ replicas }: Trial, identities: readonly ReplicaIdentity[]): string[] {
+  const addresses = identities.map(({ brokerAddress }) => brokerAddress);
+  const known = replicas.filter((replica) => addresses.includes(addressOf(replica)));
+  return known.map(({ name }) => name).sort();
+}
+
+/** Waits until these replicas are in the SyncStateSet and every NameServer lists them. */
+export async function awaitInSync(trial: Trial, members: Servers): Promise<void> {
+  await new TrialCondition(trial, 'in the SyncStateSet', members).until(`${textOf(members)} in the SyncStateSet`, {
+    ...trial.within('online'),
+    id: 'in-sync-state-set',
+    expected: `the SyncStateSet contains ${textOf(members)}`,
+  });
+  await awaitListed(trial, members);
+}
+
+/** Waits until exactly these replicas are in the SyncStateSet and every NameServer lists them. */
+export async function awaitOnlyInSync(trial: Trial, members: Servers): Promise<void> {
+  const isAll = (names: readonly string[]) => names.length === members.length && hasAll(members)(names);
+  await until(
+    `only ${textOf(members)} in the SyncStateSet`,
+    () => syncStateSetNames(trial),
+    isAll,
+    {
+      ...trial.within('online'),
+      id: 'in-sync-state-set',
+      expected: `the SyncStateSet contains only ${textOf(members)}`,
+    },
+    describeSet,
+  );
+  await awaitListed(trial, members);
+}
+
+/** Waits until every NameServer lists these replicas, one as master and the others as slaves. */
+export async function awaitListed(trial: Trial, members: Servers): Promise<void> {
+  await new TrialCondition(trial, 'listed with a master', members).until(
+    `the NameServers list ${textOf(members)}`,
+    trial.within('online'),
+  );
+}
+
+/** Waits until these replicas have left the SyncStateSet, for at most the longest removal time. */
+export async function awaitLeaveSet(trial: Trial, servers: Servers): Promise<void> {
+  const atMs = Date.now();
+  await Promise.all(servers.map((server) => leaves(trial, { server, atMs })));
+}
+
+/** Asserts that each replica leaves the SyncStateSet within the configured range of time after its fault. */
+export async function assertLeaveSetInTime(trial: Trial, servers: Servers): Promise<void> {
+  const [leastMs] = syncRemovalRangeMs(trial);
+  for (const server of servers) {
+    const { atMs } = trial.faults.of(server);
+    const afterMs = await leaves(trial, { server, atMs });
+    const text = `${server.name} left the SyncStateSet after ${afterMs} ms, before the minimum of ${leastMs} ms`;
+    if (afterMs < leastMs) throw tooEarlyFailure(text, leastMs - afterMs, atMs - leastMs);
+  }
+}
+
+/** Waits until a replica has left the set, and returns the ms since its fault. */
+async function leaves(trial: Trial, { server, atMs }: FaultStart): Promise<number> {
+  const deadlineMs = Math.max(1, atMs + syncRemovalRangeMs(trial)[1] - Date.now());
+  await new TrialCondition(trial, 'outside the SyncStateSet', [server]).until(
+    `${server.name} is out of the SyncStateSet`,
+    { deadlineMs },
+  );
+  const afterMs = Date.now() - atMs;
+  trial.observe('removed', afterMs, `${server.name} left the SyncStateSet after ${afterMs} ms`);
+  return afterMs;
+}
+
+/** Asserts that these replicas stay out of the SyncStateSet during the profile's quiet period. */
+export async function assertStayOutsideSet(trial: Trial, servers: Servers): Promise<void> {
+  await new TrialCondition(trial, 'outside the SyncStateSet', servers).throughout(
+    `${textOf(servers)} outside the SyncStateSet`,
+    { ...trial.within('quiet'), expected: `the SyncStateSet stays without ${textOf(servers)}` },
+  );
+}
+
+/** Waits until the SyncStateSet has changed since before the last fault. */
+export async function awaitSetChanged(trial: Trial): Promise<void> {
+  const earlierRecord = trial.with(ControllerRecord).before;
+  await new TrialCondition(trial, 'SyncStateSet changed', [], { earlierRecord }).until(
+    'the SyncStateSet changes',
+    trial.within('switch'),
+  );
+}
+
+/** Asserts that the SyncStateSet epoch is the same as before the last fault. */
+export async function assertSetUnchanged(trial: Trial): Promise<void> {
+  const before = trial.with(ControllerRecord).before.syncStateSetEpoch;
+  const { syncStateSetEpoch } = await trial.record();
+  if (syncStateSetEpoch !== before)
+    throw new ConditionFailure(
+      `The SyncStateSet should not change, but its epoch went from ${before} to ${syncStateSetEpoch}.`,
+    );
+}
+
+/** Asserts that the SyncStateSet does not change for `durationMs` or, with null, for the profile's quiet period. */
+export async function assertSetStaysTheSame(trial: Trial, durationMs: number | null): Promise<void> {
+  const poll = async () => (await trial.record()).syncStateSetEpoch;
+  const before = await poll();
+  const span = { deadlineMs: durationMs ?? trial.within('quiet').deadlineMs, needsHeartbeats: true };
+  await throughout(
+    'the SyncStateSet stays the same',
+    poll,
+    (epoch) => epoch === before,
+    span,
+    (epoch) => `its epoch went from ${before} to ${epoch}`,
+  );
+}
+
+/** Waits until the leading controller, which may be a new one, counts these replicas as alive. */
+export async function awaitCountedAlive(trial: Trial, servers: Servers): Promise<void> {
+  const what = `the controllers count ${textOf(servers)} as alive`;
+  await new TrialCondition(trial, 'counts as alive', servers).until(what, {
+    ...trial.within('switch'),
+    id: 'counts-as-alive',
+  });
+}
+
+/** Waits until the controllers count these replicas as dead and none of them as master. */
+export async function awaitCountedDead(trial: Trial, servers: Servers): Promise<void> {
+  await new TrialCondition(trial, 'dead and not master', servers).until(`${textOf(servers)} count as dead`, {
+    ...trial.within('switch'),
+    expected: `the controllers count ${textOf(servers)} as dead`,
+  });
+}
+
+/**
+ * Asserts that the controllers count each replica as dead after its heartbeat timeout, within one scan and not earlier.
+ */
+export async function assertCountedDeadInTime(trial: Trial, servers: Servers): Promise<void> {
+  const [leastMs, limitMs] = deadDetectionRangeMs(trial);
+  const mostMs = limitMs + scanIntervalMs(trial) + trial.options.profile.slack.notice;
+  for (const server of servers) {
+    const { atMs } = trial.faults.of(server);
+    const deadlineMs = Math.max(1, atMs + mostMs - Date.now());
+    await new TrialCondition(trial, 'counts as dead', [server]).until(`${server.name} counts as dead`, { deadlineMs });
+    const afterMs = Date.now() - atMs;
+    const text = `${server.name} counted as dead after ${afterMs} ms`;
+    trial.observe('dead', afterMs, text);
+    if (afterMs < leastMs)
+      throw tooEarlyFailure(`${text}, before the minimum of ${leastMs} ms`, leastMs - afterMs, atMs - limitMs);
+  }
+}

@@ -1,0 +1,49 @@
+import { isSafetyFailure } from '../../check/checks.ts';
+import { type MasterSwitch, unexpectedFailovers } from '../../cluster/master-switches.ts';
+import { ConditionFailure, Inconclusive, NotYet } from '../../../base/errors.ts';
+import { starvation } from '../../../base/waiting/starvation.ts';
+import type { Trial } from '../../trial/trial.ts';
+import { failoverText } from '../../../base/failure.ts';
+
+/**
+ * Starvation within this time before a failover can have caused it through missed heartbeats, even with the slowest
+ * profile.
+ */
+const causeMs = 20_000;
+
+/**
+ * Attributes a liveness failure to a failover that no step asked for, if one came before. On a starved machine the result is then
+ * inconclusive; otherwise the failover itself is the failure. A safety violation stands on its own.
+ */
+export function attributeToFailover(thrown: unknown, trial: Trial): unknown {
+  if (!(thrown instanceof ConditionFailure || thrown instanceof NotYet)) return thrown;
+  if (isSafetyFailure(thrown.details)) return thrown;
+  const [first] = unexpectedFailovers(trial.cluster.observer.history, trial.group);
+  return first === undefined ? thrown : failoverFailure(first, thrown);
+}
+
+/** Throws if the master changed without a request, unless machine load explains it. */
+export function assertNoUnexpectedFailover({ cluster, group }: Trial): void {
+  for (const unasked of unexpectedFailovers(cluster.observer.history, group)) {
+    const failure = failoverFailure(unasked);
+    if (failure instanceof ConditionFailure) throw failure;
+  }
+}
+
+/** @param later what a step threw after the failover */
+export function failoverFailure(
+  { from, to, masterEpoch, atMs }: MasterSwitch,
+  later?: ConditionFailure | NotYet,
+): ConditionFailure | Inconclusive {
+  const failover = { from, to, epoch: masterEpoch };
+  const busy = starvation.since(atMs - causeMs, atMs)?.text;
+  const text = `${failoverText(failover)}${busy === undefined ? '' : `, while ${busy}`}.`;
+  const Failure = busy === undefined ? ConditionFailure : Inconclusive;
+  if (later === undefined) return new Failure(`There was ${text}`, { kind: 'failover', failover, busy });
+  const { details } = later;
+  return new Failure(`${later.message}\nThis was preceded by ${text}`, {
+    ...details,
+    failover,
+    busy: busy ?? details.busy,
+  });
+}

@@ -1,0 +1,140 @@
+import type { Operator } from '../../../../reference-impl/client/operator.ts';
+import { subscriptionGroupDefaults } from '../../assertions/metadata/copied-tables.ts';
+
+export const changedTopic = 'SwitchlabChanged';
+const changedGroup = 'GID_switchlab_changed';
+/** Deliberately a suffix of `changedGroup`, to catch a broker that deletes the data of both groups. */
+const deletedGroup = 'switchlab_changed';
+export const deletedTopic = 'SwitchlabDeleted';
+export const typedTopic = 'SwitchlabTyped';
+
+/** An entry in a broker's metadata tables, and how to read it as text. */
+interface Entry {
+  readonly what: string;
+  read(operator: Operator, address: string): Promise<string>;
+}
+
+const offsetOf =
+  (groupName: string): Entry['read'] =>
+  async (operator, address) => {
+    const { queues } = await operator.consumeStats(address, groupName, changedTopic);
+    return String(queues.find(({ queue }) => queue.queueId === 0)?.consumerOffset ?? 'none');
+  };
+
+const presence = (config: object | undefined): string => (config === undefined ? 'none' : 'there');
+
+const topicEntry = (topicName: string): Entry => ({
+  what: `the topic ${topicName}`,
+  async read(operator, address) {
+    const config = (await operator.topicConfigs(address))[topicName];
+    if (config === undefined) return 'none';
+    const { writeQueueNums, perm, order = false, attributes = {} } = config;
+    return `writeQueueNums=${writeQueueNums} perm=${perm} order=${order} ${JSON.stringify(attributes).replaceAll(/["{}]/g, '')}`.trimEnd();
+  },
+});
+
+export const metadataEntries = {
+  topic: topicEntry(changedTopic),
+  typedTopic: topicEntry(typedTopic),
+  group: {
+    what: `the consumer group ${changedGroup}`,
+    async read(operator, address) {
+      const config = (await operator.subscriptionGroups(address))[changedGroup];
+      if (config === undefined) return 'none';
+      const { retryMaxTimes, retryQueueNums, consumeBroadcastEnable } = config;
+      return `retryMaxTimes=${retryMaxTimes} retryQueueNums=${retryQueueNums} consumeBroadcastEnable=${consumeBroadcastEnable}`;
+    },
+  },
+  permission: {
+    what: `the permission of ${changedGroup} to read ${changedTopic}`,
+    read: async (operator, address) => `readable=${await operator.mayRead(address, changedGroup, changedTopic)}`,
+  },
+  offset: { what: `the offset of the consumer group ${changedGroup}`, read: offsetOf(changedGroup) },
+  deleted: {
+    what: `the deleted consumer group ${deletedGroup}`,
+    async read(operator, address) {
+      const config = (await operator.subscriptionGroups(address))[deletedGroup];
+      return `${presence(config)}, offset=${await offsetOf(deletedGroup)(operator, address)}`;
+    },
+  },
+  deletedTopic: {
+    what: `the deleted topic ${deletedTopic}`,
+    read: async (operator, address) => presence((await operator.topicConfigs(address))[deletedTopic]),
+  },
+} satisfies Record<string, Entry>;
+
+export type EntryName = keyof typeof metadataEntries;
+
+/** One admin request that changes a metadata entry. */
+export interface OperatorAction {
+  readonly entry: EntryName;
+  readonly make: (operator: Operator, address: string, namesrvs: readonly string[]) => Promise<void>;
+  /** Computes the entry's new value from its previous value. If absent, the new value is read from the master. */
+  readonly expected?: (before: string) => string;
+  /** Release 4 does not support the request, or one of its fields. */
+  readonly needsRelease5?: true;
+}
+
+const topic = (queues: number, attributes?: string, topicName = changedTopic): OperatorAction['make'] => {
+  const config = { topicName, readQueueNums: queues, writeQueueNums: queues, perm: 6, order: true };
+  return (operator, address) => operator.createTopic(address, { ...config, attributes });
+};
+const group = (retryMaxTimes: number): OperatorAction['make'] => {
+  const own = { groupName: changedGroup, retryMaxTimes, retryQueueNums: 2, consumeBroadcastEnable: false };
+  return (operator, address) => operator.createSubscriptionGroup(address, { ...subscriptionGroupDefaults, ...own });
+};
+const offset =
+  (value: number, consumerGroup = changedGroup): OperatorAction['make'] =>
+  (operator, address) =>
+    operator.commitOffset(address, { topic: changedTopic, consumerGroup, queueId: 0, offset: value });
+
+/** Made just before all servers stop: a broker must persist it during a clean shutdown. */
+export const changeBeforeRestart: OperatorAction = { entry: 'offset', make: offset(3), expected: () => '3' };
+
+const withFiveQueues = (before: string) => before.replace('writeQueueNums=2', 'writeQueueNums=5');
+
+/** A topic keeps its message type when a later change does not mention it. */
+export const messageTypeScript: readonly OperatorAction[] = [
+  { entry: 'typedTopic', make: topic(2, '+message.type=FIFO', typedTopic), needsRelease5: true },
+  { entry: 'typedTopic', make: topic(5, undefined, typedTopic), expected: withFiveQueues, needsRelease5: true },
+];
+
+/** Creates entries and then changes them. The offset is rewound twice, because slaves may copy a forward move late. */
+export const operatorScript: readonly OperatorAction[] = [
+  { entry: 'topic', make: topic(2) },
+  { entry: 'group', make: group(3) },
+  {
+    entry: 'permission',
+    make: async (operator, address) => void (await operator.mayRead(address, changedGroup, changedTopic, false)),
+    expected: () => 'readable=false',
+    needsRelease5: true,
+  },
+  { entry: 'offset', make: offset(20) },
+  { entry: 'offset', make: offset(9), expected: () => '9' },
+  {
+    entry: 'deleted',
+    make: (operator, address) =>
+      operator.createSubscriptionGroup(address, { ...subscriptionGroupDefaults, groupName: deletedGroup }),
+  },
+  { entry: 'deletedTopic', make: topic(1, undefined, deletedTopic) },
+  { entry: 'deleted', make: offset(7, deletedGroup), needsRelease5: true },
+  { entry: 'deleted', make: offset(6, deletedGroup), needsRelease5: true },
+  {
+    entry: 'deletedTopic',
+    // Like `mqadmin`, delete the topic in the NameServers too: they keep topics that a broker stops registering.
+    async make(operator, address, namesrvs) {
+      await operator.deleteTopic(address, deletedTopic);
+      for (const namesrv of namesrvs) await operator.deleteTopicInNamesrv(namesrv, deletedTopic, null);
+    },
+    expected: () => 'none',
+  },
+  // Changing a topic makes the broker register again, which also publishes the deletions above.
+  { entry: 'topic', make: topic(5), expected: withFiveQueues },
+  { entry: 'group', make: group(7), expected: (before) => before.replace('retryMaxTimes=3', 'retryMaxTimes=7') },
+  { entry: 'offset', make: offset(4), expected: () => '4' },
+  {
+    entry: 'deleted',
+    make: (operator, address) => operator.deleteSubscriptionGroup(address, deletedGroup, true),
+    expected: () => 'none, offset=0',
+  },
+];

@@ -1,0 +1,36 @@
+import { consumerHeartbeat } from '../../../../reference-impl/client/heartbeat.ts';
+import { pull } from '../../../../reference-impl/client/pull.ts';
+import { createRemotingClient } from '../../../../reference-impl/remoting/client.ts';
+import { keyOf, rankOf } from '../../check/contents.ts';
+import { type Violation, violationsOf } from '../../check/ledger.ts';
+import { clientOptions } from '../../cluster/client-options.ts';
+import { isOn } from '../../../base/input/settings-file.ts';
+import type { Trial } from '../../trial/trial.ts';
+
+const consumerGroup = 'CG_changed_filter';
+const timeoutMs = 5_000;
+
+/** Checks that a consumer that restarts with a new SQL filter gets no messages that the new filter excludes. */
+export async function checkChangedFilter(trial: Trial, address: string): Promise<Violation[]> {
+  const { cluster, traffic, replicas } = trial;
+  if (!replicas.every((one) => isOn(cluster.configOf(one).enablePropertyFilter))) return [];
+  const given = [];
+  for (const rank of [1, 2]) {
+    const client = createRemotingClient(clientOptions(cluster, [], 'new'));
+    try {
+      const own = { clientId: 'filter', consumerGroup, topic: traffic.topic };
+      await client.invoke(
+        address,
+        consumerHeartbeat({ ...own, subVersion: rank, expression: `rank = ${rank}` }, 'new'),
+        timeoutMs,
+      );
+      const place = { consumerGroup, topic: traffic.topic, queueId: 0, queueOffset: 0, maxMsgNums: 32 };
+      const { messages } = await pull(client, address, { ...place, suspendTimeoutMillis: 0, subscription: null });
+      const others = messages.map(keyOf).filter((key) => rankOf(key) !== rank);
+      given.push(...others.map((key) => ({ key, wanted: `rank = ${rank}` })));
+    } finally {
+      await client.close();
+    }
+  }
+  return violationsOf('filter', given, 'messages were delivered to restarted consumers whose new filter excludes them');
+}

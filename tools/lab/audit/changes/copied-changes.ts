@@ -1,0 +1,31 @@
+import type { Violation } from '../../check/ledger.ts';
+import { whyCopyIsRefused } from '../../assertions/metadata/copy-permission.ts';
+import { ConditionFailure } from '../../../base/errors.ts';
+import { until } from '../../../base/waiting/until.ts';
+import type { Trial } from '../../trial/trial.ts';
+import type { KnownFindings } from '../known-findings.ts';
+import type { OperatorChanges } from './operator-changes.ts';
+
+const pollMs = 250;
+
+/**
+ * Waits until the slaves have copied the operator's changes, so that any of them can become master. Returns what they still lack.
+ * Slaves with fixed roles are not waited for: they never take over, and those of release 4 copy only once a minute.
+ */
+export async function uncopiedChanges(
+  trial: Trial,
+  changes: OperatorChanges,
+  known: KnownFindings,
+): Promise<Violation[]> {
+  if (trial.options.topology.brokers[0]!.roles === 'fixed') return [];
+  let missing = await changes.compareSlaves();
+  if (missing.length === 0 || (await whyCopyIsRefused(trial)) !== null) return [];
+  const poll = async () => known.unexplained((missing = await changes.compareSlaves()));
+  const deadline = { ...trial.within('switch'), pollMs };
+  try {
+    await until("slaves copy the operator's changes", poll, (found) => found.length === 0, deadline);
+  } catch (thrown) {
+    if (!(thrown instanceof ConditionFailure)) throw thrown;
+  }
+  return missing;
+}

@@ -1,0 +1,51 @@
+import { setTimeout as delay } from 'node:timers/promises';
+import type { Operator } from '../../../reference-impl/client/operator.ts';
+import { type Violation, violationsOf } from '../check/ledger.ts';
+import { changedTopic } from './changes/changed-entries.ts';
+
+/** No other check sends to this queue. */
+const queueId = 1;
+/** The broker rechecks held pulls every 5 s. Before that, only the arrival of a message can wake one. */
+const waitMs = 10_000;
+/**
+ * A held pull is late once other pulls have read the message this many times. Counting reads, not time, allows for a
+ * busy broker.
+ */
+const looks = 10;
+const lookMs = 100;
+/** A pull that arrives at the same moment as the message can miss its wakeup, so only repeated misses count. */
+const tries = 3;
+
+/** Checks that the master wakes a long-polling consumer as soon as a new message is readable. */
+export async function checkLongPollWakeup(operator: Operator, group: string, address: string): Promise<Violation[]> {
+  const stats = await operator.topicStats(address, changedTopic).catch(() => []);
+  const queue = stats.find((one) => one.queue.queueId === queueId);
+  if (queue === undefined) return [];
+  const late: object[] = [];
+  for (let queueOffset = queue.maxOffset; late.length < tries; queueOffset++) {
+    const place = { consumerGroup: 'CG_waiting', topic: changedTopic, queueId, queueOffset, maxMsgNums: 1 };
+    const read = (suspendTimeoutMillis: number) => operator.pull(address, { ...place, suspendTimeoutMillis });
+    const seen = { isAnswered: false };
+    const waiting = read(waitMs).finally(() => (seen.isAnswered = true));
+    waiting.catch(() => undefined);
+    // This pull is handled after the long poll, so the long poll is being held by the time it returns.
+    await read(0);
+    const target = { topic: changedTopic, brokerName: group, queueId };
+    const sent = await operator
+      .send(address, 'PG_waking', target, { body: Buffer.from('wakes who waits') })
+      .catch(() => null);
+    // Some scenarios end with a group that refuses writes, or that waits for a hung slave.
+    if (sent?.outcome.kind !== 'SEND_OK') return [];
+    const pause = () => Promise.race([waiting.catch(() => undefined), delay(lookMs)]);
+    for (let readable = 0; readable < looks && !seen.isAnswered; await pause())
+      if ((await read(0)).messages.length > 0) readable++;
+    if (seen.isAnswered) return [];
+    late.push({ address, queueId, queueOffset });
+    await waiting.catch(() => undefined);
+  }
+  return violationsOf(
+    'held-pull',
+    late,
+    'messages did not reach a long-polling consumer, although other consumers could read them',
+  );
+}

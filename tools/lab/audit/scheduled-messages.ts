@@ -1,0 +1,99 @@
+import { TOOLS_CONSUMER } from '../../../reference-impl/client/pull.ts';
+import { type Violation, violationsOf } from '../check/ledger.ts';
+import { ConditionFailure } from '../../base/errors.ts';
+import { until } from '../../base/waiting/until.ts';
+import type { Trial } from '../trial/trial.ts';
+import { hadClockJump } from './clock-jump.ts';
+import { changedTopic } from './changes/changed-entries.ts';
+import { canCheck } from './declared-capabilities.ts';
+
+/** No other check sends to this queue. */
+const queueId = 3;
+/** Delays chosen so that the messages become due during the failover or restart. */
+const dueMs = [1_000, 2_000, 3_000];
+
+/** No scenario sends more scheduled messages than this. */
+const readMost = 32;
+
+/** Timer and delayed messages that are sent to one master and must be delivered by a later one. */
+export class ScheduledMessages {
+  readonly #trial: Trial;
+  readonly #acknowledged: string[] = [];
+  /** The queue's max offset before the first send. */
+  #from: number | null = null;
+  /** The master that received the first message, and when. */
+  #first: { readonly master: string; readonly sentMs: number } | null = null;
+
+  constructor(trial: Trial) {
+    this.#trial = trial;
+  }
+
+  /** Sends one batch of scheduled messages. May be called more than once. */
+  async send(): Promise<void> {
+    const { operator, group, cluster } = this.#trial;
+    // After a clock jump, the broker's timer continues from the later time, so delivery times are unpredictable.
+    if (hadClockJump(cluster.observer.history)) return;
+    const { name, address } = await this.#trial.listedMaster();
+    this.#first ??= { master: name, sentMs: Date.now() };
+    const target = { topic: changedTopic, brokerName: group, queueId };
+    this.#from ??= await operator.maxOffset(address, changedTopic, queueId).catch(() => 0);
+    const nowMs = Date.now();
+    const kinds = [...dueMs.map((ms) => ({ TIMER_DELIVER_MS: String(nowMs + ms) })), { DELAY: '1' }];
+    const send = async (properties: Readonly<Record<string, string>>) => {
+      const text = `sent at ${nowMs} with ${Object.entries(properties).join()}`;
+      const sent = await operator
+        .send(address, 'PG_waiting', target, { body: Buffer.from(text), properties })
+        .catch(() => null);
+      // Only acknowledged messages must be delivered.
+      if (sent?.outcome.kind === 'SEND_OK') this.#acknowledged.push(text);
+    };
+    await Promise.all(kinds.map(send));
+  }
+
+  /**
+   * Waits for delivery. Returns a violation for messages that are delivered twice, or are still missing at the
+   * deadline.
+   */
+  async violations(): Promise<Violation[]> {
+    if (this.#acknowledged.length === 0) return [];
+    let delivered: string[] = [];
+    const missing = () => this.#acknowledged.filter((text) => !delivered.includes(text));
+    const look = async () => {
+      delivered = await this.#delivered();
+      return missing();
+    };
+    const isNone = (texts: readonly string[]) => texts.length === 0;
+    try {
+      await until('scheduled messages are delivered', look, isNone, this.#trial.within('switch'));
+    } catch (thrown) {
+      if (!(thrown instanceof ConditionFailure)) throw thrown;
+      const text = 'scheduled messages are not delivered';
+      return violationsOf('waiting', rowsOf(missing()), text, { id: 'undelivered' });
+    }
+    if (this.#wasInterrupted && !canCheck(this.#trial, this.#trial.replicas, 'no-redelivery')) return [];
+    const twice = delivered.filter((text, index) => delivered.indexOf(text) < index);
+    return violationsOf('waiting', rowsOf(twice), 'scheduled messages are delivered twice');
+  }
+
+  /** Whether a process was killed or the master changed since the first message was sent. */
+  get #wasInterrupted(): boolean {
+    const { master, sentMs } = this.#first!;
+    const since = this.#trial.cluster.observer.history.filter(({ atMs }) => atMs >= sentMs);
+    return since.some((event) =>
+      event.kind === 'process'
+        ? event.what === 'SIGKILL'
+        : 'master' in event && event.master !== null && event.master !== master,
+    );
+  }
+
+  async #delivered(): Promise<string[]> {
+    const { address } = await this.#trial.listedMaster();
+    const place = { consumerGroup: TOOLS_CONSUMER, topic: changedTopic, queueId, queueOffset: this.#from! };
+    const request = { ...place, maxMsgNums: readMost, suspendTimeoutMillis: 0 };
+    return (await this.#trial.operator.pull(address, request)).messages.map(({ body }) => body.toString());
+  }
+}
+
+function rowsOf(texts: readonly string[]): object[] {
+  return texts.map((message) => ({ queueId, message }));
+}

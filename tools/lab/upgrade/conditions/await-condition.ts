@@ -1,0 +1,33 @@
+import type { Profile } from '../../settings/profile.ts';
+import type { Condition } from './condition.ts';
+import { topic } from '../load/load-topic.ts';
+import { checkCondition } from './conditions.ts';
+import { isRunning, type Site } from '../site.ts';
+import { untilHolds } from './until-holds.ts';
+import { readerGroup } from '../../traffic/traffic.ts';
+
+/** Waits until the condition holds for the running replicas of these groups. Throws `ConditionFailure`. */
+export async function awaitCondition(
+  condition: Condition,
+  site: Site,
+  groups: readonly string[],
+  profile: Profile,
+): Promise<void> {
+  const members = groups.flatMap((group) => site.replicas(group)).filter(isRunning);
+  const load = {
+    topics: [topic],
+    consumers: [{ topic, consumerGroup: readerGroup }],
+    attempts: [],
+    figures: noFigures,
+    on: nothing,
+    off: nothing,
+    giveUp: () => undefined,
+  };
+  const context = { site, load, members, groups, memory: new Map() };
+  await untilHolds(condition, () => checkCondition(condition, context), {
+    deadlineMs: profile.deadlines.online,
+  });
+}
+
+const noFigures = { sent: 0, acknowledged: 0, refused: 0, unknown: 0, delivered: 0 };
+const nothing = async () => undefined;

@@ -1,0 +1,24 @@
+import type { Load } from '../load/load.ts';
+import type { Site, SiteMember } from '../site.ts';
+
+/** The inputs for checking one condition. */
+export interface ConditionContext {
+  readonly site: Site;
+  readonly load: Load;
+  /** Members and groups of the step. */
+  readonly members: readonly SiteMember[];
+  readonly groups: readonly string[];
+  /** Values that a check keeps between the polls of one wait. */
+  readonly memory: Map<string, { readonly value: number; readonly sinceMs: number }>;
+}
+
+/** Whether a condition holds, with a readable description of what was observed. */
+export interface CheckResult {
+  readonly holds: boolean;
+  readonly seen: string;
+}
+
+/** @param wrong why the condition does not hold, or empty if it holds */
+export function resultWith(wrong: string): CheckResult {
+  return { holds: wrong === '', seen: wrong || 'all of them' };
+}

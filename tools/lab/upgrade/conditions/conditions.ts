@@ -1,0 +1,207 @@
+import { MASTER_ID } from '../../../../reference-impl/remoting/bodies/broker-data.ts';
+import type { ConditionScope } from '../../../model/cluster/conditions/answer.ts';
+import { type ClusterCondition, evaluate, sourcesOf } from '../../../model/cluster/conditions/conditions.ts';
+import { groupOf } from '../../../model/cluster/groups.ts';
+import {
+  brokerNamed,
+  type BrokerSnapshot,
+  type LogEnd,
+  type ServerSnapshot,
+  type Snapshot,
+} from '../../../model/cluster/snapshot.ts';
+import { isOn } from '../../../base/input/settings-file.ts';
+import type { Condition } from './condition.ts';
+import type { Load } from '../load/load.ts';
+import { type ConditionContext, type CheckResult, resultWith } from './condition-context.ts';
+import { isRunning, processOf, type SiteMember } from '../site.ts';
+import { checkOffsetsCopied, memberLogEnd, checkSlavesServeReads, slavesOf } from './slave-conditions.ts';
+import { epochFiles, hasDledgerLog, namesInStore } from '../stores/stores.ts';
+
+/** The number of new acknowledgements that prove that a group accepts writes. */
+const proofAcknowledgements = 5;
+/** Longer than the lab's clients cache a route, so that no late write can follow. */
+const quietMs = 700;
+
+/** Evaluates a condition once. If it throws, the condition does not hold yet. */
+export async function checkCondition(condition: Condition, context: ConditionContext): Promise<CheckResult> {
+  return await checks[condition](context);
+}
+
+type Check = (context: ConditionContext) => CheckResult | Promise<CheckResult>;
+
+/** Evaluates a cluster condition that the operator's tools also use, on a snapshot from the lab's observer. */
+const shared =
+  (condition: ClusterCondition): Check =>
+  async ({ site, load, members, groups }) => {
+    const snapshot = await site.observer.snapshot(sourcesOf(condition), load.topics);
+    return resultOf(condition, snapshot, { servers: members.map(({ name }) => name), groups });
+  };
+
+/**
+ * Checks that use neither `shared` nor `resultOf` need something that only the lab has: its traffic, its processes or
+ * their files.
+ */
+const checks: Record<Condition, Check> = {
+  serves,
+  stopped: shared('stopped'),
+  'does not serve': ({ members }) => all(members, (member) => processOf(member).state === 'ended', 'runs'),
+  online: shared('online'),
+  'not online': shared('not online'),
+  'another serves': shared('another serves'),
+  'writes forbidden': shared('writes forbidden'),
+  'not written': async (context) => {
+    const { site, groups } = context;
+    const snapshot = await site.observer.snapshot(sourcesOf('not written'));
+    const masters = groups.map((group) => groupOf(snapshot, group).master?.name);
+    const members = site.members.filter(({ name }) => masters.includes(name));
+    return resultOf('not written', await withLogEnds(snapshot, members, context), { groups, quietMs });
+  },
+  acknowledged: ({ load, groups, memory }) => {
+    const counts = groups.map((group) => {
+      const count = acknowledgedIn(load, group);
+      const first = memory.get(group) ?? { value: count, sinceMs: Date.now() };
+      memory.set(group, first);
+      return count - first.value;
+    });
+    return {
+      holds: counts.every((count) => count >= proofAcknowledgements),
+      seen: `new acknowledgements: ${counts.join(', ')}`,
+    };
+  },
+  drained: async ({ site, load, groups }) => {
+    const lags = await Promise.all(
+      groups.flatMap((group) =>
+        load.consumers.map(async ({ topic, consumerGroup }) => {
+          const { address } = await site.servingMaster(group);
+          const { queues } = await site.operator.consumeStats(address, consumerGroup, topic);
+          const written = (await site.operator.topicStats(address, topic)).reduce(
+            (sum, { maxOffset }) => sum + maxOffset,
+            0,
+          );
+          return written - queues.reduce((sum, { consumerOffset }) => sum + consumerOffset, 0);
+        }),
+      ),
+    );
+    return { holds: lags.every((lag) => lag === 0), seen: `lag ${lags.join(', ')}` };
+  },
+  aligned: async (context) => await alignment('aligned', context),
+  'not aligned': async (context) => await alignment('not aligned', context),
+  'caught up': caughtUp,
+  'offsets copied': checkOffsetsCopied,
+  'read from slaves': checkSlavesServeReads,
+  elected: shared('elected'),
+  'master elected': shared('master elected'),
+  'in the SyncStateSet': shared('in the SyncStateSet'),
+  led: shared('led'),
+  'led by it': async ({ site, members }) => {
+    const snapshot = await site.observer.snapshot(sourcesOf('led by it'));
+    // An embedded controller has a different name than its member, so match it by address.
+    const own = snapshot.controllers.filter(({ address }) => members.some((one) => one.controllerAddress === address));
+    return resultOf('led by it', snapshot, { servers: own.map(({ name }) => name) });
+  },
+  'group unknown': shared('group unknown'),
+  'topics known': ({ members, load }) => {
+    const lacking = (member: SiteMember) => [
+      ...load.topics.filter((topic) => !namesInStore(member, 'topics').includes(topic)),
+      ...load.consumers
+        .filter(({ consumerGroup }) => !namesInStore(member, 'subscriptionGroup').includes(consumerGroup))
+        .map(({ consumerGroup }) => consumerGroup),
+    ];
+    return all(members, (member) => lacking(member).length === 0, 'lacks some topics or consumer groups');
+  },
+  'log empty': async ({ site, members }) => {
+    const ends = await Promise.all(members.map((member) => memberLogEnd(site, member)));
+    return { holds: ends.every((end) => end === 0), seen: `the logs end at ${ends.join(', ')}` };
+  },
+  'data in DLedger form': ({ members }) => all(members, hasDledgerLog, 'has no DLedger log'),
+  'no DLedger data': ({ members }) => all(members, (member) => !hasDledgerLog(member), 'has a DLedger log'),
+  'no learner': ({ members }) => all(members, ({ prepared: { config } }) => !isOn(config.asyncLearner), 'is a learner'),
+  'no epoch file': ({ members }) => all(members, (member) => epochFiles(member).length === 0, 'has an epoch file'),
+};
+
+/** The number of attempts that a group has acknowledged so far. */
+export function acknowledgedIn(load: Load, group: string): number {
+  return load.attempts.reduce(
+    (sum, { brokerName, outcome }) => sum + Number(brokerName === group && outcome === 'SEND_OK'),
+    0,
+  );
+}
+
+function all(members: readonly SiteMember[], holds: (member: SiteMember) => boolean, otherwise: string): CheckResult {
+  const not = members.filter((member) => !holds(member)).map(({ name }) => name);
+  return resultWith(not.length === 0 ? '' : `${not.join(', ')} ${otherwise}`);
+}
+
+function resultOf(condition: ClusterCondition, snapshot: Snapshot, scope: ConditionScope): CheckResult {
+  const { value, reasons } = evaluate(condition, snapshot, scope);
+  return value === 'yes' ? resultWith('') : { holds: false, seen: reasons.join('; ') };
+}
+
+/** The observer knows only whether a process runs, so the members' readiness probes complete its snapshot. */
+async function serves({ site, members }: ConditionContext): Promise<CheckResult> {
+  const isReady = await Promise.all(
+    members.map(async (member) => isRunning(member) && (await member.prepared.isReady())),
+  );
+  const unready = new Set(members.filter((_, i) => !isReady[i]).map(({ name }) => name));
+  const probed = <S extends ServerSnapshot>(server: S): S =>
+    unready.has(server.name) ? { ...server, unreachable: server.unreachable ?? { kind: 'unready' } } : server;
+  const { namesrvs, controllers, brokers, ...rest } = await site.observer.snapshot(sourcesOf('serves'));
+  const snapshot = {
+    ...rest,
+    namesrvs: namesrvs.map(probed),
+    controllers: controllers.map(probed),
+    brokers: brokers.map(probed),
+  };
+  return resultOf('serves', snapshot, { servers: members.map(({ name }) => name) });
+}
+
+/**
+ * Compares the slaves with the master's log end at the first poll, because the logs rarely end at the same offset under
+ * traffic.
+ */
+async function caughtUp({ site, groups, memory }: ConditionContext): Promise<CheckResult> {
+  const snapshot = await site.observer.snapshot([]);
+  const { atMs } = snapshot;
+  // The lab reads the log end of a stopped master from its disk, so that master counts as responding.
+  const endingAt = ({ name }: SiteMember, offset: number, brokerId: number | null): BrokerSnapshot => {
+    return { ...brokerNamed(snapshot, name)!, brokerId, unreachable: null, logEnd: { offset, sinceMs: atMs, atMs } };
+  };
+  const replicasOf = async (group: string) => {
+    const master = await site.masterOf(group);
+    const first = memory.get(group) ?? { value: await memberLogEnd(site, master), sinceMs: atMs };
+    memory.set(group, first);
+    const slaves = slavesOf(site, group).filter((slave) => slave !== master);
+    const ends = await Promise.all(slaves.map((slave) => memberLogEnd(site, slave)));
+    return [endingAt(master, first.value, MASTER_ID), ...slaves.map((slave, i) => endingAt(slave, ends[i]!, null))];
+  };
+  const replicated = groups.filter((group) => slavesOf(site, group).length > 0);
+  const brokers = (await Promise.all(replicated.map(replicasOf))).flat();
+  if (replicated.length === 0) return resultWith('');
+  // The roles are those given above, so no NameServer or controller has to confirm them.
+  return resultOf('caught up', { ...snapshot, namesrvs: [], controllers: [], brokers }, { groups: replicated });
+}
+
+async function alignment(condition: 'aligned' | 'not aligned', context: ConditionContext): Promise<CheckResult> {
+  const { site, groups } = context;
+  const members = groups.flatMap((group) => site.replicas(group)).filter(({ joins }) => !joins);
+  const snapshot = await withLogEnds(await site.observer.snapshot(sourcesOf(condition)), members, context);
+  const result = resultOf(condition, snapshot, { groups });
+  const ends = snapshot.brokers.map(({ name, logEnd: end }) => `${name} ends at ${end!.offset}`);
+  return result.holds ? { holds: true, seen: ends.join(', ') } : result;
+}
+
+/** The snapshot with only these brokers, and with their log ends. Those of stopped brokers are read from disk. */
+async function withLogEnds(
+  snapshot: Snapshot,
+  members: readonly SiteMember[],
+  { site, memory }: ConditionContext,
+): Promise<Snapshot> {
+  const read = async (member: SiteMember) => {
+    const [offset, previous] = [await memberLogEnd(site, member), memory.get(member.name)];
+    const sinceMs = previous?.value === offset ? previous.sinceMs : Date.now();
+    memory.set(member.name, { value: offset, sinceMs });
+    const end: LogEnd = { offset, sinceMs: Math.min(sinceMs, snapshot.atMs), atMs: snapshot.atMs };
+    return { ...brokerNamed(snapshot, member.name)!, logEnd: end };
+  };
+  return { ...snapshot, brokers: await Promise.all(members.map(read)) };
+}

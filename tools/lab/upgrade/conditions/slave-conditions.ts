@@ -1,0 +1,79 @@
+import { errorText } from '../../../../reference-impl/base/errors.ts';
+import { type ConditionContext, type CheckResult, resultWith } from './condition-context.ts';
+import { isConfiguredMaster, isRunning, roleModeOf, type Site, type SiteMember } from '../site.ts';
+import { logEndsOnDisk } from '../stores/stores.ts';
+
+/**
+ * Whether every running slave has the consumer offsets that its master had at the first poll. Slaves copy topics and
+ * groups the same way. Unlike log replication, this is subject to access control.
+ */
+export async function checkOffsetsCopied({ site, groups, load, memory }: ConditionContext): Promise<CheckResult> {
+  const behind: string[] = [];
+  for (const group of groups) {
+    const master = await site.servingMaster(group);
+    const wanted = memory.get(group)?.value ?? (await progressOn(site, master, load));
+    memory.set(group, { value: wanted, sinceMs: Date.now() });
+    for (const slave of site.replicas(group).filter((member) => member !== master && isRunning(member))) {
+      const copied = await progressOn(site, slave, load);
+      if (copied < wanted) behind.push(`${slave.name} has consumer offsets at ${copied}, not ${wanted}`);
+    }
+  }
+  return resultWith(behind.join(', '));
+}
+
+/**
+ * The extra time, beyond a profile's deadlines, that these brokers may need to copy consumer offsets. Since 5.0.0, a
+ * fixed-role slave copies them once a minute, starting a minute after it boots, and this is not configurable
+ * (`BrokerController`, 5.3.3).
+ */
+export function offsetsCopyPeriodMs(members: readonly SiteMember[]): number {
+  return members.some(({ role, prepared }) => role === 'broker' && roleModeOf(prepared.config) === 'fixed')
+    ? 60_000
+    : 0;
+}
+
+/** The sum of the load's consumer offsets on one broker. */
+async function progressOn(
+  { operator }: Site,
+  { address }: SiteMember,
+  { consumers }: ConditionContext['load'],
+): Promise<number> {
+  const all = await Promise.all(
+    consumers.map(({ consumerGroup, topic }) => operator.consumeStats(address, consumerGroup, topic)),
+  );
+  return all.flatMap(({ queues }) => queues).reduce((sum, { consumerOffset }) => sum + consumerOffset, 0);
+}
+
+/** Whether every running slave serves messages of the load. */
+export async function checkSlavesServeReads({ site, groups, load }: ConditionContext): Promise<CheckResult> {
+  const slaves = groups.flatMap((group) => slavesOf(site, group));
+  const reasons = await Promise.all(slaves.map((slave) => whyUnread(site, slave, load.topics)));
+  const problems = slaves.flatMap(({ name }, i) => (reasons[i] === null ? [] : [`${name}: ${reasons[i]}`]));
+  return resultWith(problems.join('; '));
+}
+
+/** The end offset of a member's commit log, from the broker if it is running and otherwise from its disk. */
+export async function memberLogEnd(site: Site, member: SiteMember): Promise<number> {
+  if (!isRunning(member)) return logEndsOnDisk(member).maxOffset;
+  return Number((await site.operator.brokerRuntimeInfo(member.address)).commitLogMaxOffset);
+}
+
+export function slavesOf(site: Site, group: string): SiteMember[] {
+  return site
+    .replicas(group)
+    .filter((member) => isRunning(member) && !member.joins && !isConfiguredMaster(member.prepared.config));
+}
+
+/** Why a slave returns no message, or null if it returns one. */
+async function whyUnread({ operator }: Site, { address }: SiteMember, topics: readonly string[]) {
+  try {
+    for (const topic of topics)
+      for (const { queue, minOffset, maxOffset } of await operator.topicStats(address, topic)) {
+        const range = { topic, queueId: queue.queueId, fromOffset: minOffset, toOffset: maxOffset };
+        for await (const messages of operator.readQueue(address, range)) if (messages.length > 0) return null;
+      }
+    return 'no message';
+  } catch (thrown) {
+    return errorText(thrown);
+  }
+}

@@ -1,0 +1,19 @@
+import { NotYet } from '../../../base/errors.ts';
+import { type Deadline, until } from '../../../base/waiting/until.ts';
+import type { CheckResult } from './condition-context.ts';
+import { type Condition, conditionMeanings } from './condition.ts';
+
+/** Polls until a condition holds, and returns the last observation. Throws like `until`. */
+export async function untilHolds(
+  condition: Condition,
+  check: () => CheckResult | Promise<CheckResult>,
+  deadline: Deadline,
+): Promise<string> {
+  const poll = async () => {
+    const { holds, seen } = await check();
+    if (!holds) throw new NotYet(seen);
+    return seen;
+  };
+  const named = condition === 'in the SyncStateSet' ? { id: 'upgraded-in-sync-state-set' } : {};
+  return await until(conditionMeanings[condition], poll, () => true, { ...deadline, ...named });
+}

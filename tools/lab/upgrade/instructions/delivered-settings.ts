@@ -1,0 +1,89 @@
+// A server reads its configuration only at startup. Plans edit it between a stop and a start, which is too late on a
+// platform that restarts a stopped server immediately, as Kubernetes does in a StatefulSet. On such platforms, the
+// edits are moved before the stop.
+
+import { distinct, type Instruction, type InstructionPart, textPart } from './instruction.ts';
+import type { InstructionContext } from './instruction-template.ts';
+import type { SiteMember } from '../site.ts';
+
+export type StepContexts = ReadonlyMap<SiteMember, InstructionContext>;
+
+/** The instructions of a step. */
+interface Step {
+  readonly hand: readonly Instruction[];
+  readonly rollback: { readonly hand: readonly Instruction[] } | null;
+}
+
+/** A step on one member. */
+interface Use {
+  readonly index: number;
+  readonly context: InstructionContext;
+}
+
+/**
+ * Rewrites the instructions of the steps so that every configuration edit reaches its server.
+ * @param contexts one entry per step
+ */
+export function withDeliveredSettings<S extends Step>(script: readonly S[], contexts: readonly StepContexts[]): S[] {
+  const steps = [...script];
+  const uses = contexts.flatMap((own, index) => [...own].map(([member, context]) => ({ member, index, context })));
+  const moved = new Set<number>();
+  for (const own of Map.groupBy(uses, ({ member }) => member).values())
+    for (const [i, { index, context }] of own.entries()) {
+      const [earlier, later] = [own.slice(0, i), own.slice(i + 1)];
+      const start = later.findIndex(isVerb('start'));
+      if (context.verb === 'stop' && start !== -1 && context.operations.restartsAtOnce?.(context.state)) {
+        const between = later.slice(0, start).filter((use) => !moved.has(use.index));
+        for (const use of between) moved.add(use.index);
+        if (!moved.has(index)) editBeforeStop(steps, index, between, later[start]!.index);
+        moved.add(index);
+      }
+      const { applyConf = [], host } = context.operations;
+      if (!isEdit(context) || applyConf.length === 0) continue;
+      const applied = (hand: readonly Instruction[]) =>
+        distinct([...hand.filter(({ parts }) => parts !== applyConf), { host, parts: applyConf }]);
+      if (start === -1) steps[index] = { ...steps[index]!, hand: applied(steps[index]!.hand) };
+      if (!earlier.some(isVerb('stop'))) steps[index] = withRollback(steps[index]!, applied);
+    }
+  return steps;
+}
+
+const isVerb = (verb: InstructionContext['verb']) => (use: Use) => use.context.verb === verb;
+const isEdit = ({ verb, changes }: InstructionContext) => (verb === 'set' || verb === 'unset') && changes.length > 0;
+
+/**
+ * Moves the edits before the stop. Rolling back the start is also a stop, so the reverse edits are moved before that.
+ */
+function editBeforeStop(steps: Step[], stop: number, between: readonly Use[], start: number): void {
+  const edits = between.flatMap(({ index, context }) => (isEdit(context) ? [index] : []));
+  const why = textPart('The server is restarted as soon as it stops, so change its configuration first.');
+  const first = (hands: readonly Instruction[]) =>
+    hands.length === 0 ? [] : [why, ...hands.flatMap(({ parts }) => parts)];
+  const forward = first(edits.flatMap((index) => steps[index]!.hand));
+  const back = first(edits.toReversed().flatMap((index) => steps[index]!.rollback?.hand ?? []));
+  const hasRollback = steps[start]!.rollback !== null;
+  steps[stop] = { ...steps[stop]!, hand: precededBy(forward, steps[stop]!.hand) };
+  steps[start] = withRollback(steps[start]!, (hand) => precededBy(back, hand));
+  for (const index of edits) {
+    const { host } = steps[index]!.hand[0]!;
+    const done = (text: string) => [
+      { host, parts: [textPart(`Nothing to do: ${text} has changed the configuration.`)] },
+    ];
+    steps[index] = { ...steps[index]!, hand: done(`step ${stop + 1}`) };
+    if (hasRollback) steps[index] = withRollback(steps[index], () => done(`the rollback of step ${start + 1}`));
+  }
+  if (!hasRollback || between.length === 0) return;
+  const running = textPart(
+    `If your rollback begins here, roll back step ${start + 1} first: the server has been running since step ${stop + 1}.`,
+  );
+  for (const index of [stop, ...between.map((use) => use.index)])
+    steps[index] = withRollback(steps[index]!, (hand) => precededBy([running], hand));
+}
+
+function precededBy(parts: readonly InstructionPart[], hand: readonly Instruction[]): Instruction[] {
+  return hand.with(0, { host: hand[0]!.host, parts: [...parts, ...hand[0]!.parts] });
+}
+
+function withRollback<S extends Step>(step: S, change: (hand: readonly Instruction[]) => Instruction[]): S {
+  return step.rollback === null ? step : { ...step, rollback: { ...step.rollback, hand: change(step.rollback.hand) } };
+}

@@ -1,0 +1,37 @@
+import { z } from 'zod';
+import { mustBeMessage } from '../../../base/input/schema-errors.ts';
+
+/** The operations that each server's platform implements. */
+const operation = z.enum([
+  'stop',
+  'start',
+  'new release',
+  'old release',
+  'change',
+  'undo',
+  'back up conf',
+  'restore conf',
+]);
+const argv = z.array(z.coerce.string()).min(1);
+const text = z.string().trim().min(1);
+
+const handPart = z.union(
+  [
+    text,
+    z.strictObject({ use: operation }),
+    z.strictObject({ run: argv, output: text.optional() }),
+    /** A read-only command. */
+    z.strictObject({ read: argv }),
+  ],
+  { error: mustBeMessage('a string, or a mapping with use, run or read') },
+);
+
+/** The operator's instruction for a step, with the placeholders of `valuesOf`. A single string is the legacy form. */
+export const instructionTemplateSchema = z.union([text, z.array(handPart).min(1)], {
+  error: mustBeMessage('a string or a list'),
+});
+
+export type TemplatePart = z.infer<typeof handPart> | { readonly shell: string };
+
+export type InstructionTemplate = z.infer<typeof instructionTemplateSchema>;
+export type OperationName = z.infer<typeof operation>;

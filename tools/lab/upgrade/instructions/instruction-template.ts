@@ -1,0 +1,157 @@
+import path from 'node:path';
+import { command, type Command, type Instruction, manualWork, type InstructionPart, textPart } from './instruction.ts';
+import type { ConfPlace, HostPath, PlatformOperations, ServerState } from './operations.ts';
+import { type KeyChange, shownChanges } from './key-changes.ts';
+import { fillPlaceholders, type PlaceholderValues } from './placeholders.ts';
+import type { PlanVerb } from '../action.ts';
+import { fillCommandLine, parseLegacyTemplate } from './legacy-sentences.ts';
+import { switchlabArguments } from '../../../base/text/own-command.ts';
+import { reversedChanges } from './reversed-changes.ts';
+import type { InstructionTemplate, TemplatePart, OperationName } from './instruction-schema.ts';
+
+export interface InstructionContext {
+  readonly verb: PlanVerb;
+  readonly operations: PlatformOperations;
+  readonly values: PlaceholderValues;
+  readonly state: ServerState;
+  /** The plan upgrades this server at some step. */
+  readonly isUpgraded: boolean;
+  /** The changes that the forward step makes to the server's configuration. */
+  readonly changes: readonly KeyChange[];
+}
+
+/** Expands a plan's instruction template into what an operator does for one server. */
+export function instructionOf(written: InstructionTemplate, context: InstructionContext): Instruction {
+  const parts = typeof written === 'string' ? parseLegacyTemplate(written, context.verb) : written;
+  return { host: context.operations.host, parts: parts.flatMap((part) => partsOf(part, context)) };
+}
+
+function partsOf(part: TemplatePart, context: InstructionContext): InstructionPart[] {
+  if (typeof part !== 'string' && 'use' in part) return operationParts(part.use, context);
+  const { operations, values } = context;
+  const paths = JSON.stringify(part).match(pathPlaceholders);
+  const store = paths === null ? undefined : operations.hostPath?.(values.store!);
+  if (store === undefined) return filledParts(part, context);
+  if (typeof part !== 'string') return onHost(part, paths!, store, context);
+  const outside = store.path === null ? '' : ` On the host, it is ${store.description}.`;
+  const where = ` ${values.store} is a path in the container.${outside}`;
+  const text = fillPlaceholders(part, values);
+  // A text that ends with a colon introduces a command, which already shows the host path.
+  return [textPart(paths!.includes('{store}') && !text.endsWith(':') ? text + where : text)];
+}
+
+const pathPlaceholders = /\{(?:master\.)?(?:store|conf)\}/g;
+
+type Written = Exclude<TemplatePart, { readonly use: OperationName }>;
+
+/** A command on a container's files runs on the host. If a host path is unknown, the command becomes a manual step. */
+function onHost(
+  part: Exclude<Written, string>,
+  paths: readonly string[],
+  store: HostPath,
+  context: InstructionContext,
+): InstructionPart[] {
+  const { values } = context;
+  // A shell line cannot specify its working folder.
+  const isKnown = store.path !== null && (store.beside === undefined || !('shell' in part));
+  if (isKnown && paths.every((one) => one === '{store}'))
+    return filledParts(part, { ...context, values: { ...values, store: store.path } }).map((one) =>
+      one.kind === 'command' && store.beside !== undefined ? Object.assign(one, { beside: store.beside }) : one,
+    );
+  const gaps = {
+    store: `<store of ${values.name}>`,
+    conf: `<configuration of ${values.name}>`,
+    'master.store': `<store of ${values['master.name']}>`,
+    'master.conf': `<configuration of ${values['master.name']}>`,
+    'master.host': `<host of ${values['master.name']}>`,
+  };
+  const words =
+    'shell' in part
+      ? [part.shell]
+      : 'read' in part
+        ? part.read
+        : [...part.run, ...(part.output === undefined ? [] : ['>', part.output])];
+  const line = fillPlaceholders(words.join(' '), { ...values, ...gaps });
+  return [
+    manualWork(
+      'copy',
+      `Fill in the paths as they are on the host (see "Open decisions"), and run: ${line}`,
+      values.store,
+    ),
+  ];
+}
+
+function filledParts(part: Written, context: InstructionContext): InstructionPart[] {
+  const { values } = context;
+  if (typeof part === 'string') return [textPart(fillPlaceholders(part, values))];
+  if ('shell' in part) return [{ kind: 'shell', line: fillCommandLine(part.shell, values) }];
+  if ('read' in part) return [{ ...commandOf(part.read, context), readOnly: true }];
+  return [
+    {
+      ...commandOf(part.run, context),
+      ...(part.output !== undefined && { output: fillPlaceholders(part.output, values) }),
+    },
+  ];
+}
+
+function commandOf(
+  [program, ...rest]: readonly string[],
+  { operations, values, isUpgraded }: InstructionContext,
+): Command {
+  const args = rest.map((argument) => fillPlaceholders(argument, values));
+  if (program === 'mqadmin') return operations.mqadmin(args, isUpgraded);
+  if (program === 'switchlab')
+    return command(operations.host, [...switchlabArguments(args[0] ?? ''), ...args.slice(1)]);
+  return command(operations.host, [fillPlaceholders(program!, values), ...args]);
+}
+
+function operationParts(
+  name: OperationName,
+  { operations, state, changes, values }: InstructionContext,
+): InstructionPart[] {
+  const conf = operations.conf(state.isSwitched);
+  const settings = (own: readonly KeyChange[]): InstructionPart[] => [
+    { kind: 'settings', ...conf, changes: shownChanges(own, values) },
+    ...(own.length === 0 ? [] : (operations.publishConf ?? [])),
+  ];
+  switch (name) {
+    case 'stop':
+      return operations.stop(state);
+    case 'start':
+      return operations.start(state);
+    case 'new release':
+      return operations.switchTo('new', state);
+    case 'old release':
+      return operations.switchTo('old', state);
+    case 'change':
+      return settings(changes);
+    case 'undo':
+      return settings(reversedChanges(changes));
+    default:
+      return confCopy(name === 'restore conf', conf, operations.host);
+  }
+}
+
+/**
+ * Backs up or restores a configuration file, which a broker rewrites after `updateBrokerConfig`. Not needed if the
+ * configuration is part of another file, such as a ConfigMap.
+ */
+function confCopy(
+  isRestored: boolean,
+  { file, within, pathOnHost }: ConfPlace,
+  host: string | null,
+): InstructionPart[] {
+  if (within !== null) return [];
+  const own = pathOnHost ?? `./${path.basename(file)}`;
+  const copy = `${own}.before-upgrade`;
+  const place = pathOnHost === null ? { beside: file } : {};
+  return isRestored
+    ? [
+        textPart('Restore the configuration, which the broker may have rewritten:'),
+        command(host, ['cp', '-p', copy, own], place),
+      ]
+    : [
+        textPart('Back up the configuration. If the file is writable, updateBrokerConfig makes the broker rewrite it:'),
+        command(host, ['cp', '-p', own, copy], place),
+      ];
+}

@@ -1,0 +1,80 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { PlanAction } from '../action.ts';
+import { changedSettings, type KeyChange, keyChanges, shownChanges } from './key-changes.ts';
+import { planNames, type PlanStep, readPlan } from '../plan-file.ts';
+import { reversedChanges } from './reversed-changes.ts';
+
+const keysText = (changes: readonly KeyChange[]) =>
+  shownChanges(changes, {})
+    .map(({ key, to }) => (to === null ? `-${key}` : `${key}=${to}`))
+    .join(' ');
+
+const before = { brokerId: '0', brokerRole: 'SYNC_MASTER', controllerAddr: 'old:9878' };
+
+test('a rollback restores each key that a step changed to its previous value', () => {
+  const steps: [PlanAction, forward: string, back: string][] = [
+    [
+      { verb: 'set', of: { enableControllerMode: true, controllerAddr: '{controllers}' } },
+      'enableControllerMode=true controllerAddr={controllers}',
+      '-enableControllerMode controllerAddr=old:9878',
+    ],
+    [
+      { verb: 'unset', of: ['brokerRole', 'brokerId', 'dLegerGroup'] },
+      '-brokerRole -brokerId',
+      'brokerRole=SYNC_MASTER brokerId=0',
+    ],
+    [{ verb: 'set', of: { brokerId: 0 } }, '', ''],
+  ];
+  for (const [action, forward, back] of steps) {
+    const changes = keyChanges(action, before);
+    assert.equal(keysText(changes), forward);
+    assert.equal(keysText(reversedChanges(changes)), back);
+    const after = changedSettings(before, changes);
+    assert.deepEqual(changedSettings(after, reversedChanges(changes)), before);
+  }
+});
+
+test('brokerPermission is written even if mqadmin has set it, because the broker may not have saved it', () => {
+  const forbidden = changedSettings(before, keyChanges({ verb: 'forbid writes', of: null }, before));
+  const changes = keyChanges({ verb: 'set', of: { brokerPermission: 4 } }, forbidden);
+  assert.equal(keysText(changes), 'brokerPermission=4');
+  assert.equal(keysText(reversedChanges(changes)), 'brokerPermission=4');
+});
+
+test('a boolean with a trailing space, which reads as false, is rewritten', () => {
+  const changes = keyChanges({ verb: 'set', of: { slaveReadEnable: true } }, { slaveReadEnable: 'true ' });
+  assert.equal(keysText(changes), 'slaveReadEnable=true');
+});
+
+test('secrets are masked in instructions', () => {
+  const key = 'innerClientAuthenticationCredentials';
+  const changes = keyChanges(
+    { verb: 'set', of: { [key]: '{credentials}' } },
+    { [key]: '{"accessKey":"a","secretKey":"geheim"}' },
+  );
+  assert.equal(keysText(changes), `${key}={"accessKey":"…","secretKey":"…"}`);
+  assert.equal(keysText(reversedChanges(changes)), `${key}={"accessKey":"***","secretKey":"***"}`);
+});
+
+test('in every plan, a change and its rollback use matching operations', () => {
+  const pairs = [
+    ['change', 'undo'],
+    ['new release', 'old release'],
+  ] as const;
+  const uses = (hand: PlanStep['hand'], name: string) => JSON.stringify(hand).includes(`{"use":"${name}"}`);
+  for (const name of planNames())
+    for (const { title, steps } of readPlan(name).stages)
+      for (const { do: action, hand, rollback } of steps) {
+        const place = `${name}, ${title}: ${JSON.stringify(hand)}`;
+        assert.ok(Array.isArray(hand) && Array.isArray(rollback?.hand ?? []), place);
+        if (action.verb === 'forbid writes')
+          assert.ok(
+            uses(hand, 'back up conf') && uses(rollback?.hand ?? [{ use: 'restore conf' }], 'restore conf'),
+            place,
+          );
+        if (['set', 'unset', 'keep synchronous'].includes(action.verb)) assert.ok(uses(hand, 'change'), place);
+        for (const [forward, back] of pairs)
+          if (rollback !== undefined) assert.equal(uses(hand, forward), uses(rollback.hand, back), place);
+      }
+});

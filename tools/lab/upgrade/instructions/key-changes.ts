@@ -1,0 +1,50 @@
+import { maskedSettingValue } from '../../../base/secrets.ts';
+import type { Settings } from '../../../base/input/settings-file.ts';
+import type { PlanAction } from '../action.ts';
+import type { ValueChange } from './reversed-changes.ts';
+import { fillPlaceholders, type PlaceholderValues } from './placeholders.ts';
+
+/** A change to one key of a configuration file. Null means that the key is absent. */
+export interface KeyChange extends ValueChange {
+  readonly key: string;
+}
+
+/**
+ * The configuration changes of an action. This includes `brokerPermission`, which brokers save themselves if their file
+ * is writable.
+ */
+export function keyChanges(action: PlanAction, before: Settings): KeyChange[] {
+  return Object.entries(keysAfter(action))
+    .filter(([key, to]) => textOf(before[key]) !== to || (action.verb === 'set' && key === 'brokerPermission'))
+    .map(([key, to]) => ({ key, from: textOf(before[key])?.trim() ?? null, to }));
+}
+
+function keysAfter({ verb, of }: PlanAction): Readonly<Record<string, string | null>> {
+  if (verb === 'set') return Object.fromEntries(Object.entries(of).map(([key, value]) => [key, String(value)]));
+  if (verb === 'unset') return Object.fromEntries(of.map((key) => [key, null]));
+  if (verb === 'forbid writes') return { brokerPermission: '4' };
+  return verb === 'allow writes' ? { brokerPermission: '6' } : {};
+}
+
+/** Applies changes to a configuration. */
+export function changedSettings(before: Settings, changes: readonly KeyChange[]): Settings {
+  const keys = new Set(changes.map(({ key }) => key));
+  const kept = Object.entries(before).filter(([key]) => !keys.has(key));
+  return Object.fromEntries([
+    ...kept,
+    ...changes.flatMap(({ key, to }) => (to === null ? [] : [[key, to]])),
+  ]) as Settings;
+}
+
+/** The changes as shown to an operator, with placeholders filled in and secrets masked. */
+export function shownChanges(changes: readonly KeyChange[], values: PlaceholderValues): KeyChange[] {
+  const shown = (key: string, value: string | null) => {
+    if (value === '{credentials}') return '{"accessKey":"…","secretKey":"…"}';
+    return value === null ? null : maskedSettingValue(key, fillPlaceholders(value, values));
+  };
+  return changes.map(({ key, from, to }) => ({ key, from: shown(key, from), to: shown(key, to) }));
+}
+
+function textOf(value: Settings[string] | undefined): string | null {
+  return value === undefined ? null : String(value);
+}

@@ -1,0 +1,97 @@
+import { command, type Command, manualWork, type InstructionPart, textPart, type SettingsEdit } from './instruction.ts';
+import type { Role } from '../../settings/role.ts';
+import { parseAddress } from '../../../../reference-impl/base/address.ts';
+
+/** The state of one server during an upgrade. */
+export interface ServerState {
+  /** The server's start files point to the new release. */
+  readonly isSwitched: boolean;
+  /** The step applies to all replicas at once instead of one at a time. */
+  readonly isWholeGroup: boolean;
+}
+
+export type ConfPlace = Pick<SettingsEdit, 'file' | 'within' | 'pathOnHost'>;
+
+/** A folder of a container, as seen from its host. */
+export interface HostPath {
+  /** Null if it cannot be derived from the user's files. */
+  readonly path: string | null;
+  /** `path` is relative to the folder of this file. */
+  readonly beside?: string;
+  /** For messages: the path and its base folder, or whatever is known about it. */
+  readonly description: string;
+}
+
+/** How an operator handles one server. Each platform implements it. */
+export interface PlatformOperations {
+  /** Null if all servers are managed from one place. */
+  readonly host: string | null;
+  stop(state: ServerState): InstructionPart[];
+  start(state: ServerState): InstructionPart[];
+  /** Makes the next start use that release. */
+  switchTo(release: 'old' | 'new', state: ServerState): InstructionPart[];
+  /** @param isUpgraded the plan upgrades this server, so the preparation installs the new release on its host */
+  mqadmin(args: readonly string[], isUpgraded: boolean): Command;
+  conf(isSwitched: boolean): ConfPlace;
+  /** Runs after each configuration edit, on platforms where the server reads a copy of the file. */
+  readonly publishConf?: readonly InstructionPart[];
+  /** Applies configuration edits that no restart follows. */
+  readonly applyConf?: readonly InstructionPart[];
+  /** Whether the platform restarts the server as soon as `stop` has stopped it. */
+  restartsAtOnce?(state: ServerState): boolean;
+  /** Absent if the server runs directly on the host and uses host paths. */
+  hostPath?(folder: string): HostPath;
+}
+
+export interface HostServer {
+  readonly host: string;
+  readonly role: Role;
+  readonly address: string;
+  /** The configuration file, as the user gave it. */
+  readonly file: string;
+  /** The names of other servers with the same role on the same host. */
+  readonly neighbours: readonly string[];
+}
+
+/**
+ * The operations for a server of which only the configuration is known. The operator is told to use the usual start
+ * command, because a guess would drop options.
+ */
+export function withoutStartFile(server: HostServer): PlatformOperations {
+  const { host, file } = server;
+  return {
+    host,
+    stop: () => shutdownParts(server, 'bin/mqshutdown'),
+    start: () => [manualWork('start', 'Use your usual start command, with all its options, as the usual user.', file)],
+    switchTo: (release) => [
+      manualWork(
+        `use ${release} release`,
+        `Point your start command, and ROCKETMQ_HOME if it is set, to the folder of the ${release} release.`,
+      ),
+    ],
+    mqadmin: (args) => command(host, ['sh', 'bin/mqadmin', ...args]),
+    conf: () => ({ file, within: null, pathOnHost: null }),
+  };
+}
+
+/** Stops one server. `mqshutdown` stops every server of a role on the host, so it is used only if there is just one. */
+export function shutdownParts(
+  { host, role, address, file, neighbours }: HostServer,
+  mqshutdown: string,
+): InstructionPart[] {
+  if (neighbours.length === 0)
+    return [
+      textPart(
+        `mqshutdown stops every ${role === 'namesrv' ? 'NameServer' : role} on this host. If the host runs more than one, use kill <PID> instead (without -9).`,
+      ),
+      command(host, ['sh', mqshutdown, role]),
+    ];
+  return [
+    command(host, ['ss', '-ltnp', `sport = :${parseAddress(address).port}`], { readOnly: true }),
+    manualWork(
+      'stop',
+      `Run kill (without -9) on the PID that this command shows. Do not use mqshutdown: it would stop ${neighbours.join(', ')}, too.`,
+      file,
+    ),
+  ];
+}

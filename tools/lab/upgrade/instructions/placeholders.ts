@@ -1,0 +1,89 @@
+import { parseAddress } from '../../../../reference-impl/base/address.ts';
+import { innerCredentials } from '../../access/account.ts';
+import type { Settings } from '../../../base/input/settings-file.ts';
+import type { Site, SiteMember } from '../site.ts';
+
+const placeholder = /\{([\w.]+)\}/g;
+
+export type PlaceholderValues = Readonly<Record<string, string>>;
+
+/**
+ * The placeholder values for one member:
+ * - `{name} {host} {address} {group} {conf} {store} {home}` of the member, or with the prefix `master.` of its group's
+ * master
+ * - `{replicas} {majority}` of its group
+ * - `{namesrvs} {controllers} {controller} {peers} {cluster}` of the site
+ * - `{credentials}`, which contains a secret and is only for settings
+ */
+export function placeholderValuesOf(
+  site: Site,
+  member: SiteMember,
+  masters: ReadonlyMap<string, SiteMember>,
+): PlaceholderValues {
+  const controllers = site.withControllerAddress.filter(isController);
+  const master = masters.get(member.replaces ?? member.group ?? '');
+  const ofMaster = Object.entries(master === undefined ? {} : ownValues(master));
+  return {
+    ...Object.fromEntries(ofMaster.map(([name, value]) => [`master.${name}`, value])),
+    namesrvs: site.namesrvs.map(({ address }) => address).join(';'),
+    controllers: controllers.map(({ controllerAddress }) => controllerAddress).join(';'),
+    controller: controllers[0]?.controllerAddress ?? '',
+    peers: controllers.map(peerOf).join(';'),
+    cluster: site.clusterName,
+    ...replicaCounts(site.replicas(member.group ?? '').length),
+    credentials: innerCredentials(member.prepared.config, site.account),
+    ...ownValues(member),
+  };
+}
+
+/** The values of `{replicas}` and `{majority}` for a group of this size. */
+export function replicaCounts(replicas: number): PlaceholderValues {
+  return { replicas: String(replicas), majority: String(Math.floor(replicas / 2) + 1) };
+}
+
+/** The placeholder values for instructions: like `placeholderValuesOf`, but the user's labels take precedence. */
+export function displayValuesOf(
+  site: Site,
+  member: SiteMember,
+  masters: ReadonlyMap<string, SiteMember>,
+): PlaceholderValues {
+  const master = masters.get(member.replaces ?? member.group ?? '');
+  const ofMaster = Object.entries(master?.labels ?? {}).map(([name, label]) => [`master.${name}`, label] as const);
+  return { ...placeholderValuesOf(site, member, masters), ...Object.fromEntries(ofMaster), ...member.labels };
+}
+
+function ownValues(member: SiteMember): PlaceholderValues {
+  return {
+    name: member.name,
+    host: parseAddress(member.address).host,
+    address: member.address,
+    group: member.group ?? '',
+    conf: member.prepared.configFile,
+    store: member.storeFolder ?? '',
+    home: member.prepared.folder,
+  };
+}
+
+/** Replaces every known placeholder in a text. */
+export function fillPlaceholders(text: string, values: PlaceholderValues): string {
+  return text.replaceAll(placeholder, (whole, name: string) => values[name] ?? whole);
+}
+
+/** Replaces the placeholders in the values of a configuration. */
+export function fillSettings(settings: Settings, values: PlaceholderValues): Settings {
+  const filled = Object.entries(settings).map(([key, value]) => [
+    key,
+    typeof value === 'string' ? fillPlaceholders(value, values) : value,
+  ]);
+  return Object.fromEntries(filled) as Settings;
+}
+
+/** A controller's entry in `controllerDLegerPeers`. */
+function peerOf({ controllerAddress, prepared }: SiteMember, i: number): string {
+  return `${prepared.config.controllerDLegerSelfId ?? `n${i}`}-${controllerAddress}`;
+}
+
+/** Selects one member per controller address, since an embedded and a standalone controller may share one. */
+function isController(member: SiteMember, _: number, all: readonly SiteMember[]): boolean {
+  return all.find(({ controllerAddress }) => controllerAddress === member.controllerAddress) === member;
+}

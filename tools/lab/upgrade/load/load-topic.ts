@@ -1,0 +1,29 @@
+import { subscriptionGroupDefaults } from '../../assertions/metadata/copied-tables.ts';
+import type { Profile } from '../../settings/profile.ts';
+import { until } from '../../../base/waiting/until.ts';
+import type { Site } from '../site.ts';
+import { readerGroup } from '../../traffic/traffic.ts';
+
+/** The topic of the traffic during an upgrade. */
+export const topic = 'SwitchlabUpgrade';
+const topicQueues = 4;
+
+/**
+ * Creates the load's topic and consumer group in one broker group, since auto-creation may be disabled. Resolves when
+ * every NameServer has the route.
+ */
+export async function createLoadTopic(site: Site, group: string, profile: Profile): Promise<void> {
+  const config = { topicName: topic, readQueueNums: topicQueues, writeQueueNums: topicQueues, perm: 6 };
+  const deadline = { deadlineMs: profile.deadlines.online };
+  // Retry, because a newly elected master is listed before it accepts topics, and may be replaced again.
+  const create = async () => {
+    const { address } = await site.servingMaster(group);
+    await site.operator.createTopic(address, config);
+    await site.operator.createSubscriptionGroup(address, { ...subscriptionGroupDefaults, groupName: readerGroup });
+  };
+  await until(`${group} has the topic ${topic}`, create, () => true, deadline);
+  const poll = async () =>
+    (await site.observer.routesOf(topic)).map(({ queueDatas }) => queueDatas.map(({ brokerName }) => brokerName));
+  const routed = (names: readonly (readonly string[])[]) => names.every((known) => known.includes(group));
+  await until(`${group} has a route`, poll, routed, deadline);
+}

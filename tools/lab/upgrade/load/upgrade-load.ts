@@ -1,0 +1,296 @@
+import type { Release } from '../../../../reference-impl/base/release.ts';
+import { type SendAttempt, type Delivery, type Violation, violation } from '../../check/ledger.ts';
+import { deliveredMessagesKept } from '../../check/delivered.ts';
+import {
+  unboundedLossWindow,
+  acknowledgedOf,
+  checkHistory,
+  type CheckResult as LedgerCheck,
+  sendsText,
+} from '../../check/checker.ts';
+import { storedWithoutResponse } from '../../check/messages.ts';
+import { isOn } from '../../../base/input/settings-file.ts';
+import { drainBroker } from '../../traffic/drain.ts';
+import type { Ledger } from '../../traffic/ledger-files.ts';
+import { readerGroup, Traffic } from '../../traffic/traffic.ts';
+import { type Deadline, until } from '../../../base/waiting/until.ts';
+import type { Load, LoadConsumer, LoadCounts } from './load.ts';
+import { isRunning, roleModeOf, type Site, type SiteMember } from '../site.ts';
+import type { InSyncLogs } from './second-loss.ts';
+import { slaveLogs } from './slave-logs.ts';
+
+export interface UpgradeLoadOptions {
+  readonly site: Site;
+  /** The topic must exist in every group that takes part. */
+  readonly topic: string;
+  readonly seed: number;
+  readonly evidenceFolder: string;
+  /** Messages per second of each producer. */
+  readonly rate: number;
+  readonly deadline: Deadline;
+}
+
+/** The result of checking the ledger at the end of an upgrade. */
+export interface MessageCheck extends LedgerCheck {
+  /** Readable messages that the consumer did not get. */
+  readonly skipped: number;
+  /** The number of redeliveries of a message from the same offset. */
+  readonly repeated: number;
+  readonly figures: MessageCounts;
+  /** A one-line summary. */
+  readonly text: string;
+}
+
+/** The counts of send outcomes and of stored messages. */
+export interface MessageCounts extends LoadCounts {
+  /** Sends that got no response but whose message was stored. */
+  readonly unknownStored: number;
+  /** The number of messages that the masters return. */
+  readonly readable: number;
+}
+
+/** Runs traffic over every group of a site and checks its messages. */
+export class UpgradeLoad implements Load, AsyncDisposable {
+  readonly topics: readonly string[];
+  readonly consumers: readonly LoadConsumer[];
+  readonly #options: UpgradeLoadOptions;
+  readonly #traffic: Traffic;
+  /** When each group's store was discarded, in ms since the epoch. */
+  readonly #givenUp = new Map<string, number>();
+  /** The groups that, at the start of the load, delivered only messages that no failover can truncate. */
+  readonly #safeBefore: ReadonlySet<string>;
+
+  private constructor(options: UpgradeLoadOptions, traffic: Traffic) {
+    this.#options = options;
+    this.#traffic = traffic;
+    this.topics = [options.topic];
+    this.#safeBefore = new Set(this.#safeNow);
+    this.consumers = [{ topic: options.topic, consumerGroup: readerGroup }];
+  }
+
+  /** Starts the consumer; producers start with `on`. */
+  static async start(options: UpgradeLoadOptions): Promise<UpgradeLoad> {
+    const { site, rate, ...rest } = options;
+    const client = (release: Release) => site.client(release);
+    const offsets = { followsBroker: true, commitInterval: 0 };
+    return new UpgradeLoad(options, await Traffic.start({ ...rest, client, offsets, pace: { rate } }));
+  }
+
+  get attempts(): readonly SendAttempt[] {
+    return this.#ledger.attempts;
+  }
+
+  get figures(): LoadCounts {
+    const { attempts, deliveries, tally } = this.#ledger;
+    return {
+      sent: attempts.length,
+      acknowledged: tally.count('SEND_OK'),
+      refused: tally.count('refused'),
+      unknown: tally.count('unknown'),
+      delivered: deliveries.length,
+    };
+  }
+
+  async on(): Promise<void> {
+    await this.#traffic.startProducing();
+  }
+
+  async off(): Promise<void> {
+    await this.#traffic.stopProducing();
+  }
+
+  giveUp(group: string): void {
+    if (!this.#givenUp.has(group)) this.#givenUp.set(group, Date.now());
+  }
+
+  /** Resolves when each of these groups has acknowledged `count` more messages and all have been delivered. */
+  async awaitFlow(groups: readonly string[], count: number): Promise<void> {
+    await this.on();
+    const acknowledged = () => groups.map((group) => this.#ledger.tally.count('SEND_OK', group));
+    const before = acknowledged();
+    const poll = () => acknowledged().map((now, i) => now - before[i]!);
+    await until('messages are acknowledged', poll, (gained) => gained.every((n) => n >= count), this.#options.deadline);
+    await this.#traffic.awaitDelivered();
+  }
+
+  /**
+   * Stops the producers, waits for consumers to catch up, reads every master, and compares the result with the ledger.
+   * @param goesOn keep the consumer running, so that producers can start again
+   * @param owedUntilMs do not wait for in-sync replicas to have messages acknowledged after this time
+   */
+  async checkMessages(goesOn = false, owedUntilMs = Infinity): Promise<MessageCheck & InSyncLogs> {
+    await this.off();
+    const log = await this.#readable();
+    const skipped = await this.#undelivered(new Set(log.map(({ key }) => key)));
+    if (!goesOn) await this.#traffic.stop();
+    const skippers = await this.#offsetsBeyondTheEnd();
+    // Rows from a discarded store get a different group name, because offsets restart in the new store.
+    const attempts = this.#ledger.attempts.map((row) => this.#placed(row, row.answeredMs));
+    const deliveries = this.#ledger.deliveries.map((row) => this.#placed(row, row.readMs));
+    // A retired group can no longer be read, so its deliveries stand in for its log.
+    const serving = new Set(this.#runningGroups);
+    const whole = [...log, ...deliveries.filter(({ brokerName }) => !serving.has(brokerName))];
+    const messages = {
+      attempts,
+      deliveries,
+      readable: whole,
+      mayLose: [unboundedLossWindow],
+      givesOutSafely: false,
+      filtered: [],
+    };
+    // A plan restarts and moves brokers on purpose, so there is no fault-free period in which slaves must have copied
+    // offsets.
+    const { site, topic, deadline } = this.#options;
+    const owed = acknowledgedOf(
+      this.#ledger.attempts.filter(({ answeredMs }) => answeredMs <= owedUntilMs),
+      log,
+    );
+    const { replicas, unread } = await slaveLogs({
+      site,
+      groups: this.#runningGroups,
+      topic,
+      confirmed: owed,
+      deadline,
+    });
+    const { lost, violations } = checkHistory({ ...messages, replicas, progress: [], calm: [] });
+    const repeated = deliveries.length - new Set(deliveries.map(placeOf)).size;
+    const text = `${this.#summary(log, lost.length, repeated)}, not delivered: ${skipped}${unread}`;
+    const unknownStored = storedWithoutResponse(this.#ledger.attempts, log).length;
+    const figures = { ...this.figures, unknownStored, readable: log.length };
+    const inSync = { confirmed: acknowledgedOf(this.#ledger.attempts, log), owed, replicas };
+    const early = await this.#givenTooEarly(deliveries, whole, new Set(lost.map(({ key }) => key)));
+    return { lost, violations: [...violations, ...early, ...skippers], skipped, repeated, figures, text, ...inSync };
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.#traffic[Symbol.asyncDispose]();
+  }
+
+  get #ledger(): Ledger {
+    return this.#traffic.ledger;
+  }
+
+  /** Every message of the topic on the masters of running groups, once all are visible. */
+  async #readable(): Promise<Delivery[]> {
+    const { site, topic } = this.#options;
+    const logs = this.#runningGroups.map(async (group) => {
+      const { deadline } = this.#options;
+      await this.#dispatched((await nextMaster(site, group, deadline)).address, group);
+      // A DLedger leader can step down while it is still listed, and then rejects reads.
+      const read = async () => {
+        const { address } = await site.servingMaster(group);
+        return await drainBroker(site.operator, { topic, brokerName: group, address, consumer: 'verdict' });
+      };
+      return await until(`the master of ${group} returns its messages`, read, () => true, deadline);
+    });
+    return (await Promise.all(logs)).flat();
+  }
+
+  /** Waits until a master's queues hold as many messages as its group acknowledged, or have stopped growing. */
+  async #dispatched(address: string, group: string): Promise<void> {
+    const { site, topic, deadline } = this.#options;
+    const acknowledged = this.#ledger.tally.count('SEND_OK', group);
+    let last = { visible: -1, sinceMs: 0 };
+    const poll = async () => {
+      // A master that has lost the topic counts as having no messages.
+      const stats = await site.operator.topicStats(address, topic).catch(() => []);
+      const visible = stats.reduce((sum, { minOffset, maxOffset }) => sum + maxOffset - minOffset, 0);
+      if (visible !== last.visible) last = { visible, sinceMs: Date.now() };
+      return last;
+    };
+    const ended = ({ visible, sinceMs }: typeof last) => visible >= acknowledged || Date.now() - sinceMs > stillMs;
+    await until('all acknowledged messages are readable', poll, ended, deadline);
+  }
+
+  /** Waits until the consumer has received these keys or stops making progress, and returns how many are missing. */
+  async #undelivered(keys: ReadonlySet<string>): Promise<number> {
+    let undelivered = [...keys];
+    let last = { missing: -1, sinceMs: 0 };
+    const poll = () => {
+      const { tally } = this.#ledger;
+      undelivered = undelivered.filter((key) => !tally.deliveredKeys.has(key));
+      const missing = undelivered.length;
+      if (missing !== last.missing) last = { missing, sinceMs: Date.now() };
+      return last;
+    };
+    const ended = ({ missing, sinceMs }: typeof last) => missing === 0 || Date.now() - sinceMs > stillMs;
+    return (await until('consumers have received all readable messages', poll, ended, this.#options.deadline)).missing;
+  }
+
+  /** Finds consumer offsets past the end of their queue. A returning consumer would skip the next messages there. */
+  async #offsetsBeyondTheEnd(): Promise<Violation[]> {
+    const { site } = this.#options;
+    const requests = this.#runningGroups.flatMap((group) =>
+      this.consumers.map(async ({ topic, consumerGroup }) => {
+        const { address } = await nextMaster(site, group, this.#options.deadline);
+        const { queues } = await site.operator.consumeStats(address, consumerGroup, topic);
+        return queues.filter(({ consumerOffset, brokerOffset }) => consumerOffset > brokerOffset);
+      }),
+    );
+    const beyond = (await Promise.all(requests)).flat();
+    return beyond.length === 0
+      ? []
+      : [violation('no-skip', 'consumer offsets are past the end of their queue', beyond)];
+  }
+
+  /**
+   * Finds delivered messages that no master has at the end. Only groups that are safe both before and after the upgrade
+   * are checked, because others do not guarantee this.
+   * @param lost the keys of lost acknowledged messages, which are reported separately
+   */
+  async #givenTooEarly(
+    deliveries: readonly Delivery[],
+    readable: readonly Delivery[],
+    lost: ReadonlySet<string>,
+  ): Promise<Violation[]> {
+    const safe = new Set(this.#safeNow.filter((group) => this.#safeBefore.has(group)));
+    const given = deliveries.filter(({ brokerName }) => safe.has(brokerName));
+    const find = (log: readonly Delivery[]) => deliveredMessagesKept(given, log, ({ key }) => lost.has(key));
+    const found = find(readable);
+    // Read again, because the last messages may have become visible in the meantime.
+    return found.length === 0 ? found : find([...readable, ...(await this.#readable())]);
+  }
+
+  get #safeNow(): string[] {
+    const isSafe = ({ prepared: { config } }: SiteMember) =>
+      roleModeOf(config) === 'elected' && isOn(config.allAckInSyncStateSet);
+    return this.#runningGroups.filter((group) => this.#options.site.replicas(group).every(isSafe));
+  }
+
+  get #runningGroups(): string[] {
+    const { site } = this.#options;
+    return [...site.groups(false), ...site.groups(true)].filter((group) => site.replicas(group).some(isRunning));
+  }
+
+  #placed<R extends SendAttempt | Delivery>(row: R, atMs: number): R {
+    const givenUpMs = this.#givenUp.get(row.brokerName);
+    return givenUpMs !== undefined && atMs <= givenUpMs ? { ...row, brokerName: row.brokerName + givenUpMark } : row;
+  }
+
+  #summary(log: readonly Delivery[], lost: number, repeated: number): string {
+    const { attempts, deliveries, tally } = this.#ledger;
+    return `${sendsText(attempts, tally, log)}; ${log.length} readable, ${deliveries.length} delivered, duplicates: ${repeated}, lost: ${lost}`;
+  }
+}
+
+/** Waits until a group has a master. On a busy machine, roles can also change between two steps. */
+export async function nextMaster(
+  site: Pick<Site, 'servingMaster'>,
+  group: string,
+  deadline: Deadline,
+): Promise<SiteMember> {
+  return await until(
+    `${group} has a master`,
+    () => site.servingMaster(group),
+    () => true,
+    deadline,
+  );
+}
+
+/** After this long without progress, no more messages are expected. */
+const stillMs = 5_000;
+const givenUpMark = ' (given up)';
+
+function placeOf({ brokerName, topic, queueId, queueOffset, key }: Delivery): string {
+  return `${topic}/${brokerName}/${queueId}@${queueOffset} ${key}`;
+}

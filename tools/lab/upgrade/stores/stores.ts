@@ -1,0 +1,48 @@
+import { existsSync, globSync, readdirSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { logEnd, segmentFiles } from '../../traffic/commit-log.ts';
+import type { SiteMember } from '../site.ts';
+
+/** Where a commit log begins and ends. */
+export interface LogEnds {
+  readonly minOffset: number;
+  /** The end of the last complete message. Equal to `minOffset` in an empty log. */
+  readonly maxOffset: number;
+}
+
+/** The offsets of a stopped broker's commit log, read from disk. Both are 0 if there is no log. */
+export function logEndsOnDisk(member: SiteMember): LogEnds {
+  const files = segmentFiles(...commitLogFolders(member).filter((folder) => existsSync(folder)));
+  return { minOffset: files[0]?.startOffset ?? 0, maxOffset: logEnd(files) };
+}
+
+/** The folders of a plain commit log. `storePathCommitLog` may list several, which the broker uses in rotation. */
+export function commitLogFolders({ prepared: { config, folder }, storeFolder }: SiteMember): string[] {
+  const { storePathCommitLog } = config;
+  if (storePathCommitLog === undefined) return [path.join(storeFolder!, 'commitlog')];
+  return String(storePathCommitLog)
+    .split(',')
+    .map((log) => path.resolve(folder, log.trim()));
+}
+
+/** Whether the store keeps its messages in a DLedger log, which no plain broker can read. */
+export function hasDledgerLog({ storeFolder }: SiteMember): boolean {
+  return globSync('dledger-*/data/*', { cwd: storeFolder! }).length > 0;
+}
+
+/** The names of the topics or consumer groups in the store's configuration file on disk. */
+export function namesInStore({ storeFolder }: SiteMember, what: 'topics' | 'subscriptionGroup'): string[] {
+  const table = what === 'topics' ? 'topicConfigTable' : 'subscriptionGroupTable';
+  const file = path.join(storeFolder!, 'config', `${what}.json`);
+  if (!existsSync(file)) return [];
+  const { [table]: entries } = JSON.parse(readFileSync(file, 'utf8')) as Record<string, object | undefined>;
+  return Object.keys(entries ?? {});
+}
+
+/** The store's existing epoch file and its backup. */
+export function epochFiles({ storeFolder, prepared: { config } }: SiteMember): string[] {
+  const file = String(config.storePathEpochFile ?? path.join(storeFolder!, 'epochFileCheckpoint'));
+  const folder = path.dirname(file);
+  if (!existsSync(folder)) return [];
+  return readdirSync(folder).filter((name) => name === path.basename(file) || name === `${path.basename(file)}.bak`);
+}

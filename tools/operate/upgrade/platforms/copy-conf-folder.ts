@@ -1,0 +1,71 @@
+import { command, manualWork, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
+import type { Server } from '../site/server.ts';
+import { isBelow } from '../../../model/deployment/place-on-machine.ts';
+import { installationOf, launchOf } from './launch.ts';
+import { hasAccessControl, type PlatformTask } from './platform.ts';
+
+const accountFiles = ['plain_acl.yml', 'acl/plain_acl.yml', 'tools.yml'];
+
+/**
+ * Returns the task that copies the user's `conf` folder into the new release. It is unknown which files the user
+ * edited, so all of them replace Apache RocketMQ's samples.
+ * @param homes the installation folders of both releases; null if unknown
+ * @param neighbours the servers on the same host
+ */
+export function copyConfFolderTask(
+  server: Server,
+  homes: { readonly old: string; readonly new: string } | null,
+  neighbours: readonly Server[] = [],
+): PlatformTask {
+  const run = (...args: string[]) => command(server.machine, args);
+  const startScript = `bin/run${server.role === 'broker' ? 'broker' : 'server'}.sh`;
+  const samples = "The new release comes with Apache's published sample accounts";
+  const rest =
+    'If you changed conf/logback_*.xml, repeat the changes in conf/rmq.*.logback.xml, which later 5.x releases read instead. Copy any jars that you added to lib. Keep the old folder: the rollback needs it, and it may hold stores or configurations that are still in use.';
+  const heap = `If you changed ${startScript}, for example its heap size, make the same changes in the new release`;
+  if (homes === null) {
+    const accounts = hasAccessControl(server)
+      ? [manualWork('copy', `${samples}. Replace plain_acl.yml, acl/ and tools.yml in its conf folder with yours.`)]
+      : [];
+    const files =
+      'Copy every file that you added to conf or changed there, such as rmq-proxy.json and TLS files, over those of the new release';
+    return { kind: 'carry over', parts: [...accounts, manualWork('copy', `${files}. ${heap}. ${rest}`)] };
+  }
+  const [old, next] = [`${homes.old}/conf`, `${homes.new}/conf`];
+  const user = neighbours.find((other) => !other.joins && usesFolder(other, homes.new));
+  const copy =
+    user === undefined
+      ? [
+          textPart(
+            `${samples} and settings. Remove the accounts, and copy all your files over the samples, including rmq-proxy.json and TLS files. If your files change before the first step, repeat both commands. If a server already runs from ${homes.new}, copy by hand instead, and keep its files:`,
+          ),
+          run('rm', '-f', ...accountFiles.map((file) => `${next}/${file}`)),
+          run('cp', '-a', `${old}/.`, `${next}/`),
+        ]
+      : [
+          textPart(`${user.name} already uses ${homes.new}, so copy only the files that are missing there:`),
+          run('cp', '-a', '-n', `${old}/.`, `${next}/`),
+          manualWork(
+            'copy',
+            `Of the files that differ, copy those that you changed for ${server.name}, such as rmq-proxy.json. ${samples}: replace ${accountFiles.join(', ')} with yours, or remove them.`,
+          ),
+        ];
+  const parts = [
+    textPart('List the files in which the two conf folders differ:'),
+    { ...run('diff', '-rq', old, next), readOnly: true },
+    ...copy,
+    textPart('Give the new release the owner of the old one:'),
+    run('chown', '-R', `--reference=${homes.old}/bin`, homes.new),
+    manualWork('edit', `${heap}. To find them, compare both scripts; the other differences come from the release:`),
+    { ...run('diff', `${homes.old}/${startScript}`, `${homes.new}/${startScript}`), readOnly: true },
+    manualWork('copy', rest),
+  ];
+  return { kind: 'carry over', parts };
+}
+
+function usesFolder(server: Server, folder: string): boolean {
+  const launch = launchOf(server);
+  if (launch === null) return false;
+  const { home, conf } = installationOf(launch);
+  return home === folder || isBelow(conf ?? '', folder);
+}

@@ -1,0 +1,84 @@
+import { satisfies } from 'semver';
+import { knownIssues } from '../../../model/known-issues/known-issue.ts';
+import type { ScriptStep } from '../../../lab/upgrade/script.ts';
+import { isConfiguredMaster, operationsOf, roleModeOf, type SiteMember } from '../../../lab/upgrade/site.ts';
+import type { Upgrade } from '../plan/fit.ts';
+import type { PlannedFiles } from '../plan/new-files.ts';
+import { type Instruction, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
+import { isUpgraded, stepsOn } from '../plan/steps-on.ts';
+
+/** How a rollback can lose data, and what prevents it. */
+export interface RollbackWarning {
+  readonly instruction: Instruction;
+  /** The numbers of the steps after which the warning applies. */
+  readonly steps: readonly number[];
+}
+
+export function rollbackWarningsOf(files: PlannedFiles & Pick<Upgrade, 'from' | 'to'>): RollbackWarning[] {
+  if (!files.script.some(({ rollback }) => rollback !== null)) return [];
+  return [...oldMasters(files), ...unreadByOld(files)];
+}
+
+/**
+ * Warns that a rollback restores the old master, although a group that entered controller mode may have failed over
+ * since.
+ */
+function oldMasters({ members, script }: PlannedFiles): RollbackWarning[] {
+  const enters = ({ action }: ScriptStep) => action.verb === 'set' && 'enableControllerMode' in action.of;
+  const masters = members.filter(
+    (member) => stepsOn(script, member).some(enters) && isConfiguredMaster(member.prepared.config),
+  );
+  const byGroup = Map.groupBy(script, ({ members: [first] }) => first?.group);
+  return masters.map((master) => {
+    const { labels, group } = master;
+    const own = byGroup.get(group)!;
+    const start = own.findIndex(({ action }, i) => action.verb === 'start' && i > own.findIndex(enters));
+    const wipe = operationsOf(master).mqadmin(
+      ['wipeWritePerm', '-n', labels.namesrvs ?? '', '-b', group!],
+      isUpgraded(script, master),
+    );
+    const parts = [
+      textPart(
+        `The rollback makes ${labels.name} the master of ${group} again. Messages that it has not copied from a later master are lost. If a failover has happened, stop the writes just before you roll this group back:`,
+      ),
+      wipe,
+      textPart('Continue when commitLogMaxOffset has been equal on its replicas, and unchanged, for a minute.'),
+    ];
+    return { instruction: { host: wipe.host, parts }, steps: own.slice(start).map(({ number }) => number) };
+  });
+}
+
+/** Warns about the old release's known issues with stores that the new release has written to. */
+function unreadByOld({ script, from, to }: PlannedFiles & Pick<Upgrade, 'from' | 'to'>): RollbackWarning[] {
+  const first = firstOwnMessages(script);
+  const [old, next] = [from.rocketmq, to.rocketmq];
+  if (first === null || old === null || next === null) return [];
+  const issues = knownIssues().filter(
+    ({ hits, affected }) => hits.during === 'way-back' && satisfies(old, affected) && !satisfies(next, affected),
+  );
+  const steps = script.flatMap(({ number }) => (number >= first ? [number] : []));
+  return issues.map(({ title, avoid }) => ({
+    instruction: {
+      host: null,
+      parts: [textPart(`This risk applies once step ${first} has started. ${title} ${avoid?.text ?? ''}`.trim())],
+    },
+    steps,
+  }));
+}
+
+/**
+ * Returns the first step that starts an upgraded broker that can be master. Until then, all messages were written by
+ * the old release.
+ */
+function firstOwnMessages(script: readonly ScriptStep[]): number | null {
+  const upgraded = new Set<SiteMember>();
+  for (const { number, action, members } of script) {
+    if (action.verb === 'upgrade' && action.of === 'to') for (const member of members) upgraded.add(member);
+    if (action.verb === 'start' && members.some((member) => upgraded.has(member) && mayBeMaster(member))) return number;
+  }
+  return null;
+}
+
+function mayBeMaster({ role, prepared: { config } }: SiteMember): boolean {
+  return role === 'broker' && (roleModeOf(config) !== 'fixed' || isConfiguredMaster(config));
+}

@@ -1,0 +1,31 @@
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
+import { test } from 'node:test';
+import { parse } from 'yaml';
+import { projectRoot } from '../../../base/paths/project-root.ts';
+import { builtInScenarios } from './scenario-ids.ts';
+import { withStableKeys } from './scenario-names.ts';
+
+test('scenarios in an old report get their ids, even if two had the same title', () => {
+  const uri = 'features/replication/acknowledgement.feature';
+  const old = [60, 45].map((line) => ({ uri, line, name: 'a slave freezes' }));
+  assert.deepEqual(
+    withStableKeys([...old, { uri: 'my.feature', line: 3, name: 'mine' }]).map(([key]) => key),
+    ['all-ack-waits-for-slave', 'all-ack-withholds-delivery', 'my.feature: mine'],
+  );
+});
+
+test('the tables of former titles and of durations refer to ids that exist', () => {
+  const ids = new Set(builtInScenarios().map(({ id }) => id));
+  const tables = (file: string) =>
+    Object.values(parse(readFileSync(path.join(projectRoot, 'matrix', file), 'utf8')) as Record<string, object>);
+  const named = [
+    ...tables('former-titles.yaml').flatMap(Object.values),
+    ...tables('durations.yaml').flatMap(Object.keys),
+  ];
+  assert.deepEqual(
+    named.filter((id: string) => !ids.has(id)),
+    [],
+  );
+});

@@ -1,0 +1,178 @@
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
+import { AstBuilder, GherkinClassicTokenMatcher, Parser } from '@cucumber/gherkin';
+import { type FeatureChild, IdGenerator, type RuleChild, type Tag } from '@cucumber/messages';
+import { parseYaml } from '../../../base/input/yaml-file.ts';
+import { requirementsTable } from '../tables.ts';
+import { projectRoot } from '../../../base/paths/project-root.ts';
+import { tableLines } from '../../../base/text/table.ts';
+
+export interface Requirement {
+  readonly id: string;
+  readonly text: string;
+  /** The source: a page of Apache RocketMQ's documentation, or an issue. */
+  readonly page: string;
+  /** Why the requirement has no scenario. If absent, it must have one. */
+  readonly none?: string;
+}
+
+export interface RequirementFamily {
+  readonly family: string;
+  readonly about: string;
+  readonly requirements: readonly Requirement[];
+}
+
+/** A scenario or one table of examples, with the requirements named by its own and inherited tags. */
+export interface TaggedScenario {
+  readonly uri: string;
+  /** The line of the scenario or outline or, for a table with its own tags, of its first row. */
+  readonly line: number;
+  readonly name: string;
+  readonly requirements: readonly string[];
+  /** All tags, without the `@`. */
+  readonly tags: readonly string[];
+}
+
+/** A requirement with its scenarios. `stale`: it has both a scenario and a reason for having none. */
+export interface CoveredRequirement extends Requirement {
+  readonly scenarios: readonly TaggedScenario[];
+  readonly state: 'scenario' | 'reason' | 'MISSING' | 'stale';
+  /** The planted defects that its scenarios detect, which proves that they can fail. */
+  readonly provedBy: readonly string[];
+}
+
+/** A planted defect, and the ids of the requirements whose scenarios detect it. */
+export interface PlantedProof {
+  readonly name: string;
+  readonly proves: readonly string[];
+}
+
+export interface Coverage {
+  readonly families: readonly {
+    readonly family: string;
+    readonly about: string;
+    readonly covered: readonly CoveredRequirement[];
+  }[];
+  /** Requirement tags in features that match no requirement. */
+  readonly unknownTags: readonly { readonly tag: string; readonly uri: string }[];
+}
+
+const requirementTag = /^CTL-/;
+
+/** Parses `matrix/requirements.yaml`. Throws for a duplicate id, an id in the wrong family, or unknown keys. */
+export function parseRequirements(text: string): RequirementFamily[] {
+  const families = parseYaml(text, requirementsTable, 'matrix/requirements.yaml');
+  const seen = new Set<string>();
+  for (const { family, requirements } of families) {
+    for (const { id } of requirements) {
+      if (!id.startsWith(`${family}-`)) throw new Error(`${id} is listed in family ${family}.`);
+      if (seen.has(id)) throw new Error(`${id} occurs twice in the requirements.`);
+      seen.add(id);
+    }
+  }
+  return families;
+}
+
+let read: readonly RequirementFamily[] | null = null;
+
+/** Reads `matrix/requirements.yaml`, once per process. */
+export function readRequirements(): readonly RequirementFamily[] {
+  return (read ??= parseRequirements(readFileSync(path.join(projectRoot, 'matrix/requirements.yaml'), 'utf8')));
+}
+
+/** The scenarios of one feature file, with their inherited requirements. Throws for invalid Gherkin. */
+export function taggedScenarios(uri: string, gherkin: string): TaggedScenario[] {
+  const parser = new Parser(new AstBuilder(IdGenerator.incrementing()), new GherkinClassicTokenMatcher());
+  const { feature } = parser.parse(gherkin);
+  return feature === undefined ? [] : scenariosIn(uri, feature.children, feature.tags);
+}
+
+function scenariosIn(
+  uri: string,
+  children: readonly (FeatureChild | RuleChild)[],
+  inherited: readonly Tag[],
+): TaggedScenario[] {
+  return children.flatMap((child) => {
+    if ('rule' in child && child.rule) return scenariosIn(uri, child.rule.children, [...inherited, ...child.rule.tags]);
+    const { scenario } = child;
+    if (scenario === undefined) return [];
+    const own = [...inherited, ...scenario.tags];
+    const { name, location, examples } = scenario;
+    const plain = { tags: [], tableBody: [{ location }] };
+    return (examples.length === 0 ? [plain] : examples).flatMap(({ tags, tableBody: [first] }) => {
+      // A table without rows runs nothing.
+      if (first === undefined) return [];
+      const all = [...own, ...tags].map((tag) => tag.name.slice(1));
+      const { line } = tags.length > 0 ? first.location : location;
+      return { uri, line, name, requirements: all.filter((tag) => requirementTag.test(tag)), tags: all };
+    });
+  });
+}
+
+export function coverageOf(
+  families: readonly RequirementFamily[],
+  scenarios: readonly TaggedScenario[],
+  proofs: readonly PlantedProof[] = [],
+): Coverage {
+  const known = new Set(families.flatMap(({ requirements }) => requirements.map(({ id }) => id)));
+  const unknownTags = scenarios.flatMap(({ uri, requirements }) =>
+    requirements.filter((id) => !known.has(id)).map((id) => ({ tag: `@${id}`, uri })),
+  );
+  const covered = (requirement: Requirement): CoveredRequirement => {
+    const own = scenarios.filter(({ requirements }) => requirements.includes(requirement.id));
+    const provedBy = proofs.filter(({ proves }) => proves.includes(requirement.id)).map(({ name }) => name);
+    return { ...requirement, scenarios: own, state: stateOf(own.length > 0, requirement.none !== undefined), provedBy };
+  };
+  return {
+    families: families.map(({ family, about, requirements }) => ({
+      family,
+      about,
+      covered: requirements.map(covered),
+    })),
+    unknownTags,
+  };
+}
+
+function stateOf(hasScenario: boolean, hasReason: boolean): CoveredRequirement['state'] {
+  if (hasScenario) return hasReason ? 'stale' : 'scenario';
+  return hasReason ? 'reason' : 'MISSING';
+}
+
+/** Whether every requirement has either a scenario or a reason, and every tag names a requirement. */
+export function isCoverageComplete({ families, unknownTags }: Coverage): boolean {
+  const states = families.flatMap(({ covered }) => covered.map(({ state }) => state));
+  return unknownTags.length === 0 && !states.includes('MISSING') && !states.includes('stale');
+}
+
+/** Formats the coverage: a heading per family and an entry per requirement. */
+export function renderCoverage(coverage: Coverage): string {
+  const lines = coverage.families.flatMap(({ family, about, covered }) => [
+    `${family}  ${about}: ${share(covered)}`,
+    ...tableLines(
+      covered.map(({ id, text }) => [id, text]),
+      { indent: '  ', minWidths: [11] },
+    ).map((line, i) => `${line}\n${standsFor(covered[i]!)}`),
+    '',
+  ]);
+  const unknown = coverage.unknownTags.map(({ tag, uri }) => `UNKNOWN TAG ${tag} in ${uri}`);
+  const all = coverage.families.flatMap(({ covered }) => covered);
+  return [...lines, ...unknown, `all: ${share(all)}`].join('\n');
+}
+
+function standsFor({ state, none, scenarios, provedBy }: CoveredRequirement): string {
+  const where = scenarios.map(({ uri, name }) => `               ${uri}: ${name}`);
+  if (state === 'MISSING') return '               MISSING';
+  if (state === 'reason') return `               none: ${none}`;
+  const stale = state === 'stale' ? [`               STALE REASON, it has a scenario: ${none}`] : [];
+  const proof = provedBy.length === 0 ? 'unproved' : `proved by ${provedBy.join(', ')}`;
+  return [...stale, ...where, `               ${proof}`].join('\n');
+}
+
+function share(covered: readonly CoveredRequirement[]): string {
+  const count = (state: CoveredRequirement['state']) =>
+    covered.filter((requirement) => requirement.state === state).length;
+  const has = count('scenario') + count('stale');
+  const proved = covered.filter(({ provedBy }) => provedBy.length > 0).length;
+  const percent = Math.floor((100 * has) / covered.length);
+  return `${has} of ${covered.length} have a scenario (${percent} %), ${proved} ${proved === 1 ? 'is' : 'are'} proved by a planted defect, ${count('reason')} untested with a reason, ${count('MISSING')} are MISSING`;
+}

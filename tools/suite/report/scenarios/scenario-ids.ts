@@ -1,0 +1,75 @@
+// A scenario's id is its tag `@id:<name>`. A row of an outline appends `/` and its cell in the column `id`. Unlike lines and titles, ids
+// do not change when a feature is edited, so known issues, planted defects, durations and results refer to them.
+import { globSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { AstBuilder, compile, GherkinClassicTokenMatcher, Parser } from '@cucumber/gherkin';
+import { type GherkinDocument, IdGenerator, type Pickle, type Scenario } from '@cucumber/messages';
+import { projectRoot } from '../../../base/paths/project-root.ts';
+import type { NamedScenario } from './scenario-names.ts';
+
+const idTagPrefix = '@id:';
+
+/** A scenario as its feature file defines it. Each row of an outline is one. */
+export interface DefinedScenario extends NamedScenario {
+  readonly tags: readonly string[];
+  readonly steps: Pickle['steps'];
+}
+
+/** Returns undefined for a scenario without the tag. Without an `id` column, a row is identified by its number. */
+export function scenarioId(
+  { feature }: GherkinDocument,
+  { astNodeIds: [scenarioNode, rowNode] }: Pick<Pickle, 'astNodeIds'>,
+): string | undefined {
+  const scenario = (feature?.children ?? [])
+    .flatMap(({ rule, scenario }) => (rule === undefined ? [scenario] : rule.children.map((child) => child.scenario)))
+    .find((one) => one?.id === scenarioNode);
+  const name = scenario?.tags.find((tag) => tag.name.startsWith(idTagPrefix))?.name.slice(idTagPrefix.length);
+  return name === undefined || rowNode === undefined ? name : `${name}/${rowId(scenario!, rowNode)}`;
+}
+
+function rowId({ examples }: Scenario, rowNode: string): string {
+  const rows = examples.flatMap(({ tableHeader, tableBody }) => {
+    const column = tableHeader?.cells.findIndex(({ value }) => value === 'id') ?? -1;
+    return tableBody.map(({ id, cells }) => ({ id, name: cells[column]?.value }));
+  });
+  const index = rows.findIndex(({ id }) => id === rowNode);
+  return rows[index]!.name ?? String(index + 1);
+}
+
+/** Throws on text that is not Gherkin. @param uri relative to the project's folder */
+export function scenariosOfFile(uri: string): DefinedScenario[] {
+  const newId = IdGenerator.incrementing();
+  const parser = new Parser(new AstBuilder(newId), new GherkinClassicTokenMatcher());
+  const document = parser.parse(readFileSync(path.resolve(projectRoot, uri), 'utf8'));
+  return compile(document, uri, newId).map((pickle) => ({
+    id: scenarioId(document, pickle),
+    uri,
+    line: pickle.location!.line,
+    name: pickle.name,
+    tags: pickle.tags.map(({ name }) => name),
+    steps: pickle.steps,
+  }));
+}
+
+let builtIn: readonly DefinedScenario[] | undefined;
+
+/** The scenarios that come with Switchlab. */
+export function builtInScenarios(): readonly DefinedScenario[] {
+  return (builtIn ??= globSync('features/**/*.feature', { cwd: projectRoot }).sort().flatMap(scenariosOfFile));
+}
+
+/** Whether `reference` is this id, or that of the outline of which this is a row. */
+export function refersTo(reference: string, id: string | undefined): boolean {
+  return id !== undefined && (id === reference || id.startsWith(`${reference}/`));
+}
+
+/** The built-in scenario with this id, or the rows of the outline. Empty for an unknown id. */
+export function scenariosWithId(reference: string): DefinedScenario[] {
+  return builtInScenarios().filter(({ id }) => refersTo(reference, id));
+}
+
+/** Paths for Cucumber that select these scenarios: `file:line:line`. */
+export function pathsOf(scenarios: readonly NamedScenario[]): string[] {
+  const byFile = Map.groupBy(scenarios, ({ uri }) => uri);
+  return [...byFile].map(([uri, own]) => [uri, ...own.map(({ line }) => line)].join(':'));
+}

@@ -1,0 +1,111 @@
+import { existsSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { stringify } from 'yaml';
+import { baseProfileName } from '../../../lab/settings/profile.ts';
+import { readYaml } from '../../../base/input/yaml-file.ts';
+import { durationsTable } from '../tables.ts';
+import { byFileAndLine, withStableKeys, type NamedScenario } from './scenario-names.ts';
+import type { RunReport, Shard } from '../types.ts';
+import { projectRoot } from '../../../base/paths/project-root.ts';
+
+/** Recorded durations in seconds, by scenario id. */
+export type Durations = Readonly<Record<string, number>>;
+export type DurationsByProfile = Readonly<Record<string, Durations>>;
+
+const durationsFile = path.join(projectRoot, 'matrix/durations.yaml');
+const header = `# How long each scenario takes with the timings of a profile, in seconds. \`--shard i/n\` and \`--budget\` use these times.
+# Written by \`npm run report -- durations RUN\`; a scenario that is not listed is estimated from its time with other timings, or
+# from the average of the others.
+`;
+
+/** An item to distribute. The name breaks ties between equal durations. */
+interface Timed {
+  readonly name: string;
+  readonly seconds: number;
+}
+
+/** The items of one shard. Items are assigned longest first, each to the least loaded shard, deterministically. */
+export function itemsOfShard<T extends Timed>(items: readonly T[], { index, of }: Shard): T[] {
+  const longestFirst = [...items].sort((a, b) => b.seconds - a.seconds || (a.name < b.name ? -1 : 1));
+  const loads = Array.from<number>({ length: of }).fill(0);
+  return longestFirst.filter(({ seconds }) => {
+    const least = loads.indexOf(Math.min(...loads));
+    loads[least]! += seconds;
+    return least === index - 1;
+  });
+}
+
+/** Adds each scenario's duration. One without a recording gets the mean of the others. */
+export function timeEach<P extends NamedScenario>(
+  planned: readonly P[],
+  durations: Durations,
+): { readonly name: string; readonly scenario: P; readonly seconds: number }[] {
+  const named = withStableKeys(planned);
+  const known = named.map(([name]) => durations[name]).filter((seconds) => seconds !== undefined);
+  const usual = known.length === 0 ? 1 : known.reduce((sum, seconds) => sum + seconds, 0) / known.length;
+  return named.map(([name, scenario]) => ({ name, scenario, seconds: durations[name] ?? usual }));
+}
+
+/** The scenarios of one shard, balanced by their durations. */
+export function scenariosOfShard<P extends NamedScenario>(
+  planned: readonly P[],
+  durations: Durations,
+  shard: Shard,
+): P[] {
+  return itemsOfShard(timeEach(planned, durations), shard)
+    .map(({ scenario }) => scenario)
+    .sort(byFileAndLine);
+}
+
+/** The recorded or estimated durations for a profile. */
+export function readDurations(profile: string): Durations {
+  return durationsOf(baseProfileName(profile), readAll());
+}
+
+/**
+ * The durations for a profile. A scenario never run with it is estimated from another profile, scaled by their ratio on
+ * shared scenarios. An unrecorded profile uses the slowest one, so that budgets hold.
+ */
+export function durationsOf(profile: string, all: DurationsByProfile): Durations {
+  const slowestFirst = Object.values(all).sort((a, b) => meanOf(b) - meanOf(a));
+  const own = all[profile] ?? slowestFirst[0] ?? {};
+  const estimated = slowestFirst.map((other) => {
+    const shared = Object.keys(other).filter((name) => name in own);
+    const slower = shared.length === 0 ? 1 : sumOf(own, shared) / sumOf(other, shared);
+    return Object.fromEntries(Object.entries(other).map(([name, seconds]) => [name, seconds * slower]));
+  });
+  return Object.assign({}, ...estimated.reverse(), own) as Durations;
+}
+
+function meanOf(durations: Durations): number {
+  const names = Object.keys(durations);
+  return sumOf(durations, names) / names.length;
+}
+
+function sumOf(durations: Durations, names: readonly string[]): number {
+  return names.reduce((sum, name) => sum + durations[name]!, 0);
+}
+
+/**
+ * Stores a run's durations in `matrix/durations.yaml`, keeping the entries of scenarios that it did not complete.
+ * Returns how many were stored.
+ */
+export function recordDurations({ scenarios, profile }: RunReport): number {
+  const seconds = (ms: number) => Math.max(0.1, Math.round(ms / 100) / 10);
+  const ended = withStableKeys(scenarios).filter(([, { verdict }]) => ['pass', 'deviates', 'fail'].includes(verdict));
+  const measured = ended.map(([name, { durationMs }]) => [name, seconds(durationMs)] as const);
+  const all = readAll();
+  const own = Object.entries({ ...all[profile], ...Object.fromEntries(measured) });
+  const sorted = { ...all, [profile]: Object.fromEntries(own.sort(byName)) };
+  const text = stringify(Object.fromEntries(Object.entries(sorted).sort(byName)), { lineWidth: 0 });
+  writeFileSync(durationsFile, header + text);
+  return measured.length;
+}
+
+function byName([a]: readonly [string, unknown], [b]: readonly [string, unknown]): number {
+  return a < b ? -1 : 1;
+}
+
+function readAll(): DurationsByProfile {
+  return existsSync(durationsFile) ? readYaml(durationsFile, durationsTable) : {};
+}

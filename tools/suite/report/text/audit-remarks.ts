@@ -1,0 +1,40 @@
+import { auditNotes } from '../../../lab/audit/notes.ts';
+import { allCapabilities, capabilities } from '../../../lab/targets/capabilities.ts';
+import { counted } from '../../../base/text/units.ts';
+import type { ScenarioResult } from '../types.ts';
+
+/** Summarizes the final audits of a run: the known issues that they found and the checks that they skipped. */
+export function auditRemarks(
+  scenarios: readonly Pick<ScenarioResult, 'observations' | 'absentIssues' | 'knownIssues'>[],
+): string[] {
+  const valuesOf = (kind: string) =>
+    scenarios.flatMap(({ observations }) => observations.filter(({ what }) => what === kind).map(({ value }) => value));
+  const issues = [...Map.groupBy(valuesOf(auditNotes.knownIssue), String)]
+    .map(([id, { length }]) => `${id} (${length} scenario${length === 1 ? '' : 's'})`)
+    .sort();
+  const undeclared = valuesOf(auditNotes.skipped);
+  const skipped = allCapabilities
+    .filter((capability) => undeclared.includes(capability))
+    .map((capability) => `${capabilities[capability]} (${capability})`);
+  const skippedEndings = valuesOf(auditNotes.skippedEnding).length;
+  const unread = valuesOf(auditNotes.notChecked).filter((what) => what === auditNotes.unreadMessages).length;
+  const shown = [...scenarios.flatMap(({ knownIssues = [] }) => knownIssues), ...valuesOf(auditNotes.knownIssue)];
+  const absent = [...new Set(scenarios.flatMap(({ absentIssues = [] }) => absentIssues))].filter(
+    (id) => !shown.includes(id),
+  );
+  return [
+    ...(absent.length === 0 ? [] : [`Known issues that no longer show in this build: ${absent.sort().join(', ')}.`]),
+    ...(unread === 0 ? [] : [`Not checked in ${counted(unread, 'scenario')}: ${auditNotes.unreadMessages}.`]),
+    ...(skippedEndings === 0
+      ? []
+      : [
+          `${counted(skippedEndings, 'planned ending')} of the final audit could not run; each scenario's observations say why.`,
+        ]),
+    ...(issues.length === 0
+      ? []
+      : [`The final audit found known issues, which do not fail any scenario: ${issues.join(', ')}.`]),
+    ...(skipped.length === 0
+      ? []
+      : [`Not checked, because the target does not declare the capability: ${skipped.join('; ')}.`]),
+  ];
+}

@@ -1,0 +1,88 @@
+import type { Check } from '../../../lab/check/checks.ts';
+
+/** What each check expects, and the symptom of its violation. Ordered by severity, the worst first. */
+export const checkDescriptions: Readonly<Record<Check, readonly [expected: string, symptom: string]>> = {
+  'no-acknowledged-loss': ['no acknowledged message is lost', 'acknowledged messages are lost'],
+  'acknowledged-in-sync-replicas': [
+    'every in-sync replica has all acknowledged messages',
+    'an in-sync replica lacks acknowledged messages',
+  ],
+  'given-out-stays': ['a delivered message stays readable', 'a consumer gets messages that are later lost'],
+  'one-value-per-place': [
+    'a queue offset always returns the same message',
+    'a queue offset returns two different messages',
+  ],
+  'nothing-invented': ['consumers get only messages that were sent', 'a consumer gets messages that were never sent'],
+  'exactly-once': [
+    'each message is stored once, at the acknowledged offset',
+    'messages are stored twice or in the wrong place',
+  ],
+  'order-within-queue': ['a queue keeps the order in which messages were sent', 'messages of a queue are out of order'],
+  'consumed-in-order': ['an orderly consumer gets messages in order', 'an orderly consumer gets messages out of order'],
+  'queue-lock': ['one orderly consumer at a time holds a queue', 'two orderly consumers hold the same queue'],
+  filter: [
+    'consumers get exactly the messages that match their filter',
+    'consumers do not get exactly the messages that match their filter',
+  ],
+  'filter-position': [
+    'the offset of a consumer with a filter only advances',
+    'the offset of a consumer with a filter moves backwards',
+  ],
+  contents: ['messages arrive as they were sent', 'messages are altered'],
+  'one-master-per-epoch': ['each epoch has one master', 'an epoch has two masters'],
+  'master-epoch-monotone': ['the master epoch never decreases', 'the master epoch decreases'],
+  'confirm-offset-monotone': ['the confirm offset never decreases', 'the confirm offset decreases'],
+  'epochs-equal': ['replicas have the same epochs and log end', 'replicas have different epoch histories'],
+  restart: ['messages survive a restart of all servers', 'messages are lost after a restart of all servers'],
+  'operator-changes': ['changes by an operator are kept', 'changes by an operator are lost'],
+  'group-progress': [
+    'a consumer group continues at its committed offset',
+    'the offset of a consumer group moves backwards',
+  ],
+  'broker-ids': ['a broker id belongs to one broker', 'a broker id is reassigned to another broker'],
+  'log-kept': ['brokers keep their commit log', 'a broker discards its whole log and copies it again'],
+  'sync-state-set': ['the SyncStateSet is stable and has only live replicas', 'the SyncStateSet is wrong'],
+  routes: ['routes list exactly the running brokers and their queues', 'NameServers return wrong routes'],
+  'stale-routes': ['NameServers drop stopped brokers and deleted topics', 'NameServers keep stale routes'],
+  'slave-ends': [
+    'in-sync slaves serve the same messages as their master',
+    'an in-sync slave withholds messages from consumers',
+  ],
+  'held-pull': ['a new message wakes a waiting consumer', 'consumers that wait for a message get it late'],
+  index: ['messages are found by key, id and time', 'messages are not found by key, id or time'],
+  'stored-queues': ['queues keep their messages', 'queues lose messages'],
+  'committed-delivered': ['every committed transaction is delivered', 'committed messages are lost'],
+  'rolled-back-never': ['no rolled-back message is delivered', 'rolled-back messages are delivered'],
+  'committed-once': ['a committed message is stored once', 'committed messages are duplicated'],
+  'timer-delivered': ['every timer message is delivered', 'timer messages are lost'],
+  'recalled-never': ['no recalled message is delivered', 'recalled messages are delivered'],
+  'timer-once': ['a timer message is delivered once', 'timer messages are duplicated'],
+  'timer-not-early': ['no timer message is delivered before its time', 'timer messages are delivered early'],
+  waiting: ['each delayed message is delivered once', 'delayed messages are lost or duplicated'],
+  'pop-delivered': ['POP consumers get every message', 'POP consumers miss messages'],
+  'pop-acknowledged': [
+    'a message that a POP consumer acknowledged is not delivered again',
+    'acknowledged POP messages are delivered again',
+  ],
+  'pop-invisible': [
+    'a popped message is hidden for its invisible time',
+    'popped messages are delivered again too early',
+  ],
+  'no-skip': ['consumers skip no message', 'consumers skip messages'],
+  'controller-log': ['all running controllers have the same log', 'the logs of the controllers differ'],
+  election: ['a master is elected only after a fault or on request', 'masters are elected repeatedly'],
+  settings: ['brokers keep the settings that an operator changed', 'changed settings are lost'],
+  'chosen-queue': [
+    'a message is stored in the queue that its producer chose',
+    'messages are stored in the wrong queue',
+  ],
+  'retry-topic': ['a retried message keeps its topic', 'retried messages have the wrong topic'],
+  'retry-pause': ['a retry waits for its delay', 'messages are retried too early'],
+  'asked-in-time': ['a transaction is checked only after its timeout', 'transactions are checked too early'],
+  replies: ['a reply reaches the producer of the request', 'replies are lost'],
+  answers: ['a slow client gets all of its responses', 'a slow client gets no responses'],
+  undisturbed: [
+    'clients see no errors or duplicates without a failover',
+    'clients see errors or duplicates without a failover',
+  ],
+};

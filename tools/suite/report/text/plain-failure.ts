@@ -1,0 +1,85 @@
+import { type FailedWait, type FailureDetails, failoverText } from '../../../base/failure.ts';
+import { waitedText } from '../../../base/waiting/load-aware-deadline.ts';
+import { readableJson, readableMessage, shortened, withoutData } from './readable-json.ts';
+
+/** A step's failure in readable form. `report.json` keeps the full text. */
+export interface PlainFailure {
+  /** What should have been true, as a clause; null if neither the message nor the context says it. */
+  readonly expected: string | null;
+  /** What was seen instead, as a clause. */
+  readonly seen: string;
+  /** `Expected that …, but ….`, and any further sentences. */
+  readonly text: string;
+  /** The raw response or log text, or null if there is none. */
+  readonly data: string | null;
+}
+
+/** Context from the scenario that completes a failure's message. */
+export interface FailureContext {
+  /** For a message that does not state an expectation itself. */
+  readonly expected?: string;
+  /** The circumstance, such as ` when the master is killed`. */
+  readonly when?: string;
+  /** Precedes a message that may not be a clause: `the check failed: `. */
+  readonly lead?: string;
+}
+
+/** Messages for the Cucumber statuses of steps that could not run. */
+const stepStates: Readonly<Record<string, string>> = {
+  UNDEFINED: 'No such step exists.',
+  AMBIGUOUS: 'Several steps match this text.',
+  PENDING: 'The step is not implemented yet.',
+};
+
+export function plainFailure(failure: FailureDetails, context: FailureContext = {}): PlainFailure {
+  const { kind, wait } = failure;
+  const { when = '', lead = '' } = context;
+  const condition = failure.expected ?? wait?.condition ?? context.expected ?? null;
+  const expected = kind === 'timeout' && wait ? `${condition} within ${wait.deadlineMs / 1000} s` : condition;
+  const [raw, data] = wait === undefined ? ofMessage(failure) : [ofLastPoll(wait), `Last seen: ${wait.last}`];
+  const seen = failure.seen?.replaceAll(/\s+/g, ' ') || raw;
+  const clause = !failure.seen && wait === undefined ? lead + seen : seen;
+  const first = expected === null ? withFullStop(capitalized(seen)) : expectedBut(expected + when, clause);
+  return { expected, seen, text: [first, ...circumstances(failure)].join(' '), data };
+}
+
+/**
+ * Sentences about a preceding failover or a busy machine. Other failures mention a busy machine in their own message.
+ */
+function circumstances({ kind, wait, busy, failover }: FailureDetails): string[] {
+  if (failover !== undefined && kind !== 'failover')
+    return [`This was preceded by ${failoverText(failover)}${busy === undefined ? '' : `, while ${busy}`}.`];
+  if (wait === undefined || busy === undefined) return [];
+  if (kind === 'lapse' || wait.waitedMs === undefined) return [`This happened while ${busy}.`];
+  return [`The wait was extended to ${waitedText(wait.waitedMs)}, because ${busy}.`];
+}
+
+/** Steps and conditions of waits are clauses in the present tense, so this form needs no change of their grammar. */
+export function expectedBut(expected: string, seen: string): string {
+  return withFullStop(`Expected that ${expected}, but ${seen}`);
+}
+
+function ofMessage({ message, seen }: FailureDetails): readonly [seen: string, data: string | null] {
+  const [first = '', ...rest] = (stepStates[message] ?? message).split('\n');
+  const isComplete = seen === undefined && withoutData(first)[1] === null;
+  return [readableMessage(first), (isComplete ? rest.join('\n') : message) || null];
+}
+
+const errorLengthMax = 240;
+
+/** For a wait without a description of its own, and one whose last poll threw. */
+function ofLastPoll({ last, lastIsJson }: FailedWait): string {
+  if (['false', 'null', 'undefined', '[]', ''].includes(last)) return 'the condition was false at the last poll';
+  const line = last.trim().split('\n')[0]!;
+  if (lastIsJson) return `the last poll returned ${shortened(readableJson(line))}`;
+  return `the last poll reported: ${shortened(readableMessage(line), errorLengthMax)}`;
+}
+
+/** Capitalizes the first word, unless it is a name such as `broker-a-0` or `electMaster`. */
+export function capitalized(text: string): string {
+  return /^[a-z]+(?=[ ,:]|$)/.test(text) ? text.charAt(0).toUpperCase() + text.slice(1) : text;
+}
+
+export function withFullStop(text: string): string {
+  return /[.!?…]$/.test(text) ? text : `${text}.`;
+}

@@ -1,0 +1,209 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { type SendAttempt, occurrencesOf, type Violation, violationsOf } from '../../../lab/check/ledger.ts';
+import { inAuditPhase } from '../../../lab/audit/audit-phase.ts';
+import { ConditionFailure, failureDetails, NotYet, ProcessExit } from '../../../base/errors.ts';
+import { shortDeadline, failureOf, timeoutFailure, lapseFailure } from '../../../base/waiting/failed-wait.fixture.ts';
+import { until } from '../../../base/waiting/until.ts';
+import { describeSends } from '../../../lab/traffic/descriptions.ts';
+import { plainFailure } from './plain-failure.ts';
+import { reasonFor } from './reason.ts';
+import type { ScenarioResult, StepResult } from '../types.ts';
+import { reasonOf, runSummary } from '../verdict.ts';
+import type { FailureDetails } from '../../../base/failure.ts';
+import { failoverFailure } from '../../../lab/assertions/roles/unexpected-failovers.ts';
+import type { MasterSwitch } from '../../../lab/cluster/master-switches.ts';
+import { reportedViolation } from '../evidence.ts';
+
+const step = (kind: string, text: string, failure?: FailureDetails): StepResult => ({
+  kind,
+  keyword: 'Then',
+  text,
+  status: failure === undefined ? 'PASSED' : 'FAILED',
+  endedMs: 0,
+  durationMs: 0,
+  message: failure ? 'never read' : null,
+  failureDetails: failure,
+});
+
+const assertion = (message: string) => new ConditionFailure(message).details;
+
+/** A scenario that fails with these details at a `Then` step, after the master is killed. */
+function failing(promise: string, failure: FailureDetails, violations: readonly Violation[] = []): ScenarioResult {
+  const steps = [step('Context', 'a group'), step('Action', 'the master is killed'), step('Outcome', promise, failure)];
+  const place = { uri: 'f.feature', line: 1, feature: 'f', rule: 'r', name: 'n', requirements: [], tags: [] };
+  const none = { observations: [], deviation: null, evidence: null, ledger: null, asked: [] };
+  return {
+    ...place,
+    ...none,
+    verdict: 'fail',
+    startedMs: 0,
+    durationMs: 0,
+    steps,
+    failure: 'never read',
+    failureDetails: failure,
+    broken: violations.map(reportedViolation),
+  };
+}
+
+/** Moves the failure to the final audit, or to another kind of step. */
+function inStep(kind: string, scenario: ScenarioResult): ScenarioResult {
+  return { ...scenario, steps: [...scenario.steps.slice(0, -1), { ...scenario.steps.at(-1)!, kind }] };
+}
+
+test("a timeout's reason states what was expected and seen, and keeps the raw value separate", async () => {
+  const refusal = { outcome: 'refused', code: 2, remark: 'in-sync replicas not enough' } as SendAttempt;
+  const failure = await timeoutFailure('sends end with SEND_OK', [refusal, refusal], describeSends);
+  const scenario = failing('sends are acknowledged', failure);
+  assert.equal(
+    reasonOf(scenario),
+    'Expected that sends end with SEND_OK within 0.02 s when the master is killed, but the last 2 sends were refused with code 2 (in-sync replicas not enough). The step was “sends are acknowledged”.',
+  );
+  assert.equal(reasonFor(scenario)!.data, `Last seen: ${JSON.stringify([refusal, refusal])}`);
+});
+
+test('the reason for a condition that had to stay true quotes it without negation', async () => {
+  const promise = 'no other replica becomes master';
+  const scenario = failing(promise, await lapseFailure(promise, 'broker-a-1', (name) => `${name} did`));
+  assert.equal(reasonOf(scenario), `Expected that ${promise} when the master is killed, but broker-a-1 did.`);
+  assert.equal(
+    runSummary({ scenarios: [scenario] }),
+    `The scenario failed: the step “${promise}” fails when the master is killed.`,
+  );
+});
+
+test('a wait without a description shows its last value or error without JSON', async () => {
+  const seenOf = async (value: unknown) => plainFailure(await timeoutFailure('it is so', value)).seen;
+  assert.equal(await seenOf({ master: null, slaves: ['a', 'b'] }), 'the last poll returned master none, slaves [a, b]');
+  assert.equal(await seenOf(3), 'the last poll returned 3');
+  assert.equal(await seenOf(false), 'the condition was false at the last poll');
+  const long = Array.from({ length: 100 }, (_, i) => ({ key: `k${i}` }));
+  assert.match(await seenOf(long), /^the last poll returned \[\(key k0\), [^"{]* …$/);
+  const throwing = () => Promise.reject(new NotYet('No controller is running.'));
+  assert.equal(
+    plainFailure(await failureOf(until('a master is elected', throwing, Boolean, shortDeadline, () => 'unused'))).text,
+    'Expected that a master is elected within 0.02 s, but the last poll reported: No controller is running.',
+  );
+});
+
+test('a description that throws does not hide the failure', async () => {
+  const failure = await lapseFailure('it is so', 3, () => assert.fail());
+  assert.equal(plainFailure(failure).text, 'Expected that it is so, but the last poll returned 3.');
+});
+
+test("a wait can override its condition's wording, and machine load is mentioned last", async () => {
+  const machine = { stretch: () => 2, since: () => null };
+  const deadline = { ...shortDeadline, machine, expected: 'the set contains a' };
+  const failure = await failureOf(
+    until(
+      'a in the set',
+      () => 'b',
+      () => false,
+      deadline,
+      (set) => `it was {${set}}`,
+    ),
+  );
+  assert.match(
+    plainFailure(failure).text,
+    /^Expected that the set contains a within 0\.02 s, but it was \{b\}\. The wait was extended to .* busy\.$/,
+  );
+});
+
+test('a reason keeps values in the middle of a message, and leaves out log lines', () => {
+  const epochs = assertion('The epoch list should begin with [[1,0],[2,9]], and is [[1,0]].');
+  assert.equal(
+    reasonOf(failing('it keeps its epochs', epochs)),
+    'Expected that it keeps its epochs when the master is killed, but the check failed: The epoch list should begin with [[1, 0], [2, 9]], and is [[1, 0]].',
+  );
+  const exit = failing('x', new ProcessExit('broker-a-0 ended by itself: exit code 3.\nlast line').details);
+  assert.equal(
+    reasonOf(exit),
+    'Expected that every server keeps running when the master is killed, but broker-a-0 ended by itself: exit code 3.',
+  );
+  assert.equal(reasonFor(exit)!.data, 'last line');
+  assert.equal(
+    reasonOf(inStep('Action', failing('it restarts', new NotYet('No NameServer is running.').details))),
+    'Expected that the step “it restarts” succeeds, but it failed: No NameServer is running.',
+  );
+  assert.equal(plainFailure(failureDetails('UNDEFINED')).text, 'No such step exists.');
+});
+
+test('an unexpected failover is reported as the failure, or as having preceded it', () => {
+  const failover = { from: 'a', to: 'b', masterEpoch: 2, atMs: 0 } as MasterSwitch;
+  assert.equal(
+    plainFailure(failoverFailure(failover, new ConditionFailure('Nothing is served.')).details).text,
+    'Nothing is served. This was preceded by an unexpected failover: b took over from a in epoch 2.',
+  );
+  assert.equal(
+    plainFailure(failoverFailure(failover).details).text,
+    'There was an unexpected failover: b took over from a in epoch 2.',
+  );
+});
+
+test("a run's summary names the most severe failure and the action that led to it", () => {
+  const one = failing('no other replica becomes master', assertion('it did'));
+  const broken = violationsOf('no-acknowledged-loss', [{ key: 'a' }, { key: 'b' }], 'messages are not readable');
+  const lost = failing('no message is lost', assertion('unused'), broken);
+  assert.equal(
+    runSummary({ scenarios: [one, lost] }),
+    '2 of 2 scenarios failed, the most serious one because acknowledged messages are lost when the master is killed.',
+  );
+  assert.equal(
+    reasonOf(lost),
+    'Expected that no acknowledged message is lost when the master is killed, but 2 messages are not readable (first: key a).',
+  );
+  assert.equal(reasonFor(lost)!.data, broken[0]!.text);
+});
+
+test("a failure in the final audit names the audit's phase", async () => {
+  const inAudit = async (act: () => Promise<unknown>, broken?: readonly Violation[]) =>
+    reasonOf(inStep('Hook', failing('', await failureOf(inAuditPhase('all servers restart', act)), broken)));
+  assert.equal(
+    await inAudit(() =>
+      until(
+        'the group is online',
+        () => 0,
+        Boolean,
+        shortDeadline,
+        () => 'it has no master',
+      ),
+    ),
+    'Expected that the group is online within 0.02 s when all servers restart, but it has no master.',
+  );
+  const storm = () => Promise.reject(new ConditionFailure('There was a storm.'));
+  assert.equal(
+    await inAudit(storm),
+    'Expected that the final audit passes when all servers restart, but the check failed: There was a storm.',
+  );
+  assert.equal(
+    await inAudit(
+      storm,
+      violationsOf('new-check' as Violation['check'], [{ atMs: Date.now(), queueId: 1 }], 'queue is wet'),
+    ),
+    'Expected that the check “new-check” passes when all servers restart, but queue is wet (queueId 1).',
+  );
+  assert.match(
+    await inAudit(storm, occurrencesOf('new-check' as Violation['check'], [{ n: 1 }], 'it rained')),
+    /, but once it rained \(n 1\)\.$/,
+  );
+});
+
+test("a deviation in the format of version 0.1.0 is explained with its requirement's text", () => {
+  const known = { ...failing('x', assertion('y')), verdict: 'deviates' as const };
+  const deviation = 'CTL-REG-01, >=5.3.2 <=5.3.3, fixed in 5.3.4 (#9403)';
+  assert.match(
+    reasonOf({ ...known, deviation }),
+    /^Not true in 5\.3\.2 to 5\.3\.3, fixed in 5\.3\.4 \(#9403\): \w.*\.$/,
+  );
+});
+
+test('a run with only known issues does not report a count of passed scenarios', () => {
+  const known = { ...failing('x', assertion('y')), verdict: 'deviates' as const };
+  const passed = { ...known, verdict: 'pass' as const };
+  assert.equal(runSummary({ scenarios: [known] }), 'The scenario fails with a known issue.');
+  assert.equal(runSummary({ scenarios: [known, known] }), 'All 2 scenarios fail with known issues.');
+  assert.equal(
+    runSummary({ scenarios: [passed, known] }),
+    '1 of 2 scenarios passed; the other one fails with known issues.',
+  );
+});

@@ -1,0 +1,118 @@
+import { failedSteps } from '../decide.ts';
+import { type Check, isSafetyViolation, violationsIn } from '../../../lab/check/checks.ts';
+import { checkDescriptions } from './check-descriptions.ts';
+import type { FailureDetails } from '../../../base/failure.ts';
+import { detailsOf, detailsOfStep, violationParts } from '../failure-details.ts';
+import { oldDeviation } from '../old-formats.ts';
+import { capitalized, withFullStop, expectedBut, type PlainFailure, plainFailure } from './plain-failure.ts';
+import { readableJson, valueLengthMax } from './readable-json.ts';
+import { readRequirements } from '../scenarios/requirements.ts';
+import type { ScenarioResult, StepResult } from '../types.ts';
+
+/** A readable explanation of why a scenario did not pass. */
+export interface FailureReason extends PlainFailure {
+  /**
+   * What goes wrong, and when, without the details of one run: `acknowledged messages are lost when the master is killed`. Null where
+   * nothing is wrong.
+   */
+  readonly symptom: string | null;
+}
+
+/** Null for a scenario that passed. */
+export function reasonFor(scenario: ScenarioResult): FailureReason | null {
+  const { verdict, deviation, failure } = scenario;
+  if (verdict === 'pass') return null;
+  if (deviation !== null) {
+    const text = knownIssue(deviation);
+    return { symptom: null, expected: null, seen: text, text, data: failure };
+  }
+  const decisive = decisiveViolation(scenario);
+  if (decisive !== undefined) return ofViolation(scenario, decisive);
+  const failed = failedStep(scenario);
+  if (verdict !== 'fail' || failed === null) return { symptom: null, ...plainFailure(detailsOf(scenario)) };
+  return ofStep(failed, detailsOf(scenario), whenOf(scenario));
+}
+
+/** The step that decided the verdict. */
+export function failedStep({ steps, failure }: ScenarioResult): StepResult | null {
+  const failed = failedSteps(steps);
+  return failed.find(({ message }) => message === failure) ?? failed[0] ?? null;
+}
+
+/** Ranks a failure by its worst violation. Lower is more severe. */
+export function severityRank({ broken }: { readonly broken: readonly { readonly check: string }[] }): number {
+  const ranks = broken.map(({ check }) => Object.keys(checkDescriptions).indexOf(check)).filter((rank) => rank >= 0);
+  return Math.min(Object.keys(checkDescriptions).length, ...ranks);
+}
+
+/** The first safety violation of the step that decided, or else its first violation. */
+export function decisiveViolation(scenario: ScenarioResult): ScenarioResult['broken'][number] | undefined {
+  const { broken, failureDetails, steps } = scenario;
+  const own = failureDetails === undefined ? [] : violationsIn(failureDetails);
+  const { check } = own.find(isSafetyViolation) ?? own[0] ?? {};
+  if (check !== undefined) return broken.find((one) => one.check === check) ?? broken[0];
+  return failedSteps(steps).length > 1 && failureDetails !== undefined ? undefined : broken[0];
+}
+
+function ofViolation(scenario: ScenarioResult, first: ScenarioResult['broken'][number]): FailureReason {
+  const { verdict, broken } = scenario;
+  const seen = whatBroke(first);
+  const data = broken.map(({ text }) => text).join('\n');
+  if (verdict !== 'fail') return { symptom: null, expected: null, seen, text: withFullStop(capitalized(seen)), data };
+  const [expected, symptom] = checkDescriptions[first.check as Check] ?? [`the check “${first.check}” passes`, seen];
+  const when = whenOf(scenario);
+  return { symptom: symptom + when, expected, seen, text: expectedBut(expected + when, seen + exampleOf(first)), data };
+}
+
+function ofStep({ kind, text: step }: StepResult, failure: FailureDetails, when: string): FailureReason {
+  if (failure.kind === 'process-exit') {
+    const plain = plainFailure(failure, { expected: 'every server keeps running', when });
+    return { ...plain, symptom: `a server process exits unexpectedly${when}` };
+  }
+  const { wait, expected = wait?.condition } = failure;
+  const lead = 'the check failed: ';
+  if (kind === 'Hook') {
+    const plain = plainFailure(failure, { expected: 'the final audit passes', when, lead });
+    return { ...plain, symptom: `${wait === undefined ? 'the final audit' : `the check “${expected}”`} fails${when}` };
+  }
+  const context =
+    kind === 'Outcome'
+      ? { expected: step, when, lead }
+      : { expected: `the step “${step}” succeeds`, lead: 'it failed: ' };
+  const plain = plainFailure(failure, context);
+  const place = expected === undefined || expected === step ? '' : ` The step was “${step}”.`;
+  return { ...plain, text: plain.text + place, symptom: `the step “${step}” fails${context.when ?? ''}` };
+}
+
+/**
+ * The clause ` when …` for the last action or audit phase before the failure. `When` steps are in the present tense, so
+ * they fit unchanged.
+ */
+function whenOf(scenario: ScenarioResult): string {
+  const { steps } = scenario;
+  const failed = failedStep(scenario);
+  const before = failed === null ? steps : steps.slice(0, steps.indexOf(failed));
+  const moment = (failed && detailsOfStep(failed).phase) ?? before.findLast(({ kind }) => kind === 'Action')?.text;
+  return moment === undefined ? '' : ` when ${moment}`;
+}
+
+/** The first row of a violation, if it is short enough for a sentence. */
+function exampleOf(violation: ScenarioResult['broken'][number]): string {
+  const [row = '', ...others] = violationParts(violation).examples;
+  const example = readableJson(row);
+  return example === '' || example.length > valueLengthMax ? '' : ` (${others.length > 0 ? 'first: ' : ''}${example})`;
+}
+
+/** Summaries are worded for several rows, so a count of one is left out. */
+function whatBroke(violation: ScenarioResult['broken'][number]): string {
+  const { summary, singular } = violationParts(violation);
+  return singular ?? summary;
+}
+
+function knownIssue(deviation: string): string {
+  const old = oldDeviation(deviation);
+  if (old === null) return deviation;
+  const all = readRequirements().flatMap(({ requirements }) => requirements);
+  const text = all.find(({ id }) => id === old.requirement)?.text;
+  return text === undefined ? deviation : `Not true in ${old.releases}: ${withFullStop(text)}`;
+}
