@@ -45,7 +45,7 @@ async function conformance(scenarios: readonly string[], say: (line: string) => 
     process.execPath,
     [
       '--disable-warning=ExperimentalWarning',
-      path.join(import.meta.dirname, `conformance${moduleExtension}`),
+      path.join(import.meta.dirname, `../conformance${moduleExtension}`),
       ...scenarios,
       '--name',
       run,
