@@ -16,7 +16,6 @@ const { stepDefinitions: present, undefinedParameterTypes } = supportCodeLibrary
 if (undefinedParameterTypes.length > 0)
   throw new Error(`Steps use undefined parameter types: ${JSON.stringify(undefinedParameterTypes)}`);
 
-/** Runs the current step definition that matches `sentence`. */
 async function runStep(world: SwitchlabWorld, sentence: string): Promise<void> {
   for (const { expression, unwrappedCode } of present) {
     const found = expression.match(sentence);

@@ -29,10 +29,6 @@ export const groups: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-/**
- * Starts a cluster and waits until its group is online. With `traffic`, also waits until producers and consumers are
- * running.
- */
 export async function startGroup(world: SwitchlabWorld, parts: readonly string[], traffic = true): Promise<void> {
   await world.startTrial(parts);
   await awaitGroupOnline(world.trial);

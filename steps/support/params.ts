@@ -67,7 +67,6 @@ defineWords('shape', asWritten(Object.keys(partitionShapes)));
 defineWords('group', groups);
 defineWords('traffic', { ', with traffic': true, '': false });
 
-/** Maps each NameServer setup to its file in `configs/topologies`. */
 defineWords('nameservers', {
   'an old NameServer': 'nameservers/old',
   'an old NameServer and a standalone controller': 'nameservers/old-and-controller',
@@ -108,7 +107,6 @@ defineWords('recovery', {
 defineWords('pending', asWritten(pendingGivenSteps));
 defineWords('pendingEnd', asWritten(pendingThenSteps));
 
-/** Maps each phrase to a release range. */
 defineWords('releases', { 'up to 5.1.0': '<=5.1.0', 'from 5.1.1 on': '>=5.1.1' });
 
 parameterExamples.set('int', ['1500']);
@@ -126,7 +124,6 @@ defineParameterType({
   transformer: (text: string): Setting => ({ [text.slice(0, text.indexOf('='))]: text.slice(text.indexOf('=') + 1) }),
 });
 
-/** The outcome of a send, such as `SEND_OK`. */
 defineParameterType({
   name: 'outcome',
   regexp: /are acknowledged|end with \w+/,
