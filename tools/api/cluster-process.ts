@@ -64,7 +64,6 @@ export class ClusterProcess {
     (this.#child.stderr as Socket).unref();
   }
 
-  /** Runs an operation in the child process, and rethrows its error here. */
   async request<O extends keyof Operations>(
     operation: O,
     ...args: Parameters<Operations[O]>

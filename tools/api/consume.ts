@@ -10,7 +10,7 @@ import type { ConsumeOptions, ReceivedMessage } from './types.ts';
 
 export interface Consumption extends ConsumeOptions, OffsetTrackerOptions {
   readonly client: ClientOptions;
-  /** How long a queue may be unreadable before the loop gives up, ms. */
+  /** How long a queue may be unreadable before the loop gives up. */
   readonly timeoutMs: number;
   /** Aborted when the client closes, which ends the loop. */
   readonly closing: AbortSignal;

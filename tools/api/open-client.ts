@@ -97,7 +97,6 @@ function addressesIn(namesrvAddr: string): string[] {
   return addresses;
 }
 
-/** Normalizes the argument of `send`. Throws `TypeError` unless the body is a string or bytes. */
 function messageOf(given: string | Uint8Array | Message): Message {
   const message = typeof given === 'object' && given !== null && 'body' in given ? given : { body: given };
   assertOptions('send', message, messageFields);

@@ -3,7 +3,6 @@ import { didYouMean } from '../base/text/nearest.ts';
 /** Throws `TypeError` for an invalid value. @param place the option's full name, such as `config.broker` */
 export type OptionCheck = (place: string, value: unknown) => void;
 
-/** One check for each option of `T`. */
 export type OptionChecks<T> = { readonly [name in keyof T]-?: OptionCheck };
 
 export const text = being('a text', (value) => typeof value === 'string');
@@ -26,7 +25,6 @@ export function callbackLike(example: string): OptionCheck {
   return being(`a function, such as ${example}`, (value) => typeof value === 'function');
 }
 
-/** Keys and values as in a configuration file. */
 export const settings = mapping(plain);
 
 function being(words: string, fits: (value: unknown) => boolean): OptionCheck {
@@ -35,12 +33,10 @@ function being(words: string, fits: (value: unknown) => boolean): OptionCheck {
   };
 }
 
-/** Checks an object that may have only these options. */
 export function options<T>(checks: OptionChecks<T>): OptionCheck {
   return (place, value) => assertNames(place, `${place}.`, value, checks);
 }
 
-/** Checks an object with arbitrary keys, whose values must pass `check`. */
 export function mapping(check: OptionCheck): OptionCheck {
   return (place, value) => {
     for (const [name, one] of entriesOf(place, value)) check(`${place}.${name}`, one);

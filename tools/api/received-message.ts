@@ -13,7 +13,6 @@ const decompressors: Readonly<Record<number, ((body: Uint8Array) => Buffer) | un
   0x300: zlib.inflateSync,
 };
 
-/** Converts a stored record to the public message type, decompressing the body and decoding the properties. */
 export function receivedMessage(record: StoredMessage, brokerName: string): ReceivedMessage {
   const properties = Object.fromEntries(decodeProperties(record.properties));
   const body = bodyOf(record);

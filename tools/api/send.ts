@@ -7,7 +7,6 @@ import { MASTER_ID } from '../../reference-impl/remoting/bodies/broker-data.ts';
 import { ResponseCode } from '../../reference-impl/remoting/codes.ts';
 import type { Message, SendResult } from './types.ts';
 
-/** A writable queue, with its master's address. */
 type Place = MessageQueue & { readonly address: string };
 
 const producerGroup = 'switchlab-client';
@@ -29,7 +28,6 @@ const passing: ReadonlySet<number | null> = new Set([
 /** An error that a retry cannot fix. */
 class Final extends Error {}
 
-/** Sends each message until a master acknowledges it. */
 export class Sender {
   readonly #operator: Operator;
   readonly #timeoutMs: number;
@@ -127,7 +125,6 @@ export class Sender {
     return fitting[this.#turn++ % fitting.length]!;
   }
 
-  /** @param failed called after each failed attempt */
   async #retry<T>(what: string, attempt: () => Promise<T>, failed?: () => void): Promise<T> {
     const endMs = performance.now() + this.#timeoutMs;
     for (;;) {

@@ -3,7 +3,7 @@ import type { PlannedServer } from '../lab/cluster/plan-servers.ts';
 import { SetupError } from '../base/errors.ts';
 import { roles } from '../lab/settings/role.ts';
 
-/** The group with this name or, with null, the only group. Otherwise throws a `SetupError` that lists the groups. */
+/** With null, returns the only group. */
 export function groupNamed(servers: readonly PlannedServer[], brokerName: string | null): string {
   const groups = [...new Set(servers.flatMap(({ member }) => member?.group.group ?? []))];
   if (groups.length === 0) throw new SetupError('This cluster has no broker.');
@@ -13,7 +13,6 @@ export function groupNamed(servers: readonly PlannedServer[], brokerName: string
   throw new SetupError(brokerName === null ? `${all}: specify one.` : `${all}, but not ${brokerName}.`);
 }
 
-/** The server with this name, or all servers with this role. Otherwise throws a `SetupError` that lists the servers. */
 export function serversNamed(servers: readonly PlannedServer[], name: string): PlannedServer[] {
   const found = servers.filter((server) => server.name === name || server.role === name);
   if (found.length > 0) return found;

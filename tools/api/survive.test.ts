@@ -3,10 +3,8 @@ import { test } from 'node:test';
 import { survive } from './survive.ts';
 import type { Messaging, ReceivedMessage, Work } from './types.ts';
 
-/** A short limit, for work that is expected to fail. */
 const soon = 500;
 
-/** A fake topic that yields the texts pushed to it. */
 class Topic implements Pick<Messaging, 'consume'> {
   texts: string[] = [];
 

@@ -51,9 +51,7 @@ export async function survive(
 
 /** Calls the work function repeatedly, one call at a time, until `end`. */
 class Calls {
-  /** The ids passed to the successful calls. */
   readonly done: string[] = [];
-  /** The longest time without a successful call. */
   longestMs = 0;
   readonly #work: Work;
   readonly #withinMs: number;
