@@ -22,7 +22,6 @@ abstract class LabError extends Error {
   }
 }
 
-/** The details of any thrown value. An error that is not a `LabError` has only its message. */
 export function failureDetails(thrown: unknown): FailureDetails {
   if (thrown instanceof LabError) return thrown.details;
   return { kind: 'error', message: thrown instanceof Error ? thrown.message : String(thrown) };

@@ -8,7 +8,6 @@ export const storedSecretMask = '***';
 const secretKey =
   /secret|password|passwd|pwd|accesskey|credential|token|initAuthenticationUser|privatekey|exporterHeader|socksProxyConfig/i;
 
-/** Whether the value of a key must not leave the machine. */
 export function isSecret(key: string): boolean {
   return secretKey.test(key);
 }
@@ -24,7 +23,6 @@ export function mentionsSecret(text: string): boolean {
   return secretWord.test(text);
 }
 
-/** The value of one setting, with secrets masked. */
 export function maskedSettingValue(key: string, value: string): string {
   if (!isSecret(key)) return maskSecrets(value);
   return value.trim() === '' ? value : (blankedObject(value) ?? storedSecretMask);
@@ -108,7 +106,6 @@ export function maskSecretFields(text: string, mask = storedSecretMask): string 
 /** What findings and messages show in place of a secret. */
 export const mask = '****';
 
-/** Masks passwords and secret keys in a message, even in a damaged line: `"password":"****"`. */
 export function withoutSecrets(sentence: string): string {
   return maskSecretFields(sentence, mask);
 }

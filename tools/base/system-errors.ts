@@ -10,7 +10,6 @@ interface Place {
   readonly move: string;
 }
 
-/** The problem and general remedy for each error code. */
 const problems: Readonly<Record<string, (place: string) => readonly [problem: string, remedy: string]>> = {
   ENOSPC: (place) => [`The disk of ${place} is full`, 'free some space'],
   EDQUOT: (place) => [`The disk quota for ${place} is used up`, 'free some space'],
@@ -97,7 +96,6 @@ function freeBytesOf(folder: string): number {
 
 type SystemError = NodeJS.ErrnoException & { readonly code: string; readonly dest?: string };
 
-/** Finds a system error in the thrown value or the errors that it wraps, such as a `cause` or a suppressed error. */
 function systemErrorIn(thrown: unknown, depth = 0): SystemError | null {
   if (typeof thrown !== 'object' || thrown === null || depth > 8) return null;
   const { code, suppressed, error, cause, errors } = thrown as Record<string, unknown>;

@@ -1,4 +1,3 @@
-/** Runs `work` with some environment variables replaced. A value of undefined unsets the variable. */
 export async function withEnv(values: NodeJS.ProcessEnv, work: () => Promise<void>): Promise<void> {
   const saved = { ...process.env };
   for (const [name, value] of Object.entries(values)) {
