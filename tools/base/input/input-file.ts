@@ -3,7 +3,6 @@ import { errorText } from '../../../reference-impl/base/errors.ts';
 import { encodingOf } from './decoded.ts';
 import { limitText } from './input-limits.ts';
 
-/** Why a file was not read. */
 export interface UnreadableInput {
   /** `failed`: a system error. `refused`: the content is over the limit, or is not text. */
   readonly kind: 'failed' | 'refused';
@@ -12,7 +11,6 @@ export interface UnreadableInput {
 
 const chunkBytes = 64 * 1024;
 
-/** Reads a text file or a pipe that the user gave, but never much more than `bytesMax` of it. */
 export function readInput(file: string, bytesMax: number): Buffer | UnreadableInput {
   let bytes: Buffer | null;
   try {
@@ -32,7 +30,6 @@ const readErrors: Readonly<Record<string, string>> = {
   ELOOP: 'its symbolic links form a loop',
 };
 
-/** Why a file cannot be read. */
 export function readErrorText(thrown: unknown): string {
   return readErrors[(thrown as NodeJS.ErrnoException).code ?? ''] ?? errorText(thrown);
 }

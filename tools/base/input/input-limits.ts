@@ -21,7 +21,6 @@ export const inputLimits = {
   folderEntries: 500_000,
 } as const;
 
-/** A limit in bytes, as messages and documentation write it. */
 export function limitText(bytes: number): string {
   return bytes < MiB ? `${bytes / KiB} KiB` : `${bytes / MiB} MiB`;
 }

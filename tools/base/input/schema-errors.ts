@@ -27,7 +27,6 @@ export const schemaErrorMap: z.core.$ZodErrorMap = (issue) => {
   return undefined;
 };
 
-/** Builds the message `must be …, not …`, with a suggestion from `words`. */
 export function mustBeMessage(be: string, words: readonly string[] = []): (issue: Issue) => string {
   return ({ input }) => {
     if (input === undefined) return `must be ${be}, but is missing`;
@@ -36,7 +35,6 @@ export function mustBeMessage(be: string, words: readonly string[] = []): (issue
   };
 }
 
-/** Builds the message `"x" is not a valid …`. */
 export function notValidMessage(what: string): (issue: Issue) => string {
   return ({ input }) => `${shown(input)} is not a valid ${what}`;
 }

@@ -9,7 +9,6 @@ export function isOn(value: Settings[string] | undefined): boolean {
   return String(value).toLowerCase() === 'true';
 }
 
-/** Makes a schema optional. A missing key, or a key without a value, yields `absent`. */
 export function optional<S extends z.ZodType>(schema: S, absent: NoInfer<z.output<S>>) {
   return schema.nullish().transform((value) => value ?? absent);
 }
@@ -19,7 +18,6 @@ export function mapping<S extends z.ZodRawShape>(shape: S) {
   return z.preprocess((value) => value ?? {}, z.strictObject(shape));
 }
 
-/** Configuration keys of a process. */
 export const settings = optional(z.record(z.string(), z.union([z.string(), z.number(), z.boolean()])), {});
 
 export const flag = optional(z.boolean(), false);
@@ -29,7 +27,6 @@ export const text = z
   .union([z.string().min(1), z.number()], { error: mustBeMessage('a text') })
   .transform((value) => String(value));
 
-/** A number, quoted or not. */
 export const number = z
   .union([z.number(), z.string().regex(/^\d+(\.\d+)?$/)], { error: mustBeMessage('a number') })
   .transform((value) => Number(value));
@@ -42,7 +39,6 @@ export const versionRange = z
   .string()
   .regex(/^((>=|<=|>|<)?\d+\.\d+\.\d+ ?)+$/, { error: notValidMessage('version range, such as >=5.0.0 <5.1.1') });
 
-/** Parses a duration such as `30 s` into ms. */
 export const durationMs = z
   .string({ error: mustBeMessage('a duration such as "30 s"') })
   .regex(/^\d+(\.\d+)? s$/, { error: mustBeMessage('a duration such as "30 s"') })

@@ -22,7 +22,6 @@ export function readYaml<S extends z.ZodType>(file: string, schema: S, where = n
   return parseYaml(textOf(file, where), schema, where);
 }
 
-/** Like `readYaml`, for text that has already been read. */
 export function parseYaml<S extends z.ZodType>(text: string, schema: S, where: string): z.output<S> {
   const lines = new LineCounter();
   const parsed = parseWithinLimits(text, lines, { uniqueKeys: true });
@@ -44,7 +43,6 @@ export function parseYaml<S extends z.ZodType>(text: string, schema: S, where: s
 const folders = { plan: 'matrix/plans', profile: 'configs/profiles', topology: 'configs/topologies' } as const;
 type Kind = keyof typeof folders;
 
-/** The most names that an error message lists. */
 const namesMax = 12;
 
 /**
@@ -66,7 +64,6 @@ export function readNamedYaml<S extends z.ZodType>(kind: Kind, name: string, sch
   );
 }
 
-/** The names of the built-in files of a kind, sorted. */
 export function namesOf(kind: Kind): string[] {
   const files = globSync('**/*.yaml', { cwd: path.join(projectRoot, folders[kind]) });
   return files.map((file) => file.slice(0, -'.yaml'.length).replaceAll(path.sep, '/')).sort();
