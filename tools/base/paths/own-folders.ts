@@ -1,7 +1,6 @@
 import { homedir } from 'node:os';
 import path from 'node:path';
 
-/** The folder for downloads and for what is built from them. */
 export function cacheRoot(): string {
   return path.join(process.env.XDG_CACHE_HOME || path.join(homedir(), '.cache'), 'rocketmq-switchlab');
 }

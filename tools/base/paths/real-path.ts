@@ -20,7 +20,6 @@ export function realPathOfEntry(file: string): string {
   return path.join(realPath(path.dirname(absolute)), path.basename(absolute));
 }
 
-/** Whether an absolute path is a folder itself or lies below it. */
 export function isWithin(file: string, folder: string): boolean {
   return file === folder || file.startsWith(path.join(folder, path.sep));
 }

@@ -8,7 +8,6 @@ export function userFolder(): string {
   return (isPackage ? undefined : process.env.INIT_CWD) ?? process.cwd();
 }
 
-/** Resolves a path that the user typed against the user's working folder. */
 export function resolveUserPath(typed: string): string {
   return path.resolve(userFolder(), typed);
 }
@@ -37,7 +36,6 @@ export function outputArguments(): string[] {
   return asked ? ['--output', asked] : [];
 }
 
-/** The path of a sample configuration, relative to the user's working folder. */
 export function samplePath(name: string): string {
   return path.relative(userFolder(), path.join(projectRoot, 'configs/samples', name));
 }
