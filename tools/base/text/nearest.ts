@@ -7,7 +7,6 @@ const partPrice = 0.3;
 /** The minimum length for a substring match. Shorter texts occur in nearly every name. */
 const partLeast = 3;
 
-/** Sorts names that are close to `typed` first, by closeness. The others keep their order. */
 export function nearestFirst(typed: string, names: readonly string[]): string[] {
   const farOff = (name: string) => {
     const difference = differenceOf(typed, name);
@@ -16,7 +15,6 @@ export function nearestFirst(typed: string, names: readonly string[]): string[] 
   return [...names].sort((a, b) => farOff(a) - farOff(b));
 }
 
-/** The name closest to `typed`, or null if none is close. */
 export function closestName(typed: string, names: readonly string[]): string | null {
   const [best] = nearestFirst(typed, names);
   return best !== undefined && differenceOf(typed, best) <= differenceMax ? best : null;
@@ -41,7 +39,6 @@ function partOff(a: string, b: string): number {
   return partPrice * (1 - short.length / long.length);
 }
 
-/** The edit distance, as a fraction of the longer word's length. */
 export function editDistanceRatio(a: string, b: string): number {
   return a === b ? 0 : stringEditDistance(a, b) / Math.max(a.length, b.length);
 }

@@ -28,7 +28,6 @@ export function shellQuoted(text: string): string {
   return /^[\w@%+=:,./-]+$/.test(text) ? text : alwaysShellQuoted(text);
 }
 
-/** Like `quoted`, but always adds quotes. */
 export function alwaysShellQuoted(text: string): string {
   // RocketMQ reads files as ISO-8859-1, so a name in UTF-8 or GBK becomes a run of such characters, which does not survive copying.
   if (text.search(unprintable) === -1 && !/[\x80-\xff]{2}/.test(text)) return inSingleQuotes(text);
@@ -41,7 +40,7 @@ export function alwaysShellQuoted(text: string): string {
   return `"$(printf '${format}')"${'"${IFS#??}"'.repeat(text.length - body.length)}`;
 }
 
-/** Like `quoted`, but leaves a leading `~/` unquoted so that the shell expands it. */
+/** Leaves a leading `~/` unquoted so that the shell expands it. */
 export function shellQuotedPath(path: string): string {
   return path.startsWith('~/') ? `~/${shellQuoted(path.slice(2))}` : shellQuoted(path);
 }

@@ -3,7 +3,6 @@ import { stripVTControlCharacters } from 'node:util';
 type Rows = readonly (readonly string[])[];
 
 interface TableOptions {
-  /** Whether a column is aligned to the right, as numbers are. */
   readonly isRight?: (column: number) => boolean;
   readonly indent?: string;
   /** Minimum widths by column, which keep rows aligned if they are printed one at a time. */
@@ -26,7 +25,7 @@ export function tableLines(
   return rows.map((row) => `${indent}${row.map(padded).join('  ')}`.trimEnd());
 }
 
-/** The lines of a Markdown table. Cells are Markdown already: the caller escapes users' text. */
+/** Cells are Markdown already: the caller escapes users' text. */
 export function markdownTable(heading: readonly string[], rows: Rows): string[] {
   const line = (cells: readonly string[]) => `|${cells.map((cell) => (cell === '' ? ' ' : ` ${cell} `)).join('|')}|`;
   return [line(heading), `|${'---|'.repeat(heading.length)}`, ...rows.map(line)];

@@ -1,4 +1,3 @@
-/** Formats ms as seconds: `12.3 s`. */
 export function secondsText(ms: number, decimals = 1): string {
   return `${(ms / 1000).toFixed(decimals)} s`;
 }

@@ -1,4 +1,4 @@
-/** Breaks text at spaces into lines of at most `width` characters. A longer word, such as a path, stays whole. */
+/** A word longer than `width`, such as a path, stays whole. */
 export function wrapLines(text: string, width: number): string[] {
   const lines = [''];
   for (const word of text.split(' ')) {
@@ -9,7 +9,6 @@ export function wrapLines(text: string, width: number): string[] {
   return lines;
 }
 
-/** Like `wrapLines`, but returns one string with `indent` before each line after the first. */
 export function wrap(text: string, width: number, indent: string): string {
   return wrapLines(text, width).join(`\n${indent}`);
 }
