@@ -3,14 +3,12 @@ import { type Deadline, type Describe, throughout, until } from './until.ts';
 import { failureDetails } from '../errors.ts';
 import type { FailureDetails } from '../failure.ts';
 
-/** A short deadline on a machine that is never busy. */
 export const shortDeadline: Deadline = { deadlineMs: 20, pollMs: 5, machine: { stretch: () => 1, since: () => null } };
 
 export async function failureOf(failing: Promise<unknown>): Promise<FailureDetails> {
   return await failing.then(() => assert.fail('It did not fail.'), failureDetails);
 }
 
-/** The failure of an `until` whose poll always returns `seen`. */
 export async function timeoutFailure<T>(
   what: string,
   seen: T,
@@ -28,7 +26,6 @@ export async function timeoutFailure<T>(
   );
 }
 
-/** The failure of a `throughout` whose poll always returns `seen`. */
 export async function lapseFailure<T>(what: string, seen: T, describe?: Describe<T>): Promise<FailureDetails> {
   return await failureOf(
     throughout(

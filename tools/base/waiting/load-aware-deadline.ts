@@ -2,7 +2,6 @@ import { ConditionFailure, type FailureOptions, Inconclusive } from '../errors.t
 import { type Starved, starvation } from './starvation.ts';
 import { secondsText } from '../text/units.ts';
 
-/** The source of load measurements. Tests substitute a fake. */
 export interface MachineLoad {
   stretch(): number;
   since(fromMs: number): Starved | null;
@@ -12,7 +11,6 @@ export interface MachineLoad {
 const stretchMax = 6;
 /** A wait that was stretched by this factor or more is inconclusive. */
 export const severeStretch = 3;
-/** A smaller stretch is not mentioned in messages. */
 const reportedStretch = 1.1;
 
 /**
@@ -50,7 +48,6 @@ export class LoadAwareDeadline {
     this.#deadlineMs = deadlineMs;
   }
 
-  /** The error for a missed deadline: `Inconclusive` under severe load, otherwise `ConditionFailure`. */
   failure(text: string, details: FailureOptions = {}): ConditionFailure | Inconclusive {
     const Failure = this.#stretched < severeStretch ? ConditionFailure : Inconclusive;
     return new Failure(text, { ...details, busy: this.busy });

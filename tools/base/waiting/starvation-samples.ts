@@ -58,7 +58,6 @@ export function samplesIn(samples: readonly LoadSample[], fromMs: number, toMs: 
   });
 }
 
-/** Returns null unless the samples show significant starvation. */
 export function detectStarvation(samples: readonly LoadSample[]): StarvationReport | null {
   const most = (of: (sample: LoadSample) => number) => samples.reduce((max, sample) => Math.max(max, of(sample)), 0);
   const lateMs = most(({ lateMs }) => lateMs);

@@ -41,7 +41,6 @@ interface Description {
 
 const final = [ConditionFailure, Inconclusive, ProcessExit, ScenarioError, SetupError, Unsupported];
 
-/** Whether another poll cannot fix this error. */
 function isFinal(thrown: unknown): boolean {
   return isLabDefect(thrown) || final.some((kind) => thrown instanceof kind);
 }

@@ -1,4 +1,3 @@
-/** The error that `within` throws on a timeout. */
 export class Late extends Error {
   override name = 'Late';
 }
