@@ -69,7 +69,6 @@ export function withAccessControl<P extends Planned>(
   return { processes, account };
 }
 
-/** Whether these settings enable either kind of access control. */
 export function hasAccessControl({ aclEnable, authenticationEnabled, authorizationEnabled }: Settings): boolean {
   return [aclEnable, authenticationEnabled, authorizationEnabled].some(isOn);
 }
@@ -78,7 +77,6 @@ function hasUsers({ rocketmq, release }: Target): boolean {
   return rocketmq === null ? release === 'new' : gte(rocketmq, usersSince);
 }
 
-/** The account from the brokers' configuration or their target, or else a new one. */
 function accountOf(brokers: readonly Planned[]): Account {
   const given = brokers.flatMap(({ config, target }) => initialUser(config) ?? target.account ?? []);
   const [first = newAccount()] = given;

@@ -3,10 +3,8 @@ import type { Account } from '../../../reference-impl/remoting/types.ts';
 import { SetupError } from '../../base/errors.ts';
 import type { Settings } from '../../base/input/settings-file.ts';
 
-/** The user name with which the lab's clients sign if no account is configured. */
 export const labUser = 'switchlab';
 
-/** Creates the lab's account with a random secret. */
 export function newAccount(): Account {
   return { accessKey: labUser, secretKey: randomBytes(12).toString('hex') };
 }
@@ -17,7 +15,6 @@ export function newAccount(): Account {
  */
 export const clientAddress = process.platform === 'linux' ? '127.0.5.1' : undefined;
 
-/** The client options for signing with an account. Empty without one. */
 export function signingAs(account: Account | null): { account?: Account; localAddress?: string } {
   return account === null ? {} : { account, localAddress: clientAddress };
 }

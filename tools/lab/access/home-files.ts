@@ -3,7 +3,6 @@ import path from 'node:path';
 import { maskedLogMessage } from '../targets/apache-installation.ts';
 import type { HomeFiles } from './access-control.ts';
 
-/** Write options for files with credentials, which other users must not read. */
 export const secretFile = { mode: 0o600 } as const;
 
 /**
@@ -57,7 +56,6 @@ function linkAll(from: string, to: string): void {
 
 const isLogging = (name: string) => /logback.*\.xml$/.test(name);
 
-/** Rewrites a logback configuration so that it masks secrets in messages. */
 function withoutSecrets(logback: string): string {
   return logback.replaceAll(/%(msg|message|m)(?=%n)/g, () => maskedLogMessage);
 }

@@ -10,7 +10,6 @@ import type { Settings } from '../../base/input/settings-file.ts';
 import { certificateFaults } from '../../model/deployment/auxiliary-files/certificates.ts';
 import { secretFile } from './home-files.ts';
 
-/** The TLS settings of a set of processes, and of the lab's clients. */
 export interface TlsOfProcesses<P> {
   /** Null if the lab's clients do not use TLS. */
   readonly client: ClientTls | null;
@@ -42,7 +41,6 @@ export function prepareTls<P>(given: ReadonlyMap<P, JavaProperties>, folder: str
   return { client: asks ? clientTls(ofClients) : null, optionsOf: (process) => options.get(process) ?? [], unusable };
 }
 
-/** The problems with a process's keys and certificates. */
 function faultsOf(settings: TlsSettings): string[] {
   if (settings.testMode) return [];
   const files = [settings.server, settings.client].flatMap((side) => [side.keyPath, side.certPath, side.trustCertPath]);
@@ -55,7 +53,6 @@ function faultsOf(settings: TlsSettings): string[] {
 }
 
 type Side = 'server' | 'client';
-/** The paths of each side's key, certificate and CA certificate. */
 type Certificates = Readonly<Record<Side, Settings>>;
 
 function ownCertificates(folder: string): Certificates {

@@ -15,7 +15,6 @@ export function writeToolsAccount({ accessKey, secretKey }: Account, home: strin
   writeFileSync(file, `accessKey: ${JSON.stringify(accessKey)}\nsecretKey: ${JSON.stringify(secretKey)}\n`, secretFile);
 }
 
-/** Reads the account that `writeToolsAccount` stored, or returns null. */
 export function readToolsAccount(home: string): Account | null {
   const file = toolsFile(home);
   return existsSync(file) ? (parse(readFileSync(file, 'utf8')) as Account) : null;
