@@ -61,13 +61,11 @@ export async function awaitEvent(trial: Trial, what: string, sinceMs: number): P
   }
 }
 
-/** Whether the controllers' record has no live master. */
 async function hasNoLivingMaster(trial: Trial): Promise<boolean> {
   const { masterAddress, inSyncReplicas } = await trial.record();
   return !inSyncReplicas.some(({ brokerAddress, alive }) => alive && brokerAddress === masterAddress);
 }
 
-/** A slave within this many bytes of the master's log end is nearly in sync. */
 const nearBytes = 16 * 1024;
 
 async function isNearlyInSync(trial: Trial): Promise<boolean> {
@@ -83,14 +81,12 @@ async function isNearlyInSync(trial: Trial): Promise<boolean> {
   return ends.some((own) => own > 0 && end - own <= nearBytes);
 }
 
-/** Waits for `count` more acknowledgements, sending in bursts meanwhile. */
 export async function awaitAcknowledgements(trial: Trial, count: number): Promise<void> {
   const before = trial.traffic.acknowledged;
   const poll = () => trial.traffic.burst().then(() => trial.traffic.acknowledged - before);
   await until(`${count} more messages are acknowledged`, poll, (more) => more >= count, trial.within('switch'));
 }
 
-/** @param history the cluster's events, in order */
 export function hasEventOccurred(history: readonly Timed[], group: string, what: string, sinceMs: number): boolean {
   const records = history.filter(
     (event): event is Timed<RecordEvent> => event.kind === 'record' && event.group === group,

@@ -25,7 +25,6 @@ export class MasterChanges {
     this.#trial = trial;
   }
 
-  /** Elects another master `times` times with `electMaster`. Each master acknowledges some messages. */
   async electUnderTraffic(times: number): Promise<void> {
     for (let i = 0; i < times; i++) {
       await this.#trial.traffic.awaitAcknowledged();
@@ -34,7 +33,6 @@ export class MasterChanges {
     await this.#trial.traffic.awaitAcknowledged();
   }
 
-  /** Elects another master `times` times, without waiting for messages in between. */
   async electIdle(times: number): Promise<void> {
     for (let i = 0; i < times; i++) {
       const [next] = (await this.#trial.slaves()) as [PlannedServer];
@@ -45,7 +43,6 @@ export class MasterChanges {
     }
   }
 
-  /** Asserts that each change increased the epoch, and that the epoch starts at the log end of its elected master. */
   async assertEpochsGrew(): Promise<void> {
     const { epochList } = await this.#epochsOf(await this.#trial.master());
     let before = -1;

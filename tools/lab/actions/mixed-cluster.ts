@@ -7,14 +7,12 @@ import { until } from '../../base/waiting/until.ts';
 import type { Trial } from '../trial/trial.ts';
 import { leadingController } from '../trial/who.ts';
 
-/** The two implementations of a mixed cluster. */
 export type MixedClusterParty = 'target' | 'guest';
 const partyNames: Readonly<Record<MixedClusterParty, string>> = {
   target: 'implementation under test',
   guest: 'second implementation',
 };
 
-/** Waits until the first replica is master, then starts the others as its slaves. */
 export async function startSlavesOfFirstReplica(trial: Trial): Promise<void> {
   const [first, ...others] = trial.replicas as [PlannedServer, ...PlannedServer[]];
   await awaitListedAsMaster(trial, first);

@@ -18,7 +18,6 @@ const updateConfig: Readonly<Record<Role, number>> = {
   broker: RequestCode.UPDATE_BROKER_CONFIG,
 };
 
-/** Changes settings of running servers, with `updateBrokerConfig` or its equivalent for the role. */
 export async function updateLiveConfig(
   trial: Trial,
   servers: readonly PlannedServer[],
@@ -41,7 +40,6 @@ export async function setTopicPermission(trial: Trial, perm: number): Promise<vo
   await trial.operator.createTopic(addressOf(await trial.master()), { ...trafficTopic, perm });
 }
 
-/** Removes the group's write permission on every NameServer, like `wipeWritePerm`. */
 export async function wipeWritePermission({ cluster, operator, group }: Trial): Promise<void> {
   for (const address of cluster.addresses('namesrv')) await operator.wipeWritePerm(address, group);
 }

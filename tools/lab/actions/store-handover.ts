@@ -4,7 +4,6 @@ import { ScenarioError } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
 import type { Trial } from '../trial/trial.ts';
 
-/** Hands the store of a stopped broker to another broker. */
 export class StoreHandover {
   readonly #trial: Trial;
   #written: readonly string[] = [];
@@ -13,7 +12,6 @@ export class StoreHandover {
     this.#trial = trial;
   }
 
-  /** Stops the first broker cleanly, and starts the second one on its store. */
   async handOver(): Promise<void> {
     const { cluster, options, replicas, traffic } = this.#trial;
     const [writer] = replicas as [PlannedServer];
@@ -24,7 +22,6 @@ export class StoreHandover {
     await cluster.mend(this.#reader);
   }
 
-  /** Asserts that the second broker returns the same messages as the first. */
   async assertSameMessages(): Promise<void> {
     const same = (places: readonly string[]) => JSON.stringify(places) === JSON.stringify(this.#written);
     const look = () => messagesWithOffsets(this.#trial, this.#reader);

@@ -25,7 +25,6 @@ export class LargeMessages implements AsyncDisposable {
     await until(`${firstBytes} bytes are acknowledged`, look, enough, this.#trial.within('online'));
   }
 
-  /** Stops sending and waits for the sends in flight. */
   async stop(): Promise<void> {
     const producer = this.#producer;
     this.#producer = null;

@@ -12,7 +12,6 @@ import type { PendingTraffic } from '../../traffic/pending-traffic.ts';
 export interface PendingDrillOptions {
   readonly client: ClientOptions;
   readonly operator: Operator;
-  /** The broker to read messages from. */
   readonly from: Omit<DrainedBroker, 'topic'>;
   readonly release: Release;
   readonly seed: number;
@@ -69,7 +68,6 @@ export class PendingDrill implements AsyncDisposable {
 
 const duplicates: ReadonlySet<string> = new Set(['committed-once', 'timer-once', 'pop-invisible', 'pop-acknowledged']);
 
-/** Whether a check is about duplicate deliveries. */
 export function isDuplicateCheck(check: string): boolean {
   return duplicates.has(check);
 }

@@ -26,7 +26,6 @@ import type { Trial } from '../../trial/trial.ts';
 import { repeatToNewMaster } from './repeated-requests.ts';
 import { sendFirstDelayedMessage, startForgetfulPopConsumer } from './single-messages.ts';
 
-/** Running traffic of one kind. */
 interface Begun {
   readonly traffic: PendingTraffic;
   /** The numbers of completed and pending messages. `begin` also waits until `recalled` is not 0. */
@@ -191,7 +190,6 @@ const kinds: readonly Kind[] = [
   },
 ];
 
-/** A kind of traffic with a single pending message. */
 function single(
   start: (options: PendingOptions, trial: Trial) => Promise<PendingTraffic>,
   summary: string,
@@ -238,7 +236,6 @@ export class PendingMessages implements AsyncDisposable {
     await this.#trial.with(RevocableResponses).settle();
   }
 
-  /** Repeats all requests that have succeeded so far against the new master. */
   async repeatRequests(): Promise<void> {
     const requests = [...this.#begun.values()].flatMap(({ traffic }) => traffic.succeeded ?? []);
     await repeatToNewMaster(this.#trial, requests);
@@ -304,7 +301,6 @@ export class PendingMessages implements AsyncDisposable {
     };
   }
 
-  /** Reads all messages of a topic from the master in its route. */
   async #read(topic: string): Promise<BornDelivery[]> {
     const [view] = await this.#trial.routes(topic);
     if (!view?.master) throw new NotYet('The NameServer lists no master to read from.');

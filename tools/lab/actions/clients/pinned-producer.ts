@@ -73,7 +73,6 @@ export class PinnedProducer implements AsyncDisposable {
       );
   }
 
-  /** Asserts that the replica eventually refuses every send. */
   async assertRefused(sinceMs: number): Promise<void> {
     const look = () => this.#since(sinceMs).slice(-conclusiveStreak);
     const all = (rows: readonly SendAttempt[]) => allEndWith(rows, 'refused');
@@ -94,7 +93,6 @@ export class PinnedProducer implements AsyncDisposable {
     await this.stop();
   }
 
-  /** Stops sending and waits for the sends in flight. */
   async stop(): Promise<void> {
     await this.#producer?.stop();
     this.#producer = null;

@@ -10,7 +10,6 @@ const topicName = 'SwitchlabSpeed';
 const load = { bodyBytes: 1024, inFlight: 32, warmUpMs: 2_000, measureMs: 5_000 };
 export const speedObservation = 'sends a second';
 
-/** Sends as fast as the group acknowledges, and records the throughput. */
 export async function measureSpeed(trial: Trial): Promise<void> {
   const { cluster, operator, observe } = trial;
   const master = addressOf(await trial.master());

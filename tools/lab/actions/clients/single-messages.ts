@@ -18,7 +18,6 @@ import type { Trial } from '../../trial/trial.ts';
 /** A delay level that no other traffic uses, so the broker has no offset for it yet. */
 const level = { number: 2, delayMs: 5_000 };
 
-/** Sends one message with a delay level, the first of that level. */
 export async function sendFirstDelayedMessage(options: PendingOptions): Promise<PendingTraffic> {
   const producer = createProducer({ ...options.client, ...pendingIntervals, producerGroup: `PG_${options.topic}` });
   const key = `${options.run}-0`;
@@ -100,7 +99,6 @@ export async function startForgetfulPopConsumer(options: PendingOptions, trial: 
   };
 }
 
-/** Sends one message to the first queue. Throws `ConditionFailure` unless it is acknowledged. */
 async function send(
   producer: Producer,
   topic: string,

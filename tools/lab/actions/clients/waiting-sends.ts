@@ -48,7 +48,6 @@ export class WaitingSends implements AsyncDisposable {
     await this.#stop();
   }
 
-  /** Stops sending and waits for the sends in flight. */
   async #stop(): Promise<void> {
     const producer = this.#producer;
     this.#producer = null;

@@ -120,7 +120,6 @@ class TailReader {
     this.#address = address;
   }
 
-  /** Returns the messages stored since the last call. */
   async readOn(): Promise<readonly Delivery[]> {
     const rows: Delivery[] = [];
     for (const { queue, minOffset, maxOffset } of await this.#operator.topicStats(this.#address, topic)) {

@@ -30,7 +30,6 @@ export async function startIntoFailpoint(
   await Promise.all(servers.map(start));
 }
 
-/** Faults at failpoints that a later step will trigger. */
 export class ArmedFaults {
   readonly #trial: Trial;
   readonly #armed: { readonly servers: readonly PlannedServer[]; readonly fault: FaultName }[] = [];

@@ -7,7 +7,6 @@ import { ScenarioError } from '../../../base/errors.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { meansCurrentMaster, serversOf } from '../../trial/who.ts';
 
-/** Injects a fault into one server, and records an observation. */
 export async function injectFault(
   trial: Trial,
   server: PlannedServer,
@@ -45,7 +44,6 @@ export async function injectFaultIntoAll(
   return all.map(({ server }) => server);
 }
 
-/** Like `injectFaultIntoAll`, but clears the fault after `durationMs`. */
 export async function injectFaultFor(
   trial: Trial,
   words: readonly string[],
@@ -58,7 +56,6 @@ export async function injectFaultFor(
   await Promise.all(servers.map((server) => trial.cluster.mend(server)));
 }
 
-/** Whether the server's process is running or paused. */
 export function isAlive({ cluster }: Trial, { name }: PlannedServer): boolean {
   return ['running', 'paused'].includes(cluster.process(name).state);
 }

@@ -29,7 +29,6 @@ export interface RecoveryVariant {
   readonly outcome?: OfServer;
 }
 
-/** A recovery without any change. */
 export const plainRecovery: RecoveryVariant = {};
 
 /** The variations of "comes back" and "restarts", by their phrase in the step. */
@@ -56,7 +55,6 @@ export const recoveryVariants: Readonly<Record<string, RecoveryVariant>> = {
   ' with a version counter of 3000000000 in its topic table': { change: raiseTopicVersion },
 };
 
-/** Clears the servers' faults and restarts stopped ones with their data. Resolves when all are ready. */
 export async function recoverServers(trial: Trial, who: string, way: RecoveryVariant): Promise<void> {
   const servers = await serversOf(trial, who);
   if (way.change !== undefined) await end(trial, servers);
@@ -70,7 +68,6 @@ export async function recoverServers(trial: Trial, who: string, way: RecoveryVar
     await awaitInSync(trial, trial.replicas);
 }
 
-/** Kills the servers if they are running, and starts them again. */
 export async function restartServers(trial: Trial, who: string, way: RecoveryVariant): Promise<void> {
   const servers = await serversOf(trial, who);
   await end(trial, servers);
@@ -95,7 +92,6 @@ async function mendAll(
   for (const server of servers) await outcome?.(trial, server, sinceMs);
 }
 
-/** Asserts that the server is a slave and, in controller mode, that all replicas are in the SyncStateSet. */
 async function followsAnother(trial: Trial, server: PlannedServer, sinceMs: number): Promise<void> {
   await (trial.isElected ? awaitInSync : awaitListed)(trial, trial.replicas);
   if ((await trial.master()) === server)

@@ -6,7 +6,6 @@ import { Inconclusive } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
 import type { Trial } from '../../trial/trial.ts';
 
-/** The stages of a broker's registration, in order. */
 export const registrationMoments = [
   'it reaches a controller',
   'its id is assigned',

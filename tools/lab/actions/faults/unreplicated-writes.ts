@@ -17,7 +17,6 @@ export class UnreplicatedWrites {
     this.#trial = trial;
   }
 
-  /** Waits until the master's log has grown by `bytes`. */
   async grow(bytes: number): Promise<void> {
     const master = await this.#trial.master();
     const look = async () => (await historiesOf(this.#trial, [master]))[0]!;
@@ -26,7 +25,6 @@ export class UnreplicatedWrites {
     this.#note(await until(`the log of ${master.name} grows`, look, hasGrown, this.#trial.within('online')));
   }
 
-  /** Waits until the master of a pair has messages that its slave lacks. */
   async awaitMasterAhead(): Promise<void> {
     const servers = [await this.#trial.master(), ...(await this.#trial.slaves())];
     const isAhead = ([master, slave]: readonly ReplicaHistory[]) => master!.maxOffset > slave!.maxOffset;

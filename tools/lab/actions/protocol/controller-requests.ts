@@ -29,7 +29,6 @@ export const shrinkRequestSenders = {
 } as const;
 export type ShrinkRequestSender = keyof typeof shrinkRequestSenders;
 
-/** The step phrases for ways to request a broker id. */
 export const idRequests = [
   'is requested twice with the same check code',
   'that is already assigned is requested with another check code',
@@ -126,7 +125,6 @@ export class ControllerRequests {
     if (code !== wanted) throw new ConditionFailure(`${what}: the response should be ${wanted}, but was ${code}.`);
   }
 
-  /** Asserts that the next broker id has advanced by `by` since before the request. */
   async assertNextIdAdvanced(by: number): Promise<void> {
     const next = await nextId(this.#trial);
     if (next !== this.#nextIdBefore + by)

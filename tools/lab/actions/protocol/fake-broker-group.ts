@@ -79,7 +79,6 @@ export class FakeBrokerGroup implements AsyncDisposable {
     await client?.close();
   }
 
-  /** Asserts that the slave with the longest log is elected. */
   async assertLongestLogElected(): Promise<void> {
     const { observe, operator } = this.#trial;
     const look = async () => (await operator.syncStateSet(this.#controller, [brokerName])).get(brokerName);

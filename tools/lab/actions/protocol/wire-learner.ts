@@ -84,7 +84,6 @@ export class WireLearner implements AsyncDisposable {
     await this.#until('the master answers the learner', () => this.#introduction !== null);
   }
 
-  /** Asserts that the handshake had the master's log end, its epoch and all its non-empty epochs. */
   async assertHandshakeResponse(): Promise<void> {
     const { maxOffset, epoch, epochs } = this.#introduction!;
     const listed = await this.#trial.operator.brokerEpoch(addressOf(this.#master!));
@@ -107,7 +106,6 @@ export class WireLearner implements AsyncDisposable {
     await this.#until(`the learner has ${maxOffset} bytes, all of them confirmed`, isAll);
   }
 
-  /** Asserts that the frames are contiguous and equal the master's log. */
   assertSameLogAsMaster(): void {
     const gap = this.#frames.find((frame, i) => i > 0 && frame.offset !== endOf(this.#frames[i - 1]!));
     if (gap !== undefined)
@@ -121,10 +119,6 @@ export class WireLearner implements AsyncDisposable {
     if (digest !== wanted) throw new BrokenPromise(`${text}: they differ from the master's log.`);
   }
 
-  /**
-   * Asserts that no frame crosses an epoch boundary, and that each names an epoch and start offset that the master
-   * lists.
-   */
   assertFramesWithinEpochs(): void {
     const { epochs } = this.#introduction!;
     const starts = epochs.map(({ startOffset }) => startOffset);
@@ -141,7 +135,6 @@ export class WireLearner implements AsyncDisposable {
       throw new ConditionFailure('The copied log has only one epoch, so no frame could cross into another.');
   }
 
-  /** Asserts that no confirm offset is beyond the log end, or lower than the previous one. */
   assertValidConfirmOffsets(): void {
     const beyond = this.#confirmed.find((confirmOffset) => confirmOffset < 0 || confirmOffset > this.#end);
     if (beyond !== undefined)
@@ -152,14 +145,12 @@ export class WireLearner implements AsyncDisposable {
     assertNoViolations(confirmOffsetMonotone(samples), this.#trial.options.evidenceFolder);
   }
 
-  /** Asserts that the last frame's confirm offset is the end of the log. */
   assertEndConfirmed(): void {
     const last = this.#confirmed.at(-1);
     if (last !== this.#end)
       throw new ConditionFailure(`The last frame has confirm offset ${last}, but the log ends at ${this.#end}.`);
   }
 
-  /** Reports the learner's log end, and asserts that the master lists this connection with that offset. */
   async assertOffsetReportListed(): Promise<void> {
     const end = this.#end;
     this.#report(end);
