@@ -2,7 +2,6 @@ import { brokerConfig } from '../../../reference-impl/config/broker.ts';
 import { controllerConfig } from '../../../reference-impl/config/controller.ts';
 import type { Trial } from '../trial/trial.ts';
 
-/** Intervals and limits of brokers that a scenario measures against. */
 type BrokerInterval =
   | 'haMaxTimeSlaveNotCatchup'
   | 'checkSyncStateSetPeriod'
@@ -20,7 +19,6 @@ type BrokerInterval =
  */
 const earliestPart = 0.8;
 
-/** The configured value of a broker interval, or its documented default, in ms. */
 export function brokerIntervalMs({ cluster, replicas }: Trial, key: BrokerInterval): number {
   return Number(cluster.configOf(replicas[0]!)[key] ?? brokerConfig('new', {})[key]);
 }
@@ -37,14 +35,12 @@ export function deadDetectionRangeMs(trial: Trial): readonly [least: number, mos
   ];
 }
 
-/** The range of time after which a replica that does not catch up is removed from the SyncStateSet. */
 export function syncRemovalRangeMs(trial: Trial): readonly [least: number, most: number] {
   const limitMs = brokerIntervalMs(trial, 'haMaxTimeSlaveNotCatchup');
   const checkMs = brokerIntervalMs(trial, 'checkSyncStateSetPeriod');
   return [limitMs * earliestPart, limitMs + 2 * checkMs + trial.options.profile.slack.notice];
 }
 
-/** How often a trial's controllers scan for dead brokers, in ms. */
 export function scanIntervalMs({ controllers, cluster }: Trial): number {
   const config = cluster.configOf(controllers[0]!);
   return Number(config.scanNotActiveBrokerInterval ?? controllerConfig().scanNotActiveBrokerInterval);

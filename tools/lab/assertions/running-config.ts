@@ -10,7 +10,6 @@ const getConfig: Record<Role, number> = {
   broker: RequestCode.GET_BROKER_CONFIG,
 };
 
-/** Asserts that every running server of a role reports this value for the key. */
 export async function assertRunningSetting(trial: Trial, role: Role, key: string, value: string): Promise<void> {
   const servers = trial.cluster.running(role);
   for (const server of servers) {

@@ -51,7 +51,6 @@ import * as set from './roles/sync-state-set.ts';
 type Servers = readonly PlannedServer[];
 type Holds = (trial: Trial, servers: Servers) => Promise<void>;
 
-/** Applies a check of one server to each server in turn. */
 const each =
   (holds: (trial: Trial, server: PlannedServer) => Promise<void>): Holds =>
   async (trial, servers) => {
@@ -152,7 +151,6 @@ export const serverStates: Readonly<Record<Role, Readonly<Record<string, Holds>>
   namesrv: ofNamesrvs,
 };
 
-/** Checks a state of all servers that `who` refers to. Throws `ScenarioError` if their role has no such state. */
 export async function assertState(trial: Trial, who: string, state: string): Promise<void> {
   const servers = await serversOf(trial, who);
   const row = serverStates[servers[0]!.role][state];

@@ -15,7 +15,6 @@ import { replicasAt, replicasIn } from '../../../model/cluster/conditions/record
 
 const masterRoleId = 0;
 
-/** Every replica that the controllers know, by id. */
 export async function knownIds(trial: Trial): Promise<readonly ReplicaIdentity[]> {
   return replicasIn(await trial.record());
 }
@@ -27,7 +26,6 @@ export async function idsOf(trial: Trial, server: PlannedServer): Promise<readon
   return own;
 }
 
-/** The id that the next new broker will get, according to the leading controller. */
 export async function nextId(trial: Trial): Promise<number> {
   const { request, response, code } = controllerGetNextBrokerId;
   const header = { clusterName: await clusterNameOf(trial), brokerName: trial.group };
@@ -41,7 +39,6 @@ export async function clusterNameOf({ operator }: Trial): Promise<string> {
   return [...(await operator.clusterInfo()).clusterAddrTable.keys()][0]!;
 }
 
-/** Asserts that the n running replicas have the ids 1 to n, and that the next id is n + 1. */
 export async function assertIdsStartAtOne(trial: Trial): Promise<void> {
   await awaitInSync(trial, trial.replicas);
   const ids = (await knownIds(trial)).map(({ brokerId }) => brokerId);
@@ -54,7 +51,6 @@ export async function assertIdsStartAtOne(trial: Trial): Promise<void> {
     });
 }
 
-/** Waits until the NameServers list the master under id 0 and each slave under its own id. */
 export async function assertIdsListed(trial: Trial): Promise<void> {
   await awaitInSync(trial, trial.replicas);
   const master = addressOf(await trial.master());
@@ -98,9 +94,6 @@ export async function assertKeptId(trial: Trial, server: PlannedServer): Promise
   });
 }
 
-/**
- * Waits until the replica is in the SyncStateSet under the next id, and its old id at the same address counts as dead.
- */
 export async function assertNewId(trial: Trial, server: PlannedServer): Promise<void> {
   const what = `${server.name} has a new broker id, and its old one counts as dead`;
   const { records } = await new TrialCondition(trial, 'new broker id', [server]).until(what, trial.within('online'));
@@ -109,7 +102,6 @@ export async function assertNewId(trial: Trial, server: PlannedServer): Promise<
   trial.observe('ids', ids, `ids: ${ids}`);
 }
 
-/** Asserts that the controllers know the replica under exactly one id. */
 export async function assertSingleId(trial: Trial, server: PlannedServer): Promise<void> {
   await new TrialCondition(trial, 'one broker id', [server]).assert(`${server.name} should have one broker id`);
 }

@@ -4,7 +4,6 @@ import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import { reservePort } from '../../machine/ports.ts';
 import type { Trial } from '../../trial/trial.ts';
 
-/** Settings of one controller that serves Prometheus metrics on a free port. */
 export async function metricsSettings(): Promise<Settings> {
   return {
     metricsExporterType: 'PROM',

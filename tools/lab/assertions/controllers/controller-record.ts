@@ -11,7 +11,7 @@ import { TrialCondition } from '../trial-condition.ts';
 import type { ClusterCondition } from '../../../model/cluster/conditions/conditions.ts';
 import { memberIds } from '../../../model/cluster/conditions/record-conditions.ts';
 
-/** How long a busy machine may keep a replica out of the SyncStateSet, ms. */
+/** How long a busy machine may keep a replica out of the SyncStateSet. */
 const settlingMs = 2_000;
 
 /** Saves and checks the controllers' record of a trial's group: its master, epoch and SyncStateSet. */
@@ -77,13 +77,11 @@ export class ControllerRecord {
     this.#trial.observe('record', text(info), `the controllers have ${text(info)}`);
   }
 
-  /** Asserts that the master and its epoch do not change during the profile's quiet period. */
   async assertNoElection(): Promise<void> {
     const span = { ...this.#trial.within('quiet'), needsHeartbeats: true };
     await this.#sinceFault('same master').throughout('no election takes place', span);
   }
 
-  /** Waits until the record has no master. */
   async awaitNoMaster(): Promise<void> {
     const isGone = ({ masterBrokerId }: ReplicasInfo) => masterBrokerId === null;
     await until(
@@ -95,7 +93,6 @@ export class ControllerRecord {
     );
   }
 
-  /** Waits until the saved master has been elected again, with a larger epoch. */
   async awaitSameMasterReelected(): Promise<void> {
     const { masterBrokerId, masterEpoch } = this.remembered;
     const isAgain = (info: ReplicasInfo) => info.masterBrokerId === masterBrokerId && info.masterEpoch > masterEpoch;
@@ -158,7 +155,6 @@ export class ControllerRecord {
     }
   }
 
-  /** Saves the record, waits until this replica is in sync, and elects it with `electMaster`. */
   async moveMaster(next: PlannedServer): Promise<void> {
     await this.remember();
     const isIn = ({ inSyncReplicas }: ReplicasInfo) =>
@@ -193,13 +189,11 @@ export class ControllerRecord {
     return new TrialCondition(this.#trial, condition, [], { earlierRecord: this.remembered });
   }
 
-  /** Resolves with the first record that meets the condition. */
   async #until(condition: ClusterCondition, what: string): Promise<ReplicasInfo> {
     const { records } = await this.#sinceFault(condition).until(what, this.#trial.within('switch'));
     return records!.get(this.#trial.group)!;
   }
 
-  /** The record before the last fault. */
   get remembered(): ReplicasInfo {
     assertBrokerIds(this.#trial.options.targets, 'The record');
     return this.before;

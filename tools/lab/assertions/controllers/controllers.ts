@@ -18,7 +18,6 @@ export async function assertOneControllerGroup(trial: Trial): Promise<void> {
   trial.observe('controllers', reports.length, text);
 }
 
-/** Waits until no running controller reports a leader, and asserts that this lasts for the profile's quiet period. */
 export async function assertNoControllerLeader(trial: Trial): Promise<void> {
   const leaderless = new TrialCondition(trial, 'no leader');
   // A follower notices the loss of its leader only after its election timeout.
@@ -26,7 +25,6 @@ export async function assertNoControllerLeader(trial: Trial): Promise<void> {
   await leaderless.throughout('the controllers have no leader', trial.within('quiet'));
 }
 
-/** Asserts that this controller neither reports a leader nor is reported as one during the profile's quiet period. */
 export async function assertControllerStaysOut(trial: Trial, server: PlannedServer): Promise<void> {
   await new TrialCondition(trial, 'outside the group', [server]).throughout(
     `${server.name} out of the group of controllers`,
@@ -34,7 +32,6 @@ export async function assertControllerStaysOut(trial: Trial, server: PlannedServ
   );
 }
 
-/** Starts a server that has not run yet, and asserts that it exits. */
 export async function assertRefusesToStart(
   { cluster, options, observe }: Trial,
   { name }: PlannedServer,
@@ -55,7 +52,6 @@ export async function assertMasterStaysWithoutControllers(trial: Trial): Promise
   await new TrialCondition(trial, 'listed as master', [master]).throughout(what, trial.within('quiet'));
 }
 
-/** Waits until exactly one controller reports one peer fewer than the others. */
 export async function assertOneControllerLacksPeer(trial: Trial): Promise<void> {
   const poll = async () => (await trial.cluster.observer.controllers()).map(({ metadata }) => metadata.peers.length);
   const size = trial.controllers.length;
@@ -71,7 +67,6 @@ export async function assertOneControllerLacksPeer(trial: Trial): Promise<void> 
   );
 }
 
-/** Asserts that the controllers know no broker of the group. */
 export async function assertGroupUnknown(trial: Trial): Promise<void> {
   const wait = { what: 'a controller answers', deadline: trial.within('switch') };
   await new TrialCondition(trial, 'group unknown').assert('The controller should know no broker of the group', wait);

@@ -7,7 +7,6 @@ import { BrokenPromise, NotYet, ScenarioError } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
 import type { Trial } from '../../trial/trial.ts';
 
-/** The relevant fields of a DLedger vote request. */
 interface VoteRequest {
   /** The sender. `remoteId` is the receiver, and `leaderId` the candidate. */
   readonly localId: string;

@@ -5,7 +5,6 @@ import { test } from 'node:test';
 import { temporaryFolder } from '../../machine/folders.ts';
 import { firstDifference, type RaftEntry, readRaftLog } from './raft-logs.ts';
 
-/** Writes a DLedger log with these terms and one-letter bodies, and reads it back. */
 async function logOf(terms: readonly number[], bodies: string): Promise<RaftEntry[]> {
   await using scratch = await temporaryFolder();
   const size = 49;

@@ -26,7 +26,6 @@ export async function assertMessagesKept(trial: Trial, mayLose: readonly LossWin
   if (undelivered !== undefined) throw undelivered;
 }
 
-/** Like `assertMessagesKept`, but allows the losses that the group's settings permit. */
 export async function assertProtectedMessagesKept(trial: Trial): Promise<void> {
   await assertMessagesKept(trial, allowedLossWindows(trial));
 }

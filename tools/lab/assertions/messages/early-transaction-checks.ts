@@ -4,7 +4,6 @@ import type { TimedDelivery } from '../../check/timers.ts';
 import type { TransactionStep } from '../../check/transactions.ts';
 import { type ReadFrom, timedDeliveryOf } from '../../traffic/deliveries.ts';
 
-/** A delivery with its born timestamp, as Unix time in ms. */
 export interface BornDelivery extends TimedDelivery {
   readonly bornMs: number;
 }

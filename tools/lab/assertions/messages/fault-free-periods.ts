@@ -9,10 +9,7 @@ export function faultFreePeriodsOf({ cluster, group }: Trial): FaultFreePeriod[]
   return times.map(({ fromMs, untilMs }) => ({ fromMs, untilMs, stretch: starvation.stretchIn(fromMs, untilMs) }));
 }
 
-/**
- * Computes the fault-free periods from a timeline. Any fault of these brokers, or of a link between two of them, ends a
- * period.
- */
+/** Any fault of these brokers, or of a link between two of them, ends a period. */
 export function faultFreePeriods(timeline: readonly Timed[], brokers: ReadonlySet<string>): FaultFreePeriod[] {
   const broken = new Set<string>();
   const times: FaultFreePeriod[] = [];

@@ -6,10 +6,6 @@ import { topic, type Trial } from '../../trial/trial.ts';
 import { storedAt } from '../roles/masters.ts';
 import { logFolder } from '../replication/replica-logs.ts';
 
-/**
- * Reads the failed master's commit log from disk, and asserts that it lacks acknowledged messages if and only if
- * `isExpected`.
- */
 export function assertUnflushed(trial: Trial, isExpected: boolean): void {
   const { server } = trial.faults.lostMaster;
   const kept = keysInCommitLog(logFolder(trial, server), topic);
@@ -23,7 +19,6 @@ export function assertUnflushed(trial: Trial, isExpected: boolean): void {
   if (missing > 0 !== isExpected) throw new Failure(`${seen}.`, { id: 'flushed-messages', seen });
 }
 
-/** Asserts that the failed master's commit log has every message that it delivered. */
 export function assertDeliveredWereFlushed(trial: Trial): void {
   const { server } = trial.faults.lostMaster;
   const kept = keysInCommitLog(logFolder(trial, server), topic);

@@ -53,7 +53,6 @@ export async function checkLookupByKey(trial: Trial): Promise<Violation[]> {
   return violationsOf('index', unfound, 'key lookups do not return their message', { id: 'key-lookup' });
 }
 
-/** Waits until the server is master, and asserts that it finds messages by key. */
 export async function assertLookupByKey(trial: Trial, server: PlannedServer): Promise<void> {
   await awaitListedAsMaster(trial, server);
   assertNoViolations(await checkLookupByKey(trial), trial.options.evidenceFolder);

@@ -35,7 +35,6 @@ export class LedgerCheck {
     return this.#checkedState === this.#state;
   }
 
-  /** Stops the traffic, and checks the master, the in-sync replicas and what consumers got. */
   async checkAll(mayLose: readonly LossWindow[]): Promise<LedgerResult> {
     await this.#trial.traffic.stop();
     const ledger = ledgerEvidence(this.#trial, mayLose);

@@ -46,7 +46,6 @@ export function lossWindowsUnderAnyTiming(trial: Trial): LossWindow[] {
   return lossWindows(trial.cluster.observer.history, { ...durabilityOf(trial), lagMs: Infinity });
 }
 
-/** @param history the cluster's events, in order */
 export function lossWindows(history: readonly Timed[], durability: Durability): LossWindow[] {
   const terms = masterTerms(history, durability.group);
   const outages = outagesIn(history);
@@ -65,7 +64,6 @@ function isReplicatedSafely(master: string, { brokers, controllers }: Durability
   );
 }
 
-/** A fault of a server or a link, and how long it lasted. */
 interface Outage {
   readonly servers: readonly string[];
   readonly fault: FaultName | null;
@@ -103,7 +101,6 @@ interface Failover {
   readonly history: readonly Timed[];
 }
 
-/** The window of a replaced master's messages that its successor may lack. */
 function failoverWindow(
   { term, later, outages, history }: Failover,
   { group, brokers, lagMs }: Durability,

@@ -12,7 +12,6 @@ import { faultFreePeriodsOf } from './fault-free-periods.ts';
 import { certainlyMissing } from './certain-loss.ts';
 import { inSyncReplicaLogs } from '../replication/member-logs.ts';
 
-/** One complete read of the traffic's topic from the master. */
 export interface MasterRead {
   readonly master: string;
   readonly address: string;
@@ -35,7 +34,6 @@ export function ledgerEvidence(trial: Trial, mayLose: readonly LossWindow[]): Me
   return { ...sources, readable: [], replicas: [], filtered: [], progress: [], calm: [] };
 }
 
-/** Adds the logs of in-sync replicas, consumers with filters, and the offsets of consumer groups. */
 export async function fullEvidence(
   trial: Trial,
   ledger: MessageEvidence,

@@ -26,7 +26,6 @@ function lastSends(trial: Trial, sinceMs?: number): () => string {
 
 const describeSend = (row: SendAttempt | null) => describeSends(row === null ? [] : [row]);
 
-/** Waits until `conclusiveStreak` consecutive sends have this outcome, and returns them. */
 export async function awaitSendOutcome(trial: Trial, outcome: OutcomeKind): Promise<readonly SendAttempt[]> {
   const poll = () => since(trial).slice(-conclusiveStreak);
   const all = (rows: readonly SendAttempt[]) => allEndWith(rows, outcome);
@@ -46,7 +45,6 @@ export async function awaitSendOutcome(trial: Trial, outcome: OutcomeKind): Prom
   );
 }
 
-/** Asserts that every send has this outcome during the profile's quiet period, and that at least one completes. */
 export async function assertSendOutcomeStays(trial: Trial, outcome: OutcomeKind): Promise<void> {
   const sinceMs = Date.now();
   const strange = () => since(trial, sinceMs).find((row) => row.outcome !== outcome) ?? null;
@@ -55,10 +53,6 @@ export async function assertSendOutcomeStays(trial: Trial, outcome: OutcomeKind)
   if (since(trial, sinceMs).length === 0) throw new ConditionFailure('No send was answered at all.');
 }
 
-/**
- * Asserts that no send since the last fault is acknowledged during the profile's quiet period, and that at least one
- * completes.
- */
 export async function assertNoSendAcknowledged(trial: Trial): Promise<void> {
   const acknowledged = () => since(trial).find((row) => row.outcome === 'SEND_OK') ?? null;
   await throughout('no send is acknowledged', acknowledged, (row) => row === null, trial.within('quiet'), describeSend);
@@ -72,7 +66,6 @@ export async function assertNoSendAcknowledged(trial: Trial): Promise<void> {
   );
 }
 
-/** Waits until sends are refused, and asserts that they have this code and text. */
 export async function assertSendsRefused(trial: Trial, code: number, text: string): Promise<void> {
   const rows = await awaitSendOutcome(trial, 'refused');
   const other = rows.find((row) => row.code !== code || !row.remark?.includes(text));
@@ -85,7 +78,6 @@ export async function assertSendsRefused(trial: Trial, code: number, text: strin
   trial.observe('refuses', afterMs, `the first send was refused after ${afterMs} ms: ${first.remark}`);
 }
 
-/** Asserts that no message with this outcome is in the master's log. */
 export async function assertNotStored(trial: Trial, outcome: OutcomeKind): Promise<void> {
   const { operator, traffic, group } = trial;
   const [view] = await trial.routes();
@@ -97,7 +89,6 @@ export async function assertNotStored(trial: Trial, outcome: OutcomeKind): Promi
   if (stored.length > 0) throw new ConditionFailure(`${stored.length} messages were ${outcome}, but are stored.`);
 }
 
-/** Waits until this replica serves every message acknowledged so far. */
 export async function assertReadableFrom(trial: Trial, server: PlannedServer): Promise<void> {
   const { operator, traffic, group } = trial;
   const acknowledged = traffic.ledger.attempts.filter(({ outcome }) => outcome === 'SEND_OK').map(({ key }) => key);
@@ -190,7 +181,6 @@ export async function assertAckJitter(trial: Trial, server: PlannedServer): Prom
     throw new ConditionFailure(`${text}: packets between ${server.name} and its slaves were not delayed.`);
 }
 
-/** The latencies, in ms, of the acknowledged sends since a server's last fault. */
 function answerTimes(trial: Trial, server: PlannedServer): number[] {
   const { doneMs } = trial.faults.of(server);
   const acknowledged = since(trial, doneMs).filter(({ outcome }) => outcome === 'SEND_OK');
@@ -230,7 +220,6 @@ export async function assertUnreplicatedWithheld(trial: Trial, server: PlannedSe
   await throughout(what, poll, (given) => given.length === 0, trial.within('quiet'), describeKeys('it returned'));
 }
 
-/** Waits until every message with this outcome since the last fault has been delivered. */
 export async function assertDelivered(trial: Trial, outcome: OutcomeKind): Promise<void> {
   const wanted = since(trial).filter((row) => row.outcome === outcome);
   if (wanted.length === 0) throw new ConditionFailure(`No send ended with ${outcome}.`);

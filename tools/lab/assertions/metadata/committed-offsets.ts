@@ -26,7 +26,6 @@ export async function awaitOffsetsCopied(trial: Trial): Promise<void> {
   );
 }
 
-/** Asserts that a new master has the committed offsets that slaves had time to copy. */
 export async function assertCommittedOffsetsKept(trial: Trial): Promise<void> {
   const { traffic, options, observe } = trial;
   // The consumer group moves to a new master queue by queue, with its next polls.

@@ -5,7 +5,6 @@ import { listText } from '../../../base/text/list.ts';
 import { until } from '../../../base/waiting/until.ts';
 import type { Trial } from '../../trial/trial.ts';
 
-/** Waits until `accept` holds for every slave's consumer offsets, which slaves copy every few seconds. */
 export async function awaitOffsetsOnSlaves(
   trial: Trial,
   what: string,

@@ -8,7 +8,6 @@ import { brokerAccountKey, whyCopyIsRefused, explainRefusedCopy } from './copy-p
 
 /** Enough entries that a poll catches a table that is cleared and refilled. */
 const count = 40;
-/** The number of table copies to watch. */
 const copiesWatched = 3;
 const topics = Array.from({ length: count }, (_, i) => `Copied-${i}`);
 const groups = Array.from({ length: count }, (_, i) => `GID_copied_${i}`);
@@ -34,7 +33,6 @@ export class CopiedTables {
     this.#trial = trial;
   }
 
-  /** Creates the topics, with optional attributes, and the consumer groups on the master. */
   async create(attributes?: string): Promise<void> {
     const master = addressOf(await this.#trial.master());
     const { operator } = this.#trial;
@@ -98,7 +96,6 @@ export class CopiedTables {
     this.#trial.observe('copies', copiesWatched, `every slave copied ${copiesWatched} times in ${polls} polls`);
   }
 
-  /** Asserts that no replica ever lacked an entry while it was watched. */
   assertNeverMissing(): void {
     if (this.#missed.length === 0) return;
     throw new ConditionFailure(
@@ -107,7 +104,6 @@ export class CopiedTables {
     );
   }
 
-  /** Asserts that these replicas have all topics and groups right now. */
   async assertStillOn(servers: readonly PlannedServer[]): Promise<void> {
     for (const server of servers) this.#missed.push(...(await this.#missingFrom(server)));
     this.assertNeverMissing();
@@ -129,7 +125,6 @@ export class CopiedTables {
     return (await this.#poll(server)).missing;
   }
 
-  /** The created topics and groups that a replica lacks, and all topics that it has. */
   async #poll(server: PlannedServer): Promise<{ readonly missing: readonly string[]; readonly topics: Set<string> }> {
     const { operator } = this.#trial;
     const hasTopics = await operator.topicConfigs(addressOf(server));

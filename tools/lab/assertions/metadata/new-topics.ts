@@ -17,7 +17,6 @@ export class NewTopics {
     this.#trial = trial;
   }
 
-  /** Creates the topics on the master, and sends one message to each. */
   async fill(): Promise<void> {
     const address = addressOf(await this.#trial.master());
     const { group: brokerName, operator } = this.#trial;
@@ -35,7 +34,6 @@ export class NewTopics {
     if (this.#acknowledged.length === 0) throw new ConditionFailure('No message was acknowledged.');
   }
 
-  /** Waits until these replicas have all the topics. */
   async assertOn(servers: readonly PlannedServer[]): Promise<void> {
     const { operator } = this.#trial;
     const addresses = servers.map(addressOf);

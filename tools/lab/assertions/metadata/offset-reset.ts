@@ -48,7 +48,6 @@ export class OffsetReset {
     await isCopied(otherQueueId);
   }
 
-  /** Asserts that this replica has the reset offset. */
   async assertKeptBy(server: PlannedServer): Promise<void> {
     const offset = (await this.#trial.operator.consumerOffsets(addressOf(server)))[this.#key]?.[queueId] ?? null;
     const text = `${server.name} starts the consumer group at offset ${offset}, but an operator had reset it to ${setTo}`;

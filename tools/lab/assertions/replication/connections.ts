@@ -4,7 +4,6 @@ import { ConditionFailure } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
 import type { Trial } from '../../trial/trial.ts';
 
-/** Waits until the master has exactly one replication connection for each running slave. */
 export async function assertOnlySlavesConnected(trial: Trial): Promise<void> {
   const slaves = (await trial.slaves()).length;
   const master = addressOf(await trial.master());
@@ -22,7 +21,6 @@ export async function assertOnlySlavesConnected(trial: Trial): Promise<void> {
   );
 }
 
-/** Asserts that each of these brokers refuses a message sent directly to it. */
 export async function assertBrokersRefuseSends(trial: Trial, servers: readonly PlannedServer[]): Promise<void> {
   // Every broker has this topic from the start, so a refusal cannot be due to a missing topic.
   const queue = { topic: 'BenchmarkTest', brokerName: trial.group, queueId: 0 };

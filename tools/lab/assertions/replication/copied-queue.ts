@@ -30,7 +30,6 @@ export async function sendToSingleQueue(
   return outcome.queueOffset!;
 }
 
-/** Sends to the master, and waits until every slave has the messages in its log. */
 export async function sendAndReplicate(trial: Trial, messages: readonly MessageInit[]): Promise<void> {
   const master = await trial.master();
   for (const message of messages) await sendToSingleQueue(trial, master, message);

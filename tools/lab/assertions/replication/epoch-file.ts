@@ -5,7 +5,6 @@ import { until } from '../../../base/waiting/until.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import type { Trial } from '../../trial/trial.ts';
 
-/** Waits until the file at `storePathEpochFile`, or at its default path, has the epochs that the broker reports. */
 export async function assertEpochFile(trial: Trial, server: PlannedServer): Promise<void> {
   const { folder, config } = trial.cluster.prepared(server.name);
   const byDefault = path.join(String(config.storePathRootDir), 'epochFileCheckpoint');

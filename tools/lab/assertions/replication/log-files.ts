@@ -45,7 +45,6 @@ export async function assertMasterCoversLogEnd(trial: Trial, server: PlannedServ
   if (minOffset > maxOffset) throw new ConditionFailure(text);
 }
 
-/** The min and max offset of a broker's commit log. */
 export async function logEnds({ operator }: Trial, server: PlannedServer): Promise<LogEnds> {
   const info = await operator.brokerRuntimeInfo(addressOf(server));
   return { minOffset: Number(info.commitLogMinOffset), maxOffset: Number(info.commitLogMaxOffset) };

@@ -57,7 +57,7 @@ export async function caughtUpLogs(
   return seen.logs ?? [];
 }
 
-/** The lowest physical offset of these messages. The log before it need not be read. */
+/** The log before this offset need not be read. */
 export function firstPhysicalOffset(confirmed: readonly Delivery[]): number {
   return confirmed.reduce((first, { physicalOffset }) => Math.min(first, physicalOffset), Infinity);
 }

@@ -8,7 +8,6 @@ interface Named {
 type Epochs = readonly { readonly epoch: number; readonly startOffset: number }[];
 type History = Pick<BrokerEpochs, 'maxOffset'> & { readonly server: Named; readonly epochList: Epochs };
 
-/** Formats an epoch list: `epoch 1 from 0, epoch 2 from 4096`. */
 export function epochsText(epochs: Epochs): string {
   return epochs.map(({ epoch, startOffset }) => `epoch ${epoch} from ${startOffset}`).join(', ') || 'no epoch';
 }
@@ -27,7 +26,6 @@ export function describeHistories(histories: readonly History[]): string {
   return new Set(ends).size === 1 ? epochs : `${epochs}, and ${endsText}`;
 }
 
-/** Describes log ends: `the logs ended at 4096 on broker-a-0, 1024 on broker-a-1`. */
 export function describeEnds(servers: readonly Named[]): (ends: readonly number[]) => string {
   return (ends) => `the logs ended at ${servers.map(({ name }, i) => `${ends[i]} on ${name}`).join(', ')}`;
 }

@@ -22,7 +22,6 @@ export interface ReplicaHistory extends BrokerEpochs {
   readonly server: PlannedServer;
 }
 
-/** The epoch list and log end that each replica reports. */
 export async function historiesOf({ cluster }: Trial, servers: Servers): Promise<ReplicaHistory[]> {
   return await Promise.all(
     servers.map(async (server) => ({ server, ...(await cluster.observer.epochs(server.name)) })),
@@ -120,7 +119,6 @@ export async function assertSameLogEndReported(trial: Trial, servers: Servers): 
   await throughout('every replica keeps the same log end', ends, equal, { deadlineMs }, describeEnds(servers));
 }
 
-/** Asserts that each replica's log ends at a message boundary. */
 export async function assertOnlyWholeMessages(trial: Trial, servers: Servers): Promise<void> {
   for (const { server, maxOffset } of await historiesOf(trial, servers)) {
     const end = wholeRecordsEnd(logFolder(trial, server), maxOffset);
@@ -151,7 +149,6 @@ export async function assertEpochsKept(trial: Trial, servers: Servers): Promise<
   }
 }
 
-/** Waits until each replica's epoch list ends with the current master's epoch. */
 export async function awaitCurrentEpoch(trial: Trial, servers: Servers): Promise<void> {
   const poll = async () => ({
     masterEpoch: (await trial.record()).masterEpoch,
@@ -168,7 +165,6 @@ export async function awaitCurrentEpoch(trial: Trial, servers: Servers): Promise
   );
 }
 
-/** Stops the producers, and waits until the running replicas serve the same messages at the same offsets. */
 export async function assertSameMessagesServed(trial: Trial, servers: Servers): Promise<void> {
   await trial.traffic.stopProducing();
   const running = trial.running.filter((server) => servers.includes(server));

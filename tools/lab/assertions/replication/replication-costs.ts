@@ -11,10 +11,6 @@ import { createSingleQueue, sendToSingleQueue } from './copied-queue.ts';
 /** Enough that a thread for each cannot be mistaken for the growth of thread pools. */
 const connections = 100;
 
-/**
- * Opens and closes connections to the master's HA port, like reconnecting slaves, and asserts that they leak no
- * threads.
- */
 export async function assertNoHaThreadLeak(trial: Trial, master: PlannedServer): Promise<void> {
   const tasks = `/proc/${trial.cluster.process(master.name).pid}/task`;
   if (!existsSync(tasks)) throw new Unsupported('Threads are counted in /proc, which this system does not have.');

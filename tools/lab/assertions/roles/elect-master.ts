@@ -26,7 +26,6 @@ export async function electMaster(trial: Trial, next: PlannedServer): Promise<El
   return await operator.electMaster({ controllerAddress, clusterName, brokerName, brokerId: replica.brokerId });
 }
 
-/** Asserts that the controllers refuse a request to elect this replica. */
 export async function assertElectionRefused(trial: Trial, server: PlannedServer): Promise<void> {
   const ask = async () => {
     try {

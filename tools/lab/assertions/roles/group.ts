@@ -75,7 +75,6 @@ async function leaderSeenBy(trial: Trial, server: PlannedServer, remoteId: strin
   return leaderId ?? null;
 }
 
-/** Asserts that no NameServer lists a broker of the group during the profile's quiet period. */
 export async function assertStaysOffline(trial: Trial): Promise<void> {
   try {
     await new TrialCondition(trial, 'not online').throughout('no broker comes online', trial.within('quiet'));
@@ -94,7 +93,6 @@ function registrationMs(trial: Trial): number {
   return secondRegistrationMs + brokerIntervalMs(trial, 'registerNameServerPeriod');
 }
 
-/** Asserts that every NameServer lists these brokers continuously, for at least one registration period. */
 export async function assertStayListed(trial: Trial, servers: readonly PlannedServer[]): Promise<void> {
   const span = { deadlineMs: registrationMs(trial), pollMs: 500 };
   await new TrialCondition(trial, 'listed', servers).throughout('no broker is missing from the routes', span);
@@ -102,7 +100,6 @@ export async function assertStayListed(trial: Trial, servers: readonly PlannedSe
 
 const noWritableQueue = (trial: Trial) => new TrialCondition(trial, 'writes forbidden', [], { groups: undefined });
 
-/** Waits until no NameServer's route has a writable queue. */
 export async function awaitNoWritableQueue(trial: Trial): Promise<void> {
   await noWritableQueue(trial).until('routes have no queue for producers', trial.within('switch'));
 }
@@ -114,7 +111,6 @@ export async function assertStaysUnwritable(trial: Trial): Promise<void> {
   await noWritableQueue(trial).throughout('routes get no queue for producers', span);
 }
 
-/** Waits until every NameServer's route of the traffic's topic shows this slave as the acting master. */
 export async function awaitActingMaster(trial: Trial, server: PlannedServer): Promise<void> {
   await new TrialCondition(trial, 'routed as master', [server]).until(
     `routes have ${server.name} as master`,
@@ -122,7 +118,6 @@ export async function awaitActingMaster(trial: Trial, server: PlannedServer): Pr
   );
 }
 
-/** Waits until sends are acknowledged and delivered. Starts the traffic if there is none. */
 export async function awaitTraffic(trial: Trial): Promise<void> {
   if (!trial.hasTraffic) await trial.startTraffic();
   try {
@@ -150,7 +145,6 @@ export async function awaitTrafficOlderThanLag(trial: Trial): Promise<void> {
   );
 }
 
-/** Asserts that no NameServer has a route for the topic, and that no send is acknowledged. */
 export async function assertNoRoute(trial: Trial): Promise<void> {
   const routed = (await trial.routes()).find(({ master, slaves }) => master !== null || slaves.length > 0);
   if (routed)
@@ -180,7 +174,6 @@ export async function awaitSameRoutes(trial: Trial): Promise<void> {
   );
 }
 
-/** Asserts that controllers refuse route requests from a client that uses them as NameServers. */
 export async function assertControllersRefuseRoutes({ cluster, controllers, observe }: Trial): Promise<void> {
   for (const controller of controllers) {
     await using operator = createOperator(clientOptions(cluster, [addressOf(controller)], 'new'));

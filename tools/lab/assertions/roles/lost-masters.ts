@@ -10,7 +10,6 @@ export interface LostMaster {
   readonly fault: InjectedFault;
   /** The time from the fault to the next acknowledgement. Null if none came before a fault was cleared. */
   readonly awayMs: number | null;
-  /** The number of acknowledged messages lost with this master. */
   readonly lost: number;
 }
 
@@ -19,7 +18,6 @@ export const masterObservations = { away: 'without a master', lost: 'lost with a
 /** The value that replaces the downtime if no replica took over. */
 export const noSuccessor = 'no successor';
 
-/** Records the downtime and data loss of each master failure in a trial. */
 export function reportLostMasters(
   { faults: list, cluster, traffic, observe }: Trial,
   lost: readonly SendAttempt[],

@@ -18,7 +18,6 @@ import type { Trial } from '../../trial/trial.ts';
 import { scanIntervalMs, deadDetectionRangeMs } from '../intervals.ts';
 import { TrialCondition } from '../trial-condition.ts';
 
-/** Waits until every NameServer lists this replica as master. */
 export async function awaitListedAsMaster(trial: Trial, server: PlannedServer): Promise<void> {
   await new TrialCondition(trial, 'listed as master', [server]).until(`the NameServers list ${server.name} as master`, {
     ...trial.within('switch'),
@@ -33,7 +32,6 @@ export async function assertStaysListedAsMaster(trial: Trial, server: PlannedSer
   );
 }
 
-/** Waits until every NameServer lists this replica as a slave. */
 export async function awaitListedAsSlave(trial: Trial, server: PlannedServer): Promise<void> {
   await new TrialCondition(trial, 'listed as slave', [server]).until(
     `the NameServers list ${server.name} as a slave`,
@@ -75,7 +73,6 @@ export async function awaitFailover(trial: Trial): Promise<number> {
   }
 }
 
-/** Whether a broker other than `server` acknowledged the attempt. */
 export function isStoredElsewhere(attempt: SendAttempt, server: PlannedServer): boolean {
   const address = storedAt(attempt);
   return address !== null && address !== server.ports[0].listens;
@@ -90,7 +87,6 @@ export function storedAt({ outcome, offsetMsgId }: SendAttempt): string | null {
   return id === null ? null : hostText(id.storeHost);
 }
 
-/** Asserts that no NameServer lists another master, and no send is acknowledged, during the profile's quiet period. */
 export async function assertNoFailover(trial: Trial): Promise<void> {
   const { server, doneMs } = trial.faults.lostMaster;
   const isAcknowledged = ({ sentMs, outcome }: SendAttempt) => sentMs > doneMs && outcome === 'SEND_OK';
@@ -115,7 +111,6 @@ export async function assertNoFailover(trial: Trial): Promise<void> {
   trial.observe('switches', false, 'no other master was listed, and no send acknowledged');
 }
 
-/** Asserts that the controllers elect this replica after the master's failure, and that the NameServers list it. */
 export async function assertElected(trial: Trial, winner: PlannedServer): Promise<void> {
   const { server: lost } = trial.faults.lostMaster;
   const { records } = await new TrialCondition(trial, 'another elected', [lost]).until('a master is elected', {
@@ -147,7 +142,6 @@ export async function assertReplacedInTime(trial: Trial): Promise<void> {
   if (afterMs < leastMs) throw tooEarlyFailure(text, leastMs - afterMs, atMs - timeoutMs);
 }
 
-/** Asserts that no source ever reported two masters for one epoch, or a decreasing epoch. */
 export function assertOneMasterPerEpoch(trial: Trial): void {
   assertNoViolations(epochViolations(trial), trial.options.evidenceFolder);
   const observations = observationsOf(trial);
@@ -158,7 +152,6 @@ export function assertOneMasterPerEpoch(trial: Trial): void {
   if (epochs.size === 0) throw new ConditionFailure('No server ever reported a master.');
 }
 
-/** Finds epochs with two masters, and sources whose reported epoch decreased. */
 export function epochViolations(trial: Trial): Violation[] {
   const observations = observationsOf(trial);
   return [...oneMasterPerEpoch(observations), ...masterEpochMonotone(observations)];
@@ -168,7 +161,6 @@ function observationsOf({ cluster, group, epochsSinceMs }: Trial): readonly Mast
   return cluster.observer.observations(group).filter(({ seenMs }) => seenMs >= epochsSinceMs);
 }
 
-/** Polls all servers during the profile's quiet period, and asserts that no epoch gets two masters. */
 export async function assertEpochsStayUnique(trial: Trial): Promise<void> {
   const { observer } = trial.cluster;
   const poll = async () => {

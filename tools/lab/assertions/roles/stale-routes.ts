@@ -24,7 +24,6 @@ export async function staleRoutes(trial: Trial, deletedTopics: readonly string[]
   }
 }
 
-/** Like `staleRoutes`, but throws `ConditionFailure` for stale entries. */
 export async function assertNoStaleRoutes(trial: Trial): Promise<void> {
   assertNoViolations(await staleRoutes(trial), trial.options.evidenceFolder);
 }

@@ -15,7 +15,6 @@ const textOf = (servers: Servers) => servers.map(({ name }) => name).join(', ');
 const hasAll = (servers: Servers) => (names: readonly string[]) => servers.every(({ name }) => names.includes(name));
 const describeSet = (names: readonly string[]) => `the set was {${names.join(', ')}}`;
 
-/** Names of the members of a trial's SyncStateSet, sorted. */
 export async function syncStateSetNames(trial: Trial): Promise<string[]> {
   return namesOf(trial, (await trial.record()).inSyncReplicas);
 }
@@ -26,7 +25,6 @@ function namesOf({ replicas }: Trial, identities: readonly ReplicaIdentity[]): s
   return known.map(({ name }) => name).sort();
 }
 
-/** Waits until these replicas are in the SyncStateSet and every NameServer lists them. */
 export async function awaitInSync(trial: Trial, members: Servers): Promise<void> {
   await new TrialCondition(trial, 'in the SyncStateSet', members).until(`${textOf(members)} in the SyncStateSet`, {
     ...trial.within('online'),
@@ -36,7 +34,6 @@ export async function awaitInSync(trial: Trial, members: Servers): Promise<void>
   await awaitListed(trial, members);
 }
 
-/** Waits until exactly these replicas are in the SyncStateSet and every NameServer lists them. */
 export async function awaitOnlyInSync(trial: Trial, members: Servers): Promise<void> {
   const isAll = (names: readonly string[]) => names.length === members.length && hasAll(members)(names);
   await until(
@@ -53,7 +50,6 @@ export async function awaitOnlyInSync(trial: Trial, members: Servers): Promise<v
   await awaitListed(trial, members);
 }
 
-/** Waits until every NameServer lists these replicas, one as master and the others as slaves. */
 export async function awaitListed(trial: Trial, members: Servers): Promise<void> {
   await new TrialCondition(trial, 'listed with a master', members).until(
     `the NameServers list ${textOf(members)}`,
@@ -61,13 +57,11 @@ export async function awaitListed(trial: Trial, members: Servers): Promise<void>
   );
 }
 
-/** Waits until these replicas have left the SyncStateSet, for at most the longest removal time. */
 export async function awaitLeaveSet(trial: Trial, servers: Servers): Promise<void> {
   const atMs = Date.now();
   await Promise.all(servers.map((server) => leaves(trial, { server, atMs })));
 }
 
-/** Asserts that each replica leaves the SyncStateSet within the configured range of time after its fault. */
 export async function assertLeaveSetInTime(trial: Trial, servers: Servers): Promise<void> {
   const [leastMs] = syncRemovalRangeMs(trial);
   for (const server of servers) {
@@ -90,7 +84,6 @@ async function leaves(trial: Trial, { server, atMs }: FaultStart): Promise<numbe
   return afterMs;
 }
 
-/** Asserts that these replicas stay out of the SyncStateSet during the profile's quiet period. */
 export async function assertStayOutsideSet(trial: Trial, servers: Servers): Promise<void> {
   await new TrialCondition(trial, 'outside the SyncStateSet', servers).throughout(
     `${textOf(servers)} outside the SyncStateSet`,
@@ -98,7 +91,6 @@ export async function assertStayOutsideSet(trial: Trial, servers: Servers): Prom
   );
 }
 
-/** Waits until the SyncStateSet has changed since before the last fault. */
 export async function awaitSetChanged(trial: Trial): Promise<void> {
   const earlierRecord = trial.with(ControllerRecord).before;
   await new TrialCondition(trial, 'SyncStateSet changed', [], { earlierRecord }).until(
@@ -107,7 +99,6 @@ export async function awaitSetChanged(trial: Trial): Promise<void> {
   );
 }
 
-/** Asserts that the SyncStateSet epoch is the same as before the last fault. */
 export async function assertSetUnchanged(trial: Trial): Promise<void> {
   const before = trial.with(ControllerRecord).before.syncStateSetEpoch;
   const { syncStateSetEpoch } = await trial.record();
@@ -131,7 +122,6 @@ export async function assertSetStaysTheSame(trial: Trial, durationMs: number | n
   );
 }
 
-/** Waits until the leading controller, which may be a new one, counts these replicas as alive. */
 export async function awaitCountedAlive(trial: Trial, servers: Servers): Promise<void> {
   const what = `the controllers count ${textOf(servers)} as alive`;
   await new TrialCondition(trial, 'counts as alive', servers).until(what, {
@@ -140,7 +130,6 @@ export async function awaitCountedAlive(trial: Trial, servers: Servers): Promise
   });
 }
 
-/** Waits until the controllers count these replicas as dead and none of them as master. */
 export async function awaitCountedDead(trial: Trial, servers: Servers): Promise<void> {
   await new TrialCondition(trial, 'dead and not master', servers).until(`${textOf(servers)} count as dead`, {
     ...trial.within('switch'),
