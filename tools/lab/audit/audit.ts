@@ -143,7 +143,6 @@ export class Audit {
     } else this.#assertNone(others, after);
   }
 
-  /** Heals the cluster, runs the endings of this scenario, and checks again. */
   async #end(assigned: readonly AssignedEnding[] | null): Promise<void> {
     if (assigned === null) return this.#leavesOut('a restart of all servers, and further failovers');
     // Controllers that lost all of their data never elect a master of this group again, and a removed replica does not come back.
@@ -227,7 +226,6 @@ export class Audit {
     );
   }
 
-  /** Ends all faults and stops the traffic. */
   async #heal(): Promise<void> {
     const { cluster, faults, traffic } = this.#trial;
     for (const server of faults.open) await cluster.mend(server);
@@ -236,7 +234,6 @@ export class Audit {
     await traffic.stop();
   }
 
-  /** Whether the group has a running master. */
   async #isServed(): Promise<boolean> {
     const { observer } = this.#trial.cluster;
     const master = await observer.master(this.#trial.group).catch(ignoreUnlessLabDefect);
@@ -290,7 +287,6 @@ export class Audit {
     return found;
   }
 
-  /** The violations found in the observer's history. */
   get #inHistory(): Violation[] {
     const { cluster, group, replicas, epochsSinceMs, isElected } = this.#trial;
     const { history } = cluster.observer;

@@ -1,7 +1,6 @@
 import { ControllerRecord } from '../assertions/controllers/controller-record.ts';
 import type { Trial } from '../trial/trial.ts';
 
-/** Kills and restarts every controller. Throws `ConditionFailure` if they forget the last elected master. */
 export async function restartControllers(trial: Trial): Promise<void> {
   const { cluster } = trial;
   const record = trial.with(ControllerRecord);

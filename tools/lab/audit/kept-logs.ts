@@ -21,7 +21,6 @@ interface FirstFile {
 export class DiscardedLogDetector {
   readonly #first = new Map<string, FirstFile>();
 
-  /** Records the first file of each log that has not been recorded yet. */
   record(owners: readonly LogOwner[]): void {
     for (const { name, commitLog } of owners) {
       const first = firstFileOf(commitLog);
@@ -29,7 +28,6 @@ export class DiscardedLogDetector {
     }
   }
 
-  /** Reports logs whose first file was recreated under the same name. */
   replaced(owners: readonly LogOwner[]): Violation[] {
     const again = owners.flatMap(({ name, commitLog }) => {
       const [before, now] = [this.#first.get(name), firstFileOf(commitLog)];

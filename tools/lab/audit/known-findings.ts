@@ -14,7 +14,6 @@ import { matchesViolation } from '../../model/known-issues/signature.ts';
 export interface KnownFindingsOptions {
   /** The target of each broker, before and after an upgrade. */
   readonly brokers: readonly Target[];
-  /** Contains the logs of the servers. */
   readonly evidenceFolder: string;
   /** Called once for each issue that is recognized. */
   readonly onIssue?: (issue: KnownIssue) => void;

@@ -5,7 +5,6 @@ import { until } from '../../base/waiting/until.ts';
 import type { Trial } from '../trial/trial.ts';
 import { changedTopic, deletedTopic, metadataEntries } from './changes/changed-entries.ts';
 
-/** Reports routes that differ from the master's topic configuration or contain stale entries. */
 export async function wrongRoutes(trial: Trial): Promise<Violation[]> {
   const [wrong, stale] = await Promise.all([wrongQueues(trial), staleRoutes(trial, await deletedTopics(trial))]);
   return [...wrong, ...stale];
@@ -27,7 +26,6 @@ async function deletedTopics({ cluster, operator, group, running }: Trial): Prom
   return isDeleted ? [deletedTopic] : [];
 }
 
-/** Reports NameServers whose queue count for `changedTopic` differs from the master's, or that list a broker twice. */
 async function wrongQueues(trial: Trial): Promise<Violation[]> {
   const { group, operator, cluster } = trial;
   const { address } = await trial.listedMaster();

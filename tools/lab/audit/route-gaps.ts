@@ -2,7 +2,6 @@ import { type Violation, occurrencesOf } from '../check/ledger.ts';
 import { faultOf } from '../cluster/master-switches.ts';
 import type { RouteEvent, Timed } from '../run/timeline.ts';
 
-/** A period in which a NameServer did not list a running broker. */
 export interface RouteGap {
   readonly namesrv: string;
   readonly broker: string;
@@ -59,7 +58,6 @@ export function routeGaps(history: readonly Timed[], calmMs: number): RouteGap[]
   return [...gaps, ...open.values()];
 }
 
-/** Reports the route gaps that are long enough for clients to notice. */
 export function routeGapViolations(history: readonly Timed[], nowMs: number): Violation[] {
   const long = routeGaps(history, changingMs).filter(
     ({ fromMs, untilMs }) => Math.min(untilMs, nowMs) - fromMs > noticedMs,

@@ -28,7 +28,6 @@ export class ScheduledMessages {
     this.#trial = trial;
   }
 
-  /** Sends one batch of scheduled messages. May be called more than once. */
   async send(): Promise<void> {
     const { operator, group, cluster } = this.#trial;
     // After a clock jump, the broker's timer continues from the later time, so delivery times are unpredictable.
@@ -75,7 +74,6 @@ export class ScheduledMessages {
     return violationsOf('waiting', rowsOf(twice), 'scheduled messages are delivered twice');
   }
 
-  /** Whether a process was killed or the master changed since the first message was sent. */
   get #wasInterrupted(): boolean {
     const { master, sentMs } = this.#first!;
     const since = this.#trial.cluster.observer.history.filter(({ atMs }) => atMs >= sentMs);

@@ -5,7 +5,6 @@ import { until } from '../../base/waiting/until.ts';
 import { nameAt } from '../trial/descriptions.ts';
 import { topic, type Trial } from '../trial/trial.ts';
 
-/** The max offset of each queue of the traffic's topic on a broker, by queue id. */
 async function endsOn({ operator }: Trial, address: string): Promise<ReadonlyMap<number, number>> {
   const stats = await operator.topicStats(address, topic);
   return new Map(stats.map(({ queue, maxOffset }) => [queue.queueId, maxOffset]));

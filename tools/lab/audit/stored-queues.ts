@@ -1,7 +1,6 @@
 import { type Violation, violationsOf } from '../check/ledger.ts';
 import type { Trial } from '../trial/trial.ts';
 
-/** The min and max offset of a queue. */
 interface Span {
   readonly begin: number;
   readonly end: number;
@@ -36,7 +35,6 @@ export async function queuesOfMaster(trial: Trial): Promise<QueueSpans> {
   return queues;
 }
 
-/** Reports queues that have lost messages at either end. */
 export function shortenedQueues(before: QueueSpans, now: QueueSpans, since: string): Violation[] {
   const shorter = [...before].flatMap(([queue, had]) => {
     const has = now.get(queue) ?? { begin: 0, end: 0 };

@@ -24,7 +24,6 @@ const sends = 5;
  */
 const silenceMost = 5_000;
 
-/** Whether another replica can take over: the controllers have a majority, and a slave is in the SyncStateSet. */
 export async function hasSuccessor({ cluster, group, controllers }: Trial): Promise<boolean> {
   if (cluster.running('controller').length * 2 <= controllers.length) return false;
   return ((await cluster.observer.record(group))?.inSyncReplicas.length ?? 0) > 1;

@@ -8,7 +8,6 @@ const deletedGroup = 'switchlab_changed';
 export const deletedTopic = 'SwitchlabDeleted';
 export const typedTopic = 'SwitchlabTyped';
 
-/** An entry in a broker's metadata tables, and how to read it as text. */
 interface Entry {
   readonly what: string;
   read(operator: Operator, address: string): Promise<string>;
@@ -65,7 +64,6 @@ export const metadataEntries = {
 
 export type EntryName = keyof typeof metadataEntries;
 
-/** One admin request that changes a metadata entry. */
 export interface OperatorAction {
   readonly entry: EntryName;
   readonly make: (operator: Operator, address: string, namesrvs: readonly string[]) => Promise<void>;

@@ -6,7 +6,6 @@ const settings = { consumerFallbehindThreshold: '17179869183', diskSpaceWarningL
 
 type Said = ReadonlyMap<string, readonly (string | undefined)[]>;
 
-/** Reads the values of `settings` from each running broker, keyed by broker name. */
 async function settingsOfBrokers({ cluster, operator }: Trial): Promise<Said> {
   const said = cluster.running('broker').map(async (server) => {
     const config = await operator.config('broker', cluster.addressOf(server));

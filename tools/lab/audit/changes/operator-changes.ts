@@ -119,12 +119,10 @@ export class OperatorChanges {
       await this.#make([changeBeforeRestart]).catch(() => undefined);
   }
 
-  /** Why some changes could not be made, or null if all were made. */
   get failureReason(): string | null {
     return this.#unmade;
   }
 
-  /** Returns the changes that running brokers should have but do not. */
   async lostChanges(): Promise<Violation[]> {
     await this.#making;
     const { observer, group, offsetFlushMs } = this.#group;
@@ -151,7 +149,6 @@ export class OperatorChanges {
     return observer.running('broker').filter((broker) => broker.group === group);
   }
 
-  /** The last change of each entry. */
   get #latest(): MetadataChange[] {
     return [...new Map(this.#changes.map((change) => [change.entry, change])).values()];
   }
@@ -190,7 +187,6 @@ export class OperatorChanges {
   }
 }
 
-/** @param made the changes of one entry */
 function mismatch(
   broker: string,
   role: 'master' | 'new master' | 'slave',
@@ -255,7 +251,6 @@ function brokersIn(history: readonly Timed[], group: string): ReadonlySet<string
   return new Set(listed.filter((name) => name !== null));
 }
 
-/** The SyncStateSet as last reported by any controller. */
 function membersOf(history: readonly Timed[], group: string): readonly string[] {
   const last = history.findLast(
     (event): event is Timed<RecordEvent> => event.kind === 'record' && event.group === group && event.master !== null,
