@@ -16,7 +16,6 @@ import { type FaultFreePeriod, checkConsumerOffsets } from './consumer-offsets.t
 import { acknowledgedInEverySyncReplica } from './replicas.ts';
 import type { Tally } from './tally.ts';
 
-/** Everything recorded about the messages of a run. */
 export interface MessageEvidence {
   readonly attempts: readonly SendAttempt[];
   /** The messages that consumers received during the run. */
@@ -83,10 +82,6 @@ export function uncleanElectionWindow(awayMs: number, masterLostMs: number): Los
 /** Allows any loss, for runs that demonstrate and count data loss. */
 export const unboundedLossWindow: LossWindow = { afterMs: -Infinity, untilMs: Infinity };
 
-/**
- * Checks all message invariants of a run, by comparing acknowledged messages with what masters, consumers and replicas
- * have.
- */
 export function checkHistory(evidence: MessageEvidence): CheckResult {
   const { attempts, deliveries, readable, replicas, mayLose, progress, calm, givesOutSafely, filtered } = evidence;
   const { filteredNow = [] } = evidence;
@@ -119,7 +114,6 @@ export function checkHistory(evidence: MessageEvidence): CheckResult {
   return { lost, violations };
 }
 
-/** Returns the acknowledged or delivered messages that must be readable but are not. */
 export function missingMessages(evidence: MessageEvidence): (SendAttempt | Delivery)[] {
   const { attempts, deliveries, readable, mayLose, givesOutSafely } = evidence;
   const lost = unreadable(attempts, readable);
@@ -130,7 +124,6 @@ export function missingMessages(evidence: MessageEvidence): (SendAttempt | Deliv
   return [...lost.filter((attempt) => !mayBeLost(attempt, evidence)), ...delivered];
 }
 
-/** Whether a loss window covers an acknowledged message. */
 export function mayBeLost(attempt: SendAttempt, evidence: Pick<MessageEvidence, 'mayLose' | 'brokerAt'>): boolean {
   const { sentMs, answeredMs } = attempt;
   // A failed master cannot have acknowledged a message that was sent after the failure.
@@ -154,19 +147,16 @@ function wasReadUnprotected(readMs: number, mayLose: readonly LossWindow[]): boo
   return mayLose.some((window) => isIn(window, readMs, arrivalMs));
 }
 
-/** The acknowledged attempts whose messages are not in `readable`. */
 function unreadable(attempts: readonly SendAttempt[], readable: readonly Delivery[]): SendAttempt[] {
   const keys = new Set(readable.map(({ key }) => key));
   return attempts.filter(({ outcome, key }) => outcome === 'SEND_OK' && !keys.has(key));
 }
 
-/** The messages in `readable` that were acknowledged. */
 export function acknowledgedOf(attempts: readonly SendAttempt[], readable: readonly Delivery[]): Delivery[] {
   const keys = new Set(attempts.filter(({ outcome }) => outcome === 'SEND_OK').map(({ key }) => key));
   return readable.filter(({ key }) => keys.has(key));
 }
 
-/** Summarizes the outcomes of the sends in one line. */
 export function sendsText(attempts: readonly SendAttempt[], tally: Tally, readable: readonly Delivery[]): string {
   const [acknowledged, refused, unknown] = (['SEND_OK', 'refused', 'unknown'] as const).map((end) => tally.count(end));
   const half = attempts.length - acknowledged! - refused! - unknown!;

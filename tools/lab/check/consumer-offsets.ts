@@ -32,7 +32,6 @@ export function checkConsumerOffsets(rows: readonly ConsumerProgress[], calm: re
   return occurrencesOf('group-progress', behind, "a new master moved a consumer group's offset backwards");
 }
 
-/** For one consumer group and queue, finds new masters whose offset is lower than required. */
 function furtherBack(rows: readonly ConsumerProgress[], calm: readonly FaultFreePeriod[]): object[] {
   return masterships(rows).flatMap(({ before, found }) => {
     const due = progressDue(before, calm);

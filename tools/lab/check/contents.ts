@@ -15,7 +15,6 @@ export interface Contents {
   readonly bornTimestamp: number;
 }
 
-/** The parts of a stored message that are compared with its `Contents`. */
 type Stored = Pick<StoredMessage, 'properties' | 'body' | 'bornTimestamp'>;
 
 const ownProperty = { length: 'length', born: 'born', colour: 'colour', rank: 'rank' } as const;
@@ -54,17 +53,14 @@ export function contentsOf(key: string, length?: number, bornTimestamp = Date.no
   };
 }
 
-/** The tag of the message with this key, if it has one. */
 export function tagOf(key: string): string | undefined {
   return tags[numberOf(key) % tags.length];
 }
 
-/** The `colour` property of the message with this key, if it has one. */
 export function colourOf(key: string): string | undefined {
   return colours[(numberOf(key) >>> 8) % colours.length];
 }
 
-/** The `rank` property of the message with this key, from 0 to 9. */
 export function rankOf(key: string): number {
   return (numberOf(key) >>> 16) % ranks;
 }
@@ -101,10 +97,8 @@ export function alterationOf(key: string, message: Stored): Alteration {
   return { altered: [...words].join(', '), ...(read('keys') === undefined ? { lacksKeys: true } : {}) };
 }
 
-/** How violations refer to messages that were sent in a special way. */
 const sentAsText = { batch: 'batched messages', large: 'large messages', ordered: 'ordered messages' } as const;
 
-/** A sent message, as the ledger records it. */
 interface Sent {
   readonly key: string;
   readonly sentAs?: keyof typeof sentAsText;

@@ -1,7 +1,6 @@
 import type { Filter } from './filters.ts';
 import { type Delivery, queueName, type Violation, violationsOf } from './ledger.ts';
 
-/** What a consumer with a filter received. It reads each queue in order. */
 export interface FilteredDeliveries {
   readonly filter: Filter;
   /** In order of arrival. */

@@ -1,6 +1,5 @@
 import { colourOf, rankOf, tagOf } from './contents.ts';
 
-/** A subscription expression, with a predicate that tells from a message's key whether it matches. */
 export interface Filter {
   readonly expressionType: 'TAG' | 'SQL92';
   readonly expression: string;

@@ -58,7 +58,6 @@ export interface Alteration {
   readonly lacksKeys?: true;
 }
 
-/** One message read from one queue of one broker. */
 export interface Delivery extends Alteration {
   readonly consumer: string;
   readonly key: string;
@@ -88,7 +87,6 @@ export interface ConsumerProgress {
   readonly atMs: number;
 }
 
-/** The keys of the messages in one replica's commit log. */
 export interface ReplicaLog {
   readonly brokerName: string;
   /** The broker id assigned by the controllers. */
@@ -111,7 +109,6 @@ export interface MasterObservation {
   readonly source: string;
 }
 
-/** The confirm offset of one broker while it held one role. */
 export interface ConfirmSample {
   readonly address: string;
   readonly masterEpoch: number;
@@ -138,7 +135,6 @@ export interface Violation extends ViolatedInvariant {
   readonly rows: readonly object[];
 }
 
-/** A queue's name in reports: `topic/brokerName/queueId`. */
 export function queueName(row: {
   readonly topic: string;
   readonly brokerName: string;
@@ -147,7 +143,6 @@ export function queueName(row: {
   return `${row.topic}/${row.brokerName}/${row.queueId}`;
 }
 
-/** Groups rows by `keyOf`, preserving their order. */
 export function groupBy<T>(rows: Iterable<T>, keyOf: (row: T) => string): Map<string, T[]> {
   const groups = new Map<string, T[]>();
   for (const row of rows) {
@@ -162,7 +157,6 @@ export function groupBy<T>(rows: Iterable<T>, keyOf: (row: T) => string): Map<st
 /** The fields by which known issues match a violation. */
 type Marks = Pick<Violation, 'id' | 'fields' | 'keys'>;
 
-/** The rows that the text of a violation shows, as JSON. */
 export function exampleRows(rows: readonly object[]): string[] {
   return rows.slice(0, 3).map((row) => JSON.stringify(row));
 }

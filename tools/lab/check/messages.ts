@@ -45,7 +45,6 @@ export function exactlyOnce(attempts: readonly SendAttempt[], log: readonly Deli
   ];
 }
 
-/** No message appears in the log that no producer of the run sent. */
 export function nothingInvented(attempts: readonly SendAttempt[], log: readonly Delivery[]): Violation[] {
   const sent = new Set(attempts.map((attempt) => attempt.key));
   const strange = log.filter((row) => !sent.has(row.key));

@@ -55,7 +55,6 @@ export function checkPop(steps: readonly PopStep[]): Violation[] {
   ];
 }
 
-/** The keys of successfully sent messages that the consumer group has not acknowledged yet. */
 export function unacknowledgedPopKeys(steps: readonly PopStep[]): string[] {
   const done = new Set(steps.filter(({ what }) => what === 'acknowledged').map(({ key }) => key));
   return steps.filter(({ key, outcome }) => outcome === 'SEND_OK' && !done.has(key)).map(({ key }) => key);

@@ -27,7 +27,6 @@ export function acknowledgedInEverySyncReplica(
   });
 }
 
-/** Checks that a broker group never has two masters in one epoch. */
 export function oneMasterPerEpoch(observations: readonly MasterObservation[]): Violation[] {
   const found: Violation[] = [];
   for (const [epoch, rows] of groupBy(observations, (row) => `${row.brokerName} epoch ${row.masterEpoch}`)) {
@@ -38,7 +37,6 @@ export function oneMasterPerEpoch(observations: readonly MasterObservation[]): V
   return found;
 }
 
-/** Checks that a group's master epoch never decreases in the observations of any one source. */
 export function masterEpochMonotone(observations: readonly MasterObservation[]): Violation[] {
   const sources = groupBy(observations, (row) => `${row.brokerName} by ${row.source}`);
   return [...sources].flatMap(([source, rows]) => {
@@ -47,7 +45,6 @@ export function masterEpochMonotone(observations: readonly MasterObservation[]):
   });
 }
 
-/** Checks that a broker's confirm offset never decreases within one master epoch. */
 export function confirmOffsetMonotone(samples: readonly ConfirmSample[]): Violation[] {
   const roles = groupBy(samples, (row) => `${row.address} in epoch ${row.masterEpoch}`);
   return [...roles].flatMap(([role, rows]) => {

@@ -33,7 +33,6 @@ export function checkRetries(steps: readonly RetryStep[], topic: string): Violat
   ];
 }
 
-/** The keys of acknowledged sends that no consumer has processed yet. */
 export function unconsumedRetryKeys(steps: readonly RetryStep[]): string[] {
   const done = new Set(steps.filter(({ what }) => what === 'consumed').map(({ key }) => key));
   return steps.filter(({ key, outcome }) => outcome === 'SEND_OK' && !done.has(key)).map(({ key }) => key);

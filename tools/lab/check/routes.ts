@@ -1,7 +1,6 @@
 /** The state of a broker that a NameServer is expected to reflect. */
 export interface ExpectedBroker {
   readonly name: string;
-  /** The broker's current address. */
   readonly address: string;
   /** The process has exited, and no fault keeps the NameServer from noticing the closed connection. */
   readonly isGone: boolean;
@@ -9,14 +8,12 @@ export interface ExpectedBroker {
   readonly brokerId: number | null;
 }
 
-/** What one NameServer returns for a broker group. */
 export interface ListedGroup {
   readonly namesrv: string;
   /** Addresses by broker id, from the cluster information. */
   readonly brokerAddrs: readonly (readonly [id: number, address: string])[];
   /** Addresses in the route of a topic. Their ids are not compared: a route can show a slave as acting master. */
   readonly routed: readonly string[];
-  /** Whether any cluster still names the group. */
   readonly isInCluster: boolean;
   readonly topics: readonly string[];
 }

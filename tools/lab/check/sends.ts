@@ -5,7 +5,6 @@ export const conclusiveStreak = 20;
 /** A send made within this time after a fault may still get the response it would have got before. */
 const graceMs = 200;
 
-/** The attempts sent after a fault took effect, in the order of their responses. */
 export function sentSince(attempts: readonly SendAttempt[], faultMs: number): SendAttempt[] {
   return attempts.filter(({ sentMs }) => sentMs > faultMs + graceMs);
 }

@@ -20,12 +20,10 @@ export class Tally {
     this.#undelivered.delete(key);
   }
 
-  /** The number of attempts with this outcome. @param brokerName counts only this broker group */
   count(outcome: OutcomeKind, brokerName?: string): number {
     return this.#of(brokerName === undefined ? outcome : `${outcome} ${brokerName}`);
   }
 
-  /** When the first message was acknowledged, or `Infinity` if none has been. */
   get firstAcknowledgedMs(): number {
     return this.#firstAcknowledgedMs;
   }

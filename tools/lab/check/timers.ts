@@ -58,13 +58,11 @@ export function wantedTimers(steps: readonly TimerStep[]): string[] {
   return steps.filter(({ key, outcome }) => outcome === 'SEND_OK' && !orders.has(key)).map(({ key }) => key);
 }
 
-/** The keys from `wantedTimers` that are not in the log yet. */
 export function undeliveredTimers(steps: readonly TimerStep[], log: readonly Delivery[]): string[] {
   const there = new Set(log.map(({ key }) => key));
   return wantedTimers(steps).filter((key) => !there.has(key));
 }
 
-/** The outcome of each recall, by message key. */
 function recalls(steps: readonly TimerStep[]): ReadonlyMap<string, OutcomeKind> {
   return new Map(steps.flatMap(({ what, key, outcome }) => (what === 'recalled' ? [[key, outcome] as const] : [])));
 }
