@@ -4,7 +4,6 @@ import type { ClientOptions } from '../../../reference-impl/client/operator.ts';
 import { signingAs } from '../access/account.ts';
 import type { Cluster } from './cluster.ts';
 
-/** The options for a lab client of this cluster that speaks the given release's protocol. */
 export function clientOptions(cluster: Cluster, namesrvAddrs: readonly string[], release: Release): ClientOptions {
   const { addressBook, plan } = cluster;
   return { namesrvAddrs, release, log: createLog('lab', 'error'), addressBook, ...signingAs(plan.account) };

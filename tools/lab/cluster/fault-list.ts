@@ -2,18 +2,15 @@ import { type FaultName, faults } from '../faults/faults.ts';
 import { ScenarioError } from '../../base/errors.ts';
 import type { PlannedServer } from './plan-servers.ts';
 
-/** A fault that the lab injected into one server. */
 export interface InjectedFault {
   readonly server: PlannedServer;
   readonly name: FaultName;
-  /** Whether the server was its group's master at the time. */
   readonly wasMaster: boolean;
   /** When the injection began. `doneMs` is when it completed, or `Infinity` until then. */
   readonly atMs: number;
   readonly doneMs: number;
 }
 
-/** The server of a fault, and when the fault began. */
 export type FaultStart = Pick<InjectedFault, 'server' | 'atMs'>;
 
 type Entry = { -readonly [key in keyof InjectedFault]: InjectedFault[key] } & { isCleared: boolean };
@@ -43,7 +40,6 @@ export class FaultList {
     return this.#faults;
   }
 
-  /** The server of the last fault, or an empty list if there was none. */
   get last(): PlannedServer[] {
     return this.#faults.slice(-1).map(({ server }) => server);
   }
@@ -53,7 +49,6 @@ export class FaultList {
     return [...new Set(this.#faults.filter(({ isCleared }) => !isCleared).map(({ server }) => server))];
   }
 
-  /** The last fault of a server. Throws `ScenarioError` without one. */
   of(server: PlannedServer): InjectedFault {
     const fault = this.#faults.findLast((one) => one.server === server);
     if (fault === undefined)
@@ -61,7 +56,6 @@ export class FaultList {
     return fault;
   }
 
-  /** The last fault of a master. Throws `ScenarioError` if there was none. */
   get lostMaster(): InjectedFault {
     const lost = this.#brokers.findLast(({ wasMaster }) => wasMaster);
     if (lost === undefined)
@@ -71,7 +65,6 @@ export class FaultList {
     return lost;
   }
 
-  /** Every fault that a master had, in order. */
   get ofMasters(): readonly InjectedFault[] {
     return this.#brokers.filter(({ wasMaster }) => wasMaster);
   }
@@ -82,12 +75,10 @@ export class FaultList {
     return [...new Set(lost.reverse())];
   }
 
-  /** The last fault of a slave, if any. */
   get lastSlaveFault(): InjectedFault | undefined {
     return this.#brokers.findLast(({ wasMaster }) => !wasMaster);
   }
 
-  /** Whether a controller had any fault. */
   get hasHitControllers(): boolean {
     return this.#faults.some(({ server }) => server.role === 'controller');
   }
@@ -102,7 +93,6 @@ export class FaultList {
   }
 }
 
-/** A fault's phrase, such as `is killed`. */
 export function faultText({ name }: Pick<InjectedFault, 'name'>): string {
   return faults[name].what;
 }

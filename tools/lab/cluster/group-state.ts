@@ -26,7 +26,6 @@ export interface GroupState {
   readonly lacks?: 'route' | 'controller' | 'sync-state-set';
 }
 
-/** Whether every broker is running, listed and in sync. */
 export function isComplete({ stopped, missing }: GroupState): boolean {
   return stopped.length === 0 && missing.length === 0;
 }

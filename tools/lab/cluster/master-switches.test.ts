@@ -20,7 +20,6 @@ const cut = (from: string, to: string, what = 'blackholed'): TimelineEvent => ({
   what,
 });
 
-/** The epochs of the unexpected failovers in these events. */
 function unasked(...events: readonly TimelineEvent[]): number[] {
   const history = events.map((event, atMs): Timed => Object.assign({}, event, { atMs }));
   return unexpectedFailovers(history, group).map(({ masterEpoch }) => masterEpoch);

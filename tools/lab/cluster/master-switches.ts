@@ -7,7 +7,6 @@ import {
   type Timed,
 } from '../run/timeline.ts';
 
-/** A change of master, according to the controllers' records. */
 export interface MasterSwitch {
   readonly group: string;
   readonly from: string;

@@ -5,7 +5,6 @@ import type { Timeline } from '../run/timeline.ts';
 
 /** A server that the observer polls. A NameServer with an embedded controller counts as two. */
 export interface ObservedServer extends ServerIdentity {
-  /** `brokerName` of a broker, null for others. */
   readonly group: string | null;
   /** Whether this is a broker that is currently configured for controller mode. */
   readonly elected: boolean;
@@ -13,13 +12,11 @@ export interface ObservedServer extends ServerIdentity {
   readonly learner?: boolean;
 }
 
-/** The cluster that an observer polls. */
 export interface ObservedCluster {
   /** All current servers, including stopped ones. */
   servers(): readonly ObservedServer[];
   /** Null while the server's process is stopped or paused. */
   pidOf(server: ObservedServer): number | null;
-  /** Throws the unexpected exit of a process, if there was one. */
   assertNoUnexpectedExit?(): void;
   readonly addressBook?: AddressBook;
   /** The account that signs the observer's requests, or null without access control. */

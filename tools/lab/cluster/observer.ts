@@ -14,10 +14,8 @@ import type { ObservedCluster, ObservedServer } from './observed.ts';
 import { Poller, type PollerOptions } from './poller.ts';
 import { takeSnapshot } from './take-snapshot.ts';
 
-/** The master and the slaves of a group on one NameServer. */
 export type GroupView = Omit<Listing, 'brokers'>;
 
-/** What one NameServer has registered. */
 export interface Registry extends ClusterInfo {
   readonly namesrv: ObservedServer;
   readonly topics: readonly string[];
@@ -48,7 +46,6 @@ export class Observer implements AsyncDisposable {
     return this.#observed.timeline.events;
   }
 
-  /** Polls all servers until disposal. */
   watch(): void {
     this.#poller.watch();
   }
@@ -62,9 +59,7 @@ export class Observer implements AsyncDisposable {
     return this.#observed.servers().filter((server) => server.role === role && this.#observed.pidOf(server) !== null);
   }
 
-  /**
-   * Takes a snapshot of the cluster from the given sources. @param topics the topics to fetch for the source `routes`
-   */
+  /** @param topics the topics to fetch for the source `routes` */
   async snapshot(sources: readonly Source[], topics: readonly string[] = []): Promise<Snapshot> {
     return await takeSnapshot(this.#observed, this.#poller, sources, topics);
   }
@@ -92,7 +87,6 @@ export class Observer implements AsyncDisposable {
     });
   }
 
-  /** The whole route of `topic` from every running NameServer. */
   async routesOf(topic: string): Promise<TopicRouteData[]> {
     return await this.#eachNamesrv((namesrv) => this.#poller.route(namesrv, topic));
   }
@@ -121,7 +115,6 @@ export class Observer implements AsyncDisposable {
     return this.history.flatMap((event) => observationOf(event, group));
   }
 
-  /** The name of the master in the most recently polled route, or null. */
   lastListed(group: string): string | null {
     const listing = this.history.findLast(
       (event): event is Timed<RouteEvent> => event.kind === 'route' && event.group === group,
@@ -147,7 +140,6 @@ export class Observer implements AsyncDisposable {
     return newestRecords(records)?.get(group);
   }
 
-  /** The leader that each running controller reports. */
   async controllers(): Promise<ControllerView[]> {
     const view = async (server: ObservedServer) => ({
       member: server.name,
@@ -156,7 +148,6 @@ export class Observer implements AsyncDisposable {
     return await Promise.all(this.running('controller').map(view));
   }
 
-  /** Role, epochs and log end of a broker, as it reports them. */
   async epochs(name: string): Promise<BrokerEpochs> {
     const server = this.#observed.servers().find((one) => one.name === name)!;
     return await this.#poller.epochs(server);

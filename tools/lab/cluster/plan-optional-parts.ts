@@ -9,7 +9,6 @@ const optionalParts = [
   { what: 'RocksDB stores', key: 'storeType', value: /^defaultRocksDB$/i, since: '5.1.4' },
 ];
 
-/** Throws `Unsupported` when the configuration of a process selects a part that its target lacks. */
 export function assertOptionalParts(target: Target, config: Settings): void {
   const release = inheritedRelease(target);
   for (const { what, key, value, since } of optionalParts) {

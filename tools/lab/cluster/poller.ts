@@ -84,7 +84,6 @@ export class Poller implements AsyncDisposable {
     return await this.#request(namesrv, `route of ${topic}`, () => this.#operatorAt(namesrv).topicRoute(topic));
   }
 
-  /** Undefined if the NameServer does not know the topic. */
   async routeIfKnown(namesrv: ObservedServer, topic: string): Promise<TopicRouteData | undefined> {
     return await this.route(namesrv, topic).catch((thrown: unknown) => {
       if (refusalCode(thrown) === ResponseCode.TOPIC_NOT_EXIST) return undefined;
