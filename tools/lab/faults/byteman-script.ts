@@ -7,7 +7,6 @@ import { journalRules } from './flush-journal.ts';
 
 const file = (name: string) => `(new java.io.File(${JSON.stringify(name)}))`;
 
-/** The Byteman script for these failpoints in one release. */
 export function bytemanScript(release: string, folder: string, points: readonly Failpoint[]): string {
   const rules = points.flatMap((point) =>
     locationsIn(release, point).flatMap((location, index) =>

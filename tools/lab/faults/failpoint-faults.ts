@@ -39,7 +39,6 @@ function faultAt(point: Failpoint, action: string): Fault {
   };
 }
 
-/** The rows that the failpoints add to the table of faults. */
 export const failpointFaults = Object.fromEntries(
   failpoints.flatMap((point) =>
     Object.keys(actions).map((action) => [`${action}@${point.name}`, faultAt(point, action)]),
@@ -48,7 +47,6 @@ export const failpointFaults = Object.fromEntries(
 
 export const failpointFaultNames = Object.keys(failpointFaults) as FailpointFaultName[];
 
-/** Whether a step needs servers that were started with failpoints. */
 export function needsFailpoints(stepText: string): boolean {
   return failpoints.some(({ text }) => stepText.includes(text));
 }

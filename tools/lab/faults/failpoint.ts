@@ -46,7 +46,6 @@ export const failpoints: readonly Failpoint[] = globSync('*.yaml', { cwd: folder
   .sort()
   .map((file) => Object.assign(readYaml(path.join(folder, file), failpointFile), { name: path.parse(file).name }));
 
-/** The failpoint's locations in a release of Apache RocketMQ. Empty if the release lacks it. */
 export function locationsIn(release: string, { java }: Failpoint): JavaLocation[] {
   return java.filter(({ releases }) => satisfies(release, releases));
 }

@@ -129,13 +129,11 @@ export function hasDiskFault(stepText: string): boolean {
   return /\b(ha(s|ve) a \w+ disk|loses? power)\b/.test(stepText);
 }
 
-/** Clears every possible fault of a server, and starts it if it is stopped. */
 export async function clearAllFaults(server: FaultyServer): Promise<void> {
   withdrawAllOrders(server);
   for (const name of faultNames) await faults[name].mend(server);
 }
 
-/** Validates a fault's name. Throws a `SetupError` that suggests valid names. */
 export function faultNamed(name: string): FaultName {
   const found = allFaultNames.find((one) => one === name);
   if (found !== undefined) return found;

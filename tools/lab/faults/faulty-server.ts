@@ -3,7 +3,6 @@ import type { Link } from '../network/link.ts';
 import type { Profile } from '../settings/profile.ts';
 import type { Role } from '../settings/role.ts';
 
-/** One kind of fault, with how to inject and clear it. */
 export interface Fault {
   /** The phrase in steps and reports, such as "is killed". */
   readonly what: string;
@@ -22,7 +21,6 @@ export interface Fault {
   mend(server: FaultyServer): Promise<void> | void;
 }
 
-/** The view of a running server that faults act on. */
 export interface FaultyServer {
   readonly name: string;
   readonly process: FaultyProcess;
@@ -47,13 +45,11 @@ export interface FaultyProcess {
 
 export interface FaultyLink {
   readonly link: Link;
-  /** True if this server opens the connection, false if it accepts it. */
   readonly isOutgoing: boolean;
   /** Role of the server at the other end. */
   readonly peer: Role;
 }
 
-/** Adapts a `LabProcess` to `FaultyProcess`. */
 export function faultyProcess(process: LabProcess, deadlines: Profile['deadlines']): FaultyProcess {
   return {
     kill: () => process.kill(),

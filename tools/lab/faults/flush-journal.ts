@@ -15,7 +15,6 @@ export const journalIn = (folder: string): string => path.join(folder, 'flushed.
 
 const copySuffix = '.truncated';
 
-/** Byteman rules that keep the journal. */
 export function journalRules(release: string, folder: string, points: readonly Failpoint[]): string[] {
   const classes = points
     .filter(({ name }) => flushPoints.includes(name))

@@ -10,7 +10,6 @@ import { failpoints, locationsIn } from './failpoint.ts';
 
 const byteman = { group: 'org.jboss.byteman', artifact: 'byteman', version: '4.0.26' };
 
-/** What the processes of a cluster with failpoints need. */
 export interface FailpointSupport {
   /** Byteman's jar; null if no target runs RocketMQ's classes. */
   readonly agent: string | null;
