@@ -13,14 +13,11 @@ import { type ClusterName, nameOption, readLocalCluster, type LocalCluster, clus
 // `cluster up` locks the cluster's folder while it works. A cluster that is marked as starting but is not locked was
 // left by an `up` that was killed.
 
-/** How long killed servers may take to exit. */
 const killedDeadlineMs = 10_000;
 
-/** The state of a `cluster up` that has not completed. */
 export interface UnfinishedStart {
   /** False if `up` was killed. */
   readonly inProgress: boolean;
-  /** Processes that were not started. */
   readonly missing: readonly string[];
 }
 

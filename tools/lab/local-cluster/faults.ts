@@ -32,7 +32,6 @@ export async function injectServerFault(name: ClusterName, process: LocalProcess
   await faults[fault].inject(faultyServer(name, process));
 }
 
-/** Clears a server's faults and starts it if it is stopped. Resolves when it is ready. */
 export async function clearServerFaults(name: ClusterName, server: string, deadlineMs: number): Promise<void> {
   await clearAllFaults(faultyServer(name, processOf(readLocalCluster(name)!, server), deadlineMs));
 }

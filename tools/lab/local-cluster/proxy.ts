@@ -17,7 +17,6 @@ export const proxyName = 'proxy-0';
 
 const version = '5.3.3';
 
-/** The warning printed for `--proxy`. */
 export const proxyWarning =
   "The Proxy's two ports are open to your network: it listens on all addresses, and no setting changes that.";
 

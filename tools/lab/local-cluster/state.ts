@@ -9,13 +9,11 @@ import { removeOwned } from '../machine/ownership.ts';
 import { stateRoot } from '../../base/paths/own-folders.ts';
 import type { ServerIdentity } from '../../model/cluster/server.ts';
 
-/** One server in a process of a local cluster. */
 export interface LocalServer extends ServerIdentity<Role | 'proxy'> {
   readonly name: string;
   readonly role: Role | 'proxy';
   /** `host:port`, on loopback. */
   readonly address: string;
-  /** For a broker: its group's name, and whether the group is in controller mode. */
   readonly group: { readonly name: string; readonly elected: boolean } | null;
 }
 
@@ -51,7 +49,6 @@ export interface LocalCluster {
   readonly profile: string;
   /** The start time, in ISO 8601. */
   readonly since: string;
-  /** How long a process may take to stop. */
   readonly stopMs: number;
   /** The processes started so far. */
   readonly processes: readonly LocalProcess[];
@@ -74,12 +71,10 @@ export function clusterFolder(name: ClusterName = null): string {
 
 const stateFile = (name: ClusterName) => path.join(clusterFolder(name), 'cluster.json');
 
-/** The `--name` option that selects this cluster in a command, or ''. */
 export function nameOption(name: ClusterName): string {
   return name === null ? '' : ` --name ${name}`;
 }
 
-/** The names of all existing local clusters, the unnamed one first. */
 export function localClusterNames(): ClusterName[] {
   const named = existsSync(path.join(stateRoot(), 'clusters')) ? readdirSync(path.join(stateRoot(), 'clusters')) : [];
   return [...(existsSync(clusterFolder(null)) ? [null] : []), ...named.sort()];
@@ -110,7 +105,6 @@ export function readLocalCluster(name: ClusterName = null): LocalCluster | null 
   }
 }
 
-/** Writes the state file atomically. */
 export function writeLocalCluster(name: ClusterName, cluster: LocalCluster): void {
   const scratch = `${stateFile(name)}.new`;
   writeFileSync(scratch, `${JSON.stringify(cluster, null, 1)}\n`);

@@ -9,7 +9,6 @@ import { isStillAlive } from './stop-processes.ts';
 import type { LocalCluster, LocalProcess, LocalServer } from './state.ts';
 import type { ServerIdentity } from '../../model/cluster/server.ts';
 
-/** The current status of one server of a local cluster. */
 export interface ServerStatus extends ServerIdentity<LocalServer['role']> {
   readonly name: string;
   readonly role: LocalServer['role'];
@@ -17,7 +16,6 @@ export interface ServerStatus extends ServerIdentity<LocalServer['role']> {
   readonly process: string;
   readonly pid: number;
   readonly alive: boolean;
-  /** Whether the server passes its readiness probe. */
   readonly ready: boolean;
 }
 
@@ -28,7 +26,6 @@ const http2Hello = Buffer.from('PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\x04\0\0\0
 
 const questionFor = (role: LocalServer['role']) => (role === 'proxy' ? http2Hello : probeRequests[role]);
 
-/** The status of every server, in the order of the topology. */
 export async function serversOf({ processes }: Pick<LocalCluster, 'processes'>): Promise<ServerStatus[]> {
   const statuses = processes.flatMap((process) =>
     process.servers.map(async (server) => await serverStatus(process, server)),
@@ -44,7 +41,6 @@ async function serverStatus(process: LocalProcess, { name, role, address }: Loca
   return { name, role, address, process: process.name, pid: process.pid, alive, ready };
 }
 
-/** The state of every broker group. */
 export async function groupsOf(cluster: LocalCluster): Promise<GroupState[]> {
   await using observer = new Observer(observed(cluster), { release: 'new', log: silentLog });
   const groups = new Set(cluster.processes.flatMap(({ servers }) => servers.flatMap(({ group }) => group?.name ?? [])));
