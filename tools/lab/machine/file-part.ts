@@ -1,6 +1,5 @@
 import { closeSync, openSync, readSync, statSync } from 'node:fs';
 
-/** Reads at most `bytesMax` bytes from offset `start`, as text. The file may be of any size. */
 export function textFrom(file: string, start: number, bytesMax: number): string {
   const bytes = Buffer.alloc(Math.max(0, Math.min(statSync(file).size - start, bytesMax)));
   const descriptor = openSync(file, 'r');
@@ -11,7 +10,6 @@ export function textFrom(file: string, start: number, bytesMax: number): string 
   }
 }
 
-/** Reads the last `bytesMax` bytes of a file, or all of a shorter one. */
 export function endOfFile(file: string, bytesMax: number): string {
   return textFrom(file, Math.max(0, statSync(file).size - bytesMax), bytesMax);
 }

@@ -11,7 +11,6 @@ export interface Folder extends AsyncDisposable {
   readonly path: string;
 }
 
-/** A new empty folder under the system's temporary folder; disposal removes it with all it holds. */
 export async function temporaryFolder(): Promise<Folder> {
   const { path } = await dir({ prefix: 'switchlab' });
   const registration = registerScratch(path);

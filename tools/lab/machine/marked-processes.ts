@@ -3,7 +3,6 @@ import { pidsWithVariable } from './process-stat.ts';
 /** The environment variable that marks a process with its run. All descendants inherit it. */
 export const runVariable = 'SWITCHLAB_RUN';
 
-/** Kills every process that was started by a run, and returns how many there were. */
 export function killMarked(run: string): number {
   const marked = pidsWithVariable(runVariable, run);
   for (const pid of marked) kill(pid);

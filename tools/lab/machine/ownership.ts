@@ -26,7 +26,6 @@ export type OwnershipProof =
   /** The path is in the output folder of `convert`, which has checked or recorded that it owns that folder. */
   | { readonly conversion: string };
 
-/** Real paths of the scratch folders of this thread. */
 const scratchFolders = new Set<string>();
 
 /** Null when Switchlab may delete or overwrite `target`; otherwise the reason, a sentence without its full stop. */
@@ -54,7 +53,6 @@ export function removeOwned(target: string, proof: OwnershipProof): void {
   rmSync(target, { recursive: true, force: true });
 }
 
-/** An asynchronous `removeOwned`, for large trees. */
 export async function removeOwnedAsync(target: string, proof: OwnershipProof): Promise<void> {
   assertOwned(target, proof);
   await rm(target, { recursive: true, force: true });
@@ -85,7 +83,6 @@ export function registerScratch(folder: string): Disposable {
   return { [Symbol.dispose]: () => void scratchFolders.delete(real) };
 }
 
-/** Throws `SetupError` unless Switchlab may delete or overwrite `target`. */
 export function assertOwned(target: string, proof: OwnershipProof, remedy = 'It was left unchanged.'): void {
   const reason = whyNotOwned(target, proof);
   if (reason !== null) throw new SetupError(`${reason}. ${remedy}`);

@@ -3,7 +3,6 @@ import { everyProcessStat } from './process-stat.ts';
 
 const pollMs = 20;
 
-/** Sends a signal to every process of a process group. Does nothing if the group is empty. */
 export function signalGroup(group: number, name: NodeJS.Signals): void {
   try {
     process.kill(-group, name);

@@ -7,7 +7,6 @@ const ticksPerSecond = 100;
 /** macOS has no /proc, so `ps` is used there. SWITCHLAB_PROC=ps selects `ps` on Linux too. */
 const hasProc = process.env.SWITCHLAB_PROC !== 'ps' && existsSync('/proc/self/stat');
 
-/** Null when there is no such process. */
 export function processStat(pid: number | string): ProcessStat | null {
   if (!hasProc) return psStat(Number(pid));
   let stat: string;
@@ -27,12 +26,10 @@ export function processStat(pid: number | string): ProcessStat | null {
   };
 }
 
-/** The status of every visible process on this machine. */
 export function everyProcessStat(): ProcessStat[] {
   return hasProc ? pids().flatMap((pid) => processStat(pid) ?? []) : everyPsStat();
 }
 
-/** Processes that have this variable with this value in their environment. */
 export function pidsWithVariable(name: string, value: string): number[] {
   if (!hasProc) return psPidsWithVariable(name, value);
   return pids().filter((pid) => {

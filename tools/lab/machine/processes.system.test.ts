@@ -18,7 +18,6 @@ after(async () => {
   await folder[Symbol.asyncDispose]();
 });
 
-/** A Node process that runs `script` and is ready once it has printed `ready`. */
 function nodeProcess(name: string, script: string) {
   const logFile = path.join(folder.path, `${name}.log`);
   const events: string[] = [];
@@ -135,7 +134,6 @@ const startChild = (tell: string) => `
   await child.start();
   ${tell}(child.pid);`;
 
-/** Runs module source in a separate Node.js process, and returns its stdout. */
 async function runner(module: string): Promise<string> {
   const args = ['--disable-warning=ExperimentalWarning', '--input-type=module', '-e', module];
   const { stdout } = await execa(process.execPath, args, { reject: false });

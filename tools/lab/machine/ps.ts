@@ -1,10 +1,8 @@
 import { spawnSync } from 'node:child_process';
 
-/** The status of a process, from /proc or `ps`. */
 export interface ProcessStat {
   /** One letter, such as `Z` for a zombie or `T` for a stopped process. */
   readonly state: string;
-  /** Process group. */
   readonly group: number;
   /** The start time, as text without spaces or dashes. Together with the pid it identifies a process uniquely. */
   readonly start: string;
@@ -15,7 +13,6 @@ export interface ProcessStat {
 // These `ps` columns exist on both macOS and Linux. `lstart` is five words, such as `Sun Dec 20 22:17:20 2026`.
 const columns = ['pgid=', 'stat=', 'lstart=', 'time='].flatMap((column) => ['-o', column]);
 
-/** Null when there is no such process. */
 export function psStat(pid: number): ProcessStat | null {
   return ps([...columns, '-p', String(pid)]).map(parse)[0] ?? null;
 }
@@ -24,10 +21,7 @@ export function everyPsStat(): ProcessStat[] {
   return ps(['-A', ...columns]).map(parse);
 }
 
-/**
- * The pids of the processes whose environment has this variable with this value. `ps` prints the environment after the
- * command line.
- */
+/** `ps` prints the environment after the command line. */
 export function psPidsWithVariable(name: string, value: string): number[] {
   const withEnvironment = process.platform === 'darwin' ? ['-A', '-E', '-ww'] : ['axeww'];
   return ps([...withEnvironment, '-o', 'pid=', '-o', 'command='])

@@ -13,7 +13,6 @@ export interface ResultsMarker {
   readonly files: ReadonlySet<string> | null;
 }
 
-/** Null if the folder has no marker. */
 export function readMarker(folder: string): ResultsMarker | null {
   try {
     const marker = JSON.parse(readFileSync(path.join(folder, markerFile), 'utf8')) as { files?: unknown } | null;

@@ -3,7 +3,6 @@ import { copyFile, type FileHandle, mkdir, open, readdir, realpath, stat, utimes
 import path from 'node:path';
 import { execa } from 'execa';
 
-/** A file below a folder, possibly reached through symbolic links. */
 export interface TreeFile {
   /** The path relative to the folder. */
   readonly name: string;
@@ -19,7 +18,6 @@ export interface CopyOptions {
   readonly signal?: AbortSignal;
 }
 
-/** Files are read in chunks of this size, never as a whole. */
 const partBytes = 1024 * 1024;
 /** Holes consist of whole file system blocks. */
 const blockBytes = 4096;

@@ -6,7 +6,6 @@ import { type SpawnedProcess, type SpawnRequest, Spawner } from './spawner.ts';
 
 let spawner: Spawner | undefined;
 
-/** Starts a server. Throws `Inconclusive` if it cannot be started. */
 export async function spawnServer(request: SpawnRequest): Promise<SpawnedProcess> {
   if (isMainThread) return await spawnDirectly(request);
   if (spawner?.isRunning !== true) spawner = new Spawner();

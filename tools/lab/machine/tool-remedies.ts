@@ -2,7 +2,6 @@ import { missingTools } from './tools-present.ts';
 
 const jdk = 'a JDK, 11 or later (Debian: default-jdk-headless)';
 
-/** What to install for each program that a test needs. */
 const packages = {
   java: jdk,
   javac: jdk,

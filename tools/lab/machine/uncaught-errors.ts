@@ -1,6 +1,5 @@
 import { systemErrorText } from '../../base/system-errors.ts';
 
-/** Installs a handler that turns an uncaught full-disk or permission error into a one-line message and exit code 3. */
 export function exitOnSystemErrors(): void {
   process.on('uncaughtExceptionMonitor', (thrown) => {
     const text = systemErrorText(thrown);

@@ -28,7 +28,6 @@ async function runner(folder: string, end: string): Promise<number> {
   return Number(stdout);
 }
 
-/** Lists the members of a process group, except zombies. */
 async function membersOf(group: number): Promise<string[]> {
   const { stdout } = await execa('ps', ['-e', '-o', 'pgid=,stat=,pid='], { stripFinalNewline: true });
   const rows = stdout.split('\n').map((line) => line.trim().split(/\s+/));
