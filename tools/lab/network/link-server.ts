@@ -19,7 +19,6 @@ export interface LinkServer extends AsyncDisposable {
   readonly url: string | null;
   /** The implementation and its version, such as `Toxiproxy 2.12.0` or `built-in`. */
   readonly name: string | null;
-  /** A one-line description for the user. */
   readonly text: string;
 }
 
@@ -38,7 +37,6 @@ interface Program {
 const readyDeadlineMs = 10_000;
 const builtIn = path.join(import.meta.dirname, 'builtin', `program${moduleExtension}`);
 
-/** Reads `SWITCHLAB_LINKS`. Throws `SetupError` for an invalid value. */
 function wishedServer(): 'builtin' | 'toxiproxy' | null {
   const wish = process.env.SWITCHLAB_LINKS || null;
   if (wish === null || wish === 'builtin' || wish === 'toxiproxy') return wish;
@@ -85,7 +83,6 @@ async function startToxiproxy(runFolder: string, stop?: AbortSignal): Promise<Li
   }
 }
 
-/** Throws if the server does not become ready. */
 async function start({ command, args, logFile }: Program) {
   await using resources = new AsyncDisposableStack();
   const { path: workingFolder } = resources.use(await temporaryFolder());

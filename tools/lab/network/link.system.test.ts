@@ -14,7 +14,6 @@ const question = Buffer.from('anyone there?');
 
 onBothServers('links', (url) => {
   let proxies = 0;
-  /** The echo server's open connections. */
   const accepted = new Set<Socket>();
   const echo = createServer((socket) => {
     accepted.add(socket);
@@ -47,7 +46,6 @@ onBothServers('links', (url) => {
     echo.close();
   });
 
-  /** Connects through the proxy, and waits for a first echo. */
   async function openClient() {
     const [host, port] = proxy.listen.split(':');
     const socket = connect(Number(port), host);

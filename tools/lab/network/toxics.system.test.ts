@@ -8,7 +8,6 @@ import { reservePort } from '../machine/ports.ts';
 import { throughout, until } from '../../base/waiting/until.ts';
 import { onBothServers } from './both-servers.fixture.ts';
 
-/** One end of a connection, with the data and events it has received. */
 interface End {
   readonly socket: Socket;
   readonly received: Buffer[];
@@ -54,7 +53,6 @@ onBothServers('toxics', (url) => {
     return await api.createProxy({ name, listen, upstream: `127.0.0.1:${port}`, enabled: true });
   }
 
-  /** Opens a connection through the proxy, and returns both ends. */
   async function openPair(proxy: Proxy): Promise<{ client: End; service: End }> {
     const before = accepted.length;
     const client = endOf(connect({ port: Number(proxy.listen.split(':')[1]), host: '127.0.0.1', allowHalfOpen: true }));

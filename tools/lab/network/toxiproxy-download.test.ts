@@ -18,7 +18,6 @@ const release: DownloadOptions = {
   wholeMs: 600,
 };
 
-/** Downloads into an empty folder from a mirror that responds with `answer`. `look` then inspects the folder. */
 async function download(
   answer: RequestListener,
   look: (done: Promise<void>, folder: string) => Promise<void>,
@@ -37,7 +36,6 @@ async function download(
   }
 }
 
-/** Asserts that the download fails and leaves no file behind. */
 async function fails(answer: RequestListener, reason: RegExp): Promise<void> {
   await download(answer, async (done, folder) => {
     await assert.rejects(done, reason);

@@ -32,7 +32,6 @@ interface Address {
 }
 
 export interface DownloadOptions {
-  /** Aborts the download. */
   readonly stop?: AbortSignal | undefined;
   /** This option and the following ones exist for tests. */
   readonly platform?: string;

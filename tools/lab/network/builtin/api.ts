@@ -16,7 +16,6 @@ const version = '2.12.0+switchlab';
 
 interface Answer {
   readonly status: number;
-  /** Sent as JSON. If absent, the response has no body. */
   readonly body?: unknown;
 }
 
@@ -57,7 +56,6 @@ const routes: Readonly<Record<string, Readonly<Record<string, Handler>>>> = {
   },
 };
 
-/** Creates an HTTP server that implements Toxiproxy's API with the built-in proxies. */
 export function createApi(): Server {
   const proxies = new Proxies();
   let turn: Promise<unknown> = Promise.resolve();

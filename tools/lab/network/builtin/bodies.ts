@@ -38,7 +38,6 @@ export function parseProxy(body: string, absent: ProxyFields): ProxyFields {
   return proxyOf(parsed(body), absent);
 }
 
-/** Parses a list of proxies. Missing fields are taken from `absent`. */
 export function parseProxies(body: string, absent: ProxyFields): ProxyFields[] {
   const items = parsed(body);
   if (!Array.isArray(items)) throw apiErrors.body('not a JSON array');
@@ -73,7 +72,6 @@ export function parseToxic(body: string): Toxic {
   return { attributes: parseAttributes(fields, type, {}), name, type, stream, toxicity };
 }
 
-/** Parses the fields of an existing toxic that can be updated. */
 export function parseToxicUpdate(body: string, toxic: Toxic): Pick<Toxic, 'attributes' | 'toxicity'> {
   const fields = fieldsOf(parsed(body));
   return {

@@ -69,7 +69,6 @@ export class Direction {
     this.#join();
   }
 
-  /** Cancels all timers after the connection has closed. */
   cancel(): void {
     for (const stage of this.#stages) stage.cancel();
   }

@@ -68,7 +68,6 @@ export class Proxies {
     this.#byName.delete(name);
   }
 
-  /** Enables all proxies and removes all toxics. */
   async reset(): Promise<void> {
     for (const proxy of this.all) {
       if (!proxy.enabled) await start(proxy);

@@ -5,7 +5,6 @@ export interface Sink {
    * @param readMs when the bytes were received
    */
   write(bytes: Buffer, readMs: number): boolean;
-  /** Signals the end of the stream. */
   end(): void;
   /** Set by the writer. */
   onRoom: () => void;
@@ -50,7 +49,6 @@ export class ToxicStage implements Sink {
   readonly #waiting: Chunk[] = [];
   #next: Sink;
   #nextHasRoom = true;
-  /** The next piece of the first buffered chunk. */
   #piece: Piece | null = null;
   /** When the input ended, or null while it is open. */
   #endedMs: number | null = null;
@@ -82,7 +80,6 @@ export class ToxicStage implements Sink {
     this.#move();
   }
 
-  /** Sets the next sink and resumes forwarding. */
   continueTo(next: Sink): void {
     this.#next = next;
     this.#nextHasRoom = true;
@@ -102,7 +99,6 @@ export class ToxicStage implements Sink {
     if (this.#rule.endsWhenRemoved) this.#passEnd();
   }
 
-  /** Cancels the pending timer. */
   cancel(): void {
     clearTimeout(this.#timer);
   }

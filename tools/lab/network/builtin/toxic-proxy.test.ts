@@ -10,7 +10,6 @@ import { until } from '../../../base/waiting/until.ts';
 import { type Toxic, ToxicProxy } from './toxic-proxy.ts';
 import type { ToxicAttributes } from './toxics.ts';
 
-/** Starts a server behind a proxy, and returns both ends of one connection through it. */
 async function openPair() {
   const server = createServer({ allowHalfOpen: true }).listen(0, '127.0.0.1');
   await once(server, 'listening');

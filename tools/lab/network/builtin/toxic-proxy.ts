@@ -31,7 +31,6 @@ function ruleFor({ type, attributes, toxicity }: Toxic): ToxicRule {
   return rule.endsWhenRemoved ? { endsWhenRemoved: true } : {};
 }
 
-/** Throws if the text is not `host:port`. */
 export function endpointOf(address: string): { host: string; port: number } {
   const [, host, port] = /^(.*):(\d+)$/.exec(address) ?? [];
   if (host === undefined || Number(port) > 65_535) throw new Error(`address ${address}: no host:port`);
@@ -62,7 +61,6 @@ export class ToxicProxy {
     return [...this.#toxics.upstream, ...this.#toxics.downstream];
   }
 
-  /** Throws the errors of Node's `listen`. */
   async start(): Promise<void> {
     const server = createServer({ allowHalfOpen: true, noDelay: true, pauseOnConnect: true });
     server.on('connection', (client) => this.#join(client));

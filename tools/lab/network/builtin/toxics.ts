@@ -5,7 +5,6 @@ export type ToxicAttributes = Readonly<Record<string, number>>;
 interface Toxic {
   /** The names of the toxic's attributes. Each is an integer and defaults to 0. */
   readonly attributes: readonly string[];
-  /** Creates the rule for one direction of one connection. */
   readonly rule: (attributes: ToxicAttributes) => ToxicRule;
 }
 
