@@ -1,7 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 
-/** The evidence file that holds a client's recovery times. */
 export const recoveryFile = 'recovery.json';
 
 /** How long a stock client took to recover from the loss of a master. Times are in ms from the start of the fault. */

@@ -87,7 +87,6 @@ export type Timed<E extends TimelineEvent = TimelineEvent> = E & { readonly atMs
 
 export type TimelineRecorder = (event: TimelineEvent) => void;
 
-/** All actions and observations of the lab, in order. */
 export interface Timeline {
   readonly note: TimelineRecorder;
   readonly events: readonly Timed[];
@@ -115,7 +114,6 @@ const kindByField = {
   operator: 'request',
 } as const;
 
-/** Converts a parsed line of `timeline.ndjson`, from any version, to an event. */
 export function parseStoredEvent(line: object): Timed {
   const [, kind] = Object.entries(kindByField).find(([field]) => field in line) ?? [];
   return { kind, ...line } as Timed;
