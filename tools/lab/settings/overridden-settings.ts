@@ -44,7 +44,6 @@ export function defaultsOf(role: Role): Readonly<Record<string, string | number 
   return { ...controllerConfig(), ...(role === 'namesrv' ? namesrvConfig('new') : {}) };
 }
 
-/** The role of a process by its name, such as `broker` for `broker-a-0`. */
 export function roleOf(name: string): Role {
   return (['namesrv', 'controller'] as const).find((role) => name.startsWith(role)) ?? 'broker';
 }

@@ -7,7 +7,6 @@ import { readNamedYaml } from '../../base/input/yaml-file.ts';
 /** Timings of a run: configuration keys by role, and how long the lab waits. */
 export interface Profile {
   readonly name: string;
-  /** Brokers have access control enabled. */
   readonly accessControl: boolean;
   readonly keys: Readonly<Record<Role, Settings>>;
   /** Environment variables of every process, for timings that have no configuration key. */
@@ -63,18 +62,15 @@ const profileFile = z.strictObject({
 /** The suffix of a profile name that enables access control on the brokers. */
 const withAccessControl = '+access-control';
 
-/** Reads `configs/profiles/<name>.yaml`; its name may end in `+access-control`. Throws `SetupError`. */
 export function readProfile(name: string): Profile {
   const timings = baseProfileName(name);
   return { name, accessControl: timings !== name, ...readNamedYaml('profile', timings, profileFile) };
 }
 
-/** The name of a profile without the access control suffix. */
 export function baseProfileName(name: string): string {
   return name.endsWith(withAccessControl) ? name.slice(0, -withAccessControl.length) : name;
 }
 
-/** The name of the profile with the same timings and, if requested, access control. */
 export function withAccessControlIf(name: string, accessControl = false): string {
   return accessControl ? baseProfileName(name) + withAccessControl : name;
 }

@@ -33,12 +33,10 @@ export interface RunSettings {
 
 const variable = 'SWITCHLAB_RUN_SETTINGS';
 
-/** The environment variables that pass the settings to a child process. */
 export function settingsToEnv(settings: RunSettings): Record<string, string> {
   return { [variable]: JSON.stringify(settings) };
 }
 
-/** The settings of the run that this process belongs to. Throws if the runner did not start the process. */
 export function settingsFromEnv(): RunSettings {
   const text = process.env[variable];
   if (text === undefined)

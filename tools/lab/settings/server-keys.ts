@@ -29,7 +29,6 @@ export function whyUnknownKey(role: Role, key: string): string | null {
   return `unknown ${role} key.${hint} To pass a key that RocketMQ does not have, write ${ownKeyPrefix}${key}.`;
 }
 
-/** Validates the settings of a step. Throws `ScenarioError`. */
 export function assertKnownKeys(role: Role, given: Settings): void {
   for (const key of Object.keys(given)) {
     const why = whyUnknownKey(role, key);
@@ -37,7 +36,6 @@ export function assertKnownKeys(role: Role, given: Settings): void {
   }
 }
 
-/** The schema of a role's settings in a YAML file. */
 export function settingsSchemaOf(role: Role): typeof settings {
   return settings.superRefine((given, context) => {
     for (const key of Object.keys(given)) {
@@ -47,7 +45,6 @@ export function settingsSchemaOf(role: Role): typeof settings {
   });
 }
 
-/** The key as it is written to a server's file, without the `+` prefix. */
 export function keyInFile(key: string): string {
   return key.startsWith(ownKeyPrefix) ? key.slice(ownKeyPrefix.length) : key;
 }
