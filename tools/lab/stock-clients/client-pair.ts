@@ -92,7 +92,6 @@ export class ClientPair implements AsyncDisposable {
     await this.#resources.disposeAsync();
   }
 
-  /** The arguments that both programs take. */
   async #common(): Promise<string[]> {
     const { cluster, topic } = this.#options;
     return [(await namesrvAddressesForClient(cluster, this.#resources)).join(';'), topic];

@@ -6,7 +6,6 @@ import { ProcessExit } from '../../base/errors.ts';
 import { lastLines } from '../machine/processes.ts';
 import { processRegistry } from '../machine/process-registry.ts';
 
-/** The command line of one stock client program. */
 export interface CommandLine {
   readonly command: string;
   readonly args: readonly string[];
@@ -30,11 +29,9 @@ export interface StockClient {
 }
 
 export interface ProgramRun extends CommandLine {
-  /** The name of the program in error messages. */
   readonly title: string;
   /** The working folder, created if missing. */
   readonly folder: string;
-  /** The file for standard error. */
   readonly logFile: string;
 }
 

@@ -37,7 +37,6 @@ export interface ClientFeatureRun {
   readonly proxyAddr: string;
   /** The account that remoting clients sign with, or null without access control. */
   readonly account: Account | null;
-  /** The number of messages per feature. */
   readonly messages: number;
   readonly perSecond: number;
   /** Called when half of the messages are sent. If null, no server is lost and duplicates are not allowed. */

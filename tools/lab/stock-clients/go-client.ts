@@ -10,12 +10,10 @@ const buildDeadlineMs = 240_000;
 /** The client's `_PullNameServerInterval`, which is not configurable. */
 const routePollMs = 30_000;
 
-/** The client version in `go/go.mod`. */
 export const goClientVersion = /rocketmq-client-go\/v2 v(\S+)/.exec(
   readFileSync(path.join(sourceFolder, 'go.mod'), 'utf8'),
 )![1]!;
 
-/** Builds the programs in `go/` with the client version from `go.mod`. Throws `SetupError`. */
 export async function prepareGoClient(): Promise<StockClient> {
   const program = await cachedBuild('go', sourceFolder, async (target) => {
     const args = ['build', '-buildvcs=false', '-o', target, '.'];

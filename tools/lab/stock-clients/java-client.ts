@@ -7,7 +7,6 @@ import { assertParts, installApache } from '../targets/apache-installation.ts';
 import { cachedBuild } from './cached-build.ts';
 import type { StockClient } from './client-program.ts';
 
-/** The releases whose client and tools the lab uses. */
 type ClientVersion = '4.9.7' | '5.3.3';
 
 /** The programs that must be on the PATH. Maven fetches the jars. */

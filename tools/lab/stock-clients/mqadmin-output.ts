@@ -11,7 +11,6 @@ export interface PairFacts {
   /** The release that the brokers report, such as `5.3.3`. */
   readonly version: string;
   readonly topic: { readonly topicName: string; readonly readQueueNums: number; readonly writeQueueNums: number };
-  /** User topics other than `topic`. */
   readonly otherTopics: readonly string[];
   /** The consumer groups that have a retry topic. */
   readonly consumerGroups: readonly string[];
@@ -39,7 +38,6 @@ export interface MqadminCommand {
   readonly mayPrint?: readonly RegExp[];
 }
 
-/** The commands of the stock mqadmin 5.3.3, each with its expected output. */
 export function mqadminCommands(facts: PairFacts): Readonly<Record<string, MqadminCommand>> {
   const { group, controllerAddress, topic, master, version } = facts;
   const more = (line: RegExp) => (isAfter53(version) ? [line] : []);
@@ -63,7 +61,6 @@ export function mqadminCommands(facts: PairFacts): Readonly<Record<string, Mqadm
   };
 }
 
-/** Lists the missing and the unexpected lines of an output. Blank lines are ignored. */
 export function outputDifferences(
   output: string,
   { prints, mayPrint = [] }: Pick<MqadminCommand, 'prints' | 'mayPrint'>,

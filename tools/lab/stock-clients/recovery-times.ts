@@ -1,13 +1,11 @@
 import type { SendAttempt, Delivery } from '../check/ledger.ts';
 import { ConditionFailure, Inconclusive } from '../../base/errors.ts';
 
-/** The ledger of a client that ran through the loss of a master. */
 export interface FailoverLedger {
   readonly attempts: readonly SendAttempt[];
   readonly deliveries: readonly Delivery[];
   /** When the fault began, in ms since the epoch. */
   readonly lostAtMs: number;
-  /** Whether a broker other than the lost one acknowledged the attempt. */
   readonly isStoredElsewhere: (attempt: SendAttempt) => boolean;
 }
 

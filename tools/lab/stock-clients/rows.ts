@@ -6,7 +6,6 @@ import type { SendAttempt, Delivery, OutcomeKind } from '../check/ledger.ts';
 const attemptColumns = 11;
 const deliveryColumns = 7;
 
-/** Parses the producer's line for one send call. Throws on a malformed line. */
 export function parseAttemptLine(line: string, topic: string): SendAttempt {
   const columns = split(line, attemptColumns);
   const [key, attemptNo, brokerName, queueId, sentMs, answeredMs, outcome, code, queueOffset, offsetMsgId, remark] =

@@ -19,12 +19,10 @@ const kinds: Readonly<Record<string, Kind>> = {
 
 export const stockClientNames: readonly string[] = Object.keys(kinds);
 
-/** The programs that must be on the PATH for a stock client. */
 export function toolsNeededBy(name: string): readonly string[] {
   return kinds[name]!.needs;
 }
 
-/** The client's name and version for a report. Empty if there is no client. */
 export function stockClientVersions(name: string | null): Record<string, string> {
   return name === null ? {} : { [`client ${name}`]: kinds[name]!.version };
 }
@@ -37,7 +35,6 @@ export async function prepareStockClient(name: string): Promise<StockClient> {
   return await prepareWithTools(name, kinds[name]!.needs, kinds[name]!.prepare);
 }
 
-/** @param needs programs that must be on the PATH */
 export async function prepareWithTools<T>(
   what: string,
   needs: readonly string[],

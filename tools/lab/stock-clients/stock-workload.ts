@@ -31,24 +31,20 @@ export class StockWorkload implements AsyncDisposable {
     this.#trial = trial;
   }
 
-  /** Starts the clients and resolves when half of the messages are acknowledged. */
   async runHalf(clientName: string): Promise<void> {
     await this.#start(clientName);
     await this.#running.pair.produced(messages / 2);
   }
 
-  /** Starts the clients and resolves when every message is acknowledged, and delivered or overdue. */
   async runAll(clientName: string): Promise<void> {
     await this.#start(clientName);
     await this.awaitEnd();
   }
 
-  /** Waits until every message of the running clients is acknowledged, and delivered or overdue. */
   async awaitEnd(): Promise<void> {
     await this.#running.pair.finished();
   }
 
-  /** Asserts that the producer's first send fails because the topic has no route. */
   async assertNoRoute(clientName: string): Promise<void> {
     await this.#prepare(clientName);
     const { outcome, code, remark } = await this.#running.pair.firstSend();
