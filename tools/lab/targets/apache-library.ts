@@ -17,7 +17,6 @@ const wanted: Record<Release, readonly ReleasePart[]> = {
 };
 const fetchMs = 600_000;
 
-/** Parts of a release whose jars are not in this folder. */
 export function partsNotIn(lib: string, version: string, release: Release): readonly ReleasePart[] {
   const jars = existsSync(lib) ? readdirSync(lib) : [];
   return wanted[release].filter((part) => !jars.includes(jarOf(part, version)));

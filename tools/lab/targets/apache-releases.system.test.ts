@@ -74,7 +74,6 @@ if (process.env.PREPARE) {
   console.log([...target.support.abilities].join(' '), target.support.whyNot ?? '');
 }`;
 
-/** Creates an environment with a fake `java` and `mvn` on the PATH, and an empty cache. */
 async function machine(context: TestContext, java = '17.0.1'): Promise<Machine> {
   const folder = await temporaryFolder();
   context.after(() => folder[Symbol.asyncDispose]());

@@ -18,7 +18,6 @@ const buildCommand = 'mvn -Prelease-all -DskipTests install';
 export const isCheckout = (folder: string): boolean => existsSync(path.join(folder, 'distribution/pom.xml'));
 export const isArchive = (file: string): boolean => /\.(zip|tar\.gz|tgz)$/.test(file);
 
-/** Distributions in the folder itself or up to two levels below it, as in `rocketmq-5.3.3/rocketmq-5.3.3`. */
 export function distributionsIn(folder: string): string[] {
   if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory()) return [];
   return globSync('{,*/,*/*/}bin/mqbroker', { cwd: folder })

@@ -43,7 +43,6 @@ const lonelyNamesrv: Topology = {
   brokers: [],
 };
 
-/** Starts a NameServer of a target whose command is this Node program. */
 async function start(program: string, more = '', topology = lonelyNamesrv, profile = compressed): Promise<Cluster> {
   const script = path.join(folder.path, `program-${files++}.mjs`);
   writeFileSync(script, program);

@@ -30,7 +30,6 @@ export interface FakeDistribution {
   readonly runserver: string;
 }
 
-/** Writes a fake distribution into a new folder under `parent`, and returns that folder. */
 export function writeDistribution(parent: string, { version, roles, runserver }: FakeDistribution): string {
   const home = mkdtempSync(path.join(parent, 'rocketmq-'));
   for (const name of ['bin', 'lib']) mkdirSync(path.join(home, name), { recursive: true });

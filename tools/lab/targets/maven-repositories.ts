@@ -1,13 +1,9 @@
-/** A remote Maven repository. */
 interface Repository {
   readonly id: string;
   readonly url: string;
 }
 
-/**
- * Parses the release repositories from the output of `dependency:list-repositories`. Plugin 2.8 prints a block for
- * each, and 3.8.1 a line.
- */
+/** `dependency:list-repositories` prints a block for each repository in plugin 2.8, and a line in 3.8.1. */
 export function repositoriesIn(text: string): Repository[] {
   const older = /^(?:\[INFO\])?\s*id: (\S+)\s+url: (\S+)(?:\n.*){2}\n\s*releases: \[enabled => true/gm;
   const newer = /^\s*\* (?:.* mirrored by )?(\S+) \((\S+), [^)]*\breleases\b/gm;

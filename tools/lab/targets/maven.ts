@@ -4,7 +4,6 @@ import { SetupError } from '../../base/errors.ts';
 
 /** Earlier Maven versions access Maven Central over plain HTTP, which it rejects. */
 const oldest = '3.2.3';
-/** The timeout for `mvn --version`. */
 const versionMs = 60_000;
 
 export interface MavenResult {
@@ -13,7 +12,6 @@ export interface MavenResult {
   readonly text: string;
 }
 
-/** Throws `SetupError` when there is no `mvn` on the PATH, or one that is too old. */
 export async function requireMaven(): Promise<void> {
   const needs = `Apache releases are fetched by \`mvn\` ${oldest} or later`;
   const { stdout } = await execa('mvn', ['--version'], { timeout: versionMs }).catch((thrown: unknown) => {

@@ -11,10 +11,7 @@ export interface Dependency {
   readonly without?: readonly string[];
 }
 
-/**
- * The POM of a project with these dependencies.
- * @param outputDirectory where `dependency:copy-dependencies` puts them
- */
+/** @param outputDirectory where `dependency:copy-dependencies` puts the dependencies */
 export function pomText(name: string, dependencies: readonly Dependency[], outputDirectory: string | null): string {
   const properties = outputDirectory === null ? '' : `<outputDirectory>${escaped(outputDirectory)}</outputDirectory>`;
   return project(
@@ -26,7 +23,6 @@ ${dependencies.map(dependencyText).join('\n')}
   );
 }
 
-/** The POM of a multi-module project. Each module is in a folder with its name. */
 export function parentPomText(name: string, modules: readonly string[]): string {
   return project(name, `<modules>${modules.map((module) => `<module>${module}</module>`).join('')}</modules>`);
 }

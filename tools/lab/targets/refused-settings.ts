@@ -1,7 +1,6 @@
 import { unsupportedBrokerSettings } from '../../../reference-impl/config/not-built.ts';
 import type { Target } from './target.ts';
 
-/** A setting that a target's broker does not support. */
 export interface RefusedSetting {
   readonly key: string;
   readonly value: string;
@@ -9,10 +8,7 @@ export interface RefusedSetting {
   readonly why: string;
 }
 
-/**
- * The settings that a target's brokers are known not to support.
- * @param valueOf returns a key's value as the release reads it
- */
+/** @param valueOf returns a key's value as the release reads it */
 export function refusedSettings(target: Target, valueOf: (key: string) => string): RefusedSetting[] {
   if (!target.isReference) return [];
   return unsupportedBrokerSettings(target.release, valueOf).map(({ key, value, why }) => ({

@@ -13,10 +13,8 @@ import { readYaml } from '../../base/input/yaml-file.ts';
 import { allCapabilities } from './capabilities.ts';
 import { abilities } from './target.ts';
 
-/** The default for a target file without `version`. */
 export const unknownVersion = 'unknown version';
 
-/** The placeholders that command lines and environment variables may use in braces. */
 export const placeholders = ['config', 'folder', 'here', 'hosts', 'dials'] as const;
 export type Placeholder = (typeof placeholders)[number];
 export const placeholderPattern = /\{(\w+)\}/g;
@@ -123,7 +121,6 @@ function targetFile(here: string) {
       config: mapping({
         /** Maps a RocketMQ key to the target's name for it. */
         rename: settings,
-        /** Keys to omit from the target's configuration. */
         drop: optional(texts, []),
         /** Additional keys that are specific to the target. */
         set: settings,

@@ -9,10 +9,6 @@ import { listedReleases } from '../../model/known-issues/apache-releases.ts';
 const shownMax = 3;
 const names = ['reference', 'reference:new', 'reference:old', 'apache:latest', 'dist:<folder>'];
 
-/**
- * The error for an invalid target. It gives the input, the reason, similar names and the command that lists all
- * targets.
- */
 export function unknownTarget(given: string, why: string, releases = listedReleases()): SetupError {
   const near = isFile(given) ? nearestFiles(given) : nearestTargets(given, releases);
   const hint = near.length === 0 ? '' : ` Nearest: ${near.join(', ')}.`;
