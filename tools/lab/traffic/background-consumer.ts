@@ -24,7 +24,6 @@ export interface BackgroundConsumerOptions {
 export interface BackgroundConsumer extends AsyncDisposable {
   /** The number of messages read so far, including duplicates. */
   readonly delivered: number;
-  /** The error of the last failed poll, or null. */
   readonly lastFailure: string | null;
   stop(): Promise<void>;
 }

@@ -14,7 +14,6 @@ export interface BackgroundDelays extends PendingTraffic {
 /** The first two levels of the default `messageDelayLevel`: one is shorter than a failover, the other longer. */
 const levelsMs = [1_000, 5_000];
 
-/** Sends messages with a delay level continuously, also during faults. */
 export function startBackgroundDelays(options: PendingOptions): BackgroundDelays {
   const { client, topic } = options;
   const { steps, random, resources, note, begin, promised } = pendingSends<TimerStep>(options);

@@ -13,14 +13,12 @@ export interface BackgroundPop extends PendingTraffic {
   readonly steps: readonly PopStep[];
 }
 
-/** How long a message stays invisible, ms. */
 const invisibleMs = 2_000;
 /**
  * The invisible time after a change. Brokers redeliver up to 5 s late, so a message whose change was lost still returns
  * before this.
  */
 const longerMs = 8_000;
-/** The pause after a failed round. */
 const pauseMs = 100;
 
 /**
@@ -39,7 +37,6 @@ export function startBackgroundPop(options: PendingOptions): BackgroundPop {
     note({ what: 'sent', key, outcome: kind, address, atMs: Date.now() });
   }
 
-  /** Pops the available messages from every master. */
   async function take(): Promise<void> {
     const route = await operator.topicRoute(topic);
     for (const { brokerName } of route.queueDatas) {

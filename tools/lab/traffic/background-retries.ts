@@ -16,12 +16,10 @@ export interface BackgroundRetries extends PendingTraffic {
 
 /** The first level of `messageDelayLevel`. */
 const level = { delayLevel: 1, delayMs: 1_000 };
-/** The maximum number of times that the consumer fails on one message. */
 const failuresMost = 2;
 const pauseMs = 100;
 const ownTopic = propertyPattern(PropertyName.RETRY_TOPIC);
 
-/** The retry topic of the consumer group of `topic`. */
 export function retryTopicOf(topic: string): string {
   return `%RETRY%${groupOf(topic)}`;
 }
@@ -46,7 +44,6 @@ export function startBackgroundRetries(options: PendingOptions): BackgroundRetri
     note({ what: 'sent', key, outcome: kind, atMs: Date.now() });
   }
 
-  /** Reads the available messages of the topic and its retry topic from every master. */
   async function take(): Promise<void> {
     const route = await operator.topicRoute(topic);
     for (const { brokerName } of route.queueDatas) {

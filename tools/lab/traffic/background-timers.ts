@@ -14,7 +14,6 @@ export interface BackgroundTimers extends PendingTraffic {
   readonly steps: readonly TimerStep[];
   /** Whether send responses include a recall handle, as they do in 5.3.2 and later. */
   readonly areRecallable: boolean;
-  /** The error of the last failed recall, or null. */
   readonly lastFailure: string | null;
 }
 

@@ -1,7 +1,6 @@
 import { type ClientOptions, createOperator, type Operator } from '../../../reference-impl/client/operator.ts';
 import { startLoop } from './loops.ts';
 
-/** One broker from the route of a topic, with a client to query it. */
 export interface VisitedBroker {
   readonly operator: Operator;
   readonly brokerName: string;
@@ -10,7 +9,6 @@ export interface VisitedBroker {
   readonly address: string;
 }
 
-/** Visits that continue until they are stopped. */
 export interface BrokerVisits {
   /** Stops visiting and aborts the visits that are waiting for a response. */
   stop(): Promise<void>;

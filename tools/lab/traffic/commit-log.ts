@@ -18,13 +18,11 @@ const headBytes = 8;
 const sysFlagAt = 36;
 const segmentName = /^\d{20}$/;
 
-/** The content of one commit log file, and the offset of its first byte. */
 export interface LogSegment {
   readonly startOffset: number;
   readonly bytes: Buffer;
 }
 
-/** The location and size of one commit log file. */
 export interface SegmentFile {
   readonly file: string;
   readonly startOffset: number;
@@ -203,7 +201,6 @@ export function keysInCommitLog(folders: string | readonly string[], topic: stri
   return keys;
 }
 
-/** Yields the complete records of a file from `position` on, reading in chunks. */
 function* recordsFrom({ file, size: fileBytes }: SegmentFile, position: number) {
   const descriptor = openSync(file, 'r');
   try {

@@ -3,19 +3,16 @@ import { alterationOf, keyOf } from '../check/contents.ts';
 import type { Delivery } from '../check/ledger.ts';
 import type { TimedDelivery } from '../check/timers.ts';
 
-/** Where and by whom a message was read. */
 export interface ReadFrom {
   readonly consumer: string;
   readonly brokerName: string;
   readonly address: string;
 }
 
-/** The ledger row for a timer message that has just been read. */
 export function timedDeliveryOf(message: StoredMessage, from: ReadFrom): TimedDelivery {
   return { ...deliveryOf(message, from), storedMs: message.storeTimestamp };
 }
 
-/** The ledger row for a message that has just been read. */
 export function deliveryOf(message: StoredMessage, from: ReadFrom): Delivery {
   const key = keyOf(message);
   return {

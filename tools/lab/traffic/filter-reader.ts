@@ -23,7 +23,6 @@ export class FilterReader {
     this.#held = held;
   }
 
-  /** The deliveries so far. */
   get filtered(): FilteredDeliveries {
     return { filter: this.#filter, rows: this.#rows, ends: this.#ends, sentBack: this.#sentBack };
   }

@@ -10,14 +10,12 @@ export interface Ledger extends AsyncDisposable {
   readonly deliveries: readonly Delivery[];
   /** The consumer offsets that brokers stored or returned, in order. */
   readonly progress: readonly ConsumerProgress[];
-  /** Running totals of the rows. */
   readonly tally: Tally;
   attempted(row: SendAttempt): void;
   delivered(row: Delivery): void;
   progressed(row: ConsumerProgress): void;
   /** Throws `Inconclusive` if a row could not be written, because incomplete evidence proves nothing. */
   assertWritten(): void;
-  /** Flushes and closes the files. Throws `Inconclusive` if a row could not be written. */
   close(): Promise<void>;
 }
 

@@ -21,14 +21,12 @@ export class LineFile {
     this.#text += `${JSON.stringify(row)}\n`;
   }
 
-  /** Throws `Inconclusive` once a write has failed. */
   assertWritten(): void {
     if (this.#failure === null) return;
     const text = `${this.#file} could not be written: ${errorText(this.#failure)}. Free space on that disk, or choose another folder, and run again.`;
     throw new Inconclusive(text, { cause: this.#failure });
   }
 
-  /** Flushes and closes the file. Throws `Inconclusive` if a write failed. */
   async close(): Promise<void> {
     this.#write();
     this.#stream.end();

@@ -1,7 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { systemClock } from '../../../reference-impl/base/clock.ts';
 
-/** A task that repeats in the background. */
 export interface BackgroundLoop {
   /** Stops repeating and waits for the running calls. */
   stop(): Promise<void>;

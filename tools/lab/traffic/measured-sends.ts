@@ -11,7 +11,6 @@ export interface MeasureOptions {
   readonly bodyBytes: number;
   /** Sends in flight, all on one connection per broker. */
   readonly inFlight: number;
-  /** How long to send before the measurement starts, in ms. */
   readonly warmUpMs: number;
   readonly measureMs: number;
   readonly serializeType: SerializeType;
@@ -22,7 +21,6 @@ export interface SendMeasurement {
   /** The latency of acknowledged sends, in ms. */
   readonly p50Ms: number;
   readonly p99Ms: number;
-  /** The number of measured sends, by outcome. */
   readonly outcomes: Readonly<Partial<Record<SendKind, number>>>;
 }
 

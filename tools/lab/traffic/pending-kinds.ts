@@ -14,7 +14,6 @@ const since4: Readonly<Record<string, Kind>> = {
 };
 const since5: Readonly<Record<string, Kind>> = { Timers: startBackgroundTimers, Pop: startBackgroundPop };
 
-/** The kinds of pending traffic that a release supports, by topic name. */
 export function pendingKinds(release: Release): Readonly<Record<string, Kind>> {
   return release === 'old' ? since4 : { ...since4, ...since5 };
 }

@@ -8,7 +8,6 @@ import type { PendingOptions } from './pending-options.ts';
 import type { RepeatableRequest } from './pending-traffic.ts';
 import { atFixedRate } from './loops.ts';
 
-/** The number of recent successful requests to keep. */
 const keptMax = 200;
 
 /**

@@ -58,7 +58,6 @@ export class QueueLocks {
     return known.queueIds;
   }
 
-  /** Requests the locks, and records the holder if any are granted. */
   async #ask(master: VisitedBroker, holder: string, queueIds: readonly number[], askedMs: number) {
     const { operator, address, brokerName } = master;
     const queues = queueIds.map((queueId) => ({ topic: this.#topic, brokerName, queueId }));

@@ -15,7 +15,6 @@ export interface SendProcessInput extends Omit<MeasureOptions, 'client' | 'seria
 export interface SubprocessMeasurement extends SendMeasurement {
   /** CPU seconds that each process used over the measured time. */
   readonly cpuSeconds: Readonly<Record<string, number>>;
-  /** CPU seconds of the sending process. */
   readonly ownCpuSeconds: number;
 }
 

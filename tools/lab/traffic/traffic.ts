@@ -28,7 +28,6 @@ import { createLedger, type Ledger } from './ledger-files.ts';
 import { SlaveReader } from './slave-reader.ts';
 
 export interface TrafficOptions {
-  /** Returns the options for a client of that release that connects to the cluster. */
   readonly client: (release: Release) => ClientOptions;
   readonly topic: string;
   readonly seed: number;
@@ -45,7 +44,6 @@ export interface TrafficOptions {
   readonly hasPropertyFilter?: boolean;
 }
 
-/** The load that each producer generates. */
 export interface Pace {
   /** Messages per second. */
   readonly rate: number;
@@ -62,10 +60,8 @@ const defaultPace: Pace = { rate: 40, window: 16, pollNameServerInterval: 250 };
 /** After this time, the first messages of a burst have reached the master but few are replicated. */
 const inFlightMs = 2;
 const readerName = 'reader';
-/** The consumer group that reads the traffic. */
 export const readerGroup = consumerGroupOf(readerName);
 
-/** The name of an additional producer, and the options that it overrides. */
 export type ExtraProducerOptions = Partial<BackgroundProducerOptions> & Pick<BackgroundProducerOptions, 'name'>;
 
 /**
@@ -136,7 +132,6 @@ export class Traffic implements AsyncDisposable {
     return [...this.ledger.deliveries, ...this.#slaveReader.deliveries, ...filtered];
   }
 
-  /** The deliveries to filtering consumers. */
   get filtered(): readonly FilteredDeliveries[] {
     return this.#filterReaders.map(({ filtered }) => filtered);
   }
@@ -148,12 +143,10 @@ export class Traffic implements AsyncDisposable {
     return readers.map(({ filtered }) => filtered);
   }
 
-  /** Queues whose lock a master granted to a second consumer while the first still held it. */
   get stolenQueues(): readonly StolenQueue[] {
     return this.#heldQueues.stolen;
   }
 
-  /** Does nothing if the producers are already running. */
   async startProducing(): Promise<void> {
     if (this.#producers.length > 0) return;
     const { client, seed, producers = releases, isMixed } = this.#options;
@@ -188,7 +181,6 @@ export class Traffic implements AsyncDisposable {
     return this.#producers.reduce((sum, { acknowledged }) => sum + acknowledged, this.#acknowledgedBefore);
   }
 
-  /** When the first message was acknowledged, or Infinity if none has been. */
   get firstAcknowledgedMs(): number {
     return this.ledger.tally.firstAcknowledgedMs;
   }
@@ -225,9 +217,6 @@ export class Traffic implements AsyncDisposable {
     );
   }
 
-  /**
-   * Resolves when every producer has received new acknowledgements and all acknowledged messages have been delivered.
-   */
   async awaitFlow(): Promise<void> {
     await this.awaitAcknowledged();
     await this.awaitDelivered();
@@ -266,14 +255,12 @@ export class Traffic implements AsyncDisposable {
     this.#producers = [];
   }
 
-  /** Stops producers and consumer. */
   async stop(): Promise<void> {
     await this.stopProducing();
     if (this.#consuming) await Promise.all([this.#consumer.stop(), this.#visits?.stop()]);
     this.#consuming = false;
   }
 
-  /** A one-line summary for the report. */
   summary(log: readonly Delivery[]): string {
     const { attempts, deliveries, tally } = this.ledger;
     return `${sendsText(attempts, tally, log)}; ${log.length} readable, ${deliveries.length} delivered`;
