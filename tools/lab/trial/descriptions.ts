@@ -13,7 +13,6 @@ export function nameAt({ cluster }: HasCluster, address: string): string {
   return cluster.plan.servers.find((server) => cluster.addressOf(server) === address)?.name ?? address;
 }
 
-/** The text with names in place of addresses. */
 export function withNames(trial: HasCluster, text: string): string {
   return text.replaceAll(/[\w.-]+:\d+/g, (address) => nameAt(trial, address));
 }
@@ -46,7 +45,6 @@ export function describeControllerRecord(trial: HasCluster): (info: ReplicasInfo
   };
 }
 
-/** Groups the servers that gave the same response. */
 function byAnswer<T>(views: readonly T[], server: (view: T) => string, answer: (view: T) => string): string {
   return [...groupBy(views, answer)].map(([text, same]) => `${same.map(server).join(', ')} ${text}`).join('; ');
 }

@@ -12,7 +12,6 @@ const [first, second, third] = [0, 1, 2].map((i) => ({ name: `broker-a-${i}`, ro
   PlannedServer,
 ];
 
-/** A trial whose first replica is the master. */
 function trialWith(faults: FaultList): Trial {
   const replicas = [first, second, third];
   const slaves = () => Promise.resolve([second, third]);

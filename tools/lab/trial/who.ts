@@ -71,7 +71,6 @@ const table: Readonly<Record<string, Find>> = {
   they: ({ faults }) => faults.open,
 };
 
-/** Phrases with a count, such as `2 slaves`. */
 const counted: Readonly<Record<string, (trial: Trial, count: number) => Promise<Servers>>> = {
   slave: async (trial, count) => (await trial.slaves()).slice(0, count),
   // Select from the end, to spare the first controller and the NameServer that it may be embedded in.
@@ -114,7 +113,6 @@ async function findServers(trial: Trial, who: string, count: number, kind?: stri
   return place === undefined ? ((await table[who]?.(trial)) ?? []) : [place];
 }
 
-/** Waits until the controllers report a running leader, and returns it. */
 export async function leadingController(trial: Trial): Promise<PlannedServer> {
   const { cluster } = trial;
   const poll = async () => (await cluster.observer.controllers())[0]!.metadata.controllerLeaderAddress;
@@ -127,7 +125,6 @@ export async function leadingController(trial: Trial): Promise<PlannedServer> {
   )!;
 }
 
-/** The running controllers other than the leader, in order. */
 export async function followingControllers(trial: Trial): Promise<Servers> {
   const leader = await leadingController(trial);
   return trial.cluster.running('controller').filter((server) => server !== leader);
@@ -141,7 +138,6 @@ function formerLeader({ cluster, controllers, faults }: Trial): Servers {
   return controllers.filter(({ name }) => name === controller);
 }
 
-/** Waits until the NameServers list a master other than the lost one, and returns it. */
 async function newMaster(trial: Trial): Promise<PlannedServer> {
   const [lost] = trial.faults.lostMasters;
   const isOther = (master: PlannedServer) => master !== lost;
