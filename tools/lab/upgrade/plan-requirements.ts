@@ -38,7 +38,6 @@ export interface BrokerFacts {
   readonly users: boolean;
 }
 
-/** Derives a broker's facts from its configuration. */
 export function brokerFacts(name: string, config: Settings): BrokerFacts {
   return {
     name,
@@ -63,12 +62,10 @@ export function isFolderRenamed(member: SiteMember, { from, to }: Site): boolean
   return from.rocketmq !== null && lt(from.rocketmq, withOtherFolder) && isFrom(withOtherFolder, to);
 }
 
-/** Whether a target is known to be that release or a later one. */
 function isFrom(release: string, { rocketmq }: Target): boolean {
   return rocketmq !== null && gte(rocketmq, release);
 }
 
-/** The roles that a plan upgrades to the new release. */
 export function upgradedRoles({ stages }: Pick<UpgradePlan, 'stages'>): Set<Role> {
   return new Set(
     stages.flatMap(({ for: place, steps }) =>
@@ -85,7 +82,6 @@ function rolesOn(selector: string): Role[] {
   return [selector.includes('controller') ? 'controller' : 'broker'];
 }
 
-/** Why a plan cannot be run on a cluster, null when it can. */
 export function unmetRequirement(plan: UpgradePlan, facts: ClusterFacts): string | null {
   return unmetRequirements(plan, facts)[0] ?? null;
 }

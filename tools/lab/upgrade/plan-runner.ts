@@ -19,7 +19,6 @@ import { convertStores } from './stores/store-conversion.ts';
 import { untilHolds } from './conditions/until-holds.ts';
 import type { Instruction } from './instructions/instruction.ts';
 
-/** A progress event of a running plan. `number` is the step number. */
 export type PlanEvent = { readonly atMs: number; readonly number: number; readonly load: LoadCounts } & (
   | {
       readonly kind: 'step started' | 'rollback started';
@@ -44,7 +43,6 @@ export interface StepResult {
   readonly step: ScriptStep;
   readonly outcome: 'held' | 'failed' | 'refused';
   readonly ms: number;
-  /** Why the step failed or was refused, otherwise null. */
   readonly reason: string | null;
   readonly seen: readonly string[];
   /** For a store conversion: what was verified afterwards. */
@@ -60,7 +58,6 @@ export interface PlanResult {
   readonly harms: readonly PlanHarm[];
   /** The downtime of every group that acknowledged anything, between the first and the last step. */
   readonly downtimes: readonly Downtime[];
-  /** The number of sends that were rejected during planned write outages. */
   readonly refusedOnPurpose: number;
 }
 

@@ -1,7 +1,6 @@
 import type { SendAttempt } from '../check/ledger.ts';
 import type { Masters, ScriptStep } from './script.ts';
 
-/** When a step ran, in ms since the epoch. */
 export interface StepTime {
   readonly step: ScriptStep;
   readonly fromMs: number;
@@ -36,7 +35,6 @@ export function refusedOnPurpose(
   ).length;
 }
 
-/** Whether a step makes its groups reject writes. */
 export function stopsWrites({ action: { verb }, members }: ScriptStep, masters: Masters): boolean {
   if (verb === 'forbid writes') return true;
   return verb === 'stop' && members.some((member) => masters.get(member.group ?? '') === member);

@@ -9,7 +9,6 @@ import { isOn, type Settings } from '../../base/input/settings-file.ts';
 import type { Target } from '../targets/target.ts';
 import { roleModeOf } from './site.ts';
 
-/** The configurations of the replicas of one broker group, and the release that they run. */
 interface GroupSettings {
   readonly replicas: readonly Settings[];
   readonly target: Target;

@@ -45,7 +45,6 @@ export class UpgradeAudit {
     await Promise.all(this.#changes.map((changes) => changes.begin()));
   }
 
-  /** Records the current violations. */
   async check(): Promise<void> {
     // A plan that replaces stores specifies its own guarantees.
     if (this.#plan.stages.some(({ steps }) => steps.some((step) => exchangesStore(step.do)))) return;

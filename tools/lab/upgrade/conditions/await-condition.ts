@@ -6,7 +6,6 @@ import { isRunning, type Site } from '../site.ts';
 import { untilHolds } from './until-holds.ts';
 import { readerGroup } from '../../traffic/traffic.ts';
 
-/** Waits until the condition holds for the running replicas of these groups. Throws `ConditionFailure`. */
 export async function awaitCondition(
   condition: Condition,
   site: Site,

@@ -1,7 +1,6 @@
 import type { Load } from '../load/load.ts';
 import type { Site, SiteMember } from '../site.ts';
 
-/** The inputs for checking one condition. */
 export interface ConditionContext {
   readonly site: Site;
   readonly load: Load;
@@ -12,7 +11,6 @@ export interface ConditionContext {
   readonly memory: Map<string, { readonly value: number; readonly sinceMs: number }>;
 }
 
-/** Whether a condition holds, with a readable description of what was observed. */
 export interface CheckResult {
   readonly holds: boolean;
   readonly seen: string;

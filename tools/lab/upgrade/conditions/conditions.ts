@@ -119,7 +119,6 @@ const checks: Record<Condition, Check> = {
   'no epoch file': ({ members }) => all(members, (member) => epochFiles(member).length === 0, 'has an epoch file'),
 };
 
-/** The number of attempts that a group has acknowledged so far. */
 export function acknowledgedIn(load: Load, group: string): number {
   return load.attempts.reduce(
     (sum, { brokerName, outcome }) => sum + Number(brokerName === group && outcome === 'SEND_OK'),

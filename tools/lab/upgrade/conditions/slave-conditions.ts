@@ -44,7 +44,6 @@ async function progressOn(
   return all.flatMap(({ queues }) => queues).reduce((sum, { consumerOffset }) => sum + consumerOffset, 0);
 }
 
-/** Whether every running slave serves messages of the load. */
 export async function checkSlavesServeReads({ site, groups, load }: ConditionContext): Promise<CheckResult> {
   const slaves = groups.flatMap((group) => slavesOf(site, group));
   const reasons = await Promise.all(slaves.map((slave) => whyUnread(site, slave, load.topics)));
@@ -64,7 +63,6 @@ export function slavesOf(site: Site, group: string): SiteMember[] {
     .filter((member) => isRunning(member) && !member.joins && !isConfiguredMaster(member.prepared.config));
 }
 
-/** Why a slave returns no message, or null if it returns one. */
 async function whyUnread({ operator }: Site, { address }: SiteMember, topics: readonly string[]) {
   try {
     for (const topic of topics)

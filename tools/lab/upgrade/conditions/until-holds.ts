@@ -3,7 +3,6 @@ import { type Deadline, until } from '../../../base/waiting/until.ts';
 import type { CheckResult } from './condition-context.ts';
 import { type Condition, conditionMeanings } from './condition.ts';
 
-/** Polls until a condition holds, and returns the last observation. Throws like `until`. */
 export async function untilHolds(
   condition: Condition,
   check: () => CheckResult | Promise<CheckResult>,

@@ -8,7 +8,6 @@ import type { SiteMember } from '../site.ts';
 
 export type StepContexts = ReadonlyMap<SiteMember, InstructionContext>;
 
-/** The instructions of a step. */
 interface Step {
   readonly hand: readonly Instruction[];
   readonly rollback: { readonly hand: readonly Instruction[] } | null;

@@ -20,7 +20,6 @@ export interface InstructionContext {
   readonly changes: readonly KeyChange[];
 }
 
-/** Expands a plan's instruction template into what an operator does for one server. */
 export function instructionOf(written: InstructionTemplate, context: InstructionContext): Instruction {
   const parts = typeof written === 'string' ? parseLegacyTemplate(written, context.verb) : written;
   return { host: context.operations.host, parts: parts.flatMap((part) => partsOf(part, context)) };

@@ -26,7 +26,6 @@ function keysAfter({ verb, of }: PlanAction): Readonly<Record<string, string | n
   return verb === 'allow writes' ? { brokerPermission: '6' } : {};
 }
 
-/** Applies changes to a configuration. */
 export function changedSettings(before: Settings, changes: readonly KeyChange[]): Settings {
   const keys = new Set(changes.map(({ key }) => key));
   const kept = Object.entries(before).filter(([key]) => !keys.has(key));

@@ -7,7 +7,7 @@ import type { PlanVerb } from '../action.ts';
 import { switchlabCommand, shellQuotedPath } from '../../../base/text/own-command.ts';
 import type { TemplatePart } from './instruction-schema.ts';
 
-/** A quoted part of a word, as `quoted` writes it. */
+/** A quoted part of a word, as `shellQuoted` writes it. */
 const inQuotes = String.raw`"\$\(printf '[^']*'\)"|'[^']*'`;
 const outside = String.raw`(?!"\$\(printf ')`;
 const piece = String.raw`${inQuotes}|\\'|${outside}[^\s']`;
@@ -42,7 +42,6 @@ const operations = {
   undo: 'undo',
 } as const;
 
-/** Splits a plan's free-text instruction into parts. */
 export function parseLegacyTemplate(sentence: string, verb: PlanVerb): TemplatePart[] {
   const pieces = sentence
     .replace(/^On \{host\}, /, '')

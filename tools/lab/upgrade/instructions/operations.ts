@@ -2,7 +2,6 @@ import { command, type Command, manualWork, type InstructionPart, textPart, type
 import type { Role } from '../../settings/role.ts';
 import { parseAddress } from '../../../../reference-impl/base/address.ts';
 
-/** The state of one server during an upgrade. */
 export interface ServerState {
   /** The server's start files point to the new release. */
   readonly isSwitched: boolean;

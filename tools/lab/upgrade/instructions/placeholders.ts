@@ -36,7 +36,6 @@ export function placeholderValuesOf(
   };
 }
 
-/** The values of `{replicas}` and `{majority}` for a group of this size. */
 export function replicaCounts(replicas: number): PlaceholderValues {
   return { replicas: String(replicas), majority: String(Math.floor(replicas / 2) + 1) };
 }
@@ -64,12 +63,10 @@ function ownValues(member: SiteMember): PlaceholderValues {
   };
 }
 
-/** Replaces every known placeholder in a text. */
 export function fillPlaceholders(text: string, values: PlaceholderValues): string {
   return text.replaceAll(placeholder, (whole, name: string) => values[name] ?? whole);
 }
 
-/** Replaces the placeholders in the values of a configuration. */
 export function fillSettings(settings: Settings, values: PlaceholderValues): Settings {
   const filled = Object.entries(settings).map(([key, value]) => [
     key,

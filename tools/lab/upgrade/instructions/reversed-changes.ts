@@ -1,10 +1,9 @@
-/** An old and a new value. Null means absent. */
+/** Null means absent. */
 export interface ValueChange {
   readonly from: string | null;
   readonly to: string | null;
 }
 
-/** The changes that undo these changes in a rollback. */
 export function reversedChanges<R extends ValueChange>(changes: readonly R[]): R[] {
   return changes.map((change) => ({ ...change, from: change.to, to: change.from }));
 }

@@ -4,7 +4,6 @@ import { until } from '../../../base/waiting/until.ts';
 import type { Site } from '../site.ts';
 import { readerGroup } from '../../traffic/traffic.ts';
 
-/** The topic of the traffic during an upgrade. */
 export const topic = 'SwitchlabUpgrade';
 const topicQueues = 4;
 

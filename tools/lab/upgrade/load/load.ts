@@ -6,7 +6,6 @@ export interface LoadConsumer {
   readonly consumerGroup: string;
 }
 
-/** The message counts so far. */
 export interface LoadCounts {
   readonly sent: number;
   readonly acknowledged: number;
@@ -22,7 +21,6 @@ export interface Load {
   readonly consumers: readonly LoadConsumer[];
   readonly attempts: readonly SendAttempt[];
   readonly figures: LoadCounts;
-  /** Starts or restarts the producers. */
   on(): Promise<void>;
   /** Stops the producers and resolves when no send is in flight. Consumers keep running. */
   off(): Promise<void>;

@@ -1,7 +1,6 @@
 import type { Delivery, ReplicaLog, Violation } from '../../check/ledger.ts';
 import { acknowledgedInEverySyncReplica } from '../../check/replicas.ts';
 
-/** The logs of the in-sync replicas, and the messages that they must contain. */
 export interface InSyncLogs {
   /** The acknowledged messages that the masters return. */
   readonly confirmed: readonly Delivery[];

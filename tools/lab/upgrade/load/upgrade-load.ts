@@ -30,20 +30,16 @@ export interface UpgradeLoadOptions {
   readonly deadline: Deadline;
 }
 
-/** The result of checking the ledger at the end of an upgrade. */
 export interface MessageCheck extends LedgerCheck {
   /** Readable messages that the consumer did not get. */
   readonly skipped: number;
   /** The number of redeliveries of a message from the same offset. */
   readonly repeated: number;
   readonly figures: MessageCounts;
-  /** A one-line summary. */
   readonly text: string;
 }
 
-/** The counts of send outcomes and of stored messages. */
 export interface MessageCounts extends LoadCounts {
-  /** Sends that got no response but whose message was stored. */
   readonly unknownStored: number;
   /** The number of messages that the masters return. */
   readonly readable: number;

@@ -97,7 +97,6 @@ function logOf(root: string): SegmentFile[] {
   return segmentFiles(...folders.filter((folder) => existsSync(folder)));
 }
 
-/** The log end offset of a store that no broker has open. */
 export function closedLogEnd(root: string): number {
   return logEnd(logOf(root));
 }

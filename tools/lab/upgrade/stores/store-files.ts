@@ -29,7 +29,6 @@ export async function clearStore(member: SiteMember, except: readonly string[]):
   return files.length;
 }
 
-/** Removes the store's files that match `patterns`. */
 export async function deleteFiles(member: SiteMember, patterns: readonly string[]): Promise<number> {
   const files = (await filesOf(storeOfStopped(member))).filter(({ name }) => matchesAny(name, patterns));
   for (const { file } of files) await rm(file);
@@ -43,12 +42,10 @@ export async function copyFiles(from: StoreLocation, to: StoreLocation, only?: r
   return files.length;
 }
 
-/** A store whose commit log is inside its root folder. */
 export function storeAt(root: string): StoreLocation {
   return { root, logs: [path.join(root, logName)] };
 }
 
-/** Throws `Inconclusive` if the member has no store. */
 export function storeOf(member: SiteMember): StoreLocation {
   if (member.storeFolder === null) throw new Inconclusive(`${member.name} has no store.`);
   return { root: member.storeFolder, logs: commitLogFolders(member) };
@@ -69,7 +66,6 @@ async function filesOf({ root, logs }: StoreLocation): Promise<StoreFile[]> {
   });
 }
 
-/** All files below a folder. Empty if the folder is missing. */
 async function filesBelow(folder: string): Promise<string[]> {
   if (!existsSync(folder)) return [];
   const entries = await readdir(folder, { recursive: true, withFileTypes: true });

@@ -3,7 +3,6 @@ import path from 'node:path';
 import { logEnd, segmentFiles } from '../../traffic/commit-log.ts';
 import type { SiteMember } from '../site.ts';
 
-/** Where a commit log begins and ends. */
 export interface LogEnds {
   readonly minOffset: number;
   /** The end of the last complete message. Equal to `minOffset` in an empty log. */
@@ -30,7 +29,6 @@ export function hasDledgerLog({ storeFolder }: SiteMember): boolean {
   return globSync('dledger-*/data/*', { cwd: storeFolder! }).length > 0;
 }
 
-/** The names of the topics or consumer groups in the store's configuration file on disk. */
 export function namesInStore({ storeFolder }: SiteMember, what: 'topics' | 'subscriptionGroup'): string[] {
   const table = what === 'topics' ? 'topicConfigTable' : 'subscriptionGroupTable';
   const file = path.join(storeFolder!, 'config', `${what}.json`);
@@ -39,7 +37,6 @@ export function namesInStore({ storeFolder }: SiteMember, what: 'topics' | 'subs
   return Object.keys(entries ?? {});
 }
 
-/** The store's existing epoch file and its backup. */
 export function epochFiles({ storeFolder, prepared: { config } }: SiteMember): string[] {
   const file = String(config.storePathEpochFile ?? path.join(storeFolder!, 'epochFileCheckpoint'));
   const folder = path.dirname(file);

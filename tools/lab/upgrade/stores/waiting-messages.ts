@@ -6,7 +6,6 @@ import { decodeProperties, PropertyName } from '../../../../reference-impl/messa
 import type { StoredMessage } from '../../../../reference-impl/message/types.ts';
 import { readPendingSource } from './closed-store.ts';
 
-/** The reason why a broker holds a message back. */
 export type WaitingKind = 'transaction' | 'timer' | 'pop';
 
 /** A message that is not yet visible to consumers, or that was popped and is not yet acknowledged. */
@@ -29,7 +28,7 @@ export interface WaitingInStore {
 /** The limit of records to read per queue, which keeps the scan to a few seconds. */
 const recordsMax = 20_000;
 
-/** Finds all pending messages in a store. The files are only read, so a broker may have the store open. */
+/** The files are only read, so a broker may have the store open. */
 export function waitingMessagesIn(root: string): WaitingInStore {
   using source = readPendingSource(root);
   const halves = openHalfMessages(source, recordsMax);
