@@ -10,7 +10,6 @@ import { readTopology } from '../../lab/settings/topology.ts';
 import type { Targets } from '../../lab/targets/targets.ts';
 import { Trial } from '../../lab/trial/trial.ts';
 
-/** The topology files of each benchmarked setup, by its name in the result tables. */
 export const benchTopologies = {
   'one broker': ['nameservers/new-without-controller', 'brokers/single'],
   'pair, all in sync acknowledge': ['nameservers/new-and-controller', 'brokers/controller-mode'],

@@ -14,7 +14,6 @@ import { withServerJvmOptions } from './java-options.ts';
 
 export const clientVersion = '5.3.3';
 
-/** The result of one client workload. */
 export interface ClientRun {
   readonly messagesPerSecond: number;
   /** CPU time per message in µs, for each server and for the client. */
@@ -32,7 +31,6 @@ export interface ClientLoadOptions {
   readonly namesrvAddrs: readonly string[];
   /** Servers whose processor time is measured. */
   readonly pids: readonly number[];
-  /** The client's working folder. */
   readonly folder: string;
 }
 

@@ -14,7 +14,6 @@ export interface ClientsBenchOptions {
   readonly rounds: number;
 }
 
-/** One target, with the Java client that loads it. */
 interface Contender {
   readonly version: string;
   readonly client: ClientLoad;
@@ -27,7 +26,6 @@ const warmUps = 3;
 /** The most messages to consume per round. A consumer can get only what earlier rounds have sent. */
 const consumed = 60_000;
 const topics = ['Bench128', 'Bench1024'];
-/** The client's command for each workload, by round. */
 const work: Readonly<Record<string, (round: number) => string>> = {
   'send 128 B': () => `send Bench128 128 ${threads} ${sendMs}`,
   'send 1 KiB': () => `send Bench1024 1024 ${threads} ${sendMs}`,

@@ -10,7 +10,6 @@ export function withServerJvmOptions(args: readonly string[]): string[] {
   return [...args.slice(0, at), ...serverOptions, ...args.slice(at)];
 }
 
-/** Wraps prepared targets so that Apache's servers start with `serverOptions`. */
 export function tunedForThroughput(targets: Targets): Targets {
   const best = (target: Target): Target => {
     if (!target.name.startsWith('apache:')) return target;

@@ -16,14 +16,12 @@ import { benchTopologies, startBenchCluster } from './bench-cluster.ts';
 import { median, table } from './table.ts';
 import { moduleExtension } from '../../base/paths/project-root.ts';
 
-/** A server setup that receives the benchmark's messages. */
 interface Receiver {
   readonly namesrvAddrs: readonly string[];
   /** Process ids by name. The process that acknowledges sends comes first. */
   readonly pids: Readonly<Record<string, number>>;
 }
 
-/** The results of one kind of load on every receiver. */
 interface Comparison {
   readonly header: SendProcessInput['header'];
   readonly bodyBytes: number;
@@ -42,7 +40,6 @@ const headers = ['JSON', 'ROCKETMQ'] as const;
 const bodySizes = [128, 1024] as const;
 const readyDeadlineMs = 20_000;
 
-/** Measures every combination and prints the table. Throws when a send was not acknowledged. */
 export async function benchSend(targets: Targets, inFlight: number): Promise<void> {
   console.log(
     `${inFlight} sends in flight on one connection, ASYNC_FLUSH, 4 queues. Receivers are measured in turn; median of ${rounds} rounds of ${measureMs / 1000} s.`,

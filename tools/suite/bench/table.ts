@@ -1,6 +1,5 @@
 import { tableLines } from '../../base/text/table.ts';
 
-/** Formats a table with the first column left-aligned and the others right-aligned. */
 export function table(heading: readonly string[], rows: readonly (readonly string[])[]): string {
   return tableLines([heading, ...rows], { isRight: (column) => column > 0 }).join('\n');
 }
@@ -10,7 +9,6 @@ export function median(values: readonly number[]): number {
   return sorted[Math.floor(sorted.length / 2)] ?? Number.NaN;
 }
 
-/** A table row: `what`, then the median, minimum and maximum in whole ms. */
 export function rowOfTimes(what: string, ms: readonly number[]): string[] {
   return [what, ...[median(ms), Math.min(...ms), Math.max(...ms)].map((value) => value.toFixed(0))];
 }

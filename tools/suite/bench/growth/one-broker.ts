@@ -23,7 +23,6 @@ export interface OneBroker extends AsyncDisposable {
   /** @returns the CPU time used until the broker is ready, in ms */
   start(): Promise<number>;
   stop(): Promise<void>;
-  /** The CPU time used since the broker started, in ms. */
   cpuMs(): number;
 }
 
