@@ -14,7 +14,6 @@ import { reasonOf } from '../report/verdict.ts';
 import { isInvalidScenario } from '../report/invalid-scenario.ts';
 import { answerOf, type ReleaseRun, type TestedRelease } from './tested-release.ts';
 
-/** The scenario and options to run on every release. */
 export interface BisectRequest {
   readonly scenario: NamedScenario;
   /** Null selects each release's default profile. */
@@ -31,7 +30,6 @@ interface Surroundings {
   /** The name of the whole bisection, used as its results folder. */
   readonly run: string;
   readonly cache: CellCache;
-  /** Whether cached results of earlier runs are reused. */
   readonly useCache: boolean;
   readonly stop: AbortSignal;
   readonly screen: Screen;

@@ -39,7 +39,6 @@ export function nextRelease(releases: readonly string[], answers: ReleaseAnswers
   return middleOf(gaps.reduce((one, other) => (other.open.length >= one.open.length ? other : one)));
 }
 
-/** The releases at which the result changes, oldest first. */
 export function changesOf(releases: readonly string[], answers: ReleaseAnswers): AnswerChange[] {
   const changes: AnswerChange[] = [];
   let last: ReleaseAnswer | null = null;

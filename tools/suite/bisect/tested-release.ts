@@ -3,12 +3,10 @@ import { verdictWords } from '../report/verdicts.ts';
 import type { ReleaseAnswer } from './search.ts';
 import { tableLines } from '../../base/text/table.ts';
 
-/** One run of the scenario on one release. */
 export interface ReleaseRun {
   readonly seed: number;
   readonly answer: ReleaseAnswer;
   readonly verdict: Verdict;
-  /** Why the run did not pass, or null if it did. */
   readonly reason: string | null;
   readonly seconds: number;
   readonly source: 'played' | 'cache';
@@ -16,7 +14,6 @@ export interface ReleaseRun {
   readonly report: string | null;
 }
 
-/** A release and its runs, in order. */
 export interface TestedRelease {
   readonly release: string;
   /** The runs. The name `plays` is part of the output of `bisect --json`. */
@@ -44,7 +41,6 @@ function rowLine(...cells: string[]): string {
   return tableLines([cells], { minWidths: [6, 13, 6], isRight: (column) => column === 2 })[0]!;
 }
 
-/** Formats a release's result: `5.5.0  known issue     41 s, 3 runs`. */
 export function releaseLine(tested: TestedRelease): string {
   const { plays, release } = tested;
   const { answer, verdict } = decidingRun(tested);
@@ -55,7 +51,6 @@ export function releaseLine(tested: TestedRelease): string {
   return `${rowLine(release, word, `${seconds} s`)}${count}${isKnown ? ', from the cache' : ''}`;
 }
 
-/** Lists every release of the range, with the reason below each one that did not pass. */
 export function renderTable(releases: readonly string[], all: readonly TestedRelease[]): string {
   return releases
     .flatMap((release) => {
