@@ -30,7 +30,6 @@ interface CampaignOptions extends CampaignSetup {
   readonly screen: Screen;
 }
 
-/** Generates and runs schedules until stopped. Each finding is rerun and shrunk. */
 export async function runCampaign({ name, given, stop, screen, ...stage }: CampaignOptions): Promise<CampaignJournal> {
   const journal = new CampaignJournal(runFolderOf(name));
   const targets = parseTargets(stage.target);

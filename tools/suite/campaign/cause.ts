@@ -26,7 +26,6 @@ export interface FailureCause {
   readonly key?: CauseKey;
 }
 
-/** Null for a scenario that did not fail. */
 export function causeOf(scenario: ScenarioResult): FailureCause | null {
   const { verdict, deviation } = scenario;
   if (deviation !== null) return { text: deviation, isKnown: true };

@@ -2,15 +2,12 @@ import { masterObservations, noSuccessor } from '../../lab/assertions/roles/lost
 import type { Observation } from '../report/types.ts';
 import { counted, secondsText } from '../../base/text/units.ts';
 
-/** The downtime and data loss caused by one master failure. */
 export interface FailoverCost {
   /** The time until the next acknowledgement. Null if no replica took over until a server recovered. */
   readonly awayMs: number | null;
-  /** The number of acknowledged messages that were lost. */
   readonly lost: number;
 }
 
-/** Extracts the cost of each master failure from a scenario's observations, in order. */
 export function failoverCostsIn(observations: readonly Observation[]): FailoverCost[] {
   const of = (name: string) => observations.filter(({ what }) => what === name).map(({ value }) => value);
   const lost = of(masterObservations.lost);
@@ -20,7 +17,6 @@ export function failoverCostsIn(observations: readonly Observation[]): FailoverC
   }));
 }
 
-/** Summarizes the costs for an operator in a sentence or two. */
 export function failoverCostSummary(masters: readonly FailoverCost[]): string {
   if (masters.length === 0) return 'No master was lost.';
   const lossy = masters.filter(({ lost }) => lost > 0);

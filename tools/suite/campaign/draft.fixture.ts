@@ -2,7 +2,6 @@ import type { RunReport, ScenarioResult } from '../report/types.ts';
 import type { Schedule } from './schedule.ts';
 import { fault } from './action.fixture.ts';
 
-/** The start time of `scenario`. */
 export const beginMs = 1_000_000;
 const step = (kind: string, text: string, atSeconds: number, status = 'PASSED') => ({
   kind,

@@ -23,7 +23,6 @@ import { markdownTable } from '../../base/text/table.ts';
 /** A schedule that violates an invariant, and one run that reproduces it. */
 export interface ReproducedViolation {
   readonly schedule: Schedule;
-  /** The run's report and folder. */
   readonly report: RunReport;
   readonly runFolder: string;
   readonly scenario: ScenarioResult;

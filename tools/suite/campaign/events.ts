@@ -4,7 +4,6 @@ import type { FailurePoint } from '../report/failure.ts';
 import { lanesOf, spanOf } from '../report/lanes.ts';
 import type { ScenarioResult } from '../report/types.ts';
 
-/** One row in the timeline of a bug report. */
 export interface RunEvent {
   readonly atMs: number;
   readonly text: string;

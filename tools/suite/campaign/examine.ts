@@ -20,11 +20,9 @@ interface Examination {
   readonly run: (schedules: readonly Schedule[]) => Promise<readonly ScheduleRun[]>;
   /** Records other violations that the runs show, and returns the runs whose evidence must be kept for them. */
   readonly noteNew: (runs: readonly ScheduleRun[]) => readonly ScheduleRun[];
-  /** Writes the scenario and the draft bug report. */
   readonly write: typeof writeBugReportDraft;
 }
 
-/** How often a schedule was run, and the runs that reproduced the violation. */
 interface Seen {
   readonly schedule: Schedule;
   readonly plays: number;

@@ -11,7 +11,6 @@ interface Loss {
 
 /** A sequence of related faults. Data loss takes such sequences, and independent random choices would hardly ever produce them. */
 export interface FaultTemplate {
-  /** The minimum number of replicas that the template needs. */
   readonly replicas: number;
   readonly actions: readonly (Action | Loss)[];
 }

@@ -111,7 +111,6 @@ export const formerPhrases: readonly (readonly [former: string, present: string]
   ['was elected, and was not in', 'was elected, but was not in'],
 ];
 
-/** Converts a cause from a campaign folder to the current wording. */
 export function inCurrentWording(stored: string): string {
   return formerPhrases.reduce((text, [former, present]) => text.replaceAll(former, present), stored);
 }

@@ -8,13 +8,11 @@ import type { Schedule } from './schedule.ts';
 import { durationsMs, operationTrait, settingTrait, type Trait, trait } from './traits.ts';
 import { withUpgrade } from './upgrade.ts';
 
-/** The relative frequency of a choice. */
 export type TraitWeight = (trait: Trait) => number;
 
 /** A weighted random choice. */
 type Pick = <T>(choices: readonly T[], traitOf: (choice: T) => Trait) => T;
 
-/** The parts of a schedule that are fixed instead of generated. */
 export type FixedScheduleParts = Partial<Omit<Schedule, 'actions' | 'pending'>>;
 
 interface Servers {

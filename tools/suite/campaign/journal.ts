@@ -32,7 +32,6 @@ export interface CampaignFinding {
   /** `shown` of the last `plays` reruns reproduced the violation. Both are 0 before the first rerun. */
   readonly shown: number;
   readonly plays: number;
-  /** Whether shrinking is finished. */
   readonly isExamined: boolean;
   /** For a flaky finding: the schedules that were rerun and did not reproduce it in most runs. */
   readonly unsteady?: readonly Schedule[];
@@ -128,7 +127,6 @@ export class CampaignJournal {
     });
   }
 
-  /** Adds a finding, or replaces the one with the same cause. */
   note(finding: CampaignFinding): void {
     const isSame = ({ cause }: CampaignFinding) => cause === finding.cause;
     const at = this.findings.findIndex(isSame);

@@ -4,7 +4,6 @@ import { counted } from '../../base/text/units.ts';
 import type { CampaignFinding, CampaignJournal } from './journal.ts';
 import { stepText } from './action.ts';
 
-/** Formats the summary of a campaign. */
 export function renderCampaignSummary({ entries, findings, folder }: CampaignJournal): string {
   const known = Map.groupBy(entries, ({ cause }) => (cause?.isKnown ? cause.text : null));
   known.delete(null);

@@ -11,24 +11,19 @@ import { type FailureCause, causeOf } from './cause.ts';
 import { type Schedule, scenarioOf } from './schedule.ts';
 import { removeOwned, whyNotOwned } from '../../lab/machine/ownership.ts';
 
-/** The target and run options of a campaign. */
 export type CampaignSetup = Pick<ConformanceRequest, 'target' | 'profile' | 'parallel' | 'seed'>;
 
 export interface ScheduleRunOptions extends CampaignSetup {
-  /** The campaign's name. */
   readonly campaign: string;
-  /** The `Then` steps, if not the default `promises`. */
+  /** The `Then` steps. Default: `finalAssertions`. */
   readonly must?: readonly string[];
-  /** Stops the run early. */
   readonly stop: AbortSignal;
   readonly screen: Screen;
 }
 
-/** One completed run of a schedule. */
 export interface ScheduleRun {
   readonly schedule: Schedule;
   readonly scenario: ScenarioResult;
-  /** Null if the run did not fail. */
   readonly cause: FailureCause | null;
   /** The report and folder of the conformance run that included this schedule. */
   readonly report: RunReport;

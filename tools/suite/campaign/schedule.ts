@@ -7,7 +7,6 @@ export interface Schedule {
   readonly group: string;
   /** The brokers' settings. */
   readonly settings: Readonly<Record<string, string>>;
-  /** The controllers' settings. */
   readonly controllers?: Readonly<Record<string, string>>;
   /** The target that servers run until an action upgrades them. If absent, they start on the target under test. */
   readonly from?: string;
@@ -29,7 +28,6 @@ export const finalAssertions: readonly string[] = [
  */
 const settled = 'every replica has the topic of the producers';
 
-/** Formats the schedule as a Gherkin scenario. */
 export function scenarioOf(
   { group, settings, controllers = {}, from, pending, actions }: Schedule,
   title: string,
@@ -52,7 +50,6 @@ export function scenarioOf(
   return ['  @as-far-as-possible', `  Scenario: ${title}`, ...lines].join('\n');
 }
 
-/** Prefixes each step with its keyword. Table rows are left unchanged. */
 function steps(keyword: string, texts: readonly string[]): string[] {
   return texts.map((text, index) =>
     text.trimStart().startsWith('|') ? text : `    ${index === 0 ? keyword : 'And'} ${text}`,

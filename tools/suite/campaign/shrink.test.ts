@@ -26,7 +26,6 @@ function needing(
   };
 }
 
-/** Makes a `showing` callback that returns the first schedule for which `shows` is true. */
 const firstOf = (shows: (schedule: Schedule) => boolean) => (schedules: readonly Schedule[]) =>
   Promise.resolve(schedules.find(shows));
 

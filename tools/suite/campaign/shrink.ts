@@ -2,7 +2,6 @@ import type { Action, FaultOperation } from './action.ts';
 import type { Schedule } from './schedule.ts';
 import { isUpgrade } from './upgrade.ts';
 
-/** The most schedules that one shrink tries. */
 export const runsMax = 60;
 
 /** For each group, the groups with fewer servers, smallest first. Groups that are not listed cannot be shrunk. */
@@ -50,7 +49,6 @@ const ways: readonly Way[] = [
 ];
 
 interface Limits {
-  /** The number of schedules to try in parallel. */
   readonly atOnce?: number;
   /** After this many schedules, the smallest so far is the result. */
   readonly most?: number;

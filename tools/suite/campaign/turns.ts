@@ -6,7 +6,6 @@ const examinedEach = 3;
 interface Work {
   readonly journal: Pick<CampaignJournal, 'next'>;
   readonly stop: AbortSignal;
-  /** The number of new schedules per round. */
   readonly inARound: number;
   readonly runRound: () => Promise<void>;
   /** Must return early when stopped, and await `afterRuns` after each batch of runs. */

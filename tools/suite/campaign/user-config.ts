@@ -10,7 +10,6 @@ import { switchlabCommand } from '../../base/text/own-command.ts';
 import { samplePath, userFolder } from '../../base/paths/user-folder.ts';
 import type { Schedule } from './schedule.ts';
 
-/** The parts of a schedule that come from the user's configuration files. */
 export type UserConfigParts = Required<Pick<Schedule, 'group' | 'settings' | 'controllers'>>;
 
 /**

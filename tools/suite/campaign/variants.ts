@@ -50,7 +50,6 @@ export async function measureVariants(
   return new Map(speeds.filter(([, speed]) => speed > 0));
 }
 
-/** Formats one line per variant with its failover costs and throughput. */
 export function compareVariants(
   variants: readonly Variant[],
   entries: readonly JournalEntry[],

@@ -4,7 +4,6 @@ import { type Trait, traitsOf } from './traits.ts';
 
 interface PastSchedule {
   readonly schedule: Schedule;
-  /** Null if the schedule did not fail. */
   readonly cause: { readonly text: string } | null;
 }
 
