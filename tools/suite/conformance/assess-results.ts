@@ -41,7 +41,7 @@ function guestReleases({ guest }: Targets): TargetRelease[] {
 /** Adds the evidence from the run's folder to the results, and applies the known issues of its releases. */
 export type Assessor = (results: readonly ScenarioResult[], runFolder: string) => ScenarioResult[];
 
-/** Creates an `Assessor`. The known issues are read now, before any scenario runs. */
+/** The known issues are read now, before any scenario runs. */
 export function assessorOf(targets: Targets): Assessor {
   const issues = applicableIssues(knownIssues(), targetReleases(targets));
   const withGuest = applicableIssues(knownIssues(), [...targetReleases(targets), ...guestReleases(targets)]);

@@ -5,7 +5,6 @@ import { isFlaky } from '../report/verdict.ts';
 import { confirmFailures } from './confirm.ts';
 import { scenarioAt as result } from './scenario.fixture.ts';
 
-/** Runs `confirmFailures`. Each rerun gets the verdict that `verdictOf` returns. */
 async function confirm(results: readonly ScenarioResult[], verdictOf: (result: ScenarioResult) => Verdict) {
   const played: string[] = [];
   const said: string[] = [];

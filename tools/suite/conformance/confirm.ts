@@ -7,7 +7,6 @@ import { counted } from '../../base/text/units.ts';
  * and not machine load, so the other reruns are skipped.
  */
 const firstOnes = 3;
-/** The most failures that are rerun. */
 const most = 20;
 /** The most inconclusive scenarios that are rerun. The limit is lower because each takes long. */
 const openMost = 10;

@@ -15,7 +15,6 @@ const faultTexts = [...Object.values(faults).map(({ what }) => what), 'restarts'
 interface Candidate {
   readonly scenario: DefinedScenario;
   readonly ending: Ending;
-  /** Breaks ties. */
   readonly rank: number;
   readonly isPinned: boolean;
   readonly traits: ReadonlySet<string>;

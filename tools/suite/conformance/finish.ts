@@ -55,10 +55,8 @@ export function findRun(typed: string): string {
   );
 }
 
-/** The most runs that the error message lists. */
 const newestMax = 5;
 
-/** Names of the runs that have a report, the newest first. */
 function newestRuns(): string[] {
   const reports = globSync('*/{report,matrix}.json', { cwd: resultsFolder() });
   const timed = reports.map(

@@ -2,14 +2,12 @@ import { editDistanceRatio } from '../../base/text/nearest.ts';
 import { editDistance as align } from '../../../reference-impl/base/edit-distance.ts';
 import type { StepText } from './step-library.ts';
 
-/** A `{…}` parameter in a step pattern. */
 const parameter = /^\{[^}]*\}\S?$/;
 /** The cost of matching a word to a parameter: more than an equal word, less than a different one. */
 const parameterPrice = 0.5;
 /** A step that differs in more than this fraction of its words is not suggested. */
 const differenceMax = 0.5;
 
-/** The step that is closest to `said` by word edit distance, or null if none is close. */
 export function nearestStep(said: string, steps: readonly StepText[]): StepText | null {
   const words = wordsOf(said);
   const measured = steps.map((step) => {

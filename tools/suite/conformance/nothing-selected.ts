@@ -9,7 +9,6 @@ import { selectScenarios } from './select-scenarios.ts';
 
 /** Scenarios that a run excludes automatically. */
 export interface ExcludedScenarios {
-  /** The tag expression that excludes them. */
   readonly tags: string;
   /** A sentence that says what they need and how to provide it. */
   readonly needs: string;
@@ -38,7 +37,6 @@ export async function assertSelectsScenarios({ features, typed, tags, leftOut }:
   }
 }
 
-/** The paths of all built-in feature files and folders. */
 const featurePaths = () =>
   globSync(['features/**/*.feature', 'features/*/'], { cwd: projectRoot }).map((place) => place.replace(/\/$/, ''));
 
@@ -80,7 +78,6 @@ function tagsInFeatures(): string[] {
   ];
 }
 
-/** Strips the line numbers from `file:8:21`. */
 function withoutLines(feature: string): string {
   return feature.replace(/(:\d+)+$/, '');
 }

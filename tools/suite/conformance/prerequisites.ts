@@ -35,7 +35,6 @@ export class PrerequisiteCollector {
   }
 }
 
-/** One line that says how many scenarios cannot run and why, or null if all can. */
 export async function unmetPrerequisitesText(
   all: readonly ScenarioPrerequisites[],
   targets: Targets,

@@ -4,7 +4,6 @@ import { counted, secondsText } from '../../base/text/units.ts';
 import type { ScenarioEvent } from './runner.ts';
 import type { Screen } from './screen.ts';
 
-/** A scenario that will be run, with its recorded duration. */
 export interface ExpectedScenario {
   readonly uri: string;
   readonly line: number;
@@ -20,7 +19,6 @@ interface Options {
   readonly screen: Screen;
   /** The number of scenarios that run in parallel. */
   readonly places: number;
-  /** Prints a line for each scenario. */
   readonly verbose: boolean;
   /** Applies the target's known issues to a result. */
   readonly assess: (result: ScenarioResult) => ScenarioResult;
@@ -124,7 +122,6 @@ function minutes(seconds: number): string {
   return seconds < 60 ? 'less than a minute' : `about ${Math.round(seconds / 60)} min`;
 }
 
-/** The scenario's title, prefixed with its feature and rule for context. */
 function labelOf({ feature, rule, name }: ScenarioResult): string {
   return [feature, rule, name].filter((part) => part !== '').join(' › ');
 }
@@ -138,7 +135,6 @@ function lineOf(result: ScenarioResult): string {
   return `${wordOf(verdict)} ${labelOf(result)} (${uri}:${line}), ${secondsText(durationMs)}`;
 }
 
-/** The summary line of a feature whose scenarios have all finished. */
 function featureLine(results: readonly ScenarioResult[]): string {
   const { feature, uri } = results[0]!;
   const isFailed = results.some(({ verdict }) => verdict === 'fail');

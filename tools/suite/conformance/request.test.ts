@@ -27,7 +27,6 @@ async function check(asked: Partial<ConformanceRequest>): Promise<void> {
   await assertValidRequest(request, targets, tagsOf(request, targets));
 }
 
-/** Invalid requests, and the expected error messages. */
 const refused: readonly (readonly [asked: Partial<ConformanceRequest>, said: RegExp])[] = [
   [
     { features: ['features/compatability'] },

@@ -19,7 +19,6 @@ export interface ConformanceRequest {
   readonly profile: string | null;
   readonly tags: string | null;
   readonly seed: number;
-  /** The number of scenarios that run in parallel. */
   readonly parallel: number | null;
   readonly shard: Shard | null;
   /** The name of the run's folder in `test-results`. */

@@ -6,7 +6,6 @@ import { pathsOf } from '../report/scenarios/scenario-ids.ts';
 import { outputArguments } from '../../base/paths/user-folder.ts';
 import { shellQuoted } from '../../base/text/own-command.ts';
 
-/** The command line that runs the remaining scenarios of an interrupted run. */
 export function resumeCommand(report: RunReport, left: readonly NamedScenario[]): string {
   const { selection, scenarios, shard } = report;
   const isBegun = (place: string) => shard !== null || scenarios.some(({ uri }) => isWithin(uri, place));

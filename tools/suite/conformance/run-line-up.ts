@@ -11,7 +11,6 @@ interface RunOptions
   extends Pick<ConformanceRequest, 'features' | 'tags' | 'profile' | 'seed' | 'parallel' | 'confirm'> {
   /** The name of the conformance run, nested under the parent run's. */
   readonly run: string;
-  /** Stops the run early. */
   readonly stop: AbortSignal;
   readonly screen: Screen;
 }

@@ -38,10 +38,8 @@ interface Outcome {
 }
 
 interface Surroundings {
-  /** Stops the run early. */
   readonly stop: AbortSignal;
   readonly screen: Screen;
-  /** Prints a line for each scenario. */
   readonly verbose: boolean;
   /** Receives the lock on the run's folder, which the caller releases after writing the reports. */
   readonly held: AsyncDisposableStack;
@@ -208,7 +206,6 @@ export async function runConformance(
   }
 }
 
-/** The feature files, target files and distributions of a run. */
 function inputsOf({ features, target, guest, roles }: ConformanceRequest): string[] {
   const lists = [target, ...(guest === null ? [] : [guest]), ...Object.values(roles)];
   return [

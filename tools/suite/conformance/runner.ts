@@ -8,7 +8,6 @@ import type { ScenarioSelection } from './step-library.ts';
 import { moduleExtension } from '../../base/paths/project-root.ts';
 import { SetupError } from '../../base/errors.ts';
 
-/** The start or end of a scenario. */
 export type ScenarioEvent = Extract<RunnerMessage, { what: 'begins' | 'ended' }>;
 
 /**
@@ -24,7 +23,7 @@ export class Runner implements AsyncDisposable {
   readonly #stop: AbortSignal;
   readonly #kill = () => this.#process.kill();
 
-  /** @param settings the settings known so far; each call of `play` passes its own */
+  /** @param settings the settings known so far; each call of `run` passes its own */
   constructor(settings: RunSettings, stop: AbortSignal) {
     this.#process = fork(path.join(import.meta.dirname, `runner-program${moduleExtension}`), {
       execArgv: ['--disable-warning=ExperimentalWarning', ...v8Options],
@@ -45,7 +44,6 @@ export class Runner implements AsyncDisposable {
     return await this.#do({ do: 'check', selected }, 'checked', () => undefined);
   }
 
-  /** Runs the selected scenarios, and resolves when all have finished. */
   async run(
     order: Omit<Extract<RunnerCommand, { do: 'play' }>, 'do' | 'programs'>,
     listen: (message: ScenarioEvent) => void,

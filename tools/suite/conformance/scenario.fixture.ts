@@ -1,6 +1,5 @@
 import type { ScenarioResult, Verdict } from '../report/types.ts';
 
-/** A minimal scenario result with this location and verdict. */
 export function scenarioAt(uri: string, line: number, verdict: Verdict = 'pass'): ScenarioResult {
   return {
     uri,

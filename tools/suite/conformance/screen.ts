@@ -1,13 +1,11 @@
 import { clearScreenDown, moveCursor } from 'node:readline';
 import type { WriteStream } from 'node:tty';
 
-/** The output for a run's progress. */
 export interface Screen {
   /** Prints a permanent line. */
   say(line: string): void;
   /** Shows a summary and the running scenarios, replacing the previous status. */
   status(now: string, running: readonly string[]): void;
-  /** Clears the status. */
   end(): void;
 }
 

@@ -12,7 +12,6 @@ export const cucumberEnvironment = { cwd: projectRoot };
 
 const ownSteps = `steps/**/*${moduleExtension}`;
 
-/** Cucumber's configuration of a run of these scenarios. */
 export async function runConfigurationOf({ paths, tags }: ScenarioSelection, parallel = 0, steps = ownSteps) {
   const provided = { paths: [...paths], tags, parallel, import: [steps] };
   const { runConfiguration } = await loadConfiguration({ file: false, provided }, cucumberEnvironment);
@@ -21,7 +20,6 @@ export async function runConfigurationOf({ paths, tags }: ScenarioSelection, par
 
 /** A step definition: its text with `{…}` parameters, and its source location. */
 export interface StepText {
-  /** `Given`, `When` or `Then`. */
   readonly keyword: string;
   readonly text: string;
   readonly uri: string;

@@ -7,7 +7,6 @@ import { hasWords } from './step-words.ts';
 
 /** One entry of `list steps`. */
 export interface ListedStep {
-  /** The step's keyword and text. */
   readonly name: string;
   /** The definition's `file:line`. */
   readonly about: string;
@@ -81,7 +80,6 @@ function shortest(sentences: readonly string[]): string[] {
   return fitting.length > 0 ? fitting : sentences.slice(0, 1);
 }
 
-/** Formats search results, with examples and each step's prerequisites. */
 export function renderSteps(steps: readonly ListedStep[]): string {
   if (steps.length === 0) return `No step contains these words. All steps: ${switchlabCommand('list', 'steps')}`;
   return [...Map.groupBy(steps, ({ topic }) => topic)].map(renderTopic).join('\n');

@@ -8,7 +8,6 @@ const inlineLengthMax = 30;
 const topics = ['clusters', 'messages', 'servers', 'network', 'masters', 'controllers', 'topics'];
 const keywords = ['Given', 'When', 'Then'];
 
-/** All steps by topic, one per line with its keyword, followed by the values of their parameters. */
 export function renderOverview(steps: readonly ListedStep[], places: ParameterValues): string {
   const inScenarioOrder = steps.toSorted((a, b) => keywords.indexOf(a.keyword) - keywords.indexOf(b.keyword));
   const byTopic = Map.groupBy(inScenarioOrder, ({ topic }) => topic);

@@ -20,7 +20,6 @@ const synonyms: Readonly<Record<string, readonly string[]>> = {
   config: ['settings', 'sets', '='],
 };
 
-/** Whether a text contains each of these words, or a synonym of it. */
 export function hasWords(text: string, words: string): boolean {
   const lower = text.toLowerCase();
   return words

@@ -86,7 +86,6 @@ function stepLines(node: object): (readonly [id: string, line: number])[] {
   });
 }
 
-/** Formats the error, with suggestions. */
 export function renderUnmatchedStep({ uri, line, text, candidates, ambiguous }: UnmatchedStep): string {
   const places = candidates.map((step) => `  ${step.text}  (${step.uri}:${step.line})`);
   const head = `${uri}:${line}: `;
