@@ -16,7 +16,6 @@ export interface CellState {
   readonly reason?: string;
 }
 
-/** The state of each cell, by its key. */
 export type CellStates = ReadonlyMap<string, CellState>;
 
 interface ReportedRun {
@@ -31,7 +30,6 @@ export function reportOf(planned: PlannedLineUp, progress: CellStates, run: Repo
   return reportOfScenarios(planned, scenarios, run);
 }
 
-/** Builds a conformance report from these scenario results. */
 export function reportOfScenarios(
   { target, roles, client, profile, targets }: Omit<PlannedLineUp, 'work'>,
   scenarios: readonly ScenarioResult[],

@@ -11,7 +11,6 @@ const entriesMax = 800;
  */
 export const cacheableVerdicts: readonly Verdict[] = ['pass', 'deviates'];
 
-/** The result of a cell, and the run folder that contains its evidence. */
 export interface CellResult {
   readonly result: ScenarioResult;
   readonly folder: string;
@@ -29,7 +28,6 @@ export class CellCache {
   readonly #folder: string;
   readonly #kept: readonly Verdict[];
 
-  /** @param kept the verdicts that are cached */
   constructor(folder: string, kept = cacheableVerdicts) {
     this.#folder = folder;
     this.#kept = kept;
@@ -59,7 +57,6 @@ export class CellCache {
     fs.renameSync(scratch, entry);
   }
 
-  /** Evicts the least recently used entries. */
   prune(): void {
     const entries = fs.readdirSync(this.#folder).map((name) => path.join(this.#folder, name));
     // Another run may have evicted an entry since the listing.

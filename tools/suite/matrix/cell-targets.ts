@@ -4,7 +4,6 @@ import type { Role } from '../../lab/settings/role.ts';
 import { readTopology } from '../../lab/settings/topology.ts';
 import type { DocumentedCell } from '../report/compatibility.ts';
 
-/** One target in one role of a cell. */
 export interface CellParticipant {
   readonly role: Role | 'client';
   /** The name of the target or of the stock client. */

@@ -30,7 +30,6 @@ const suiteFiles = [
 let reference: string | null = null;
 let java: string | null = null;
 
-/** Hashes the feature, steps, lab and configuration that run the compatibility table, and the Node version. */
 export function hashOfSuite(): string {
   return hashOf([process.version, ...sourceContents([table, ...suiteFiles])]);
 }
@@ -70,13 +69,11 @@ export function hashOfTarget(text: string): string {
   return hashOf([text, readFileSync(text, 'utf8'), ...templatesOf(text).map((file) => readFileSync(file, 'utf8'))]);
 }
 
-/** Identifies the JDK by its version and environment variables. */
 function javaHere(): string {
   java ??= execaSync('java', ['-version'], { reject: false, all: true }).all ?? '';
   return [java, process.env.JAVA_HOME, process.env.JAVA_OPT_EXT].join('\n');
 }
 
-/** The configuration templates that a target file refers to. */
 function templatesOf(file: string): string[] {
   const yaml = parse(readFileSync(file, 'utf8')) as { config?: { templates?: Record<string, string> } } | null;
   return Object.values(yaml?.config?.templates ?? {}).map((name) => path.resolve(path.dirname(file), name));

@@ -1,4 +1,3 @@
-/** Something to run, with its cost and its coverage. */
 export interface CoverCandidate {
   readonly seconds: number;
   /** The facets that it covers, such as `CTL-CMP-07` or `apache:5.3.3 as controller`. */

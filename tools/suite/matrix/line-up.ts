@@ -5,7 +5,6 @@ import { releases } from '../../../reference-impl/base/release.ts';
 
 /** One combination of targets and client that runs the compatibility table. */
 export interface LineUp {
-  /** The name shown in tables. */
   readonly name: string;
   /** The value of `--target`. */
   readonly target: string;
@@ -15,13 +14,11 @@ export interface LineUp {
   readonly client: string | null;
 }
 
-/** The old targets, new targets and clients to combine into line-ups. */
 export interface LineUpOptions {
   readonly olds: readonly string[];
   readonly news: readonly string[];
   /** Whether to also run brokers of one implementation with the NameServers and controllers of another. */
   readonly mixed: boolean;
-  /** The names of stock clients. */
   readonly clients: readonly string[];
 }
 
@@ -59,7 +56,6 @@ export function lineUpsOf({ olds, news, mixed, clients }: LineUpOptions): LineUp
   return [...whole, ...(mixed ? halves : []), ...withClients];
 }
 
-/** The reference line-up that has the same client as the given one. */
 export function referenceFor<L extends Identified>(lineUps: readonly L[], { client }: Identified): L {
   const isReference = (one: L) => one.target === referenceLineUp.target && Object.keys(one.roles).length === 0;
   return lineUps.find((one) => isReference(one) && one.client === client)!;

@@ -9,13 +9,11 @@ import { referenceFor } from './line-up.ts';
 import type { Matrix, MatrixLineUp } from './result.ts';
 import { writeLineUpReport, writeMatrix } from './write.ts';
 
-/** A matrix and the folder of its run. */
 export interface FoundMatrix {
   readonly matrix: Matrix;
   readonly folder: string;
 }
 
-/** The fields that must be equal in all shards of a matrix. */
 const shared = ['seed', 'judge', 'lineUps'] as const;
 
 /** Merges the shards of a matrix. Throws `SetupError` unless every shard of the same matrix is given exactly once. */
@@ -56,7 +54,6 @@ export function mergeMatrices(found: readonly FoundMatrix[], run: string): Matri
   };
 }
 
-/** The report of one line-up over all shards. */
 function mergeLineUp(reports: readonly RunReport[], run: string): RunReport {
   return {
     ...reports[0]!,

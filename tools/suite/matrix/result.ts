@@ -4,7 +4,6 @@ import type { Shard, Verdict } from '../report/types.ts';
 export const cellSources = ['played', 'cache', 'left out', 'other shard', 'interrupted', 'not startable'] as const;
 export type CellSource = (typeof cellSources)[number];
 
-/** One cell for one line-up. */
 export interface MatrixCell {
   readonly requirement: string;
   /** `broker` and `nameservers` are keys of `matrix/compatibility.yaml`. */
@@ -43,7 +42,6 @@ export interface MatrixLineUp {
   readonly cells: readonly MatrixCell[];
 }
 
-/** The schema version of `matrix.json`. */
 export const matrixSchema = 2;
 
 /** The contents of `matrix.json`. Times are in ms. */

@@ -15,7 +15,6 @@ export interface MatrixLimits {
 export interface StartingPoint {
   /** The cells that will not be run: those of other shards, cached ones, and those beyond the budget. */
   readonly progress: CellStates;
-  /** Keys of cells to run. */
   readonly todo: ReadonlySet<string>;
 }
 
@@ -52,7 +51,6 @@ export function stillFitting(
   return new Set(chosen.map(({ key }) => key));
 }
 
-/** The facets that no tested or cached cell covers. */
 export function uncoveredBy(progress: CellStates, planned: readonly PlannedLineUp[]): string[] {
   const shown = shownBy(progress, planned);
   return [...new Set(distinct(planned).flatMap(({ facets }) => facets))].filter((facet) => !shown.has(facet));

@@ -3,7 +3,6 @@ import type { Verdict } from '../report/types.ts';
 import { counted } from '../../base/text/units.ts';
 import { type Matrix, type MatrixCell, type MatrixLineUp, type CellSource, cellSources } from './result.ts';
 
-/** Every cell with its line-up. */
 export function allCells({ lineUps }: Matrix): { readonly lineUp: MatrixLineUp; readonly cell: MatrixCell }[] {
   return lineUps.flatMap((lineUp) => lineUp.cells.map((cell) => ({ lineUp, cell })));
 }
@@ -58,7 +57,6 @@ export function titleOf({
   return reportTitle({ ...tested, roles: client === null ? roles : { ...roles, client }, guest: null });
 }
 
-/** The display text for each source of a cell. */
 export const sourceWords: Readonly<Record<CellSource, string>> = {
   played: 'tested now',
   cache: 'from an earlier run',
@@ -68,7 +66,6 @@ export const sourceWords: Readonly<Record<CellSource, string>> = {
   'not startable': 'could not start',
 };
 
-/** Counts cells by source: `12 tested now, 24 from an earlier run, 3 skipped for lack of time`. */
 export function countsOf(matrix: Matrix): string {
   const cells = allCells(matrix);
   return cellSources

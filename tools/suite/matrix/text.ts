@@ -27,13 +27,8 @@ const legend =
 /** The most lines about skipped cells. `matrix.json` has all of them. */
 const leftOutMax = 12;
 
-/** A line-up with its number in the printed list of line-ups. */
 type NumberedLineUp = MatrixLineUp & { readonly number: number };
 
-/**
- * Renders the matrix as text: the summary, the cells that differ from the documentation, then tables with a column per
- * line-up.
- */
 export function renderText(matrix: Matrix, table: CompatibilityTable): string {
   const numbers = tableLines(
     matrix.lineUps.map((lineUp, i) => [String(i + 1), titleOf(lineUp)]),
@@ -82,7 +77,6 @@ function signOf({ verdict }: MatrixCell): string {
   return verdict === null ? notTested : styleText(colours[verdict], signs[verdict], { stream: process.stdout });
 }
 
-/** For each cell that did not pass: the documented and observed outcome, the reason, and the link to the evidence. */
 function renderDiffering(matrix: Matrix, { nameservers, brokers }: CompatibilityTable): string[] {
   const differing = allCells(matrix).filter(({ cell }) => cell.verdict !== null && cell.verdict !== 'pass');
   return differing.map(({ lineUp, cell }) => {

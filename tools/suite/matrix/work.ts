@@ -9,7 +9,6 @@ import type { LineUp } from './line-up.ts';
 /** The average time that a stock client adds to a cell, by starting two JVMs or waiting for a 30 s route refresh. */
 const stockClientSeconds = 10;
 
-/** One cell for one line-up. */
 export interface PlannedCell extends CoverCandidate {
   /** The hash of everything that the result depends on. Line-ups share a cell if the same targets run in it. */
   readonly key: string;
@@ -27,7 +26,6 @@ export interface WorkOptions {
   readonly cells: readonly DocumentedCell[];
   /** Null selects the targets' default profile. */
   readonly profile: string | null;
-  /** Brokers have access control enabled. */
   readonly accessControl?: boolean;
   readonly seed: number;
   /** Hash of everything but the targets. */
@@ -36,7 +34,6 @@ export interface WorkOptions {
   readonly secondsOf: (requirement: string, profile: string) => number;
 }
 
-/** Throws `SetupError` when a target cannot be read. */
 export function planWork(lineUp: LineUp, options: WorkOptions): PlannedLineUp {
   const { cells, seed, suiteHash, secondsOf } = options;
   const targets = parseTargets(lineUp.target, null, lineUp.roles);
@@ -52,7 +49,6 @@ export function planWork(lineUp: LineUp, options: WorkOptions): PlannedLineUp {
   return { ...lineUp, targets, profile, work };
 }
 
-/** The hash of each target and of the client, by name. */
 function hashesOf({ target, roles, client }: LineUp, targets: Targets): Map<string, string> {
   const texts = [target, ...Object.values(roles)].flatMap((list) => list.split(','));
   // A target file defines its own name, so map that name back to the file.

@@ -11,20 +11,17 @@ import { renderText } from './text.ts';
 
 const file = 'matrix.json';
 
-/** Writes `matrix.json` and `matrix.html` into the folder of the matrix. */
 export function writeMatrix(matrix: Matrix, folder: string): void {
   writeFileSync(path.join(folder, file), `${JSON.stringify(matrix, null, 1)}\n`);
   writeFileSync(path.join(folder, 'matrix.html'), renderMatrixHtml(matrix, readCompatibilityTable()));
 }
 
-/** On GitHub Actions, appends the matrix to the step summary. Does nothing elsewhere. */
 export function reportMatrixToGitHub(matrix: Matrix, env: Readonly<Record<string, string | undefined>>): void {
   if (!env.GITHUB_STEP_SUMMARY) return;
   const text = stripVTControlCharacters(renderText(matrix, readCompatibilityTable()));
   appendFileSync(env.GITHUB_STEP_SUMMARY, `### Compatibility matrix\n\n\`\`\`text\n${text}\n\`\`\`\n`);
 }
 
-/** Writes the reports of one line-up into its own folder, unless it has no results. */
 export function writeLineUpReport(report: RunReport, reference: RunReport, folder: string): void {
   if (report.scenarios.length === 0) return;
   mkdirSync(folder, { recursive: true });
