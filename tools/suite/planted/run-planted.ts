@@ -7,7 +7,6 @@ import { runInChild } from '../conformance/child-run.ts';
 import { reasonOf } from '../report/verdict.ts';
 import { applyDefect, type PlantedDefect } from './planted-defect.ts';
 
-/** Whether the features detected a planted defect. */
 export interface PlantedResult {
   readonly name: string;
   readonly harm: string;
@@ -71,7 +70,6 @@ const outcomeLabels: Readonly<Record<PlantedResult['outcome'], string>> = {
   MISSED: 'MISSED',
 };
 
-/** Formats a few lines per defect, and the number detected. */
 export function renderPlanted(results: readonly PlantedResult[]): string {
   const rows = results.map(
     ({ name, harm, outcome, reason, seconds }) =>
