@@ -6,7 +6,6 @@ import { reasonOf } from './verdict.ts';
 import { counted, secondsText } from '../../base/text/units.ts';
 import { verdictWords } from './verdicts.ts';
 
-/** The differences between two runs. */
 export interface RunComparison {
   readonly verdicts: readonly RunDifference<Verdict | null>[];
   readonly observed: readonly RunDifference<string>[];
@@ -73,7 +72,6 @@ function isWorse(from: Verdict | null, to: Verdict | null): boolean {
   return to === null || rank[to]! > rank[from]!;
 }
 
-/** Formats a summary, then a line for each change, starting with the verdicts that got worse. */
 export function renderComparison({ verdicts, observed, durations }: RunComparison): string {
   const worse = verdicts.filter(({ from, to }) => isWorse(from, to));
   const rest = verdicts.filter(({ from, to }) => !isWorse(from, to));
@@ -123,7 +121,6 @@ function failureChange(scenario: string, a: ScenarioResult, b: ScenarioResult): 
   return [{ scenario, what: a.verdict, from: text(a, at), to: text(b, atNow) }];
 }
 
-/** The text of the failed step, or '' if none failed. */
 function stepOfFailure(result: ScenarioResult): string {
   const failed = failedStep(result);
   return failed === null ? '' : failed.text || failed.keyword;

@@ -19,7 +19,7 @@ export interface CompatibilityTable {
   readonly cells: readonly DocumentedCell[];
 }
 
-/** A cell's documented and observed outcome. `observed` is null if the run did not get far enough to observe it. */
+/** `observed` is null if the run did not get far enough to observe it. */
 export interface ObservedCell {
   readonly documented: string;
   readonly observed: string | null;
@@ -47,7 +47,6 @@ function observedWords(scenario: ScenarioResult): string | null {
   return traffic === undefined || switches === undefined ? null : inWords(true, traffic === true, switches === true);
 }
 
-/** The documented and observed outcome of one cell. */
 export function observeCell(cell: DocumentedCell, report: RunReport): ObservedCell {
   const scenario = report.scenarios.find(({ requirements }) => requirements.includes(cell.requirement));
   return {
@@ -67,7 +66,6 @@ export function outcomeWords(outcome: string): string {
   return outcomes[outcome] ?? outcome;
 }
 
-/** The combinations that a run has tested, by broker. */
 export function testedRows(
   { brokers, cells }: CompatibilityTable,
   report: RunReport,

@@ -23,7 +23,6 @@ export function worstVerdict(failed: readonly StepResult[]): Verdict {
   return worstFirst.find((verdict) => failed.some((step) => (step.verdict ?? 'fail') === verdict))!;
 }
 
-/** The failure fields of a scenario's result, taken from its decisive step. */
 export function failureFieldsOf({ status, message, failureDetails }: StepResult): Failed {
   const failure = failureDetails?.kind === 'invalid-scenario' ? failureDetails.message : (message ?? status);
   return { failure, ...(failureDetails && { failureDetails }) };

@@ -23,7 +23,6 @@ export interface ScenarioEvidence {
   readonly logs: readonly string[];
 }
 
-/** Null when the scenario left no evidence. */
 export function readEvidence(runFolder: string, { evidence }: ScenarioResult): ScenarioEvidence | null {
   if (evidence === null) return null;
   const folder = path.join(runFolder, evidence);
@@ -44,10 +43,6 @@ function logsIn(folder: string): string[] {
   return [...printed, ...written].sort();
 }
 
-/**
- * Adds to a result what its evidence contains: the folder, ledger totals, violations, settings and client recovery
- * times.
- */
 export function withEvidence(result: ScenarioResult, runFolder: string): ScenarioResult {
   const evidence = evidenceFolder(result);
   const found = readEvidence(runFolder, { ...result, evidence });
@@ -85,7 +80,6 @@ function ledgerSummary(attempts: readonly SendAttempt[], delivered: number): Led
   return { attempts: attempts.length, acknowledged, stored, refused, unknown, delivered };
 }
 
-/** Reads a file of JSON lines. A missing file has no rows. */
 export function readLines<T>(file: string): T[] {
   if (!existsSync(file)) return [];
   const lines = readFileSync(file, 'utf8').split('\n');

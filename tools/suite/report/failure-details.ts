@@ -2,7 +2,6 @@ import type { FailureDetails } from '../../base/failure.ts';
 import { oldFailure, oldViolation } from './old-formats.ts';
 import type { ScenarioResult, StepResult } from './types.ts';
 
-/** Why a scenario, or one of its runs, did not pass. */
 export function detailsOf(result: Pick<ScenarioResult, 'failure' | 'failureDetails'>): FailureDetails {
   return result.failureDetails ?? oldFailure(result.failure ?? '');
 }
@@ -11,7 +10,6 @@ export function detailsOfStep({ message, failureDetails }: StepResult): FailureD
   return detailsOf({ failure: message, failureDetails });
 }
 
-/** A violation's description, and its first rows as JSON. */
 export function violationParts({ text, summary, singular, examples = [] }: ScenarioResult['broken'][number]): {
   readonly summary: string;
   readonly singular?: string;

@@ -2,7 +2,6 @@ import type { SendAttempt, Violation } from '../../lab/check/ledger.ts';
 import type { ScenarioEvidence } from './evidence.ts';
 import type { ScenarioResult, StepResult } from './types.ts';
 
-/** The step, violation and time at which a scenario failed. */
 export interface FailurePoint {
   readonly step: StepResult | null;
   readonly violation: Violation | null;

@@ -6,7 +6,6 @@ export function isScenarioError({ type }: ThrownError): boolean {
   return type === 'ScenarioError';
 }
 
-/** The report's message for a `ScenarioError`. */
 export function describeScenarioError({ message = '' }: ThrownError): string {
   return `The feature is wrong: ${message}`;
 }

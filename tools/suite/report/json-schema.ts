@@ -6,7 +6,6 @@ import { report } from './schema.ts';
 /** The published JSON Schema, for programs that read `report.json`. */
 export const schemaFile = path.join(projectRoot, 'docs/report.schema.json');
 
-/** The schema of `report.json`, as JSON Schema. */
 export function jsonSchema(): object {
   // The round trip through JSON drops undefined properties.
   return JSON.parse(JSON.stringify(z.toJSONSchema(report))) as object;

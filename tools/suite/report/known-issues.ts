@@ -26,7 +26,6 @@ export type ApplicableIssue = KnownIssue & {
 /** A known issue that has its own requirement id. */
 export type Regression = KnownIssue & { readonly requirement: string };
 
-/** The issues that affect the tested releases in their roles. */
 export function applicableIssues(issues: readonly KnownIssue[], tested: readonly TargetRelease[]): ApplicableIssue[] {
   return issues.flatMap((issue) => {
     const release = affectedRelease(issue, tested);
@@ -99,20 +98,17 @@ function withAbsentIssues(result: ScenarioResult, issues: readonly ApplicableIss
   return absentIssues.length === 0 ? result : { ...result, absentIssues };
 }
 
-/** The known issues that have a requirement id, sorted by that id. */
 export function regressions(): Regression[] {
   return knownIssues()
     .filter((issue): issue is Regression => issue.requirement !== undefined)
     .sort((a, b) => a.requirement.localeCompare(b.requirement));
 }
 
-/** Expands `@regression` in a tag expression to the tags of all regressions. */
 export function withRegressionTags(expression: string): string {
   const each = regressions().map(({ requirement }) => `@${requirement}`);
   return expression.replaceAll(/@regression\b/g, `(${each.join(' or ')})`);
 }
 
-/** Formats a line per regression, with whether the run saw it. @param text looks up a requirement's text */
 export function renderRegressions(
   results: readonly ScenarioResult[],
   listed: readonly Regression[],

@@ -41,7 +41,6 @@ export function spanOf({ startedMs, durationMs, steps }: ScenarioResult): TimeSp
   return { fromMs: startedMs, toMs: Math.max(toMs, startedMs + 1) };
 }
 
-/** Builds a scenario's timeline lanes: steps, master, SyncStateSet, routes, processes and link faults. */
 export function lanesOf(scenario: ScenarioResult, timeline: readonly Timed[]): Lane[] {
   const span = spanOf(scenario);
   const within = timeline.filter(({ atMs }) => atMs < span.toMs);
@@ -61,7 +60,6 @@ export function lanesOf(scenario: ScenarioResult, timeline: readonly Timed[]): L
   return lanes.filter(({ bars, marks }) => bars.length + marks.length > 0);
 }
 
-/** Builds the lanes of each broker group. With several groups, the labels include the group's name. */
 function ofGroups<E extends { readonly group: string }>(events: readonly E[], lanesOf: (own: E[]) => Lane[]): Lane[] {
   const groups = byName(events, ({ group }) => group);
   return groups.flatMap(([group, own]) =>
@@ -149,7 +147,6 @@ function processBar(name: string, kind: string, fromMs: number, toMs: number): B
   return { fromMs, toMs, kind, label, text: `${name} ${kind === 'frozen' ? 'is paused' : kind}` };
 }
 
-/** Display text for each link fault, by its name in the timeline. */
 const linkWords: Readonly<Record<string, string>> = {
   blackholed: 'drop everything',
   frozen: 'stalled',
@@ -157,7 +154,6 @@ const linkWords: Readonly<Record<string, string>> = {
 };
 /** Link faults that start and end within this time of each other are drawn as one. */
 const togetherMs = 700;
-/** The most lanes for overlapping link faults. */
 const cutLanesMax = 4;
 
 function cutLanes(links: readonly Timed<LinkEvent>[], span: TimeSpan): Lane[] {
@@ -210,7 +206,6 @@ function stretches<E extends Timed>(events: readonly E[], stateOf: (event: E) =>
   return changes.map((first, i) => ({ first, fromMs: first.atMs, toMs: changes[i + 1]?.atMs ?? span.toMs }));
 }
 
-/** Groups events by name, sorted by name. */
 function byName<E>(events: readonly E[], nameOf: (event: E) => string): [string, E[]][] {
   const groups = Map.groupBy(events, nameOf);
   return [...groups].sort(([a], [b]) => a.localeCompare(b));

@@ -1,7 +1,6 @@
 import path from 'node:path';
 import { endOfFile } from '../../lab/machine/file-part.ts';
 
-/** The lines of one log around a moment. */
 export interface LogExcerpt {
   readonly file: string;
   readonly lines: readonly string[];

@@ -5,13 +5,11 @@ import { messagesAgainFile, messagesFile } from './messages.ts';
 import { byFileAndLine } from './scenarios/scenario-names.ts';
 import type { RunReport } from './types.ts';
 
-/** A report and the folder of its run. */
 export interface FoundRun {
   readonly report: RunReport;
   readonly folder: string;
 }
 
-/** The fields that must be equal in all shards of a run. */
 const shared = ['schema', 'target', 'guest', 'roles', 'labDefect', 'profile', 'seed', 'selection', 'versions'] as const;
 
 /**
@@ -50,7 +48,6 @@ function textOf(report: RunReport, key: (typeof shared)[number]): string | undef
   return JSON.stringify(key === 'versions' ? { ...report.versions, links: undefined } : report[key]);
 }
 
-/** Throws `SetupError` unless the reports form a complete set of shards without duplicates. */
 export function assertAllShards(reports: readonly Pick<RunReport, 'run' | 'shard'>[]): void {
   const whole = reports.find(({ shard }) => shard === null);
   if (whole) throw new SetupError(`${whole.run} is not a shard: run it with --shard i/n, or pass only shards.`);

@@ -91,7 +91,6 @@ interface Place {
   readonly rule: string;
 }
 
-/** Collects one run's envelopes and turns them into scenario results. */
 export class MessageStream {
   readonly #places = new Map<string, Place>();
   readonly #documents = new Map<string | undefined, GherkinDocument>();
@@ -126,7 +125,6 @@ export class MessageStream {
       this.#failures.set(stepKey(attachment), JSON.parse(attachment.body) as FailureDetails);
   }
 
-  /** The result so far of one started scenario. */
   resultOf(testCaseStartedId: string): ScenarioResult {
     return this.#result(this.#started.get(testCaseStartedId)!);
   }

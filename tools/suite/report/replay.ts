@@ -1,7 +1,6 @@
 import { switchlabCommand, shellQuoted } from '../../base/text/own-command.ts';
 import type { RunReport, ScenarioResult } from './types.ts';
 
-/** The command line that runs one scenario again, with the same target, guest, profile and seed. */
 export function replayCommand(
   report: RunReport,
   { id, uri, line }: Pick<ScenarioResult, 'id' | 'uri' | 'line'>,
@@ -10,7 +9,6 @@ export function replayCommand(
   return switchlabCommand('conformance', `${options(report)} ${shellQuoted(isBuiltIn ? id : `${uri}:${line}`)}`);
 }
 
-/** The command line that runs the whole selection again, or this shard of it. */
 export function replayRunCommand(report: RunReport): string {
   const { shard, selection } = report;
   const tags = selection.tags === null ? '' : ` --tags ${shellQuoted(selection.tags)}`;

@@ -196,7 +196,6 @@ test('the command that replays a run is quoted for a shell', () => {
   );
 });
 
-/** Reads the JSON schema published in the documentation. */
 function readSchema(): object {
   return JSON.parse(readFileSync(schemaFile, 'utf8')) as object;
 }

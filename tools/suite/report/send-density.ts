@@ -1,7 +1,6 @@
 import type { SendAttempt } from '../../lab/check/ledger.ts';
 import type { TimeSpan } from './lanes.ts';
 
-/** The categories of send outcomes that a timeline shows. */
 export const sendCategories = ['acknowledged', 'warned', 'refused', 'unknown'] as const;
 export type SendCategory = (typeof sendCategories)[number];
 

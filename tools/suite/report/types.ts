@@ -21,7 +21,6 @@ export type ScenarioResult = Of<typeof schema.scenario>;
 /** One of the two runs of a scenario that failed. */
 export type ScenarioRun = Of<typeof schema.scenarioRun>;
 export type StepResult = Of<typeof schema.step>;
-/** The totals of a scenario's ledger. */
 export type LedgerSummary = Of<typeof schema.ledger>;
 /** One part of a run that was split: `2/4` is `{ index: 2, of: 4 }`. */
 export type Shard = Of<typeof schema.shard>;

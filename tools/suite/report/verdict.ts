@@ -80,7 +80,6 @@ function counter(scenarios: readonly ScenarioResult[]): (verdict: string) => num
   return (verdict) => scenarios.filter((scenario) => scenario.verdict === verdict).length;
 }
 
-/** Counts scenarios by verdict: `12 scenarios: 11 passed, 1 failed`. */
 export function countVerdicts(scenarios: readonly ScenarioResult[]): string {
   const count = counter(scenarios);
   const each = verdicts.filter((verdict) => count(verdict) > 0).map((verdict) => countOf(verdict, count(verdict)));
@@ -91,7 +90,6 @@ function countOf(verdict: Verdict, count: number): string {
   return verdict === 'deviates' ? counted(count, 'known issue') : `${count} ${verdictWords[verdict]}`;
 }
 
-/** Whether the scenario failed, but not when it was rerun. */
 export function isFlaky({ verdict, runs }: ScenarioResult): boolean {
   return verdict === 'inconclusive' && runs?.[0]?.verdict === 'fail';
 }
@@ -103,7 +101,6 @@ function frequencyOf(scenario: ScenarioResult): string {
   return ` This occurred in ${runs.filter(violatedSafety).length} of ${runs.length} runs.`;
 }
 
-/** The display text of a scenario's verdict. */
 export function verdictLabel(scenario: ScenarioResult): string {
   return isFlaky(scenario) ? 'flaky' : verdictWords[scenario.verdict];
 }

@@ -4,7 +4,6 @@ const names = ['chromium', 'chromium-browser', 'google-chrome'];
 
 export const howToGetChromium = 'install Chromium (Debian: chromium), or set CHROMIUM_BIN';
 
-/** Path of the Chromium that the tests drive: `CHROMIUM_BIN`, or the first on PATH; null when there is none. */
 export async function findChromium(): Promise<string | null> {
   const named = process.env.CHROMIUM_BIN;
   const found = await Promise.all((named ? [named] : names).map((name) => whichCommand(name)));

@@ -5,10 +5,6 @@ import { counted } from '../../../base/text/units.ts';
 import { scenarioAnchor, badge, copyableCommand } from './text.ts';
 import { escape } from '../../../base/text/html.ts';
 
-/**
- * Renders failures and inconclusive scenarios with their reason and replay command, then known issues and unsupported
- * scenarios. Empty if all passed.
- */
 export function renderAttention(report: RunReport): string {
   const of = (verdict: Verdict) => report.scenarios.filter((scenario) => scenario.verdict === verdict);
   const [failed, open, known, lacking] = [of('fail'), of('inconclusive'), of('deviates'), of('unsupported')];

@@ -18,7 +18,6 @@ export interface ExcerptBudget {
   left: number;
 }
 
-/** Renders the sends around a failure, the relevant settings, and the log excerpts. */
 export function renderSurroundings(
   scenario: ScenarioResult,
   failure: FailurePoint,
@@ -29,7 +28,6 @@ export function renderSurroundings(
   return renderRows(failure, scenario.startedMs) + renderSettings(scenario, failure) + logs;
 }
 
-/** Renders why and at which step a scenario did not pass. The raw data is collapsed. */
 export function renderCause(scenario: ScenarioResult, { step }: FailurePoint): string {
   const data = reasonFor(scenario)?.data ?? null;
   const at = step === null || step.text === '' ? '' : `<p>At the step: ${escape(`${step.keyword} ${step.text}`)}</p>`;
@@ -66,7 +64,6 @@ function renderRows({ rows, offending }: FailurePoint, startedMs: number): strin
     .join('')}</tr></thead><tbody>${lines.join('')}</tbody></table></div>`;
 }
 
-/** Renders the scenario's settings, starting with those that the failed requirement mentions. */
 function renderSettings(scenario: ScenarioResult, failure: FailurePoint): string {
   const { asked } = scenario;
   const named = keysNamedBy(scenario, failure);

@@ -10,10 +10,6 @@ import type { RunReport } from '../types.ts';
 import { scenarioAnchor, badge } from './text.ts';
 import { escape } from '../../../base/text/html.ts';
 
-/**
- * Renders each tested combination with its documented outcome, this run's outcome, and the outcomes of earlier runs of
- * other targets.
- */
 export function renderMatrix(report: RunReport, others: readonly RunReport[]): string {
   const table = readCompatibilityTable();
   const tested = testedRows(table, report);

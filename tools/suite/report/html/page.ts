@@ -52,7 +52,6 @@ function renderFind({ scenarios }: RunReport): string {
   return `<form class="find" hidden><label>Find <input type="search" id="find" placeholder="name, CTL-… or file; press /"></label><fieldset><legend>Results shown</legend>${boxes.join('')}</fieldset><button type="button" id="open">Open shown</button><button type="button" id="close">Close all</button><small id="shown" role="status"></small></form>`;
 }
 
-/** Groups the scenarios by feature and rule, in file order. */
 function renderScenarios(report: RunReport, runFolder: string): string {
   const budget: ExcerptBudget = { left: excerptCharacters };
   const features = Map.groupBy(report.scenarios, ({ uri }) => uri);

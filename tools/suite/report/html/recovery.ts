@@ -4,7 +4,6 @@ import { scenarioAnchor, badge } from './text.ts';
 import { durationText } from '../../../base/text/units.ts';
 import { escape } from '../../../base/text/html.ts';
 
-/** Renders a scenario's client recovery times, or '' if it measured none. */
 export function renderRecovery({ recovery }: ScenarioResult): string {
   if (recovery === undefined) return '';
   const { client, version, fault, sendMs, deliveryMs, routePollMs } = recovery;
@@ -12,7 +11,6 @@ export function renderRecovery({ recovery }: ScenarioResult): string {
   return `<p><b>Client ${escape(nameOf({ client, version }))}</b>, when the master ${escape(fault)}: ${times}. It polls the NameServers for routes every ${durationText(routePollMs)}.</p>`;
 }
 
-/** Renders a table of all client recovery times in a run, or '' if there are none. */
 export function renderRecoveries(scenarios: readonly ScenarioResult[]): string {
   const rows = scenarios.flatMap((scenario) => {
     const { recovery, verdict, name } = scenario;

@@ -6,7 +6,6 @@ import { escape } from '../../../base/text/html.ts';
 /** A requirement gets the worst verdict of its scenarios. */
 const worstFirst: readonly string[] = ['fail', 'inconclusive', 'deviates', 'unsupported', 'pass'];
 
-/** Renders the requirements and their verdicts for each family that has a tested one. */
 export function renderRequirements(
   families: readonly RequirementFamily[],
   scenarios: readonly ScenarioResult[],

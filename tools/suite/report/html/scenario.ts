@@ -12,7 +12,6 @@ import { escape } from '../../../base/text/html.ts';
 import { renderTimeline } from './timeline.ts';
 import { detailsOf } from '../failure-details.ts';
 
-/** Renders one scenario as a collapsed section, with the cause if it did not pass. */
 export function renderScenario(
   report: RunReport,
   scenario: ScenarioResult,
@@ -28,7 +27,6 @@ ${timeline === '' ? '' : `<h4>Timeline</h4>${timeline}`}${failure === null ? '' 
 ${lazyMarkup(body)}</details>`;
 }
 
-/** For a scenario that was rerun: the verdict of each run and a link to its evidence. */
 function renderRuns({ runs = [] }: ScenarioResult): string {
   if (runs.length === 0) return '';
   const lines = runs.map((run) => {

@@ -1,6 +1,6 @@
 /**
  * The report page's script: theme, search, expanding and collapsing, deep links, copying and printing. It also unpacks
- * the collapsed sections (see `packed`). Without scripts, the browser renders those directly.
+ * the collapsed sections (see `lazyMarkup`). Without scripts, the browser renders those directly.
  */
 export const reportScript = `
 const $ = (selector, root = document) => [...root.querySelectorAll(selector)];

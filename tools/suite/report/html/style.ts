@@ -1,4 +1,3 @@
-/** The report's CSS: light and dark themes, a single column on phones, and a print layout. */
 export const reportStyle = `
 :root{color-scheme:light dark;
 --bg:light-dark(#fff,#14181d);--fg:light-dark(#1b1f24,#e3e7ec);--soft:light-dark(#57606a,#a3adb9);--card:light-dark(#f6f8fa,#1b2027);

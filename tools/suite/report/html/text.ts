@@ -17,7 +17,6 @@ export function lazyMarkup(html: string): string {
   return `<noscript>${html}</noscript>`;
 }
 
-/** The fragment id of a scenario in the page. */
 export function scenarioAnchor({ uri, line }: { readonly uri: string; readonly line: number }): string {
   return `s-${uri.replaceAll(/[^\p{L}\p{N}_]+/gu, '-')}-${line}`;
 }
@@ -27,12 +26,10 @@ export function fileLink(path: string, text: string): string {
   return `<a href="${escape(encodeURI(path))}">${escape(text)}</a>`;
 }
 
-/** A command line with a button that copies it. */
 export function copyableCommand(line: string): string {
   return `<code>${escape(line)}</code> <button type="button" class="copy">Copy</button>`;
 }
 
-/** Renders name-value pairs as a definition list. */
 export function factsList(facts: readonly (readonly [name: string, value: string])[]): string {
   const items = facts.map(([name, value]) => `<div><dt>${escape(name)}</dt><dd>${escape(value)}</dd></div>`);
   return `<dl class="facts">${items.join('')}</dl>`;

@@ -22,13 +22,9 @@ export const timelineKey = `<details class="key"><summary>How to read the timeli
 
 const columns = 120;
 const stripHeight = 16;
-/** The most ticks on the time axis. */
 const ticksMax = 8;
 const roundSeconds = [0.5, 1, 2, 5, 10, 15, 30, 60, 120, 300, 600];
 
-/**
- * Renders a scenario's timeline: lanes of bars and marks, and a histogram for each send outcome. Empty without events.
- */
 export function renderTimeline(
   scenario: ScenarioResult,
   timeline: readonly Timed[],

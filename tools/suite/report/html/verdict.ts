@@ -6,7 +6,6 @@ import { badge, copyableCommand, factsList } from './text.ts';
 import { durationText } from '../../../base/text/units.ts';
 import { escape } from '../../../base/text/html.ts';
 
-/** Renders the page header: the overall result and what was tested. */
 export function renderVerdict(report: RunReport): string {
   const { profile, startedMs } = report;
   const count = (verdict: Verdict) => report.scenarios.filter((scenario) => scenario.verdict === verdict).length;
@@ -17,7 +16,6 @@ export function renderVerdict(report: RunReport): string {
   return `<header class="top ${overallVerdict(report)}"><h1>Conformance of ${escape(reportTitle(report))}</h1><p class="verdict">${escape(runSummary(report))}</p>${rest === '' ? '' : `<p class="rest">${escape(rest)}</p>`}<ul class="chips">${chips.join('')}<li><small>${escape(about)}</small></li></ul>${renderRun(report)}</header>`;
 }
 
-/** Renders the run's details and its replay command. */
 function renderRun(report: RunReport): string {
   const { guest, roles, labDefect, profile, seed, shard, startedMs, durationMs, versions, run } = report;
   const named = (list: string) => withTitles(list, report.titles).join(', ');

@@ -19,9 +19,6 @@ interface Column {
   readonly of: (cell: DocumentedCell) => string;
 }
 
-/**
- * Formats the documented and observed outcomes of each combination that the first run tested. Empty if it tested none.
- */
 export function renderCompatibilityTable(reports: readonly [RunReport, ...RunReport[]]): string {
   const table = readCompatibilityTable();
   const [own] = reports;

@@ -8,16 +8,12 @@ import { renderCompatibilityTable } from './console-table.ts';
 /** The most scenarios listed per verdict. The HTML report has all of them. */
 const listedMax = 30;
 
-/**
- * Formats a run's result: the summary, each failure with its reason and replay command, then tables and totals.
- * @param table replaces the compatibility table, unless null
- */
+/** @param table replaces the compatibility table, unless null */
 export function renderRun(report: RunReport, others: readonly RunReport[], table: string | null = null): string {
   const figures = table ?? renderCompatibilityTable([report, ...others]);
   return [renderSummary(report), ...(figures === '' ? [] : [figures]), renderFigures(report)].join('\n\n');
 }
 
-/** Formats the overall result and the scenarios that did not pass. */
 export function renderSummary(report: RunReport): string {
   const rest = runRemarks(report);
   return [
@@ -29,7 +25,6 @@ export function renderSummary(report: RunReport): string {
   ].join('\n\n');
 }
 
-/** Formats the totals: `18 scenarios: 16 passed, 2 failed; apache:5.3.3, profile tuned, seed 1, 62.1 s`. */
 function renderFigures(report: RunReport): string {
   const { scenarios, profile, seed, durationMs } = report;
   return `${countVerdicts(scenarios)}; ${reportTitle(report)}, profile ${profile}, seed ${seed}, ${secondsText(durationMs)}`;

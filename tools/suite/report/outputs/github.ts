@@ -8,7 +8,6 @@ import { markdownTable } from '../../../base/text/table.ts';
 /** The most table rows, because GitHub limits a step summary to 1 MiB. */
 const rowsMax = 200;
 
-/** Markdown for `GITHUB_STEP_SUMMARY`: the overall result, the scenarios that did not pass, and the replay command. */
 export function renderStepSummary(report: RunReport): string {
   const { scenarios, shard, profile, seed } = report;
   const part = shard === null ? '' : `Shard ${shard.index} of ${shard.of}. `;

@@ -13,7 +13,6 @@ const escape = (text: string) =>
     .replaceAll('>', '&gt;')
     .replaceAll('"', '&quot;');
 
-/** The JUnit element for each verdict other than `pass`. */
 const tags = { fail: 'failure', inconclusive: 'error', deviates: 'skipped', unsupported: 'skipped' } as const;
 
 function testCase(scenario: ScenarioResult): string {

@@ -4,7 +4,6 @@ import type { RequirementFamily } from '../scenarios/requirements.ts';
 import type { RunReport, ScenarioResult } from '../types.ts';
 import { reasonOf } from '../verdict.ts';
 
-/** The SARIF rule for scenarios that belong to no requirement. */
 const withoutRequirement = { id: 'SCENARIO', shortDescription: { text: 'A scenario that belongs to no requirement' } };
 
 /** SARIF 2.1.0, for code scanning: a rule per requirement, a result per requirement that a scenario did not meet. */

@@ -11,7 +11,6 @@ import { readRequirements } from '../scenarios/requirements.ts';
 import { renderSarif } from './sarif.ts';
 import { reportSchema, type RunReport } from '../types.ts';
 
-/** Writes `report.json`, `report.html`, `junit.xml` and `report.sarif` into the run folder. */
 export function writeReports(report: RunReport, others: readonly RunReport[], runFolder: string): void {
   const write = (file: string, text: string) => writeFileSync(path.join(runFolder, file), text);
   write('report.json', `${JSON.stringify(report, null, 1)}\n`);
@@ -20,7 +19,6 @@ export function writeReports(report: RunReport, others: readonly RunReport[], ru
   write('report.sarif', renderSarif(report, readRequirements()));
 }
 
-/** On GitHub Actions, writes the step summary and annotates the feature files. Does nothing elsewhere. */
 export function reportToGitHub(
   report: RunReport,
   env: Readonly<Record<string, string | undefined>>,

@@ -41,7 +41,6 @@ export interface CoveredRequirement extends Requirement {
   readonly provedBy: readonly string[];
 }
 
-/** A planted defect, and the ids of the requirements whose scenarios detect it. */
 export interface PlantedProof {
   readonly name: string;
   readonly proves: readonly string[];
@@ -75,7 +74,6 @@ export function parseRequirements(text: string): RequirementFamily[] {
 
 let read: readonly RequirementFamily[] | null = null;
 
-/** Reads `matrix/requirements.yaml`, once per process. */
 export function readRequirements(): readonly RequirementFamily[] {
   return (read ??= parseRequirements(readFileSync(path.join(projectRoot, 'matrix/requirements.yaml'), 'utf8')));
 }
@@ -138,13 +136,11 @@ function stateOf(hasScenario: boolean, hasReason: boolean): CoveredRequirement['
   return hasReason ? 'reason' : 'MISSING';
 }
 
-/** Whether every requirement has either a scenario or a reason, and every tag names a requirement. */
 export function isCoverageComplete({ families, unknownTags }: Coverage): boolean {
   const states = families.flatMap(({ covered }) => covered.map(({ state }) => state));
   return unknownTags.length === 0 && !states.includes('MISSING') && !states.includes('stale');
 }
 
-/** Formats the coverage: a heading per family and an entry per requirement. */
 export function renderCoverage(coverage: Coverage): string {
   const lines = coverage.families.flatMap(({ family, about, covered }) => [
     `${family}  ${about}: ${share(covered)}`,

@@ -53,7 +53,6 @@ export function scenariosOfFile(uri: string): DefinedScenario[] {
 
 let builtIn: readonly DefinedScenario[] | undefined;
 
-/** The scenarios that come with Switchlab. */
 export function builtInScenarios(): readonly DefinedScenario[] {
   return (builtIn ??= globSync('features/**/*.feature', { cwd: projectRoot }).sort().flatMap(scenariosOfFile));
 }

@@ -9,7 +9,6 @@ export interface NamedScenario {
   readonly name: string;
 }
 
-/** Sorts scenarios by feature file and line, as reports list them. */
 export function byFileAndLine(a: NamedScenario, b: NamedScenario): number {
   if (a.uri !== b.uri) return a.uri < b.uri ? -1 : 1;
   return a.line - b.line;

@@ -46,7 +46,6 @@ export function timeEach<P extends NamedScenario>(
   return named.map(([name, scenario]) => ({ name, scenario, seconds: durations[name] ?? usual }));
 }
 
-/** The scenarios of one shard, balanced by their durations. */
 export function scenariosOfShard<P extends NamedScenario>(
   planned: readonly P[],
   durations: Durations,
@@ -57,7 +56,6 @@ export function scenariosOfShard<P extends NamedScenario>(
     .sort(byFileAndLine);
 }
 
-/** The recorded or estimated durations for a profile. */
 export function readDurations(profile: string): Durations {
   return durationsOf(baseProfileName(profile), readAll());
 }

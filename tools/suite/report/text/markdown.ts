@@ -6,19 +6,16 @@ export function markdownText(text: string): string {
   return plain.replaceAll(/[@#]/g, (character) => `${character}<!-- -->`);
 }
 
-/** Formats untrusted text as inline code. */
 export function markdownCode(text: string): string {
   const fence = fenceOf(text, 1);
   const inner = joined(text);
   return /^`|`$|^$/.test(inner) ? `${fence} ${inner} ${fence}` : `${fence}${inner}${fence}`;
 }
 
-/** Formats untrusted text as inline code in a table cell. */
 export function markdownCodeCell(text: string): string {
   return markdownCode(text.replaceAll('|', String.raw`\|`));
 }
 
-/** Formats untrusted text as a fenced code block. */
 export function markdownCodeBlock(text: string, language = ''): string {
   const fence = fenceOf(text, 3);
   return `${fence}${language}\n${text.trimEnd()}\n${fence}`;

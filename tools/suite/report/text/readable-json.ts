@@ -1,6 +1,5 @@
 // Makes JSON in any text readable, also in errors of servers and libraries. Nothing here depends on the words around it.
 
-/** Where JSON begins in a message. */
 const jsonStart = /:? (?=\{"|\[[[{"\d])/;
 const token = /"((?:[^"\\]|\\.)*)"(:?)|\[\]|\{\}|\bnull\b|,(?! )|[{}]/g;
 /** Matches Unix timestamps, which are removed because they mean nothing to a reader. */
@@ -21,7 +20,6 @@ export function readableJson(json: string): string {
   );
 }
 
-/** Applies `readableJson` to the JSON in a message. */
 export function readableMessage(message: string): string {
   const [, data] = withoutData(message);
   return data === null ? message : message.slice(0, -data.length) + shortened(readableJson(data));

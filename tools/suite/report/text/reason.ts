@@ -9,7 +9,6 @@ import { readableJson, valueLengthMax } from './readable-json.ts';
 import { readRequirements } from '../scenarios/requirements.ts';
 import type { ScenarioResult, StepResult } from '../types.ts';
 
-/** A readable explanation of why a scenario did not pass. */
 export interface FailureReason extends PlainFailure {
   /**
    * What goes wrong, and when, without the details of one run: `acknowledged messages are lost when the master is killed`. Null where
