@@ -8,7 +8,6 @@ import type { Shard } from '../report/types.ts';
 
 export type ProvableIssue = KnownIssue & Required<Pick<KnownIssue, 'proof'>>;
 
-/** One known issue's scenario on one release. */
 export interface PlannedRun {
   readonly issue: ProvableIssue;
   readonly release: string;
