@@ -21,7 +21,7 @@ export interface AccessControl {
   persist(): void;
 }
 
-/** Dependencies of access control. The store is already open, so its lock keeps other brokers out. */
+/** The store is already open, so its lock keeps other brokers out. */
 export interface AccessDependencies {
   readonly release: Release;
   readonly log: Log;
@@ -35,8 +35,8 @@ export interface AccessDependencies {
 }
 
 /**
- * Combines the guards into one that returns the first refusal. A request that makes a guard throw is refused too.
- * Returns null if there are no guards.
+ * The combined guard returns the first refusal, and also refuses a request that makes a guard throw. Null if there are
+ * no guards.
  */
 export function combineGuards(controls: readonly AccessControl[]): RequestGuard | null {
   const guards = controls.flatMap(({ guard }) => guard ?? []);

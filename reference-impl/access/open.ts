@@ -2,7 +2,7 @@ import type { AccessControl, AccessDependencies } from './access-control.ts';
 import { openAccounts } from './accounts/open.ts';
 import { openUserAccess } from './users/user-access.ts';
 
-/** Opens the access control mechanisms that the config enables. Rejects if one cannot be enforced. */
+/** Rejects if an enabled mechanism cannot be enforced. */
 export async function openAccess(dependencies: AccessDependencies): Promise<readonly AccessControl[]> {
   return [
     ...(dependencies.release === 'new' ? [openUserAccess(dependencies)] : []),

@@ -5,7 +5,6 @@ import type { ExtFields, RemotingCommand } from '../remoting/types.ts';
 
 export type AclAction = 'Pub' | 'Sub' | 'Create' | 'Update' | 'Delete' | 'Get' | 'List';
 
-/** A resource that a request accesses, and the actions that permit the access. */
 export interface RequiredPermission {
   readonly type: 'Topic' | 'Group' | 'Cluster';
   /** Empty if the request omits the name. */
@@ -21,13 +20,12 @@ const subOrUpdate: readonly AclAction[] = ['Sub', 'Update'];
 
 const retryPrefix = '%RETRY%';
 
-/** The permission required for a topic. A retry topic maps to its group, whose Sub permission also allows sends. */
+/** A retry topic maps to its group, whose Sub permission also allows sends. */
 export function topicPermission(topic: string | null | undefined, actions: readonly AclAction[]): RequiredPermission {
   if (!topic?.startsWith(retryPrefix)) return { type: 'Topic', name: topic ?? '', actions };
   return groupPermission(topic, actions.includes('Pub') ? sub : actions);
 }
 
-/** The permission required for a group, given its name or its retry topic. */
 export function groupPermission(group: string | null | undefined, actions: readonly AclAction[]): RequiredPermission {
   const name = group ?? '';
   return { type: 'Group', name: name.startsWith(retryPrefix) ? name.slice(retryPrefix.length) : name, actions };

@@ -2,7 +2,6 @@
 const secretLine =
   /^([^=\n]*(?:password|secret|credential|authenticationUser|exporterHeader|socksProxy)[^=\n]*=)(?!\{\}$).*$/gim;
 
-/** Removes secret values from `key=value` lines. */
 export function withoutSecrets(lines: string): string {
   return lines.replaceAll(secretLine, '$1');
 }

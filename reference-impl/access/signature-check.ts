@@ -7,7 +7,6 @@ import type { ExtFields, RemotingCommand } from '../remoting/types.ts';
 const addsAfterSigningMax = 399;
 const addedField = '_UNIQUE_KEY_QUERY';
 
-/** Verifies a request's signature over its fields as received. */
 export function isSignedWith(secretKey: string, request: RemotingCommand, release: Release): boolean {
   const { body, version } = request;
   const extFields = request.extFields ?? {};

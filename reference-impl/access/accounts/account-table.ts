@@ -32,7 +32,6 @@ export class AccountTable {
     return this.#accounts.get(accessKey)?.account ?? null;
   }
 
-  /** The path of the file that defines an account. */
   pathOf(accessKey: string): string | null {
     return this.#accounts.get(accessKey)?.path ?? null;
   }

@@ -3,7 +3,6 @@ import type { AccountEntry } from './accounts-file.ts';
 import { type Permission, permissionOf, permissionPair } from './permission.ts';
 import { type HostMatcher, compileAddressPattern } from './white-address.ts';
 
-/** An account, parsed for permission checks. */
 export class Account {
   readonly accessKey: string;
   readonly secretKey: string;
@@ -24,7 +23,6 @@ export class Account {
     this.#defaults = { Topic: permissionOf(entry.defaultTopicPerm), Group: permissionOf(entry.defaultGroupPerm) };
   }
 
-  /** Whether the account has any per-topic or per-group permission. */
   get hasEntries(): boolean {
     return this.#permissions.size > 0;
   }

@@ -7,7 +7,6 @@ import { readYaml } from '../../base/yaml.ts';
 import { permissionPair } from './permission.ts';
 import { compileAddressPattern } from './white-address.ts';
 
-/** An account as written in an ACL file. */
 export interface AccountEntry {
   readonly accessKey: string;
   readonly secretKey: string;

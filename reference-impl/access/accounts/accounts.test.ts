@@ -27,7 +27,7 @@ interface Asking {
   readonly body?: string;
 }
 
-/** Opens access control on the given files. `ask` returns its response, or null if the request passes through. */
+/** `ask` returns the response of access control, or null if the request passes through. */
 function control(files: Readonly<Record<string, string>>, release: Release = 'new', log: Log = silentLog) {
   const home = temporaryHome(files);
   const clock = new ManualClock(1_700_000_000_000);

@@ -2,7 +2,6 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 
-/** Creates a temporary ROCKETMQ_HOME with the given files, which is removed on dispose. */
 export function temporaryHome(files: Readonly<Record<string, string>>): Disposable & {
   readonly path: string;
   write(name: string, text: string): void;

@@ -1,4 +1,3 @@
-/** What an account may do with a topic or a group. */
 export interface Permission {
   readonly Pub: boolean;
   readonly Sub: boolean;
@@ -13,12 +12,10 @@ const permissions: ReadonlyMap<string, Permission> = new Map([
   ['DENY', deny],
 ]);
 
-/** Parses a permission such as `PUB|SUB`. Returns null if it is unknown. */
 export function knownPermission(text: string): Permission | null {
   return permissions.get(text.trim()) ?? null;
 }
 
-/** An unknown or missing permission means DENY. */
 export function permissionOf(text: string | null): Permission {
   return knownPermission(text ?? '') ?? deny;
 }

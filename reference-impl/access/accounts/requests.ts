@@ -71,7 +71,6 @@ export function accountRequests(accounts: Accounts, { release, clock, config, br
   return handlers;
 }
 
-/** Wraps `change` in a handler that responds with `code` if it returns a refusal or throws. */
 function answering(code: number, change: (fields: ExtFields) => string | null): RequestHandler {
   return ({ extFields }: RemotingCommand): ResponseInit => {
     try {

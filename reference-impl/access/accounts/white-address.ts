@@ -5,7 +5,6 @@ import { isIP } from 'node:net';
 
 const isRange = (part: string) => /[*-]/.test(part);
 
-/** Tests whether an IP address matches a pattern. */
 export type HostMatcher = (host: string) => boolean;
 
 /** Compiles an address pattern. A blank one matches nothing. Returns null if the pattern is invalid. */
@@ -52,7 +51,6 @@ function rangeOfHosts(pattern: string): HostMatcher | null {
   };
 }
 
-/** Returns NaN unless the text consists of digits. */
 function numberOf(text: string, radix: number): number {
   return (radix === 10 ? /^\d{1,3}$/ : /^[\da-f]{1,4}$/i).test(text) ? Number.parseInt(text, radix) : Number.NaN;
 }

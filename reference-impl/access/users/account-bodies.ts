@@ -10,7 +10,7 @@ import { parseResource, resourceText } from './resource.ts';
 import { isSourceAddress } from './source-addresses.ts';
 import type { User } from './user.ts';
 
-/** The user fields of a request. Omitted or unrecognized values are undefined. */
+/** Omitted or unrecognized values are undefined. */
 export type UserUpdate = Partial<Omit<User, 'username'>>;
 
 /** Throws BODY_MALFORMED if the body is missing or invalid. */
@@ -30,7 +30,7 @@ export function userInfo({ password, userStatus, userType, username }: User) {
   return { password, userStatus, userType, username };
 }
 
-/** Parses the policies of a request. Throws `AccountRefusal` and BODY_MALFORMED. */
+/** Throws `AccountRefusal` and BODY_MALFORMED. */
 export function readPolicies(given: readonly Fields[]): Policy[] {
   const policies = given
     .map((policy) => ({

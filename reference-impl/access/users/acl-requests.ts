@@ -14,7 +14,6 @@ import { findNameIgnoringCase, policyTypes } from './names.ts';
 import { parseResource, resourceText } from './resource.ts';
 
 export function aclRequests(tables: AccountTables): Readonly<Record<number, RequestHandler>> {
-  /** Returns the username, or throws `AccountRefusal` if there is no such user. */
   const existing = (username: string): string => {
     if (tables.user(username) === undefined) throw new AccountRefusal('The subject is not exist.');
     return username;

@@ -60,7 +60,7 @@ function withEntries(former: readonly PolicyEntry[], given: readonly PolicyEntry
   return entries;
 }
 
-/** Removes one resource's entry from `acl`, and its policy if that becomes empty. */
+/** Also removes the policy if it becomes empty. */
 export function withoutAclEntry(acl: Acl, policyType: PolicyType, resource: Resource): Acl {
   const policy = acl.policies.find((candidate) => candidate.policyType === policyType);
   const entry = policy?.entries.find((candidate) => isSameResource(candidate.resource, resource));
@@ -115,7 +115,6 @@ function readEntry(fields: Fields): PolicyEntry {
   };
 }
 
-/** Reads a JSON array of objects. A missing array is empty. */
 export function objectListOf(value: unknown): Fields[] {
   return Array.isArray(value) ? value.map((member) => fieldsOf(member, 'a member')) : [];
 }

@@ -116,13 +116,12 @@ const placed: Readonly<Record<number, readonly [field: string, actions: readonly
   [RequestCode.END_TRANSACTION]: ['commitLogOffset', pub],
 };
 
-/** Broker state that is needed to derive a request's permissions. */
 export interface PermissionContext {
   readonly clusterName: string;
   readonly topicAt: (offset: number) => string | null;
 }
 
-/** Returns all permissions that a request requires. Throws BODY_MALFORMED. */
+/** Throws BODY_MALFORMED. */
 export function requiredPermissionsOf(
   request: RemotingCommand,
   { clusterName, topicAt }: PermissionContext,

@@ -8,7 +8,6 @@ import { ExpiringCache } from './expiring-cache.ts';
 import { configuredClass } from './settings.ts';
 import type { User } from './user.ts';
 
-/** A cached authentication result, with the user record for which it was computed. */
 interface Outcome {
   readonly user: User | undefined;
   readonly refusal: string | null;

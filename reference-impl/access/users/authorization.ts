@@ -11,7 +11,6 @@ import { remoteIpOf } from './source-addresses.ts';
 import { requiredPermissionsOf, type PermissionContext } from './admin-permissions.ts';
 import type { User } from './user.ts';
 
-/** Checks a request's required permissions against the user's ACL. */
 export class Authorization {
   readonly #clock: Clock;
   readonly #tables: AccountTables;

@@ -3,14 +3,12 @@ import type { Acl, PolicyEntry } from './acl.ts';
 import { resourceCovers } from './resource.ts';
 import { matchesSourceAddress } from './source-addresses.ts';
 
-/** The origin of a request. */
 export interface RequestSource {
   readonly address: string;
   /** The address comes from a `PROXY` header, which any client can forge. */
   readonly isForwarded: boolean;
 }
 
-/** Returns the ACL entry that decides a required permission, or undefined if none matches. */
 export function decidingEntry(
   acl: Acl | undefined,
   asked: RequiredPermission,

@@ -27,7 +27,6 @@ export function enumName<Name extends string>(names: readonly Name[], number: un
   return name;
 }
 
-/** Finds `text` among `names`, ignoring case. */
 export function findNameIgnoringCase<Name extends string>(
   names: readonly Name[],
   text: string | null,

@@ -9,7 +9,6 @@ export interface Resource {
   readonly resourceName: string | null;
 }
 
-/** Returns null if the text is not a valid resource. */
 export function parseResource(text: string | null): Resource | null {
   if (text === '*') return { resourceType: 'Any', resourcePattern: 'any', resourceName: null };
   const [, type = '', name = ''] = /^([^:]*):?(.*)$/s.exec(text ?? '') ?? [];

@@ -23,7 +23,6 @@ export function configuredClass(config: BrokerConfig, key: keyof typeof classes)
   throw new SwitchlabError('NOT_BUILT', `${key} = ${value}: this broker has ${classes[key].join(' and ')}.`);
 }
 
-/** Parses a list of request codes such as `28, 305`. */
 export function parseRequestCodes(list: string): ReadonlySet<number> {
   const codes = list.split(',').filter((code) => code.trim() !== '');
   return new Set(codes.map(Number));

@@ -10,7 +10,6 @@ export function isSourceAddress(text: string): boolean {
 
 const lists = new WeakMap<readonly string[], BlockList>();
 
-/** Whether `address` is one of `sources` or in one of their networks. */
 export function matchesSourceAddress(sources: readonly string[], address: string): boolean {
   let list = lists.get(sources);
   if (list === undefined) lists.set(sources, (list = blockList(sources)));

@@ -67,7 +67,7 @@ export function userRequests(
   };
 }
 
-/** Stores a new user. Throws `AccountRefusal`. */
+/** Throws `AccountRefusal`. */
 export function createUser(tables: AccountTables, given: Partial<User> & Pick<User, 'username'>): void {
   const { username, password = '' } = given;
   if (username.trim() === '') throw new AccountRefusal(blankName);

@@ -55,7 +55,6 @@ export function varint(value: number): Buffer {
   return Buffer.from([...bytes, rest]);
 }
 
-/** Prefixes bytes with their length as a varint. */
 export function lengthPrefixed(bytes: Buffer): Buffer {
   return Buffer.concat([varint(bytes.length), bytes]);
 }

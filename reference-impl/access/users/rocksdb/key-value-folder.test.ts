@@ -13,7 +13,6 @@ function temporaryFolder(t: TestContext): string {
   return folder;
 }
 
-/** Reopens the folder and returns its entries. */
 function entriesOf(path: string): [string, string][] {
   const folder = new KeyValueFolder(path, systemDisk);
   folder.close();

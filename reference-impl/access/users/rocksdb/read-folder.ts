@@ -7,7 +7,6 @@ import { readManifest } from './manifest.ts';
 import { readTable } from './table.ts';
 import { readWriteBatch } from './write-batch.ts';
 
-/** A RocksDB database's values by key, and its highest sequence number. */
 export interface FolderContent {
   readonly values: ReadonlyMap<string, string>;
   readonly sequence: number;
@@ -38,7 +37,6 @@ export function readFolder(disk: Disk, folder: string): FolderContent {
   return { values, sequence };
 }
 
-/** Formats a number as in RocksDB's file names. */
 export function fileNumber(number: number): string {
   return String(number).padStart(6, '0');
 }

@@ -8,7 +8,7 @@ const inFamily = { DELETION: 4, VALUE: 5, SINGLE_DELETION: 8 } as const;
 const LOG_DATA = 3;
 const NOOP = 13;
 
-/** The entries of one batch that belong to the default column family. */
+/** Returns only the entries of the default column family. */
 export function readWriteBatch(batch: Buffer): RocksDbEntry[] {
   const reader = new ByteReader(batch);
   const entries: RocksDbEntry[] = [];
