@@ -8,7 +8,7 @@ export interface ClusterBroker {
   readonly address: string;
 }
 
-/** Lists the registered brokers, sorted by cluster, name and id. A `clusterName` limits the list to that cluster. */
+/** Sorted by cluster, name and id. A null `clusterName` means all clusters. */
 export async function clusterBrokers({ operator }: AdminContext, clusterName: string | null): Promise<ClusterBroker[]> {
   const { clusterAddrTable, brokerAddrTable } = await operator.clusterInfo();
   const brokers: ClusterBroker[] = [];
@@ -33,7 +33,7 @@ export async function brokersOfNamedCluster(context: AdminContext, clusterName: 
   return brokers;
 }
 
-/** Lists a cluster's broker group names. Throws if there are none, like Apache's mqadmin. */
+/** Throws if there are none, like Apache's mqadmin. */
 export async function clusterBrokerNames(context: AdminContext, clusterName: string): Promise<string[]> {
   const brokers = await clusterBrokers(context, clusterName);
   if (brokers.length === 0) throw new Error(`java.lang.Exception: ${unknownClusterText}`);

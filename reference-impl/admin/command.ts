@@ -33,17 +33,15 @@ export interface AdminCommand {
   run(context: AdminContext): Promise<void>;
 }
 
-/** The value of a required option. */
 export function requiredValue({ options }: AdminContext, short: string): string {
   return options.get(short)!.trim();
 }
 
-/** The value of an option, or null if it is absent. */
 export function optionalValue({ options }: AdminContext, short: string): string | null {
   return options.get(short)?.trim() ?? null;
 }
 
-/** The integer value of an option, or `fallback` if it is absent. Throws COMMAND_LINE_INVALID. */
+/** Throws COMMAND_LINE_INVALID. */
 export function integerValue(context: AdminContext, short: string, fallback?: number): number {
   const text = optionalValue(context, short) ?? String(fallback);
   if (!/^[+-]?\d{1,19}$/.test(text))

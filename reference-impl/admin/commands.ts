@@ -42,7 +42,6 @@ import { updateSubGroup } from './commands/update-sub-group.ts';
 import { updateTopic } from './commands/update-topic.ts';
 import { addWritePerm, wipeWritePerm } from './commands/write-perm.ts';
 
-/** The mqadmin commands that are implemented. */
 export const adminCommands: readonly AdminCommand[] = [
   updateTopic,
   topicRoute,

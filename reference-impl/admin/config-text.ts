@@ -30,7 +30,6 @@ export async function updateConfigs(
   if (refused !== null) throw refused;
 }
 
-/** Formats the addresses as `[a, b]`, followed by the key and value that were set. */
 export function configUpdateText(context: AdminContext, addresses: readonly string[]): string {
   return `[${addresses.join(', ')}]\n${requiredValue(context, 'k')} : ${requiredValue(context, 'v')}\n`;
 }

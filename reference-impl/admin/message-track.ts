@@ -17,7 +17,7 @@ type TrackType =
   | 'CONSUME_BROADCASTING'
   | 'UNKNOWN';
 
-/** Formats one group's consumption state for a message, like `MessageTrack.toString`. */
+/** Mimics `MessageTrack.toString`. */
 function trackText(consumerGroup: string, trackType: TrackType, exceptionDesc: string | null): string {
   return `MessageTrack [consumerGroup=${consumerGroup}, trackType=${trackType}, exceptionDesc=${exceptionDesc}]`;
 }

@@ -6,7 +6,6 @@ export interface OptionSpec {
   readonly short: string;
   readonly long: string;
   readonly description: string;
-  /** False for a flag that takes no value. */
   readonly hasValue: boolean;
   readonly required: boolean;
   /** Exactly one option of the group must be given. */
@@ -24,7 +23,6 @@ export function requiredOption(short: string, long: string, description: string)
   return { short, long, description, hasValue: true, required: true };
 }
 
-/** `--name <arg>`, without a short name. */
 export function longOption(long: string, description: string): OptionSpec {
   return option(long, long, description);
 }
@@ -33,7 +31,6 @@ export function switchOption(short: string, long: string, description: string): 
   return { short, long, description, hasValue: false, required: false };
 }
 
-/** Options that every command accepts. */
 export const commonOptions: readonly OptionSpec[] = [
   switchOption('h', 'help', 'Print help'),
   option('n', 'namesrvAddr', "Name server address list, eg: '192.168.0.1:9876;192.168.0.2:9876'"),

@@ -7,7 +7,6 @@ import type { Release } from '../base/release.ts';
 import { createRemotingServer } from '../remoting/server.ts';
 import type { ExtFields, RemotingCommand, RemotingServer } from '../remoting/types.ts';
 
-/** A recorded request and its response. */
 interface RecordedAnswer {
   readonly address: string;
   readonly code: number;

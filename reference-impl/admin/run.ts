@@ -13,7 +13,6 @@ import { toolAccount, toolTls } from './credentials.ts';
 import { commonOptions, type OptionSpec, type OptionValues, parseOptions } from './options.ts';
 import { usageText } from './usage.ts';
 
-/** A command's standard output and standard error. */
 export interface AdminOutput {
   readonly out: (text: string) => void;
   readonly err: (text: string) => void;

@@ -10,7 +10,6 @@ const places = (broker: string, cluster: string): OptionSpec[] => [
   { ...option('c', 'clusterName', cluster), group: 'where' },
 ];
 
-/** The broker given by -b, or the brokers of the cluster given by -c. */
 async function addressesOf(context: AdminContext, ofCluster: typeof clusterAddresses): Promise<readonly string[]> {
   const address = optionalValue(context, 'b');
   return address === null ? await ofCluster(context, requiredValue(context, 'c')) : [address];
@@ -162,7 +161,6 @@ export const getAclConfig: AdminCommand = {
   },
 };
 
-/** Formats a value, printing arrays like Java lists. */
 function listText(value: unknown): string {
   return Array.isArray(value) ? `[${value.join(', ')}]` : String(value);
 }

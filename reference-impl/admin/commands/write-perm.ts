@@ -24,7 +24,6 @@ export const addWritePerm: AdminCommand = {
   run: (context) => everyNamesrv(context, 'add', (address, name) => context.operator.addWritePerm(address, name)),
 };
 
-/** Applies `change` on every NameServer, continuing past failures. */
 async function everyNamesrv(
   context: AdminContext,
   verb: 'wipe' | 'add',

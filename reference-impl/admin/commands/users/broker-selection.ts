@@ -2,7 +2,6 @@ import { clusterAddresses, clusterMasters } from '../../cluster.ts';
 import { type AdminContext, requiredValue, optionalValue } from '../../command.ts';
 import { option, type OptionSpec } from '../../options.ts';
 
-/** The options `-c` and `-b`, of which exactly one is required. */
 export function clusterOrBrokerOptions(cluster: string, broker: string): OptionSpec[] {
   return [
     { ...option('c', 'clusterName', cluster), group: 'where' },
@@ -33,7 +32,6 @@ export async function brokersToQuery(context: AdminContext): Promise<string[]> {
   return masters;
 }
 
-/** Splits a comma-separated list such as `Pub,Sub`. */
 export function splitCommaList(text: string): string[] {
   return text
     .split(',')

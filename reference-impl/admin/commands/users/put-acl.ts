@@ -40,7 +40,6 @@ function aclOptions(verb: 'create' | 'update') {
   ];
 }
 
-/** One entry for each resource, with the same actions, addresses and decision. */
 function aclOf(context: AdminContext): AclInfo {
   const sources = optionalValue(context, 'i');
   const entries = splitCommaList(requiredValue(context, 'r')).map((resource) => ({
