@@ -1,13 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { SwitchlabError, errorText } from './errors.ts';
 
-/** A parsed `host:port`. */
 export interface Endpoint {
   readonly host: string;
   readonly port: number;
 }
 
-/** Parses `host:port`; throws ADDRESS_ILLEGAL. */
+/** Throws ADDRESS_ILLEGAL. */
 export function parseAddress(address: string): Endpoint {
   const colon = address.lastIndexOf(':');
   const host = address.slice(0, colon).trim();
@@ -18,7 +17,6 @@ export function parseAddress(address: string): Endpoint {
   return { host, port };
 }
 
-/** Strips the brackets from an IPv6 host such as `[::1]`. */
 export function withoutBrackets(host: string): string {
   return host.replace(/^\[(.+)\]$/, '$1');
 }
@@ -48,7 +46,6 @@ export function isParsableAddress(address: string): boolean {
  * each directed link through its own proxy.
  */
 export interface AddressBook {
-  /** Returns the endpoint to connect to for a logical address. */
   dial(address: string): Endpoint;
 }
 
@@ -64,7 +61,6 @@ export function addressBook(entries: Readonly<Record<string, string>>): AddressB
   };
 }
 
-/** An address book without overrides. */
 export const directDial: AddressBook = addressBook({});
 
 /** Reads a JSON object that maps logical to dialled addresses. Throws ADDRESS_BOOK_ILLEGAL. */

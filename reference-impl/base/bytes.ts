@@ -13,7 +13,6 @@ export function writeInt64(view: DataView, offset: number, value: number): void 
   view.setUint32(offset + 4, value >>> 0);
 }
 
-/** A DataView over exactly the bytes of `bytes`. */
 export function viewOf(bytes: Uint8Array): DataView {
   return new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
 }

@@ -60,7 +60,6 @@ export interface Disk {
   makeDirectory(path: string): void;
   /** Renames atomically, replacing `to`. */
   rename(from: string, to: string): void;
-  /** Removes a file or directory tree, like `rm -rf`. */
   remove(path: string): void;
   /** Makes a directory's entries durable. */
   syncDirectory(path: string): void;

@@ -11,7 +11,6 @@ export function editDistance<T>(a: ArrayLike<T>, b: ArrayLike<T>, price: (one: T
   return row[b.length]!;
 }
 
-/** The Levenshtein distance between two strings. */
 export function stringEditDistance(a: string, b: string): number {
   return editDistance(a, b, (one, other) => (one === other ? 0 : 1));
 }

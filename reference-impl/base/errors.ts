@@ -77,7 +77,6 @@ export class SwitchlabError extends Error {
     return errorHints[this.code];
   }
 
-  /** Formats the message, remedy and code as one line. */
   describe(): string {
     // Messages from Node and RocketMQ lack a final full stop.
     const text = /[.!?]$/.test(this.message) ? this.message : `${this.message}.`;
@@ -85,7 +84,6 @@ export class SwitchlabError extends Error {
   }
 }
 
-/** The message of any thrown value, for a log line or a response remark. */
 export function errorText(thrown: unknown): string {
   if (thrown instanceof AggregateError && thrown.message === '') return thrown.errors.map(errorText).join(', ');
   return thrown instanceof Error ? thrown.message : String(thrown);

@@ -1,6 +1,5 @@
 import type { Disk, DiskFile } from './disk.ts';
 
-/** Creates a sparse file of `size` zeros and returns it open. */
 export function createSparse(disk: Disk, path: string, size: number): DiskFile {
   const file = disk.open(path, 'w+');
   try {
@@ -51,7 +50,6 @@ export function zeroLeftovers(file: DiskFile, from: number, to: number, zerosEno
   return end > from;
 }
 
-/** Makes the content of a file durable, off the event loop. */
 export function datasync(file: DiskFile): Promise<void> {
   return new Promise((resolve, reject) => {
     file.datasync((error) => (error === null ? resolve() : reject(error)));

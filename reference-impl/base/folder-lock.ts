@@ -16,7 +16,6 @@ const attemptsMax = 3;
 /** Whether the kernel releases the socket name when its process exits (abstract sockets and named pipes). */
 const isKernelName = process.platform === 'linux' || process.platform === 'win32';
 
-/** An exclusive lock on a folder. */
 export interface FolderLock {
   /** Idempotent. */
   release(): Promise<void>;

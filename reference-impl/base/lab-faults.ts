@@ -26,7 +26,6 @@ interface Slowness {
   stall(): number;
 }
 
-/** Delays or stalls every flush of `disk`. */
 function slowDown(slowness: Slowness, disk: Disk): void {
   const open = disk.open.bind(disk);
   const syncDirectory = disk.syncDirectory.bind(disk);
@@ -73,7 +72,6 @@ function moveBy(aheadMs: () => number, clock: Clock): void {
   };
 }
 
-/** Reads a number from a file. A missing file gives 0. */
 export function readNumberFile(file: string): number {
   if (!existsSync(file)) return 0;
   try {

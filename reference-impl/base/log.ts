@@ -1,6 +1,5 @@
 import pino from 'pino';
 
-/** A structured logger. `child` returns a logger that adds fields to every line. */
 export interface Log {
   debug(fields: object, text: string): void;
   info(fields: object, text: string): void;
@@ -21,7 +20,6 @@ export function createLog(name: string, level: 'debug' | 'info' | 'warn' | 'erro
   );
 }
 
-/** A logger that discards everything. */
 export const silentLog: Log = {
   debug() {},
   info() {},

@@ -36,14 +36,12 @@ export class OpenFiles {
     this.#grown.add(directory);
   }
 
-  /** Returns and clears the directories that need a sync. */
   takeUnsyncedDirectories(): string[] {
     const directories = [...this.#grown];
     this.#grown.clear();
     return directories;
   }
 
-  /** Syncs the directories in which files were created. */
   syncDirectories(): void {
     for (const directory of this.takeUnsyncedDirectories()) this.disk.syncDirectory(directory);
   }

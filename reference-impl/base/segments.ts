@@ -11,7 +11,6 @@ export function segmentPath(folder: string, startOffset: number): string {
   return join(folder, String(startOffset).padStart(20, '0'));
 }
 
-/** One segment file. */
 export class Segment {
   readonly path: string;
   readonly startOffset: number;
@@ -71,7 +70,6 @@ export class Segments {
     return this.#all.at(-1);
   }
 
-  /** The segment that contains `position`. */
   at(position: number): Segment | undefined {
     const first = this.#all[0];
     return first && this.#all[Math.floor((position - first.startOffset) / this.segmentSize)];
@@ -162,7 +160,6 @@ export class Segments {
     this.#files.syncDirectories();
   }
 
-  /** The synchronous version of `sync`. */
   syncNow(): void {
     for (const { file } of this.takeUnsynced()) file.sync();
     this.#files.syncDirectories();
