@@ -9,7 +9,6 @@ import { testBrokerSettings } from '../broker/lab.ts';
 
 const bin = fileURLToPath(new URL('mqbroker.ts', import.meta.url));
 
-/** A broker child process. `lines` collects its standard output. */
 export class BrokerProcess implements AsyncDisposable {
   readonly child: ChildProcess;
   readonly lines: string[] = [];
@@ -39,7 +38,6 @@ export class BrokerProcess implements AsyncDisposable {
   }
 }
 
-/** Writes the config file of a small broker with its store in `folder`, and returns the path. */
 export async function writeBrokerConfigFile(folder: string, more: Record<string, string> = {}): Promise<string> {
   const settings = { ...(await testBrokerSettings(join(folder, 'store'))), ...more };
   const file = join(folder, 'broker.conf');

@@ -39,7 +39,7 @@ export function usage(program: string): string {
 ${' '.repeat(30)}${Object.keys(labDefects).join(`\n${' '.repeat(30)}`)}`;
 }
 
-/** Parses the arguments after the program name. Throws COMMAND_LINE_INVALID. */
+/** `args` excludes the program name. Throws COMMAND_LINE_INVALID. */
 export function parseCommandLine(args: readonly string[]): CommandLine {
   const values = parse(args.map(expandPrefix));
   return {

@@ -87,7 +87,6 @@ for (const [release, flushDiskType] of testVariants([
   });
 }
 
-/** Counts the messages in the four queues of topic T. */
 async function queued(client: RemotingClient, address: string): Promise<number> {
   let count = 0;
   for (let queueId = 0; queueId < 4; queueId++) {
@@ -97,7 +96,6 @@ async function queued(client: RemotingClient, address: string): Promise<number> 
   return count;
 }
 
-/** Sends sequentially until the broker rejects a message. Returns all responses. */
 async function sendUntilRefused(client: RemotingClient, address: string): Promise<RemotingCommand[]> {
   const answers: RemotingCommand[] = [];
   do {

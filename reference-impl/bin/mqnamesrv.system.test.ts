@@ -47,7 +47,6 @@ class Process {
     return { code: this.#child.exitCode, out: this.out, err: this.err };
   }
 
-  /** Resolves with the addresses in the ready line. Rejects if the process exits before printing it. */
   async ready(): Promise<Record<string, string>> {
     for (;;) {
       const line = /^ready (.*)$/m.exec(this.out);

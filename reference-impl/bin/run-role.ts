@@ -19,7 +19,6 @@ import { type CommandLine, parseCommandLine, usage } from './command-line.ts';
 
 type RoleName = 'mqnamesrv' | 'mqcontroller' | 'mqbroker';
 
-/** The arguments with which a server role is started. */
 export interface RoleContext<C> {
   readonly config: Readonly<C>;
   readonly release: Release;
@@ -37,7 +36,6 @@ export interface RoleContext<C> {
  */
 export interface RoleProgram<C extends object, F extends object = C> {
   readonly name: RoleName;
-  /** Every key that the file of this role may set. */
   readonly fileKeys: KeyTable;
   /** The key that holds the -c path, to which config updates are saved. A controller has none. */
   readonly configFileKey?: string;
@@ -47,7 +45,6 @@ export interface RoleProgram<C extends object, F extends object = C> {
   config(release: Release, given: Partial<F>): Readonly<C>;
   /** The configuration classes that -p prints, in order, each with its values. */
   printed(config: Readonly<C>): readonly (readonly [table: KeyTable, values: Readonly<Record<string, unknown>>])[];
-  /** The keys that -m prints. */
   readonly importantKeys?: readonly string[];
   /** Warnings about settings that are valid but leave the server unusable. */
   warnings?(config: Readonly<C>): readonly SwitchlabError[];
@@ -154,7 +151,6 @@ function requireHome(home: unknown): void {
   throw new SwitchlabError('ROCKETMQ_HOME_MISSING', text);
 }
 
-/** The `name=value` lines for -p, or for -m if the role supports it. */
 function configText<C extends object, F extends object>(
   program: RoleProgram<C, F>,
   line: CommandLine,

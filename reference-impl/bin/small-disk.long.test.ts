@@ -42,7 +42,6 @@ interface Sample {
   readonly files: number;
 }
 
-/** Returns the number of files under a folder and their disk usage. */
 function filesIn(folder: string): { readonly count: number; readonly bytes: number } {
   let count = 0;
   let bytes = 0;
@@ -117,7 +116,6 @@ class Traffic {
     }
   }
 
-  /** Returns the offset for the next pull. */
   async #pull(queueId: number, offset: number): Promise<number> {
     const { code, extFields, body } = await this.#ask(RequestCode.PULL_MESSAGE, pullFields('T', queueId, offset));
     const next = Number(extFields!.nextBeginOffset);
@@ -163,7 +161,6 @@ class Traffic {
   }
 }
 
-/** Runs this file with TMPDIR on a new tmpfs. */
 function runOnSmallDisk(t: TestContext): void {
   const disk = mkdtempSync(join(tmpdir(), 'small-disk-'));
   t.after(() => rmSync(disk, { recursive: true }));

@@ -60,7 +60,6 @@ function tryDecode(bytes: Buffer): RemotingCommand | null {
   }
 }
 
-/** Boundary and malformed values to put into request fields. */
 const oddValues = [
   '',
   ' ',
@@ -103,7 +102,6 @@ export class RequestFuzzer {
     });
   }
 
-  /** Corrupts a frame by truncating it, or by deleting, duplicating or flipping bytes. */
   brokenBytes(frame: Buffer): Buffer {
     const at = this.#random.int(frame.length);
     const length = this.#random.int(8);

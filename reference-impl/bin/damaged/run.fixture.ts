@@ -10,9 +10,7 @@ import { RawConnection } from './raw-connection.fixture.ts';
 import { fuzzingAccount, recordedRequests, RequestFuzzer } from './requests.fixture.ts';
 import type { FuzzedRole } from './server.fixture.ts';
 
-/** The result of sending fuzzed requests to the servers. */
 export interface FuzzResult {
-  /** The servers' error log lines. */
   readonly errors: readonly string[];
   readonly exitCode: number | null;
   readonly slowestProbeMs: number;
