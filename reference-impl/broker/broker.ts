@@ -32,7 +32,6 @@ export interface Broker {
   readonly release: Release;
   readonly log: Log;
   readonly clock: Clock;
-  /** The folder in which the broker's tables are saved. */
   readonly folder: ConfigFolder;
   /** The current settings, which UPDATE_BROKER_CONFIG can change. */
   readonly config: Readonly<BrokerConfig>;
@@ -71,7 +70,6 @@ export interface Broker {
   readonly access: readonly AccessControl[];
 }
 
-/** Handlers by request code. */
 export type Handlers = Readonly<Record<number, RequestHandler>>;
 
 export function isSlave(broker: Broker): boolean {

@@ -5,7 +5,6 @@ const page = {
   new: 'https://rocketmq.apache.org/docs/bestPractice/06FAQ',
 } as const;
 
-/** Appends the FAQ link with which Apache RocketMQ ends many remarks. */
 export function withFaq(text: string, release: Release): string {
   return `${text}\nSee ${page[release]} for further details.`;
 }

@@ -103,7 +103,6 @@ export async function testBrokerSettings(storePathRootDir: string): Promise<Part
   };
 }
 
-/** The header fields of a SEND_MESSAGE_V2 request. */
 export function sendFields(topic: string, properties: string, { queueId = 0, more = {} }: SendOptions): ExtFields {
   const header = {
     producerGroup: 'PG',
@@ -123,7 +122,6 @@ export function sendFields(topic: string, properties: string, { queueId = 0, mor
   return { ...encodeSendMessageV2(header, 'broker-a'), ...more };
 }
 
-/** The header fields of a PULL_MESSAGE request. */
 export function pullFields(topic: string, queueId: number, offset: number, more: ExtFields = {}): ExtFields {
   return {
     consumerGroup: 'CG',
@@ -141,7 +139,6 @@ export function pullFields(topic: string, queueId: number, offset: number, more:
   };
 }
 
-/** Polls until `condition` holds. After `deadlineMs`, throws with the text from `describe`. */
 export async function until(
   condition: () => boolean | Promise<boolean>,
   describe: () => string,

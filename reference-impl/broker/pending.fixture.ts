@@ -62,10 +62,7 @@ export function expectedStore(name: string): ExpectedStore {
   return JSON.parse(readFileSync(new URL(`${name}.expected.json`, golden), 'utf8')) as ExpectedStore;
 }
 
-/**
- * Unpacks a store and returns its root folder.
- * @param withWheel if false, omit `timerwheel`, so that the broker must rebuild it
- */
+/** @param withWheel if false, omit `timerwheel`, so that the broker must rebuild it */
 export function unpackPendingStore(t: TestContext, name: string, withWheel = true): string {
   const folder = temporaryFolder(t);
   execFileSync('tar', ['-xzf', new URL(`${name}.tar.gz`, golden).pathname, '-C', folder]);
@@ -79,7 +76,6 @@ export function unpackPendingStore(t: TestContext, name: string, withWheel = tru
   return root;
 }
 
-/** A test broker running on one of the golden stores with pending messages. */
 export interface PendingStoreBroker extends AsyncDisposable {
   readonly lab: TestBroker;
   /** A manual clock that starts at the snapshot time. */
@@ -117,7 +113,6 @@ export async function startPendingStoreBroker(
   return { lab, clock: held, expected, added, [Symbol.asyncDispose]: () => lab[Symbol.asyncDispose]() };
 }
 
-/** Counts the messages by their KEYS property. */
 export function countKeys(messages: readonly StoredMessage[]): Map<string, number> {
   const counts = new Map<string, number>();
   for (const { properties } of messages) {

@@ -22,7 +22,6 @@ function readJson(name: string): unknown {
   return JSON.parse(readFileSync(new URL(name, golden), 'utf8'));
 }
 
-/** Opens a store left by an Apache broker. */
 async function pendingStore(t: TestContext, name: string): Promise<{ store: MessageStore; root: string }> {
   const root = unpackPendingStore(t, name);
   const store = await openStore(storeOptions(root, pendingStoreSizes));

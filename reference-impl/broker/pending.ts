@@ -6,7 +6,6 @@ import type { MessageStore } from '../store/types.ts';
 import type { Broker } from './broker.ts';
 import type { OffsetTable } from './offsets/offset-table.ts';
 
-/** Counts the timer messages and POP checkpoints that are pending in an open store. */
 export function countPendingInStore(
   store: MessageStore,
   offsets: OffsetTable,

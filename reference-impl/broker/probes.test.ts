@@ -67,7 +67,6 @@ function fieldNames(command: RemotingCommand): string[] {
   return Object.keys(command.extFields ?? {}).toSorted();
 }
 
-/** A request, and its expected response code in each release. */
 type Row = readonly [what: string, code: number, fields: ExtFields, old: number, new_: number, remark?: string];
 
 const queue = (topic: string, more: ExtFields = {}): ExtFields => ({ topic, queueId: '0', ...more });

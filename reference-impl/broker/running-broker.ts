@@ -70,7 +70,6 @@ export class RunningBroker {
     ];
   }
 
-  /** The number of sends that await their response. */
   get waitingSends(): number {
     return this.#sendPath.acknowledgements.size;
   }

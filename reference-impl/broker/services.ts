@@ -9,14 +9,13 @@ import type { BrokerService } from './service.ts';
 import { timerRequests } from './timer/timer-requests.ts';
 import { transactionService } from './transactions/transaction-service.ts';
 
-/** The parts of the broker that its services use. */
 export interface ServiceDependencies {
   readonly broker: Broker;
   readonly sendPath: SendPath;
   readonly pullPath: PullPath;
 }
 
-/** Creates a broker's services, in start order. */
+/** The services are in start order. */
 export function brokerServices({ broker, sendPath, pullPath }: ServiceDependencies): readonly BrokerService[] {
   const shared = [
     transactionService(broker, sendPath),

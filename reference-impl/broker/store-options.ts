@@ -5,7 +5,7 @@ import type { Release } from '../base/release.ts';
 import type { BrokerConfig } from '../config/broker.ts';
 import type { DLedgerPaths, QueueType, StoreOptions } from '../store/types.ts';
 
-/** Builds a broker's store options. Settings that can change at runtime are getters. */
+/** Settings that can change at runtime are getters. */
 export function storeOptions(
   config: () => Readonly<BrokerConfig>,
   release: Release,

@@ -53,7 +53,6 @@ export function replayer(
   };
 }
 
-/** Reads the next response, skipping requests from the broker. */
 async function answerOn(socket: Socket): Promise<RemotingCommand> {
   const frames = new FrameSplitter();
   for (;;) {

@@ -34,7 +34,6 @@ function asUser(t: TestContext, lab: TestBroker, username: string) {
     client.invoke(lab.address, { code, extFields, body: body && Buffer.from(JSON.stringify(body)) }, 10_000);
 }
 
-/** Creates a user that may perform `actions` on each of the comma-separated resources. */
 async function addUser(
   ask: ReturnType<typeof asUser>,
   username: string,

@@ -11,7 +11,6 @@ export interface ClientChannel {
   lastUpdateMs: number;
 }
 
-/** A client's identity, as given by its heartbeats. */
 export type ClientIdentity = Omit<ClientChannel, 'lastUpdateMs'>;
 
 /** Interval of the scan for clients that have been silent for `channelExpiredTimeout`. */

@@ -53,7 +53,6 @@ export class Clients {
     this.producers = new ProducerRegistry(release);
   }
 
-  /** @param listener called with a consumer group whose last member has left */
   onGroupLeft(listener: (group: string) => void): void {
     this.#groupLeft = listener;
   }
@@ -74,7 +73,6 @@ export class Clients {
     return this.consumers.get(group)?.subscriptions.get(topic) ?? this.requested.get(group, topic);
   }
 
-  /** Whether `group` is online with subscriptions, none of which is for `topic`. */
   isUnsubscribed(group: string, topic: string): boolean {
     const count = this.consumers.get(group)?.subscriptions.size ?? 0;
     return count > 0 && this.subscriptionOf(group, topic) === undefined;

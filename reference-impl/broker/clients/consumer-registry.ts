@@ -3,7 +3,6 @@ import { type ClientChannel, type ClientIdentity, renewChannel } from './channel
 import type { ConsumerData } from './heartbeat.ts';
 import type { SubscriptionData } from './subscription.ts';
 
-/** A consumer group with online members. */
 export interface ConsumerGroup {
   readonly groupName: string;
   consumeType: string;
@@ -54,7 +53,6 @@ export class ConsumerRegistry {
     return left;
   }
 
-  /** Connections with no heartbeat since `sinceMs`. */
   expired(sinceMs: number): Connection[] {
     return expiredConnections(this.#groups.values(), sinceMs);
   }
@@ -76,7 +74,6 @@ export class ConsumerRegistry {
   }
 }
 
-/** Connections of `groups` whose last heartbeat came before `sinceMs`. */
 export function expiredConnections(
   groups: Iterable<{ channels: Map<Connection, ClientChannel> }>,
   sinceMs: number,

@@ -7,7 +7,6 @@ import type { RemotingClient } from '../../remoting/types.ts';
 import type { TestBroker } from '../lab.ts';
 import { subscriptionFields, parseSubscription } from './subscription.ts';
 
-/** Builds the heartbeat body of a consumer in group `G`. */
 export function heartbeatBody(
   clientID: string,
   topics: readonly string[],
@@ -28,7 +27,7 @@ export function heartbeatBody(
   return JSON.stringify({ clientID, consumerDataSet: [consumer], producerDataSet: [{ groupName: 'PG' }] });
 }
 
-/** Creates a consumer with its own connection. `seen.notified` counts its change notifications. */
+/** The consumer has its own connection. `seen.notified` counts its change notifications. */
 export function testConsumer(lab: TestBroker, release: Release) {
   const client: RemotingClient = createRemotingClient({ release, log: silentLog, addressBook: directDial });
   const seen = { notified: 0 };

@@ -25,7 +25,7 @@ export interface Heartbeat {
   readonly withoutSub: boolean;
 }
 
-/** Decodes a heartbeat's body; throws BODY_MALFORMED. */
+/** Throws BODY_MALFORMED. */
 export function readHeartbeat(body: Buffer | null, release: Release = 'new'): Heartbeat {
   if (body === null) throw new SwitchlabError('BODY_MALFORMED', 'A heartbeat without a body.');
   const fields = parseFields(body, 'HeartbeatData');

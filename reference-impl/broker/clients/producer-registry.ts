@@ -18,7 +18,6 @@ export class ProducerRegistry {
     this.#release = release;
   }
 
-  /** A group's members, or undefined if the group is unknown. */
   get(group: string): readonly ClientChannel[] | undefined {
     const known = this.#groups.get(group);
     return known && [...known.channels.values()];
@@ -28,7 +27,6 @@ export class ProducerRegistry {
     return Array.from(this.#groups, ([group, { channels }]) => [group, [...channels.values()]]);
   }
 
-  /** The connection of an online producer in any group. */
   connectionOf(clientId: string): Connection | null {
     return this.#connections.get(clientId) ?? null;
   }
@@ -44,7 +42,6 @@ export class ProducerRegistry {
     this.#connections.set(identity.clientId, identity.connection);
   }
 
-  /** Removes a producer from a group, and the group if it becomes empty. */
   unregister(group: string, connection: Connection): void {
     this.#remove(group, connection);
     if (this.#groups.get(group)?.channels.size === 0) this.#groups.delete(group);
@@ -59,7 +56,6 @@ export class ProducerRegistry {
     if (!isElsewhere && this.#connections.get(clientId) === connection) this.#connections.delete(clientId);
   }
 
-  /** Removes a closed connection from all groups. */
   drop(connection: Connection): void {
     for (const group of this.#groups.keys()) {
       if (this.#release === 'new') this.unregister(group, connection);

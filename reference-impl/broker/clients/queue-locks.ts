@@ -91,7 +91,6 @@ export function readLockRequest(body: Buffer | null, code: 41 | 42): LockRequest
   };
 }
 
-/** Decodes the response to LOCK_BATCH_MQ. */
 export function readLockedQueues(body: Buffer | null): MessageQueue[] {
   return readQueues(parseFields(body, 'LockBatchResponseBody').lockOKMQSet);
 }

@@ -12,7 +12,7 @@ interface Requested {
 export class RequestedSubscriptions {
   readonly #groups = new Map<string, Map<string, Requested>>();
 
-  /** Records the subscription of a request. An invalid one is ignored. */
+  /** An invalid subscription is ignored. */
   note(group: string, topic: string, expression: string | null, expressionType: string | null, nowMs: number): void {
     const topics = this.#groups.get(group) ?? new Map<string, Requested>();
     const known = topics.get(topic);
@@ -30,7 +30,6 @@ export class RequestedSubscriptions {
     return this.#groups.get(group)?.get(topic)?.data;
   }
 
-  /** Drops the subscriptions that no request has used since `sinceMs`. */
   expire(sinceMs: number): void {
     for (const [group, topics] of this.#groups) {
       for (const [topic, { atMs }] of topics) if (atMs < sinceMs) topics.delete(topic);

@@ -46,7 +46,6 @@ export class StrictLocks {
     });
   }
 
-  /** Unlocks here and on the other replicas. */
   async unlock(request: LockRequest): Promise<void> {
     const { config, locks, remotingClient } = this.#options;
     locks.unlock(request);
@@ -92,7 +91,6 @@ export class StrictLocks {
   }
 }
 
-/** The request body that is forwarded to the other replicas. */
 function bodyOf({ clientId, consumerGroup, mqSet }: LockRequest): Buffer {
   return Buffer.from(writeFastjson({ clientId, consumerGroup, mqSet, onlyThisBroker: true }));
 }

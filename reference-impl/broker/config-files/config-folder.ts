@@ -28,7 +28,6 @@ export class ConfigFolder {
     return new ConfigFile(this.path(name), this.log, this.disk);
   }
 
-  /** Creates the initial version of a table. */
   newVersion(): TableVersion {
     return new TableVersion(this.clock);
   }

@@ -27,7 +27,6 @@ export class TableVersion implements DataVersion {
     this.timestamp = timestamp;
   }
 
-  /** A snapshot of the current version. */
   copy(): DataVersion {
     const { counter, stateVersion, timestamp } = this;
     return { counter, stateVersion, timestamp };
@@ -37,7 +36,6 @@ export class TableVersion implements DataVersion {
     return sameDataVersion(this, other);
   }
 
-  /** The JSON fields that `release` writes. */
   fields(release: Release): object {
     return dataVersionFields(this, release);
   }

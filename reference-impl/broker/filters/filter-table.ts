@@ -84,7 +84,6 @@ export class FilterTable {
     this.#leave(group, (topic) => !subscribed.has(topic));
   }
 
-  /** Marks a group's filters as dead after its last consumer has left. */
   groupLeft(group: string): void {
     this.#leave(group, () => true);
   }

@@ -24,7 +24,6 @@ export function requestedFilter(broker: Broker, subscription: SubscriptionData):
   }
 }
 
-/** The filter that the group's heartbeats registered. */
 export function registeredFilter(broker: Broker, pull: PullRequest, subscription: SubscriptionData): Filtered {
   if (isTagType(subscription.expressionType)) return { filter: subscriptionFilter(subscription) };
   const { topic, consumerGroup, subVersion } = pull;

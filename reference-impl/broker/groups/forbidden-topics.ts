@@ -2,7 +2,6 @@
 import { fieldsOf, numberField } from '../../remoting/bodies/fields.ts';
 import { Perm } from '../topics/topic-config.ts';
 
-/** The topics that each group is forbidden to read. */
 export class ForbiddenTopics {
   #groups = new Map<string, Map<string, number>>();
 

@@ -11,7 +11,6 @@ import type { Broker, Handlers } from '../broker.ts';
 import { AttributeRefusal, alterAttributes, groupAttributes } from '../topics/attributes.ts';
 import { type GroupConfig, groupConfigFields, readGroupConfig } from './group-config.ts';
 
-/** Handlers for admin requests about consumer groups. */
 export function groupHandlers(broker: Broker): Handlers {
   const shared: Handlers = {
     [RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP]: (request) => {

@@ -1,4 +1,3 @@
-/** The name prefix of the brokers' internal groups. */
 export const systemGroupPrefix = 'CID_RMQ_SYS_';
 
 /** Groups that a broker creates at startup if they are missing. */

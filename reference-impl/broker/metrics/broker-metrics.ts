@@ -42,7 +42,7 @@ const sends: ReadonlySet<number> = new Set([
 ]);
 const realTopic = propertyPattern(PropertyName.REAL_TOPIC);
 
-/** Creates the metrics if the Prometheus exporter is enabled. Otherwise returns null, and nothing is counted. */
+/** Returns null unless the Prometheus exporter is enabled. */
 export function brokerMetrics(release: Release, sources: MetricsSources): BrokerMetrics | null {
   return release === 'new' && sources.config.metricsExporterType === 'PROM' ? new BrokerMetrics(sources) : null;
 }
@@ -169,7 +169,6 @@ export class BrokerMetrics implements StatsListener, ExportedMetrics {
     }
   }
 
-  /** Truncates a family to the cardinality limit. */
   #limited(family: MetricFamily): MetricFamily {
     const { type, series } = family;
     return type === 'histogram' || series.length < this.#seriesMax

@@ -12,7 +12,6 @@ const consumeModes: Readonly<Record<string, string>> = {
   CONSUME_POP: 'pop',
 };
 
-/** Gauges of online clients, by language and version. */
 export function clientConnections({ producers, consumers }: Clients, system: SystemNames): MetricFamily[] {
   const kind = ['language', 'version', 'protocol_type'];
   const ofProducers = countTable(kind);

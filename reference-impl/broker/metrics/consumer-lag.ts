@@ -25,7 +25,6 @@ const gauges = [
   ['rocketmq_consumer_ready_messages', 'ready'],
 ] as const;
 
-/** Computes the consumer lag gauges. Called on each scrape. */
 export function consumerLag(broker: Broker, inFlight: InFlight, system: SystemNames): MetricFamily[] {
   const nowMs = broker.clock.nowMs();
   const series = gauges.map((): Series<number>[] => []);

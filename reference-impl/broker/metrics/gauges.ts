@@ -18,10 +18,7 @@ function gauge(name: string, series: readonly Series<number>[]): MetricFamily {
 
 const one = (name: string, value: number, labels: Labels = {}) => gauge(name, [{ labels, value }]);
 
-/**
- * Gauges of the broker, its store and its timer.
- * @param waitingSends the number of sends that await their response
- */
+/** @param waitingSends the number of sends that await their response */
 export function brokerGauges(broker: Broker, waitingSends: number): MetricFamily[] {
   const { config, topics, groups } = broker;
   const idle = processors.map((processor) => ({ labels: { processor }, value: 0 }));
@@ -86,7 +83,6 @@ function ofTimer({ store, timer, config, clock }: Broker): MetricFamily[] {
   ];
 }
 
-/** Gauges of how far the POP revive service lags behind its queues. */
 function ofRevival({ store, offsets, config, clock }: Broker): MetricFamily[] {
   const topic = REVIVE_TOPIC_PREFIX + config.brokerClusterName;
   const queues = Array.from({ length: config.reviveQueueNum }, (_, queueId) => {

@@ -16,7 +16,6 @@ export type ResponseListener = (
   wasHeld: boolean,
 ) => void;
 
-/** A connection wrapper that measures request latency. */
 export class MeasuredConnection extends RewritingConnection {
   readonly isForwarded: boolean;
   readonly #answered: ResponseListener;

@@ -3,7 +3,6 @@ import { propertyOf, propertyPattern } from '../../message/properties.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import type { RemotingCommand } from '../../remoting/types.ts';
 
-/** Values of the label `message_type`. */
 export const messageTypes = ['normal', 'fifo', 'delay', 'transaction'] as const;
 /** An index into `messageTypes`. */
 export type MessageType = 0 | 1 | 2 | 3;

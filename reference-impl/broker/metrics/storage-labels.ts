@@ -1,4 +1,3 @@
-/** The constant labels of storage metrics. */
 export const storageLabels = {
   names: ['storage_type', 'storage_medium'],
   values: ['local', 'disk'],

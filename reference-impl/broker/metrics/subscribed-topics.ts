@@ -5,7 +5,6 @@ import { retryTopicsToRead } from '../pop/retry-topic.ts';
 import { Perm } from '../topics/topic-config.ts';
 import { RETRY_PREFIX } from '../topics/topic-name.ts';
 
-/** A topic that a consumer group reads. */
 export interface SubscribedTopic {
   readonly group: string;
   readonly topic: string;

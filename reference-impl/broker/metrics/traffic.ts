@@ -43,7 +43,6 @@ export class TrafficMetrics {
     this.#popBytes = countTable(popLabels, seriesMax);
   }
 
-  /** Counts `count` messages, totalling `bytes`, that were stored together. */
   in(topic: string, type: MessageType, count: number, bytes: number): void {
     const { messages, bytes: total, sizes } = this.#in.get(topic)?.[type] ?? this.#openIn(topic, type);
     messages.value += count;
@@ -57,10 +56,6 @@ export class TrafficMetrics {
     total.value += bytes;
   }
 
-  /**
-   * Counts messages delivered by POP.
-   * @param isRetry whether they come from the retry topic
-   */
   popped(topic: string, group: string, isRetry: boolean, count: number, bytes: number): void {
     const labels = [topic, group, this.#isSystem(topic, group), String(isRetry)];
     this.#popMessages.at(...labels).value += count;

@@ -9,7 +9,6 @@ export interface RequestInstrumentation {
   guard(guard: RequestGuard | null, handlers: Handlers): RequestGuard;
 }
 
-/** The parts of the broker's metrics that its ports use. */
 export interface ExportedMetrics {
   readonly requests: RequestInstrumentation;
   /**

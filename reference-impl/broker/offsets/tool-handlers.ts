@@ -6,7 +6,6 @@ import type { ExtFields, ResponseInit } from '../../remoting/types.ts';
 import { jsonResponse } from '../answers.ts';
 import type { Broker, Handlers } from '../broker.ts';
 
-/** Handlers for the admin requests that compare and clone group offsets. */
 export function offsetToolHandlers(broker: Broker): Handlers {
   return {
     [RequestCode.QUERY_CORRECTION_OFFSET]: ({ extFields }) => correctionOffsets(broker, extFields),

@@ -15,7 +15,6 @@ import { consumerStatus } from './consumer-status.ts';
 
 const forwardTimeoutMs = 10_000;
 
-/** Handlers for admin requests about connected clients. */
 export function connectionHandlers(broker: Broker): Handlers {
   const shared: Handlers = {
     [RequestCode.GET_CONSUMER_CONNECTION_LIST]: ({ extFields }) => consumers(broker, extFields),
@@ -37,7 +36,6 @@ export function connectionHandlers(broker: Broker): Handlers {
   };
 }
 
-/** Responds with a group's subscription to a topic, which is omitted if unknown. */
 function subscription({ clients }: Broker, extFields: ExtFields | null): ResponseInit {
   const group = required(extFields?.group ?? null, 'group');
   const topic = required(extFields?.topic ?? null, 'topic');
@@ -69,7 +67,6 @@ function producers(broker: Broker, extFields: ExtFields | null): ResponseInit {
   return { code: ResponseCode.SYSTEM_ERROR, remark: `the producer group[${group}] not exist` };
 }
 
-/** Forwards the request to the named consumer, and relays its response. */
 async function forward(broker: Broker, request: RemotingCommand): Promise<ResponseInit> {
   const header = decodeHeader(getConsumerRunningInfo.request, request.extFields);
   const group = required(header.consumerGroup, 'consumerGroup');

@@ -4,7 +4,6 @@ import { JavaDouble } from '../../base/fastjson-writer.ts';
 import type { Broker } from '../broker.ts';
 import type { MessageQueue } from '../clients/queue-locks.ts';
 
-/** A group's progress in one queue. */
 export interface OffsetWrapper {
   readonly brokerOffset: number;
   readonly consumerOffset: number;

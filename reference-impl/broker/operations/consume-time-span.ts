@@ -7,7 +7,6 @@ import { jsonResponse, topicNotExist } from '../answers.ts';
 import type { Broker } from '../broker.ts';
 import { messageQueue } from './consume-stats.ts';
 
-/** Responds with the time range of each queue's messages, and the group's delay in it. */
 export function consumeTimeSpan(broker: Broker, extFields: ExtFields | null): ResponseInit {
   const name = required(extFields?.topic ?? null, 'topic');
   const topic = broker.topics.get(name);

@@ -46,14 +46,12 @@ const rows: readonly SettingCase[] = [
 
 const keysOf = (lines: string) => Array.from(lines.matchAll(/^\w+/gm), ([key]) => key);
 
-/** Returns `key=value` lines with the current values of these keys. */
 async function linesNow(lab: TestBroker, keys: readonly string[]): Promise<string> {
   const shown = (await lab.ask(RequestCode.GET_BROKER_CONFIG)).body!.toString();
   return keys.map((key) => new RegExp(`^${key}=.*$`, 'm').exec(shown)![0]).join('\n');
 }
 
 for (const { at = 'new', given = '', set, look, before, now } of rows) {
-  // The retention cases are the slowest, so they run only in the full test run.
   const options = at === 'small' ? onlyInFullRun : {};
   test(`${at}: ${set.replaceAll('\n', ', ')} takes effect without a restart`, options, async () => {
     const lab = await sharedBroker(at);

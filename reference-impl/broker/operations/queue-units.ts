@@ -16,7 +16,6 @@ import { subscriptionFields } from '../clients/subscription.ts';
 const queueUnitsMax = 1024;
 const messageBytesMax = 64 * 1024 * 1024;
 
-/** Responds with a consume queue's entries from an index onward. */
 export function queryQueueEntries(broker: Broker, extFields: ExtFields | null): ResponseInit {
   const { store } = broker;
   const header = decodeHeader(queryConsumeQueue.request, extFields);

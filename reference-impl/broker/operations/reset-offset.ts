@@ -11,7 +11,6 @@ import { type Broker, type Handlers, isSlave } from '../broker.ts';
 import { jsonResponse, topicNotExist, unsetRemark } from '../answers.ts';
 import { messageQueue } from './consume-stats.ts';
 
-/** `LanguageCode` of C++. */
 const languageCpp = 1;
 /** The ordinal of 3.0.7, the first client version that supports offset resets. */
 const resettableVersion = 28;

@@ -15,7 +15,6 @@ export function runtimeInfoHandlers(broker: Broker, acknowledgements: Acknowledg
   };
 }
 
-/** The broker's runtime statistics, under the keys that mqadmin expects. */
 export function runtimeInfo(broker: Broker, acknowledgements: Acknowledgements): Record<string, string> {
   const values = {
     ...identity(broker),
@@ -158,7 +157,6 @@ function capacity(path: string): { total: number; free: number; usable: number; 
   }
 }
 
-/** The used fraction, rounded up to a whole percent. */
 function usedShare(used: number, total: number): number {
   return Math.ceil((used * 100) / total) / 100;
 }

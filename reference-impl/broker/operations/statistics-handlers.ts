@@ -14,7 +14,6 @@ import { jsonResponse, topicNotExist } from '../answers.ts';
 import { consumeStats, messageQueue } from './consume-stats.ts';
 import { consumeTimeSpan } from './consume-time-span.ts';
 
-/** Handlers for admin requests for topic, group and broker statistics. */
 export function statisticsHandlers(broker: Broker): Handlers {
   const shared: Handlers = {
     [RequestCode.GET_TOPIC_STATS_INFO]: ({ extFields }) => topicStats(broker, extFields),

@@ -32,7 +32,6 @@ export interface CheckPoint extends BatchKey {
   readonly acknowledged: readonly number[];
 }
 
-/** Acknowledges some messages of a popped batch. */
 export interface Acknowledgement extends BatchKey {
   readonly offsets: readonly number[];
 }

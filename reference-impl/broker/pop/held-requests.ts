@@ -2,7 +2,6 @@ import type { Clock, Timer } from '../../base/clock.ts';
 import type { DispatchEvent, MessageFilter, MessageStore } from '../../store/types.ts';
 import { retryTopic } from './retry-topic.ts';
 
-/** The queue id that stands for any queue. */
 export const anyQueue = -1;
 
 /** A long-polling request that is suspended until a message arrives. */
@@ -44,7 +43,6 @@ export class HeldRequests {
   readonly #topics = new Map<string, Map<string, GroupRequests>>();
   /** The same requests, indexed by their retry topics. */
   readonly #retryTopics = new Map<string, GroupRequests>();
-  /** Once set, no request is suspended. */
   isClosed = false;
   readonly #entries = new Set<Entry>();
   #woken: HeldRequest[] = [];

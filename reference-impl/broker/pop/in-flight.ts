@@ -70,7 +70,6 @@ export class InFlightLimiter {
     return this.#isFull(queue) ? nextMs : 0;
   }
 
-  /** Forgets a queue's in-flight messages, as after an offset reset. */
   clear(group: string, topic: string, queueId: number): void {
     this.#queues.delete(idOf(group, topic, queueId));
   }

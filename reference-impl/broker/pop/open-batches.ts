@@ -3,7 +3,6 @@ import { type Acknowledgement, batchId, type CheckPoint } from './check-point.ts
 /** An acknowledgement can precede its checkpoint if both are due together. An unmatched one is kept this many ms. */
 const lonelyMax = 10_000;
 
-/** A popped batch, and its unacknowledged offsets. */
 export interface OpenBatch {
   readonly checkPoint: CheckPoint;
   readonly missing: Set<number>;

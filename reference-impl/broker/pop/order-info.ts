@@ -35,7 +35,6 @@ export function orderlyBlockedUntil(info: OrderInfo, attemptId: string | null): 
   return Math.max(0, ...open.map((offset) => info.visibleAt.get(offset) ?? info.popTime + info.invisibleTime));
 }
 
-/** The state after a new batch is popped. */
 export function afterPop(former: OrderInfo | undefined, pop: OrderlyPop): OrderInfo {
   const fresh = {
     ...pop,

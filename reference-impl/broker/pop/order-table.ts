@@ -36,7 +36,6 @@ export class OrderTable {
     return info === undefined ? 0 : orderlyBlockedUntil(info, attemptId);
   }
 
-  /** Drops a queue's in-flight batch, after an offset reset. */
   clear(group: string, topic: string, queueId: number): void {
     this.#queues.get(`${topic}@${group}`)?.delete(queueId);
   }
@@ -52,7 +51,6 @@ export class OrderTable {
     }
   }
 
-  /** The table's JSON fields, for the file and for slaves. */
   fields(): object {
     const table = Array.from(this.#queues, ([key, queues]) => {
       return [key, new Map(Array.from(queues, ([queueId, info]) => [queueId, orderInfoFields(info)]))] as const;

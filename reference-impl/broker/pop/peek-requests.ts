@@ -81,7 +81,6 @@ export class PeekRequests {
     return look();
   }
 
-  /** Responds with the number of POP requests suspended for a queue. */
   countHeld({ extFields }: RemotingCommand, connection: Connection): ResponseInit {
     const place = placeOf(decodeHeader(pollingInfo.request, extFields), extFields);
     const refusal = this.#refusal(place, connection, noneHeld);
@@ -112,7 +111,6 @@ export class PeekRequests {
     });
   }
 
-  /** The queues that a POP reads. */
   #queues({ consumerGroup, topic, queueId }: PopTarget): (readonly [topic: string, queueId: number])[] {
     const { broker } = this.#parts;
     const queuesOf = (name: string) =>

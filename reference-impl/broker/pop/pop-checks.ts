@@ -5,7 +5,6 @@ import type { Broker } from '../broker.ts';
 import { withFaq } from '../help-link.ts';
 import { Perm } from '../topics/topic-config.ts';
 
-/** The group, topic and queue of a POP request. */
 export interface PopTarget {
   readonly consumerGroup: string;
   readonly topic: string;

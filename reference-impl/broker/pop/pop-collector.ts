@@ -24,7 +24,6 @@ export interface PopCollectorSources {
   readonly isYoung: (topic: string, queueId: number) => boolean;
 }
 
-/** The parameters of one POP, which apply to each queue it reads. */
 export interface PopParameters {
   readonly group: string;
   readonly topic: string;
@@ -48,7 +47,6 @@ const isElsewhere: ReadonlySet<GetMessageStatus> = new Set([
   'OFFSET_FOUND_NULL',
 ]);
 
-/** Collects the messages for one POP response, queue by queue. */
 export class PopCollector {
   readonly records: Buffer[] = [];
   /**

@@ -7,7 +7,6 @@ import type { InFlightLimiter } from './in-flight.ts';
 import type { OrderTable } from './order-table.ts';
 import type { ReviveLog } from './revive-log.ts';
 
-/** The components that the POP request handlers share. */
 export interface PopParts {
   readonly broker: Broker;
   readonly clock: Clock;

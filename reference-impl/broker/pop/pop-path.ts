@@ -17,7 +17,6 @@ import type { PopParts } from './pop-parts.ts';
 import { orderlyReviveQid } from './receipt-handle.ts';
 import { retryTopic, retryTopicsToRead } from './retry-topic.ts';
 
-/** A decoded POP request. */
 interface PopRequest extends PopTarget {
   readonly maxMsgNums: number;
   readonly invisibleTime: number;
@@ -112,7 +111,6 @@ export class PopPath {
     return this.#run(pop, request, connection);
   }
 
-  /** Records the subscription for both the topic and its retry topic. */
   #noteSubscription({ consumerGroup, topic }: PopTarget, exp: string, expType: string | null, nowMs: number): void {
     const { clients, config } = this.#parts.broker;
     clients.requested.note(consumerGroup, topic, exp, expType, nowMs);

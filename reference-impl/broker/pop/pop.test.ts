@@ -129,7 +129,6 @@ test('the Proxy gets a message again that was not acknowledged', async () => {
   for (const entry of entries) await replay.ask(entry);
 });
 
-/** POPs without waiting, and returns the message bodies. */
 async function pop(lab: TestBroker, more: ExtFields = {}): Promise<string[]> {
   const fields = { consumerGroup: 'G', topic: 'T', queueId: '-1', maxMsgNums: '32', invisibleTime: '10000' };
   const { body } = await lab.ask(200050, { ...fields, pollTime: '0', bornTime: '0', initMode: '0', ...more });

@@ -60,14 +60,12 @@ export class PopReplay implements AsyncDisposable {
     assert.equal(answer.code, 0, `nothing for ${consumerGroup} in ${topic}`);
   }
 
-  /** Sends a message taken from a recorded response. */
   async send({ topic, queueId, properties, body }: RecordedMessage): Promise<void> {
     const own = Object.entries(properties).filter(([name]) => !['MSG_REGION', 'CLUSTER', 'TRACE_ON'].includes(name));
     const answer = await this.lab.send(topic, encodeProperties(own, 'new'), { queueId, body });
     assert.equal(answer.code, 0, answer.remark ?? '');
   }
 
-  /** Replays a request, and compares the response with the recorded one. */
   async ask({ name, hex, responseHex }: GoldenEntry): Promise<void> {
     const request = decodeSingleFrame(Buffer.from(hex, 'hex'));
     const recorded = decodeSingleFrame(Buffer.from(responseHex!, 'hex'));

@@ -12,7 +12,6 @@ export function revivedFrom({ topic, queueId, popTime }: CheckPoint, offset: num
   return `${retryKindOf(topic)} ${queueId} ${offset} ${popTime}`;
 }
 
-/** Builds the retry topic's copy of an unacknowledged message. */
 export function popRetryMessage(
   message: StoredMessage,
   checkPoint: CheckPoint,

@@ -18,7 +18,6 @@ async function broadcastLab(enableBroadcastOffsetStore = true) {
   return { clock, lab, pull, byProxy };
 }
 
-/** Registers the test client as a broadcasting consumer with this `clientID`. */
 async function beat(lab: TestBroker, clientID: string): Promise<void> {
   const subscription = { topic: 'T', subString: '*', expressionType: 'TAG', subVersion: 1, tagsSet: [], codeSet: [] };
   const group = { groupName: 'G', consumeType: 'CONSUME_PASSIVELY', messageModel: 'BROADCASTING' };

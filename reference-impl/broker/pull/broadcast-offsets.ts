@@ -59,7 +59,6 @@ export class BroadcastOffsets implements BrokerService {
     return known?.offsets.get(pull.queueId) ?? this.#firstOffset(pull);
   }
 
-  /** Records a broadcasting consumer's offset after a pull. */
   pulled(pull: PullRequest, connection: Connection, offset: number): void {
     const clientId = this.#broadcaster(pull, connection);
     if (clientId === null) return;

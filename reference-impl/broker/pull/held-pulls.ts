@@ -24,7 +24,6 @@ export class HeldPulls {
   readonly #topics = new Map<string, Map<number, HeldPull[]>>();
   #size = 0;
   #woken: HeldPull[] = [];
-  /** Whether a microtask to run the woken pulls is scheduled. */
   #running = false;
 
   /**
@@ -57,7 +56,6 @@ export class HeldPulls {
     return true;
   }
 
-  /** Wakes the pulls that a newly dispatched message matches. */
   arrived(event: DispatchEvent): void {
     if (this.#size === 0) return;
     const waiting = this.#topics.get(event.topic)?.get(event.queueId);
@@ -87,7 +85,6 @@ export class HeldPulls {
     }
   }
 
-  /** Wakes all pulls, on a role change or at shutdown. */
   wakeAll(): void {
     for (const [topic, queues] of this.#topics) {
       for (const queueId of queues.keys()) this.#take(topic, queueId, () => true);

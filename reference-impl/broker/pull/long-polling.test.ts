@@ -5,7 +5,6 @@ import { type TestBroker, startTestBroker } from '../lab.ts';
 
 const suspend = { sysFlag: '6', suspendTimeoutMillis: '15000' };
 
-/** Whether `answer` settles within `ms`. */
 async function settles(answer: Promise<unknown>, ms: number): Promise<boolean> {
   const late = new Promise((resolve) => setTimeout(resolve, ms, 'late').unref());
   return (await Promise.race([answer, late])) !== 'late';

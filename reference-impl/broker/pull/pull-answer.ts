@@ -11,7 +11,6 @@ import type { PullRequest } from './pull-request.ts';
 /** The result of a pull: from the store, or from a server-side offset reset. */
 export type PullResult = Omit<GetMessageResult, 'status'> & { readonly status: GetMessageStatus | 'OFFSET_RESET' };
 
-/** Builds a pull response. Its remark is the store's status. */
 export function pullResponse(broker: Broker, pull: PullRequest, grant: PullGrant, result: PullResult): ResponseInit {
   const release = broker.release;
   const slow = result.suggestPullingFromSlave && broker.config.slaveReadEnable;
@@ -36,7 +35,6 @@ export function pullResponse(broker: Broker, pull: PullRequest, grant: PullGrant
   };
 }
 
-/** Statuses that always map to the same response code. */
 const pullCodes: Readonly<Partial<Record<PullResult['status'], ResponseCode>>> = {
   FOUND: ResponseCode.SUCCESS,
   NO_MATCHED_MESSAGE: ResponseCode.PULL_RETRY_IMMEDIATELY,
@@ -45,7 +43,6 @@ const pullCodes: Readonly<Partial<Record<PullResult['status'], ResponseCode>>> =
   OFFSET_FOUND_NULL: ResponseCode.PULL_NOT_FOUND,
 };
 
-/** Maps a store status to a response code. */
 function pullCode(broker: Broker, pull: PullRequest, status: PullResult['status']): ResponseCode {
   const code = pullCodes[status];
   if (code !== undefined) return code;

@@ -14,7 +14,6 @@ import { invalidParameterCode } from '../send/target-topic.ts';
 import { Perm } from '../topics/topic-config.ts';
 import { type PullRequest, PullSysFlag } from './pull-request.ts';
 
-/** The group, topic and filter of a pull that passed its checks. */
 export interface PullGrant {
   readonly group: GroupConfig;
   readonly topic: TopicConfig;

@@ -5,7 +5,6 @@ import type { RemotingCommand } from '../../remoting/types.ts';
 /** Bits of a pull's sysFlag (`PullSysFlag`). */
 export const PullSysFlag = { COMMIT_OFFSET: 1, SUSPEND: 2, SUBSCRIPTION: 4, CLASS_FILTER: 8, LITE_PULL: 16 } as const;
 
-/** A decoded pull request. */
 export interface PullRequest {
   readonly consumerGroup: string;
   readonly topic: string;
@@ -15,7 +14,6 @@ export interface PullRequest {
   readonly sysFlag: number;
   readonly commitOffset: number;
   readonly suspendTimeoutMillis: number;
-  /** Null if the request omits it. */
   readonly subVersion: number | null;
   readonly subscription: string | null;
   readonly expressionType: string | null;
@@ -25,7 +23,7 @@ export interface PullRequest {
   readonly proxyFrowardClientId: string | null;
 }
 
-/** Decodes the header of a pull. Throws HEADER_FIELD_ILLEGAL. */
+/** Throws HEADER_FIELD_ILLEGAL. */
 export function readPullRequest(request: RemotingCommand): PullRequest {
   const header = decodeHeader(pullMessage.request, request.extFields);
   // These fields are optional, but must be numeric if present.

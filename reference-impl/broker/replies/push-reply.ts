@@ -6,7 +6,6 @@ import type { SendMessageHeader } from '../../remoting/commands/send-message.ts'
 import { encodeHeader } from '../../remoting/header.ts';
 import type { Broker } from '../broker.ts';
 
-/** A reply message, as received from the replier. */
 export interface Reply {
   readonly header: SendMessageHeader;
   readonly body: Buffer;
@@ -15,7 +14,6 @@ export interface Reply {
   readonly replier: string;
 }
 
-/** The timeout for the requester to acknowledge a pushed reply. */
 const answerTimeoutMs = 10_000;
 
 /** Pushes a reply to the producer that awaits it. Returns null on success, or else Apache RocketMQ's remark. */

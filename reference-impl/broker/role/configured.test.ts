@@ -21,7 +21,6 @@ import type { RoleDependencies, RoleHost } from './types.ts';
 
 const host: RoleHost = { brokerAddress: '127.0.0.1:1', registerToNamesrv: async () => {}, roleTaken() {} };
 
-/** Creates a role's dependencies with a real store, all closed after the test. */
 async function dependencies(
   t: TestContext,
   release: Release,
@@ -142,7 +141,6 @@ test('a slave promotes itself after losing its master only with the defect OLD_B
   }
 });
 
-/** Calls the role handler for `code`, and returns its response. */
 function answer(
   given: RoleDependencies,
   role: ConfiguredRole | ControlledRole,

@@ -130,7 +130,6 @@ class Cluster {
     return this.client.invoke(this.#controller, { code: RequestCode.CONTROLLER_ELECT_MASTER, extFields }, 3000);
   }
 
-  /** The brokers' addresses by id, from the NameServer's route. */
   async route(): Promise<Record<string, string>> {
     const route = await this.#namesrv.route('TBW102');
     return Object.fromEntries(route?.brokerDatas[0]?.brokerAddrs ?? []);

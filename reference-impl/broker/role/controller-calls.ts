@@ -16,14 +16,12 @@ import type { ControllerList } from './controller-list.ts';
 import type { AppliedIdentity } from './identity.ts';
 import type { ReplicaGroup } from './role-decision.ts';
 
-/** Identifies the broker in its requests to controllers. */
 export interface CallerIdentity {
   readonly clusterName: string;
   readonly brokerName: string;
   readonly brokerAddress: string;
 }
 
-/** The log position and election settings that a heartbeat reports. */
 export interface HeartbeatState {
   readonly brokerId: number;
   readonly epoch: number;

@@ -121,7 +121,6 @@ export class ControllerList {
     }
   }
 
-  /** Resolves a `host:port` to all its addresses. */
   async #resolve(name: string): Promise<string[]> {
     const { host, port } = directDial.dial(name);
     return (await this.#lookup(host)).map((address) => `${address}:${port}`);

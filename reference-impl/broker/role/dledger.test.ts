@@ -17,7 +17,6 @@ import { type TestBroker, startTestBroker, until } from '../lab.ts';
 // Ten times as fast as DLedger's defaults, so a lost leader is detected after 600 ms.
 process.env.SWITCHLAB_RAFT_HEARTBEAT_MS = '200';
 
-/** A DLedger group of test brokers, whose members can be stopped and restarted. */
 class Group {
   readonly members = new Map<string, TestBroker>();
   readonly #root: string;
@@ -70,7 +69,6 @@ class Group {
     return join(this.#root, id);
   }
 
-  /** Waits for a member that accepts sends, and returns it. */
   async master(topic = 'T'): Promise<[id: string, member: TestBroker]> {
     let found: [string, TestBroker] | undefined;
     let seen = 'nothing';

@@ -26,7 +26,7 @@ export function roleIntervals(config: BrokerConfig): RoleIntervals {
   };
 }
 
-/** Builds a broker's HA options. Settings that can change at runtime are getters. */
+/** Settings that can change at runtime are getters. */
 export function haOptions(dependencies: RoleDependencies): HaOptions {
   const { config, addressBook, log, clock, disk, haNetwork: network } = dependencies;
   const current = config();

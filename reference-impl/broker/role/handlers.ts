@@ -20,7 +20,6 @@ import type { BrokerRole, ControlledBrokerRole } from './types.ts';
 
 const longMax = 9223372036854775807n;
 
-/** The broker state that the role handlers read. */
 export interface RoleView {
   readonly config: () => Readonly<BrokerConfig>;
   readonly role: BrokerRole | ControlledBrokerRole;
@@ -104,7 +103,6 @@ export function haStatus({ config, role, store }: RoleView): string {
   });
 }
 
-/** The GET_BROKER_EPOCH_CACHE body. */
 export function epochCache({ config, store }: RoleView, role: ControlledBrokerRole): string {
   const { brokerName, brokerClusterName } = config();
   const epochList = role.ha.epochs.map(({ epoch, startOffset, endOffset }) => ({

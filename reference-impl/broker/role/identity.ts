@@ -26,7 +26,6 @@ export function formatAppliedIdentity(applied: AppliedIdentity): string {
   return `${formatIdentity(applied)}#${applied.registerCheckCode}`;
 }
 
-/** Returns null if the text is malformed. */
 export function parseIdentity(text: string): BrokerIdentity | null {
   const fields = text.split('#');
   return fields.length === 3 ? identityOf(fields) : null;
@@ -44,13 +43,11 @@ function identityOf([clusterName, brokerName, id]: string[]): BrokerIdentity | n
   return clusterName && brokerName && /^\d+$/.test(id!) && brokerId >= 1 ? { clusterName, brokerName, brokerId } : null;
 }
 
-/** The next step in obtaining a broker id. */
 export type IdentityStep =
   | { readonly next: 'DONE'; readonly brokerId: number }
   | { readonly next: 'APPLY'; readonly applied: AppliedIdentity }
   | { readonly next: 'ASK_NEXT_ID' };
 
-/** A broker's identity file and its temporary counterpart. */
 export class IdentityFiles {
   readonly #disk: Disk;
   readonly #path: string;
@@ -89,7 +86,6 @@ export class IdentityFiles {
     this.#disk.remove(this.#temp);
   }
 
-  /** Discards a refused claim. */
   refuse(): void {
     this.#disk.remove(this.#temp);
   }

@@ -15,7 +15,6 @@ export class MasterSearch {
   readonly #retryMs: number;
   #timer: Timer | null = null;
 
-  /** @param found whether the master's address is known */
   constructor(host: RoleHost, found: () => boolean, clock: Clock, retryMs: number) {
     this.#host = host;
     this.#found = found;

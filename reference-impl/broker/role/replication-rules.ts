@@ -1,7 +1,6 @@
 // Pure rules for how many replicas a SYNC_MASTER waits for, outside controller mode.
 // Source: CommitLog.asyncPutMessage, calcNeedAckNums, 5.3.3; HAService.isSlaveOK, 4.9.7.
 
-/** The broker settings that determine the required acknowledgements. */
 export interface ReplicationRules {
   readonly inSyncReplicas: number;
   readonly minInSyncReplicas: number;

@@ -9,7 +9,6 @@ export interface ReplicaGroup {
   readonly syncStateSet: SyncStateSet;
 }
 
-/** A broker's current view of its own role. */
 export interface KnownRole {
   readonly brokerId: number;
   /** The epoch of the last role taken, or 0 before the first. */
@@ -21,7 +20,6 @@ export interface KnownRole {
   readonly asyncLearner: boolean;
 }
 
-/** The action that a group state calls for. */
 export type RoleDecision =
   | { readonly take: 'MASTER' | 'SLAVE'; readonly masterBrokerId: number; readonly masterAddress: string }
   | { readonly take: 'SET' | 'ELECTION' | 'DECLINE' | 'NOTHING' };
@@ -54,7 +52,6 @@ export function mustVerifyNotification(known: KnownRole, lastEpoch: number, told
   return !known.isMaster && told.masterBrokerId === known.brokerId && told.masterEpoch <= lastEpoch;
 }
 
-/** Whether `a` is newer than `b`, by master epoch and then by SyncStateSet epoch. */
 export function isNewerGroupState(a: ReplicaGroup, b: ReplicaGroup): boolean {
   return a.masterEpoch === b.masterEpoch ? a.syncStateSet.epoch > b.syncStateSet.epoch : a.masterEpoch > b.masterEpoch;
 }

@@ -24,7 +24,6 @@ export interface RoleSearchOptions {
   readonly identified: (brokerId: number) => void;
   readonly heartbeat: () => Promise<void>;
   readonly learn: (group: ReplicaGroup) => Promise<void>;
-  /** Whether a role has been taken. */
   readonly found: () => boolean;
 }
 

@@ -25,14 +25,12 @@ import { storeMessage } from './storing.ts';
 
 const waitProperty = propertyPattern(PropertyName.WAIT);
 
-/** A send request being processed. */
 export interface SendInProgress {
   readonly request: RemotingCommand;
   readonly connection: Connection;
   readonly header: SendMessageHeader;
 }
 
-/** The append results for a message or batch, or the refusal. */
 export type AppendOutcome =
   | {
       readonly topic: string;

@@ -39,7 +39,6 @@ function bound(owner: object, value: unknown): unknown {
   return typeof value === 'function' ? (value as (...args: unknown[]) => unknown).bind(owner) : value;
 }
 
-/** Calls a handler that responds asynchronously, and returns its response. */
 function ask(handler: Handlers[number], request: object): Promise<ResponseInit> {
   const { promise, resolve } = Promise.withResolvers<ResponseInit>();
   const connection = {

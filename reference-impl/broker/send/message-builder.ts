@@ -12,7 +12,6 @@ import { brokerProperties, type PropertiesPolicy, SentProperties, storedProperti
 
 const noBody = Buffer.alloc(0);
 
-/** Converts a send request into the message to store. */
 export class MessageBuilder {
   readonly #broker: Broker;
   readonly #policy: () => { readonly policy: PropertiesPolicy; readonly suffix: string };

@@ -33,7 +33,6 @@ export class PendingSendQueue {
   #head = 0;
   #size = 0;
 
-  /** @param capacity the maximum number of waiting sends */
   constructor(capacity: number) {
     this.capacity = capacity;
     this.#ring = Array.from({ length: Math.min(initialCapacity, capacity) });

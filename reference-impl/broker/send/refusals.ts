@@ -63,7 +63,6 @@ export function timerCongested(limit: number): ResponseInit {
   return { code: ResponseCode.SYSTEM_ERROR, remark };
 }
 
-/** The refusal for a message without a key on a compacted topic. */
 export const keyMissing: ResponseInit = {
   code: ResponseCode.MESSAGE_ILLEGAL,
   remark: 'Required message key is missing',
@@ -79,7 +78,6 @@ export function storeRefusal(broker: Broker): ResponseInit | null {
   return broker.role.fenced ? notAvailable(broker) : null;
 }
 
-/** Converts the store's refusal to a response. */
 export function appendRefusal(broker: Broker, refusal: AppendRefusal): ResponseInit {
   if (refusal === 'SERVICE_NOT_AVAILABLE') return notAvailable(broker);
   if (refusal === 'UNKNOWN_ERROR') return { code: ResponseCode.SYSTEM_ERROR, remark: 'UNKNOWN_ERROR' };

@@ -8,7 +8,6 @@ import { DLQ_PREFIX, RETRY_PREFIX } from '../topics/topic-name.ts';
 /** The ordinal of 3.4.9, the first client version whose `maxReconsumeTimes` is honoured. */
 export const versionWithMaxReconsumeTimes = 121;
 
-/** Whether a message sent to a retry topic is retried, dead-lettered or refused. */
 export type RetryVerdict = 'retry' | 'dead' | { readonly refusal: ResponseInit };
 
 /** Decides whether a message that a consumer sends to its retry topic has retries left. */
@@ -29,7 +28,6 @@ export function groupNotExist(broker: Broker, group: string): ResponseInit {
   return { code: ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, remark };
 }
 
-/** The dead-letter topic that corresponds to a retry topic. */
 export function deadLetterTopic(retryTopic: string): string {
   return DLQ_PREFIX + retryTopic.slice(RETRY_PREFIX.length);
 }

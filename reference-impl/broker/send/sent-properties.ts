@@ -107,7 +107,6 @@ function levelOf(text: string): number {
   return level === (level | 0) ? level : Number.NaN;
 }
 
-/** The settings that determine which properties a broker adds to a message. */
 export interface PropertiesPolicy {
   readonly release: Release;
   readonly cluster: string;

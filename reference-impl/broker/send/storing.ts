@@ -11,10 +11,8 @@ import { toDelayedMessage, topicFitsInRecord } from './delayed.ts';
 import { appendRefusal, timerCongested, timerIllegal, timerNotEnabled } from './refusals.ts';
 import { SentProperties } from './sent-properties.ts';
 
-/** The delay that a message's properties request. */
 export type RequestedDelay = Pick<SentProperties, 'delayLevel' | 'timer'>;
 
-/** A message that was appended to the log. */
 export interface AppendedMessage {
   /** The topic under which it was stored. For a delayed message, this is an internal topic. */
   readonly topic: string;
@@ -23,7 +21,6 @@ export interface AppendedMessage {
   readonly recallHandle: string | null;
 }
 
-/** The result of storing a message, or the refusal. */
 export type StoreOutcome = AppendedMessage | { readonly refusal: ResponseInit };
 
 /**

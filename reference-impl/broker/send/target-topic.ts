@@ -45,7 +45,6 @@ function localTime(ms: number): string {
   return date.toISOString().replace('T', ' ').replace('.', ',').slice(0, -1);
 }
 
-/** Returns a refusal if the queue id is out of range, or null. */
 export function queueRefusal(
   broker: Broker,
   topic: TopicConfig,

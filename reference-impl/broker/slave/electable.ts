@@ -28,7 +28,6 @@ export function slaveTopicsVersion(request: RemotingCommand): DataVersion | null
   return isFromElectableSlave(request) ? readDataVersion(parseFields(request.body, 'DataVersion'), 'new') : null;
 }
 
-/** The request codes of the tables that a change notification lists. */
 export function changedTableCodes({ extFields }: RemotingCommand): number[] {
   return (extFields?.tables ?? '').split(',').filter(Boolean).map(Number);
 }

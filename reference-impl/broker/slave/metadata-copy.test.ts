@@ -24,7 +24,6 @@ import { topicConfig } from '../topics/topic-config.ts';
 import { MetadataCopy } from './metadata-copy.ts';
 import { adminChanges, keptQueueFields, topicFields, readTopicTable } from './operator-changes.fixture.ts';
 
-/** Requests a table, and parses the JSON response. */
 async function table(lab: TestBroker, code: number): Promise<Record<string, Record<string, unknown>>> {
   const { body } = await lab.ask(code);
   return parseFastjson(body!.toString('utf8')) as Record<string, Record<string, unknown>>;
@@ -34,7 +33,6 @@ async function hasTopic(lab: TestBroker, topic: string): Promise<boolean> {
   return topic in (await table(lab, 21)).topicConfigTable!;
 }
 
-/** Creates a topic with attributes, a group and an offset. */
 async function fill(lab: TestBroker): Promise<void> {
   const queues = { readQueueNums: '2', writeQueueNums: '2', perm: '6', topicFilterType: 'SINGLE_TAG', order: 'false' };
   const topic = { topic: 'Typed', defaultTopic: 'TBW102', ...queues, attributes: '+message.type=NORMAL' };
@@ -45,7 +43,6 @@ async function fill(lab: TestBroker): Promise<void> {
   assert.equal((await lab.ask(15, offset)).code, 0);
 }
 
-/** Starts a NameServer and a controller, and returns the settings for brokers that use them. */
 async function controllerLab(t: TestContext): Promise<Partial<BrokerConfig>> {
   const folder = mkdtempSync(join(tmpdir(), 'copy-'));
   const controllerAddr = `127.0.0.1:${await freePort()}`;
@@ -95,7 +92,6 @@ async function fillSpecial(master: TestBroker): Promise<void> {
   await master.ask(320, sendFields('Packed', 'UNIQ_KEY\u0001B\u0002', { more: { m: 'true' } }), batch);
 }
 
-/** The fields of an orderly POP. */
 const orderly = {
   consumerGroup: 'Fifo',
   topic: 'Typed',

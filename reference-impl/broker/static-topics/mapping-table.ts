@@ -70,7 +70,6 @@ export class MappingTable {
     return infos;
   }
 
-  /** The table's JSON fields. */
   fields(): Record<string, object> {
     return Object.fromEntries(Array.from(this.#mappings, ([topic, mapping]) => [topic, mappingDetailFields(mapping)]));
   }

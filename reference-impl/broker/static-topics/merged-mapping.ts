@@ -6,7 +6,6 @@ import { toLogical } from './logical-queue.ts';
 
 type Item = LogicQueueMappingItem;
 
-/** Thrown for a mapping that is invalid or conflicts with the existing one. */
 export class MappingRefusal extends Error {
   override name = 'MappingRefusal';
 }

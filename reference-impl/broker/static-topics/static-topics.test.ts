@@ -73,7 +73,6 @@ async function offset(lab: TestBroker, code: number, fields: ExtFields = {}): Pr
   return Number(answer.extFields!.offset);
 }
 
-/** Consumes `count` messages starting at `from`, and returns their logical offsets and bodies. */
 async function consume(lab: TestBroker, from: number, count: number): Promise<[number, string][]> {
   const got: [number, string][] = [];
   let next = from;

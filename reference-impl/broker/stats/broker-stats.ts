@@ -101,7 +101,6 @@ export class BrokerStats {
     for (const timer of this.#timers) timer.cancel();
   }
 
-  /** Counts `count` stored messages, totalling `bytes`. */
   put(topic: string, count: number, bytes: number): void {
     this.#listener?.put(topic, count, bytes);
     this.delivered(topic, count, bytes);
@@ -122,7 +121,6 @@ export class BrokerStats {
     this.putFailures += 1;
   }
 
-  /** Counts a pull that found `count` messages, totalling `bytes`. */
   got(topic: string, group: string, count: number, bytes: number): void {
     this.#listener?.got(topic, group, count, bytes);
     this.#totals.getFound += 1;
@@ -143,7 +141,6 @@ export class BrokerStats {
     this.#add('SNDBCK_PUT_NUMS', this.#keyOf(topic, group), 1);
   }
 
-  /** Returns a counter, or undefined if nothing has been counted for the key. */
   item(name: string, key: string): StatsItem | undefined {
     return name in this.#items ? this.#items[name as StatsName].get(key) : undefined;
   }

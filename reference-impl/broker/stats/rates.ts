@@ -1,4 +1,3 @@
-/** The cumulative counts from which rates are computed. */
 export type MessageTotals = Readonly<Record<'put' | 'getFound' | 'getMiss' | 'getTransferred', number>>;
 
 interface Sample {

@@ -1,4 +1,3 @@
-/** Sum and rate over one window. */
 export interface StatsSnapshot {
   readonly sum: number;
   /** Per second. */

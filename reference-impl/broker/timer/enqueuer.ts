@@ -24,7 +24,6 @@ export interface IntakeOptions {
   readonly windowSlots: number;
 }
 
-/** The wheel's position while messages are enqueued. */
 export interface WheelTime {
   /** The slot of the current time. */
   readonly writeMs: number;
@@ -42,7 +41,6 @@ export function isInLog(store: MessageStore, { physicalOffset, size }: TimerUnit
 /** Enqueues the timer topic's records into the wheel, once each and in order. */
 export class TimerEnqueuer {
   readonly #options: IntakeOptions;
-  /** The next queue offset to enqueue. */
   queueOffset = 0;
   /** The commit log offset of the last record that has a unit. */
   #lastTaken = -1;

@@ -14,7 +14,6 @@ export function recallHandle(topic: string, brokerName: string, timestampMs: num
   return bytes.toString('base64').replaceAll('+', '-').replaceAll('/', '_');
 }
 
-/** Returns null for a malformed handle. */
 export function parseRecallHandle(text: string): RecallHandle | null {
   if (!/^[\w-]*=*$/.test(text)) return null;
   const [version, topic, brokerName, timestamp, uniqKey] = Buffer.from(text, 'base64url').toString().split(' ');

@@ -13,7 +13,6 @@ import { storeMessage } from '../send/storing.ts';
 import { Perm } from '../topics/topic-config.ts';
 import { parseRecallHandle, type RecallHandle } from './recall-handle.ts';
 
-/** Response codes that mean the recall was stored. */
 const storedCodes: readonly number[] = [
   ResponseCode.SUCCESS,
   ResponseCode.FLUSH_DISK_TIMEOUT,

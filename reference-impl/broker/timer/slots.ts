@@ -22,7 +22,6 @@ export function slotOf(timeMs: number, precisionMs: number): number {
   return Math.floor(timeMs / precisionMs) * precisionMs;
 }
 
-/** The slot in which a message is placed. */
 export interface SlotPlacement {
   readonly slotMs: number;
   /** Whether the message is due after this slot, and must be enqueued again from it. */

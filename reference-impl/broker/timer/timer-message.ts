@@ -28,7 +28,6 @@ export function canBeDelivered(message: MessageToStore): boolean {
   return Buffer.byteLength(message.properties) + addedByDelivery <= propertiesSizeMax;
 }
 
-/** How a timer message is dequeued from the wheel. */
 export interface DequeueInfo {
   /** Whether it is due beyond the wheel's window, and is enqueued again. */
   readonly rolls: boolean;

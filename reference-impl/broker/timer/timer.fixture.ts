@@ -72,20 +72,13 @@ export class TestTimer {
     return lab;
   }
 
-  /**
-   * Stores a timer message like a send, and returns its end offset.
-   * @param more additional properties
-   */
+  /** Stores a timer message like a send, and returns its end offset. `more` holds additional properties. */
   put(key: string, delayMs: number, more: Readonly<Record<string, string>> = {}): number {
     const endOffset = this.#append(key, delayMs, more);
     this.store.writeNow();
     return endOffset;
   }
 
-  /**
-   * Stores many timer messages.
-   * @param delayMs returns the delay of message `i`
-   */
   putAll(count: number, delayMs: (i: number) => number): void {
     for (let i = 0; i < count; i++) {
       this.#append(`m${i}`, delayMs(i), {});
@@ -108,7 +101,6 @@ export class TestTimer {
     for (let left = ms; left > 0; left -= stepMs) this.clock.advance(Math.min(stepMs, left));
   }
 
-  /** The keys and store times of the delivered messages, in order. */
   delivered(): { key: string; atMs: number }[] {
     const end = this.store.maxOffsetInQueue('TopicA', 0);
     return Array.from({ length: end }, (_, offset) => {

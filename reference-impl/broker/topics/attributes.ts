@@ -3,7 +3,6 @@ export class AttributeRefusal extends Error {
   override name = 'AttributeRefusal';
 }
 
-/** The definition of an attribute. */
 interface Attribute {
   /** Whether it can be added, changed or removed on an existing topic or group. */
   readonly changeable: boolean;

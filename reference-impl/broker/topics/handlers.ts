@@ -18,7 +18,6 @@ import { systemPrefix, systemTopicNames } from './system-topics.ts';
 import { retryTopic } from '../pop/retry-topic.ts';
 import { topicNameRefusal } from './topic-name.ts';
 
-/** Handlers for admin requests about topics. */
 export function topicHandlers(broker: Broker): Handlers {
   const { release } = broker;
   const shared: Handlers = {
@@ -55,7 +54,6 @@ async function createTopic(broker: Broker, extFields: ExtFields | null): Promise
   return created;
 }
 
-/** Builds the topic config from a create request, without attributes. */
 export function topicConfigFromHeader(
   header: HeaderOf<typeof updateAndCreateTopic.request>,
   topicName: string,
@@ -182,7 +180,6 @@ function oneTopic(broker: Broker, extFields: ExtFields | null): ResponseInit {
   return jsonResponse({ mappingDetail, ...topicConfigFields(topic, 'new') });
 }
 
-/** Returns a refusal for an invalid or reserved topic name, or null. */
 export function nameRefusal(broker: Broker, topic: string): ResponseInit | null {
   const illegal = topicNameRefusal(topic);
   return illegal === null ? systemRefusal(broker, topic) : { code: invalidParameterCode(broker), remark: illegal };

@@ -45,7 +45,6 @@ export function systemTopicNames(config: BrokerConfig, release: Release): string
   return [...new Set([...systemTopics(config, release).map((topic) => topic.topicName), ...reserved])];
 }
 
-/** Returns a predicate for topics that are not internal. */
 export function userTopicPredicate(config: BrokerConfig, release: Release): (topic: string) => boolean {
   const own = new Set(systemTopicNames(config, release));
   return (topic) => !own.has(topic) && !topic.startsWith(systemPrefix);

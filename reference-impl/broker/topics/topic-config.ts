@@ -2,12 +2,10 @@ import type { Release } from '../../base/release.ts';
 import type { TopicConfig } from '../../remoting/bodies/topic-config.ts';
 import type { QueueType } from '../../store/types.ts';
 
-/** Bits of `perm`. */
 export const Perm = { INHERIT: 1, WRITE: 2, READ: 4 } as const;
 
 export const ReadWrite = Perm.READ | Perm.WRITE;
 
-/** A topic with `queues` read and write queues. */
 export function topicConfig(
   topicName: string,
   queues: number,
@@ -26,7 +24,6 @@ export function topicConfig(
   };
 }
 
-/** A topic's queue type, or null for an unknown topic. */
 export function queueTypeOf(topic: TopicConfig | undefined): QueueType | null {
   if (topic === undefined) return null;
   return topic.attributes.get('queue.type') === 'BatchCQ' ? 'BatchCQ' : 'SimpleCQ';

@@ -20,7 +20,6 @@ export function topicNameRefusal(topic: string): string | null {
   return null;
 }
 
-/** Topics that a client may not send to. */
 export const notAllowedToSend: ReadonlySet<string> = new Set([
   SCHEDULE_TOPIC,
   HALF_TOPIC,

@@ -12,7 +12,6 @@ import { type CheckLimits, checkVerdict } from './verdict.ts';
 /** An open half message this far behind the end of its queue is copied forward, to bound what the next master reads. */
 const queueLagMax = 50_000;
 
-/** The dependencies of a round of transaction checks. */
 export interface CheckSources {
   readonly release: Release;
   readonly brokerName: string;
@@ -21,7 +20,6 @@ export interface CheckSources {
   readonly limits: CheckLimits;
   /** Returns a connection to one of the group's producers, or null if none is online. */
   readonly producer: (group: string) => Pick<Connection, 'oneway'> | null;
-  /** Appends a half record to the half queue. */
   readonly place: (copy: MessageToStore) => AppendResult | AppendRefusal;
   /** Called when a half message is given up and will not be checked again. */
   readonly gaveUp: (half: OpenHalfMessage) => void;

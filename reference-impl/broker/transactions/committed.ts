@@ -15,7 +15,6 @@ const earlierMs = 3_600_000;
 
 type KeyIndex = Pick<MessageStore, 'queryByKey'>;
 
-/** Whether the log contains the committed record of a half message. */
 export function isCommitted(store: KeyIndex, half: StoredMessage): boolean {
   const topic = decodeProperties(half.properties).get(PropertyName.REAL_TOPIC);
   if (topic === undefined) return false;

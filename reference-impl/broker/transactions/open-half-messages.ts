@@ -25,7 +25,6 @@ export class OpenHalfMessages {
     return this.#open.size;
   }
 
-  /** The oldest open half message in the queue. */
   get first(): OpenHalfMessage | undefined {
     return this.#open.values().next().value;
   }
@@ -51,7 +50,6 @@ export class OpenHalfMessages {
     this.#last = half;
   }
 
-  /** Removes a decided message. */
   end(key: string): OpenHalfMessage | undefined {
     const half = this.#open.get(key);
     this.#open.delete(key);
@@ -75,7 +73,6 @@ export class OpenHalfMessages {
   }
 }
 
-/** Extracts the check data from a half record. */
 export function toOpenHalfMessage(record: HalfRecord): OpenHalfMessage {
   const properties = decodeProperties(record.properties);
   const immunity = properties.get(PropertyName.CHECK_IMMUNITY_TIME_IN_SECONDS);

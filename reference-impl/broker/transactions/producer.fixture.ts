@@ -19,7 +19,6 @@ export interface SentHalf {
   readonly physicalOffset: number;
 }
 
-/** A transaction check that the producer received. */
 export interface ReceivedCheck {
   readonly header: HeaderOf<typeof checkTransactionState.request>;
   readonly message: StoredMessage;
@@ -61,7 +60,6 @@ export class TransactionProducer {
     await this.#lab.ask(RequestCode.HEART_BEAT, null, body);
   }
 
-  /** Waits until a message has been checked `times` times. */
   async asked(key: string, times = 1): Promise<void> {
     const count = () => this.questions.filter((question) => question.key === key).length;
     await until(

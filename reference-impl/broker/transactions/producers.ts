@@ -1,7 +1,6 @@
 import type { Connection } from '../../remoting/types.ts';
 import type { ProducerRegistry } from '../clients/producer-registry.ts';
 
-/** Returns a function that picks a group's open producer connections round-robin. */
 export function roundRobinProducers(producers: ProducerRegistry): (group: string) => Connection | null {
   let turn = 0;
   return (group) => {

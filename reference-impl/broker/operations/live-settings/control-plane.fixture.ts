@@ -61,7 +61,6 @@ export class MockControlPlane {
     return this.heard.findLast((one) => one.code === code)!.extFields;
   }
 
-  /** Replaces the offline SyncStateSet member with a new one. */
   replaceMissing(): void {
     this.missing++;
     this.#epoch++;

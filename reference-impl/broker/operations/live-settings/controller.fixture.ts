@@ -18,7 +18,6 @@ const {
   CONTROLLER_ALTER_SYNC_STATE_SET: proposal,
 } = RequestCode;
 
-/** Probe: a field of the next heartbeat. */
 const beat =
   (field: string): SettingProbe =>
   async (lab) => {
@@ -98,7 +97,6 @@ const waitsFor =
     return timers.mock.calls.some((call) => call.arguments[1] === ms);
   };
 
-/** A server that closes every connection. */
 const refuser = createServer((socket) => socket.destroy())
   .listen(0, '127.0.0.1')
   .unref();

@@ -15,7 +15,6 @@ export const flushCounts: Readonly<Record<'commitlog' | 'timer' | 'checkpoint', 
   checkpoint: { begun: 0, ended: 0 },
 };
 
-/** Waits until no flush of this kind is in progress. */
 export const waitForFlushes = (kind: keyof typeof flushCounts) =>
   until(
     () => flushCounts[kind].ended === flushCounts[kind].begun,

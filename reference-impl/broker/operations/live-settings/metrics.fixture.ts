@@ -7,7 +7,6 @@ import {
   type SettingCase,
 } from './setting-case.fixture.ts';
 
-/** A group's lag in topic `Ten` according to the metrics, or null if it is not reported. */
 async function lagOf(lab: LiveSettingsBroker, group: string): Promise<number | null> {
   const offset = { consumerGroup: group, topic: 'Ten', queueId: '0', commitOffset: '0' };
   await lab.ask(RequestCode.UPDATE_CONSUMER_OFFSET, offset);

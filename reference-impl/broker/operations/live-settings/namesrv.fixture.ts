@@ -11,8 +11,6 @@ import {
 } from './setting-case.fixture.ts';
 import { secondControlPlane } from './control-plane.fixture.ts';
 
-// Cases for the broker's requests to NameServers.
-
 /** Creates a topic. Serves as a barrier: on return, the NameServer has received all earlier requests. */
 export const createTopicAsBarrier = (lab: LiveSettingsBroker) => createTopic(uniqueName('Announced'))(lab);
 
@@ -53,7 +51,6 @@ export const requestCountProbe =
     return after.map((number, i) => number - before[i]!).join(' ');
   };
 
-/** Whether a timeout error reports a wait of more than 100 ms. */
 function waitedLong(reason: string): boolean {
   const [, ms] = / in (-?\d+) ms/.exec(reason) ?? [];
   assert.ok(ms !== undefined, reason);

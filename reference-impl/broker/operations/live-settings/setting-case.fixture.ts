@@ -11,7 +11,6 @@ import type { ExtFields } from '../../../remoting/types.ts';
 import { type TestBroker, startTestBroker } from '../../lab.ts';
 import { secondControlPlane, MockControlPlane } from './control-plane.fixture.ts';
 
-/** A running test broker with a manual clock. */
 export interface LiveSettingsBroker extends TestBroker {
   readonly clock: ManualClock;
   /** The broker's mock NameServer and controller. */
@@ -38,7 +37,6 @@ export interface SettingCase {
 
 type LabSettings = readonly [Release, Partial<BrokerConfig>];
 
-/** The release and initial settings of each shared broker. */
 const labs = {
   new: ['new', {}],
   old: ['old', {}],
@@ -83,18 +81,15 @@ async function start([release, settings]: LabSettings): Promise<LiveSettingsBrok
 export const updateSettings = (lab: TestBroker, lines: string) =>
   lab.ask(RequestCode.UPDATE_BROKER_CONFIG, null, lines);
 
-/** Probe: the response code of a request. */
 export const responseCodeProbe =
   (code: number, extFields: ExtFields | null, body = ''): SettingProbe =>
   async (lab) =>
     (await lab.ask(code, extFields, body)).code;
 
-/** Reads a file from the broker's config folder. */
 export const readBrokerConfigFile = (lab: LiveSettingsBroker, name: string) =>
   readFileSync(join(lab.storePathRootDir, 'config', name), 'utf8');
 
 let names = 0;
-/** Returns a unique name with the given prefix. */
 export const uniqueName = (prefix: string) => `${prefix}${names++}`;
 
 /**

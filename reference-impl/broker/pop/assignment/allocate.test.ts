@@ -6,7 +6,6 @@ const queues = (count: number) =>
   Array.from({ length: count }, (_, queueId) => ({ brokerName: 'broker-a', queueId, topic: 'T' }));
 const clients = (count: number) => Array.from({ length: count }, (_, i) => `c${i}`);
 
-/** Returns the queue ids assigned to each client. */
 function shared(queueCount: number, clientCount: number, strategyName: string, share: number | null = null) {
   const all = clients(clientCount);
   return all.map((clientId) => {

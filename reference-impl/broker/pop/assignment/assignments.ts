@@ -25,7 +25,6 @@ const routeTimeoutMs = 3000;
 /** Fields with which a slave's GET_ALL_MESSAGE_REQUEST_MODE also asks for the orderly POP state, for failover. */
 export const withOrderInfoFields: ExtFields = { withOrderInfo: 'true' };
 
-/** Handlers for server-side queue assignment (`clientRebalance=false`) and for message request modes. */
 export function assignmentHandlers(broker: Broker): Handlers {
   const { requestModes, orders } = broker;
   return {

@@ -8,7 +8,6 @@ import { type FileValue, writePretty } from '../../config-files/pretty.ts';
 
 const modes = ['PULL', 'POP'] as const;
 
-/** Whether a group consumes a topic by PULL or POP. */
 export interface RequestMode {
   readonly consumerGroup: string;
   /** Null if an unknown mode was set, in which case the group pulls. */
@@ -50,7 +49,6 @@ export class RequestModes {
     this.#persist();
   }
 
-  /** The table's JSON fields, for the file and for slaves. */
   fields(): object {
     const topics = Array.from(this.#modes, ([topic, groups]) => [topic, Object.fromEntries(groups)] as const);
     return { messageRequestModeMap: Object.fromEntries(topics) };

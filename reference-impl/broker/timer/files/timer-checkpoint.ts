@@ -10,7 +10,6 @@ import { readFully, writeFully } from '../../../base/file-io.ts';
 const fileBytes = 4096;
 const checkBytes = 56;
 
-/** The timer's checkpoint. */
 export interface TimerCheckpoint {
   /** The next slot to deliver, in ms, or 0 before the first. */
   readonly lastReadTimeMs: number;
@@ -52,7 +51,6 @@ export function decodeTimerCheckpoint(bytes: Uint8Array): TimerCheckpoint {
   };
 }
 
-/** Returns null if there is no checkpoint file. */
 export function readTimerCheckpoint(disk: Disk, path: string): TimerCheckpoint | null {
   if (!disk.exists(path)) return null;
   const bytes = Buffer.alloc(checkBytes);
@@ -75,7 +73,6 @@ export function writeTimerCheckpoint(disk: Disk, path: string, check: TimerCheck
   return file;
 }
 
-/** Renames the temporary file from `writeTimerCheckpoint` into place. */
 export function commitTimerCheckpoint(disk: Disk, path: string, file: DiskFile): void {
   file.close();
   disk.rename(`${path}.tmp`, path);

@@ -65,7 +65,6 @@ export class TimerFiles {
     });
   }
 
-  /** Appends a unit to the timer log, and links it into its slot. */
   addUnit(unit: Omit<TimerUnit, 'prevPos'>): void {
     const pos = this.units.append({ ...unit, prevPos: this.wheel.lastPos(unit.slotMs) });
     this.wheel.linkUnit(unit.slotMs, pos, countOf(unit));

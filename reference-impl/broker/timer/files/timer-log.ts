@@ -99,7 +99,6 @@ export class TimerLog {
     return this.#isInWindow(pos) ? unitAt(this.#window, pos - this.#windowStart) : null;
   }
 
-  /** Every unit, the newest first. */
   *backwards(): Generator<TimerUnit> {
     for (const [unit] of this.#backwards()) yield unit;
   }
@@ -121,12 +120,10 @@ export class TimerLog {
     this.#units.write();
   }
 
-  /** Makes what was written durable. */
   sync(): Promise<void> {
     return this.#units.segments.sync();
   }
 
-  /** The synchronous version of `sync`. */
   syncNow(): void {
     this.#units.segments.syncNow();
   }

@@ -16,7 +16,6 @@ const pageBytes = 4096;
 const slotsInPage = pageBytes / slotBytes;
 
 const unused = Buffer.alloc(pageBytes);
-/** A scratch buffer for reading one page. */
 const onDisk = Buffer.alloc(pageBytes);
 
 interface Page {
@@ -109,7 +108,7 @@ export class TimerWheel {
     page.dirty = true;
   }
 
-  /** Undoes `hang` for the unit at `pos`, the newest of its slot. */
+  /** Undoes `linkUnit` for the unit at `pos`, the newest of its slot. */
   unlinkUnit({ slotMs, prevPos }: TimerUnit, pos: number, count: number): void {
     if (this.lastPos(slotMs) !== pos) return;
     const page = this.#pageOf(slotMs)!;
