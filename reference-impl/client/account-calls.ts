@@ -16,7 +16,6 @@ const getBrokerClusterAclConfig = bareCommand(RequestCode.GET_BROKER_CLUSTER_ACL
 /** An account's fields, named as in plain_acl.yml, with comma-separated lists. Omitted fields are unchanged. */
 export type AccountChange = HeaderInit<typeof updateAndCreateAclConfig.request>;
 
-/** The versions of one broker's ACL files. */
 export interface AccountVersions {
   readonly clusterName: string;
   readonly brokerName: string;

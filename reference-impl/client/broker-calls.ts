@@ -95,7 +95,6 @@ export interface BrokerCalls {
   createTopic(address: string, topic: TopicConfig): Promise<void>;
   /** Also succeeds if the topic does not exist. */
   deleteTopic(address: string, topic: string): Promise<void>;
-  /** All topic configs, keyed by name. */
   topicConfigs(address: string): Promise<Readonly<Record<string, Omit<TopicConfig, 'topicName'>>>>;
   /** GET_BROKER_RUNTIME_INFO: every value is text. */
   brokerRuntimeInfo(address: string): Promise<Readonly<Record<string, string>>>;
@@ -108,7 +107,6 @@ export interface BrokerCalls {
   haStatus(address: string): Promise<HaStatus>;
   /** Fetches a message from the broker whose address is encoded in the id. */
   viewMessage(offsetMsgId: string): Promise<StoredMessage>;
-  /** Fetches the message that starts at a commit log offset. */
   messageAt(address: string, physicalOffset: number): Promise<StoredMessage>;
   /** Finds messages by key hash, oldest first, so callers must compare the keys. No match is refused with code 22. */
   queryMessage(address: string, query: MessageQuery): Promise<readonly StoredMessage[]>;

@@ -7,18 +7,15 @@ import { expectSuccess } from './refused.ts';
 /** The timeout of one call, as in `DefaultMQAdminExt`. */
 export const callTimeoutMs = 5000;
 
-/** A successful response. */
 export interface CallResponse<R extends HeaderSchema> {
   readonly header: HeaderOf<R>;
   readonly body: Buffer | null;
 }
 
-/** Defines a command without header fields. */
 export function bareCommand(code: number): Command<HeaderSchema, HeaderSchema> {
   return defineCommand({ code, request: {}, response: {} });
 }
 
-/** Builds the request of a command. */
 export function requestOf<Q extends HeaderSchema, R extends HeaderSchema>(
   command: Command<Q, R>,
   header: HeaderInit<Q>,

@@ -14,7 +14,6 @@ import { RefusedError } from './refused.ts';
 
 const topic = 'T';
 
-/** Starts a NameServer and a broker with one topic of 2 queues. */
 async function cluster(release: Release) {
   const stack = new AsyncDisposableStack();
   const namesrv = stack.use(await startTestNamesrv(release));

@@ -2,7 +2,6 @@ import { RequestCode } from '../remoting/codes.ts';
 import type { RemotingClient } from '../remoting/types.ts';
 import { bareCommand, call } from './call.ts';
 
-/** The kind of server whose configuration is read or changed. */
 export type ConfigOwner = 'broker' | 'namesrv' | 'controller';
 
 const commands = {

@@ -29,7 +29,6 @@ export interface ConsumerOptions extends ClientOptions {
   readonly clock?: Clock;
 }
 
-/** The result of a poll, and the broker that served it. */
 export interface PollResult {
   readonly address: string;
   readonly messages: readonly StoredMessage[];
@@ -42,7 +41,6 @@ export interface PollResult {
 export interface Consumer extends AsyncDisposable {
   /** The topic's readable queues, according to the cached route. */
   queues(): Promise<readonly MessageQueue[]>;
-  /** Sets the offset of the queue's next poll. */
   seek(queue: MessageQueue, queueOffset: number): void;
   /**
    * Pulls once and advances the position. The first poll starts at the committed offset, or else at 0. Throws

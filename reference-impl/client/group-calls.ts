@@ -15,7 +15,6 @@ const lockBatchMq = bareCommand(RequestCode.LOCK_BATCH_MQ);
 const getAllSubscriptionGroupConfig = bareCommand(RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG);
 const updateAndCreateSubscriptionGroup = bareCommand(RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP);
 
-/** A group's progress in one queue. */
 export interface QueueProgress {
   readonly queue: MessageQueue;
   readonly brokerOffset: number;
@@ -62,7 +61,6 @@ export interface GroupCalls {
   /** Returns the ids of the queues that the client now holds. A lock lasts one minute. */
   lockQueues(address: string, lock: QueueLock): Promise<readonly number[]>;
   createSubscriptionGroup(address: string, group: SubscriptionGroup): Promise<void>;
-  /** All groups, keyed by name. */
   subscriptionGroups(address: string): Promise<Readonly<Record<string, SubscriptionGroup>>>;
   /**
    * Whether the group may read the topic. Release 5 only.

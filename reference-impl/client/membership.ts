@@ -10,7 +10,6 @@ export interface MembershipOptions {
   readonly remoting: RemotingClient;
   readonly log: Log;
   readonly clock: Clock;
-  /** The HEART_BEAT request. */
   readonly beat: RequestInit;
   /** In ms. Apache RocketMQ's default is 30000. */
   readonly heartbeatBrokerInterval: number;

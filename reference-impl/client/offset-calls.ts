@@ -13,7 +13,6 @@ const getAllConsumerOffset = bareCommand(RequestCode.GET_ALL_CONSUMER_OFFSET);
 /** Offsets of all groups by `<topic>@<group>`, then by queue. */
 export type ConsumerOffsets = Readonly<Record<string, Readonly<Record<number, number>> | undefined>>;
 
-/** A group's offset in one queue. */
 export interface GroupOffset {
   readonly topic: string;
   readonly consumerGroup: string;

@@ -25,7 +25,6 @@ export interface PopRequest {
   readonly pollTime: number;
 }
 
-/** A popped message and its receipt handle. */
 export interface PoppedMessage {
   readonly message: StoredMessage;
   readonly receiptHandle: string;

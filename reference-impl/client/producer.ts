@@ -48,7 +48,6 @@ export interface Producer extends AsyncDisposable {
   close(): Promise<void>;
 }
 
-/** A producer's remoting client and route cache. */
 export interface ProducerTransport {
   readonly remoting: RemotingClient;
   readonly routes: RouteCache;

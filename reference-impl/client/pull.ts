@@ -78,7 +78,6 @@ export async function pull(remoting: RemotingClient, address: string, request: P
   };
 }
 
-/** A range of offsets in one queue. */
 export interface QueueRange {
   readonly topic: string;
   readonly queueId: number;

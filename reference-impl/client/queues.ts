@@ -1,7 +1,6 @@
 import { MASTER_ID } from '../remoting/bodies/broker-data.ts';
 import type { TopicRouteData } from '../remoting/commands/get-routeinfo-by-topic.ts';
 
-/** Identifies one queue of a topic. */
 export interface MessageQueue {
   readonly topic: string;
   readonly brokerName: string;
@@ -26,7 +25,6 @@ export function subscribeQueues(topic: string, route: TopicRouteData): MessageQu
   );
 }
 
-/** Returns the address of one broker of a broker group, or null if the route does not list it. */
 export function brokerAddress(route: TopicRouteData, brokerName: string, brokerId: number): string | null {
   const set = route.brokerDatas.find((data) => data.brokerName === brokerName);
   return set?.brokerAddrs.get(brokerId) ?? null;

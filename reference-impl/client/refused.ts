@@ -25,7 +25,6 @@ export function expectSuccess(address: string, requestCode: number, answer: Remo
   throw new RefusedError(address, requestCode, answer);
 }
 
-/** Returns the response code of a `RefusedError`, or null for any other error. */
 export function refusalCode(thrown: unknown): number | null {
   return thrown instanceof RefusedError ? thrown.responseCode : null;
 }

@@ -17,7 +17,6 @@ export interface RouteCacheOptions {
 export interface RouteCache {
   /** Returns the cached route, fetching it on a miss. Null until a NameServer knows the topic. */
   route(topic: string): Promise<TopicRouteData | null>;
-  /** Returns the cached route without fetching, or null if there is none. */
   cached(topic: string): TopicRouteData | null;
   /**
    * Fetches the route immediately. The cached route is kept if the NameServer does not respond or does not know the

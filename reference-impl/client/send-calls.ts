@@ -19,7 +19,6 @@ export interface SentMessage {
   readonly msgId: string;
 }
 
-/** A message that a consumer failed to process. */
 export interface FailedMessage {
   readonly consumerGroup: string;
   /** Offset of the message in the commit log of the broker that delivered it. */

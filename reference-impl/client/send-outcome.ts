@@ -53,7 +53,6 @@ const kindByCode: Readonly<Record<number, SendKind>> = {
   [ResponseCode.SLAVE_NOT_AVAILABLE]: 'SLAVE_NOT_AVAILABLE',
 };
 
-/** The destination of a send, which is copied into its outcome. */
 export interface SendTarget {
   readonly brokerName: string;
   readonly address: string | null;
@@ -106,7 +105,6 @@ function undecidedSend(target: SendTarget, { code, remark }: RemotingCommand): S
   return { ...refusedSend(target, code, remark), kind: 'unknown' };
 }
 
-/** Builds the outcome of a send that the broker or the client itself rejected. */
 export function refusedSend(target: SendTarget, code: number, remark: string | null): SendOutcome {
   const { brokerName, address, queueId } = target;
   return { kind: 'refused', code, remark, brokerName, address, queueId, queueOffset: null, offsetMsgId: null };

@@ -32,7 +32,6 @@ export function subscriptionGroupJson({ added, ...shared }: SubscriptionGroup): 
   return JSON.stringify(sorted({ ...shared, ...added }));
 }
 
-/** Returns a copy of `value` with object keys sorted recursively. */
 function sorted(value: unknown): unknown {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
   const entries = Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1));

@@ -19,7 +19,6 @@ export interface AclEntry {
   readonly decision: string;
 }
 
-/** The access rules of one user. */
 export interface AclInfo {
   /** Has the form `User:<name>`. */
   readonly subject: string;
