@@ -14,7 +14,6 @@ export interface ConfigRemark {
   readonly text: string;
 }
 
-/** The values that a properties file sets, and warnings about its lines. */
 export interface AppliedProperties<Table extends KeyTable> {
   readonly values: Partial<ConfigOf<Table>>;
   readonly remarks: readonly ConfigRemark[];

@@ -16,7 +16,6 @@ export const controllerTables = {
 /** The keys that can be read and updated by request at run time. */
 export const controllerServerKeys = { ...controllerKeys, ...nettyServerKeys };
 
-/** All keys that a controller's properties file can set. */
 export const controllerFileKeys = { ...controllerKeys, ...jraftKeys, ...nettyClientKeys, ...nettyServerKeys };
 
 /** A controller's configuration, with the keys of all classes in one object. An unset string is `''`. */

@@ -13,7 +13,6 @@ export interface JavaFieldMapping<C> {
   isUnset(key: string, value: string, config: Readonly<C>): boolean;
 }
 
-/** The identity mapping, which shows every setting under its key. */
 export const identityFieldMapping: JavaFieldMapping<unknown> = { fields: {}, constants: {}, isUnset: () => false };
 
 const oldFields = { enableBatchPush: 'isEnableBatchPush' };

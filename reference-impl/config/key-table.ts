@@ -12,7 +12,6 @@ export interface KeySpec<T> {
   /** The releases that have this key. */
   readonly knownBy: ReleaseRanges;
   readonly default: KeyDefault<T>;
-  /** The constants of an enum. */
   readonly words?: readonly string[];
   /** The unit, such as ms or bytes, if the key's name does not state it. */
   readonly unit?: string;
@@ -34,7 +33,6 @@ export type DefaultValue<T> = T | ((machine: Machine) => T);
 /** A single default, or defaults by the first release that uses them, such as `{ '5.0.0': 3, '5.3.0': 16 }`. */
 export type KeyDefault<T> = DefaultValue<T> | Readonly<Record<string, DefaultValue<T>>>;
 
-/** The properties of the host that defaults can depend on. */
 export interface Machine {
   readonly cores: number;
   readonly home: string;

@@ -65,11 +65,9 @@ const classesOf = {
   tiered: { TieredMessageStoreConfig: '5.1.0-' },
 } satisfies Record<string, Partial<Record<ConfigClass, ReleaseRanges>>>;
 
-/** The kind of process that reads a configuration file. */
 export type FileRole = keyof typeof classesOf;
 export const fileRoles = Object.keys(classesOf) as readonly FileRole[];
 
-/** A configuration key as it exists in one release. */
 export interface KeyInRelease {
   readonly key: string;
   readonly configClass: ConfigClass;
@@ -85,7 +83,6 @@ export function nearestReleaseWithKeyTable(version: string): string {
   return tabledReleases.findLast((known) => versionOrdinal(known) <= versionOrdinal(version)) ?? tabledReleases[0]!;
 }
 
-/** Returns all keys that `version` accepts in the file of `role`. */
 export function keysAt(role: FileRole, version: string): ReadonlyMap<string, KeyInRelease> {
   const release = nearestReleaseWithKeyTable(version);
   const known = cache.get(`${role} ${release}`);
@@ -107,7 +104,6 @@ export function keyAt(role: FileRole, version: string, key: string): KeyInReleas
   return keysAt(role, version).get(key);
 }
 
-/** Returns the default of `key` in `version`, or undefined if that version lacks the key. */
 export function defaultAt(role: FileRole, version: string, key: string, machine: Machine): unknown {
   const known = keyAt(role, version, key);
   return known === undefined ? undefined : defaultOf(known.spec, version, machine);

@@ -1,7 +1,6 @@
 import { parseAddress } from '../base/address.ts';
 import { type ErrorCode, SwitchlabError } from '../base/errors.ts';
 
-/** The members of a DLedger group, as configured on one of them. */
 export interface DLedgerMembers {
   readonly selfId: string;
   /** The `host:port` at which the other members reach this one. */

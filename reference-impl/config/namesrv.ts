@@ -14,13 +14,11 @@ export const namesrvTables = {
 /** The keys that can be read and updated by request at run time. */
 export const namesrvServerKeys = { ...namesrvKeys, ...nettyServerKeys };
 
-/** All keys that a NameServer's properties file can set. */
 export const namesrvFileKeys = { ...namesrvKeys, ...nettyClientKeys, ...nettyServerKeys };
 
 /** A NameServer's configuration, with the keys of all classes in one object. An unset string is `''`. */
 export type NamesrvConfig = ConfigOf<typeof namesrvFileKeys>;
 
-/** Builds a frozen NameServer configuration from the defaults of `release`, port 9876 and `overrides`. */
 export function namesrvConfig(release: Release, overrides: Partial<NamesrvConfig> = {}): Readonly<NamesrvConfig> {
   return Object.freeze({
     ...defaultsOf(namesrvFileKeys, release, thisMachine()),

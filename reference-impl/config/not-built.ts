@@ -4,7 +4,6 @@ import type { Release } from '../base/release.ts';
 export interface UnsupportedSetting {
   readonly key: string;
   readonly value: string;
-  /** The reason, for the error message. */
   readonly why: string;
 }
 
@@ -15,7 +14,6 @@ interface Refusal {
   readonly key: string;
   readonly refuses: (value: string) => boolean;
   readonly why: string;
-  /** Restricts the check to one release. */
   readonly release?: Release;
 }
 

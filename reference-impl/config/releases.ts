@@ -22,7 +22,6 @@ export function releasesInclude(releases: ReleaseRanges, version: string): boole
   });
 }
 
-/** Cache for `ordinal`, which is called for every key of every file. */
 const ordinals = new Map<string, number>();
 
 /** Converts a version to a number that sorts in release order. */
