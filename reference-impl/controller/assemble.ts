@@ -20,7 +20,6 @@ import { decodeEvent } from './state/events.ts';
 import { LiveBrokers } from './state/liveness.ts';
 import type { ReplicasInfo } from './state/replicas.ts';
 
-/** The dependencies of a controller. The simulation injects its own clock, disk and network. */
 export interface ControllerDependencies {
   readonly members: ControllerMembers;
   readonly timings: RaftTimings;

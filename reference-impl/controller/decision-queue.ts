@@ -121,7 +121,6 @@ export class DecisionQueue {
   }
 }
 
-/** Resolves when `work` resolves or rejects. */
 async function settled(work: Promise<unknown>): Promise<void> {
   await Promise.allSettled([work]);
 }

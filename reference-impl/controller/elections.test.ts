@@ -12,7 +12,6 @@ import { decodeEvent } from './state/events.ts';
 import { LiveBrokers } from './state/liveness.ts';
 import { ReplicasInfo } from './state/replicas.ts';
 
-/** A fake clock that advances only through `pass`. */
 class HandClock implements Clock {
   #nowMs = 0;
   readonly #timers = new Set<{ atMs: number; readonly periodMs: number | null; readonly callback: () => void }>();

@@ -37,7 +37,6 @@ export interface HandlerOptions {
   readonly status: () => RaftStatus;
 }
 
-/** Registers the handlers for all controller requests on `server`. */
 export function handleControllerRequests(server: Pick<RemotingServer, 'handle'>, options: HandlerOptions): void {
   const { queue, elections, config } = options;
   const answer = (decide: DecisionFunction) => queue.submit(decide);
@@ -102,7 +101,6 @@ const lowestPriority = 2147483647;
 
 const heard: ResponseInit = { code: ResponseCode.SUCCESS, remark: 'Heart beat success' };
 
-/** Handles BROKER_HEARTBEAT (904). */
 function heartbeat(
   elections: Elections,
   header: HeaderOf<typeof brokerHeartbeat.request>,

@@ -91,7 +91,6 @@ class Leader implements AsyncDisposable {
     rmSync(this.#folder, { recursive: true });
   }
 
-  /** Index of the last entry in the Raft log. */
   get logEnd(): number {
     return this.#store.endIndex;
   }

@@ -76,7 +76,6 @@ class Group {
     );
   }
 
-  /** Waits for a serving leader and returns its index. */
   async leader(): Promise<number> {
     for (const deadline = Date.now() + 10_000; ; await pause(20)) {
       for (const [i, one] of this.running.entries()) {

@@ -1,4 +1,3 @@
-/** The events that a controller reports to its metrics. */
 export interface ControllerMetrics {
   /** Records a handled request. The outcome is `failed` if the handler threw. */
   requested(code: number, elapsedMs: number, outcome: 'success' | 'failed'): void;

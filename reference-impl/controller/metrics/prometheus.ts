@@ -18,7 +18,6 @@ import { requestTypes } from './request-types.ts';
 /** Supplies the gauge values at scrape time. */
 export interface MetricSources {
   role(): RaftStatus['role'];
-  /** The number of live brokers in each broker group. */
   activeBrokers(): readonly { readonly clusterName: string; readonly brokerName: string; readonly count: number }[];
 }
 
@@ -28,7 +27,6 @@ const roleValues = { CANDIDATE: 1, FOLLOWER: 2, LEADER: 3 } as const;
 const latencyBucketsUs = [1, 10, 100, 1e3, 1e4, 1e5, 1e6].flatMap((unit) => [unit, 3 * unit, 5 * unit]).concat(1e7);
 const operation = ['dledger_operation', 'dLedger_operation_status'];
 
-/** Collects a controller's metrics. `text` renders them in the Prometheus exposition format. */
 export class PrometheusMetrics implements ControllerMetrics {
   readonly #sources: MetricSources;
   readonly #storePath: string;

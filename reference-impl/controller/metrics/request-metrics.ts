@@ -1,7 +1,6 @@
 import type { RemotingServer } from '../../remoting/types.ts';
 import type { ControllerMetrics } from './metrics.ts';
 
-/** Wraps `server` so that every request is counted and timed. */
 export function withRequestMetrics(
   server: Pick<RemotingServer, 'handle'>,
   metrics: ControllerMetrics,

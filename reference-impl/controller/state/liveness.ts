@@ -59,7 +59,6 @@ export class LiveBrokers {
     return broker !== undefined && broker.lastMs + broker.timeoutMs >= nowMs ? broker : undefined;
   }
 
-  /** Counts the live brokers of each broker group. */
   counts(nowMs: number): { readonly clusterName: string; readonly brokerName: string; readonly count: number }[] {
     const living = [...this.#brokers.values()].filter(({ lastMs, timeoutMs }) => lastMs + timeoutMs >= nowMs);
     const sets = Map.groupBy(living, ({ clusterName, brokerName }) => JSON.stringify([clusterName, brokerName]));
@@ -78,7 +77,6 @@ export class LiveBrokers {
     return next === null ? null : next + 1;
   }
 
-  /** Removes and returns the brokers whose heartbeat has timed out. */
   expire(nowMs: number): LiveBroker[] {
     return this.#remove(({ lastMs, timeoutMs }) => lastMs + timeoutMs < nowMs);
   }

@@ -1,6 +1,5 @@
 import type { ControllerEvent } from './events.ts';
 
-/** A registered broker of a broker group. */
 export interface BrokerIdentity {
   readonly address: string;
   /** The token that the broker sent when it applied for its id. It identifies the broker if the request is repeated. */
@@ -15,7 +14,6 @@ export interface BrokerReplicas {
   readonly brokers: ReadonlyMap<number, BrokerIdentity>;
 }
 
-/** The master and SyncStateSet of one broker group. */
 export interface SyncState {
   readonly masterBrokerId: number | null;
   /** Incremented by every election event, successful or not. 0 before the first election. */
@@ -42,7 +40,6 @@ export class ReplicasInfo {
     return [...this.#replicas.keys()].filter((name) => this.#syncStates.has(name));
   }
 
-  /** Returns the broker group, or undefined if it is unknown. */
   set(brokerName: string): BrokerSet | undefined {
     const replicas = this.#replicas.get(brokerName);
     const state = this.#syncStates.get(brokerName);
