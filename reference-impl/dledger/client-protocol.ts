@@ -19,7 +19,6 @@ export interface DLedgerMemberView {
   readonly status: () => RaftStatus;
 }
 
-/** Registers the handlers for METADATA and GET. */
 export function handleDLedgerAdminRequests(server: Pick<RemotingServer, 'handle'>, member: DLedgerMemberView): void {
   const answers = { [DLedgerCode.METADATA]: metadata, [DLedgerCode.GET]: get };
   for (const [code, answer] of Object.entries(answers)) {

@@ -1,6 +1,5 @@
 import type { Segments } from '../base/segments.ts';
 
-/** The storage backend of a DLedger member. */
 export interface StoreDisk {
   /** Identifies the disk in error messages. */
   readonly name: string;
@@ -9,7 +8,6 @@ export interface StoreDisk {
   readText(name: 'currterm' | 'checkpoint'): string | null;
   /** Replaces a small metadata file atomically and durably. */
   replaceText(name: 'currterm' | 'checkpoint', text: string): void;
-  /** Closes all open segments. */
   close(): void;
 }
 

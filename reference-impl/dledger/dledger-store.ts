@@ -111,7 +111,6 @@ export class DLedgerStore implements DurableLog {
     await Promise.all([this.#data.sync(), this.#index.sync()]);
   }
 
-  /** Counts the leading entries that are already stored unchanged. */
   #sameAtStart(entries: readonly Entry[]): number {
     const differs = entries.findIndex((entry) => {
       const own = entry.index > this.endIndex ? undefined : this.entry(entry.index);

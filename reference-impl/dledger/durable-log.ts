@@ -2,7 +2,6 @@ import type { StoredLog } from '../raft/log.ts';
 import type { Ready } from '../raft/node.ts';
 import type { HardState } from '../raft/member.ts';
 
-/** The part of a `Ready` that must be persisted. */
 export type StateToPersist = Pick<Ready, 'hardState' | 'entries'> & Partial<Pick<Ready, 'beginsAnew'>>;
 
 /** The persistent storage that `RaftDriver` requires. */
@@ -13,7 +12,6 @@ export interface DurableLog extends StoredLog {
   readonly appliedAtStart: number;
   /** Stores the term, vote and entries. Returns a promise only if the caller must wait for them to become durable. */
   persist(ready: StateToPersist): Promise<void> | void;
-  /** Persists the commit index. */
   writeCheckpoint(committedIndex: number): void;
   close(): void;
 }

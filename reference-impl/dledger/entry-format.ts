@@ -32,12 +32,10 @@ export function encodeEntry(entry: Entry): Buffer {
   return bytes;
 }
 
-/** Decodes an entry header. Returns null if the bytes are not a valid header. */
 export function decodeEntryHeader(bytes: Uint8Array): EntryLocation | null {
   return entryLocationAt(viewOf(bytes), 0);
 }
 
-/** Like `decodeEntryHeader`, for the header at offset `at` of `view`. */
 export function entryLocationAt(view: DataView, at: number): EntryLocation | null {
   const size = view.getInt32(at + 4);
   const magic = view.getInt32(at);

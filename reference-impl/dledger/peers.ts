@@ -21,7 +21,7 @@ import {
   requestCodes,
 } from './wire.ts';
 
-/** Returns a function that sends a Raft request to a peer. It resolves with null on a timeout or error. */
+/** The sender resolves with null on a timeout or error. */
 export function createPeerSender(
   client: Pick<RemotingClient, 'invoke'>,
   peers: ReadonlyMap<string, string>,
@@ -40,9 +40,7 @@ export function createPeerSender(
   };
 }
 
-/**
- * Returns a function that sends a leadership transfer request to a peer. It resolves with null on a timeout or error.
- */
+/** The sender resolves with null on a timeout or error. */
 export function createTransferSender(
   client: Pick<RemotingClient, 'invoke'>,
   peers: ReadonlyMap<string, string>,
@@ -61,7 +59,6 @@ export function createTransferSender(
   };
 }
 
-/** Registers the handlers for votes, heartbeats, pushes and leadership transfers. */
 export function handlePeerRequests(server: Pick<RemotingServer, 'handle'>, driver: RaftDriver): void {
   for (const kind of ['vote', 'heartBeat', 'push'] as const) {
     server.handle(requestCodes[kind], async ({ body }) => {

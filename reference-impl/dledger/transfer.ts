@@ -116,7 +116,6 @@ export class LeadershipTransfer {
     return this.#answer(leads ? RaftCode.SUCCESS : RaftCode.TAKE_LEADERSHIP_FAILED);
   }
 
-  /** Polls `condition`. Resolves with false if it does not hold within `deadlineMs`. */
   #until(deadlineMs: number, condition: () => boolean): Promise<boolean> {
     const { clock } = this.#options;
     const endMs = clock.nowMs() + deadlineMs;

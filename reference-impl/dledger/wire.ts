@@ -129,7 +129,7 @@ function decodeEntry(bean: Bean): Entry {
   return { index: beanInteger(bean, 'index'), term: beanInteger(bean, 'term'), pos: beanInteger(bean, 'pos'), body };
 }
 
-/** Decodes the response to a request of the given kind. Missing fields get defaults. Throws BODY_MALFORMED. */
+/** Missing fields get defaults. Throws BODY_MALFORMED. */
 export function decodeResponse(kind: RaftRequest['kind'], body: Uint8Array | null): RaftResponse {
   const bean = decodeBean(body);
   const common = { code: beanInteger(bean, 'code', RaftCode.SUCCESS), term: beanInteger(bean, 'term', -1) };
