@@ -7,7 +7,6 @@ export interface Expression {
   readonly kind: 'constant' | 'property' | 'condition' | 'negation';
   /** Set only for constants. */
   readonly value?: FilterValue;
-  /** The nesting depth of the expression tree. */
   readonly depth: number;
   /** Formats the expression as Apache RocketMQ does in error messages. */
   readonly text: () => string;

@@ -222,7 +222,6 @@ class Parser {
     return this.#ahead[further]!;
   }
 
-  /** Consumes the next token if it has the given kind. */
   #accept(kind: string): boolean {
     if (this.#peek().kind !== kind) {
       this.#expected.push(kind);

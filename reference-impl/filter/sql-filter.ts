@@ -3,7 +3,6 @@ import { parseFilter } from './parser.ts';
 
 export { FilterError } from './filter-error.ts';
 
-/** A compiled SQL92 expression. */
 export interface SqlFilter {
   /**
    * Evaluates the filter against encoded message properties (`name 0x01 value 0x02 …`). Null means unknown; a broker

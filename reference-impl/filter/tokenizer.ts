@@ -11,7 +11,6 @@ export const endOfText = '<EOF>';
 
 export interface Token {
   readonly kind: string;
-  /** The token's source text. */
   readonly image: string;
   /** Offset of the token in the text. For `<EOF>`, the offset of the last character. */
   readonly at: number;

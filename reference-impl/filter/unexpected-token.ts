@@ -3,7 +3,6 @@ import { endOfText, lineAndColumnOf, type Token, tokenKinds } from './tokenizer.
 
 /** A syntax error, with the message format of Apache RocketMQ's parser. */
 export class UnexpectedToken extends FilterError {
-  /** @param expected the token kinds that would have been valid */
   constructor(text: string, token: Token, expected: readonly string[]) {
     const { kind, image, at } = token;
     const encountered = kind === endOfText ? kind : ` ${quoted(kind)} "${javaEscaped(image)} "`;
