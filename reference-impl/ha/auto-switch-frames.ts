@@ -135,7 +135,6 @@ export function encodeMasterHandshake(
   return frame;
 }
 
-/** Decodes the epoch list from the complete body of a master handshake. */
 export function decodeEpochs(body: Buffer): EpochStart[] {
   const view = viewOf(body);
   return Array.from({ length: body.length / 12 }, (_, i) => ({

@@ -13,7 +13,6 @@ import { LogSender, type TransferFrames } from './log-sender.ts';
 import type { HaSocket } from './network.ts';
 import type { HaOptions } from './types.ts';
 
-/** Callbacks from a master-side connection to the replication service. */
 export interface MasterLinkEvents {
   /** The replica has identified itself in a handshake. */
   joined(link: AutoSwitchMasterLink): void;
@@ -68,7 +67,6 @@ export class AutoSwitchMasterLink {
     if (!this.socket.congested) this.#sender?.heartbeat();
   }
 
-  /** Calls `announce` if the confirm offset has advanced since it was last sent. */
   announceConfirmed(): void {
     if (this.#confirmSent < this.#store.confirmOffset) this.announce();
   }

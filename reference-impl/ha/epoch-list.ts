@@ -8,7 +8,6 @@
 // truncates its tail. The list stays strictly ascending, which is all that Apache's brokers check.
 import type { EpochEntry } from './types.ts';
 
-/** An epoch entry as it is stored and sent. */
 export interface EpochStart {
   readonly epoch: number;
   readonly startOffset: number;

@@ -19,7 +19,6 @@ export class Epochs {
     return this.#list;
   }
 
-  /** The newest epoch, or -1 if the list is empty. */
   get lastEpoch(): number {
     return this.#list.at(-1)?.epoch ?? -1;
   }
@@ -42,12 +41,10 @@ export class Epochs {
     return endOffset;
   }
 
-  /** Drops the epochs that start at or after `offset`, where the log was truncated. */
   truncateTo(offset: number): void {
     this.#replace(dropStartsFrom(this.#list, offset));
   }
 
-  /** Drops the epochs that end before `minOffset`, whose segments were deleted. */
   dropBefore(minOffset: number): void {
     this.#replace(dropEndsBefore(this.#list, minOffset));
   }

@@ -14,13 +14,11 @@ export class FlowMeter {
     return this.#rate;
   }
 
-  /** Returns the bytes counted so far in the current second. */
   bytesThisSecond(nowMs: number): number {
     this.#roll(nowMs);
     return this.#bytes;
   }
 
-  /** Returns the time until the next second starts, in ms. */
   untilNextSecond(nowMs: number): number {
     this.#roll(nowMs);
     return this.#secondStartMs + 1000 - nowMs;

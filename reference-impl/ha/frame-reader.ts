@@ -8,7 +8,6 @@ export interface FrameFormat<H> {
   headerSize(prefix: DataView): number;
   /** Decodes a complete header. Throws FRAME_MALFORMED. */
   decode(header: DataView): H;
-  /** Returns the number of body bytes that follow `header`. */
   bodySize(header: H): number;
 }
 

@@ -9,7 +9,6 @@ const bufferedMax = 1024 * 1024;
 /** How many times the heartbeat and idle timeouts are checked per the shorter of the two intervals. */
 const checksPerInterval = 4;
 
-/** Callbacks for the events of a `LinkSocket`. */
 export interface LinkHandlers {
   /** Called for each received chunk. An exception closes the link. */
   data(chunk: Buffer): void;

@@ -7,7 +7,6 @@ type ListenerOptions = Pick<HaOptions, 'bindAddress' | 'haListenPort' | 'network
 /** Limit on connections from replicas and health probes. Further connections are refused. */
 const connectionsMax = 64;
 
-/** Listens on a broker's HA port and passes each connection to `accept`. */
 export class HaListener {
   readonly #options: ListenerOptions;
   readonly #server: HaServer;

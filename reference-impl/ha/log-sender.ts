@@ -17,7 +17,6 @@ export type TransferLimits = Pick<HaOptions, 'haTransferBatchSize' | 'maxHaTrans
  * the socket drains or the next second starts.
  */
 export class LogSender {
-  /** Log offset of the next byte to send. */
   nextOffset: number;
   readonly #store: MessageStore;
   readonly #link: LinkSocket;

@@ -1,6 +1,5 @@
 import { connect, createServer, type Server, type Socket } from 'node:net';
 
-/** The subset of `net.Socket` that replication uses. */
 export type HaSocket = Pick<
   Socket,
   | 'remoteAddress'
@@ -17,7 +16,6 @@ export type HaSocket = Pick<
   | 'off'
 >;
 
-/** The subset of `net.Server` that replication uses. */
 export type HaServer = Pick<Server, 'address' | 'close' | 'listen' | 'maxConnections' | 'on' | 'once'>;
 
 /** The network that replication uses, injectable so that tests can control the connections. */

@@ -14,7 +14,6 @@ import { createAutoSwitchHa } from './auto-switch.ts';
 import { createClassicHa } from './classic.ts';
 import type { AutoSwitchHaService, ClassicHaService, HaOptions } from './types.ts';
 
-/** Polls `condition` until the deadline. The failure message includes the last result of `seen`. */
 export async function until(condition: () => boolean, seen: () => unknown, deadlineMs = 8000): Promise<void> {
   const end = Date.now() + deadlineMs;
   while (!condition()) {
@@ -102,7 +101,6 @@ export class Replica<Ha extends AutoSwitchHaService | ClassicHaService> {
     return `127.0.0.1:${this.ha.port}`;
   }
 
-  /** All written bytes of the commit log. */
   get bytes(): Buffer {
     const pieces: Buffer[] = [];
     for (let at = this.store.minPhyOffset; at < this.store.writtenOffset; at += pieces.at(-1)!.length) {

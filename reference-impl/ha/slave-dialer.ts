@@ -54,7 +54,6 @@ export class SlaveDialer {
     if (address !== null) this.#dial(address);
   }
 
-  /** Disconnects permanently. */
   stop(): void {
     this.setAddress(null);
     this.#stopped = true;

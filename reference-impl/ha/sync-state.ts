@@ -96,7 +96,6 @@ export class SyncStateTracker {
     return this.#options.allAckInSyncStateSet ? this.#allAckOffset : this.#writtenOffset;
   }
 
-  /** Records that the master's log is written up to `writtenOffset`. */
   written(writtenOffset: number): void {
     this.#writtenOffset = writtenOffset;
     this.#advance();
@@ -124,7 +123,6 @@ export class SyncStateTracker {
     this.#recount();
   }
 
-  /** Records that a replica has the log up to `ackOffset`. */
   acknowledged(brokerId: number, ackOffset: number, nowMs: number): void {
     const replica = this.#replicas.get(brokerId);
     if (replica === undefined) return;
@@ -204,7 +202,6 @@ export class SyncStateTracker {
     return wanted;
   }
 
-  /** Records the result of the proposal in flight. */
   answered(answer: ProposalResult, nowMs: number): void {
     const asked = this.#inFlight;
     this.#inFlight = null;
