@@ -17,7 +17,6 @@ export function hostText(host: Host): string {
   return host.ip.length === 4 ? `${host.ip.join('.')}:${host.port}` : `[${ipText(host.ip)}]:${host.port}`;
 }
 
-/** Formats an address as dotted IPv4, or as eight IPv6 groups without leading zeros. */
 export function ipText(ip: Uint8Array): string {
   if (ip.length === 4) return ip.join('.');
   return Array.from({ length: 8 }, (_, i) => ((ip[2 * i]! << 8) | ip[2 * i + 1]!).toString(16)).join(':');

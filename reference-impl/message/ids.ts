@@ -24,7 +24,6 @@ export function offsetMsgId(storeHostHex: string, physicalOffset: number): strin
   return storeHostHex + hex32(Math.floor(physicalOffset / 4294967296)) + hex32(physicalOffset | 0);
 }
 
-/** Parses an offset message id. Returns null if the text has the wrong format. */
 export function parseOffsetMsgId(id: string): { readonly storeHost: Host; readonly physicalOffset: number } | null {
   const bytes = idBytes(id);
   if (bytes === null) return null;
@@ -45,7 +44,6 @@ export interface UniqKey {
   readonly counter: number;
 }
 
-/** Parses a UNIQ_KEY. Returns null if the text has the wrong format. */
 export function parseUniqKey(id: string): UniqKey | null {
   const bytes = idBytes(id);
   if (bytes === null) return null;

@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs';
 
-/** One entry of a file in `golden/client`. */
 export interface GoldenClientEntry {
   readonly name: string;
   readonly version: string;

@@ -169,7 +169,6 @@ export function recordSizeAt(view: DataView, at: number, available: number): num
   return size > available ? incompleteRecord : size;
 }
 
-/** Reads the commit log offset that is stored in the record at `at`. */
 export function physicalOffsetOf(view: DataView, at: number): number {
   return readInt64(view, at + recordPosition.physicalOffset);
 }

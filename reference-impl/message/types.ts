@@ -1,4 +1,3 @@
-/** An IP address and port, as a record stores `bornHost` and `storeHost`. */
 export interface Host {
   /** 4 bytes for IPv4, 16 for IPv6. */
   readonly ip: Uint8Array;

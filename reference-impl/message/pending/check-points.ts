@@ -11,7 +11,6 @@ import { REVIVE_TOPIC_PREFIX, type PendingTimerMessages } from './timer-messages
 
 const REVIVE_GROUP = 'CID_RMQ_SYS_REVIVE_GROUP';
 
-/** The fields of checkpoint and ack records that this module reads. */
 interface PopBody {
   readonly t: string;
   readonly c: string;

@@ -6,7 +6,6 @@ import { newestMessages, type PendingSource } from './source.ts';
 // The body of an op record holds the half-queue offsets of resolved transactions. Releases 4.9 and 5.0.0 write a single
 // offset (`24`), later ones a list (`6,7,11,`).
 
-/** The pending messages that a bounded scan found. */
 export interface PendingMessages {
   readonly messages: readonly StoredMessage[];
   /** False if the scan stopped before reading older messages. */

@@ -18,7 +18,6 @@ export interface TimerMarks {
   readonly queueOffset: number;
 }
 
-/** The inputs for finding pending messages. */
 export interface PendingSource {
   readonly store: StoredQueues;
   /** Returns a group's committed offset, or -1 if it has none. */
@@ -26,13 +25,11 @@ export interface PendingSource {
   readonly timer: TimerMarks;
 }
 
-/** A count that may be only a lower bound, because the scan was limited. */
 export interface BoundedCount {
   readonly atLeast: number;
   readonly isExact: boolean;
 }
 
-/** The result of scanning a queue backwards. */
 export interface NewestMessages {
   /** The messages, newest first. */
   readonly messages: Iterable<StoredMessage>;

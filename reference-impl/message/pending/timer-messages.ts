@@ -6,7 +6,6 @@ import { newestMessages, type PendingSource } from './source.ts';
 export const WHEEL_TOPIC = 'rmq_sys_wheel_timer';
 export const REVIVE_TOPIC_PREFIX = 'rmq_sys_REVIVE_LOG_';
 
-/** The messages that the timer has not delivered yet. */
 export interface PendingTimerMessages extends PendingMessages {
   /** POP records on their way to the revive topic. `messages` holds only the producers' timer messages. */
   readonly ofPop: readonly StoredMessage[];
