@@ -1,7 +1,6 @@
 import { errorText, SwitchlabError } from '../base/errors.ts';
 import { contentType } from './families.ts';
 
-/** A running Prometheus endpoint. */
 export interface Exporter {
   /** The `host:port` that the endpoint listens on. */
   readonly address: string;

@@ -2,7 +2,6 @@ import type { Histogram } from './histogram.ts';
 
 export type Labels = Readonly<Record<string, string>>;
 
-/** The current value of one time series. */
 export interface Series<T> {
   readonly labels: Labels;
   readonly value: T;

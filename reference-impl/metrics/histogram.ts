@@ -1,4 +1,3 @@
-/** A histogram with fixed buckets. */
 export class Histogram {
   /** Inclusive upper bounds of the buckets. One more bucket holds all larger values. */
   readonly bounds: readonly number[];

@@ -1,7 +1,6 @@
 import type { Labels, Series } from './families.ts';
 import { Histogram } from './histogram.ts';
 
-/** The mutable value of one counter series. */
 export interface CounterValue {
   value: number;
 }
@@ -60,7 +59,6 @@ export function histogramTable(
   return new SeriesTable(names, () => new Histogram(bounds), max);
 }
 
-/** Converts a counter table to the series of a `MetricFamily`. */
 export function counterSeries(table: SeriesTable<CounterValue>): Series<number>[] {
   return table.all().map(({ labels, value }) => ({ labels, value: value.value }));
 }
