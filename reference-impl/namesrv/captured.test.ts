@@ -40,7 +40,6 @@ async function registerMany(lab: TestNamesrv, count: string): Promise<void> {
   for (const brokerName of ['ob', 'nb']) await lab.register({ brokerName }, { topics });
 }
 
-/** The recorded request codes that a NameServer handles. */
 const codes = new Set([100, 102, 103, 105, 106, 205, 206, 216, 318, 319, 327]);
 
 /** Parses a body for comparison, sorting the lists whose order comes from a Java hash map. */

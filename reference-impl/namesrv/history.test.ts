@@ -19,7 +19,6 @@ interface Recorded {
   readonly answer: Readonly<Record<string, unknown>> & { readonly body?: string };
 }
 
-/** Parses a body and sorts its topic list, whose order is unspecified. */
 function readBody(text: string): unknown {
   const body = parseFastjson(text) as { topicList?: string[] };
   return body.topicList === undefined ? body : { ...body, topicList: body.topicList.toSorted() };

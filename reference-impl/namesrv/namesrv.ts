@@ -6,7 +6,6 @@ import type { KvConfig } from './kv-config.ts';
 import type { MinBrokerIdChange, RouteTable } from './route-table.ts';
 import type { BrokerUnregistration } from './unregistration.ts';
 
-/** The state shared by a NameServer's request handlers. */
 export interface Namesrv {
   readonly release: Release;
   readonly table: RouteTable;

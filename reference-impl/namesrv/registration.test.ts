@@ -16,7 +16,6 @@ const first = '10.0.0.1:10911';
 const second = '10.0.0.2:10911';
 const setFields = { brokerName: 'fb', clusterName: 'c' };
 
-/** Reduces a route to its broker ids, addresses and permissions. */
 function shape(route: TopicRouteData | null): object | null {
   if (route === null) return null;
   return {

@@ -28,7 +28,6 @@ export interface Registration {
   readonly connectionId: number;
 }
 
-/** The result of a registration: the response fields and any notification to send. */
 export interface RegistrationResult {
   /** The master's address. Set, like `haServerAddr`, only when a slave registers and its master is alive. */
   readonly masterAddr: string | null;
@@ -157,7 +156,6 @@ function deleteOtherTopics(table: RouteTable, brokerName: string, kept: Readonly
   for (const topic of table.topicQueueTable.keys()) if (!kept.has(topic)) deleteQueueData(table, topic, brokerName);
 }
 
-/** Returns true unless the broker is registered with exactly this data version. */
 export function isDataVersionChanged(
   table: RouteTable,
   clusterName: string,

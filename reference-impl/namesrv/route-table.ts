@@ -53,7 +53,6 @@ export interface MinBrokerIdChange {
   readonly notify: readonly string[];
 }
 
-/** The bits of a topic's `perm`. */
 export const Perm = { WRITE: 2, READ: 4 } as const;
 
 export function createRouteTable(release: Release): RouteTable {
@@ -73,7 +72,6 @@ export function liveKey(table: RouteTable, clusterName: string, brokerAddr: stri
   return table.release === 'old' ? brokerAddr : `${clusterName}\n${brokerAddr}`;
 }
 
-/** Returns the smallest broker id of a group, or undefined if the group is empty. */
 export function minBrokerId(set: BrokerSet): number | undefined {
   return set.brokerAddrs.size === 0 ? undefined : Math.min(...set.brokerAddrs.keys());
 }

@@ -19,7 +19,6 @@ import { encodeHeader, type HeaderInit } from '../remoting/header.ts';
 import type { RemotingClient, RemotingCommand, RequestInit } from '../remoting/types.ts';
 import { startNamesrv } from './start.ts';
 
-/** A test NameServer on a free port, with a connected client. */
 export interface TestNamesrv extends AsyncDisposable {
   readonly address: string;
   readonly client: RemotingClient;

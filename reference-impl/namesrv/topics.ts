@@ -11,7 +11,6 @@ export function allTopics(table: RouteTable): TopicList {
   return { brokerAddr: null, topicList: [...table.topicQueueTable.keys()] };
 }
 
-/** Lists the topics that have queues on any broker of the cluster. Empty for an unknown cluster. */
 export function topicsByCluster(table: RouteTable, cluster: string | null): TopicList {
   const names = cluster === null ? [] : [...(table.clusterAddrTable.get(cluster) ?? [])];
   const topics = [...table.topicQueueTable].filter(([, queues]) => names.some((name) => queues.has(name)));

@@ -52,12 +52,10 @@ export function unregisterBrokers(table: RouteTable, leaving: readonly BrokerUnr
   return [...changes.values()];
 }
 
-/** Returns the brokers whose latest registration arrived on the given connection. */
 export function brokersOfConnection(table: RouteTable, connectionId: number): LiveBroker[] {
   return [...table.brokerLiveTable.values()].filter((live) => live.connectionId === connectionId);
 }
 
-/** Returns the brokers whose heartbeat has timed out. */
 export function expiredBrokers(table: RouteTable, nowMs: number): LiveBroker[] {
   return [...table.brokerLiveTable.values()].filter((live) => live.lastUpdateMs + live.heartbeatTimeoutMs < nowMs);
 }
