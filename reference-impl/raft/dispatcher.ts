@@ -54,7 +54,6 @@ export class Dispatcher {
     this.#nextSeq = nextSeq;
   }
 
-  /** Returns the pushes that should be sent now. */
   due(nowMs: number): Push[] {
     if (this.#phase === 'APPEND') return this.#dueAppends(nowMs);
     if (this.#waitingSeq !== null) {

@@ -15,7 +15,6 @@ export const entryHeaderBytes = 48;
 /** Bytes reserved after the last entry of a segment, for the end-of-segment filler. */
 export const segmentFillerBytes = 8;
 
-/** Returns the size of an entry on disk, including its header. */
 export function entrySize(body: Uint8Array): number {
   return entryHeaderBytes + body.length;
 }

@@ -6,7 +6,6 @@ import { type OutgoingResponse, type PushRequest, type PushResponse, RaftCode } 
 
 const waitingAppendsMax = 1000;
 
-/** The follower's access to its node's commit index. */
 export interface CommitIndex {
   readonly value: number;
   /** Raises the commit index to `index`, but never lowers it. */

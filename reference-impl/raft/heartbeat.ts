@@ -2,7 +2,6 @@ import type { MemberState } from './member.ts';
 import { type HeartBeatRequest, type HeartBeatResponse, RaftCode } from './messages.ts';
 import type { RaftOptions } from './options.ts';
 
-/** The state change that a heartbeat requires of its receiver. */
 export type HeartBeatEffect = 'NONE' | 'REFRESH' | 'FOLLOW' | 'INCREASE_TERM';
 
 /** Computes the response to a heartbeat. Source: `DLedgerLeaderElector.handleHeartBeat` in 0.3.1.2. */

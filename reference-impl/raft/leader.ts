@@ -59,7 +59,6 @@ export class Leader {
     return round.decided(nowMs) && this.#finish(round, nowMs);
   }
 
-  /** Sends each follower the pushes that are due. */
   push(commitIndex: number, nowMs: number): void {
     const { group, selfId } = this.#options;
     for (const [to, dispatcher] of this.#dispatchers) {

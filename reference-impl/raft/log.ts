@@ -7,7 +7,6 @@ export interface StoredLog {
   readonly beginIndex: number;
   /** Index of the last entry, or -1 for an empty log. */
   readonly endIndex: number;
-  /** Returns the entry at `index`, or undefined if the log does not contain it. */
   entry(index: number): Entry | undefined;
 }
 
@@ -58,7 +57,6 @@ export class RaftLog {
     return this.#unstable[index - first.index];
   }
 
-  /** Returns the byte position for an entry of `size` bytes at `index`. */
   positionAt(index: number, size: number): number {
     const before = this.entry(index - 1);
     // If older segments were deleted, the first entry keeps its position.
@@ -85,7 +83,6 @@ export class RaftLog {
     this.replaceFrom(entry);
   }
 
-  /** Truncates the log at the entry's index and appends `entry`. */
   replaceFrom(entry: Entry): void {
     assert(this.accepts(entry), `entry ${entry.index} is at the wrong position`);
     const first = this.#unstable[0];
@@ -104,7 +101,6 @@ export class RaftLog {
     return this.#unstable.slice();
   }
 
-  /** Marks `entries` as written to disk. */
   stored(entries: readonly Entry[]): void {
     const last = entries.at(-1);
     const at = last === undefined ? -1 : this.#unstable.indexOf(last);

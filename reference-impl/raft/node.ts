@@ -119,7 +119,6 @@ export class RaftNode {
     else if (this.#candidate.turn(nowMs)) this.#lead(nowMs);
   }
 
-  /** Processes a request or response from a peer. */
   step(input: RaftInput, nowMs: number): void {
     if (input.kind === 'request') this.#takeRequest(input.token, input.request, nowMs);
     else this.#takeAnswer(input.from, input.seq, input.response, nowMs);

@@ -9,7 +9,6 @@ export interface RaftTimings {
   readonly maxVoteIntervalMs: number;
   /** How long a leader waits before resending an append, and how long a follower waits for a missing predecessor. */
   readonly maxPushTimeOutMs: number;
-  /** Timeout of a request between members. */
   readonly requestTimeoutMs: number;
 }
 

@@ -23,7 +23,6 @@ export class Outbox {
     this.#requests.push(outgoing);
   }
 
-  /** Queues one request for each of the other members. */
   broadcast(seq: number, requestTo: (remoteId: string) => RaftRequest): void {
     const { selfId, peerIds } = this.#options;
     for (const to of peerIds) if (to !== selfId) this.request({ to, seq, request: requestTo(to) });

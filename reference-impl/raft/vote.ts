@@ -61,7 +61,6 @@ export type VoteOutcome =
   /** A voter reported a higher term. */
   | 'LARGER_TERM';
 
-/** Tallies the responses of one vote round. */
 export class VoteRound {
   readonly term: number;
   readonly seq: number;
