@@ -189,7 +189,6 @@ test('a one-way request is delivered and gets no response', async (t) => {
   assert.equal((await client.invoke(address, { code: echo }, 1000)).code, 0);
 });
 
-/** Starts a raw TCP server that passes each socket to `accept`, and returns its address. */
 async function tcpServer(t: TestContext, accept: (socket: Socket) => void): Promise<string> {
   const sockets: Socket[] = [];
   const server = createTcpServer((socket) => {

@@ -29,7 +29,6 @@ export class FrameSplitter {
   #cut: Buffer | null = null;
   #cutBytes = 0;
 
-  /** Whether the current chunk still has unread bytes. */
   get pending(): boolean {
     return this.#position < this.#chunk.length;
   }

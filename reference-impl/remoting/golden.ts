@@ -24,7 +24,6 @@ export function isFrame(bytes: Buffer): boolean {
   return bytes.length >= 8 && bytes.readInt32BE(0) === bytes.length - 4 && bytes[4]! <= 1;
 }
 
-/** Decodes a buffer that holds exactly one frame. */
 export function decodeSingleFrame(bytes: Buffer): RemotingCommand {
   const frames = new FrameSplitter();
   frames.push(bytes);

@@ -65,7 +65,6 @@ export function javaText(value: string | null): string {
   return value ?? 'null';
 }
 
-/** A request code with the schemas of its request and response headers. */
 export interface Command<Q extends HeaderSchema, R extends HeaderSchema> {
   readonly code: number;
   readonly request: Q;

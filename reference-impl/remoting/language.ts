@@ -24,12 +24,10 @@ export const javaLanguage = 0;
 /** The ordinal for an unknown language, which is never an error. */
 export const unknownLanguage = -1;
 
-/** Returns the ordinal of a `LanguageCode` name, or -1 if it is unknown. */
 export function languageOrdinal(name: unknown): number {
   return ordinals.get(name) ?? unknownLanguage;
 }
 
-/** Returns the name of a `LanguageCode` ordinal, or undefined if it is unknown. */
 export function languageName(ordinal: number): string | undefined {
   return languageNames[ordinal];
 }

@@ -38,7 +38,6 @@ export class PendingResponses {
     waiting.onAnswer(null, answer);
   }
 
-  /** Fails all pending requests with `error`. */
   failAll(error: SwitchlabError): void {
     clearTimeout(this.#timer);
     this.#timerDeadlineMs = Number.POSITIVE_INFINITY;

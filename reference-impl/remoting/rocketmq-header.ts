@@ -70,7 +70,6 @@ function malformed(what: string): SwitchlabError {
   return new SwitchlabError('FRAME_MALFORMED', `Binary header: ${what}.`);
 }
 
-/** Returns an upper bound on the bytes that `encodeRocketmqHeader` writes. */
 export function rocketmqHeaderBytesMax(remark: string | null, extFields: ExtFields | null): number {
   let bytes = fixedBytes + 3 * (remark?.length ?? 0);
   for (const key in extFields) bytes += 6 + 3 * (key.length + extFields[key]!.length);

@@ -42,7 +42,6 @@ async function dial(t: TestContext, port: number): Promise<Socket> {
   return socket;
 }
 
-/** Reads `count` responses from the socket. */
 async function answers(socket: Socket, count: number): Promise<RemotingCommand[]> {
   const frames = new FrameSplitter();
   const found: RemotingCommand[] = [];

@@ -1,6 +1,5 @@
 import { viewOf } from '../base/bytes.ts';
 
-/** A reusable buffer for outgoing frames. */
 export interface Slab {
   readonly bytes: Buffer;
   readonly view: DataView;

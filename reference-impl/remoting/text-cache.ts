@@ -1,4 +1,3 @@
-/** Maximum size of a cached string, in bytes. */
 const textBytesMax = 24;
 /** The number of cache slots. Must be a power of two. */
 const places = 1024;
@@ -13,7 +12,6 @@ export class TextCache {
   readonly #lengths = new Uint8Array(places);
   readonly #bytes = new Uint8Array(places * textBytesMax);
 
-  /** Decodes the UTF-8 string in `bytes` from `start` to `end`. */
   text(bytes: Buffer, start: number, end: number): string {
     const length = end - start;
     if (length > textBytesMax) return bytes.toString('utf8', start, end);

@@ -22,7 +22,6 @@ export function readDataVersion(value: unknown, release: Release): DataVersion |
   };
 }
 
-/** Returns the JSON fields that `release` writes. */
 export function dataVersionFields({ counter, stateVersion, timestamp }: DataVersion, release: Release): object {
   return release === 'old' ? { counter, timestamp } : { counter, stateVersion, timestamp };
 }

@@ -67,12 +67,10 @@ export function textList(value: unknown, what: string): string[] {
   return value.map(String);
 }
 
-/** Reads a JSON object as a map with integer keys. */
 export function readIntKeyedMap<V>(value: unknown, what: string, read: (member: unknown) => V): Map<number, V> {
   return new Map(Object.entries(fieldsOf(value, what)).map(([key, member]) => [Number(key), read(member)]));
 }
 
-/** Reads a JSON object as a map with string keys. */
 export function readStringKeyedMap<V>(value: unknown, what: string, read: (member: unknown) => V): Map<string, V> {
   return new Map(Object.entries(fieldsOf(value, what)).map(([key, member]) => [key, read(member)]));
 }

@@ -40,7 +40,6 @@ export function readTopicConfig(value: unknown, topicName: string): TopicConfig 
   };
 }
 
-/** Returns the JSON fields that `release` writes. */
 export function topicConfigFields(topic: TopicConfig, release: Release): object {
   const { order, perm, readQueueNums, topicFilterType, topicName, topicSysFlag, writeQueueNums } = topic;
   const fields = { order, perm, readQueueNums, topicFilterType, topicName, topicSysFlag, writeQueueNums };
@@ -65,7 +64,6 @@ function topicConfigJson({ attributes, ...topic }: TopicConfig, release: Release
   );
 }
 
-/** Formats a topic as a line of a compressed registration. */
 export function topicConfigLine(topic: TopicConfig, release: Release): string {
   const { topicName, readQueueNums, writeQueueNums, perm, topicFilterType } = topic;
   const line = `${topicName} ${readQueueNums} ${writeQueueNums} ${perm} ${topicFilterType}`;

@@ -29,7 +29,6 @@ export const getRouteinfoByTopic = defineCommand({
   response: {},
 });
 
-/** The queues of a topic in one broker group. */
 export interface QueueData {
   readonly brokerName: string;
   readonly readQueueNums: number;
@@ -52,7 +51,6 @@ export function encodeTopicRoute(route: TopicRouteData, release: Release): Buffe
   return Buffer.from(writeFastjson(routeFields(route, release)));
 }
 
-/** Encodes a route as standard JSON. */
 export function encodeStandardTopicRoute(route: TopicRouteData, release: Release): Buffer {
   return Buffer.from(standardJson(routeFields(route, release)));
 }

@@ -19,7 +19,6 @@ const mappingsSince = 413;
 /** Guards against decompression bombs. A table of a million topics still fits. */
 const inflatedBytesMax = 256 * 1024 * 1024;
 
-/** Encodes the compressed body as `release` does. */
 export function encodeCompressedRegisterBroker(body: RegisterBrokerBody, release: Release): Buffer {
   const parts: Buffer[] = [];
   const int = (value: number) => {

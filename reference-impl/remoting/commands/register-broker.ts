@@ -34,7 +34,6 @@ export const registerBroker = defineCommand({
   response: { haServerAddr: 'string', masterAddr: 'string' },
 });
 
-/** The body of a registration: the broker's topics and the version of its topic table. */
 export interface RegisterBrokerBody {
   readonly dataVersion: DataVersion;
   readonly topicConfigTable: ReadonlyMap<string, TopicConfig>;
@@ -82,7 +81,6 @@ function written(table: ReadonlyMap<string, TopicConfig>, release: Release): Raw
   return last.json;
 }
 
-/** Whether both tables hold the same objects in the same order. */
 function isSame(a: ReadonlyMap<string, TopicConfig>, b: ReadonlyMap<string, TopicConfig>): boolean {
   if (a.size !== b.size) return false;
   const others = b.entries();

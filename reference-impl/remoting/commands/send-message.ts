@@ -25,7 +25,6 @@ export interface SendMessageHeader {
   readonly properties: string;
   readonly reconsumeTimes: number;
   readonly unitMode: boolean;
-  /** Null if the request omits it. */
   readonly maxReconsumeTimes: number | null;
   readonly batch: boolean;
 }
