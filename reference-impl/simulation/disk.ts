@@ -52,7 +52,6 @@ export class SimulatedDisk {
     this.#defect = defect;
   }
 
-  /** Returns the `Disk` interface for one process. */
   openedBy(process: SimulatedProcess): Disk {
     const files = this.#files;
     const changed = () => this.#changed(process, null);
@@ -164,7 +163,6 @@ export class SimulatedDisk {
     this.#dies();
   }
 
-  /** Applies a crash of the process that uses this disk. */
   crash(power: Power): void {
     this.#changesLeft = 0;
     this.#files = power === 'LOST' ? this.#files.afterPowerLoss(this.#random) : this.#files.afterCrash();

@@ -228,7 +228,6 @@ class SimulatedConnection implements Omit<Connection, 'request' | 'requestWith'>
   }
 }
 
-/** Wraps `run` so that only the first call executes it. */
 function once(run: () => void): () => void {
   let ran = false;
   return () => {

@@ -3,7 +3,6 @@ import { errorText } from '../base/errors.ts';
 
 const progressEveryMs = 10_000;
 
-/** The result of one schedule. */
 export interface ScheduleOutcome {
   readonly seed: number;
   /** The violated invariant, or null if all held. */
@@ -24,9 +23,7 @@ export interface SimulationProgram {
   readonly print: (run: SimulationRun) => void;
 }
 
-/** The result of running a range of schedules. */
 export interface SimulationRun extends Options {
-  /** The number of schedules that were run. */
   readonly done: number;
   readonly counts: Readonly<Record<string, number>>;
   /** The violation and the command that replays it, or null if all invariants held. */

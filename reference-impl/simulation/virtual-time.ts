@@ -91,7 +91,6 @@ export class VirtualTime {
     await settled();
   }
 
-  /** Returns a `Clock` whose timers belong to `owner`. */
   clockOf(owner: SimulatedProcess): Clock {
     return {
       nowMs: () => this.nowMs,

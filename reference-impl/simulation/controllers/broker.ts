@@ -78,7 +78,6 @@ export class SimulatedBroker {
     return this.#brokerId;
   }
 
-  /** The newest master epoch that this broker has seen. */
   get masterEpoch(): number {
     return this.#masterEpoch;
   }

@@ -32,7 +32,6 @@ interface Life {
   readonly replicas: ReplicasInfo;
 }
 
-/** Creates a group of controllers without starting them. */
 export function controllerGroup(world: ControllerWorld, size: number): SimulatedController[] {
   const ids = Array.from({ length: size }, (_, i) => `n${i}`);
   const peers = ids.map((id, i) => `${id}-controller:${9870 + i}`).join(';');

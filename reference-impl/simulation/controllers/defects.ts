@@ -10,7 +10,6 @@ import type { RaftDriver } from '../../dledger/driver.ts';
 import { decodeRequest, encodeRequest, requestCodes } from '../../dledger/wire.ts';
 import { type BrokerSet, ReplicasInfo } from '../../controller/state/replicas.ts';
 
-/** The disk faults that an injected defect can enable. */
 interface ControllerDiskDefect extends DiskDefect {
   readonly forgetsVote?: boolean;
 }

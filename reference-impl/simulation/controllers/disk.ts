@@ -25,7 +25,6 @@ export class ControllerDisk {
     return { ...store, readText: (name) => store.readText(name)?.replace(/^voteLeader=.*$/m, 'voteLeader=') ?? null };
   }
 
-  /** Applies a crash of the controller's process to the disk. */
   crash(power: 'KEPT' | 'LOST'): void {
     const { count } = this.#world;
     count(power === 'LOST' ? 'powerCrashes' : 'processCrashes');

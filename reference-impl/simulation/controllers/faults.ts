@@ -32,7 +32,6 @@ export class Faults {
     this.#tool = tool;
   }
 
-  /** Picks and injects the next random fault, if any. */
   next(): void {
     const controller = this.#oneOf(this.#controllers);
     const leader = this.#controllers.find(({ status }) => status?.role === 'LEADER') ?? controller;

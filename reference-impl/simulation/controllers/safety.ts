@@ -52,7 +52,6 @@ interface Change {
 const progressNames = ['nextBrokerId', 'masterEpoch', 'syncStateSetEpoch'] as const;
 
 export class ControllerInvariantChecker {
-  /** The first violation found, or null. */
   violation: string | null = null;
   /** Called when an event is applied for the first time by any member. */
   onAgreed: () => void = () => {};
@@ -96,7 +95,6 @@ export class ControllerInvariantChecker {
     return this.#forgotten;
   }
 
-  /** Returns the committed state of a broker group, or undefined if it has none. */
   set(brokerName: string): BrokerSet | undefined {
     return this.#sets.get(brokerName);
   }
@@ -105,7 +103,6 @@ export class ControllerInvariantChecker {
     if (!condition) this.violation ??= broken;
   }
 
-  /** Records that a member became leader. `entryAt` reads its log. */
   leads(memberId: string, term: number, entryAt: (index: number) => Entry | undefined): void {
     const known = this.#leaders.get(term);
     this.require((known ?? memberId) === memberId, `election safety: ${known} and ${memberId} lead term ${term}`);
@@ -119,7 +116,6 @@ export class ControllerInvariantChecker {
     }
   }
 
-  /** Records that a member has stored an entry. */
   stored(memberId: string, entry: Entry, previousTerm: number): void {
     const key = `${entry.index}/${entry.term}`;
     const known = this.#stored.get(key);
@@ -196,7 +192,6 @@ export class ControllerInvariantChecker {
     this.require(agreed === masterBrokerId, `answers: ${what}, agreed is ${agreed ?? 'nobody'}`);
   }
 
-  /** Checks a response that grants a SyncStateSet change. */
   granted(memberId: string, grant: SyncStateSetGrant): void {
     const { brokerName, newSyncStateSetEpoch, syncStateSetEpoch } = grant;
     const change = this.#changes.get(`${brokerName}/${newSyncStateSetEpoch}`);
@@ -213,7 +208,6 @@ export class ControllerInvariantChecker {
     this.require(same, `answers: ${what}, agreed is ${stateText(after)}`);
   }
 
-  /** Checks a response that grants a broker id. */
   identified(memberId: string, brokerName: string, brokerId: number, checkCode: string): void {
     const key = `${brokerName}/${brokerId}`;
     const holder = this.#holders.get(key) ?? checkCode;

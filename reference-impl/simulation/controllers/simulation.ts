@@ -33,7 +33,6 @@ const brokerSets = new Map([
   ['broker-b', 2],
 ]);
 
-/** Runs the schedule that `seed` determines. */
 export async function runSchedule(seed: number, defect: ControllerDefectName | null = null): Promise<ScheduleOutcome> {
   const schedule = new Schedule(seed, defect === null ? {} : defects[defect]);
   await schedule.run();

@@ -32,7 +32,7 @@ export class SimulatedTool {
   async ask(controller: string, brokerName: string): Promise<void> {
     const extFields = encodeHeader(controllerGetReplicaInfo.request, { brokerName });
     const request = { code: controllerGetReplicaInfo.code, extFields };
-    await this.#calls.client.invoke(controller, request, askTimeoutMs).catch(() => {}); // `Watch` checks the response on the controller's side.
+    await this.#calls.client.invoke(controller, request, askTimeoutMs).catch(() => {}); // `ControllerObserver` checks the response on the controller's side.
   }
 
   /** Applies for an id on behalf of a ghost broker, which never registers or sends heartbeats. */

@@ -6,18 +6,14 @@ import type { SimulatedNetwork } from '../network.ts';
 import type { ControllerInvariantChecker } from './safety.ts';
 import type { VirtualTime } from '../virtual-time.ts';
 
-/** The environment shared by all processes of a controller simulation. */
 export interface ControllerWorld {
   readonly time: VirtualTime;
   readonly network: SimulatedNetwork;
   readonly random: Random;
   readonly safety: ControllerInvariantChecker;
   readonly defect: ControllerDefect;
-  /** The timings of the controllers' Raft group. */
   readonly timings: RaftTimings;
-  /** Returns the broker name that an address belongs to. */
   readonly brokerNameAt: (address: string) => string;
-  /** Returns the ids held by the brokers of a group. */
   readonly brokerIds: (brokerName: string) => number[];
   /** Whether `processReadEvent` is set, so that reads must never be stale. */
   readonly readsThroughLog: boolean;

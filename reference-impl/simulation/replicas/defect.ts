@@ -24,7 +24,6 @@ export interface ReplicaDefect {
   readonly clock?: (clock: Clock) => Clock;
 }
 
-/** Returns a proxy of `target` in which the given members are overridden. */
 export function withOverrides<T extends object>(target: T, members: { readonly [K in keyof T]?: () => T[K] }): T {
   return new Proxy(target, {
     get(_, key) {

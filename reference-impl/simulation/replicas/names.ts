@@ -1,4 +1,3 @@
-/** The names and addresses that all schedules use. */
 export const clusterName = 'simulated';
 export const brokerName = 'broker';
 export const namesrvAddress = 'namesrv:9876';

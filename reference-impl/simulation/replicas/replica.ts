@@ -296,7 +296,6 @@ export class SimulatedReplica {
     streams.hangUp(process, power);
   }
 
-  /** Arranges a crash during the broker's `count`-th next disk change. */
   crashAtChange(count: number): void {
     this.#disk.dieAtChange(count, () => {
       this.#world.coverage.tornWrites++;

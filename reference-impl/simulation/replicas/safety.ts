@@ -53,7 +53,6 @@ export interface SafetyOptions {
 }
 
 export class ReplicaInvariantChecker {
-  /** The first violation found, or null. */
   violation: string | null = null;
   readonly acknowledgedSends: SimulatedSend[] = [];
   #options: SafetyOptions = { replicas: [], set: () => undefined, losesPower: false };

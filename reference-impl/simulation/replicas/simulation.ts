@@ -38,7 +38,6 @@ const controllerDownTurns = 4;
 const frozenMaxMs = 1500;
 const changesMax = 12;
 
-/** Runs the schedule that `seed` determines. */
 export async function runSchedule(seed: number, defect: ReplicaDefectName | null = null): Promise<ScheduleOutcome> {
   const schedule = new Schedule(seed, defect === null ? {} : defects[defect]);
   await schedule.run();

@@ -5,7 +5,6 @@ import type { ReplicaDefect } from './defect.ts';
 import type { ReplicaInvariantChecker } from './safety.ts';
 import type { SimulatedStreams } from './streams.ts';
 
-/** Counts the faults and traffic of a schedule. */
 export interface Coverage {
   /** How often a replica became master. */
   switches: number;
@@ -27,7 +26,6 @@ export interface Coverage {
   popped: number;
 }
 
-/** The environment shared by all processes of a replication simulation. */
 export interface ReplicaWorld {
   readonly time: VirtualTime;
   readonly network: SimulatedNetwork;

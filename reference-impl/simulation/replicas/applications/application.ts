@@ -60,7 +60,6 @@ export class ApplicationClient {
     return this.#replicas.filter(({ isMaster }) => isMaster).map(({ address }) => address);
   }
 
-  /** A random one of `masters`, or null if there is none. */
   get master(): string | null {
     const { masters } = this;
     return masters[this.world.random.int(masters.length)] ?? null;

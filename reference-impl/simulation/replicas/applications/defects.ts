@@ -8,7 +8,6 @@ import { type ReplicaDefect, withOverrides } from '../defect.ts';
 const clockAheadMs = 1500;
 const marksAheadMs = 3000n;
 
-/** Injected defects in timer messages, transactions and POP. */
 export const applicationDefects = {
   /** A new master does not check which timer messages its predecessor has delivered. */
   DELIVERS_AGAIN: {
