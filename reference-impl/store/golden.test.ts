@@ -83,7 +83,6 @@ for (const { name, expected, release, end } of stores) {
   });
 }
 
-/** Lists every file under `folder` with a hash of its content. */
 function fingerprint(folder: string): string[] {
   return readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .sort()

@@ -51,7 +51,6 @@ const operation: fc.Arbitrary<Operation> = fc.oneof(
   },
 );
 
-/** A store under test and its model. */
 class Subject {
   readonly #t: TestContext;
   #root: string;

@@ -14,7 +14,6 @@ export const batchUnitSize = 46;
 const tailUnits = 400;
 const readUnitsMax = 64;
 
-/** A decoded batch consume queue unit, which describes one record. */
 export interface BatchUnit {
   readonly physicalOffset: number;
   readonly size: number;
@@ -84,7 +83,6 @@ export class BatchConsumeQueue {
     return this.#from(this.files.search((view, at) => baseOf(view, at) + view.getInt16(at + 36) <= queueOffset));
   }
 
-  /** Returns the unit that contains `queueOffset`, or null. */
   unitAt(queueOffset: number): BatchUnit | null {
     const units = this.units(queueOffset);
     return units === null || baseOf(units.view, units.at) > queueOffset ? null : readBatchUnit(units.view, units.at);

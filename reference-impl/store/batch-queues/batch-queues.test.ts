@@ -23,7 +23,6 @@ function open(root: string, more: Partial<StoreOptions> = {}): Promise<MessageSt
   return openStore(storeOptions(root, { queueTypeOf, ...more }));
 }
 
-/** Reads the files of one batch queue as hex, by file name. */
 function filesOf(root: string, topic = 'BT', queueId = 0): Record<string, string> {
   const folder = join(root, 'batchconsumequeue', topic, String(queueId));
   return Object.fromEntries(readdirSync(folder).map((name) => [name, readFileSync(join(folder, name), 'hex')]));

@@ -9,7 +9,6 @@ import { crashCopyOf, testMessage, assertAppended, storeOptions, temporaryFolder
 import type { MessageStore } from '../types.ts';
 import { innerBatch } from './inner-batch.ts';
 
-/** The expected commit log offset, first queue offset and message count of a record. */
 interface Expected {
   readonly physicalOffset: number;
   readonly base: number;

@@ -61,7 +61,6 @@ export class Arena {
     return chunk;
   }
 
-  /** Returns the chunk that contains `offset`, or null. */
   at(offset: number): ArenaChunk | null {
     for (let i = this.chunks.length - 1; i >= 0; i--) {
       const chunk = this.chunks[i]!;

@@ -68,7 +68,6 @@ export class CommitLog {
     return this.segments[0]?.startOffset ?? 0;
   }
 
-  /** The total size of the segment files. */
   get fileBytes(): number {
     return this.segments.length * this.segmentSize;
   }
@@ -236,7 +235,6 @@ export class CommitLog {
     this.written.cut(offset);
   }
 
-  /** Returns the end of the segment that contains `offset`. */
   segmentEnd(offset: number): number {
     return offset - (offset % this.segmentSize) + this.segmentSize;
   }

@@ -5,7 +5,6 @@ import { blankMagic, blankSize, recordSizeAt } from '../../message/record.ts';
  * prefix, while message offsets point at the record itself.
  */
 export interface Framing {
-  /** The number of bytes before each record. */
   readonly prefixBytes: number;
   /** The number of leading bytes needed to determine a frame's size. */
   readonly headBytes: number;

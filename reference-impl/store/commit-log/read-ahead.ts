@@ -81,7 +81,6 @@ export class ReadAhead {
     this.#windows.push({ startOffset, endOffset, bytes, view, lent: isKept });
   }
 
-  /** Invalidates the cache after a log truncation. */
   clear(): void {
     this.#windows.length = 0;
   }

@@ -32,7 +32,6 @@ export class DLedgerIndex {
     return place?.index === index ? place : undefined;
   }
 
-  /** Adds the location of the next entry. */
   push(place: EntryLocation): void {
     this.#remember(place);
     this.#willWrite(place);
@@ -72,7 +71,6 @@ export class DLedgerIndex {
     for (let from = 0; from < places.length; ) from = this.#writeRun(places, from);
   }
 
-  /** Removes the entries from `index` on. */
   cut(index: number): void {
     const keep = (places: readonly EntryLocation[]) => places.filter((place) => place.index < index);
     this.#recent = keep(this.#recent);

@@ -27,7 +27,6 @@ export interface RaftAppender {
   append(entry: Entry): void;
 }
 
-/** The operations that a `DLedgerLog` needs from its message store. */
 export interface DLedgerLogOwner {
   /** Writes all appended data. Returns a promise if the flush mode requires waiting for durability. */
   write(): Promise<void> | void;

@@ -23,7 +23,6 @@ const timings = {
   requestTimeoutMs: 200,
 };
 
-/** A three-member DLedger group in one process. */
 class Group {
   root = '';
   readonly #drivers = new Map<string, RaftDriver>();

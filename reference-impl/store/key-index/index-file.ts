@@ -96,7 +96,6 @@ export class IndexFile {
     return this.indexCount >= this.#entryCount;
   }
 
-  /** Whether the file may have entries in the given time range, in ms. */
   overlaps(beginMs: number, endMs: number): boolean {
     return beginMs <= this.endTimestamp && endMs >= this.beginTimestamp;
   }

@@ -72,7 +72,6 @@ export class KeyIndex {
     return this.#files.at(-1)?.endPhyOffset ?? -1;
   }
 
-  /** The total size of the index files. */
   get fileBytes(): number {
     return this.#files.length * IndexFile.size(this.#options.maxHashSlotNum, this.#options.maxIndexNum);
   }

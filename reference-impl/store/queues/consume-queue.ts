@@ -109,7 +109,6 @@ export class ConsumeQueue {
     return units === null ? -1 : readInt64(units.view, units.at);
   }
 
-  /** Returns the first queue offset of the segment after the one that contains `queueOffset`. */
   nextSegmentOffset(queueOffset: number): number {
     const position = queueOffset * consumeQueueUnitSize;
     const { segmentSize } = this.files.segments;
@@ -140,7 +139,6 @@ export class ConsumeQueue {
     this.nextOffset = this.maxOffset;
   }
 
-  /** Deletes this queue's files. */
   delete(): void {
     this.files.segments.delete();
     this.#openFiles.disk.remove(this.#extDirectory);

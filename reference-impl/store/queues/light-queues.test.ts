@@ -10,7 +10,6 @@ import type { MessageStore } from '../types.ts';
 
 const open = (root: string) => openStore(storeOptions(root, { lightQueues: true }));
 
-/** Returns the message bodies in a light queue. */
 function bodies(store: MessageStore, queue: string): string[] {
   return store.getMessages(queue, 0, 0, 32, null).records.map((record) => decodeRecord(record).body.toString());
 }

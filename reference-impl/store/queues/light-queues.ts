@@ -17,11 +17,9 @@ const places = propertyPattern(PLACES);
 /** A message with its light queue offsets assigned, ready to append. */
 export interface LightMessage {
   readonly message: MessageToStore;
-  /** The names of the light queues that receive the message. */
   readonly queues: readonly string[];
 }
 
-/** A message's offset in one light queue. */
 export interface LightQueueOffset {
   readonly queue: string;
   readonly offset: number;
@@ -53,7 +51,6 @@ export function withoutLightQueueOffsets(message: MessageToStore, release: Relea
   return { ...message, properties: encodeProperties(properties, release) };
 }
 
-/** Reads a record's light queue offsets from its properties. */
 export function lightQueueOffsets(topic: string, properties: string): readonly LightQueueOffset[] {
   if (!isAllowed(topic)) return [];
   const queues = propertyOf(properties, names)?.split(',') ?? [];

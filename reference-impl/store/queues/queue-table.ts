@@ -30,7 +30,6 @@ export interface TopicQueues {
 const foundMax = 64;
 const folderNameBytesMax = 255;
 
-/** The store options that concern consume queues. */
 export type QueueOptions = Pick<StoreOptions, 'storePathRootDir' | 'mappedFileSizeConsumeQueue' | 'queueTypeOf'> &
   Partial<Pick<StoreOptions, 'mapperFileSizeBatchConsumeQueue'>>;
 
@@ -56,7 +55,6 @@ export class QueueTable {
     this.#options = options;
   }
 
-  /** Loads the queues from disk. */
   load(): void {
     for (const type of ['SimpleCQ', 'BatchCQ'] as const) {
       for (const topic of this.#subdirectories(this.#directoryOf(type))) this.#loadTopic(this.topic(topic), type);
@@ -167,7 +165,6 @@ export class QueueTable {
     return endOf(this.all());
   }
 
-  /** The total size of the queue files. */
   get fileBytes(): number {
     let bytes = 0;
     for (const queue of this.all()) bytes += queue.files.fileBytes;

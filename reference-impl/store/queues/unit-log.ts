@@ -65,7 +65,6 @@ export class UnitLog {
     return this.segments.all[0]?.startOffset ?? this.tailStart;
   }
 
-  /** The total size of the segment files. */
   get fileBytes(): number {
     return this.segments.all.length * this.segments.segmentSize;
   }

@@ -24,7 +24,6 @@ export class Checkpointer {
     this.#confirmOffset = confirmOffset;
   }
 
-  /** Starts a checkpoint unless one is in progress. */
   start(): void {
     this.#running ??= this.#round();
   }

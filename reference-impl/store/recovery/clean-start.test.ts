@@ -10,7 +10,6 @@ import { testMessage, assertAppended, storeOptions, temporaryFolder } from '../s
 const sizes = { mappedFileSizeCommitLog: 1_048_576, maxIndexNum: 2_000 };
 const count = 800;
 
-/** Creates and cleanly closes a store. Returns its root and the offsets of its last record. */
 async function closedStore(t: TestContext) {
   const root = temporaryFolder(t);
   const store = await openStore(storeOptions(root, sizes));

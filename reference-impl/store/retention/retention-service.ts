@@ -44,7 +44,6 @@ export interface RetentionOptions {
     MessageStore,
     'oldFiles' | 'diskFull' | 'minPhyOffset' | 'dledger' | 'onProgress' | 'writtenOffset' | 'segmentSize'
   >;
-  /** Returns the current settings. */
   readonly config: () => RetentionConfig;
   /** Returns the lowest log offset that an in-sync replica still needs, or Infinity. */
   readonly neededFrom: () => number;

@@ -28,7 +28,6 @@ export interface DiskState {
   readonly isFull: boolean;
 }
 
-/** The inputs for the decisions of one retention pass. */
 export interface RetentionPass {
   readonly nowMs: number;
   readonly disks: readonly DiskState[];
