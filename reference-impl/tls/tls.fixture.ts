@@ -43,7 +43,6 @@ export async function startTlsServer(t: TestContext, settings: TlsSettings): Pro
   return `127.0.0.1:${server.port}`;
 }
 
-/** Sends one request and reports whether it got a response or the connection failed. */
 export async function probeTlsServer(address: string, tls: ClientTls | null): Promise<'answer' | 'closed'> {
   const client = createRemotingClient({ release: 'new', log: silentLog, addressBook: directDial, tls });
   try {

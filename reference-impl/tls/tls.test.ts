@@ -49,7 +49,7 @@ const settings: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'key file missing': { ...own, 'tls.server.keyPath': at('none.key') },
 };
 
-/** Creates a TLS client with the given connection options. By default it does not verify the server. */
+/** By default the client does not verify the server. */
 function clientWith(options: ConnectionOptions): ClientTls {
   return {
     async secure(socket) {

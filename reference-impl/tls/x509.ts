@@ -1,6 +1,5 @@
 import { generateKeyPairSync, type KeyObject, randomBytes, sign } from 'node:crypto';
 
-/** A certificate and its private key. */
 export interface Certificate {
   readonly name: string;
   readonly key: KeyObject;
