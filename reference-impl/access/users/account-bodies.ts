@@ -1,4 +1,4 @@
-// Users and rules in requests and answers:
+// Users and ACLs in requests and responses:
 //   UserInfo {"password","userStatus":"enable"|"disable","userType":"Super"|"Normal","username"}
 //   AclInfo {"policies":[{"entries":[{"actions":["Pub"],"decision":"Allow"|"Deny","resource":"Topic:orders",
 //     "sourceIps":["10.0.0.0/8"]}],"policyType":"Custom"|"Default"}],"subject":"User:<name>"}

@@ -1,4 +1,4 @@
-// The rules of a user, in the database of RocketMQ: key `User:<name>`, value
+// A user's ACL in Apache RocketMQ's database: key `User:<name>`, value
 //   {"policies":[{"entries":[entry],"policyType":1 Custom 2 Default}],"subject":{"subjectType":1,"username"}}
 //   entry {"actions":[number],"decision":1 Allow 2 Deny,"environment":{"sourceIps":[text]},
 //          "resource":{"resourceName","resourcePattern":1 any 2 literal 3 prefixed,"resourceType"}}

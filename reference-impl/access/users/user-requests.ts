@@ -1,5 +1,5 @@
 // AUTH_CREATE_USER (3001), AUTH_UPDATE_USER (3002)  ext fields username; body UserInfo
-// AUTH_DELETE_USER (3003)                           ext fields username; also answered 0 when there is no such user
+// AUTH_DELETE_USER (3003)                           ext fields username; also succeeds if there is no such user
 // AUTH_GET_USER (3004), AUTH_LIST_USER (3005)       ext fields username; filter, a part of the names. No body: none found
 import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
 import { writeFastjson } from '../../base/fastjson-writer.ts';

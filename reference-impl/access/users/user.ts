@@ -1,4 +1,4 @@
-// A user, in the database of RocketMQ: key is the name, value
+// A user in Apache RocketMQ's database: key is the name, value
 //   {"password","subjectType":1,"userStatus":1 enable 2 disable,"userType":1 Super 2 Normal,"username"}
 import { type Fields, textField } from '../../remoting/bodies/fields.ts';
 import { writeFastjson } from '../../base/fastjson-writer.ts';
