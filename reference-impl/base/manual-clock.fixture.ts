@@ -7,7 +7,7 @@ interface Due {
   readonly run: () => void;
 }
 
-/** A fake clock that advances only when a test calls `pass`. */
+/** A fake clock that advances only when a test calls `advance`. */
 export class ManualClock implements Clock {
   #nowMs: number;
   readonly #due = new Set<Due>();
