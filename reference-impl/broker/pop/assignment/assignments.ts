@@ -1,8 +1,8 @@
 // QUERY_ASSIGNMENT (400)  body {"clientId","consumerGroup","messageModel","strategyName","topic"}
 //   response body {"messageQueueAssignments":[{"messageQueue":{"brokerName","queueId","topic"},"mode":"PULL"|"POP"},…]}; without
-//   the list the client keeps what it has
+//   the list the client keeps its queues
 // SET_MESSAGE_REQUEST_MODE (401)  body {"topic","consumerGroup","mode","popShareQueueNum"}
-// GET_ALL_MESSAGE_REQUEST_MODE (402), slave -> master  ext withOrderInfo (ours alone)
+// GET_ALL_MESSAGE_REQUEST_MODE (402), slave -> master  ext withOrderInfo (a Switchlab extension)
 //   response body: see request-modes.ts; when asked for also "consumerOrderInfo", see order-table.ts
 import { splitAddressesUntrimmed } from '../../../base/address.ts';
 import { SwitchlabError } from '../../../base/errors.ts';

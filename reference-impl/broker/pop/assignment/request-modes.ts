@@ -1,4 +1,4 @@
-// config/messageRequestMode.json and the answer of 402:
+// config/messageRequestMode.json and the response to request 402:
 //   {"messageRequestModeMap":{"<topic>":{"<group>":{"consumerGroup","mode":"PULL"|"POP","popShareQueueNum","topic"}}}}
 import { SwitchlabError } from '../../../base/errors.ts';
 import { enumField, type Fields, fieldsOf, numberField, textField } from '../../../remoting/bodies/fields.ts';
