@@ -1,4 +1,4 @@
-// AUTH_CREATE_ACL (3006), AUTH_UPDATE_ACL (3007)  ext fields subject; body AclInfo, whose subject goes first. Both add to the rules
+// AUTH_CREATE_ACL (3006), AUTH_UPDATE_ACL (3007)  ext fields subject; body AclInfo, whose subject wins. Both merge into the ACL
 // AUTH_DELETE_ACL (3008)                          ext fields subject, policyType, resource. Without a resource: all rules
 // AUTH_GET_ACL (3009), AUTH_LIST_ACL (3010)       ext fields subject; subjectFilter, resourceFilter, parts of the names
 import { SwitchlabError } from '../../base/errors.ts';
@@ -14,7 +14,6 @@ import { findNameIgnoringCase, policyTypes } from './names.ts';
 import { parseResource, resourceText } from './resource.ts';
 
 export function aclRequests(tables: AccountTables): Readonly<Record<number, RequestHandler>> {
-  /** Returns the username, or throws `AccountRefusal` if there is no such user. */
   const existing = (username: string): string => {
     if (tables.user(username) === undefined) throw new AccountRefusal('The subject is not exist.');
     return username;

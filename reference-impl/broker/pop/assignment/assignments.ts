@@ -1,8 +1,8 @@
 // QUERY_ASSIGNMENT (400)  body {"clientId","consumerGroup","messageModel","strategyName","topic"}
 //   response body {"messageQueueAssignments":[{"messageQueue":{"brokerName","queueId","topic"},"mode":"PULL"|"POP"},…]}; without
-//   the list the client keeps what it has
+//   the list the client keeps its queues
 // SET_MESSAGE_REQUEST_MODE (401)  body {"topic","consumerGroup","mode","popShareQueueNum"}
-// GET_ALL_MESSAGE_REQUEST_MODE (402), slave -> master  ext withOrderInfo (ours alone)
+// GET_ALL_MESSAGE_REQUEST_MODE (402), slave -> master  ext withOrderInfo (a Switchlab extension)
 //   response body: see request-modes.ts; when asked for also "consumerOrderInfo", see order-table.ts
 import { splitAddressesUntrimmed } from '../../../base/address.ts';
 import { SwitchlabError } from '../../../base/errors.ts';
@@ -25,7 +25,6 @@ const routeTimeoutMs = 3000;
 /** Fields with which a slave's GET_ALL_MESSAGE_REQUEST_MODE also asks for the orderly POP state, for failover. */
 export const withOrderInfoFields: ExtFields = { withOrderInfo: 'true' };
 
-/** Handlers for server-side queue assignment (`clientRebalance=false`) and for message request modes. */
 export function assignmentHandlers(broker: Broker): Handlers {
   const { requestModes, orders } = broker;
   return {

@@ -1,4 +1,4 @@
-// config/messageRequestMode.json and the answer of 402:
+// config/messageRequestMode.json and the response to request 402:
 //   {"messageRequestModeMap":{"<topic>":{"<group>":{"consumerGroup","mode":"PULL"|"POP","popShareQueueNum","topic"}}}}
 import { SwitchlabError } from '../../../base/errors.ts';
 import { enumField, type Fields, fieldsOf, numberField, textField } from '../../../remoting/bodies/fields.ts';
@@ -8,7 +8,6 @@ import { type FileValue, writePretty } from '../../config-files/pretty.ts';
 
 const modes = ['PULL', 'POP'] as const;
 
-/** Whether a group consumes a topic by PULL or POP. */
 export interface RequestMode {
   readonly consumerGroup: string;
   /** Null if an unknown mode was set, in which case the group pulls. */
@@ -50,7 +49,6 @@ export class RequestModes {
     this.#persist();
   }
 
-  /** The table's JSON fields, for the file and for slaves. */
   fields(): object {
     const topics = Array.from(this.#modes, ([topic, groups]) => [topic, Object.fromEntries(groups)] as const);
     return { messageRequestModeMap: Object.fromEntries(topics) };
