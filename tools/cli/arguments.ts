@@ -1,7 +1,6 @@
 import { InvalidArgumentError } from 'commander';
 import type { Shard } from '../suite/report/types.ts';
 
-/** Parses a command-line argument that must be a positive integer. */
 export function positiveInteger(text: string): number {
   const value = Number(text);
   if (!Number.isSafeInteger(value) || value < 1) throw new InvalidArgumentError('must be a positive integer');

@@ -18,7 +18,6 @@ const program = createProgram('bench').description(
   'Measures throughput, start-up time and failover time, to compare releases.',
 );
 
-/** Adds a subcommand that measures one target. */
 function measurement(name: string, description: string): Command {
   return program.command(name).description(description).option('--target <list>', targetForms, 'reference');
 }

@@ -83,7 +83,6 @@ async function releaseOf(option: string, typed: string): Promise<string> {
   return release;
 }
 
-/** Returns the known releases from `--from` to `--to`, oldest first. */
 async function releasesOf({ from, to }: Options): Promise<string[]> {
   const known = (await locallyKnownReleases()).map(({ version }) => version);
   const ends = [await releaseOf('--from', from), await releaseOf('--to', to ?? known[0]!)] as const;

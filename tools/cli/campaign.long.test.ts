@@ -15,7 +15,6 @@ import { runFolderOf } from '../suite/conformance/finish.ts';
 import { applyDefect, plantedDefects } from '../suite/planted/planted-defect.ts';
 import { readScenarioResults } from '../suite/report/messages.ts';
 
-/** Runs `campaign` in a folder until `isEnough`, then interrupts it. */
 async function campaignUntil(
   folder: string,
   options: readonly string[],

@@ -106,7 +106,6 @@ async function settleOrigin(typed: string, target: string): Promise<string> {
   return settled;
 }
 
-/** Formats the options as command-line arguments. */
 function commandLine(options: Options): string {
   const asked = { ...options, for: `${options.for}s` };
   const words = Object.entries(asked).flatMap(([name, value]) => [`--${name}`, String(value)]);

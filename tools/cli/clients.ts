@@ -84,7 +84,6 @@ function needsProxy(feature: ClientFeature): boolean {
   return feature.startsWith('grpc-');
 }
 
-/** Kills the master of the first group, and restarts it after another broker has taken over. */
 async function loseMaster(name: ClusterName, cluster: LocalCluster): Promise<void> {
   const { deadlines } = readProfile(cluster.profile);
   const [first] = await groupsOf(cluster);

@@ -20,7 +20,6 @@ export interface SwitchlabCommand {
 type Example = readonly [line: string, what: string, output?: 'for programs'];
 
 interface CommandGroup {
-  /** The heading in the help, named after the user's goal. */
   readonly title: string;
   readonly commands: readonly SwitchlabCommand[];
 }
@@ -279,7 +278,6 @@ export const commandGroups: readonly CommandGroup[] = [
 
 export const commands: readonly SwitchlabCommand[] = commandGroups.flatMap((group) => group.commands);
 
-/** Formats the examples at the end of a command's help. */
 export function renderExamples({ name, examples }: SwitchlabCommand): string {
   const lines = examples.map(([line, what, output]) => {
     return [output === undefined ? switchlabCommand(name, line) : silentCommandLine(name, line), what] as const;

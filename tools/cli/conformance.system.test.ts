@@ -10,7 +10,6 @@ import { projectRoot } from '../base/paths/project-root.ts';
 import type { RunReport } from '../suite/report/types.ts';
 import { onlyInFullRun } from '../../reference-impl/base/full-run.fixture.ts';
 
-/** Runs `conformance` against the reference server, with one scenario made of `steps`. */
 const conformance = (t: TestContext, name: string, ...steps: readonly string[]) =>
   conformanceUntil(t, name, steps, null);
 

@@ -14,7 +14,6 @@ function run([command, ...args]: readonly string[], env: NodeJS.ProcessEnv = {})
   return execa(command!, args, { cwd: projectRoot, env, reject: false });
 }
 
-/** Returns a command prefix that mounts an 8 KiB tmpfs at `folder`, in a private mount namespace. */
 const onSmallDisk = (folder: string) => [
   'unshare',
   '--mount',

@@ -63,7 +63,6 @@ export async function install(root, [script, ...args]) {
   return node();
 }
 
-/** Finds the command's name, skipping the common options that may precede it. */
 function commandOf(args) {
   return args.find((arg, i) => !arg.startsWith('-') && args[i - 1] !== '--output');
 }
@@ -118,7 +117,6 @@ function moveIn(root, apart, { isNeeded }) {
   renameSync(path.join(apart, installedLock), path.join(root, installedLock));
 }
 
-/** The top-level package folders in node_modules, including scoped packages. */
 function foldersIn(root) {
   const names = namesIn(root, 'node_modules').filter((name) => !path.basename(name).startsWith('.'));
   return names.flatMap((name) => (path.basename(name).startsWith('@') ? namesIn(root, name) : [name]));
@@ -156,7 +154,6 @@ function packagesOf(root, file) {
   }
 }
 
-/** The packages in npm's hidden lock file; none if it is missing or damaged. */
 function installedIn(root) {
   try {
     return packagesOf(root, installedLock);
@@ -165,7 +162,6 @@ function installedIn(root) {
   }
 }
 
-/** Whether node_modules has all needed packages of the lock file. */
 function isInstalled(root, { isNeeded }) {
   const installed = installedIn(root);
   return Object.entries(packagesOf(root, 'package-lock.json')).every(
@@ -176,7 +172,6 @@ function isInstalled(root, { isNeeded }) {
   );
 }
 
-/** Whether the installed package has the wanted integrity hash, its package.json and its executables. */
 function isWhole(root, name, installed, wanted) {
   if (!installed || !wanted || installed.integrity !== wanted.integrity) return false;
   return ['package.json', ...Object.values(installed.bin ?? {})].every((file) =>

@@ -35,7 +35,6 @@ async function project(t: TestContext): Promise<string> {
   return root;
 }
 
-/** Builds the tarball of a package with one executable, and returns its entry for `package-lock.json`. */
 async function packed(root: string, name: string, program: string, text: string) {
   const folder = path.join(root, 'packed', name);
   mkdirSync(path.dirname(path.join(folder, 'package', program)), { recursive: true });

@@ -26,7 +26,7 @@ export function createProgram(name: string): Command {
 /** The default width of a terminal. */
 export const helpColumns = 80;
 
-/** Wraps a line at `helpColumns`. Commander does not wrap the text that follows the options. */
+/** Commander does not wrap the text that follows the options. */
 function folded(line: string): string {
   const lines = [''];
   for (const word of line.length > helpColumns ? line.split(' ') : [line]) {
@@ -52,7 +52,6 @@ export function silentCommandLine(command: string, args: string): string {
 /** Errors whose message is written for users. Any other error is a bug in Switchlab and is printed with its stack. */
 const printedAsMessage = [SetupError, ConditionFailure, Inconclusive, NotYet, ProcessExit, Unsupported];
 
-/** Runs the work of a command, and sets its exit code. */
 export async function runWithExitCode(work: () => number | Promise<number>): Promise<void> {
   try {
     process.exitCode = await work();
@@ -61,7 +60,7 @@ export async function runWithExitCode(work: () => number | Promise<number>): Pro
   }
 }
 
-/** Prints the error that a command failed with, and sets the exit code. */
+/** Also sets the exit code. */
 export function printError(thrown: unknown): void {
   const environment = environmentText(thrown);
   console.error(

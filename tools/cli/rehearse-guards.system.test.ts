@@ -36,10 +36,6 @@ interface Verdict {
   readonly steps: readonly { readonly action: string; readonly outcome: string; readonly hand: readonly string[] }[];
 }
 
-/**
- * Runs a rehearsal, checks its exit code and output, and verifies that the user's files are unchanged. Returns its
- * stdout.
- */
 async function guarded(
   t: TestContext,
   { plan, stores = pair, more = [], asyncMaster, exitCode, says }: Guarded,

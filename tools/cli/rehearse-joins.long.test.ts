@@ -13,7 +13,7 @@ const namesrvAddr = 'ns-1:9876;ns-2:9876';
 const controllersAt = (hosts: readonly string[]) => hosts.map((host) => `${host}:9878`).join(';');
 const peersAt = (hosts: readonly string[]) => hosts.map((host, i) => `id${i}-${host}:9878`).join(';');
 
-/** Returns a controller's settings. They omit `controllerStorePath`, so the release's default location applies. */
+/** Omits `controllerStorePath`, so the release's default location applies. */
 function controllerOn(hosts: readonly string[], host: string): Settings {
   return {
     controllerDLegerGroup: 'ctl',
@@ -55,7 +55,6 @@ interface Rehearsed {
   readonly isIrreversible?: true;
 }
 
-/** Rehearses the plan, and asserts that every step succeeds, no message is lost and the user's files are unchanged. */
 async function rehearsed(t: TestContext, options: Rehearsed): Promise<void> {
   const { plan, files, from = 'reference:new', instruction, isIrreversible = false } = options;
   await using folder = await temporaryFolder();

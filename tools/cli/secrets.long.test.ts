@@ -18,7 +18,6 @@ function filesWithSecret(folder: string): string[] {
     .filter((file) => readFileSync(file, 'latin1').includes(secret));
 }
 
-/** Returns the command lines of all current descendants of a process. */
 async function commandLinesBelow(pid: number): Promise<string[]> {
   const { stdout } = await execa('ps', ['-A', '-ww', '-o', 'pid=', '-o', 'ppid=', '-o', 'args=']);
   const all = stdout.split('\n').flatMap((line) => {

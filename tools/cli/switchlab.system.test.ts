@@ -64,7 +64,6 @@ test('switchlab without a command lists the commands; an unknown command gets a 
   assert.match(version.stdout, /^Switchlab \d+\.\d+\.\d+, Node\.js v\d+/);
 });
 
-/** Mistyped command lines, each with the hint that its error message must contain. */
 const mistyped: readonly (readonly [line: string, said: RegExp])[] = [
   ['list plan', /There is no list "plan"\. Did you mean plans\? Lists: plans, /],
   ['conformance features/typo', /^features\/typo: no such file, folder or scenario id\./],

@@ -13,13 +13,11 @@ tolerateClosedOutput();
 const typed = process.argv.slice(2);
 // The global options `--offline` and `--output` may also precede the command name.
 const [first, ...others] = /^--(offline|output)\b/.test(typed[0] ?? '') ? withoutCommonOptions(typed) : typed;
-// `help <command>` is an alias for `<command> --help`.
 const [name, ...rest] = first === 'help' ? [others[0], '--help'] : [first, ...others];
 const command = commands.find((candidate) => candidate.name === name);
 if (command === undefined) explain(name);
 else await dispatch(command, rest);
 
-/** Runs a command's script in this process, with `process.argv` rewritten to its arguments. */
 async function dispatch(command: SwitchlabCommand, args: readonly string[]): Promise<void> {
   const script = path.resolve(import.meta.dirname, command.script.replace(/\.ts$/, moduleExtension));
   const isHelp = (arg: string | undefined) => arg === '--help' || arg === '-h';
@@ -63,7 +61,6 @@ function missingFolder(): never {
   process.exit(3);
 }
 
-/** Prints the commands by group. For an unknown command, suggests the closest name and exits with 3. */
 function explain(typed: string | undefined): void {
   const program = new Command('switchlab')
     .description(

@@ -7,7 +7,6 @@ import { temporaryFolder } from '../lab/machine/folders.ts';
 import { projectRoot } from '../base/paths/project-root.ts';
 import { onlyInFullRun, testVariants } from '../../reference-impl/base/full-run.fixture.ts';
 
-/** Runs `npm run <line>`, with `npmrc` as the contents of the user's .npmrc. */
 async function npmRun(line: string, npmrc = ''): Promise<{ exitCode?: number; stdout: string; stderr: string }> {
   await using folder = await temporaryFolder();
   const userconfig = path.join(folder.path, '.npmrc');
