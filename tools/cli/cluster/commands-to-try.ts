@@ -9,7 +9,6 @@ import {
   type LocalServer,
 } from '../../lab/local-cluster/state.ts';
 
-/** Returns example commands that work on a running cluster, for first-time users. */
 export function commandsToTry(name: ClusterName, { processes }: LocalCluster): string[] {
   const servers = processes.flatMap((process) => process.servers);
   const first = (role: LocalServer['role']) => servers.find((server) => server.role === role);

@@ -17,7 +17,6 @@ export function describeUnfinished(name: ClusterName, { topology }: LocalCluster
   return `This cluster did not finish starting.${missing} To replace it, run \`${up}\` with the same options.`;
 }
 
-/** Formats the status of servers and groups. Colors are used only on a terminal. */
 export function renderStatus(servers: readonly ServerStatus[], groups: readonly GroupState[]): string {
   const word = ({ alive, ready }: ServerStatus) =>
     ready ? styleText('green', 'ready') : styleText('red', alive ? 'running, not responding' : 'dead');
