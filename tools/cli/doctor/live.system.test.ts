@@ -30,7 +30,6 @@ brokers:
 `;
 const deadlineMs = 15_000;
 
-/** Returns the doctor's findings for the files in a folder. */
 function foundIn(saved: string): string[] {
   const { clusters } = readDeployment({ base: saved, paths: ['.'] });
   return diagnose(...clusters).map(({ text }) => text);
@@ -41,7 +40,6 @@ async function doctor(...args: string[]) {
   return await execa(process.execPath, command, { cwd: folder, env: { INIT_CWD: folder }, reject: false });
 }
 
-/** Starts `watch` with its output piped. */
 function watched(...args: string[]) {
   const script = path.join(projectRoot, 'tools/cli/watch.ts');
   const run = execa(process.execPath, ['--disable-warning=ExperimentalWarning', script, ...args], { reject: false });

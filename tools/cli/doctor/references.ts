@@ -3,7 +3,7 @@ import { pageUrl, type References } from '../../operate/doctor/references.ts';
 import { scenarioOfProof } from '../../suite/report/scenarios/proofs.ts';
 import { readRequirements } from '../../suite/report/scenarios/requirements.ts';
 
-/** Looks up requirements in `matrix/requirements.yaml` and scenarios in `features`, on first use. Throws if one is missing. */
+/** Reads the requirements and scenarios on first use. A lookup throws if its entry is missing. */
 export function readReferences(): References {
   return {
     requirement(id) {
