@@ -14,7 +14,7 @@ const table = {
 } satisfies KeyTable;
 const releases = ['4.2.0', '5.0.0', '5.1.0', '5.2.0'];
 
-/** Builds a `ConfigKeyInfo`. `few` and `many` are its defaults on machines with few and many cores. */
+/** `few` and `many` are the key's defaults on machines with few and many cores. */
 function read(type: string, few: string, many = few, facts: Partial<ConfigKeyInfo> = {}): ConfigKeyInfo {
   const [small, large] = simulatedCoreCounts;
   return {
@@ -37,7 +37,6 @@ const found = new Map([
   ['isMode', read('written', '')],
 ]);
 
-/** Merges `found` into `table` as release `version`, and returns the lines of the printed table. */
 function lines(version: string): string[] {
   const source = "import { x } from '../key-table.ts';\nexport const t = {\n} satisfies KeyTable;\n";
   return replaceTable(source, mergeRelease(table, releases, version, found)).split('\n');

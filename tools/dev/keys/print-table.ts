@@ -1,6 +1,5 @@
 import type { KeySpec } from '../../../reference-impl/config/key-table.ts';
 
-/** TypeScript source text that is printed into a key table verbatim. */
 export class VerbatimSource {
   readonly text: string;
 
@@ -9,7 +8,6 @@ export class VerbatimSource {
   }
 }
 
-/** A key to print. Its defaults may be `VerbatimSource`. */
 export type PrintedKey = Omit<KeySpec<unknown>, 'default'> & { readonly default: unknown };
 
 const builders = { int: 'int', long: 'long', double: 'double', boolean: 'bool', string: 'text', enum: 'oneOf' };

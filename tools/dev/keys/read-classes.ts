@@ -6,7 +6,6 @@ import { SetupError } from '../../base/errors.ts';
 import { requireJava } from '../../lab/targets/java.ts';
 import { rocketmqModules } from './fetch-modules.ts';
 
-/** A configuration key, as read from the Java class of one release. */
 export interface ConfigKeyInfo {
   /** The Java type name, or `written` for a field that the server writes out but that no key can set. */
   readonly type: string;
@@ -37,7 +36,6 @@ const names: Readonly<Record<ConfigClass, readonly string[]>> = {
 
 /** Processor counts of two simulated machines. A default that differs between them depends on the processor count. */
 export const simulatedCoreCounts = [3, 40] as const;
-/** The `user.home` under which defaults are read. */
 export const simulatedHome = '/home/u';
 const runMs = 600_000;
 
