@@ -9,7 +9,6 @@ import { mayImport } from './layers.ts';
 
 type Sample = readonly [folder: string, source: string];
 
-/** Lints one file for each sample in a scratch project, and returns the folders whose import was refused. */
 async function refusedIn(samples: readonly Sample[]): Promise<string[]> {
   await using root = await temporaryFolder();
   for (const [folder, source] of samples) {
