@@ -21,7 +21,6 @@ const data = [
   'tools/suite/bench/java/**',
 ];
 
-/** Replaces the folder `dist` with the compiled project. */
 export function compile(dist: string): void {
   removeOwned(dist, 'private');
   execaSync('tsc', ['--project', 'tsconfig.build.json', '--outDir', dist], {

@@ -8,7 +8,6 @@ import { projectRoot } from '../../base/paths/project-root.ts';
 const oldestNode = '22.12.0';
 const hidden = ['go', 'toxiproxy-server'];
 
-/** The packed Switchlab package, installed in a temporary project. */
 export interface InstalledPackage extends AsyncDisposable {
   readonly folder: string;
   /** Runs a program in `folder`, with Switchlab in offline mode. Never throws. */
@@ -55,7 +54,6 @@ export async function installPackage(): Promise<InstalledPackage> {
   };
 }
 
-/** Copies files of the checkout to the user's folder. */
 export function copyToProject({ folder }: InstalledPackage, from: string, to: string): void {
   cpSync(path.join(projectRoot, from), path.join(folder, to), { recursive: true });
 }
