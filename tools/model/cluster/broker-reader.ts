@@ -49,7 +49,6 @@ export class BrokerReader {
     return { ...noBrokerState, ...listed, ...poll.server, settings: received ?? known };
   }
 
-  /** The second phase of a poll, after `readSettings`. */
   async readState(poll: ServerPoll, broker: BrokerSnapshot, isMaster: boolean, atMs: number): Promise<BrokerSnapshot> {
     const { remoting } = this.#client;
     const { address, release, settings } = broker;

@@ -4,7 +4,6 @@ import { createOffsetCalls } from '../../../reference-impl/client/offset-calls.t
 import type { RemotingClient } from '../../../reference-impl/remoting/types.ts';
 import type { ReplicatedTables } from './snapshot.ts';
 
-/** A broker's copy of the tables that slaves replicate, and the number of queue offsets in them. */
 export async function fetchReplicatedTables(
   remoting: RemotingClient,
   address: string,

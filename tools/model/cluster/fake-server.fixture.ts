@@ -12,7 +12,6 @@ import { ReadOnlyClient, type ClientOptions } from './read-only-client.ts';
  */
 export type CannedResponses = Map<number, ResponseInit | 'close' | null>;
 
-/** A successful response whose body is the string, or the object as JSON. */
 export function response(body: string | object): ResponseInit {
   return { code: 0, body: Buffer.from(typeof body === 'string' ? body : JSON.stringify(body)) };
 }
@@ -20,13 +19,11 @@ export function response(body: string | object): ResponseInit {
 export interface FakeServer {
   readonly address: string;
   readonly answers: CannedResponses;
-  /** Codes of the requests received, in order. */
   readonly reached: number[];
   /** The header fields of the latest request with each code. */
   readonly fields: Map<number, ExtFields | null>;
 }
 
-/** Starts a server with canned responses on a free port. */
 export async function fakeServer(t: TestContext, answers: CannedResponses = new Map()): Promise<FakeServer> {
   const reached: number[] = [];
   const fields = new Map<number, ExtFields | null>();
@@ -73,7 +70,6 @@ export function clusterInfo(groups: Readonly<Record<string, readonly string[]>>)
   return response({ brokerAddrTable: Object.fromEntries(brokerAddrTable), clusterAddrTable: {} });
 }
 
-/** The responses of a broker with one topic and one consumer group. */
 export function brokerAnswers(settings: Readonly<Record<string, string>> = {}): CannedResponses {
   const lines = Object.entries(settings).map(([key, value]) => `${key}=${value}\n`);
   return new Map([
@@ -91,7 +87,6 @@ export function brokerAnswers(settings: Readonly<Record<string, string>> = {}): 
   ]);
 }
 
-/** The responses of a controller leader that records the given master and epoch for each group. */
 export function leaderAnswers(
   records: Readonly<Record<string, readonly [master: string, epoch: number]>>,
 ): CannedResponses {

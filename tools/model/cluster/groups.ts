@@ -8,7 +8,6 @@ import {
   type Snapshot,
 } from './snapshot.ts';
 
-/** The part of a snapshot that concerns one broker group. */
 export interface BrokerGroup {
   readonly name: string;
   readonly replicas: readonly BrokerSnapshot[];
@@ -59,7 +58,6 @@ function groupWith({ namesrvs, records }: Snapshot, name: string, replicas: read
   return { name, replicas, master, record, listings };
 }
 
-/** @param addresses by broker id */
 export function listingOf(namesrv: string, addresses: ReadonlyMap<number, string> = new Map()): Listing {
   const slaves = [...addresses].flatMap(([id, address]) => (id === MASTER_ID ? [] : [address])).sort();
   return { namesrv, master: addresses.get(MASTER_ID) ?? null, slaves, brokers: [...addresses.values()] };

@@ -6,7 +6,6 @@ import { createRemotingServer } from '../../../reference-impl/remoting/server.ts
 import { ReadOnlyClient, type ClientOptions } from './read-only-client.ts';
 import { readOnlyRequests } from './requests.ts';
 
-/** Starts a server that records its requests, and a client for it. */
 async function site(t: TestContext, options: Partial<ClientOptions> = {}) {
   const reached: number[] = [];
   let [open, openMost] = [0, 0];

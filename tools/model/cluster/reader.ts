@@ -24,7 +24,6 @@ import { unreachableText } from './unreachable.ts';
 
 export interface ReaderOptions {
   readonly client: ReadOnlyClient;
-  /** The NameServers that the user named. */
   readonly namesrvAddrs: readonly string[];
   /** Controllers to poll even if no broker names them yet. */
   readonly controllerAddrs?: readonly string[];
@@ -119,7 +118,6 @@ export class ClusterReader {
     return { ...poll.server, settings, groups };
   }
 
-  /** Reads the settings of the candidates that are not in `found` yet. */
   async #readBrokers(candidates: readonly ListedBroker[], found: ServerAddressSet): Promise<BrokerSnapshot[]> {
     const fresh = new Set(await found.add(candidates.map(({ address }) => address)));
     this.#admit('broker', [...fresh]);
@@ -181,7 +179,6 @@ export class ClusterReader {
     return (await Promise.all(groups)).flat();
   }
 
-  /** Reads the settings of a NameServer or controller. */
   async #readSettings(poll: ServerPoll): Promise<ReadonlyMap<string, string> | null> {
     const { client, detail } = this.#options;
     // The type of a controller decides whether its peers can be polled.
@@ -209,7 +206,6 @@ export class ClusterReader {
   }
 }
 
-/** Throws `SetupError` unless a NameServer has returned its list of brokers. */
 export function assertListed({ namesrvs, unchecked }: Snapshot): void {
   if (namesrvs.some(({ groups }) => groups !== null)) return;
   const reasons = namesrvs.map(({ address, unreachable }) => {

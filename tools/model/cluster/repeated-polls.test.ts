@@ -62,7 +62,6 @@ test('a replaced replica is dropped from the snapshot, and reappears if its addr
   assert.deepEqual(await seenWith(...both), both);
 });
 
-/** A reader after its first poll of a NameServer with one master. */
 async function watching(t: TestContext) {
   const broker = await fakeServer(t, brokerAnswers({ enableControllerMode: 'false' }));
   const listed = clusterInfo({ 'broker-a': [broker.address] });

@@ -41,7 +41,6 @@ export class ServerAddressSet {
   }
 }
 
-/** A message that lists the invalid broker addresses in a NameServer's response; null if all are valid. */
 export function invalidAddressesIn(groups: ReadonlyMap<string, BrokerData> | null): string | null {
   const listed = [...(groups?.values() ?? [])].flatMap(({ brokerAddrs }) => Array.from(brokerAddrs.values()));
   const invalid = listed.filter((address) => !isAddress(address));

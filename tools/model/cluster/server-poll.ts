@@ -45,7 +45,6 @@ export class ServerPoll {
     }
   }
 
-  /** Records a value as unchecked, unless the whole server is unreachable. */
   skip(what: string, reason: string): null {
     if (this.#unreachable === null) this.unchecked.push({ subject: this.address, what, reason });
     return null;

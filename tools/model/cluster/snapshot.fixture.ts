@@ -13,7 +13,6 @@ const release = '5.3.3';
 const responding = (role: ServerSnapshot['role'], address: string): ServerSnapshot => {
   return { name: address, role, address, release, unreachable: null, settings: new Map() };
 };
-/** Snapshot fields of a stopped server. */
 export const stoppedServerFields = { unreachable: { kind: 'stopped' }, release: null, settings: null } as const;
 
 export const addressOf = (number: number) => `10.0.1.${number + 1}:10911`;
@@ -80,7 +79,6 @@ export function recordWithNewId(brokerAddress: string, alive = true): ReadonlyMa
   return new Map([['broker-a', { ...record, inSyncReplicas: [former], notInSyncReplicas }]]);
 }
 
-/** A healthy snapshot with two replicas, three controllers and a NameServer. */
 export function healthySnapshot(facts: Partial<Snapshot> = {}): Snapshot {
   return {
     atMs: 0,

@@ -85,7 +85,6 @@ export interface ReplicatedTables {
   readonly offsets: ReadonlySet<string>;
 }
 
-/** The lag of a consumer group. */
 export interface ConsumerLag {
   readonly group: string;
   readonly messages: number;
@@ -114,7 +113,6 @@ export const noBrokerState = {
   settled: null,
 } as const;
 
-/** Updates a log end with the offset from this poll. A null offset keeps the previous value. */
 export function nextLogEnd(previous: LogEnd | null, offset: number | null, atMs: number): LogEnd | null {
   if (offset === null) return previous;
   return { offset, sinceMs: previous?.offset === offset ? previous.sinceMs : atMs, atMs };
@@ -144,7 +142,6 @@ export const responds = (server: ServerSnapshot | undefined): boolean => server?
 export const isEnabled = ({ settings }: Pick<ServerSnapshot, 'settings'>, key: string): boolean =>
   settings?.get(key) === 'true';
 
-/** Whether the broker runs in controller mode. */
 export const runsInControllerMode = (broker: Pick<ServerSnapshot, 'settings'>): boolean =>
   isEnabled(broker, 'enableControllerMode');
 

@@ -7,7 +7,6 @@ export interface Unchecked {
   readonly reason: string;
 }
 
-/** The unchecked values of one server, each formatted like `its settings: no permission`. */
 export function uncheckedAt(unchecked: readonly Unchecked[], address: string): string[] {
   return unchecked.filter(({ subject }) => subject === address).map(({ what, reason }) => `${what}: ${reason}`);
 }

@@ -1,7 +1,6 @@
 import { errorText, SwitchlabError } from '../../../reference-impl/base/errors.ts';
 import { RefusedError } from '../../../reference-impl/client/refused.ts';
 
-/** Why a server does not respond. */
 export type Unreachable =
   /** The connection is refused, or the lab knows that the process has exited. `evidence` describes any other proof. */
   | { readonly kind: 'stopped'; readonly evidence?: string }
@@ -11,7 +10,7 @@ export type Unreachable =
   | { readonly kind: 'unready' }
   | { readonly kind: 'closed' }
   | { readonly kind: 'wrong-protocol' }
-  /** Unreachable from this machine only, perhaps: containers and clouds have private addresses. */
+  /** The server may be reachable from other machines: containers and clouds have private addresses. */
   | { readonly kind: 'no-route'; readonly detail: string };
 
 const texts = {
@@ -58,12 +57,10 @@ export function isTimeout(thrown: unknown): boolean {
   return thrown instanceof SwitchlabError && thrown.code === 'REMOTING_TIMEOUT';
 }
 
-/** Whether the client closed the connection because the response exceeded its frame limit. */
 export function isTooLarge(thrown: unknown): boolean {
   return thrown instanceof SwitchlabError && (thrown.cause as SwitchlabError | undefined)?.code === 'FRAME_TOO_LARGE';
 }
 
-/** Why a request to a running server had no usable response. */
 export function refusalText(thrown: unknown): string {
   return isTooLarge(thrown) ? "the response is larger than Switchlab's limit of 16 MiB" : errorText(thrown);
 }

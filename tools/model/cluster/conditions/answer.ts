@@ -1,8 +1,6 @@
 import type { ReplicasInfo, Snapshot } from '../snapshot.ts';
 
-/** The servers, groups and baselines that a condition applies to. */
 export interface ConditionScope {
-  /** Server names. */
   readonly servers?: readonly string[];
   readonly groups?: readonly string[];
   /** The snapshot that `caught up` and `written` compare with. Default: the current one. */
@@ -15,7 +13,6 @@ export interface ConditionScope {
   readonly quietMs?: number;
 }
 
-/** The result of evaluating a condition. */
 export interface ConditionAnswer {
   readonly value: 'yes' | 'no' | 'unknown';
   /** Human-readable reasons why the value is not `yes`. */

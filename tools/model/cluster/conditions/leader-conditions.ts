@@ -1,4 +1,3 @@
-// Conditions on the controller leader. `conditions.ts` registers them.
 import type { ControllerMetadata } from '../../../../reference-impl/client/controller-calls.ts';
 import { type ConditionAnswer, no, type ConditionScope, unknown } from './answer.ts';
 import { addressNamed, type ControllerSnapshot, responds, type Snapshot } from '../snapshot.ts';
@@ -9,7 +8,6 @@ export function leadersIn({ controllers }: Snapshot): (string | null)[] {
   return controllers.flatMap(({ metadata }) => (metadata === null ? [] : [metadata.controllerLeaderAddress]));
 }
 
-/** Checks that the controllers agree on a running leader, which must be one of `servers` if given. */
 export function hasAgreedLeader(now: Snapshot, { servers }: ConditionScope): ConditionAnswer {
   const leaders = new Set(leadersIn(now));
   if (leaders.size > 1 || leaders.has(null)) return no('the controllers do not agree on a leader');

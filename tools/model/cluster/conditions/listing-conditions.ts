@@ -1,4 +1,3 @@
-// Conditions on the brokers that NameServers list. `conditions.ts` registers them.
 import { allOf, type ConditionAnswer, no, type ConditionScope, yes } from './answer.ts';
 import type { BrokerGroup, Listing } from '../groups.ts';
 import { addressNamed, responds, type Snapshot } from '../snapshot.ts';
@@ -35,7 +34,6 @@ export function listingText({ namesrv, master, slaves }: Listing): string {
   return `${namesrv} lists ${master === null ? 'no master' : `${master} as master`} and ${others}`;
 }
 
-/** A condition that must hold on every NameServer for each of the scope's servers. */
 const onEveryNamesrv =
   (holds: (listing: Listing, address: string) => boolean) =>
   (now: Snapshot, { listings }: BrokerGroup, { servers = [] }: ConditionScope): ConditionAnswer => {

@@ -1,4 +1,3 @@
-// Conditions that compare commit log end offsets. `conditions.ts` registers them.
 import { secondsText } from '../../../base/text/units.ts';
 import { allOf, type ConditionAnswer, final, no, type ConditionScope, unknown, yes } from './answer.ts';
 import { type BrokerGroup, groupOf } from '../groups.ts';

@@ -1,11 +1,9 @@
-// Conditions on the controller leader's record of a broker group. `conditions.ts` registers them.
 import type { ReplicaIdentity } from '../../../../reference-impl/client/controller-calls.ts';
 import { type ConditionAnswer, no, type ConditionScope, unknown, yes } from './answer.ts';
 import type { BrokerGroup } from '../groups.ts';
 import { addressNamed, type ReplicasInfo, type Snapshot } from '../snapshot.ts';
 import { respondingOrStopped, noRecords } from './known.ts';
 
-/** Checks that the controllers report a master, which must be one of `servers` if given. */
 export function elected(
   { records }: Snapshot,
   { name, record, master }: BrokerGroup,
@@ -27,7 +25,6 @@ export function groupUnknown({ records, controllers }: Snapshot, { name, record 
 
 interface Subject {
   readonly record: ReplicasInfo;
-  /** Addresses of the scope's servers. */
   readonly addresses: readonly string[];
   readonly brokerId?: number;
 }
@@ -57,12 +54,11 @@ function idsText(record: ReplicasInfo): string {
   return `${rolesText(record)}, with ${ids.join(', ') || 'no id'}`;
 }
 
-/** All replicas in the record, sorted by broker id. */
 export function replicasIn({ inSyncReplicas, notInSyncReplicas }: ReplicasInfo): ReplicaIdentity[] {
   return [...inSyncReplicas, ...notInSyncReplicas].sort((a, b) => a.brokerId - b.brokerId);
 }
 
-/** The replicas recorded at an address. There are two if the broker lost its identity file and got a new id. */
+/** An address has two replicas if the broker lost its identity file and got a new id. */
 export function replicasAt(record: ReplicasInfo, address: string): ReplicaIdentity[] {
   return replicasIn(record).filter(({ brokerAddress }) => brokerAddress === address);
 }
@@ -73,7 +69,6 @@ export function memberIds({ inSyncReplicas }: ReplicasInfo): number[] {
 
 const isAlive = (record: ReplicasInfo, address: string) => replicasAt(record, address).some(({ alive }) => alive);
 
-/** Builds a condition that must hold for each of the scope's servers. */
 const ofReplicas = (holds: (record: ReplicasInfo, address: string) => boolean, text = idsText) =>
   ofRecord(({ record, addresses }) => addresses.every((address) => holds(record, address)), text);
 
@@ -98,7 +93,6 @@ export const newBrokerId = ofReplicas((record, address) => {
   return own.length > 1 && !own[0]!.alive && own.at(-1)!.alive && memberIds(record).includes(own.at(-1)!.brokerId);
 });
 
-/** The broker is alive and in the SyncStateSet under the scope's `brokerId`, at its current address. */
 export const sameBrokerId = ofRecord(
   ({ record, addresses, brokerId }) =>
     record.inSyncReplicas.some(
@@ -107,7 +101,6 @@ export const sameBrokerId = ofRecord(
   idsText,
 );
 
-/** Builds a condition that compares the group's record with the scope's `earlierRecord`. */
 const sinceEarlier =
   (holds: (record: ReplicasInfo, earlier: ReplicasInfo) => boolean) =>
   (now: Snapshot, group: BrokerGroup, { earlierRecord }: ConditionScope): ConditionAnswer =>

@@ -1,4 +1,3 @@
-// Conditions on topic routes. `conditions.ts` registers them.
 import type { TopicRouteData } from '../../../../reference-impl/remoting/commands/get-routeinfo-by-topic.ts';
 import { allOf, type ConditionAnswer, no, type ConditionScope, unknown, yes } from './answer.ts';
 import { type BrokerGroup, listingOf } from '../groups.ts';
@@ -29,7 +28,6 @@ function withRoutes({ namesrvs }: Snapshot, check: (routes: readonly Route[]) =>
   );
 }
 
-/** Like `withRoutes`, but also unknown while a NameServer has no route for a topic. */
 function withKnownRoutes(now: Snapshot, check: (routes: readonly Route[]) => ConditionAnswer): ConditionAnswer {
   return withRoutes(now, (routes) => {
     const missing = routes.filter(({ data }) => data === undefined);
