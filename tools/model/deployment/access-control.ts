@@ -3,7 +3,7 @@ import { yaml11Text } from '../../../reference-impl/base/yaml11.ts';
 import type { ConfFile } from './conf-file.ts';
 import type { ScalarAtLine } from './auxiliary-files/auxiliary-file.ts';
 
-/** The first release without ACL 1.0 (`aclEnable`). `firstReleaseWithAcl2` is the first release with its successor, ACL 2.0. */
+/** ACL 1.0 is enabled by `aclEnable`. ACL 2.0 is its successor. */
 export const firstReleaseWithoutAcl1 = '5.3.3';
 export const firstReleaseWithAcl2 = '5.3.0';
 
@@ -16,7 +16,6 @@ export function accessControlOf(broker: ConfFile): AccessControl {
   return !gte(broker.version, firstReleaseWithoutAcl1) && broker.flag('aclEnable') ? 'accounts' : 'nothing';
 }
 
-/** Whether the broker signs its requests to other brokers. */
 export function signsRequests(broker: ConfFile): boolean {
   return gte(broker.version, firstReleaseWithAcl2) && broker.text('innerClientAuthenticationCredentials').trim() !== '';
 }

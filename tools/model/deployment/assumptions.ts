@@ -6,7 +6,6 @@ import { javaOptions } from './platforms/docker/container-program.ts';
 import { isApacheImage, releaseOfImage } from './platforms/image.ts';
 import type { Mount, Workload } from './platforms/workload.ts';
 
-/** A fact that the files do not state and that is assumed to be true. */
 export interface Assumption {
   /** A clause that follows "assuming that". */
   readonly text: string;
@@ -16,7 +15,6 @@ export interface Assumption {
   readonly alternatives: readonly Deployment[];
 }
 
-/** The origins of a file's release and host; `ConfFile.origin` has those of its settings. Null: the host is unknown. */
 export function originsOf(deployment: Deployment, file: ConfFile): { version: FactOrigin; host: FactOrigin | null } {
   const host = isHostInferred(file) ? 'assumed' : 'read';
   return {
@@ -152,7 +150,6 @@ function sharedHost(deployment: Deployment): Assumption | null {
   };
 }
 
-/** A placeholder host name that is unique to the file. */
 const ownHost = ({ facts }: ConfFile) => `host of ${facts.path}:${facts.begins ?? 1}`;
 
 /** The most widely used releases before the default one, oldest first. */

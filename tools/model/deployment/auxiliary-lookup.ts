@@ -3,7 +3,6 @@ import type { ConfFile } from './conf-file.ts';
 import type { Deployment } from './deployment.ts';
 import type { AccountsFile, AuxiliaryFile, JavaOptions, TlsFile, ToolsFile } from './auxiliary-files/auxiliary-file.ts';
 
-/** The given accounts files that belong to a broker. */
 export function accountsOf(
   broker: ConfFile,
   { auxiliaryFiles }: Pick<Deployment, 'auxiliaryFiles'>,
@@ -11,12 +10,10 @@ export function accountsOf(
   return nearest(broker, auxiliaryFiles, 'accounts');
 }
 
-/** The given `tools.yml` files in a broker's home folder. */
 export function toolsFilesOf(broker: ConfFile, deployment: Deployment): readonly ToolsFile[] {
   return nearest(broker, deployment.auxiliaryFiles, 'tools');
 }
 
-/** The given JVM options of the process that reads `file`. */
 export function startOptionsOf(file: ConfFile, deployment: Deployment): readonly JavaOptions[] {
   return nearest(file, deployment.auxiliaryFiles, 'options');
 }

@@ -65,7 +65,6 @@ function versionsAmong(parts: readonly ConfFile[][]): Set<ConfFile[]> {
   return versions;
 }
 
-/** Joins parts that have an address in common. */
 function joined(parts: readonly ConfFile[][]): ConfFile[][] {
   return connectedComponents(parts, (part) => part.flatMap(addressesOf)).map((same) => same.flat());
 }

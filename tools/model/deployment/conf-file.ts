@@ -27,7 +27,6 @@ export const keysOfRole: Readonly<Record<Role, KeyTable>> = {
  */
 export type FactOrigin = 'read' | 'default' | 'assumed';
 
-/** What is known of one configuration file before any rule runs. */
 export interface ConfFacts {
   /** The path as the user gave it. */
   readonly path: string;
@@ -143,7 +142,6 @@ export class ConfFile {
     return Object.hasOwn(this.#applied.values, key) ? 'read' : 'default';
   }
 
-  /** Whether the file sets `key` to a value other than its default. */
   changes(key: string): boolean {
     return this.given(key) !== undefined && this.#value(key) !== this.#default(key);
   }
@@ -193,7 +191,6 @@ export class ConfFile {
 /** The ports that the startup code sets in place of the configuration class's default. */
 const listenPorts: Readonly<Partial<Record<FileRole, number>>> = { broker: 10911, namesrv: 9876, container: 10811 };
 
-/** A BrokerContainer's file is recognized by its `brokerConfigPaths` key. */
 function readerOf({ role, pairs, isContained }: ConfFacts): FileRole {
   if (role !== 'broker') return role;
   if (pairs.some(({ key }) => key === 'brokerConfigPaths')) return 'container';

@@ -30,7 +30,6 @@ export function isJRaft(controller: ConfFile): boolean {
   return controller.text('controllerType').toLowerCase() === 'jraft';
 }
 
-/** Splits a comma-separated jRaft setting. */
 export function commaList(text: string): string[] {
   return text.split(',').map((item) => item.trim());
 }
@@ -40,7 +39,6 @@ export function addressKey(controller: ConfFile): 'jRaftControllerRPCAddr' | 'co
   return isJRaft(controller) ? 'jRaftControllerRPCAddr' : 'controllerDLegerPeers';
 }
 
-/** The `host:port` of each member of the controller's group, according to its file. */
 export function memberAddresses(controller: ConfFile): string[] {
   if (isJRaft(controller)) return commaList(controller.text('jRaftControllerRPCAddr')).filter((item) => item !== '');
   return readPeers(controller.text('controllerDLegerPeers')).peers.map(({ address }) => address);
@@ -56,7 +54,6 @@ export function ownAddress(controller: ConfFile): string | null {
   return readPeers(controller.text('controllerDLegerPeers')).peers.find(({ id }) => id === selfId)?.address ?? null;
 }
 
-/** Groups the controllers whose member lists share an address. */
 export function controllerGroups(controllers: readonly ConfFile[]): ConfFile[][] {
   return connectedComponents(controllers, (file) => memberAddresses(file).map(normalizedAddress));
 }

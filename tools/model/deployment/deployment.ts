@@ -8,7 +8,6 @@ import { announcedHost, parseEndpoint, isLoopback, isWildcard, normalizedHost } 
 import { isPlaceholder } from './text/placeholder.ts';
 import { membersOf, ownMember } from './raft-members.ts';
 
-/** The brokers with the same `brokerName` in one cluster. */
 export interface ConfiguredGroup {
   readonly cluster: string;
   readonly name: string;
@@ -62,7 +61,6 @@ export class Deployment {
     this.groups = groupsOf(this.brokers, (file) => this.hostOf(file) ?? file.path);
   }
 
-  /** The same deployment with other files, and optionally other containers. */
   with(files: readonly ConfFile[], workloads = this.workloads): Deployment {
     return new Deployment(files, this.probes, workloads, this.auxiliaryFiles, this.running, this.kept);
   }
@@ -111,7 +109,6 @@ interface NamedHost {
   readonly by: ConfFile | null;
 }
 
-/** All non-loopback hosts that the files name, in file order. */
 function namedHosts(files: readonly ConfFile[]): Map<string, NamedHost> {
   const named = new Map<string, NamedHost>();
   for (const file of files) {
@@ -129,7 +126,6 @@ export function inControllerMode(broker: ConfFile): boolean {
   return broker.role === 'broker' && broker.release === 'new' && broker.flag('enableControllerMode');
 }
 
-/** Whether the file is that of a NameServer with an embedded controller. */
 export function hasEmbeddedController(file: ConfFile): boolean {
   return file.role === 'namesrv' && file.release === 'new' && file.flag('enableControllerInNamesrv');
 }

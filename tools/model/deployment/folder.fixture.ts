@@ -3,7 +3,6 @@ import path from 'node:path';
 import { dir } from 'tmp-promise';
 import { type DeploymentReading, readDeployment, type DeploymentRequest } from './read/read-deployment.ts';
 
-/** A temporary folder with these files. */
 export async function folderWith(files: Readonly<Record<string, string | Uint8Array>>) {
   const { path: base, cleanup } = await dir({ unsafeCleanup: true });
   for (const [name, content] of Object.entries(files)) {

@@ -19,7 +19,6 @@ export function isLoopback(host: string): boolean {
   return /^(localhost|127(\.\d+){3}|::1|\[::1\])$/i.test(host.trim());
 }
 
-/** Whether the host is a bind-to-all address, which no other machine can connect to. */
 export function isWildcard(host: string): boolean {
   return /^(0\.0\.0\.0|::|\[::\])$/.test(host.trim());
 }
@@ -28,7 +27,6 @@ export function isIpAddress(host: string): boolean {
   return /^\d+(\.\d+){3}$/.test(host) || host.includes('::');
 }
 
-/** Parses `host:port`; null if it is malformed. */
 export function parseEndpoint(address: string): Endpoint | null {
   try {
     const parts = parseAddress(address);
@@ -39,7 +37,6 @@ export function parseEndpoint(address: string): Endpoint | null {
   }
 }
 
-/** Normalizes `host:port` for comparison. */
 export function normalizedAddress(address: string): string {
   const parts = parseEndpoint(address);
   return parts === null ? address.trim() : `${normalizedHost(parts.host)}:${parts.port}`;

@@ -1,7 +1,6 @@
 import path from 'node:path';
 import type { Mount } from './platforms/workload.ts';
 
-/** The persistent location of a container's folder. */
 export interface PersistentLocation {
   readonly mount: Mount;
   /** The folder on the host, or its path below a volume's name; empty for an anonymous volume. */
@@ -16,7 +15,6 @@ export function persistentLocationOf(folder: string, mounts: readonly Mount[]): 
   return { mount, source: source === '' ? '' : path.posix.join(source, path.posix.relative(target, folder)) };
 }
 
-/** The innermost mount that contains `folder`. */
 export function mountAbove(folder: string, mounts: readonly Mount[]): Mount | undefined {
   const above = mounts.filter(({ target }) => isBelow(folder, target));
   return above.toSorted((a, b) => b.target.length - a.target.length)[0];

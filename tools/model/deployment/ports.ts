@@ -4,16 +4,13 @@ import { hasEmbeddedController } from './deployment.ts';
 import { announcedHost, parseEndpoint, isLoopback, isWildcard, normalizedHost } from './host.ts';
 import { ownMember } from './raft-members.ts';
 
-/** A port that a process listens on. */
 export interface Port {
   readonly port: number;
   /** The port's purpose, as worded in findings. */
   readonly use: string;
-  /** The key that determines the port. */
   readonly key: string;
 }
 
-/** Every port that the process of a file listens on. */
 export function portsOf(file: ConfFile): Port[] {
   if (file.role === 'broker') return [...brokerPorts(file), ...metricsPort(file)];
   if (file.role === 'controller') return [...controllerPorts(file), ...metricsPort(file)];

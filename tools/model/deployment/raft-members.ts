@@ -2,7 +2,6 @@ import { commaList, isJRaft, type Peer, readPeers } from './controllers.ts';
 import type { ConfFile } from './conf-file.ts';
 import { parseEndpoint } from './host.ts';
 
-/** The names of the keys that configure a Raft group, its members and the member's own id. */
 export interface RaftKeys {
   readonly group: string;
   readonly members: string;
@@ -33,7 +32,6 @@ export function membersOf(file: ConfFile): readonly Peer[] {
   });
 }
 
-/** The member that the file's own id selects; null if there is none. */
 export function ownMember(file: ConfFile): Peer | null {
   const self = file.text(raftKeys(file).selfId);
   return membersOf(file).find(({ id }) => id === self) ?? null;

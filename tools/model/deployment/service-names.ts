@@ -3,7 +3,6 @@
 import type { Role } from './role.ts';
 import type { Service, Workload } from './platforms/workload.ts';
 
-/** A Service and the workloads that it selects. */
 interface Behind {
   readonly service: Service;
   readonly workloads: readonly Workload[];
@@ -55,12 +54,10 @@ export function backendsOfService(host: string, role: Role, workloads: readonly 
   return { service, workloads: reached, pods };
 }
 
-/** All Services in the manifests that match the host name. */
 export function servicesNamed(host: string, workloads: readonly Workload[]): Service[] {
   return (namesOf(workloads).services.get(dnsLabelsOf(host)[0]!) ?? []).filter((service) => isNamed(service, host));
 }
 
-/** Whether a Service selects no pod of the manifests. */
 export function selectsNoPod(service: Service, workloads: readonly Workload[]): boolean {
   return namesOf(workloads).idle.has(service);
 }

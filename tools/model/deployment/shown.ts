@@ -4,7 +4,6 @@ import { oneLine } from '../../base/text/one-line.ts';
 import type { ConfFile } from './conf-file.ts';
 import { decodedForDisplay } from './text/readable.ts';
 
-/** Formats `key = value` for a finding: decoded for display, on one line, with secrets masked. */
 export function settingText(key: string, value: string): string {
   return `${decodedForDisplay(key)} = ${isSecret(key) ? mask : oneLine(decodedForDisplay(value))}`;
 }

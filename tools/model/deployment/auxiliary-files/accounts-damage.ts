@@ -10,7 +10,6 @@ const refused: readonly (readonly [RegExp, string])[] = [
   [/^```/m, 'a Markdown code fence, copied from a web page'],
 ];
 
-/** Finds a lexical error that stops every broker from parsing the text; null if there is none. */
 export function damageOfText(text: string): Damage | null {
   for (const [pattern, why] of refused) {
     const found = pattern.exec(text);

@@ -9,7 +9,6 @@ import type { SourceReader } from '../platforms/reader.ts';
 import type { SourceText } from '../platforms/workload.ts';
 import { readYamlTrees, type YamlTree } from '../platforms/yaml-tree.ts';
 
-/** Reads ACL 1.0 accounts files (`aclEnable`). */
 export const accountsFileReader: SourceReader = {
   accepts: hasAccounts,
   read: (files) => ({ confs: [], workloads: [], leftOut: [], auxiliaryFiles: files.map(readAccounts) }),
@@ -117,7 +116,6 @@ function overriddenIn(tree: YamlTree): Damage[] {
   }));
 }
 
-/** Finds accounts that repeat the accessKey of an earlier account. */
 function repeated(read: readonly Account[]): Damage[] {
   const known = new Set<string>();
   return read.flatMap(({ accessKey, line }) => {

@@ -41,7 +41,7 @@ export interface Account {
   readonly all: string;
 }
 
-/** A YAML scalar with its line number. The text of an accessKey or secretKey is secret. */
+/** The text of an accessKey or secretKey is secret. */
 export interface ScalarAtLine {
   readonly line: number;
   readonly text: string;
@@ -56,7 +56,6 @@ export interface ToolsFile {
   readonly line: number;
   /** Null if mqadmin sends unsigned requests. */
   readonly account: { readonly accessKey: string; readonly secretKey: string } | null;
-  /** An error that stops mqadmin from reading the file; null if there is none. */
   readonly damage: Damage | null;
 }
 
@@ -69,7 +68,6 @@ export interface TlsFile {
   readonly faults: readonly { readonly key: string; readonly text: string }[];
 }
 
-/** A script or a list with `-Dtls.` options for Java. */
 export interface JavaOptions {
   readonly kind: 'options';
   readonly path: string;

@@ -14,7 +14,6 @@ const files = {
   'client.key': client.keyPem,
 };
 
-/** The faults found when `changed` replaces some of the valid files. */
 function faults(changed: Readonly<Record<string, string>> = {}): string[] {
   const sides = ['server', 'client'].flatMap((side) => [
     [`tls.${side}.keyPath`, `${side}.key`],

@@ -1,7 +1,6 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import type { TlsSettings } from '../../../../reference-impl/tls/settings.ts';
 
-/** A problem with a certificate or key file that makes TLS fail. */
 export interface CertificateFault {
   /** The setting that names the file. */
   readonly key: string;

@@ -1,14 +1,12 @@
 import type { JavaOptions } from './auxiliary-file.ts';
 import type { SourceText } from '../platforms/workload.ts';
 
-/** Whether a file with this name may contain JVM options. */
 export function isStartFile(name: string): boolean {
   return /\.(sh|cmd|bat|service|txt|env|options)$/i.test(name);
 }
 
 const option = /-D(tls\.[\w.]+)=("[^"]*"|'[^']*'|[^\s"']+)/g;
 
-/** The `-Dtls.` options in a script or a list of options; null without any. */
 export function readJavaOptions({ path, text }: SourceText): JavaOptions | null {
   const options = text.split(/\r\n?|\n/).flatMap((line, i) => {
     const found = /^\s*#/.test(line) ? [] : [...line.matchAll(option)];

@@ -6,7 +6,6 @@ import type { SourceReader } from '../platforms/reader.ts';
 import type { SourceText } from '../platforms/workload.ts';
 import { readYamlTrees } from '../platforms/yaml-tree.ts';
 
-/** Reads mqadmin's credentials file. */
 export const toolsFileReader: SourceReader = {
   accepts: (name) => /^tools\.ya?ml$/.test(name),
   read: (files) => ({ confs: [], workloads: [], leftOut: [], auxiliaryFiles: files.map(readToolsFile) }),

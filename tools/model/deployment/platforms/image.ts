@@ -44,7 +44,6 @@ export function releaseIn(image: string, words: readonly string[], targets: read
 
 const isProgram = (file: string) => /\/mq[a-z]+(\.sh|\.cmd)?$/.test(file);
 
-/** The release in a path with a distribution folder, such as `rocketmq-all-5.3.3-bin-release` or `rocketmq-5.3.3`. */
 export function releaseOfFolder(file: string): string | null {
   return /rocketmq-(?:all-)?(\d+\.\d+\.\d+)/.exec(file)?.[1] ?? null;
 }

@@ -2,7 +2,6 @@ import { nearest } from '../../../../reference-impl/config/nearest.ts';
 import type { Role } from '../role.ts';
 import { readShell } from './shell/shell-text.ts';
 
-/** A RocketMQ program with the options from its command line. */
 export interface Program {
   readonly role: Role;
   /** The value of `-c`, or of `-pc` for a proxy; null without it. */
@@ -81,7 +80,6 @@ function withOptions(role: Role, words: readonly string[]): Program {
   return { role, conf, namesrvAddr: after('-n', '--namesrvAddr'), withProxy: words.includes('--enable-proxy'), others };
 }
 
-/** The script of `sh -c "script"`; null for any other command. */
 function shellScript(words: readonly string[]): string[] | null {
   const shell = words.findIndex((word) => /^(ba|da|a|z|k)?sh$/.test(nameOf(word)));
   if (shell < 0 || !/^-[a-z]*c$/.test(words[shell + 1] ?? '')) return null;

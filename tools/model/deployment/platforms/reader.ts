@@ -7,9 +7,7 @@ export interface FileAccess {
   readonly given: readonly string[];
   /** A file's text; null if it does not exist. */
   text(path: string): string | null;
-  /** Names of the files in a folder. */
   names(folder: string): readonly string[];
-  /** The owner and mode of a local folder. */
   owner(path: string): FolderOwner;
   /** The parsed settings of a configuration file; null if it does not exist. */
   pairs(path: string): readonly PropertyLine[] | null;

@@ -2,7 +2,6 @@ import type { PropertyLine } from '../../../../reference-impl/config/properties.
 import type { Role } from '../role.ts';
 import type { AuxiliaryFile } from '../auxiliary-files/auxiliary-file.ts';
 
-/** A line in one of the user's files. */
 export interface FileLocation {
   /** The path as the user gave it. */
   readonly path: string;
@@ -36,14 +35,12 @@ export interface FoundConf {
   readonly workload: Workload | null;
   /** The host to which an Ansible inventory assigns the configuration. */
   readonly host?: string;
-  /** The script command that starts the process. */
   readonly start?: StartCommand;
 }
 
 /** A command in a start script or systemd unit that runs a RocketMQ program directly on the host. */
 export interface StartCommand extends FileLocation {
   readonly role: Role;
-  /** The program's name, such as `mqbroker`. */
   readonly name: string;
   /** The program's path as written in the command. */
   readonly program: string;
@@ -67,7 +64,6 @@ export interface Workload extends FileLocation {
   /** Name of the service, StatefulSet or resource. */
   readonly name: string;
   readonly role: Role;
-  /** The location of the image name, if any. */
   readonly imageAt?: FileLocation;
   /** The number of containers that share the configuration. */
   readonly replicas: number;
@@ -81,13 +77,10 @@ export interface Workload extends FileLocation {
   readonly onHostNetwork: boolean;
   /** Containers with the same network resolve each other's names. If absent, those of one file do. */
   readonly network?: string;
-  /** Kubernetes-specific details. */
   readonly pods?: Pods;
-  /** Docker-specific details. */
   readonly docker?: DockerFacts;
 }
 
-/** How Docker Compose is called for a project. */
 export interface ComposeCall {
   /** The program and its options before the subcommand: `docker compose -p prod -f a.yml`. */
   readonly argv: readonly string[];
@@ -102,7 +95,6 @@ export interface ComposeCall {
   readonly isUnresolved: boolean;
 }
 
-/** Details of a container from Docker Compose or `docker run`, other than its ports and mounts. */
 export interface DockerFacts {
   /** Absent for a container started by `docker run`. */
   readonly compose?: ComposeCall;
@@ -128,7 +120,6 @@ export interface DockerFacts {
   readonly reads: ConfReading;
   /** The other containers in the network that produce, consume or inspect messages. */
   readonly clients: readonly ClientContainer[];
-  /** The container's memory limit; null if it has none, or is started by a script. */
   readonly memory?: Pods['memory'];
   /** The process's home folder, which holds the store by default; null if only the image knows it. */
   readonly home: string | null;
@@ -194,9 +185,7 @@ export interface Pods {
   readonly memory: (FileLocation & { readonly bytes: number; readonly text: string }) | null;
   /** True if the pod's DNS resolves Service names. With `hostNetwork`, that requires a suitable `dnsPolicy`. */
   readonly knowsServices: boolean;
-  /** True if an update starts a new pod before the old one has stopped. */
   readonly overlaps: boolean;
-  /** The Services that select the pods. */
   readonly services: readonly Service[];
   /** The Services in the same manifests that select no pod. */
   readonly idleServices: readonly Service[];
@@ -204,7 +193,6 @@ export interface Pods {
   readonly restarts?: FileLocation;
   /** The user's settings that the operator overrides. */
   readonly replaced?: readonly PlacedLine[];
-  /** The ports of the container's health probes. */
   readonly probes: readonly (FileLocation & { readonly port: number })[];
 }
 
@@ -238,22 +226,18 @@ export type FolderOwner =
 export interface Mount extends FileLocation {
   /** A host path, or the name of a volume or ConfigMap. */
   readonly source: string;
-  /** Path in the container. */
   readonly target: string;
   /** A `scratch` mount is deleted with its container. */
   readonly kind: 'file' | 'volume' | 'configuration' | 'scratch';
-  /** The owner of the host folder. */
   readonly owner?: FolderOwner;
   readonly isReadOnly?: boolean;
   /** True for a claim from `volumeClaimTemplates`. */
   readonly isClaimOfSet?: boolean;
   /** True if a recreated pod may get different storage: an inline CSI volume, or a folder named after the pod. */
   readonly isPerPod?: boolean;
-  /** True if all pods of the workload share the volume. */
   readonly isShared?: boolean;
 }
 
-/** One of the user's files, with its text. */
 export interface SourceText {
   /** The path as the user gave it. */
   readonly path: string;
@@ -262,18 +246,14 @@ export interface SourceText {
   readonly isNamed?: boolean;
 }
 
-/** The result of a `SourceReader`. */
 export interface ReaderResult {
-  /** Files that processes read in addition to their configuration. */
   readonly auxiliaryFiles?: readonly AuxiliaryFile[];
   readonly confs: readonly FoundConf[];
   readonly workloads: readonly Workload[];
   readonly starts?: readonly StartCommand[];
-  /** The inputs that were recognized but skipped, each with its reason. */
   readonly leftOut: readonly LeftOut[];
 }
 
-/** A file, or a part of one, that was not checked, and the reason. */
 export interface LeftOut extends FileLocation {
   readonly why: string;
 }

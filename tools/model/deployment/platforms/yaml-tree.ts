@@ -90,7 +90,6 @@ export class YamlTree {
     return [...members];
   }
 
-  /** The entries that a later entry with the same key overrides. */
   get overridden(): Entries {
     if (!isMap(this.#node)) return [];
     const names = this.#node.items.map(({ key }) => (isScalar(key) ? String(key.value) : null));

@@ -10,7 +10,6 @@ interface Named {
   readonly workload?: { readonly name: string } | null;
 }
 
-/** One `file=value` of the command line. */
 export interface Assignment {
   /** The argument as typed. */
   readonly text: string;

@@ -8,7 +8,6 @@ import { isSourceName } from './read-sources.ts';
 import type { Role } from '../role.ts';
 
 const isConf = (name: string) => /\.(conf|properties)$/i.test(name) || /^rmq-proxy.*\.json$/.test(name);
-/** Whether the name is that of a configuration template, as used by Ansible or Helm. */
 export const isTemplateName = (name: string) => /\.(conf|properties)\.(j2|jinja2?|tmpl|tpl|template|erb)$/i.test(name);
 
 const isOfInterest = (name: string) => isConf(name) || isTemplateName(name) || isSourceName(name);
@@ -16,7 +15,6 @@ const isOfInterest = (name: string) => isConf(name) || isTemplateName(name) || i
 /** Folders of development tools, and the `..data` folders behind the links of a mounted ConfigMap. */
 const toolFolder = /^(\.(git|github|svn|hg|idea|vscode|mvn|gradle|cache)|\.\..*|node_modules)$/;
 
-/** The context in which paths are resolved. */
 interface Asked {
   readonly base: string;
   /** An example command on sample files, suggested when a path does not exist. */

@@ -13,7 +13,6 @@ export class InputFiles {
   readonly #contents = new Map<string, Buffer | UnreadableInput>();
   readonly #skipped = new Map<string, LeftOut>();
 
-  /** @param base the base folder for relative paths */
   constructor(base: string) {
     this.#base = base;
   }
@@ -22,7 +21,6 @@ export class InputFiles {
     return [...this.#skipped.values()];
   }
 
-  /** Records that a file or folder was not read. */
   skip(file: string, why: string): void {
     this.#skipped.set(this.#place(file), { path: file, line: 1, why });
   }
@@ -55,7 +53,6 @@ export class InputFiles {
     return isJson ? proxyLines(content.toString('utf8')) : parseAllProperties(content.toString('latin1'));
   }
 
-  /** Whether `file` is a regular file, or a link to one. */
   isFile(file: string): boolean {
     return this.#stat(file)?.isFile() === true;
   }

@@ -32,7 +32,6 @@ export interface DeploymentRequest {
   /** The current releases, if `versions` are the targets of an upgrade. */
   readonly from?: readonly string[];
   readonly hosts: readonly string[];
-  /** Whether each file's folder is named after its host. */
   readonly hostsByFolder: boolean;
   readonly probes: readonly string[];
   /** An example command on sample files, suggested when a path does not exist. */
@@ -47,7 +46,6 @@ export interface DeploymentReading {
   readonly leftOut: readonly LeftOut[];
 }
 
-/** The release assumed for a file if none is given. */
 export const defaultVersion = '5.3.3';
 
 const defaults: Omit<DeploymentRequest, 'base'> = {
@@ -120,7 +118,6 @@ export function readDeployment(
   return { deployment, clusters: clustersIn(deployment), leftOut };
 }
 
-/** Splits a deployment into clusters, each with its own containers. */
 function clustersIn({ files, probes, workloads, auxiliaryFiles }: Deployment): Deployment[] {
   const clusters = clustersOf(files);
   if (clusters.length < 2) return [new Deployment(files, probes, workloads, auxiliaryFiles)];

@@ -26,7 +26,6 @@ const parts = {
 } as const;
 export type SizeKey = keyof typeof parts;
 
-/** The identity, epochs and layout found in a broker's store folder. */
 export interface BrokerStore extends Epochs {
   readonly path: string;
   /** Null if no broker in controller mode has used the store. */
@@ -36,11 +35,9 @@ export interface BrokerStore extends Epochs {
   /** The actual segment sizes. A part that has no files, or is stored elsewhere, is omitted. */
   readonly sizes: Readonly<Partial<Record<SizeKey, Segments>>>;
   readonly damagedTables: readonly DamagedTable[];
-  /** True if the store has consume queues in RocksDB. */
   readonly hasRocksDbQueues: boolean;
 }
 
-/** What a controller's folder holds. */
 export interface ControllerStore {
   readonly path: string;
   readonly exists: boolean;

@@ -1,7 +1,6 @@
 import { SwitchlabError } from '../../../../reference-impl/base/errors.ts';
 import { parseFastjson } from '../../../../reference-impl/base/fastjson.ts';
 
-/** What a JSON file holds, or why RocketMQ cannot read it. */
 export type JsonFile =
   | { readonly content: unknown /** The text with comments blanked out. */; readonly plain: string }
   | { readonly why: string; readonly line: number };

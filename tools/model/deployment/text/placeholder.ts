@@ -27,7 +27,6 @@ const hostPatterns: readonly RegExp[] = [
   /(?:^|[;,-])(?:[xX]{2,}|\*{2,})(?=$|[:;,])/,
 ];
 
-/** Whether a value is a placeholder that was never filled in. */
 export function isPlaceholder(key: string, value: string): boolean {
   if (/^[\w./:;~$-]*$/.test(value) && !/x|X|__|your|me|this|it|in|with|ip|todo|fixme|tbd|1\.2\.3\.4/i.test(value))
     return false;

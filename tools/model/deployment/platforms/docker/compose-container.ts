@@ -8,7 +8,6 @@ import type { FileAccess } from '../reader.ts';
 import type { FileLocation, PlacedLine, PublishedPort, Subnet } from '../workload.ts';
 import type { YamlTree } from '../yaml-tree.ts';
 
-/** Converts a Compose service to the container that it starts. */
 export function containerOf(service: ComposeService, project: ComposeProject, around: FileAccess): Container {
   const fields = new Fields(service, project);
   const ports = fields
@@ -220,7 +219,6 @@ function variableOf(name: string | null, item: YamlTree, fields: Fields) {
   return { key: key.trim(), value, ...(isUnresolved && { isUnresolved }) };
 }
 
-/** The service name, container name, host name, network aliases and static addresses. */
 function namesOf(fields: Fields): string[] {
   const networks = fields.all('networks').flatMap(({ tree }) => tree.entries.map(([, network]) => network));
   const inNetworks = networks.flatMap((network) =>

@@ -72,7 +72,6 @@ export function groupComposeFiles(
   };
 }
 
-/** The override file in `folder` that Compose reads by default, if any. */
 export function defaultOverrideIn(folder: string, around: FileAccess): string | null {
   const there = new Set(around.names(folder));
   const name = overrideNames.find((one) => there.has(one));

@@ -5,7 +5,6 @@ export interface ComposeLayer {
   readonly tree: YamlTree;
   /** The file's path as the user gave it. */
   readonly path: string;
-  /** The base folder for relative paths. */
   readonly folder: string;
   /** True if the user named the file itself, not just its folder. */
   readonly isNamed?: boolean;

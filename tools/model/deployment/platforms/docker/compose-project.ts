@@ -14,7 +14,6 @@ import type { ComposeCall, LeftOut, SourceText } from '../workload.ts';
 import { readYamlTrees, type YamlTree } from '../yaml-tree.ts';
 import type { ScriptCall } from './compose-calls.ts';
 
-/** A service with its definitions from several files. Later layers override earlier ones. */
 export interface ComposeService {
   readonly name: string;
   readonly layers: readonly ComposeLayer[];

@@ -7,7 +7,6 @@ import type { ReaderResult } from '../workload.ts';
 
 const image = 'image: apache/rocketmq:5.3.3';
 
-/** Runs the Compose reader on an in-memory folder with these files. */
 function read(files: Readonly<Record<string, string>>): ReaderResult {
   const text = (file: string) => files[path.normalize(file)] ?? null;
   const sources = Object.entries(files).map(([name, own]) => ({ path: name, text: own }));

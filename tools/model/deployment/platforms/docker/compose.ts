@@ -7,7 +7,6 @@ import type { ReaderResult, SourceText } from '../workload.ts';
 
 const ofRocketMq = /rocketmq|rmq|mqbroker|mqnamesrv|mqcontroller|mqproxy/i;
 
-/** Reads Docker Compose files: the containers, and the configuration that each of them really reads. */
 export const composeReader: SourceReader = {
   // An override file may not mention RocketMQ at all, so also accept files by name.
   accepts: (name, text) =>

@@ -9,7 +9,6 @@ import type { FileAccess } from '../reader.ts';
 import { hasUnresolvedSettings, markUnresolved, settingsIn } from '../shell/shell-files.ts';
 import type { ConfReading, Mount, PlacedLine } from '../workload.ts';
 
-/** The configuration that a containerized process reads, and the location of its source. */
 export interface ContainerConf {
   readonly reading: ConfReading;
   readonly path: string;
@@ -60,7 +59,6 @@ export function confOf(container: Container, program: ContainerProgram, around: 
   return { ...before, pairs: read && [...read, ...added], isPartial: isPartial || before.isPartial || hasEdits };
 }
 
-/** Whether the container's command edits files with sed or envsubst. */
 function isEdited({ command }: Container): boolean {
   return command?.words.some((word) => /\b(sed|envsubst)\b/.test(word)) === true;
 }
@@ -116,7 +114,6 @@ function besides(container: Container, source: string, around: FileAccess): stri
   return [...below, name, ...(renamed.length === 1 ? renamed : [])].map((file) => path.join(folder, file));
 }
 
-/** The configuration path from the command, or else the program's default path. */
 export function confPathOf({ role, conf, withProxy }: Program): string | null {
   if (conf !== null) return conf;
   if (role === 'proxy') return '../conf/rmq-proxy.json';

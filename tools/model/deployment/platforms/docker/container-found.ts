@@ -7,7 +7,6 @@ import type { Program } from '../program.ts';
 import type { FileAccess } from '../reader.ts';
 import type { ClientContainer, ReaderResult, FoundConf, Mount, PlacedLine, Workload } from '../workload.ts';
 
-/** Finds the RocketMQ processes and their configurations among the containers of one network. */
 export function readContainers(containers: readonly Container[], around: FileAccess): ReaderResult {
   const programs = containers.flatMap((container) => {
     const program = programIn(container);
@@ -22,7 +21,6 @@ export function readContainers(containers: readonly Container[], around: FileAcc
   };
 }
 
-/** Reports the containers whose configuration was not given, or is determined by their image. */
 function leftOutOf(workloads: readonly Workload[]): ReaderResult['leftOut'] {
   const unknown = workloads.filter(({ docker }) => docker!.reads.from === 'unknown');
   const [first] = unknown;
@@ -68,7 +66,6 @@ function clientsOf(containers: readonly Container[], programs: readonly Started[
 
 const tool = /dashboard|console|exporter/i;
 
-/** The NameServer address of a dashboard or exporter, from its Java properties or environment. */
 function namesrvOfTool({ image, environment, onHostNetwork }: Container): PlacedLine | null {
   // On the host network, even a loopback address may reach the NameServer.
   if (onHostNetwork || !/rocketmq/i.test(image) || !tool.test(image)) return null;

@@ -3,7 +3,6 @@ import type { Container } from './container.ts';
 import { isApacheImage, isApacheImageOrMirror, isRocketMqImage, roleByName } from '../image.ts';
 import { type Program, programOf, typoIn } from '../program.ts';
 
-/** The RocketMQ program that a container runs. */
 export interface ContainerProgram extends Program {
   /** False if the command is built into the image, and so unknown. */
   readonly isKnown: boolean;
@@ -11,7 +10,6 @@ export interface ContainerProgram extends Program {
   readonly isIdle?: boolean;
 }
 
-/** The program of RocketMQ that a container runs; null when it runs none. */
 export function programIn(container: Container): ContainerProgram | null {
   const { command, image, name, names, environment } = container;
   const words = command?.words ?? [];

@@ -1,7 +1,6 @@
 import type { ShellLine } from '../shell/shell-piece.ts';
 import type { ComposeCall, Mount, FileLocation, PlacedLine, Pods, PublishedPort, Subnet } from '../workload.ts';
 
-/** A container as Docker Compose or `docker run` starts it. */
 export interface Container extends FileLocation {
   readonly name: string;
   /** The names and static addresses at which other containers in its network reach this one. */
@@ -12,17 +11,14 @@ export interface Container extends FileLocation {
   readonly network?: string;
   readonly compose?: ComposeCall;
   readonly image: string;
-  /** The location of the image name, if any. */
   readonly imageAt?: FileLocation;
   /** The command, including the entry point; null if the image's default applies. */
   readonly command: ContainerCommand | null;
   readonly ports: readonly PublishedPort[];
-  /** True if a published port is known only when the container starts. */
   readonly hasUnresolvedPorts: boolean;
   readonly mounts: readonly ContainerMount[];
   readonly environment: readonly PlacedLine[];
   readonly onHostNetwork: boolean;
-  /** True if the container uses another container's network namespace, and so its ports. */
   readonly sharesNetwork: boolean;
   /** The services in `depends_on` and `links`. */
   readonly uses: readonly string[];
@@ -86,7 +82,6 @@ export function mountOf(text: string, place: FileLocation): Mount {
   return { ...place, source, target: parts.target!, kind, ...(isReadOnly && { isReadOnly }) };
 }
 
-/** Whether a mount's source is a host path. A name without a slash is a volume. */
 export function isPath(source: string): boolean {
   return /^([./~]|[A-Za-z]:[\\/]|\$)/.test(source) || /[\\/]/.test(source);
 }

@@ -22,7 +22,6 @@ const longNames: Readonly<Record<string, string>> = {
 const switches =
   /^--(detach|interactive|tty|rm|privileged|read-only|init|no-healthcheck|oom-kill-disable|publish-all|sig-proxy|quiet|disable-content-trust)$/;
 
-/** Containers that a script starts with `docker run`, `docker create` or `podman run`. */
 export function containersOf(commands: readonly ShellCommand[], script: string, around: FileAccess): Container[] {
   const runs = commands.flatMap(({ words }) => runOf(words) ?? []);
   const started = [...Map.groupBy(runs, identityOf).values()].map(([first]) => first!);

@@ -86,7 +86,6 @@ function runOf(container: YamlTree, pods: PodTemplate, podName: string | null, m
   };
 }
 
-/** The distinct configurations for `role` that are mounted in any container of the pod. */
 function textsOf(role: Role, pods: PodTemplate, maps: ConfigMaps): MountedText[] {
   const all = ['initContainers', 'containers'].flatMap((kind) =>
     pods.spec.at(kind).items.flatMap((container) => mountedTexts(container, pods, maps)),

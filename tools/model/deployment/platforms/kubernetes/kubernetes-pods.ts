@@ -2,7 +2,6 @@ import type { Resource } from './manifests.ts';
 import { sameNamespace } from './manifests.ts';
 import type { YamlTree } from '../yaml-tree.ts';
 
-/** The pods that one resource creates from its template. */
 export interface PodTemplate {
   readonly resource: Resource;
   readonly metadata: YamlTree;
@@ -50,7 +49,6 @@ export function podsOf(resource: Resource): PodTemplate | null {
 /** The most pods of a StatefulSet that are modelled individually. */
 const podsMax = 64;
 
-/** An index of ConfigMaps and Secrets by name. */
 export class ConfigMaps {
   readonly #resources: readonly Resource[];
   readonly #byName: ReadonlyMap<string, readonly Resource[]>;
@@ -73,7 +71,7 @@ export function entriesOf(map: Resource): readonly (readonly [string, YamlTree])
   return map.tree.at(map.kind === 'Secret' ? 'stringData' : 'data').entries;
 }
 
-/** An environment variable of a container, with its location. `value` is null if it is known only at run time. */
+/** `value` is null if it is known only at run time. */
 export interface Variable {
   readonly name: string;
   readonly value: string | null;

@@ -3,16 +3,13 @@ import type { PodTemplate } from './kubernetes-pods.ts';
 import type { PublishedPort, Service } from '../workload.ts';
 import type { YamlTree } from '../yaml-tree.ts';
 
-/** A parsed Service with its manifest. */
 export interface ServiceResource {
   readonly service: Service;
   readonly resource: Resource;
   readonly spec: YamlTree;
 }
 
-/** An index of the manifests' Services by selector. */
 export class Services {
-  /** Services by the first label of their selector. */
   readonly #byLabel: ReadonlyMap<string, readonly Resource[]>;
 
   constructor(resources: readonly Resource[]) {
@@ -20,7 +17,6 @@ export class Services {
     this.#byLabel = Map.groupBy(selecting, ({ tree }) => labelId(selectorOf(tree)[0]!));
   }
 
-  /** The Services that select the template's pods. */
   of({ metadata, podNames, resource }: PodTemplate): ServiceResource[] {
     return this.with(metadata.at('labels').entries.map(labelId), podNames, resource);
   }
@@ -100,7 +96,6 @@ function targetPort(port: YamlTree, own: readonly YamlTree[]): number | null {
   return target.number ?? own.find((one) => one.at('name').text === target.text)?.at('containerPort').number ?? null;
 }
 
-/** The ports of the container's startup, readiness and liveness probes. */
 export function probesOf(container: YamlTree, file: string): { port: number; path: string; line: number }[] {
   const probes = ['startupProbe', 'readinessProbe', 'livenessProbe'].flatMap((name) =>
     ['tcpSocket', 'httpGet', 'grpc'].map((way) => container.at(name, way, 'port')),

@@ -31,7 +31,6 @@ export function confOf(run: PodProcess, pods: PodTemplate, workload: Workload, a
   return { ...about, ...place, pairs: complete([], run, workload.path, workload) };
 }
 
-/** A generated configuration: the template's settings, overridden by those that the script appends. */
 function madeConf(made: GeneratedConf, run: PodProcess, workload: Workload, around: FileAccess): FoundConf {
   const { template, added, line, isPartial } = made;
   const about = { role: run.role, version: run.version, workload, isPartial };
@@ -70,7 +69,6 @@ function fileOf(conf: string, { mounts, path: manifest }: Workload, around: File
   return around.pairs(beside) === null ? (localFilesForPath(name, manifest, around)[0] ?? null) : beside;
 }
 
-/** Adds a broker's `namesrvAddr` from `-n` or NAMESRV_ADDR, with its location in the manifest. */
 function complete(
   pairs: readonly PlacedLine[],
   run: PodProcess,

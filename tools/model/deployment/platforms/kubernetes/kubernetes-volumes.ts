@@ -41,7 +41,6 @@ function isNamedAfterPod(mount: YamlTree, container: YamlTree, { podNames }: Pod
     .some((variable) => mount.at('subPathExpr').text?.includes(`$(${variable.at('name').text})`));
 }
 
-/** All ConfigMap and Secret entries that are mounted in the container. */
 export function mountedTexts(container: YamlTree, pods: PodTemplate, maps: ConfigMaps): MountedText[] {
   return container.at('volumeMounts').items.flatMap((item) => {
     const volume = pods.spec.at('volumes').items.find((one) => one.at('name').text === item.at('name').text);

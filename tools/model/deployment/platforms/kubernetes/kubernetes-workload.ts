@@ -9,7 +9,6 @@ import type { Resource } from './manifests.ts';
 import type { Pods, Service, Workload } from '../workload.ts';
 import type { YamlTree } from '../yaml-tree.ts';
 
-/** Builds the workload of a container that runs a RocketMQ program. */
 export function workloadOf(
   run: PodProcess,
   pods: PodTemplate,
@@ -111,7 +110,6 @@ const units: Readonly<Record<string, number>> = {
   Ti: 2 ** 40,
 };
 
-/** The memory limit in `resources`, of a container or of an operator resource. */
 export function memoryOf(container: YamlTree, path: string): Pods['memory'] {
   const limit = container.at('resources', 'limits', 'memory');
   const [, amount, unit = ''] = /^([\d.]+)([kKMGT]i?)?$/.exec(limit.text ?? '') ?? [];

@@ -4,7 +4,6 @@ import { parseProperties } from '../../../../../reference-impl/config/properties
 import { kubernetesReader } from './kubernetes.ts';
 import type { FoundConf } from '../workload.ts';
 
-/** Runs the Kubernetes reader on `manifests`. `beside` holds other files of the same folder. */
 function read(manifests: Readonly<Record<string, string>>, beside: Readonly<Record<string, string>> = {}) {
   const files = Object.entries(manifests).map(([path, text]) => ({ path, text }));
   assert.deepEqual(

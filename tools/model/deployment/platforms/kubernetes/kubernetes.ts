@@ -13,7 +13,6 @@ import { commonText, isOperatorResource, operatedBrokers, operatedServices, oper
 import type { SourceReader, FileAccess } from '../reader.ts';
 import type { ReaderResult, FoundConf, FileLocation, Workload } from '../workload.ts';
 
-/** Reads Kubernetes manifests: the configurations in ConfigMaps, and the containers that read them. */
 export const kubernetesReader: SourceReader = {
   accepts: (name, text) => isManifest({ path: name, text }) || isHelmValuesFile({ path: name, text }),
   read(files, around) {
@@ -110,7 +109,6 @@ function readOperated(
   };
 }
 
-/** Reports the containers with a RocketMQ image whose program could not be determined. */
 function unclear({ resource, spec }: PodTemplate, known: ReadonlySet<string>): ReaderResult['leftOut'] {
   return spec.at('containers').items.flatMap((container) => {
     const place = { path: resource.path, line: container.line };

@@ -3,7 +3,6 @@ import { shellQuoted } from '../../../../base/text/own-command.ts';
 import type { ReaderResult, FileLocation, SourceText } from '../workload.ts';
 import { readYamlTrees, type YamlTree } from '../yaml-tree.ts';
 
-/** A Kubernetes resource in a manifest. */
 export interface Resource extends FileLocation {
   readonly apiVersion: string;
   readonly kind: string;
@@ -26,7 +25,6 @@ export function isManifest({ path: file, text }: SourceText): boolean {
   );
 }
 
-/** Whether the file holds the values of a Helm chart for RocketMQ. */
 export function isHelmValuesFile({ path: file, text }: SourceText): boolean {
   return (
     /(^|[-_.])values[\w.-]*\.ya?ml$/i.test(path.basename(file)) && !/^services\s*:/m.test(text) && ofRocketMq.test(text)
@@ -73,7 +71,6 @@ export function readManifests(files: readonly SourceText[]): {
   return { resources, leftOut };
 }
 
-/** The kinds that Switchlab reads, in their canonical spelling. */
 const kinds = ['ConfigMap', 'Secret', 'StatefulSet', 'Deployment', 'DaemonSet', 'Pod', 'Service', 'Job'];
 
 /** Reports a kind that differs from a known one only in case or stray characters; null for any other. */
@@ -95,12 +92,10 @@ function resourcesOf(tree: YamlTree, file: string): Resource[] {
   return [{ path: file, line: tree.line, apiVersion, kind, name, namespace: metadata.at('namespace').text, tree }];
 }
 
-/** Whether two resources can refer to each other. A resource without a namespace matches any. */
 export function sameNamespace(a: Pick<Resource, 'namespace'>, b: Pick<Resource, 'namespace'>): boolean {
   return a.namespace === null || b.namespace === null || a.namespace === b.namespace;
 }
 
-/** The folder of the chart that a template belongs to, quoted for the shell. */
 function chartOf(file: string): string {
   const folders = path.dirname(file).split(path.sep);
   const templates = folders.lastIndexOf('templates');

@@ -28,13 +28,11 @@ export function isOperatorResource({ kind, apiVersion }: Resource): boolean {
   return kinds.has(kind) && apiVersion.startsWith('rocketmq.apache.org/');
 }
 
-/** The Services that select the pods that the operator creates for a resource. */
 export function operatedServices(resource: Resource, services: Services): ServiceResource[] {
   const { label } = kinds.get(resource.kind)!;
   return services.with([`app=${label}`, `${label}_cr=${resource.name}`], [], resource);
 }
 
-/** The workload that the operator runs for a resource. */
 export function operatedWorkload(resource: Resource, maps: ConfigMaps, services: Services, network: string): Workload {
   const inFront = operatedServices(resource, services);
   const { kind, path, line, name, namespace, tree } = resource;

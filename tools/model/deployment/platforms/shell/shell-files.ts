@@ -3,7 +3,6 @@ import type { ShellLine, ShellPiece } from './shell-piece.ts';
 import type { ShellCommand } from './shell-text.ts';
 import type { PlacedLine } from '../workload.ts';
 
-/** A file that a script writes. */
 export interface WrittenFile {
   /** The path as written in the script. */
   readonly path: string;
@@ -48,7 +47,6 @@ export function hasUnresolvedSettings(lines: readonly ShellLine[]): boolean {
   return lines.some(({ text, isUnresolved }) => isUnresolved && /^\s*[$`]/.test(text));
 }
 
-/** Marks the values that a script fills in. */
 export function markUnresolved(pairs: readonly PlacedLine[]): PlacedLine[] {
   return pairs.flatMap((pair) => [isFilledIn(pair.value) ? { ...pair, isUnresolved: true } : pair]);
 }

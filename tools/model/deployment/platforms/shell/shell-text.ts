@@ -1,15 +1,12 @@
 import type { ShellLine, ShellPiece } from './shell-piece.ts';
 import { ShellVariables } from './shell-variables.ts';
 
-/** One simple command of a script. */
 export interface ShellCommand {
   readonly line: number;
   readonly words: readonly ShellLine[];
   /** The targets of `>` and `>>`. */
   readonly outputs: readonly { readonly path: string; readonly appends: boolean }[];
-  /** The lines of the command's here-document. */
   readonly input: readonly ShellLine[] | null;
-  /** True if the command reads the previous command's output. */
   readonly isPiped: boolean;
 }
 

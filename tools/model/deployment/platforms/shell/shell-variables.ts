@@ -28,7 +28,6 @@ export class ShellVariables {
     return this.#expand(line, /[$`\\]/);
   }
 
-  /** Expands the text between double quotes. */
   expandQuoted(text: string): ShellPiece {
     return this.#expand(text, /["$`\\]/);
   }

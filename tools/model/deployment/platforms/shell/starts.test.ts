@@ -11,7 +11,6 @@ const beside: Readonly<Record<string, string>> = {
   'conf/namesrv.conf': 'listenPort=1',
 };
 
-/** Summarizes the processes that a script starts, and the file that each one reads. */
 function started(name: string, text: string): string[] {
   const { starts = [], confs } = shellReader.read([{ path: name, text }], {
     text: () => null,

@@ -51,7 +51,6 @@ export function startsIn(
 
 interface Call {
   readonly line: number;
-  /** The program and its arguments. */
   readonly words: readonly string[];
 }
 
@@ -122,7 +121,6 @@ function read(words: readonly string[], place: FileLocation, { commands, written
   return { start, confs };
 }
 
-/** Whether the script edits the file with sed or envsubst. */
 function isEdited(file: string, commands: readonly ShellCommand[]): boolean {
   return commands.some(
     ({ words }) =>
