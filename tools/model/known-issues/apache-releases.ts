@@ -8,7 +8,6 @@ import { projectRoot } from '../../base/paths/project-root.ts';
 const file = path.join(projectRoot, 'matrix/releases.yaml');
 let listed: readonly string[] | null = null;
 
-/** The releases in `matrix/releases.yaml`, newest first. */
 export function listedReleases(): readonly string[] {
   listed ??= newestFirst(readYaml(file, z.array(version)));
   return listed;

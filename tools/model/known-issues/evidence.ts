@@ -2,7 +2,6 @@ import { sort } from 'semver';
 import type { KnownIssue } from './known-issue.ts';
 import { recordedRuns } from './track-record.ts';
 
-/** How well an issue is established. */
 export interface Evidence {
   /**
    * `reproduced`: by its scenario. `observed`: on a release, by other means. `read`: only in the source or a report.
@@ -22,7 +21,6 @@ export function evidenceText({ level, releases }: Evidence): string {
   return level === 'read' ? 'found in the source code, not reproduced' : `${level} on ${releases.join(', ')}`;
 }
 
-/** The issue's title, followed by how well it is established. */
 export function titleWithEvidence(issue: KnownIssue): string {
   return `${issue.title.replace(/\.$/, '')} (${evidenceText(evidenceOf(issue))}).`;
 }

@@ -76,7 +76,6 @@ const issueFile = z.strictObject({
   harm: z.enum(Object.keys(harmLevels) as [HarmLevel, ...HarmLevel[]]),
   /** True if affected clusters hit the issue in normal operation, without any rare timing. */
   always: z.boolean().optional(),
-  /** The component that has the bug. */
   role: z.enum(['namesrv', 'controller', 'broker', 'proxy']),
   /** The conditions under which a cluster is affected. All must hold. */
   hits: z.strictObject({
@@ -93,9 +92,7 @@ const issueFile = z.strictObject({
     /** Limits the issue to a transition: an upgrade, a change of mode, or a rollback. It does not apply afterwards. */
     during: z.enum(['upgrade', 'mode-change', 'way-back']).optional(),
   }),
-  /** The releases whose code has the bug. */
   affected: releaseRange,
-  /** The releases on which the bug was observed. */
   seen: z.array(version),
   /** The first fixed release. If two release lines have the fix, the one in the newer line. */
   fixed: version.nullable(),
@@ -119,7 +116,6 @@ const issueFile = z.strictObject({
   /** The scenario that reproduces the issue. */
   proof: z
     .strictObject({
-      /** The scenario's id. */
       scenario: text,
       /** The affected release to run it on. Default: the newest that is available. */
       on: version.optional(),
@@ -127,7 +123,6 @@ const issueFile = z.strictObject({
       others: version.optional(),
     })
     .optional(),
-  /** Why an attempt to reproduce the issue failed. */
   notReproduced: text.optional(),
   /** The issue's signatures. A violation is credited to the issue only if it matches one, and `hits` applies. */
   shows: z.array(shown).optional(),
@@ -142,7 +137,6 @@ const issueFile = z.strictObject({
     .optional(),
   /** True if the issue depends on a race, so that a passing run proves nothing. */
   sometimes: z.boolean().optional(),
-  /** A caveat about the evidence. */
   note: text.optional(),
 });
 

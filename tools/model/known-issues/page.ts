@@ -12,7 +12,6 @@ const modeNames = {
   single: 'single masters',
 } as const;
 
-/** `docs/known-issues.md`, generated from the issues' files. */
 export function knownIssuesPage(): string {
   const kinds = (Object.keys(harmLevels) as HarmLevel[]).map((cost) => {
     const rows = knownIssues().filter(({ harm }) => harm === cost);

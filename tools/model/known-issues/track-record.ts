@@ -10,7 +10,6 @@ const recordedRun = z.strictObject({
   date: z.iso.date(),
   /** `reproduced`: the scenario failed with the issue's signature. `failed`: it failed in any other way. */
   outcome: z.enum(['reproduced', 'passed', 'failed', 'inconclusive', 'unsupported']),
-  /** Why the scenario did not pass. */
   reason: z.string().optional(),
 });
 const recordedRunList = z.array(recordedRun);
