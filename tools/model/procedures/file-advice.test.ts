@@ -46,7 +46,6 @@ function signatureProse(): Prose[] {
   });
 }
 
-/** String literals of the code that advises operators. */
 function codeProse(): Prose[] {
   const files = filesOf(
     'tools/operate/{doctor,explain,watch,convert}/**/*.ts',

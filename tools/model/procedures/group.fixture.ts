@@ -90,7 +90,6 @@ export class FilledGroup implements AsyncDisposable {
     return String(this.cluster.prepared(broker).config.storePathRootDir);
   }
 
-  /** The commit log files of a broker, the oldest first. */
   logFiles(broker: string): string[] {
     const { dLegerSelfId } = this.cluster.prepared(broker).config;
     const folder = path.join(
@@ -138,7 +137,6 @@ export class FilledGroup implements AsyncDisposable {
     this.#acknowledged = this.#acknowledged.filter(({ logOffset }) => logOffset >= fileBytes);
   }
 
-  /** Asserts that every broker returns every acknowledged message at its acknowledged queue offset. */
   async assertReadable(): Promise<void> {
     await this.#online();
     for (const broker of this.brokers) {

@@ -71,7 +71,6 @@ export function instructionsFor(id: ProcedureId, { mode, release }: RepairScope)
   };
 }
 
-/** The text of each distinct procedure. */
 export function proceduresText(all: readonly Instructions[], columns: number): string[] {
   return [...new Set(all.map((instructions) => instructionsText(instructions, columns)))];
 }

@@ -60,7 +60,6 @@ async function tryOn(
   }
 }
 
-/** Stops the servers that the trials need, runs the trials, and starts the servers again. */
 async function repair(
   group: FilledGroup,
   release: string,
@@ -89,7 +88,6 @@ async function repair(
   if (group.mode === 'dledger') await group.send(1);
 }
 
-/** Runs the procedure's script and applies its settings, as an operator would. */
 async function follow(trial: NamedTrial, release: string, subject: RepairSubject): Promise<void> {
   const { group, server, store, scratch } = subject;
   const { variables, scripts, settings } = instructionsFor(trial.id, { mode: group.mode, release })!;

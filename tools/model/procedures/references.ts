@@ -4,7 +4,6 @@ import { type ProcedureId, procedureNamed, type ProcedureReferences, testedModes
 
 export const proceduresPageName = 'docs/procedures.md';
 
-/** The scope for advice that applies only to controller mode. */
 export const controllerScope: RepairScope = { mode: 'controller', release: null };
 
 export interface Remedy {

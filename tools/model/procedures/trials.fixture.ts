@@ -39,7 +39,6 @@ const move = {
   },
 };
 
-/** The trials of each procedure, in the order in which they run. */
 export const trials: Readonly<Record<ProcedureId, readonly ProcedureTrial[]>> = {
   'move-controller-data': [{ on: 'controller', ...move }],
   'restore-file': [
