@@ -11,7 +11,6 @@ import { SetupError } from '../../base/errors.ts';
 /** Offsets by a name, such as `TopicA@GroupA`, and by queue or delay level. */
 export type Offsets = Readonly<Record<string, Readonly<Record<string, number>>>>;
 
-/** The last entry of a consume queue. */
 export interface QueueEnd {
   readonly topic: string;
   readonly queueId: number;
@@ -89,7 +88,6 @@ function largest(tables: readonly Readonly<Record<string, number>>[]): Record<st
   return merged;
 }
 
-/** The last entry of every non-empty consume queue. */
 export function readQueueEnds(root: string): QueueEnd[] {
   const folder = path.join(root, 'consumequeue');
   const folders = (name: string) => systemDisk.list(name).filter((entry) => entry.isDirectory);

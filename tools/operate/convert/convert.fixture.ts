@@ -35,13 +35,11 @@ export function temporaryFolder(t: TestContext): string {
   return folder;
 }
 
-/** Unpacks a group into `n0`, `n1` and `n2` of a folder. */
 export function unpack(group: string, folder: string): string[] {
   execFileSync('tar', ['-xzf', fileURLToPath(new URL(`${group}.tar.gz`, golden)), '-C', folder]);
   return ['n0', 'n1', 'n2'].map((id) => path.join(folder, id));
 }
 
-/** Writes a broker.conf with the golden stores' file sizes and the given settings. */
 export function newConf(folder: string, settings = ''): string {
   const file = path.join(folder, 'broker.conf');
   const sizes = 'mappedFileSizeCommitLog=32768\nmappedFileSizeConsumeQueue=6000\nmaxHashSlotNum=100\nmaxIndexNum=400\n';
@@ -49,7 +47,6 @@ export function newConf(folder: string, settings = ''): string {
   return file;
 }
 
-/** Runs a conversion without progress output. */
 export function convertQuietly(
   options: Partial<ConvertOptions> & Pick<ConvertOptions, 'stores'>,
 ): Promise<Converted[]> {
@@ -57,7 +54,6 @@ export function convertQuietly(
   return convert(all, { planned() {}, progress() {} });
 }
 
-/** Every file below a folder with its bytes. */
 export function contents(folder: string): Map<string, Buffer> {
   const files = readdirSync(folder, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
   const paths = files.map((entry) => path.relative(folder, path.join(entry.parentPath, entry.name)));

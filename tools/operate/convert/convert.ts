@@ -27,7 +27,6 @@ export interface ConvertOptions {
   readonly stepBytes?: number;
 }
 
-/** The conversion of one member's store. */
 export interface Converted {
   readonly member: MemberConversion;
   /** The source member; null if an in-place conversion was resumed after parts of the old store were deleted. */
@@ -37,7 +36,6 @@ export interface Converted {
 export interface ConversionListener {
   /** Receives the plan before anything is written. */
   planned(group: GroupPlan): void;
-  /** Reports that `done` of `total` source bytes have been read, across all members. */
   progress(done: number, total: number): void;
 }
 

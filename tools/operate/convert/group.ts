@@ -9,7 +9,6 @@ import { readSourceStore, type SourceStore } from './source-store.ts';
 import { type Survey, surveyLog } from './survey.ts';
 import { chooseTables } from './tables.ts';
 
-/** A member whose store is on this machine. */
 export interface LocalMember {
   readonly store: SourceStore;
   readonly survey: Survey;
@@ -35,7 +34,6 @@ export function readMember(root: string): LocalMember {
   return { store, survey, log, queueEnds };
 }
 
-/** The conversion plan for each local store. */
 export interface GroupPlan {
   readonly choice: LogChoice;
   readonly plans: ReadonlyMap<LocalMember, MemberPlan>;

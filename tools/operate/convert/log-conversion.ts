@@ -19,7 +19,6 @@ import {
   writeWithChecksum,
 } from './record-changes.ts';
 
-/** The input and settings for converting one log. */
 export interface LogTask {
   /** The source segments in ascending order. They may include another member's where this one's log ends early. */
   readonly files: readonly LogFile[];
@@ -27,9 +26,7 @@ export interface LogTask {
   /** The index of the last entry to convert; -1 for only the plain part. */
   readonly lastIndex: number;
   readonly settings: NewSettings;
-  /** The folder of the new store. */
   readonly folder: string;
-  /** File for `OffsetMap`. */
   readonly placesFile: string;
   /** Source bytes per step of converting, verifying and checkpointing. A step is at least one segment. */
   readonly stepBytes: number;
@@ -52,7 +49,6 @@ export interface LogProgress {
   readonly shifted: number;
 }
 
-/** The default number of source bytes between two checkpoints. */
 export const defaultStepBytes = 256 * 1048576;
 const recordsBetweenReports = 4096;
 

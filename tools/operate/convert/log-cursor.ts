@@ -4,7 +4,6 @@ import { blankRecord, blankSize, incompleteRecord } from '../../../reference-imp
 import { type Framing, plainFraming } from '../../../reference-impl/store/commit-log/framing.ts';
 import { EntryFraming } from './entry-framing.ts';
 
-/** One segment file of a log. */
 export interface LogFile {
   readonly path: string;
   readonly startOffset: number;
@@ -33,7 +32,6 @@ export class LogCursor {
   size = 0;
   /** The frame's offset in the log. */
   position = 0;
-  /** The file that contains the frame. */
   file: LogFile | null = null;
   readonly #files: readonly LogFile[];
   readonly #fileBytes: number;
@@ -51,7 +49,6 @@ export class LogCursor {
     this.#fileBytes = fileBytes;
   }
 
-  /** Positions the cursor so that `next` reads the frame at `position`. */
   seek(position: number): void {
     const number = this.#files.findIndex(({ startOffset }) => position < startOffset + this.#fileBytes);
     if (!this.#open(number === -1 ? this.#files.length : number)) return;

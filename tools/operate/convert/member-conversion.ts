@@ -65,7 +65,6 @@ export class MemberConversion {
     this.#kept = existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as Kept) : null;
   }
 
-  /** The saved plan of the conversion in this folder; null if there is none. */
   get plan(): MemberPlan | null {
     return this.#kept?.plan ?? null;
   }
@@ -129,14 +128,12 @@ export class MemberConversion {
     }
   }
 
-  /** Deletes the work folder. The finished store is not affected. */
   removeWorkFolder(): void {
     // Delete the plan last, because it proves that the folder belongs to a conversion.
     this.#remove(path.join(this.workFolder, 'store'));
     this.#remove(this.workFolder);
   }
 
-  /** Throws `SetupError` if a `converting` folder exists that no conversion created. */
   assertOwnWorkFolder(): void {
     if (!existsSync(this.workFolder)) return;
     const isOwn = (name: string) => workFiles.test(name) || (this.plan !== null && name.startsWith('store/'));

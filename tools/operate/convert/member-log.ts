@@ -11,7 +11,6 @@ import { decodeText } from '../../base/input/decoded.ts';
 import type { CarriedState } from './carried.ts';
 import type { TermRun } from './term-runs.ts';
 
-/** The summary of a member's log that the other members need for their conversion. */
 export interface MemberLog {
   /** `dLegerSelfId`. */
   readonly id: string;

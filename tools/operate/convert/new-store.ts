@@ -90,7 +90,6 @@ export class NewStore {
       throw new VerificationFailure(`The new log was flushed up to ${end}, but can be read up to ${reached}.`);
   }
 
-  /** The segment files of the commit log. */
   get files(): LogFile[] {
     return this.log.segments.map(({ path: file, startOffset }) => ({ path: file, startOffset, isPlain: true }));
   }
@@ -149,7 +148,6 @@ export class NewStore {
     checkpoint.write();
   }
 
-  /** The range of offsets that consumers can read in each queue. */
   summary(): QueueSummary[] {
     return Array.from(this.queues.all(), (queue) => {
       queue.correctMinOffset(this.log.minOffset);

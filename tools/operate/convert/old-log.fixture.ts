@@ -6,7 +6,6 @@ import { entryHeaderBytes, positionFor } from '../../../reference-impl/raft/entr
 
 /** An in-memory DLedger log, built frame by frame independently of the reference server's store. */
 export class OldLog {
-  /** The offset after the last frame. */
   end = 0;
   readonly #segmentBytes: number;
   readonly #segments = new Map<number, Buffer>();
@@ -14,7 +13,6 @@ export class OldLog {
   #divided = 0;
   #index = 0;
 
-  /** @param beginsPlain true if the log starts with records from before DLedger was enabled */
   constructor(segmentBytes: number, beginsPlain: boolean) {
     this.#segmentBytes = segmentBytes;
     if (beginsPlain) this.#divided = Infinity;

@@ -106,7 +106,6 @@ export class ConversionVerifier {
   }
 }
 
-/** Whether an entry of the queue points to `place`. Entries are in log order, which allows a binary search. */
 function isIn(queue: ConsumeQueue, place: number): boolean {
   let low = queue.minOffset;
   let high = queue.maxOffset;

@@ -6,7 +6,6 @@ import { hasConsumeQueueEntry, type MessageToStore, SysFlag } from '../../../ref
 import { QueueTable } from '../../../reference-impl/store/queues/queue-table.ts';
 import { OldLog } from './old-log.fixture.ts';
 
-/** A generated record with its queue offset and log offset. */
 export interface WrittenRecord {
   readonly message: MessageToStore;
   readonly queueOffset: number;
@@ -116,7 +115,6 @@ function encode(message: MessageToStore, queueOffset: number, place: number, i: 
   return bytes.subarray(0, size);
 }
 
-/** An entry that was only partly written. */
 function tornEntry({ bytes }: WrittenRecord, random: Random): Buffer {
   const entry = Buffer.alloc(48 + bytes.length);
   entry.writeInt32BE(1, 0);

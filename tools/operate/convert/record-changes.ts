@@ -27,7 +27,6 @@ export function isReferencedByOffset(bytes: Buffer, view: DataView, at: number):
   return false;
 }
 
-/** The position of the topic name in a complete record. */
 export function topicPosition(view: DataView, at: number): number {
   const bodyLengthAt = at + bodyLengthPosition(view.getInt32(at + recordPosition.sysFlag));
   const lengthBytes = view.getInt32(at + recordPosition.magic) === magicV2 ? 2 : 1;
@@ -52,7 +51,6 @@ export function setPhysicalOffset(view: DataView, at: number, place: number): vo
   writeInt64(view, at + recordPosition.physicalOffset, place);
 }
 
-/** Whether the record ends with a checksum of itself. */
 export function hasChecksum(bytes: Buffer, at: number, size: number): boolean {
   const start = at + size - crcBytes;
   // Fast path: most records have no checksum, and testing one byte is cheaper than `compare`.

@@ -50,7 +50,6 @@ function differenceText(log: MemberLog, { winner, common }: LogChoice, isHere: b
   return lines;
 }
 
-/** Lines that summarize the result and the next steps. `conf` is the new configuration file. */
 export function resultText(converted: readonly Converted[], conf: string | null): string[] {
   const whole = converted.filter(({ member }) => member.plan !== null);
   const [{ member: first }] = whole as [Converted];
@@ -87,7 +86,6 @@ function shorterText({ log, queueEnds }: LocalMember, queues: readonly QueueSumm
   });
 }
 
-/** A table of message counts and offset ranges, with one line per topic. */
 export function queuesText(queues: readonly QueueSummary[]): string[] {
   const byTopic = Map.groupBy(
     queues.toSorted((a, b) => a.queueId - b.queueId),
@@ -109,7 +107,6 @@ export function queuesText(queues: readonly QueueSummary[]): string[] {
   });
 }
 
-/** Returns a throttled callback that prints the percentage done and the time left. */
 export function progressPrinter(
   print: (line: string) => void,
   now: () => number,

@@ -38,7 +38,6 @@ export function assertDiskSpace(work: readonly { folder: string; plan: MemberPla
   }
 }
 
-/** The folder if it exists, or else its nearest existing ancestor. */
 export function nearestExistingPath(folder: string): string {
   return existsSync(folder) ? folder : nearestExistingPath(path.dirname(folder));
 }

@@ -10,7 +10,6 @@ import { LogCursor, type LogFile } from './log-cursor.ts';
 import type { SourceStore } from './source-store.ts';
 import { type Entry, termStarts, type TermRun } from './term-runs.ts';
 
-/** The terms and extent of a member's log. */
 export interface Survey {
   /** The terms in ascending order; empty if DLedger has no entry yet. */
   readonly runs: readonly TermRun[];

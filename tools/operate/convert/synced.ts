@@ -4,10 +4,8 @@ import path from 'node:path';
 import pMap from 'p-map';
 import { systemDisk } from '../../../reference-impl/base/disk.ts';
 
-/** The number of files synced concurrently. */
 const atOnce = 32;
 
-/** Makes the content of a file durable. */
 export function sync(file: string): void {
   const opened = systemDisk.open(file, 'r');
   opened.sync();

@@ -49,7 +49,6 @@ function isNewer(root: string, rival: string, name: string): boolean {
   return own.timestamp > others.timestamp || (own.timestamp === others.timestamp && own.counter > others.counter);
 }
 
-/** Writes the `config` folder of a new store. `tables` is the result of `chooseTables`. */
 export function writeTables(folder: string, tables: Tables, carried: CarriedState, from: string): void {
   const config = path.join(folder, 'config');
   mkdirSync(config, { recursive: true });

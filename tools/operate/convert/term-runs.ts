@@ -8,7 +8,6 @@ export interface TermRun {
   readonly crc: number;
 }
 
-/** The index, term and log offset of a DLedger entry. */
 export interface Entry {
   readonly index: number;
   readonly term: number;
