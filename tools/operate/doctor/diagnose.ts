@@ -23,10 +23,8 @@ import { type Instructions, unknownScope } from '../../model/procedures/instruct
 import { withProcedures } from '../../model/procedures/references.ts';
 import { scopeAt } from './procedure-scope.ts';
 
-/** A rule violation with its location, explanation and remedy. */
 export interface Finding {
   readonly rule: KnownRule;
-  /** Name of the case within the rule. */
   readonly caseName: string;
   readonly severity: Severity;
   /** The path as the user gave it. */
@@ -46,7 +44,6 @@ export interface Finding {
   readonly follows: Finding | null;
 }
 
-/** All locations of a finding, the primary one first. */
 export function placesOf({ file, line, places }: Finding): FileLocation[] {
   return [{ path: file, line }, ...places];
 }
@@ -258,7 +255,6 @@ function weight({ severity, about }: Finding): number {
   return severities.indexOf(severity) * harms.length + harms.indexOf(about.harm ?? 'service');
 }
 
-/** Returns 1 if there is an error, or a warning with `strict`; otherwise 0. */
 export function exitCodeOf(findings: readonly Finding[], strict: boolean): 0 | 1 {
   return findings.some(({ severity }) => severity === 'error' || (strict && severity === 'warning')) ? 1 : 0;
 }

@@ -6,7 +6,6 @@ export function isServerAddress(path: string): boolean {
   return /^[^\s/\\]+:\d+$/.test(path);
 }
 
-/** Formats a location as `path:line`, or as a server's address. */
 export function placeText({ path, line }: FileLocation): string {
   return isServerAddress(path) ? path : `${oneLine(path)}:${line}`;
 }

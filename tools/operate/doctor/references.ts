@@ -1,6 +1,5 @@
 import type { RuleCase, Proof } from './rule.ts';
 
-/** A requirement's text and source. */
 export interface RequirementLink {
   readonly id: string;
   readonly text: string;
@@ -9,7 +8,6 @@ export interface RequirementLink {
   readonly url: string | null;
 }
 
-/** Resolves the requirement and scenario ids that rules refer to. */
 export interface References {
   requirement(id: string): RequirementLink;
   /** A scenario's location, such as `features/x.feature:12`. */
@@ -42,12 +40,10 @@ export function basisOf({ requirement: id, reason, link }: RuleCase, references:
   return { requirement, text: `${introduction}, ${requirement.text}.`, url: requirement.url };
 }
 
-/** The text, followed by the URL if there is one. */
 export function basisText({ text, url }: Basis): string {
   return [text, url ?? ''].join(' ').trim();
 }
 
-/** Where the proof of a case is, or why there is none. */
 export function proofText({ proof }: RuleCase, references: References): string {
   return typeof proof === 'string' ? `none: ${proof}` : `${references.scenario(proof)} ${references.title(proof)}`;
 }

@@ -39,7 +39,6 @@ export interface RuleCase {
   readonly harm?: Harm;
   /** A description of what the case detects, for the table that `--rules` prints. */
   readonly finds: string;
-  /** The effect on the cluster. */
   readonly consequence: string;
   /** The fix. Changes to a store's or controller's files must be given in `procedures` instead. */
   readonly remedy: string;
@@ -62,7 +61,6 @@ export interface RuleCase {
   readonly hidesFile?: true;
 }
 
-/** A rule violation at one location, as a rule's `check` returns it. */
 export interface Diagnostic {
   /** Name of a case of the rule. */
   readonly case: string;

@@ -35,7 +35,6 @@ function find({ brokers }: Deployment): ReadonlyMap<ConfFile, Copied> {
   return copies;
 }
 
-/** Whether two brokers have one address because a file was copied. */
 export function sharesCopiedAddress(a: ConfFile, b: ConfFile, deployment: Deployment): boolean {
   const copies = copiedAddresses(deployment);
   const [first, second] = [a, b].map((broker) => copies.get(broker)?.first ?? broker);

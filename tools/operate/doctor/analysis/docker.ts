@@ -35,7 +35,6 @@ export function confName({ facts: { path, within, workload } }: ConfFile): strin
   return within ? `${within} in ${path}` : path;
 }
 
-/** A diagnostic at a line of a deployment file. */
 export function diagnosticAtPlace(
   name: string,
   { path, line }: FileLocation,

@@ -42,7 +42,6 @@ const replaced: Readonly<Partial<Record<Role, Readonly<Record<string, string>>>>
   proxy: { clusterName: 'rocketMQClusterName', configName: 'proxyName' },
 };
 
-/** The key whose value overwrites `key`, whether or not the release supports it. */
 export function replacedBy({ role }: Pick<ConfFile, 'role'>, key: string): string | undefined {
   const keys = replaced[role] ?? {};
   return Object.hasOwn(keys, key) ? keys[key] : undefined;

@@ -1,7 +1,6 @@
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { diagnosticAt, type Setting, type Diagnostic } from '../rule.ts';
 
-/** The setting with its address list rewritten to use semicolons. */
 export function withSemicolons(file: ConfFile, key: string): Setting {
   const list = file.text(key).trim();
   return [key, list.replaceAll(/\s*[;,]\s*/g, ';')];

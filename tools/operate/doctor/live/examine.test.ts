@@ -54,7 +54,6 @@ test('terminal control characters in server responses are escaped', async (t) =>
   await assert.rejects(examined(t, 'broker-a', refusing), ({ message }: Error) => !/\p{Cc}/u.test(message));
 });
 
-/** A master with a new topic, and two slaves that have not copied it. */
 function newTopic(facts: Parameters<typeof replica>[1] = {}) {
   const tables = { ...replica(0).tables!, topics: new Set(['Orders']) };
   const brokers = [replica(0, { ...facts, tables, settled: tables }), replica(1, facts), replica(2, facts)];

@@ -5,7 +5,6 @@ import { examineLiveCluster } from './examine.ts';
 
 const deadlineMs = 60_000;
 
-/** The address and credentials of the cluster to examine. */
 export type ExaminedCluster = Pick<Cluster, 'account' | 'namesrvAddr'>;
 
 /**
@@ -26,7 +25,6 @@ export async function findings({ account, namesrvAddr }: ExaminedCluster, answer
   return examined.findings.map(({ rule, caseName, file, text }) => `${rule.id}/${caseName} ${file}: ${text}`);
 }
 
-/** Waits until the first finding matches `expected`, ignoring those that match `usual`. */
 export async function untilFirstFindingIs(asked: ExaminedCluster, expected: RegExp, usual?: RegExp): Promise<void> {
   const isFirst = (found: readonly string[]) => expected.test(found.find((text) => !usual?.test(text)) ?? '');
   await until(`${expected} comes first`, () => findings(asked), isFirst, { deadlineMs });

@@ -5,7 +5,6 @@ import { runningFiles } from './running-files.ts';
 import { uncheckedAt } from '../../../model/cluster/unchecked.ts';
 import { unreachableText } from '../../../model/cluster/unreachable.ts';
 
-/** One entry for each server that could not be fully checked, with the reasons. */
 export function notChecked(running: Snapshot): LeftOut[] {
   const { namesrvs, controllers, brokers } = running;
   const assumed = new Map(runningFiles(running).map(({ server, release }) => [server, release]));

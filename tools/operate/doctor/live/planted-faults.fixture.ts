@@ -32,7 +32,6 @@ const sendersBeside = 16;
 /** The same response timeout as `doctor --live`, because servers under load respond slowly. */
 const patientMs = 5_000;
 
-/** A fault to inject, the doctor's expected top finding, and how to undo the fault. */
 interface Planted {
   readonly what: string;
   readonly plant: (cluster: Cluster) => Promise<void>;

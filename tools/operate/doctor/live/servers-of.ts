@@ -9,7 +9,6 @@ export function serversIn({
   return { broker: brokers, controller: controllers, namesrv: namesrvs, proxy: [] };
 }
 
-/** The running servers whose identifying settings match the file. */
 export function serversOf(file: ConfFile, running: Snapshot): ServerSnapshot[] {
   const keys = {
     broker: ['brokerClusterName', 'brokerName', 'brokerIP1', 'listenPort'],

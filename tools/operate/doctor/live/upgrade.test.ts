@@ -21,7 +21,6 @@ function deploymentOf(running: Snapshot, to: string | null, kept: readonly ConfF
   return new Deployment(files, [], [], [], running);
 }
 
-/** The errors of an upgrade to 5.3.3. */
 function upgradeErrors(running: Snapshot, kept: readonly ConfFile[] = []): string[] {
   return diagnose(deploymentOf(running, '5.3.3', kept))
     .filter(({ rule, severity }) => rule.id === 'D50' && severity === 'error')

@@ -25,7 +25,6 @@ export function coverageText(clusters: readonly Deployment[]): string {
   return [...apart(clusters), assumed(files, containers, isLive), ...lacks].map(oneLine).join('\n');
 }
 
-/** A line that lists each cluster's location, if there are several. */
 function apart(clusters: readonly Deployment[]): string[] {
   if (clusters.length < 2) return [];
   const shown = clusters.slice(0, clustersShown).map(({ files }) => {

@@ -1,7 +1,6 @@
 import { oneLine } from '../../../base/text/one-line.ts';
 import type { LeftOut } from '../../../model/deployment/platforms/workload.ts';
 
-/** A line that reports a file or server response as not checked. */
 export function notCheckedText(item: LeftOut): string {
   return lineOf([item]);
 }
@@ -23,12 +22,10 @@ function lineOf(items: readonly LeftOut[]): string {
   return oneLine(`Not checked: ${abridged(places, placesShown)} (${items[0]!.why})`);
 }
 
-/** Abbreviates a list of names: `a, b and 3 more`. */
 export function abridged(names: readonly string[], shown: number): string {
   return `${names.slice(0, shown).join(', ')}${names.length > shown ? ` and ${names.length - shown} more` : ''}`;
 }
 
-/** The summary sentence for `count` unchecked items. */
 export function incompleteText(count: number): string {
   return `The check is incomplete: ${count} ${count === 1 ? 'item was' : 'items were'} not checked.`;
 }

@@ -8,7 +8,6 @@ import type { DeploymentReading } from '../../../model/deployment/read/read-depl
 import { basisOf, type References } from '../references.ts';
 import { severities } from '../rule.ts';
 
-/** Findings as one JSON object, schema 1. */
 export function renderJson(
   { clusters, leftOut }: Pick<DeploymentReading, 'clusters' | 'leftOut'>,
   findings: readonly Finding[],

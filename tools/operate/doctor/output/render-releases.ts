@@ -15,7 +15,6 @@ const headings: Readonly<Record<HarmLevel, string>> = {
   untidy: 'minor',
 };
 
-/** Renders the recommended release, the reasons for it, and a table of the later releases' known issues. */
 export function renderReleases(releases: readonly ReleaseHits[], from: string, columns: number): string {
   const best = leastHarmful(releases)!;
   const present = releases.find(({ version }) => version === from);
@@ -38,7 +37,6 @@ export function renderReleases(releases: readonly ReleaseHits[], from: string, c
   return lines.map((line) => wrap(line, columns, indentationOf(line))).join('\n');
 }
 
-/** The indentation for the continuation lines of a wrapped line. */
 function indentationOf(line: string): string {
   if (line.startsWith('- ')) return '  ';
   return ' '.repeat(/^\d[\d. ]+/.exec(line)?.[0].length ?? 0);

@@ -13,7 +13,6 @@ import { asRelease, type IssueHit, issueHitsOf } from './known-issues.ts';
 
 type Settings = NonNullable<NonNullable<KnownIssue['avoid']>['settings']>;
 
-/** The known issues of one release that apply to a deployment. */
 export interface ReleaseHits {
   readonly version: string;
   readonly hits: readonly IssueHit[];
@@ -103,7 +102,6 @@ export function upgradeVerdict(deployment: Deployment, version: string): string 
 /** The folder suggested for saving a running cluster's settings. */
 export const unsavedFolder = 'running-conf/';
 
-/** The single file, or the common folder of all files, as a shell argument. */
 function folderOf({ files }: Deployment): string {
   if (files.some((file) => isServerAddress(file.path))) return unsavedFolder;
   const [first, ...others] = files.map((file) => file.path);

@@ -22,14 +22,12 @@ import { projectRoot } from '../../../base/paths/project-root.ts';
 
 const releases = listedReleases().toSorted(compare);
 
-/** The settings that make a file of the issue's role affected. */
 function keysFor({ hits }: KnownIssue): Keys {
   const wanted = Object.entries(hits.settings).filter(([, value]) => value !== 'unset');
   if (hits.beside === 'small-log-files') wanted.push(['mappedFileSizeCommitLog', 262_144]);
   return Object.fromEntries(wanted.map(([key, value]) => [key, value === 'set' ? 'PROM' : value]));
 }
 
-/** A cluster of the given release and mode that meets all of the issue's conditions. */
 function clusterFor(issue: KnownIssue, mode: Mode, version: string): Deployment {
   const { role, hits } = issue;
   const own = keysFor(issue);

@@ -5,7 +5,6 @@ import { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { Deployment, inControllerMode } from '../../../model/deployment/deployment.ts';
 import { membersOf } from '../../../model/deployment/raft-members.ts';
 
-/** A known issue and the files that it affects. */
 export interface IssueHit {
   readonly issue: KnownIssue;
   readonly files: readonly ConfFile[];

@@ -7,7 +7,6 @@ const fixtures = ruleFolders
   .map((folder) => path.join(import.meta.dirname, '../rules', folder, 'clusters.fixture.ts'))
   .filter((file) => existsSync(file));
 
-/** The test clusters from every rule's `clusters.fixture.ts`. */
 export const cases: readonly RuleTestCase[] = (
   await Promise.all(fixtures.map(async (file) => (await import(file)) as { cases: readonly RuleTestCase[] }))
 ).flatMap(({ cases: own }) => own);

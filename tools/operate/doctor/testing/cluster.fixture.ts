@@ -20,7 +20,6 @@ export interface Facts extends Partial<Pick<ConfFacts, 'store' | 'controllerStor
   readonly more?: ConfFacts['pairs'];
 }
 
-/** Builds a configuration file for a test cluster. */
 export function file(path: string, role: Role, keys: Keys, facts: Facts = {}): ConfFile {
   const { version, assumed, more = [], ...others } = facts;
   const set = Object.entries(keys).filter(([, value]) => value !== null);
@@ -34,7 +33,6 @@ export function brokerFileOfBytes(bytes: string, facts: Facts = {}, path = 'b.co
   return file(path, 'broker', {}, { ...facts, more: parseProperties(bytes, path) });
 }
 
-/** A broker's file with this text, saved as UTF-8. */
 export function brokerFileOfText(text: string, facts: Facts = {}, path = 'b.conf'): ConfFile {
   return brokerFileOfBytes(Buffer.from(text).toString('latin1'), facts, path);
 }
@@ -96,7 +94,6 @@ export function fixedBroker(number = 0, keys: Keys = {}, facts: Facts = {}): Con
   return broker(number, { ...off, ...role, ...keys }, facts);
 }
 
-/** Puts a broker in a container on the host's network. */
 export function onHostNetwork({ facts }: ConfFile, more: Partial<Workload> = {}): ConfFile {
   const workload: Workload = {
     path: 'compose.yaml',
@@ -122,10 +119,8 @@ export function dledgerBroker(number = 0, keys: Keys = {}, facts: Facts = {}): C
   return fixedBroker(number, { brokerRole: null, brokerId: null, ...dledger, ...keys }, facts);
 }
 
-/** All three members of a DLedger group, each with the extra `keys`. */
 export const dledgerGroup = (keys: Keys = {}) => [0, 1, 2].map((number) => dledgerBroker(number, keys));
 
-/** A broker store with these facts. The defaults are those of a store that never ran in controller mode. */
 export function store(facts: Partial<BrokerStore>): BrokerStore {
   return {
     path: 'store',
@@ -140,7 +135,6 @@ export function store(facts: Partial<BrokerStore>): BrokerStore {
   };
 }
 
-/** A `plain_acl.yml` with this text. */
 export function accountsFile(text: string, path = 'plain_acl.yml'): AuxiliaryFile {
   return accountsFileReader.read([{ path, text }], {
     text: () => null,
@@ -157,16 +151,13 @@ export interface RuleTestCase {
   readonly bad: readonly ConfFile[];
   readonly nearMiss: readonly ConfFile[];
   readonly probes?: readonly string[];
-  /** The auxiliary files of each cluster. */
   readonly beside?: readonly [bad: readonly AuxiliaryFile[], nearMiss: readonly AuxiliaryFile[]];
-  /** The live snapshot of each cluster. */
   readonly running?: readonly [bad: Snapshot, nearMiss: Snapshot];
   /** The user's own files, to compare with the live snapshots. */
   readonly kept?: readonly ConfFile[];
 }
 
 export const usualCluster = [controller(), broker(0), broker(1)];
-/** The `usual` cluster with its controller replaced. */
 export const withController = (other: ConfFile) => [other, broker(0), broker(1)];
 export const withBroker = (other: ConfFile, ...more: ConfFile[]) => [controller(), other, broker(1), ...more];
 export const clusterWithBrokerKeys = (keys: Parameters<typeof broker>[1]) => [
@@ -180,7 +171,6 @@ export const embeddedControllerKeys = { enableControllerInNamesrv: true, ...cont
 export const identity = (id: number) => ({ cluster: 'production', broker: 'broker-a', id });
 
 export const loopbackPeer = 'n0-127.0.0.1:9878';
-/** A valid cluster on a single machine. */
 export const singleMachineCluster = [
   controller(0, { controllerDLegerPeers: loopbackPeer }),
   broker(0, {

@@ -7,7 +7,6 @@ import { Deployment } from '../../../model/deployment/deployment.ts';
 import { diagnose } from '../diagnose.ts';
 import { rules } from '../rules/index.ts';
 
-/** The remedy of each finding, by `rule/case`. */
 function advice(files: readonly ConfFile[]): ReadonlyMap<string, string> {
   const findings = diagnose(new Deployment(files, []));
   return new Map(findings.map(({ rule, caseName, about }) => [`${rule.id}/${caseName}`, about.remedy]));

@@ -10,7 +10,6 @@ import { ruleFolders, rules } from '../rules/index.ts';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 
 interface Expected {
-  /** Command-line arguments for the doctor. */
   readonly arguments: readonly string[];
   readonly findings: readonly { rule: string; case: string; file: string; line: number }[];
 }
@@ -31,7 +30,6 @@ function read(base: string, args: Partial<DeploymentRequest> = {}) {
 const sortKey = ({ rule, case: name, file, line }: Expected['findings'][number]) =>
   `${file}:${String(line).padStart(4, '0')} ${rule}/${name}`;
 
-/** Parses the command-line options that the samples use. */
 function optionsOf(args: readonly string[]): Partial<DeploymentRequest> {
   const options: Record<string, string[]> = {};
   let last: string[] = [];

@@ -11,7 +11,6 @@ export interface LineDamage {
   /** `put-out` is a line commented out with markers that Java does not know. It sets nothing, as intended. */
   readonly kind: 'put-out' | 'stray' | 'quotes' | 'comment' | 'swallowed' | 'second' | 'prefix' | 'mark';
   readonly line: PropertyLine;
-  /** The intended key. */
   readonly key: string;
   /** The offending text, as worded in a finding. */
   readonly what: string;
@@ -42,7 +41,6 @@ export function damagesOf(file: ConfFile): readonly LineDamage[] {
   return damages;
 }
 
-/** The damage of one line, if any. */
 export function damageAt(file: ConfFile, { key, line }: Pick<PropertyLine, 'key' | 'line'>): LineDamage | undefined {
   return damagesOf(file).find((damage) => damage.line.line === line && damage.line.key === key);
 }

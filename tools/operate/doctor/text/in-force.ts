@@ -4,7 +4,6 @@ import { oneLine } from '../../../base/text/one-line.ts';
 import { isSecret } from '../../../base/secrets.ts';
 import { decodedForDisplay } from '../../../model/deployment/text/readable.ts';
 
-/** A sentence that states the value in effect for `key`, whose line is damaged. */
 export function valueInForce(file: ConfFile, key: string): string {
   if (isSecret(key) || specOf(file.reader, key) === undefined) return 'RocketMQ does not use the intended value.';
   const value = oneLine(decodedForDisplay(file.text(key)));

@@ -35,7 +35,7 @@ const kinds: readonly Kind[] = [
   { characters: /[\u0000-\u0008\u000b\u000e-\u001f\u007f]/, name: 'a control character', means: '' },
 ];
 
-/** Finds a stray character in text that `readable` has decoded. */
+/** Expects text that `decodedForDisplay` has decoded. */
 export function strayIn(text: string): Stray | null {
   for (const { characters, name, isVisible } of kinds) {
     const at = text.search(characters);
@@ -46,7 +46,6 @@ export function strayIn(text: string): Stray | null {
   return null;
 }
 
-/** Replaces all stray characters with their intended ASCII equivalents. */
 export function withoutStrays(text: string): string {
   return kinds.reduce(
     (result, { characters, means }) =>

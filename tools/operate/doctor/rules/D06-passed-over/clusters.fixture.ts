@@ -7,7 +7,6 @@ import {
   withBroker,
 } from '../../testing/cluster.fixture.ts';
 
-/** A broker whose file sets its port twice. */
 const setTwice = (...values: string[]) =>
   fixedBroker(0, {}, { more: values.map((value, i) => ({ key: 'listenPort', value, line: 50 + i })) });
 

@@ -5,7 +5,6 @@ const ignored = {
   proof: { scenario: 'server-default/broker-enableControllerMode' },
 } as const;
 
-/** The cases about the names of keys. */
 export const keyCases = {
   misspelled: {
     severity: 'error',

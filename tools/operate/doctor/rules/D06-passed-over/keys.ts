@@ -14,7 +14,6 @@ import { intendedKey } from '../../text/intended.ts';
 import { diagnosticForLines, settingsListText } from './lines.ts';
 import { otherReleaseKeyDiagnostics } from './other-releases.ts';
 
-/** Checks the names of keys. `values.ts` checks their values. */
 export function checkKeys(file: ConfFile, lines: readonly PlacedLine[]): Diagnostic[] {
   const idle = lines.filter(
     ({ key, value }) =>
@@ -53,7 +52,6 @@ function isComment({ reader }: ConfFile, key: string): boolean {
   return reader === 'proxy' && /^\W|^_/.test(key);
 }
 
-/** Reports non-default settings that the release accepts but never uses. */
 export function unusedSettingDiagnostics(file: ConfFile, lines: readonly PlacedLine[]): Diagnostic[] {
   const idle = lines.filter(({ key, value }) => {
     const known = file.keys.get(key);

@@ -12,7 +12,6 @@ export function settingsListText(lines: readonly PlacedLine[]): string {
   return more > 0 ? `${named.join(', ')} and ${more} more` : named.join(', ').replace(/, ([^,]*)$/, ' and $1');
 }
 
-/** One diagnostic for several lines with the same problem, located at the first. */
 export function diagnosticForLines(
   name: string,
   file: ConfFile,

@@ -12,7 +12,6 @@ import { intendedValue } from '../../text/intended.ts';
 import { isPlaceholder } from '../../../../model/deployment/text/placeholder.ts';
 import { diagnosticForLines, settingsListText } from './lines.ts';
 
-/** Checks for values that RocketMQ reads differently than intended, including unexpanded variables. */
 export function checkValues(file: ConfFile, lines: readonly PlacedLine[]): Diagnostic[] {
   // Skip unresolved values, which a script or Docker Compose fills in.
   const whole = lines.filter((line) => !line.isUnresolved && damageAt(file, line) === undefined);

@@ -11,7 +11,6 @@ const actingMasterOnly = ['enableAutoInSyncReplicas', 'haMaxGapNotInSync'];
 
 const mode = 'enableControllerMode';
 
-/** Whether the broker's group has a fixed-role slave. */
 function hasFixedSlave(broker: ConfFile, groups: readonly ConfiguredGroup[]): boolean {
   const group = groups.find(({ replicas }) => replicas.includes(broker));
   return group?.replicas.some((replica) => isFixedSlave(replica) && replica.number('brokerId') > 0) === true;

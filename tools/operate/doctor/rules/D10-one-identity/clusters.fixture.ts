@@ -21,7 +21,6 @@ const member = (i: number, keys: Parameters<typeof fixedBroker>[1]) =>
     ...keys,
   });
 
-/** Puts a broker in a container on the host's network, with its store mounted from `source`. */
 const mounting = (source: string, broker: ConfFile) =>
   onHostNetwork(broker, {
     mounts: [{ path: 'compose.yaml', line: 1, source, target: '/data/store', kind: 'file' }],

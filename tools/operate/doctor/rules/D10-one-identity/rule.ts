@@ -39,7 +39,6 @@ function folderOf(broker: ConfFile, deployment: Deployment): string | null {
   return placeOf(broker, deployment, broker.text('storePathRootDir'));
 }
 
-/** The location of the broker's commit log, from whichever key determines it. */
 function commitLogOf(broker: ConfFile, deployment: Deployment): string | null {
   const root = broker.text('storePathRootDir');
   if (!broker.flag('enableDLegerCommitLog')) {

@@ -39,7 +39,6 @@ function stale(deployment: Deployment) {
 
 const [key, root] = ['storePathEpochFile', 'storePathRootDir'] as const;
 
-/** Reports an epoch file in the given store that the broker cannot read. */
 function unread(broker: ConfFile): Diagnostic[] {
   const damage = broker.facts.store?.epochDamage ?? null;
   const place = broker.text(key) || `${broker.text(root)}/epochFileCheckpoint`;

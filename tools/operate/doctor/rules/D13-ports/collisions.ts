@@ -7,7 +7,6 @@ export interface PortInUse extends Port {
   readonly file: ConfFile;
 }
 
-/** Two uses of the same port on one machine. */
 export interface Collision {
   readonly first: PortInUse;
   readonly second: PortInUse;

@@ -4,7 +4,6 @@ import { isFixedMaster } from '../../../../model/deployment/fixed-roles.ts';
 import { normalizedAddress } from '../../../../model/deployment/host.ts';
 import { diagnosticAt, type Rule } from '../../rule.ts';
 
-/** Whether two groups have an address in common in the list `key`. */
 function shares(key: string, a: ConfiguredGroup, b: ConfiguredGroup): boolean {
   const addresses = (group: ConfiguredGroup) =>
     group.replicas.flatMap((broker) => splitAddresses(broker.text(key)).map(normalizedAddress));

@@ -57,7 +57,6 @@ const cases = Object.fromEntries(
   }),
 );
 
-/** One case per known issue, and one for their summary. */
 export const issueCases: Readonly<Record<string, RuleCase>> = {
   release: {
     severity: 'note',
@@ -106,7 +105,6 @@ function observationOf(issue: KnownIssue, files: readonly ConfFile[]): Diagnosti
   );
 }
 
-/** Counts the known issues and recommends a release with fewer. */
 function summary(deployment: Deployment, files: readonly ConfFile[]): Diagnostic {
   const { text, worst, version } = issueCount(deployment)!;
   const remedy = releaseAdvice(deployment, version);
@@ -128,7 +126,6 @@ function affectsDefaults({ role, hits }: KnownIssue): boolean {
   return hits.modes.includes('single') && isUnconditional && Object.entries(hits.settings).every(isUnchanged);
 }
 
-/** Whether the issue is unfixed and harms no data. */
 function isLimitation({ fixed, harm }: KnownIssue): boolean {
   return fixed === null && harms[harm] !== 'data';
 }

@@ -43,7 +43,6 @@ function incomplete(file: ConfFile): Diagnostic[] {
   ];
 }
 
-/** Reports loopback peer addresses in a group whose members are on several machines. */
 function loopback(files: readonly ConfFile[], deployment: Deployment): Diagnostic[] {
   return files.flatMap((file) => {
     const member = membersOf(file).find(({ host }) => isLoopback(host));

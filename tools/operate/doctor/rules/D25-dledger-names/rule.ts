@@ -25,7 +25,6 @@ function nameOf(deployment: Deployment) {
       : file.text('brokerName');
 }
 
-/** Reports DLedger groups that share a broker name, at each group's first file. */
 function sharedNames(groups: readonly (readonly ConfFile[])[]): Diagnostic[] {
   const firsts = groups.map(([first]) => first!).filter((file) => file.given('brokerName') !== undefined);
   return firsts.flatMap((file, i) => {

@@ -8,7 +8,6 @@ import { membersOf } from '../../../../model/deployment/raft-members.ts';
 import { diagnosticAt, missingSettingDiagnostic, type Rule, type Diagnostic } from '../../rule.ts';
 
 const key = 'enableDLegerCommitLog';
-/** The first release whose broker logs that DLedger mode is deprecated. */
 const deprecatedSince = '5.5.1';
 
 function findProblems(broker: ConfFile): Diagnostic[] {

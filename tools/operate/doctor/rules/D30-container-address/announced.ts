@@ -40,7 +40,6 @@ function isWithProxy({ command }: Workload): boolean {
   return command?.words.includes('--enable-proxy') === true;
 }
 
-/** Extends the consequence to gRPC clients if the broker has an embedded proxy. */
 function withProxy(workload: Workload, diagnostic: Diagnostic): Diagnostic {
   if (!isWithProxy(workload)) return diagnostic;
   const consequence =
@@ -48,7 +47,6 @@ function withProxy(workload: Workload, diagnostic: Diagnostic): Diagnostic {
   return { ...diagnostic, consequence };
 }
 
-/** Reports that the default port 10911 is published, although the broker listens on another. */
 function unreached(broker: DockerBroker, port: PublishedPort): Diagnostic {
   const { workload, listen } = broker;
   const text = `container "${workload.name}" listens on ${listen}, but host port ${port.published} is mapped to ${port.target}, where nothing listens`;

@@ -66,7 +66,6 @@ function readingOf(workload: Workload): Diagnostic[] {
   ];
 }
 
-/** Reports a process that a script starts without -c, although a configuration file is nearby. */
 function ignoringOf({ files }: Deployment): Diagnostic[] {
   return files.flatMap(({ facts: { start } }) => {
     if (start?.ignored === undefined) return [];

@@ -17,7 +17,6 @@ interface NameServer {
   readonly listen: number;
 }
 
-/** NameServers in containers, by the file that describes them. */
 function nameServers({ namesrvs }: Deployment): ReadonlyMap<string, readonly NameServer[]> {
   const byFile = new Map<string, NameServer[]>();
   for (const namesrv of namesrvs) {
@@ -113,12 +112,10 @@ function isReported(broker: ConfFile, { command, environment }: Workload): boole
   return isSearching || isOption || isVariable || isProperty(environment);
 }
 
-/** Whether the NameServers are set by a Java system property. */
 function isProperty(environment: Workload['environment']): boolean {
   return environment.some(({ value }) => value.includes('-Drocketmq.namesrv.addr='));
 }
 
-/** Whether the broker's container also starts a NameServer. */
 function startsNameServer(words: readonly string[]): boolean {
   return words.join(' ').includes('mqnamesrv');
 }

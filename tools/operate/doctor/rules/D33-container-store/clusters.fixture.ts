@@ -2,7 +2,6 @@ import { type RuleTestCase, fixedBroker } from '../../testing/cluster.fixture.ts
 import { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { FolderOwner, Workload } from '../../../../model/deployment/platforms/workload.ts';
 
-/** A containerized broker whose store is mounted from a host folder with this owner. */
 function inContainer(owner: FolderOwner): ConfFile {
   const place = { path: 'compose.yaml', line: 1 };
   const target = '/home/rocketmq/store';

@@ -11,7 +11,6 @@ import type { Mount } from '../../../../model/deployment/platforms/workload.ts';
 const proof = 'no scenario runs containers';
 const layer = 'Data that a process writes outside a volume is stored in the container.';
 
-/** The store's path in the container; null if it cannot be determined. */
 function storeOf({ broker, docker }: DockerBroker): string | null {
   if (broker.isUnresolved('storePathRootDir')) return null;
   const root = broker.given('storePathRootDir')?.value.trim() ?? null;

@@ -47,7 +47,6 @@ interface Command {
   readonly others: readonly string[];
 }
 
-/** Reports arguments that the program does not accept. */
 function othersOf({ place, name, others }: Command, conf: ConfFile | undefined): Diagnostic[] {
   const option = others.find((word) => /^--?[a-z]/i.test(word));
   if (option !== undefined)
@@ -66,7 +65,6 @@ function othersOf({ place, name, others }: Command, conf: ConfFile | undefined):
   });
 }
 
-/** Checks the command of a process that a script starts outside a container. */
 function startOf(conf: ConfFile): Diagnostic[] {
   const { start } = conf.facts;
   return start === undefined ? [] : othersOf({ place: start, ...start }, conf);

@@ -29,7 +29,6 @@ function check({ running, kept }: Deployment): Diagnostic[] {
   });
 }
 
-/** Reports lines whose value differs from the running server's. */
 function changed(file: ConfFile, { address, settings }: ServerSnapshot): Diagnostic[] {
   const lines = new Map(file.facts.pairs.map((pair) => [pair.key, pair]));
   return [...lines.values()].flatMap(({ key, isUnresolved }) => {

@@ -2,7 +2,6 @@ import { defaultOf, type Machine } from '../../../../../reference-impl/config/ke
 import { type KeyInRelease, keyAt } from '../../../../../reference-impl/config/keys-at.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 
-/** A default that an upgrade changes. */
 export interface ChangedDefault {
   readonly key: string;
   readonly before: string;

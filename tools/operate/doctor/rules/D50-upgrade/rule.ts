@@ -4,7 +4,6 @@ import { generatingReleaseOf } from '../../analysis/generated-file.ts';
 import { changedDefaults, sizedForMachine } from './defaults.ts';
 import { movedControllerDataDiagnostics, movedDataDiagnostics } from './moved.ts';
 
-/** Reports unset keys whose default changes in the new release. */
 function otherDefaults(file: ConfFile, from: string): Diagnostic[] {
   const changed = changedDefaults(file, from).filter(({ key }) => file.given(key) === undefined);
   if (changed.length === 0) return [];

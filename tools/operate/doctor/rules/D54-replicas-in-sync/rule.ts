@@ -37,7 +37,6 @@ function outOfSync(snapshot: Snapshot, group: BrokerGroup): Diagnostic[] {
     });
 }
 
-/** Whether the slave lags and its log has not grown since the previous poll. */
 function isStalled(snapshot: Snapshot, group: BrokerGroup, slave: BrokerSnapshot): boolean {
   return (lagOf(snapshot, group, slave) ?? 0) > 0 && slave.logEnd!.sinceMs < snapshot.atMs;
 }

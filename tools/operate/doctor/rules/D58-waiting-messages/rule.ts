@@ -7,7 +7,6 @@ import { counted } from '../../../../base/text/units.ts';
 /** The smallest backlog to report. A smaller one is normal for any consumer group. */
 const unreadMin = 1000;
 
-/** Reports a master's pending delayed and timer messages. */
 function delayed(broker: BrokerSnapshot): Diagnostic[] {
   if (broker.brokerId !== 0 || broker.runtime === null) return [];
   const levels = Object.entries(broker.runtime).filter(([key]) => key.startsWith('scheduleMessageOffset_'));

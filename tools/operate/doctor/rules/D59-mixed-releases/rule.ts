@@ -25,7 +25,6 @@ function ofCluster(brokers: readonly BrokerSnapshot[], files: readonly ConfFile[
   return [atServer('groups', releases[0]![1][0]!, `the brokers run ${list.join(' and ')}`)];
 }
 
-/** Groups brokers by release, oldest first. */
 function byRelease(brokers: readonly BrokerSnapshot[]): [release: string, brokers: BrokerSnapshot[]][] {
   const reported = brokers.flatMap((broker) => (broker.release === null ? [] : [{ broker, release: broker.release }]));
   const releases = [...Map.groupBy(reported, ({ release }) => release)].sort(([a], [b]) => compare(a, b));

@@ -9,7 +9,6 @@ import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 const name = 'brokerName';
 const cluster = 'brokerClusterName';
 
-/** Reports slaves whose brokerName matches no master. */
 function withoutMaster(deployment: Deployment): Diagnostic[] {
   const masters = deployment.brokers.filter(isFixedMaster);
   const named = masters.filter((master) => master.given(name) !== undefined);

@@ -67,7 +67,6 @@ function ending(broker: ConfFile): Diagnostic[] {
 /** Settings that create a user at startup, even if authentication is off. */
 const makers = ['initAuthenticationUser', 'innerClientAuthenticationCredentials'];
 
-/** Reports initial users with the password from the documentation and samples. */
 function knownSecrets(broker: ConfFile): Diagnostic[] {
   const known = makers.filter((key) => sampleSecret.test(broker.given(key)?.value ?? ''));
   return known.map((key) =>

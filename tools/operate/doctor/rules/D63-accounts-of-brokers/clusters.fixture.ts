@@ -31,7 +31,6 @@ const signing = (secretKey: string) => {
   const keys = { ...users, authenticationEnabled: false, aclEnable: true, innerClientAuthenticationCredentials };
   return [0, 1].map((number) => fixedBroker(number, keys, { version: '5.3.2', assumed: true }));
 };
-/** Moves a broker's file into a folder named after its host. */
 const onHost = (host: string, { facts }: ConfFile) => new ConfFile({ ...facts, path: `${host}/broker.conf` });
 const pair = (first: Keys, second: Keys) => [controller(), broker(0, first), broker(1, second)];
 

@@ -15,12 +15,10 @@ import type { AccountsFile } from '../../../../model/deployment/auxiliary-files/
 
 const credentials = 'innerClientAuthenticationCredentials';
 
-/** Whether the broker's role is elected, by controllers or by DLedger. */
 function isElected(broker: ConfFile): boolean {
   return inControllerMode(broker) || broker.flag('enableDLegerCommitLog');
 }
 
-/** The replicas of a group that may be slaves, and those that may be master. */
 function sidesOf({ replicas }: ConfiguredGroup) {
   return {
     slaves: replicas.filter((broker) => isElected(broker) || isFixedSlave(broker)),
@@ -127,7 +125,6 @@ function unprotected({ brokers }: Deployment): Diagnostic[] {
   });
 }
 
-/** Reports a group that mixes ACL 1.0 and ACL 2.0. */
 function mixed({ replicas }: ConfiguredGroup): Diagnostic[] {
   const [accounts, users] = (['accounts', 'users'] as const).map((control) =>
     replicas.find((broker) => accessControlOf(broker) === control),
@@ -137,7 +134,6 @@ function mixed({ replicas }: ConfiguredGroup): Diagnostic[] {
   return [diagnosticAt('mixed', accounts, keyOf.accounts, text)];
 }
 
-/** Reports brokers without an accounts file, although another in their group has one. */
 function withoutAccounts({ replicas }: ConfiguredGroup, deployment: Deployment): Diagnostic[] {
   const checking = replicas.filter((broker) => accessControlOf(broker) === 'accounts');
   const [example] = checking.flatMap((broker) => accountsOf(broker, deployment));

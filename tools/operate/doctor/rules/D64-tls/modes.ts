@@ -29,7 +29,6 @@ function speaker(name: string, isBroker: boolean, where: FileLocation, options: 
   return { place, name, isBroker, mode: known, asks: isOn ? 'tls' : 'plain' };
 }
 
-/** The TLS settings from a container's environment and command. */
 function ofContainer(workload: Workload): Speaker {
   const { environment, command, path } = workload;
   const texts = [

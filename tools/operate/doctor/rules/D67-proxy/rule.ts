@@ -8,7 +8,6 @@ import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 const cluster = 'rocketMQClusterName';
 const namesrvs = 'namesrvAddr';
 
-/** The brokers' cluster names and NameServers. */
 interface Brokers {
   readonly clusters: readonly string[];
   readonly namesrvs: readonly string[];

@@ -37,7 +37,6 @@ function findProblems(file: AccountsFile, readers: readonly ConfFile[]): Diagnos
   ];
 }
 
-/** Reports brokers of one group whose accounts differ. */
 function differing(deployment: Deployment): Diagnostic[] {
   return deployment.groups.flatMap(({ replicas }) => {
     const [first, ...others] = replicas

@@ -4,7 +4,6 @@ import { shapesStore } from '../../analysis/stored-keys.ts';
 import { damagesOf } from '../../text/damage.ts';
 import { storeSafeRemedy } from '../../text/store-safe-remedy.ts';
 
-/** Reports all quoted values of a file as one finding. */
 function findProblems(file: ConfFile): Diagnostic[] {
   const quoted = damagesOf(file).filter(({ kind }) => kind === 'quotes');
   if (quoted.length === 0) return [];

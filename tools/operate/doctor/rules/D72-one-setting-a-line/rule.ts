@@ -5,7 +5,6 @@ import { checkStoreFirstRemedy, shapesStore } from '../../analysis/stored-keys.t
 import { type LineDamage, damagesOf } from '../../text/damage.ts';
 import { storeSafeRemedy } from '../../text/store-safe-remedy.ts';
 
-/** The finding's text for each kind of damage. */
 const texts: Readonly<Partial<Record<LineDamage['kind'], (damage: LineDamage) => string>>> = {
   swallowed: ({ key, what }) => `the ${key} line ends with a backslash, which joins the ${what} line to it`,
   second: ({ key, what }) => `${what} is on the same line as ${key}, and becomes part of its value`,

@@ -1,6 +1,5 @@
 import { type RuleTestCase, brokerFileOfBytes, brokerFileOfText } from '../../testing/cluster.fixture.ts';
 
-/** A cluster whose name is 订单, in UTF-8 and in GBK. */
 const utf8 = brokerFileOfText('brokerClusterName=订单\nbrokerName=a', {}, 'a.conf');
 const gbk = brokerFileOfBytes('brokerClusterName=\xb6\xa9\xb5\xa5\nbrokerName=b', {}, 'b.conf');
 

@@ -7,7 +7,6 @@ import { isPlaceholder } from '../../../../model/deployment/text/placeholder.ts'
 
 const namedMax = 4;
 
-/** Reports all placeholders of a file as one finding. */
 function findProblems(file: ConfFile): Diagnostic[] {
   const lines = file.facts.pairs.filter(
     (line) =>

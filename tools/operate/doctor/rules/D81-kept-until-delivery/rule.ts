@@ -6,7 +6,6 @@ const unitSeconds: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3600, d:
 /** The timer rewrites a pending message to the commit log at this interval, which keeps it from expiring. */
 const rollsAfterHours = 48;
 
-/** The longest delay level, and its length in hours. */
 function longestLevel(broker: ConfFile): { readonly level: string; readonly hours: number } {
   const levels = [...broker.text('messageDelayLevel').matchAll(/(\d+)([smhd])(?=\s|$)/g)].map(
     ([level, count, unit]) => ({ level, hours: (Number(count) * unitSeconds[unit!]!) / 3600 }),

@@ -34,7 +34,6 @@ function atNoAddress(broker: ConfFile): Diagnostic {
   );
 }
 
-/** Reports all single-broker groups as one finding. */
 function allAlone(brokers: readonly ConfFile[]): Diagnostic[] {
   const named = brokers.filter((broker) => broker.given(key) !== undefined);
   const names = new Set(named.map((broker) => broker.text(key)));
