@@ -15,7 +15,6 @@ import { findLogs } from './input/log-files.ts';
 import { readFiles } from './input/read-files.ts';
 import { type Timeline, timelineOf } from './timeline/timeline.ts';
 
-/** The result of analysing the logs. */
 export interface Incident
   extends Timeline,
     Pick<LogEvidence, 'problems' | 'unrecognized' | 'formats' | 'recognizedFiles'> {

@@ -19,7 +19,6 @@ export function issueOf({ issue }: LogLineSignature): KnownIssue | undefined {
   return issue === undefined ? undefined : knownIssues().find(({ id }) => id === issue);
 }
 
-/** The cause of a symptom, with the values of its log line. */
 export function causeText({ signature, match }: Symptom): string {
   return filledIn(signature.cause ?? issueOf(signature)!.title, match.values);
 }
@@ -28,7 +27,6 @@ export function filledIn(template: string, values: Readonly<Record<string, strin
   return template.replaceAll(/\{(\w+)\|([^}]*)\}/g, (_, name: string, absent: string) => values[name] ?? absent);
 }
 
-/** The doctor's results for the configuration files found with the logs. */
 interface Configuration {
   readonly findings: readonly Finding[];
   readonly scope: RepairScope;

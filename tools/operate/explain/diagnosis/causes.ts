@@ -3,7 +3,6 @@ import { firstIndex } from '../timeline/time-search.ts';
 import type { Timeline } from '../timeline/timeline.ts';
 import { impacts, type LogLineSignature } from './signatures.ts';
 
-/** A signature that matched in the logs. */
 export interface Symptom {
   readonly signature: LogLineSignature;
   readonly match: SignatureMatch;

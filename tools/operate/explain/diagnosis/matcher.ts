@@ -1,13 +1,11 @@
 import { fragmentMin, type LogLineSignature } from './signatures.ts';
 
-/** A text fragment from the signature catalogue. */
 export interface FragmentHit {
   readonly text: string;
   /** The signatures with this fragment, in the order in which they are tried. The first whose pattern matches wins. */
   readonly candidates: readonly { readonly signature: LogLineSignature; readonly pattern: RegExp | undefined }[];
 }
 
-/** An occurrence of a fragment in a text. */
 export interface FragmentOccurrence {
   /** An index in the text that lies within the fragment. */
   readonly at: number;

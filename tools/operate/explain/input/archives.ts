@@ -61,7 +61,6 @@ function through(bytes: Bytes, transform: Transform): Bytes {
   return pipeline(bytes, transform, () => undefined);
 }
 
-/** A reader of the bytes, decompressed if they are in gzip format. */
 export async function decompressed(bytes: Bytes): Promise<ByteReader> {
   const reader = new ByteReader(bytes);
   const [first, second] = await reader.peek(2);

@@ -8,7 +8,6 @@ import { exceptionLine, type Level } from './line-format.ts';
 const linesMax = 300;
 /** Patterns are matched against this many characters of a line. */
 const matchedMax = 4000;
-/** Quoted lines are truncated to this length. */
 const quotedMax = 600;
 /** The most kinds of unexplained entries that are tracked per log level. */
 const kindsMax = 500;
@@ -42,7 +41,6 @@ export class LogEntry {
     this.#evidence = evidence;
   }
 
-  /** Starts a new entry, closing the previous one. */
   open(level: Level, atMs: number | null, headerLength: number): void {
     this.close();
     this.#level = level;

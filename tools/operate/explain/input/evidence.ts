@@ -2,7 +2,6 @@ import type { LogLineSignature } from '../diagnosis/signatures.ts';
 import type { LogActivity } from '../timeline/activity.ts';
 import type { EventName } from '../timeline/event-lines.ts';
 
-/** A quoted log line with its location. */
 export interface QuotedLine {
   readonly file: string;
   readonly line: number;
@@ -10,7 +9,6 @@ export interface QuotedLine {
   readonly text: string;
 }
 
-/** A log line that is an event of the timeline. */
 export interface LogEvent {
   readonly what: EventName;
   /** The line's timestamp, read as if it were UTC: logs do not name their time zone. */

@@ -73,9 +73,7 @@ const prefix = new RegExp(
 
 export interface Unwrapped {
   readonly text: string;
-  /** The container or unit that the prefix names. */
   readonly container?: string | undefined;
-  /** The file that the prefix names. */
   readonly path?: string | undefined;
 }
 

@@ -3,7 +3,6 @@ import path from 'node:path';
 import { SetupError } from '../../../base/errors.ts';
 import { logFileNamePattern } from './writers.ts';
 
-/** The path that stands for standard input. */
 export const standardInput = '-';
 
 /** A log, or an archive of logs. */
@@ -92,7 +91,6 @@ function unlessRefused<T>(place: string, skip: Skip, read: () => T): T | null {
   }
 }
 
-/** The deepest common ancestor of the folders. */
 function folderAbove(folders: readonly string[]): string {
   const [first, ...others] = folders.map((folder) => folder.split(path.sep));
   const end = first!.findIndex((name, i) => others.some((other) => other[i] !== name));

@@ -42,7 +42,6 @@ interface Stream extends LogWriter {
   timeMs: number;
 }
 
-/** Splits the text of one file into lines and entries, and adds what they show to the evidence. */
 export class LogReader {
   line = 0;
   readonly #log: Log;

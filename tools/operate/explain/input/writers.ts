@@ -48,7 +48,6 @@ export function writerOf(name: string, top: string): LogWriter {
   return { source, process: besideBrokers.has(named.kind!) ? `${source} ${named.kind}` : source, log: named.log! };
 }
 
-/** Returns the writer of a file or stream that contains the output of a single process. */
 export function processWriter(name: string): LogWriter {
   return { source: name, process: name, log: null };
 }

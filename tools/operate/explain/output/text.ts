@@ -15,13 +15,11 @@ import { quoteLogLines, quoteIndent, section } from './layout.ts';
 import { groupSummary, timelineSections } from './timeline-text.ts';
 
 const width = 110;
-/** Maximum number of causes shown in full. */
 const detailedMax = 3;
 const frequentMax = 5;
 /** Maximum number of characters shown of a harmless log line: enough to recognize it. */
 const noticeMax = 90;
 
-/** Formats the report: first the likely causes, then the timeline, then missing logs and unexplained errors. */
 export function incidentText(incident: Incident): string {
   const { causes, groups, missingLogs, notices, otherFindings, otherLosses } = incident;
   const hasAnswer = causes.length + groups.length + otherLosses.length > 0;

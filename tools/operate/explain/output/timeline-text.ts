@@ -36,7 +36,6 @@ function fixedSummary({ address, absences }: FixedMaster): string {
   return `its master ${address} was unavailable from ${clockTimeText(first.atMs)} ${until}${others}, because it ${first.reason}. No slave took over.`;
 }
 
-/** Formats the events of each group, with the log lines that are evidence for them. */
 export function timelineSections({ groups, otherLosses, clocks }: Timeline): string[] {
   return [
     ...groups.flatMap(groupSections),
@@ -53,7 +52,6 @@ function groupSections({ name, terms, fixed, setChanges, losses }: GroupTimeline
   return [section(oneLine(name), byDay(events)), section(`${oneLine(name)}: where ${lossTitle}`, byDay(losses))];
 }
 
-/** Formats events, with a date line before the first event of each day. */
 function byDay(events: readonly TimelineEvent[]): string[] {
   return events.flatMap(({ atMs, text, places }, i) => {
     const isNew = i === 0 || dateText(events[i - 1]!.atMs) !== dateText(atMs);

@@ -37,7 +37,6 @@ const time = fc.constantFrom(
 );
 const number = fc.constantFrom('', '0', '1', '-1', '9007199254740993', '9'.repeat(400));
 
-/** Generates a function that corrupts one log line. */
 const damage = fc.oneof(
   time.map((other) => (line: string) => other + line.slice(other.length)),
   number.map((other) => (line: string) => line.slice(0, 19) + line.slice(19).replaceAll(/\d+/g, other)),

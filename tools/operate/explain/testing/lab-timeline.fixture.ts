@@ -5,7 +5,6 @@ import { parseStoredEvent, type RecordEvent, type Timed } from '../../../lab/run
 import type { ElectionCause, LoggedMasterTerm } from '../timeline/terms.ts';
 import type { Incident } from '../explain.ts';
 
-/** A master as recorded in the lab's timeline. */
 interface SeenMaster {
   readonly group: string;
   readonly epoch: number;

@@ -3,7 +3,6 @@ import path from 'node:path';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { explain, type Incident } from '../explain.ts';
 
-/** Writes the given files to a temporary folder and runs `explain` on it. */
 export async function explainFiles(files: Readonly<Record<string, string | Buffer>>): Promise<Incident> {
   await using folder = await temporaryFolder();
   for (const [name, content] of Object.entries(files)) {

@@ -35,7 +35,6 @@ const summary =
 
 const answers = async (...paths: string[]) => (await explain(paths)).groups.map(groupSummary);
 
-/** Copies the golden logs of a release to a temporary folder and calls `change` for each file. */
 async function changed(change: (file: string, text: string) => void, release = '5.3.3') {
   const copy = await temporaryFolder();
   cpSync(path.join(golden, release), copy.path, { recursive: true });
@@ -106,7 +105,6 @@ for (const release of ['4.9.7', '4.9.7-dledger'])
     );
   });
 
-/** Returns a change that removes all log lines before `time`. */
 const since = (time: string) => (file: string, text: string) => {
   const lines = text.split('\n');
   const begin = lines.findIndex((line) => line.startsWith('2026-') && line.slice(11, 19) >= time);

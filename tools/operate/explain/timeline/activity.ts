@@ -31,7 +31,6 @@ export class LogActivity {
     return this.#firstMs;
   }
 
-  /** Whether the server wrote a line between the two times. */
   isIn(fromMs: number, toMs: number): boolean {
     const next = this.#nearest(Math.max(fromMs, this.#firstMs), 1);
     return next !== null && next <= toMs;

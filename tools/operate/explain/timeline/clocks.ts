@@ -54,7 +54,6 @@ function mostLikely(apartMs: readonly number[]): number {
   return best!.aheadMs;
 }
 
-/** Converts the times of the events to the controllers' clock and sorts the events by time. */
 export function sortByCorrectedTime(facts: readonly LogEvent[], errors: readonly ClockSkew[]): LogEvent[] {
   const aheadMs = new Map(errors.map((error) => [error.source, error.aheadMs]));
   return facts

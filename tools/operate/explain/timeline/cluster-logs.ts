@@ -4,7 +4,6 @@ import type { LoggedBroker } from './servers.ts';
 import type { EventName } from './event-lines.ts';
 import { lastUpTo } from './time-search.ts';
 
-/** An event of the timeline, with the log lines that are evidence for it. */
 export interface TimelineEvent {
   readonly atMs: number;
   readonly text: string;
@@ -96,7 +95,6 @@ export class ClusterLogs {
     return (this.#activity.get(process)?.firstMs ?? 0) - (this.#aheadMs.get(source) ?? 0);
   }
 
-  /** Whether a broker wrote a line between two times. */
   wrote({ source }: LoggedBroker, fromMs: number, toMs: number): boolean {
     if (source === null) return false;
     const aheadMs = this.#aheadMs.get(source) ?? 0;

@@ -63,10 +63,6 @@ function silent(logs: ClusterLogs, broker: LoggedBroker, missed: LogEvent): Disc
   };
 }
 
-/**
- * Determines why a broker's connection closed: the broker was stopped, crashed, or the cause is unknown.
- * @param missed the event that reports the closed connection
- */
 export function closedConnectionReason(logs: ClusterLogs, broker: LoggedBroker, missed: LogEvent): Disconnect {
   const { atMs, place } = missed;
   const stopped = stoppedBy(logs, broker, missed);

@@ -1,6 +1,5 @@
 import type { LogEvent } from '../input/evidence.ts';
 
-/** A broker as identified from the logs. */
 export interface LoggedBroker {
   /** The broker's address or, if no line contains it, the name of its log source. */
   readonly address: string;

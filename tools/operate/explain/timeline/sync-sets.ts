@@ -5,7 +5,6 @@ import type { LogEvent } from '../input/evidence.ts';
 /** Maximum time between a lost connection and the resulting shrink of the SyncStateSet. */
 const togetherMs = 5000;
 
-/** A SyncStateSet that the controllers stored, with the event that reports it. */
 interface StoredSet {
   readonly fact: LogEvent;
   /** Broker ids. */

@@ -6,7 +6,6 @@ import type { LogEvent } from '../input/evidence.ts';
 import type { LoggedBroker } from './servers.ts';
 import { findBetween, firstFrom, firstIndex, lastUpTo } from './time-search.ts';
 
-/** Why a broker became master. */
 export type ElectionCause = 'first' | 'silent' | 'ended' | 'asked' | 'new controller' | 'no master' | 'unknown';
 
 /** The time from one broker's election to the next election. */
@@ -30,7 +29,6 @@ export interface LoggedMasterTerm {
  */
 const electionMs = 60_000;
 
-/** Returns the terms of all masters of a group with elected masters, in order. */
 export function masterTermsOf(logs: ClusterLogs, group: string): LoggedMasterTerm[] {
   const elections = logs.of('elected', { group });
   const turns = [...logs.of('becomesMaster', { group }), ...dledgerLeaders(logs, group)];

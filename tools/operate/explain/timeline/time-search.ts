@@ -42,7 +42,6 @@ export function findBetween<T extends Timed>(
   return undefined;
 }
 
-/** Returns the last item up to `toMs` that satisfies `fits`. */
 export function findLastUpTo<T extends Timed>(
   items: readonly T[],
   toMs: number,

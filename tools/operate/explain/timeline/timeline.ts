@@ -7,7 +7,6 @@ import { brokersIn } from './servers.ts';
 import { syncStateSetChanges } from './sync-sets.ts';
 import { type LoggedMasterTerm, masterTermsOf } from './terms.ts';
 
-/** What happened in one broker group. */
 export interface GroupTimeline {
   readonly name: string;
   readonly terms: readonly LoggedMasterTerm[];
@@ -58,12 +57,10 @@ export function timelineOf(evidence: LogEvidence): Timeline {
   return { groups, otherLosses: unattributedLosses(logs, brokers), clocks, starts: logs.of('started'), endMs };
 }
 
-/** Returns the first term and every term whose master differs from the previous one. */
 export function masterChanges({ terms }: GroupTimeline): LoggedMasterTerm[] {
   return terms.filter(({ master }, i) => master !== terms[i - 1]?.master);
 }
 
-/** Whether the group had a failover or its fixed master was unavailable. */
 export function hasOutage(group: GroupTimeline): boolean {
   return masterChanges(group).length > 1 || (group.fixed?.absences.length ?? 0) > 0;
 }
