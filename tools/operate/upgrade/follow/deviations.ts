@@ -64,7 +64,6 @@ export function unexpectedStops({
   });
 }
 
-/** Reports later steps that the operator has already run. */
 export function stepsRunOutOfOrder({ runbook, done, step, now }: UpgradePosition): OperatorMessage[] {
   return [...expectedAfter(runbook, done)].flatMap(([name, expected]) => {
     const server = serverNamed(now, name);

@@ -5,7 +5,6 @@ import { isStopped } from '../../../model/cluster/unreachable.ts';
 
 export type StoredStep = StepsFile['steps'][number];
 
-/** The expected state of a server after a given step. */
 interface Expected {
   readonly runs: boolean;
   /** The release that the server runs or last ran; null if unknown. */
@@ -95,13 +94,11 @@ export function hidesRelease(now: Snapshot, name: string): boolean {
   return responds(server) && server!.release === null;
 }
 
-/** Returns the group that a server is master of, or null. */
 export function groupLedBy(name: string, now: Snapshot): string | null {
   const broker = brokerNamed(now, name);
   return broker !== undefined && groupOf(now, broker.brokerName).master === broker ? broker.brokerName : null;
 }
 
-/** Whether two values are compatible: they are equal, or one is unknown (null). */
 export function equalOrUnknown<T>(expected: T | null, seen: T | null): boolean {
   return expected === null || seen === null || expected === seen;
 }

@@ -23,7 +23,6 @@ export interface FollowOptions {
   /** Called with a line that names the servers about to be contacted, or the names assigned to containers. */
   readonly announce: (line: string) => void;
   readonly say: (atMs: number, line: OperatorMessage) => void;
-  /** Called whenever the progress changes. */
   readonly save: (progress: UpgradeProgress) => void;
   /**
    * Emits `line` when the operator presses Enter, and `close` at the end of input. Without it, steps cannot be

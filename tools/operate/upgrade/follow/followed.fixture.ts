@@ -21,13 +21,11 @@ export function copySamples(pattern: string, folder: string): void {
     cpSync(path.join(samples, conf), path.join(folder, path.basename(conf)));
 }
 
-/** Returns the runbook with each server's address replaced by its local address in the lab. */
 export function withLocalAddresses(runbook: StepsFile, { addresses }: Machines): StepsFile {
   const servers = runbook.servers.map((server) => ({ ...server, address: addresses.toLocal(server.address) }));
   return { ...runbook, servers };
 }
 
-/** Starts `follow` in the background with a short poll interval, and collects its output. */
 export function startFollow(machines: Machines, runbook: StepsFile, progress: UpgradeProgress = initialProgress) {
   const lines: string[] = [];
   const ending = new AbortController();

@@ -43,7 +43,6 @@ class Follower {
     );
   }
 
-  /** Executes a step without waiting for any of its conditions. */
   async typeBlindly(number: number): Promise<void> {
     await this.#operator.execute(this.#operator.steps[number - 1]!.hand);
   }
@@ -65,7 +64,6 @@ class Follower {
   }
 }
 
-/** Upgrades a 4.9.7 broker group while `follow` runs, and returns the progress that `follow` recorded. */
 async function followedUpgrade(plan: string, work: (follower: Follower, machines: Machines) => Promise<void>) {
   await using temporary = await temporaryFolder();
   const files = path.join(temporary.path, 'files');

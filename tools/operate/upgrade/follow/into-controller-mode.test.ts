@@ -13,7 +13,6 @@ before(async () => {
   runbook = await runbookFor(servers, 'cluster-to-controller-mode', '4.9.7');
 });
 
-/** Starts a simulated upgrade and advances it to just before the step that applies `verb` to the server. */
 function beginBefore(verb: string, name: string) {
   const followed = simulateUpgrade(runbook);
   followed.typeUpTo(stepNumberOf(runbook, verb, name) - 1);
@@ -117,7 +116,6 @@ test('without saved progress, the current step is inferred from the cluster', ()
   }
 });
 
-/** Returns a simulated upgrade in which the old master has just been started in controller mode. */
 function masterStarted() {
   const followed = beginBefore('upgrade', 'broker-a-0');
   const start = stepNumberOf(runbook, 'start', 'broker-a-0');

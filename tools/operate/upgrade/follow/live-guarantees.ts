@@ -21,7 +21,6 @@ import type { StoredStep } from './expected-state.ts';
 import { deviationMessage, type OperatorMessage } from './operator-message.ts';
 import type { Baseline, UpgradeProgress } from './progress.ts';
 
-/** The input of the checks that run after a broker's restart. */
 export interface RestartCheckInput {
   readonly runbook: StepsFile;
   readonly step: StoredStep;
@@ -120,7 +119,6 @@ export function changedGuarantees(
     });
 }
 
-/** Reports the brokers of a completed start step that could not be compared with the baseline. */
 export function uncomparedBrokerMessages(
   runbook: StepsFile,
   { verb, servers }: StoredStep,

@@ -34,7 +34,6 @@ interface SinceBoot {
   start?: LogStart;
 }
 
-/** What brokers have reported about their commit logs since they last started. */
 export class RestartedLogs {
   readonly #brokers = new Map<string, SinceBoot>();
 

@@ -40,7 +40,6 @@ const progressFile = z.strictObject({
   events: z.array(z.strictObject({ atMs: z.number(), text: z.string() })),
 });
 
-/** The progress of an upgrade, as stored in `progress.json`. */
 export type UpgradeProgress = z.infer<typeof progressFile>;
 
 export const initialProgress: UpgradeProgress = { version: 1, done: 0, times: [], events: [] };
@@ -61,14 +60,12 @@ export function readProgress(folder: string, steps: number): UpgradeProgress {
   );
 }
 
-/** Replaces the file atomically. */
 export function writeProgress(folder: string, progress: UpgradeProgress): void {
   const file = fileIn(folder);
   writeFileSync(`${file}.new`, `${JSON.stringify(progress, null, 1)}\n`);
   renameSync(`${file}.new`, file);
 }
 
-/** Parses a JSON file. Returns null if it is not valid JSON. */
 export function readJsonOrNull(file: string): unknown {
   try {
     return JSON.parse(readFileSync(file, 'utf8'));

@@ -3,7 +3,6 @@ import type { StepsFile } from '../runbook/steps-file.ts';
 import { commandsOf, hostsOf } from './instruction.ts';
 import type { UpgradeProgress } from './progress.ts';
 
-/** Formats the record of an upgrade as Markdown, for a change ticket. */
 export function upgradeRecordMarkdown(
   { title, from, to, steps, warnings = [] }: StepsFile,
   { done, times, events }: UpgradeProgress,

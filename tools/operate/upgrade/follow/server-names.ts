@@ -21,7 +21,6 @@ export class ServerNames {
   readonly #runbook: StepsFile;
   readonly #announce: (line: string) => void;
   readonly #hasContainers: boolean;
-  /** The last seen address and broker id of each server in the runbook. */
   readonly #known = new Map<string, { readonly address: string; readonly id: string | null }>();
 
   /** @param announce called for each match that is not based on the address in the runbook */

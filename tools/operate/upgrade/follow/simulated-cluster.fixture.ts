@@ -25,7 +25,7 @@ interface Process {
   logEnd: number;
 }
 
-/** A simulated cluster that receives messages continuously. `type` applies a runbook step as an operator would. */
+/** A simulated cluster that receives messages continuously. */
 export class SimulatedCluster {
   /** Replicas that are running but have not caught up. */
   readonly behind = new Set<string>();
@@ -33,17 +33,12 @@ export class SimulatedCluster {
   readonly unreachable = new Map<string, Unreachable>();
   /** How a request to a stopped server fails. */
   whenStopped: Unreachable = { kind: 'stopped' };
-  /** Servers that do not report their release, like Apache RocketMQ's standalone controllers. */
   readonly withoutRelease = new Set<string>();
   /** Groups that store one more message although their writes are forbidden. */
   readonly lateWrites = new Set<string>();
-  /** Brokers that run without `slaveReadEnable`. */
   readonly refusingReads = new Set<string>();
-  /** Brokers that no NameServer lists yet. */
   readonly unregistered = new Set<string>();
-  /** Additional settings, by broker name. */
   readonly settings = new Map<string, Readonly<Record<string, string>>>();
-  /** Runtime information, by broker name. */
   readonly runtime = new Map<string, Readonly<Record<string, string>>>();
   readonly #reported = new Map<string, LogEnd | null>();
   readonly #runbook: StepsFile;

@@ -16,7 +16,6 @@ export async function runbookFor(servers: readonly Server[], planName: string, r
   return stepsOf({ plan: readPlan(planName), from, to }, script, null);
 }
 
-/** Creates a tracker and the simulated cluster that it polls. */
 export function simulateUpgrade(
   runbook: StepsFile,
   progress: UpgradeProgress = initialProgress,
@@ -49,7 +48,6 @@ export function clusterWithControllers(runbook: StepsFile): SimulatedCluster {
   return new SimulatedCluster({ ...runbook, servers: [...controllers, ...runbook.servers] });
 }
 
-/** Returns the number of the first step that applies `verb` to the server. */
 export function stepNumberOf({ steps }: StepsFile, verb: string, name: string): number {
   return steps.find((step) => step.verb === verb && step.servers.includes(name))!.number;
 }

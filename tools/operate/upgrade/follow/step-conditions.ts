@@ -15,7 +15,6 @@ export interface RequirementResult extends StepRequirement {
   readonly answer: ConditionAnswer;
 }
 
-/** The snapshots that requirements are evaluated on. */
 export interface StepObservation {
   readonly now: Snapshot;
   readonly previous: Snapshot;
@@ -76,7 +75,6 @@ function answerTo({ condition, step }: StepRequirement, observation: StepObserva
   return row === 'written' && answer.value === 'unknown' && isSettled ? final(answer) : answer;
 }
 
-/** Whether the broker was stopped and started between two snapshots. */
 function hasRestarted(name: string, before: Snapshot, now: Snapshot): boolean {
   const [then, bootMs] = [brokerNamed(before, name)?.bootMs ?? null, brokerNamed(now, name)?.bootMs ?? null];
   return then !== null && bootMs !== null && bootMs > then;

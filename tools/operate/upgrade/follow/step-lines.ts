@@ -46,12 +46,10 @@ export function possiblySkippedStepMessage({ number }: StoredStep): OperatorMess
   };
 }
 
-/** Returns the runbook's warnings against starting the upgrade. */
 export function warningLines({ warnings = [] }: StepsFile): OperatorMessage[] {
   return warnings.map((warning) => ({ kind: 'waits', text: `The runbook warns: ${warning}` }));
 }
 
-/** Returns the list of checks that the runbook asks for after its last step. */
 export function verificationLines({ verification = [] }: StepsFile): OperatorMessage[] {
   const titles = verification.map((title, i) => `\n  V${i + 1}. ${title}`).join('');
   return titles === '' ? [] : [{ kind: 'next', text: `Continue with "Verification" in the runbook:${titles}` }];
@@ -71,10 +69,7 @@ function unexpectedMasters(
   return servers.filter((name) => groupLedBy(name, now) !== null && later.some((one) => !one.servers.includes(name)));
 }
 
-/**
- * Returns the message that a step is done.
- * @param tookMs time since the step was offered; null if it was run before being offered
- */
+/** @param tookMs time since the step was offered; null if it was run before being offered */
 export function stepDoneMessage(
   runbook: StepsFile,
   step: StoredStep,

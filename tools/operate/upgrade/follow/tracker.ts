@@ -117,7 +117,6 @@ export class UpgradeTracker {
     return true;
   }
 
-  /** Processes the next snapshot and returns the new messages. */
   update(polled: Snapshot): OperatorMessage[] {
     const { now, notices } = this.#reachability.apply(polled, this.#progress.done);
     if (this.#confirmed > 0 && !this.#confirmedMs.has(this.#confirmed))

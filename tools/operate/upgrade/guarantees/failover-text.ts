@@ -6,7 +6,6 @@ export function weakenedGroups(trial: FailoverTrial | null): string[] {
   return (trial?.groups ?? []).flatMap(({ group, wasSynchronous, lost }) => (wasSynchronous && lost ? [group] : []));
 }
 
-/** Returns one line per distinct result of the trial failover, listing all groups with that result. */
 export function failoverLines({ groups, skipped }: FailoverTrial): string[] {
   const results = [
     ...groups.map((one) => ({

@@ -43,7 +43,6 @@ const frozenMs = 2_000;
  */
 const betweenKillsMs = 1_000;
 
-/** Returns the groups that replicate synchronously with their current settings and releases. */
 export function synchronousGroups(site: Site): ReadonlySet<string> {
   return new Set(
     site.groups(false).filter((group) => {

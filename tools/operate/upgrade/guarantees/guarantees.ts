@@ -27,7 +27,6 @@ export type Guarantee = z.infer<typeof guaranteeSchema>;
 export const guaranteesSchema = z.partialRecord(guaranteeSchema, z.string());
 export type Guarantees = z.infer<typeof guaranteesSchema>;
 
-/** The name of each guarantee in messages, and the settings that decide it. */
 export const guaranteeDescriptions: Readonly<Record<Guarantee, { readonly title: string; readonly settings: string }>> =
   {
     replication: { title: 'replication', settings: 'brokerRole, inSyncReplicas and allAckInSyncStateSet' },
@@ -50,7 +49,6 @@ export const guaranteeDescriptions: Readonly<Record<Guarantee, { readonly title:
 export interface BrokerSetup {
   /** The broker's settings, as its release interprets them. */
   readonly file: ConfFile;
-  /** The number of replicas in the broker's group. */
   readonly replicas: number;
   /** Null if unknown, which is always the case for a running broker. */
   readonly javaOptions: string | null;

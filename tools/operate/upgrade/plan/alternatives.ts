@@ -8,7 +8,6 @@ import { roleModeOf } from '../../../lab/upgrade/site.ts';
 import { settingsOf, type Upgrade } from './fit.ts';
 import { rollbackLimitText } from './goal-text.ts';
 
-/** First release with controllers. */
 const controllersSince = '5.0.0';
 
 type PlanFor = (upgrade: Upgrade) => UpgradePlan | null;

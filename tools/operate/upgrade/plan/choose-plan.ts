@@ -122,7 +122,6 @@ function furthest(ready: readonly Goal[]): Goal[] {
   return ready.filter((goal) => restOf(goal) === least);
 }
 
-/** Describes a goal that was not chosen, as an alternative. */
 function passedOverText(goal: string, plans: readonly PlanFit[]): string {
   const { plan, needs } = plans.find(fitsNow) ?? plans.find(isPossible)!;
   const more = needs === null ? '' : ` It needs ${needs}.`;
@@ -152,7 +151,6 @@ function noPlanText(upgrade: Upgrade, fits: readonly PlanFit[], open: readonly G
   ].join('\n');
 }
 
-/** Lists each distinct reason once, with the plans that it applies to. */
 function reasonsText(fits: readonly PlanFit[]): string {
   const byReason = Map.groupBy(fits, ({ reason }) => reason!);
   return [...byReason]

@@ -32,7 +32,6 @@ function isOfSite(folder: string, base: string): boolean {
   return first !== '..' || existsSync(path.resolve(base, folder, 'conf'));
 }
 
-/** Reads a text file. Throws `SetupError` if it cannot be read. */
 export function readUserFile(file: string, base: string): string {
   try {
     return decodeText(readFileSync(path.resolve(base, file)));

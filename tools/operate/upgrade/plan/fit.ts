@@ -13,7 +13,6 @@ import { roleModeOf } from '../../../lab/upgrade/site.ts';
 import { planAddsControllers, missingFiles, whyControllersCannotMove, whyAddedFilesDoNotFit } from '../site/joining.ts';
 import type { Server } from '../site/server.ts';
 
-/** Whether a plan can be rehearsed with the user's files. */
 export interface PlanFit {
   readonly plan: UpgradePlan;
   /** The first of `reasons`; null if the plan fits. */
@@ -120,7 +119,6 @@ function releaseMisfit({ start, mayKeepRelease }: UpgradePlan, from: Target, to:
   return `it upgrades to a newer release, but ${which}.`;
 }
 
-/** Derives the facts about a cluster from its configuration files. */
 function factsOf(servers: readonly Server[], controllersJoin: boolean, from: Target, to: Target): ClusterFacts {
   const count = (joining: boolean) =>
     servers.filter(({ role, joins }) => role === 'controller' && (controllersJoin || joins) === joining).length;

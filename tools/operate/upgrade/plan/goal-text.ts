@@ -18,14 +18,12 @@ export function goalText(goal: string, [recommended, ...others]: readonly PlanFi
   ].join('\n');
 }
 
-/** Lists alternative plans for the same goal, each with the case in which to use it. */
 export function otherPlansText(plans: readonly UpgradePlan[]): string[] {
   return plans.map(({ name, title, takeIf }) =>
     takeIf === undefined ? `Or --plan ${name}: ${title}.` : `Use --plan ${name} if ${takeIf}.`,
   );
 }
 
-/** Describes up to which point a plan can be rolled back. */
 export function rollbackLimitText({ stages }: UpgradePlan): string {
   const last = stages.find(({ steps }) => steps.some(({ noReturn }) => noReturn !== undefined));
   if (last === undefined) return 'every step can be undone.';

@@ -5,7 +5,6 @@ import type { Server } from '../site/server.ts';
 import { stepsOn } from './steps-on.ts';
 import { fillSettings } from '../../../lab/upgrade/instructions/placeholders.ts';
 
-/** The files of the user's servers, and the steps that change them. */
 export interface PlannedFiles {
   readonly members: readonly SiteMember[];
   readonly script: readonly ScriptStep[];
@@ -30,7 +29,6 @@ function linesBy(steps: readonly ScriptStep[], member: SiteMember, file: ConfFil
   return steps.reduce((lines, step) => changedBy(step, member, file, lines), file.facts.pairs);
 }
 
-/** Applies a `set` or `unset` step to the lines. Other steps leave them unchanged. */
 function changedBy({ action }: ScriptStep, { labels }: SiteMember, file: ConfFile, lines: ConfLines): ConfLines {
   const without = (keys: readonly string[]) => lines.filter(({ key }) => !keys.includes(key));
   if (action.verb === 'unset') return without(action.of);

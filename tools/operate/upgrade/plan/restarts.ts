@@ -31,7 +31,6 @@ const rolesOfStep: Readonly<Partial<Record<StepSelector, readonly Role[]>>> = {
   'joining controllers': ['controller'],
 };
 
-/** Determines whether a plan upgrades, reconfigures and stops the servers of a role one by one or together. */
 export function restartPatternOf(
   { stages }: UpgradePlan,
   role: Role,

@@ -24,7 +24,6 @@ export function conflictingKeys({ members, script, serverOf }: PlannedFiles): Ma
   return new Map(conflicts.filter(([, keys]) => keys.length > 0));
 }
 
-/** Returns a danger message for each shared configuration that has conflicting keys. */
 export function sharedSettingDangers(files: PlannedFiles): string[] {
   const servers = files.members.flatMap((member) => files.serverOf(member) ?? []);
   return [...conflictingKeys(files)].map(([id, keys]) => {

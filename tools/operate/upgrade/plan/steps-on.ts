@@ -13,7 +13,6 @@ export function stepsOn(script: readonly ScriptStep[], member: SiteMember): read
   return indexes.get(script)!.get(member) ?? [];
 }
 
-/** Whether any step upgrades the member to the new release. */
 export function isUpgraded(script: readonly ScriptStep[], member: SiteMember): boolean {
   return stepsOn(script, member).some(({ action }) => action.verb === 'upgrade' && action.of === 'to');
 }

@@ -2,7 +2,6 @@ import { shellQuoted } from '../../../base/text/own-command.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import type { Server } from '../site/server.ts';
 
-/** Returns the runbook's general notes for a deployment in containers. */
 export function containerNotes({ start, stages }: UpgradePlan, servers: readonly Server[]): string[] {
   const own = servers.filter(({ container }) => container !== null);
   const [first] = own.toSorted((a, b) => Number(b.role === 'broker') - Number(a.role === 'broker'));

@@ -115,7 +115,6 @@ function givenHost({ host, workload }: ConfFile['facts']): string | null {
   return host === null || host.split(' of ')[0] === workload?.name ? null : host;
 }
 
-/** The configuration as this container reads it. */
 function fileOf(
   { facts }: ConfFile,
   container: Container,
@@ -165,7 +164,6 @@ function namesOf({ workload, name, count }: Container): string[] {
   return [...ofPod, ...(ofPod.length === 0 ? [name] : []), ...services, ...ofDocker, workload.name];
 }
 
-/** Returns the container's host name that other servers' configurations use; null if none does. */
 function referencedName(container: Container, referenced: readonly string[]): string | null {
   const names = namesOf(container);
   return referenced.find((host) => isOneOf(host, names)) ?? null;
@@ -180,7 +178,6 @@ function isOneOf(host: string, names: readonly string[]): boolean {
   });
 }
 
-/** Returns the hosts listed in `namesrvAddr`, `controllerAddr` and `controllerDLegerPeers`. */
 function referencedHosts({ files }: Deployment): string[] {
   const lists = files.flatMap((file) =>
     file.role === 'broker' ? [file.text('namesrvAddr'), file.text('controllerAddr')] : [],

@@ -10,11 +10,9 @@ import { isSafeVariable } from './plain-values.ts';
 import { startByScript } from './script.ts';
 import { withSharedRelease } from './file-edits.ts';
 
-/** Seconds that Docker waits for a server that is shutting down. */
 const stopSeconds = 120;
 const stopTimeout = String(stopSeconds);
 
-/** Returns the platform for a container started by Docker Compose or `docker run`. */
 export function dockerPlatform(server: Server, context: PlatformContext): Platform {
   const { workload } = server.container!;
   const { compose, image: old } = workload.docker!;
@@ -75,7 +73,6 @@ export function dockerPlatform(server: Server, context: PlatformContext): Platfo
   return withSharedRelease(platform, context.joins ? [] : release.sharing);
 }
 
-/** The image that runs `mqadmin`. */
 export function adminImage({ container }: Server, { to }: PlatformContext): string {
   return runnableImage(imageIn(container!.workload), to);
 }

@@ -33,7 +33,6 @@ export function editPartsFor(release: 'old' | 'new', edits: readonly FileEdit[])
   return [...shown, ...(isAbridged ? [note] : [])];
 }
 
-/** Lists up to three servers by name; for more, gives their number. */
 export function othersText(others: readonly Server[]): string {
   return others.length > 3 ? `${others.length} other servers` : others.map(({ name }) => name).join(', ');
 }
@@ -63,7 +62,6 @@ export function withSharedRelease<P extends Platform>(platform: P, others: reado
   };
 }
 
-/** Escapes text for use in a regular expression. */
 export function escapeRegExp(text: string): string {
   return text.replaceAll(/[\\^$.*+?()[\]{}|]/g, String.raw`\$&`);
 }

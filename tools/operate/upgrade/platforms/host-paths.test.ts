@@ -9,7 +9,6 @@ const controller = {
   'controller.conf': 'controllerDLegerGroup=mq\ncontrollerDLegerPeers=n0-10.0.0.9:9878\ncontrollerDLegerSelfId=n0\n',
 };
 
-/** Builds a runbook in which the slave's store is mounted from `source`. */
 async function mounted(source: string) {
   const compose = composeFiles['compose.yaml']!.replace('"broker-a-s:/home', () => `"${source}:/home`);
   const { partsOf, runbook } = await runbookForFiles({ ...composeFiles, ...controller, 'compose.yaml': compose }, plan);

@@ -4,7 +4,6 @@ import { commandsAmong, editsAmong, runbookForFiles } from '../testing/cases.fix
 
 const conf = 'brokerName=a\nbrokerId=0\nbrokerIP1=10.0.0.1\nnamesrvAddr=10.0.0.9:9876\n';
 
-/** Builds the runbook for a broker started by the given script or unit. */
 const startedBy = (name: string, text: string) => runbookForFiles({ [name]: `${text}\n`, 'broker-a.conf': conf });
 
 test("a systemd unit is switched to the new release's program and keeps its configuration path", async () => {

@@ -19,20 +19,18 @@ import { editBetween, editPartsFor, withSharedRelease } from './file-edits.ts';
 const readyTimeout = '--timeout=10m';
 const defaultGraceSeconds = 30;
 
-/** Returns a `kubectl` command in the server's namespace. */
 export function kubectl({ container }: Server, ...args: string[]): Command {
   const { namespace } = container!.workload.pods!;
   return command(null, ['kubectl', ...(namespace === null ? [] : ['-n', namespace]), ...args]);
 }
 
-/** Returns `kubectl apply` or `kubectl diff` for a server's manifests. Its ConfigMap may be in a separate file. */
+/** A server's ConfigMap may be in a separate file. */
 export function kubectlOnManifests(server: Server, verb: 'apply' | 'diff'): Command {
   const { container, file } = server;
   const manifests = new Set([...(/\.ya?ml$/.test(file.path) ? [file.path] : []), container!.workload.path]);
   return kubectl(server, verb, ...[...manifests].flatMap((manifest) => ['-f', manifest]));
 }
 
-/** Returns the platform members common to pods from manifests and pods managed by the operator. */
 export function commonPodPlatform(server: Server, context: PlatformContext) {
   const run = ['run', 'mqadmin', '--rm', '-i', '--restart=Never', `--image=${adminImage(server, context)}`];
   return {

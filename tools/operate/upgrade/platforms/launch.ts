@@ -8,7 +8,6 @@ import { resolveUserPath } from '../../../base/paths/user-folder.ts';
 import { escapeRegExp } from './file-edits.ts';
 import { programOf } from '../../../model/deployment/platforms/program.ts';
 
-/** The files that start a server on its host. */
 export interface Launch {
   readonly start: StartCommand;
   /** The script or unit that contains the start command, followed by the unit's environment files. */
@@ -131,7 +130,6 @@ export function startFolderOf({ file }: Server, launch: Launch): string | null {
     : null;
 }
 
-/** Returns the folder for the new release, next to the old one. */
 export function newHomeOf(old: string, { rocketmq }: Target): string {
   const release = rocketmq ?? 'new';
   const named = path.posix.join(old, '..', path.posix.basename(old).replace(/\d+\.\d+\.\d+/, release));

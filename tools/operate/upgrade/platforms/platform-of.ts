@@ -12,7 +12,6 @@ import { unknownPlatform } from './host.ts';
 import { withSharedConf } from './shared-conf.ts';
 import { withHostPlaceholders } from './unknown-host.ts';
 
-/** Chooses the platform of a server from the files that start it. */
 export function platformOf(server: Server, context: PlatformContext): Platform {
   const { servers } = context;
   return withHostPlaceholders(withSharedConf(byStartFiles(server, context), server, servers), server, servers);

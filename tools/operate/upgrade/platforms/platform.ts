@@ -62,7 +62,6 @@ export interface PlatformContext {
   readonly servers: readonly Server[];
 }
 
-/** Whether the server's configuration enables access control. */
 export function hasAccessControl({ file }: Server): boolean {
   return file.facts.pairs.some(
     ({ key, value }) => /^(aclEnable|authenticationEnabled)$/.test(key) && isOn(value.trim()),
@@ -82,7 +81,6 @@ export function platformIn({ operations }: SiteMember): Platform | null {
   return operations !== undefined && 'tasks' in operations ? (operations as Platform) : null;
 }
 
-/** A titled group of instructions outside the numbered steps. */
 export interface TaskSection {
   readonly title: string;
   readonly hand: readonly Instruction[];

@@ -27,7 +27,6 @@ export function runnableImage(image: string, to: Target): string {
 
 export const imageIn = ({ pods, docker }: Workload) => pods?.image ?? docker?.image ?? '';
 
-/** The changes that switch a container to the new release. */
 export interface ContainerRelease {
   /** Null if the tag of the old image names no release. */
   readonly image: string | null;

@@ -9,7 +9,6 @@ import { isWindowsScript } from '../../../model/deployment/platforms/shell/scrip
 import { shutdownParts } from '../../../lab/upgrade/instructions/operations.ts';
 import { withSharedRelease } from './file-edits.ts';
 
-/** Returns the platform for a server started by a shell script. */
 export function scriptPlatform(server: Server, launch: Launch, context: PlatformContext): Platform {
   const base = hostPlatform(server, launch, context);
   const setsHome = installationOf(launch).variables.has('ROCKETMQ_HOME');

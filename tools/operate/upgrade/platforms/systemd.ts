@@ -7,10 +7,7 @@ import { editBetween, editPartsFor, withSharedRelease } from './file-edits.ts';
 import { hostPlatform, hostServer } from './host.ts';
 import { stopSecondsOf, withRaisedStopLimit } from './unit-stop-limit.ts';
 
-/**
- * Returns the platform for a server run by a systemd unit. It is stopped with `systemctl`, because systemd would
- * restart it after `mqshutdown`.
- */
+/** The server is stopped with `systemctl`, because systemd would restart it after `mqshutdown`. */
 export function systemdPlatform(server: Server, given: Launch, context: PlatformContext): Platform {
   const { neighbours, host } = hostServer(server, context);
   const unit = given.unit!;

@@ -1,10 +1,6 @@
 import { maskSecrets } from '../../../base/secrets.ts';
 import { switchlabCommand, shellQuoted } from '../../../base/text/own-command.ts';
 
-/**
- * Returns the command that repeats a rehearsal, with secrets masked.
- * @param argv the rehearsal's command-line arguments
- */
 export function rehearsalCommand(argv: readonly string[]): string {
   return switchlabCommand('rehearse', argv.map((argument) => shellQuoted(withoutSecret(argument))).join(' '));
 }

@@ -27,7 +27,6 @@ function targetOf(rocketmq: string): Target {
   return { ...parseOneTarget('reference:new'), rocketmq };
 }
 
-/** Returns the doctor's notes for the 4.9 sample after a plan. */
 async function notesAfter({ plan: name, to, line = '' }: Asked): Promise<DoctorNote[]> {
   await using folder = await temporaryFolder();
   for (const sample of ['production-4.9', 'production'])

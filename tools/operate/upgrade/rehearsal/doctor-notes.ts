@@ -12,7 +12,6 @@ import type { Upgrade } from '../plan/fit.ts';
 import { type ConfLines, confLinesAfterPlan, type PlannedFiles } from '../plan/new-files.ts';
 import { isUpgraded } from '../plan/steps-on.ts';
 
-/** A finding of the doctor in the user's files. */
 export interface DoctorNote {
   /**
    * `before`: the files already have this error, and the cluster may not even start. `after`: only the upgrade causes
@@ -28,7 +27,6 @@ export interface UserFiles extends PlannedFiles, Pick<Upgrade, 'from' | 'to'> {
   readonly auxiliaryFiles?: readonly AuxiliaryFile[] | undefined;
 }
 
-/** Returns the deployments before and after the upgrade. */
 function deploymentsOf({ members, from, to, script, serverOf, auxiliaryFiles }: UserFiles) {
   const begins = ({ joins, prepared }: SiteMember) => (joins ? to : prepared.target);
   const given = members.flatMap((member) => {

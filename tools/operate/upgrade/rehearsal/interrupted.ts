@@ -1,6 +1,5 @@
 import { rehearsalCommand } from './command-line.ts';
 
-/** How far a rehearsal has progressed. */
 export interface RehearsalPosition {
   /** A phrase such as `in step [3] …` or `after step 3`. */
   where: string;
@@ -8,10 +7,6 @@ export interface RehearsalPosition {
   kept: string | null;
 }
 
-/**
- * Returns the message for an interrupted rehearsal.
- * @param argv the rehearsal's command-line arguments
- */
 export function interruptedText({ where, kept }: RehearsalPosition, argv: readonly string[]): string {
   const lines = [
     `Interrupted ${where}.`,

@@ -10,7 +10,6 @@ export class ClusterNotStarted extends Error {
   override name = 'ClusterNotStarted';
 }
 
-/** Maximum number of processes whose logs are quoted. */
 const shownMax = 3;
 const linesMost = 8;
 

@@ -23,7 +23,6 @@ export function generalRunbookNotes(plan: UpgradePlan, { servers }: Pick<Upgrade
   ];
 }
 
-/** Returns notes on files that were given but are not part of the rehearsal. */
 export function leftOutNotes({ deployment, leftOut }: Pick<DeploymentReading, 'deployment' | 'leftOut'>): string[] {
   const proxies = deployment.files.filter(({ role }) => role === 'proxy').map((file) => file.path);
   return [
@@ -36,7 +35,6 @@ export function leftOutNotes({ deployment, leftOut }: Pick<DeploymentReading, 'd
   ];
 }
 
-/** Returns notes on settings that are not rehearsed because Switchlab's own server does not support them. */
 export function notRehearsedNotes({ servers, from, to }: Upgrade): string[] {
   if (!from.isReference && !to.isReference) return [];
   return settingsIgnoredByOwnServer(servers.map(({ file }) => file)).map(

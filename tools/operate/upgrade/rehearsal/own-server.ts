@@ -7,10 +7,7 @@ export interface OwnServerNotice {
   readonly command: string;
 }
 
-/**
- * Returns null if neither target is Switchlab's own server.
- * @param argv the rehearsal's command-line arguments
- */
+/** Returns null if neither target is Switchlab's own server. */
 export function ownServerNoticeOf(from: Target, to: Target, argv: readonly string[]): OwnServerNotice | null {
   const own = [from, to].filter(({ isReference }) => isReference);
   if (own.length === 0) return null;
@@ -25,7 +22,6 @@ export function ownServerNoticeOf(from: Target, to: Target, argv: readonly strin
   };
 }
 
-/** Removes `--from` and `--to` with their values, whether written with a space or an equals sign. */
 function withoutTargets(argv: readonly string[]): string[] {
   const isTarget = (text: string | undefined) => text === '--from' || text === '--to';
   return argv.filter((text, i) => !isTarget(text) && !isTarget(argv[i - 1]) && !/^--(from|to)=/.test(text));

@@ -37,7 +37,6 @@ export interface RehearsalOptions {
   readonly to: Target;
   readonly profile: string;
   readonly seed: number;
-  /** The user's store folder for each server. */
   readonly stores: ReadonlyMap<Server, string>;
   /** Scratch folder for the copies; removed at the end. */
   readonly folder: string;
@@ -73,7 +72,6 @@ export interface RehearsalResult {
   readonly wayBack: RollbackResult | null;
 }
 
-/** The result of rolling back every step under load. */
 export interface RollbackResult {
   readonly ms: number;
   /** Why the rollback failed; null if the cluster is back in its original state. */
@@ -139,7 +137,6 @@ export class Rehearsal implements AsyncDisposable {
     return expectedMasters(this.#userSite.site);
   }
 
-  /** The user's files, with the steps that change them. */
   get files(): UserFiles {
     const { site, serverOf } = this.#userSite;
     const { from, to, auxiliaryFiles } = this.#options;
@@ -154,7 +151,6 @@ export class Rehearsal implements AsyncDisposable {
     await checkUserStores({ ...this.#options, userSite: this.#userSite, script: this.script() });
   }
 
-  /** Copies the stores, starts the cluster with load on it, runs the plan, and checks the messages. */
   async run(): Promise<RehearsalResult> {
     const {
       plan,
@@ -288,7 +284,6 @@ export class Rehearsal implements AsyncDisposable {
     }
   }
 
-  /** Starts controllers and NameServers first, then masters, then the other brokers. */
   async #startAll(): Promise<void> {
     const { site } = this.#userSite;
     const { deadlines } = readProfile(this.#options.profile);

@@ -23,7 +23,6 @@ import { writeSteps } from '../runbook/steps-file.ts';
 import { runbookSectionsOf } from '../runbook/around-steps.ts';
 import { instructionText } from '../runbook/instruction-text.ts';
 
-/** The rehearsal's interface to its user. */
 export interface RehearsalDialogue {
   readonly say: (text: string) => void;
   /** Called before each step. Returning false stops the rehearsal there. */

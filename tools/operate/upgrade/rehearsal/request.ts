@@ -28,7 +28,6 @@ import { resolveTargets } from '../../../lab/targets/resolve-targets.ts';
 import { siteAccessOf } from '../site/access/site-access.ts';
 import { writeControllers } from '../plan/new-controllers.ts';
 
-/** The options of `rehearse`. */
 export interface RehearseArguments {
   readonly goal?: string;
   readonly plan?: string;
@@ -56,7 +55,6 @@ export interface RehearseArguments {
   readonly json?: true;
 }
 
-/** One invocation of `rehearse`. */
 export interface RehearseRequest {
   /** The configuration files and folders of the cluster. */
   readonly paths: readonly string[];
@@ -66,7 +64,6 @@ export interface RehearseRequest {
   readonly evidenceFolder: string;
 }
 
-/** The cluster and the plan that a request names. */
 export interface ResolvedRequest {
   readonly settings: Omit<RehearsalOptions, 'onEvent' | 'onProgress' | 'mayGoOn'>;
   /** What the plan does, and why it was chosen. */
@@ -172,7 +169,6 @@ export async function resolveRequest(
   return { settings, introduction, leftOut: leftOutNotes(read), proxies };
 }
 
-/** Returns the input files and folders named on the command line, as absolute paths. */
 function namedInputs(
   paths: readonly string[],
   { namesrv, controller, broker, add, store, from, to }: RehearseArguments,
@@ -182,7 +178,6 @@ function namedInputs(
   return [...named.map(resolveUserPath), ...[from ?? [], to].flat().flatMap(pathsOfTargets)];
 }
 
-/** Returns the configuration files found at these paths. */
 function filesOf(paths: readonly string[], base: string): Set<string> {
   if (paths.length === 0) return new Set();
   const { deployment } = readDeployment({ base, paths });

@@ -9,7 +9,6 @@ import { stageTitle } from '../runbook/runbook.ts';
 import type { Server } from '../site/server.ts';
 import { instructionLines } from '../runbook/instruction-text.ts';
 
-/** Formats a step for the terminal: its number, and the instruction for each host. */
 export function stepText(
   { number, hand }: Pick<ScriptStep, 'number' | 'hand'>,
   total: number,
@@ -22,7 +21,6 @@ export function stepText(
     .join('\n');
 }
 
-/** Formats all steps, grouped under the titles of their stages. */
 export function stepsText(script: readonly ScriptStep[]): string {
   return script
     .map((step, i) => {
@@ -61,7 +59,6 @@ export function changesText(changes: ReadonlyMap<Server, readonly SettingChange[
   return `The rehearsal changed only these lines in the copies of your files (… stands for ${folder}):\n${files.join('\n')}`;
 }
 
-/** Summarizes how many lines the rehearsal changed in the copies of the user's files. */
 export function changesSummary(changes: ReadonlyMap<Server, readonly SettingChange[]>): string {
   const count = [...changes.values()].reduce((sum, made) => sum + made.length, 0);
   return `In the copies of your files, ${count} lines were changed to use local addresses, ports and folders; --changes lists them.`;

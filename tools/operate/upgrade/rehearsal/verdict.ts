@@ -7,7 +7,6 @@ import { durationRangeText, manualOutageSeconds } from '../runbook/manual-durati
 import { failoverLines, weakenedGroups } from '../guarantees/failover-text.ts';
 import type { RehearsalResult, RollbackResult } from './rehearsal.ts';
 
-/** The summary of a rehearsal for the user, and its exit code. */
 export interface RehearsalVerdict {
   /** The first line is the overall result; figures and reasons follow. */
   readonly lines: readonly string[];
@@ -68,7 +67,6 @@ export function rehearsalVerdictOf(result: RehearsalResult): RehearsalVerdict {
   return { lines, exitCode: isGood ? 0 : 1 };
 }
 
-/** Describes where and why a run ended before its last step. */
 function endOf({ outcome, steps }: PlanResult, total: number): string[] {
   const last = steps.at(-1);
   const where = `step ${last?.step.number ?? 0} of ${total}`;
@@ -155,7 +153,6 @@ function pendingLine({ group, waited, isRetired, ...kept }: PendingOutcome, star
   return `Pending messages in the store of ${group}: ${waited}; ${ends.join('; ')}.`;
 }
 
-/** Reports what each store conversion verified about a group's messages. */
 function conversionsIn({ steps }: PlanResult): string[] {
   return steps.flatMap(({ step, outcome, verified }) =>
     verified === undefined || outcome !== 'held'

@@ -233,7 +233,6 @@ async function settle(cluster: Cluster, runner: CheckRunner, groups: readonly Ch
   });
 }
 
-/** Runs the checks after resetting consumer offsets, and again after killing the servers of each role. */
 async function breakDown(cluster: Cluster, runner: CheckRunner, groups: readonly CheckedGroup[]): Promise<void> {
   const [pair] = groups as [CheckedGroup];
   const kill = (...servers: PlannedServer[]) => Promise.all(servers.map(({ name }) => cluster.process(name).kill()));

@@ -9,7 +9,6 @@ import { changedStoreRemedy } from '../../../model/cluster/changed-store.ts';
 import { listText } from '../../../base/text/list.ts';
 import { readProfile } from '../../../lab/settings/profile.ts';
 
-/** How an operator verifies a condition. */
 export interface OperatorCheck {
   /** What the commands must show or, if there are no commands, what must be true. */
   readonly expected: string;
@@ -40,7 +39,6 @@ interface Subject {
   /** The general remedy, with the log folders of the servers. */
   readonly readLog: string;
   readonly clusterList: () => Command[];
-  /** Commands that check whether each server of the step responds. */
   readonly probes: () => Command[];
   /** Commands that check whether the other running servers of the same role respond. */
   readonly probesOfOthers: () => Command[];
@@ -171,7 +169,6 @@ export type StepCheckBuilder = (step: ScriptStep, conditions: readonly Condition
 /** Maximum number of groups that a cluster-wide step queries, so that the runbook does not grow quadratically. */
 const groupsMax = 4;
 
-/** Returns a function that gives the checks for a step's conditions, using the user's addresses. */
 export function stepCheckBuilderFor({ members, script }: Pick<PlannedFiles, 'members' | 'script'>): StepCheckBuilder {
   const byGroup = Map.groupBy(members, ({ group }) => group);
   const addressOf = ({ labels, address }: SiteMember) => labels.address ?? address;

@@ -16,7 +16,6 @@ export function displayText(text: string): string {
   return printable(decoded);
 }
 
-/** Applies `displayed` to each line of a text. */
 export function displayTextLines(text: string): string {
   return text.split('\n').map(displayText).join('\n');
 }

@@ -82,10 +82,6 @@ function choresByHost(chores: readonly TaskSection[]): (host: string) => TaskSec
   return (host) => indexed.map(({ title, handOf }) => ({ title, hand: handOf(host) }));
 }
 
-/**
- * Returns step `i` as it appears in a host's runbook. `previous` and `next` are the indexes of that host's neighboring
- * steps.
- */
 function stepOfHost(all: readonly RunbookStep[], host: string, previous: number, i: number, next: number): RunbookStep {
   const step = all[i]!;
   const [hand, rollback] = [step.hand, step.rollback].map((some) => some.filter((one) => one.host === host));

@@ -36,7 +36,6 @@ export function folderHint(part: Runnable): string | null {
   return part.kind === 'shell' || part.beside === undefined ? null : `In the folder of ${displayText(part.beside)}:`;
 }
 
-/** The sentence above the diff of an edit. */
 export function editCaption(part: FileEdit | SettingsEdit): string {
   if (part.kind === 'edit') return `${isNewFile(part) ? 'Create' : 'Edit'} ${displayText(part.file)}:`;
   const place = settingsPlace(part);

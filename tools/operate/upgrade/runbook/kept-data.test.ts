@@ -5,7 +5,6 @@ import { backupInstructions, dataLossDangers } from './kept-data.ts';
 import { type Files, planForFiles } from '../testing/planned.fixture.ts';
 import { instructionText } from './instruction-text.ts';
 
-/** Returns a copy of the files with a replacement made in one of them. */
 function changed(files: Files, name: string, from: RegExp, to: string): Files {
   assert.match(files[name]!, from);
   return { ...files, [name]: files[name]!.replace(from, to) };
@@ -55,7 +54,6 @@ test('the backup covers topics and offsets of a replicated group, and all data o
   ]);
 });
 
-/** Returns the files of a single broker and its NameServer. */
 const onMachine = (...lines: readonly string[]): Files => ({
   'namesrv.conf': 'listenPort=9876\n',
   'broker.conf': ['brokerName=a', 'brokerIP1=10.0.0.2', 'namesrvAddr=10.0.0.1:9876', ...lines, ''].join('\n'),

@@ -11,7 +11,6 @@ import { storeDeletionDangers } from './deleted-stores.ts';
 import { dataMounts, volumeLossDangers } from './lost-volumes.ts';
 import { platformIn } from '../platforms/platform.ts';
 
-/** Returns warnings about data that would be lost or not found after the upgrade. */
 export function dataLossDangers(files: PlannedFiles): string[] {
   return [
     ...leftBehind(files),
@@ -116,7 +115,6 @@ export function backupInstructions(files: PlannedFiles): Instruction[] {
   });
 }
 
-/** Describes where the operator finds a server's folder: on the host or in the container. */
 function placeOf(folder: string, server: Server): string {
   if (server.container === null) return folder;
   const { path: onHost, description } = hostPathOf(folder, server);

@@ -7,7 +7,6 @@ import { dataLossDangers } from './kept-data.ts';
 
 const dangers = async (files: Files) => dataLossDangers(await planForFiles(files, 'fixed-roles')).join('\n');
 
-/** Asserts that each set of files yields one danger that matches the pattern, or none if the pattern is null. */
 async function assertDangers(cases: readonly (readonly [Files, RegExp | null])[]): Promise<void> {
   for (const [files, expected] of cases) {
     const found = await dangers(files);

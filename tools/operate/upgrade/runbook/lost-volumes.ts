@@ -50,7 +50,6 @@ const losses = {
 
 type Loss = keyof typeof losses;
 
-/** Returns warnings about container data that the steps would lose. */
 export function volumeLossDangers(files: PlannedFiles): string[] {
   const found = storeOwnersIn(files).flatMap((keeper) => {
     if (keeper.server.container === null) return [];
@@ -74,7 +73,6 @@ export function volumeLossDangers(files: PlannedFiles): string[] {
   });
 }
 
-/** Returns the mounts that hold a container's data. */
 export function dataMounts(keeper: StoreOwner): Mount[] {
   return dataPlaces(keeper).flatMap(({ mount }) => mount ?? []);
 }

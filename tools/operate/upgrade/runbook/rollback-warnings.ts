@@ -7,7 +7,6 @@ import type { PlannedFiles } from '../plan/new-files.ts';
 import { type Instruction, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import { isUpgraded, stepsOn } from '../plan/steps-on.ts';
 
-/** How a rollback can lose data, and what prevents it. */
 export interface RollbackWarning {
   readonly instruction: Instruction;
   /** The numbers of the steps after which the warning applies. */

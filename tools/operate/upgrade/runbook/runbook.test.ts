@@ -19,7 +19,6 @@ import { stepsFileSchema } from './steps-file.ts';
 const samples = path.join(projectRoot, 'configs/samples');
 const aligned = { paths: ['production-4.9', ...sampleControllers], base: samples, plan: 'master-slave-aligned' };
 
-/** Asserts that the texts appear in the page in this order. */
 function assertOrder(page: string, texts: readonly string[]): void {
   let at = 0;
   for (const text of texts) {

@@ -38,7 +38,6 @@ export interface RunbookStep {
   readonly before: readonly OperatorCheck[];
   readonly hand: readonly Instruction[];
   readonly after: readonly OperatorCheck[];
-  /** The title of the step's rollback. */
   readonly rollbackTitle: string;
   readonly rollback: readonly Instruction[];
   readonly rollbackAfter: readonly OperatorCheck[];
@@ -82,7 +81,6 @@ function releaseOf({ name, isReference, rocketmq }: Target): string {
   return isReference ? rocketmq! : name.replace(/^apache:/, '');
 }
 
-/** Returns the title of a step's stage, followed by the group if all its brokers belong to one. */
 export function stageTitle({ stage, members }: ScriptStep): string {
   const groups = new Set(members.map(({ group }) => group));
   const [group] = groups;

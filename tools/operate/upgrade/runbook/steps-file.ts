@@ -16,7 +16,6 @@ import { commandLine, instructionText } from './instruction-text.ts';
 import { displayText } from './display-text.ts';
 import { parseLegacyInstruction } from '../../../lab/upgrade/instructions/legacy-sentences.ts';
 
-/** The name of the steps file in the runbook folder. */
 export const stepsFileName = 'steps.json';
 
 /** A release such as `5.3.3`; null if unknown. */
@@ -62,7 +61,6 @@ const content = z.strictObject({
       condition: conditionSchema.nullable(),
       /** The release that the step's servers run from their next start; null if unchanged. */
       release,
-      /** The names of the servers and groups that the step affects. */
       servers: z.array(z.string()),
       groups: z.array(z.string()),
       hand: instructions,
@@ -116,10 +114,7 @@ interface Upgrade {
 /** `advice` is the verdict on the release. */
 type Assessed = RunbookSections & { readonly advice?: string | null };
 
-/**
- * Writes `steps.json` to the runbook folder.
- * @param result null for a dry run
- */
+/** @param result null for a dry run */
 export function writeSteps(
   folder: string,
   upgrade: Upgrade,

@@ -20,7 +20,6 @@ export function storeOwnersIn({ members, script, serverOf }: PlannedFiles): Stor
   });
 }
 
-/** Returns the store folder and the data folders that the configuration places outside it. */
 export function dataFolders({ server, store }: StoreOwner): string[] {
   const keys = ['storePathDLedgerCommitLog', 'storePathEpochFile', 'storePathBrokerIdentity'];
   const others = keys.flatMap((key) => foldersIn(server.file.given(key)?.value));

@@ -7,7 +7,6 @@ import { isUpgraded, stepsOn } from '../plan/steps-on.ts';
 import { switchlabArguments } from '../../../base/text/own-command.ts';
 import type { TaskSection } from '../platforms/platform.ts';
 
-/** Returns the verification tasks that follow the last step. */
 export function verificationOf(files: PlannedFiles): TaskSection[] {
   const namesrvs = files.members[0]?.labels.namesrvs ?? '';
   const servers = files.members.flatMap((member) => files.serverOf(member) ?? []);

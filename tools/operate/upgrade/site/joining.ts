@@ -50,7 +50,6 @@ export function missingFiles({ start }: UpgradePlan, servers: readonly Server[])
   return null;
 }
 
-/** Returns why the files given with `--add` do not suit the plan; null if they do. */
 export function whyAddedFilesDoNotFit(plan: UpgradePlan, servers: readonly Server[]): string | null {
   const { groupsJoin, controllersJoin } = plan.start;
   const unwanted =

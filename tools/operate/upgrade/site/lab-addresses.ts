@@ -31,7 +31,6 @@ export async function labAddresses(servers: readonly Server[], ports = clusterPo
   return places;
 }
 
-/** Returns the address at which a broker's slaves connect to it. */
 function haAddressOf(address: string, file: ConfFile): string {
   const host = file.given('brokerIP2')?.value.trim() ?? parseAddress(address).host;
   return `${host}:${haPort(file)}`;

@@ -4,7 +4,6 @@ import { parseEndpoint, parseAddress, normalizedAddress, normalizedHost } from '
 import { listenPort } from '../../../model/deployment/ports.ts';
 import { SetupError } from '../../../base/errors.ts';
 
-/** A NameServer that brokers connect to. */
 export interface Namesrv {
   readonly address: string;
   readonly file: ConfFile;
@@ -111,7 +110,6 @@ function sortedText(addresses: readonly string[]): string {
   return addresses.map(normalizedAddress).sort().join(';');
 }
 
-/** Splits a semicolon-separated list into trimmed, non-empty items. */
 export function splitList(text: string): string[] {
   return text
     .split(';')

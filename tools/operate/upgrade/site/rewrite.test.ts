@@ -111,7 +111,6 @@ test('any other key that points to another machine is rejected unless it is over
   assert.equal(rewriteConfig(broker, { ...options(addresses), overrides }).config.rmqAddressServerDomain, '');
 });
 
-/** Rewrites a broker configuration that has one additional key. */
 async function withKey(key: string, value: string) {
   await using folder = await temporaryFolder();
   const keys = { brokerName: 'a', namesrvAddr: 'ns:9876', brokerIP1: 'm', [key]: value };

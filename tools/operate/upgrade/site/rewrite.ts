@@ -120,7 +120,6 @@ function rewritten(server: Server, key: string, value: string, options: RewriteO
   return home === value ? null : home;
 }
 
-/** Whether a key sets an additional port, other than the listen and HA ports. Such a key gets a free port. */
 export function takesFreePort(key: string, value: string): boolean {
   return key.endsWith('Port') && key !== 'listenPort' && key !== 'haListenPort' && Number(value) > 0;
 }
@@ -168,7 +167,6 @@ function placed({ file }: Server, key: string, address: string, addresses: LabAd
   );
 }
 
-/** Maps one of the user's absolute paths to its location in the rehearsal. */
 export function pathInRehearsal(folder: string, absolute: string): string {
   return path.join(folder, 'files', absolute);
 }

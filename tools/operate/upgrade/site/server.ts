@@ -4,14 +4,12 @@ import type { Container } from '../platforms/containers.ts';
 import type { ServerIdentity } from '../../../model/cluster/server.ts';
 import type { SourceTexts } from '../platforms/source-texts.ts';
 
-/** One server of the user's cluster, as described by the configuration files. */
 export interface Server extends ServerIdentity {
   readonly file: ConfFile;
   /** False for a NameServer that runs with default settings; `file` is then empty. */
   readonly hasFile: boolean;
   /** The files that start the servers of the cluster. */
   readonly sources: SourceTexts;
-  /** Null if the server does not run in a container. */
   readonly container: Container | null;
   /** A unique name: that of the container or the file, prefixed with folders if needed to be unique. */
   readonly name: string;

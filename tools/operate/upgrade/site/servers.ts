@@ -91,7 +91,6 @@ function pairedWith(files: readonly ConfFile[], pods: readonly Container[]): [Co
   return files.slice(0, pods.length).map((file, i) => [file, pods[i]!]);
 }
 
-/** Throws `SetupError` if two servers have the same address. */
 function assertApart(servers: readonly Server[]): void {
   for (const [address, same] of Map.groupBy(servers, (server) => normalizedAddress(server.address)))
     if (same.length > 1)
@@ -177,7 +176,6 @@ function namesOfFiles(files: readonly ConfFile[]): Map<ConfFile, string> {
   );
 }
 
-/** Names a server that has no file. */
 function nameOfAddress({ role, address }: Own): string {
   return `${role}-${address.replaceAll(/[^\w.-]+/g, '-')}`;
 }

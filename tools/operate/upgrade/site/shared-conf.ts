@@ -1,7 +1,6 @@
 import { isJinjaName } from '../../../model/deployment/platforms/ansible/ansible.ts';
 import type { Server } from './server.ts';
 
-/** Whether Ansible generates the configuration of a server from a template. */
 export const isGeneratedFromTemplate = ({ file }: Server) => isJinjaName(file.path);
 
 /** Returns an id that is equal for servers that read the same configuration. Each host of a template has its own. */
@@ -11,7 +10,6 @@ export function confIdOf({ file: { path, facts }, hasFile, name }: Server): stri
 
 const indexes = new WeakMap<readonly Server[], ReadonlyMap<string, readonly Server[]>>();
 
-/** Returns the other servers that read the same configuration as `server`. */
 export function serversSharingConf(server: Server, servers: readonly Server[]): Server[] {
   if (!indexes.has(servers)) indexes.set(servers, Map.groupBy(servers, confIdOf));
   return (indexes.get(servers)!.get(confIdOf(server)) ?? []).filter((other) => other !== server);

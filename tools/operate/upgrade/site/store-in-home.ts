@@ -3,7 +3,6 @@ import { installationOf, launchOf } from '../platforms/launch.ts';
 import { isHomeAssumed } from '../../../model/deployment/assumptions.ts';
 import type { Server } from './server.ts';
 
-/** The home folder of a server's process; null unless its files show it. */
 export function knownHomeOf(server: Server): string | null {
   const { workload } = server.container ?? {};
   if (workload !== undefined)

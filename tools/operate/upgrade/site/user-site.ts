@@ -225,7 +225,6 @@ function secondPlaces(byServer: Map<Server, SiteMember>): SiteMember[] {
   });
 }
 
-/** Returns the settings of a file that set additional ports. */
 function portKeysOf({ file }: Server) {
   return file.facts.pairs.filter(({ key, value }) => takesFreePort(key, value.trim()));
 }

@@ -5,7 +5,6 @@ import { isRunning, type Site, type SiteMember } from '../../../lab/upgrade/site
 import { commitLogFolders, type LogEnds, logEndsOnDisk } from '../../../lab/upgrade/stores/stores.ts';
 import { commonPrefixEnd } from './same-log.ts';
 
-/** The commit log of a user's store before the rehearsal. */
 export interface OriginalLog {
   readonly member: SiteMember;
   readonly ends: LogEnds;

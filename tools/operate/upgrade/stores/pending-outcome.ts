@@ -5,7 +5,6 @@ import { isRunning, type Site } from '../../../lab/upgrade/site.ts';
 import { waitingMessagesIn, type WaitingMessage } from '../../../lab/upgrade/stores/waiting-messages.ts';
 import type { GroupPending } from './pending.ts';
 
-/** What became of the messages that were pending in a group's store. */
 export interface PendingOutcome {
   readonly group: string;
   /** The number of pending messages before the rehearsal. */
@@ -29,7 +28,6 @@ export interface PendingOutcome {
 /** Tolerance for late delivery: a timer message may be one second late, and a POP retry seven. */
 const lateMs = 8_000;
 
-/** Polls the store of the group's current master until all due messages are delivered or the deadline passes. */
 export async function awaitPendingOutcome(
   pending: GroupPending,
   site: Site,

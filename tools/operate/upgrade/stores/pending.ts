@@ -26,7 +26,6 @@ const names: Readonly<Record<WaitingKind, readonly [one: string, several: string
   pop: ['message that a POP consumer has not acknowledged', 'messages that POP consumers have not acknowledged'],
 };
 
-/** Reads the pending messages from a user's store. */
 export function pendingOf({ of, group, folder }: BrokerStoreFolder): GroupPending {
   using source = readPendingSource(folder);
   const { store } = source;

@@ -4,7 +4,6 @@ import type { LogEnds } from '../../../lab/upgrade/stores/stores.ts';
 
 const chunkBytes = 4 * 1024 * 1024;
 
-/** Returns the offset up to which two commit logs are equal, comparing from `minOffset` to at most `maxOffset`. */
 export function commonPrefixEnd(
   before: readonly SegmentFile[],
   now: readonly SegmentFile[],

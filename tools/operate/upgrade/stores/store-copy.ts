@@ -5,7 +5,6 @@ import { SetupError } from '../../../base/errors.ts';
 import { copyTree, filesOfTree, type TreeFile } from '../../../lab/machine/sparse-copy.ts';
 import { segmentFiles } from '../../../lab/traffic/commit-log.ts';
 
-/** A user's store and the destination of its copy. */
 export interface StoreCopy {
   /** The server's configuration file, as the user named it. */
   readonly of: string;
@@ -17,7 +16,6 @@ export interface StoreCopy {
   readonly again: number;
 }
 
-/** A store copy with the list and sizes of its files. */
 export interface MeasuredCopy extends StoreCopy {
   readonly files: readonly TreeFile[];
 }
@@ -36,7 +34,6 @@ export async function measureStore(copy: StoreCopy): Promise<MeasuredCopy> {
   }
 }
 
-/** Throws `SetupError` with the required size if the copies do not fit on the file system of `folder`. */
 export async function assertEnoughDiskSpace(copies: readonly MeasuredCopy[], folder: string): Promise<void> {
   const needed = copies.reduce((sum, copy) => sum + bytesNeeded(copy), 0);
   const { bavail, bsize } = await statfs(folder);

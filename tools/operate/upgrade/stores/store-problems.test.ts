@@ -13,7 +13,6 @@ const firstSegment = 'commitlog/00000000000000000000';
 
 interface Wanted extends Partial<Omit<GivenStore, 'store'>> {
   readonly archive?: string;
-  /** Modifies the store folder. */
   readonly change?: (folder: string) => void;
 }
 

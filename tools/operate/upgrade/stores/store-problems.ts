@@ -5,13 +5,11 @@ import { logEnd, segmentFiles } from '../../../lab/traffic/commit-log.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import { commonPrefixEnd } from './same-log.ts';
 
-/** A store that the user gave for a broker. */
 export interface GivenStore {
   /** The broker's configuration file, as the user named it. */
   readonly of: string;
   readonly group: string;
   readonly roles: UpgradePlan['start']['roles'];
-  /** Whether the configuration makes the broker a master. */
   readonly isMaster: boolean;
   readonly store: BrokerStore;
 }

@@ -22,7 +22,6 @@ import type { UserSite } from '../site/user-site.ts';
 
 export interface UserStoresOptions {
   readonly userSite: UserSite;
-  /** The user's store folder for each server. */
   readonly stores: ReadonlyMap<Server, string>;
   readonly script: readonly ScriptStep[];
   /** The folder for the copies. */
@@ -32,13 +31,11 @@ export interface UserStoresOptions {
   readonly showTheLoss: boolean;
 }
 
-/** The messages in the user's stores before the rehearsal. */
 export interface OriginalMessages {
   readonly logs: readonly OriginalLog[];
   readonly pending: readonly GroupPending[];
 }
 
-/** The user's stores, checked and ready to be copied. */
 export interface CheckedStores {
   readonly given: readonly { readonly member: SiteMember; readonly server: Server; readonly from: string }[];
   readonly copies: readonly MeasuredCopy[];
@@ -76,10 +73,6 @@ export async function checkUserStores(options: UserStoresOptions): Promise<Check
   return { given, copies, pending };
 }
 
-/**
- * Checks the user's stores with `checkUserStores` and copies them to the store folders of the rehearsal. Returns the
- * brokers' initial commit logs and pending messages.
- */
 export async function copyUserStores(options: UserStoresOptions, signal: AbortSignal): Promise<OriginalMessages> {
   const { onProgress, script } = options;
   const { given, copies, pending } = await checkUserStores(options);

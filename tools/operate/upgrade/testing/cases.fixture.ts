@@ -62,7 +62,6 @@ export async function runbookFor({
   };
 }
 
-/** Like `runbookFor`, for files given by their contents. */
 export async function runbookForFiles(
   files: Files,
   more: Omit<RunbookCase, 'paths' | 'base'> = {},
@@ -72,7 +71,6 @@ export async function runbookForFiles(
   return await runbookFor({ paths: ['.'], base: folder.path, ...more });
 }
 
-/** Returns the command lines among the parts. */
 export function commandsAmong(parts: readonly InstructionPart[]): string[] {
   return parts.flatMap((part) => (part.kind === 'command' ? [commandLine(part)] : []));
 }

@@ -12,7 +12,6 @@ const service = (name: string) => `  ${name}:
     volumes: ["./${name}.conf:/home/rocketmq/broker.conf", "${name}:/home/rocketmq/store"]
 `;
 
-/** Docker Compose files for a master, its slave and one NameServer. */
 export const composeFiles: Readonly<Record<string, string>> = {
   'compose.yaml': `services:
   namesrv:
@@ -66,7 +65,6 @@ ${Object.entries(texts)
 
 const inCluster = ['namesrvAddr=namesrv-0.namesrv:9876', 'storePathRootDir=/data/store'];
 
-/** A Kubernetes manifest for a master, its slave and one NameServer. */
 export const kubernetesFiles: Readonly<Record<string, string>> = {
   'mq.yaml': [
     configMap({ 'broker-a.conf': [...master, ...inCluster], 'broker-a-s.conf': [...slave, ...inCluster] }),

@@ -12,7 +12,6 @@ export interface DryRun {
   readonly written: ReadonlyMap<string, Buffer>;
 }
 
-/** Runs `rehearse --dry-run` in this process. */
 export async function dryRun(paths: readonly string[], more: Partial<RehearseArguments> = {}): Promise<DryRun> {
   await using output = await temporaryFolder();
   await using held = new AsyncDisposableStack();
@@ -33,7 +32,6 @@ export async function dryRun(paths: readonly string[], more: Partial<RehearseArg
   return { printed: [...lines, json].join('\n'), written };
 }
 
-/** Like `dryRun`, for files given by their contents. */
 export async function dryRunOf(
   files: Readonly<Record<string, string | Buffer>>,
   more: Partial<RehearseArguments> = {},

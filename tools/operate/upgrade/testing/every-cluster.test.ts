@@ -68,10 +68,6 @@ test('clusters in controller mode have a plan from 5.1.1 on, with standalone or 
   walk(sampleServers(embedded.slice(0, 2)), '5.0.0', expected);
 });
 
-/**
- * Writes the files of a DLedger group of three brokers.
- * @param more additional configuration lines
- */
 function dledgerFiles(folder: string, more: string): string[] {
   return [1, 2, 3].map((n) => {
     const file = path.join(folder, `broker-n${n}.conf`);

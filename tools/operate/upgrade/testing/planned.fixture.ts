@@ -22,7 +22,6 @@ export async function serversIn(files: Files): Promise<Server[]> {
   return sampleServers(['.'], { base: folder.path });
 }
 
-/** Applies a plan to the servers of these files, without starting anything. */
 export async function planForFiles(files: Files, planName: string, to?: Target): ReturnType<typeof planForServers> {
   return await planForServers(await serversIn(files), planName, to);
 }

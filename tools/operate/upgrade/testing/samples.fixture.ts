@@ -15,7 +15,6 @@ interface Sampled {
   readonly namesrvAddrs?: readonly string[];
 }
 
-/** Reads the servers from configuration files or folders. */
 export function sampleServers(
   paths: readonly string[],
   { base = samples, add = [], namesrvAddrs = [] }: Sampled = {},

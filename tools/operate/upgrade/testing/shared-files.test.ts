@@ -15,7 +15,6 @@ const oneSet = {
 };
 const upgrade = { plan: 'elected-roles', from: '5.3.3', to: '5.5.0' };
 
-/** Lists the settings changes and commands of the parts, in order. */
 const actionsIn = (parts: readonly InstructionPart[]) =>
   parts.flatMap((part) => {
     if (part.kind === 'settings') return part.changes.map(({ key, to }) => `${key}=${to}`);

@@ -15,7 +15,6 @@ import { stopSecondsOf } from '../platforms/unit-stop-limit.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { writeControllers } from '../plan/new-controllers.ts';
 
-/** Reads the files of a case, with a replacement made in each. */
 function changed(name: string, from: string | RegExp, to: string): Files {
   const read = (file: string) => readFileSync(path.join(casesFolder, name, file), 'utf8').replaceAll(from, to);
   return Object.fromEntries(readdirSync(path.join(casesFolder, name)).map((file) => [file, read(file)]));

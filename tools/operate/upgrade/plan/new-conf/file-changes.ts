@@ -24,7 +24,6 @@ export interface FileChanges {
   isExact: boolean;
 }
 
-/** Returns the changes for each file that a plan modifies. */
 export function fileChangesOf(files: PlannedFiles): FileChanges[] {
   const { members, script, serverOf } = files;
   const conflicts = conflictingKeys(files);

@@ -11,7 +11,6 @@ import { writeNewConf } from './new-conf.ts';
 
 type Site = Record<string, string | Buffer>;
 
-/** Runs `writeNewConf` for these files, and returns the files written and the notes. */
 async function written(files: Site, plan = 'fixed-roles', from?: string, to?: string) {
   await using folder = await temporaryFolder();
   const [given, next] = [path.join(folder.path, 'site'), path.join(folder.path, 'new')];

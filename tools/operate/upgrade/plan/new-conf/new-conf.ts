@@ -8,7 +8,6 @@ import { isCopyableConf, isCopyableYaml } from './copyable.ts';
 import { changedLines, type FileChanges, fileChangesOf } from './file-changes.ts';
 import { storedText } from './stored-text.ts';
 
-/** Why a changed file has no copy. */
 const reasons = {
   secret: 'may contain secrets',
   inexact: 'have changes that only the steps describe',

@@ -7,7 +7,6 @@ export interface StoredText {
    * The lines, including their line endings. In a non-Unicode encoding such as GBK, each character stands for one byte.
    */
   readonly lines: readonly string[];
-  /** The line ending to use for new lines. */
   readonly lineEnd: string;
   /** The decoded text. A file that is not Unicode is decoded as GBK. */
   readonly readable: string;

@@ -57,7 +57,6 @@ async function responds({ run, release }: CheckContext): Promise<boolean> {
   return field(output, 'brokerVersionDesc') === `V${release.replaceAll('.', '_')}`;
 }
 
-/** The expectation for each claim that a check can make. */
 export const expectations = {
   serves: { commands: [brokerStatus, metadata, clusterList], isMet: responds },
   'another serves': { commands: [metadata, clusterList], isMet: responds },

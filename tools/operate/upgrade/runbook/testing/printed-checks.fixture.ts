@@ -14,7 +14,6 @@ import type { PlanAction } from '../../../../lab/upgrade/action.ts';
 import { stepsOn } from '../../plan/steps-on.ts';
 import { stepCheckBuilderFor } from '../checks.ts';
 
-/** The releases on which the checks are run. */
 export const checkedReleases: readonly string[] = ['4.9.7', '5.3.3', '5.5.1'];
 
 /** One read-only `mqadmin` command of a runbook, and the releases that are involved when it is run. */
@@ -28,7 +27,6 @@ export interface PrintedCheck {
   readonly release: string;
   /** The release of the NameServer being queried, if any. */
   readonly namesrv: string | null;
-  /** Whether the broker being checked uses DLedger. */
   readonly isDledger: boolean;
 }
 

@@ -26,7 +26,6 @@ export interface Mqadmin extends AsyncDisposable {
 /** Timed-out commands are retried, because mqadmin's 3 s request timeout can expire on a busy machine. */
 const attemptsMax = 3;
 
-/** Starts Apache RocketMQ's mqadmin of one release, configured with the account and host names of a cluster. */
 export async function stockMqadmin(version: string, cluster: Cluster, scratch: string): Promise<Mqadmin> {
   const isOld = version.startsWith('4.');
   const installation = await installApache(version, isOld ? 'old' : 'new');

@@ -5,7 +5,6 @@ import type { ScalarAtLine } from '../../../../model/deployment/auxiliary-files/
 /** The source address of every server in a rehearsal. */
 export const serverAddress = '127.0.0.1';
 
-/** An allow list as rewritten for the rehearsal, and the entries that were changed. */
 interface Replaced {
   readonly entries: readonly string[];
   readonly changes: readonly { readonly line: number; readonly from: string; readonly to: string }[];

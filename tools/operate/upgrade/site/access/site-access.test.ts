@@ -7,7 +7,6 @@ import { projectRoot } from '../../../../base/paths/project-root.ts';
 import { sampleServers } from '../../testing/samples.fixture.ts';
 import { siteAccessOf } from './site-access.ts';
 
-/** Copies the files of a sample cluster with access control, so that a test can change them. */
 async function filesOf(t: TestContext, sample: string) {
   const folder = await temporaryFolder();
   t.after(() => folder[Symbol.asyncDispose]());

@@ -33,7 +33,6 @@ export interface BrokerAccess {
   readonly changes: readonly SettingChange[];
 }
 
-/** How the lab authenticates to brokers that have access control. */
 export interface SiteAccess {
   /** The account with which the lab's clients sign requests; null if no broker checks. */
   readonly account: Account | null;
@@ -51,7 +50,6 @@ interface Checking {
 
 const nothing: BrokerAccess = { config: {}, homeFiles: {}, changes: [] };
 
-/** The access for a cluster without access control. */
 export const withoutAccessControl: SiteAccess = { account: null, notes: [], of: () => nothing };
 
 /**

@@ -19,7 +19,6 @@ export function toolsAccountOf(file: string, base: string): Account | null {
   });
 }
 
-/** Returns mqadmin's account from the given `tools.yml`. Throws `SetupError` if it cannot be read. */
 export function toolsAccountIn(file: string, base: string): Account | null {
   return readToolsFile({ path: file, text: readUserFile(file, base) }).account;
 }

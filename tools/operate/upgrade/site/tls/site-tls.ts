@@ -6,17 +6,13 @@ import { findNearFile } from '../../plan/find-near-file.ts';
 import type { Server } from '../server.ts';
 import { type TlsOptionsCache, tlsOptionsOf } from './tls-options.ts';
 
-/** The TLS settings of a rehearsal's servers and of the lab's clients. */
 export interface SiteTls extends Pick<TlsOfProcesses<Server>, 'client' | 'optionsOf'> {
   readonly notes: readonly string[];
 }
 
 export const plaintextSiteTls: SiteTls = { client: null, notes: [], optionsOf: () => [] };
 
-/**
- * Derives the rehearsal's TLS settings from those of the user's servers.
- * @param folder where certificates and settings are written
- */
+/** @param folder where certificates and settings are written */
 export function siteTlsOf(servers: readonly Server[], base: string, folder: string): SiteTls {
   const known: TlsOptionsCache = new Map();
   const options = servers.map((server) => [server, optionsHere(server, base, known)] as const);

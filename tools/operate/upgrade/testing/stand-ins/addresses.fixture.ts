@@ -38,7 +38,6 @@ export class SimulatedAddresses {
     });
   }
 
-  /** Replaces local addresses in a text with the user's. */
   toUser(text: string): string {
     const back = new Map([...this.#here].map(([there, here]) => [here, there]));
     return text.replaceAll(onThisMachine, (here) => back.get(here) ?? here);

@@ -2,7 +2,6 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { parse } from 'yaml';
 
-/** A service of a Compose file, as Docker reads it. */
 export interface SimulatedService {
   readonly name: string;
   readonly image: string;
@@ -22,7 +21,6 @@ interface Written {
 
 export const composeFile = 'docker-compose.yml';
 
-/** Reads all services of the Compose project in a folder. */
 export function servicesIn(folder: string): SimulatedService[] {
   const { services } = parse(readFileSync(path.join(folder, composeFile), 'utf8')) as {
     services: Readonly<Record<string, Written>>;

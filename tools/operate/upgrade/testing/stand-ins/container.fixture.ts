@@ -18,7 +18,6 @@ export interface ContainerOptions {
   readonly joins: boolean;
 }
 
-/** A simulated container. Its process gets the configuration that the real one would read. */
 export class SimulatedContainer {
   readonly process: UserProcess;
   readonly #options: ContainerOptions;

@@ -8,7 +8,6 @@ import type { StandInFactory, StandIn, UsersFiles } from './stand-in.fixture.ts'
 import { UserProcess } from './user-process.fixture.ts';
 import type { Command, ManualWork } from '../../../../lab/upgrade/instructions/instruction.ts';
 
-/** The releases before and after an upgrade, each installed in its own folder. */
 export interface Releases {
   readonly old: string;
   readonly new: string;
@@ -36,7 +35,6 @@ export function distributionHosts(hosts: Readonly<Record<string, string>>, relea
   };
 }
 
-/** A simulated machine with its release folders, and a shell in one of them. */
 class Machine {
   /** Keyed by configuration file. */
   readonly processes = new Map<string, UserProcess>();

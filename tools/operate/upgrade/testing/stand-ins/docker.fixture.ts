@@ -6,10 +6,7 @@ import type { StandInFactory, StandIn, UsersFiles } from './stand-in.fixture.ts'
 import type { UserProcess } from './user-process.fixture.ts';
 import type { Command } from '../../../../lab/upgrade/instructions/instruction.ts';
 
-/**
- * Simulates Docker hosts, each with a Compose project.
- * @param projects the host address for each project folder
- */
+/** @param projects the host address for each project folder */
 export function dockerHosts(projects: Readonly<Record<string, string>>): StandInFactory {
   return async (files) => {
     const { folder, addresses, ports } = files;
@@ -39,7 +36,6 @@ export function dockerHosts(projects: Readonly<Record<string, string>>): StandIn
   };
 }
 
-/** Simulates Docker on all hosts: commands act on containers as the real ones would, based on the current files. */
 class Docker implements StandIn {
   readonly #files: UsersFiles;
   readonly #containers: ReadonlyMap<string, SimulatedContainer>;

@@ -4,7 +4,6 @@ import type { FileEdit, SettingsEdit } from '../../../../lab/upgrade/instruction
 import { omissionMark } from '../../platforms/excerpt.ts';
 import { escapeRegExp } from '../../platforms/file-edits.ts';
 
-/** Applies a runbook's edits to the files in a folder, as an operator would. */
 export class Editor {
   readonly #folder: string;
   /** For each current line of a file, its number when the runbook was written; null for a line added since. */
@@ -64,7 +63,6 @@ function withSettings({ within, changes }: SettingsEdit, lines: readonly Line[])
   return [...lines.slice(0, from), ...written, ...kept, ...lines.slice(to)];
 }
 
-/** Returns the line range of a ConfigMap entry. */
 function textIn(lines: readonly Line[], name: string): [from: number, to: number] {
   const head = lines.findIndex(({ text }) => text.trim() === `${name}: |`);
   if (head === -1) throw new Error(`There is no ${name}.`);

@@ -97,13 +97,11 @@ async function printRunbook(folder: string, output: string, { asked, releases }:
   return path.join(output, 'executed');
 }
 
-/** Returns the release of each running process. */
 function versionsOf({ standIn }: Machines): Record<string, string> {
   const running = standIn.processes.filter(({ isRunning }) => isRunning);
   return Object.fromEntries(running.map(({ member, program }) => [member.name, program.version]));
 }
 
-/** Returns the sorted lines of each file that an operator may edit. */
 function linesOf(folder: string): Record<string, string[]> {
   const files = globSync('**/*.{conf,yml,yaml,service}', { cwd: folder });
   const lines = (file: string) => readFileSync(path.join(folder, file), 'utf8').split('\n').toSorted();

@@ -14,7 +14,6 @@ export interface HostStart {
   readonly conf: string | null;
 }
 
-/** Returns the program for a server that uses its host's file system and address. */
 export function programOnHost({ host, role, version, conf }: HostStart, files: UsersFiles): Program {
   const pairs = pairsOf(conf, files);
   return {
@@ -27,7 +26,6 @@ export function programOnHost({ host, role, version, conf }: HostStart, files: U
   };
 }
 
-/** Registers the server's ports in the shared address table. */
 export async function publishPorts({ host, role, conf }: HostStart, files: UsersFiles): Promise<void> {
   const port = portIn(role, pairsOf(conf, files));
   await files.addresses.publish(host, role === 'broker' ? [port - 2, port, port + 1] : [port], files.ports);

@@ -26,7 +26,6 @@ interface Started {
   readonly pairs: Readonly<Record<string, string>>;
 }
 
-/** Returns the RocketMQ release of an image. */
 export function versionOf(image: string): string {
   const version =
     /^(?:apache\/rocketmq|apacherocketmq\/rocketmq-\w+):(\d+\.\d+\.\d+)(?:-alpine-operator-[\d.]+)?$/.exec(image)?.[1];
@@ -101,14 +100,12 @@ function mountedAt(inside: string, mounts: SimulatedService['mounts']): string |
   return mount === undefined ? null : path.join(mount.source, inside.slice(mount.target.length));
 }
 
-/** Maps a host path to the path in the container; the inverse of `placeOnMachine`. */
 export function placeInContainer(place: string, { mounts }: SimulatedService, layer: string): string {
   const mount = mounts.find(({ source }) => `${place}/`.startsWith(`${source}/`));
   if (mount !== undefined) return mount.target + place.slice(mount.source.length);
   return place.startsWith(`${layer}/`) ? place.slice(layer.length) : place;
 }
 
-/** The default store folder settings of each role. */
 export const defaultStoreSettings: Readonly<Record<Role, Readonly<Record<string, string>>>> = {
   namesrv: {},
   controller: { controllerStorePath: `${home}/DLedgerController` },

@@ -18,7 +18,6 @@ import type { Command } from '../../../../lab/upgrade/instructions/instruction.t
 /** The termination grace period. Real pods have 30 s or more. */
 const graceMs = 15_000;
 
-/** Simulates a Kubernetes cluster with the resources of a manifest. */
 export function kubernetes(manifest: string): StandInFactory {
   return async (files) => {
     const cluster = new Kubernetes(files);
@@ -27,7 +26,6 @@ export function kubernetes(manifest: string): StandInFactory {
   };
 }
 
-/** A simulated pod of a StatefulSet. */
 interface Pod {
   readonly container: SimulatedContainer;
   readonly namespace: string;
@@ -39,7 +37,6 @@ interface Pod {
   isEnding: boolean;
 }
 
-/** Manages pods as Kubernetes would, based on the applied manifests. */
 class Kubernetes implements StandIn {
   readonly #files: UsersFiles;
   readonly #sets = new Map<string, StatefulSet>();

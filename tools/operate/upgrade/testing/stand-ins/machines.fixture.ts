@@ -28,7 +28,6 @@ export interface MachinesOptions {
   readonly scratch: string;
 }
 
-/** Creates the simulated machines and processes for the files, without starting anything. */
 export async function createMachines({ folder, setUp, profile, scratch }: MachinesOptions): Promise<Machines> {
   await using resources = new AsyncDisposableStack();
   const [addresses, ports] = [new SimulatedAddresses(), clusterPorts()];

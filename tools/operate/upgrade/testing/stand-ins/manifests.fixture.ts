@@ -76,7 +76,6 @@ const kinds = new Set<string>([
   'Broker',
 ] satisfies Resource['kind'][]);
 
-/** Reads the resources of a manifest that create or configure pods. */
 export function resourcesIn(file: string): Resource[] {
   const all = parseAllDocuments(readFileSync(file, 'utf8')).map((document) => document.toJS() as Resource);
   return all.filter(({ kind }) => kinds.has(kind));
@@ -92,7 +91,6 @@ export function writeConfigMapVolume({ metadata, data }: ConfigMap, volumes: str
   for (const [name, text] of Object.entries(data)) writeFileSync(path.join(folder, name), text);
 }
 
-/** Describes the container of a pod as an equivalent Compose service. */
 export function containerOf({ metadata, spec }: StatefulSet, index: number, volumes: string): SimulatedService {
   const [container] = spec.template.spec.containers;
   const { image, command = [], env = [], ports = [], volumeMounts = [] } = container!;

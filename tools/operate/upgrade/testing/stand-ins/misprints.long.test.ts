@@ -4,10 +4,8 @@ import { withCompose, withDistributions, withKubernetes, withOperator, withSyste
 import { executeAndRollBack, executeUpgrade } from './execution.fixture.ts';
 import type { InstructionPart } from '../../../../lab/upgrade/instructions/instruction.ts';
 
-/** Returns a runbook mutation that removes the commands containing `argument`. */
 const without = (argument: string) => (part: InstructionPart) =>
   part.kind === 'command' && part.argv.includes(argument) ? [] : [part];
-/** Returns a runbook mutation that removes the edited lines matching `pattern`. */
 const withoutLines = (pattern: RegExp) => (part: InstructionPart) => [
   part.kind === 'edit' ? { ...part, lines: part.lines.filter(({ after }) => !pattern.test(after)) } : part,
 ];

@@ -43,7 +43,6 @@ export class Operator {
       });
   }
 
-  /** Rolls back the steps, from the last to the first. */
   async rollBack(steps = this.steps): Promise<void> {
     await this.#inStep('Before the rollback', () => this.execute(this.#runbook.beforeRollback ?? []));
     for (const step of steps.toReversed())
@@ -92,7 +91,6 @@ export class Operator {
   }
 }
 
-/** Executes every part of the instructions on the simulated machines. Throws if one fails. */
 export async function execute(
   hand: readonly Instruction[],
   machines: Machines,

@@ -69,7 +69,6 @@ export const operatorInControllerMode: Sample = {
   releases: ['5.1.4', '5.3.3'],
 };
 
-/** Uses a sample from `configs/samples`. */
 function shipped(name: string, releases: Releases): Pick<Sample, 'files' | 'setUp'> {
   return onDistributions(path.join(projectRoot, 'configs/samples', name), releases);
 }

@@ -14,7 +14,6 @@ export interface StandIn {
   doByHand?(work: ManualWork, host: string | null): Promise<void> | void;
 }
 
-/** Runs `mqadmin` of a release, and resolves with what it prints. */
 export type Mqadmin = (version: string, words: readonly string[]) => Promise<string>;
 
 export interface UsersFiles extends StandInEnvironment {

@@ -6,10 +6,7 @@ import type { StandInFactory, StandIn, UsersFiles } from './stand-in.fixture.ts'
 import { UserProcess } from './user-process.fixture.ts';
 import type { Command, ManualWork } from '../../../../lab/upgrade/instructions/instruction.ts';
 
-/**
- * Simulates machines on which systemd runs RocketMQ.
- * @param hosts the host address for each folder of units
- */
+/** @param hosts the host address for each folder of units */
 export function systemd(hosts: Readonly<Record<string, string>>): StandInFactory {
   return async (files) => {
     const found = Object.entries(hosts).flatMap(([folder, host]) =>
@@ -51,7 +48,6 @@ class Unit {
     this.#execStart = /^ExecStart=(.*)$/m.exec(readFileSync(path.join(this.#files.folder, this.file), 'utf8'))![1]!;
   }
 
-  /** The folder of the release that the unit starts. */
   get release(): string {
     return path.dirname(path.dirname(this.#execStart.split(' ')[0]!));
   }

@@ -134,7 +134,6 @@ export class UserProcess {
   }
 }
 
-/** Switchlab's own server emulates all 4.x releases as `old`, and all later ones as `new`. */
 function targetOf({ version }: Program): Target {
   return referenceTarget(version.startsWith('4.') ? 'old' : 'new');
 }
