@@ -4,7 +4,6 @@ import { responds, type ServerSnapshot, type Snapshot } from '../../model/cluste
 import { unreachableText } from '../../model/cluster/unreachable.ts';
 import { type Unchecked, uncheckedKey } from '../../model/cluster/unchecked.ts';
 
-/** A change in the cluster. */
 export interface WatchEvent {
   /** When the change was observed, in ms since the epoch. */
   readonly atMs: number;
@@ -112,7 +111,6 @@ export function timeText(ms: number): string {
   return new Date(ms).toLocaleTimeString('sv');
 }
 
-/** Formats an event as one line of JSON. */
 export function eventJson({ atMs, event, about, text, facts }: WatchEvent): string {
   return JSON.stringify({ time: new Date(atMs).toISOString(), event, about, text, ...facts });
 }

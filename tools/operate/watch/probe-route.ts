@@ -78,7 +78,6 @@ export class ProbeRoute {
     return { cause: 'not-readable', text: 'the route has no readable queue in this group' };
   }
 
-  /** Returns the route restricted to one group's queues; null if the group has none. */
   #routeOf(group: string): TopicRouteData | null {
     const queueDatas = this.#route?.queueDatas.filter(({ brokerName }) => brokerName === group) ?? [];
     return queueDatas.length === 0 || this.#dropped.has(group) ? null : { ...this.#route!, queueDatas };

@@ -10,7 +10,6 @@ import { withDeadline } from '../../model/cluster/tls-deadline.ts';
 import { ToolsGroupCheck } from './tools-group.ts';
 import type { Unchecked } from '../../model/cluster/unchecked.ts';
 
-/** The outcome of one send to a group, or of one read. */
 export interface ProbeAttempt {
   readonly group: string;
   readonly what: 'sending' | 'reading';

@@ -31,7 +31,6 @@ export class EventTally {
   }
 }
 
-/** The lines that `watch` prints when it ends. */
 export function watchSummary(
   watchedMs: number,
   last: Snapshot,

@@ -3,20 +3,17 @@ import type { Snapshot } from '../../model/cluster/snapshot.ts';
 import { eventJson, eventText, type WatchEvent } from './events.ts';
 import { wrapForScreen, renderSnapshot } from './render-snapshot.ts';
 
-/** The output of `watch`. */
 export interface View {
   /** Receives each snapshot, with the events since the previous one. */
   show(now: Snapshot, events: readonly WatchEvent[]): void;
   end(): void;
 }
 
-/** Returns a view that prints one line per event, as text or JSON. */
 export function lineView(print: (line: string) => void, asJson: boolean): View {
   const text = asJson ? eventJson : eventText;
   return { show: (_, events) => events.forEach((event) => print(text(event))), end: () => undefined };
 }
 
-/** The size assumed for a terminal that does not report one. */
 const usualSize = { columns: 80, rows: 24 };
 /** Lines of the screen that are reserved for events. */
 const eventRows = 5;

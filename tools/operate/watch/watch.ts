@@ -23,7 +23,6 @@ export interface WatchOptions {
   readonly say: (line: string) => void;
   /** Creates the view. Called only after the cluster has responded. */
   readonly viewOf: () => View;
-  /** Stops watching. */
   readonly signal: AbortSignal;
 }
 
