@@ -5,7 +5,7 @@ import { instructionLines } from '../runbook/instruction-text.ts';
 
 type Instructions = StoredStep['hand'];
 
-/** The indentation of a command. `folded` never breaks such a line, so that it can be pasted. */
+/** The indentation of a command. `wrapMessage` never breaks such a line, so that it can be pasted. */
 export const commandIndent = '    ';
 
 /** Formats instructions as indented lines, each preceded by a line break. Every command is on its own line. */

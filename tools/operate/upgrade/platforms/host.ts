@@ -29,7 +29,7 @@ export function hostServer(server: Server, { servers }: PlatformContext): HostSe
 
 const byHost = new WeakMap<readonly Server[], ReadonlyMap<string | null, readonly Server[]>>();
 
-/** Returns the servers on a host. The list is indexed once, so that querying all servers takes linear time. */
+/** The list is indexed once, so that querying all servers takes linear time. */
 function onHost(servers: readonly Server[], host: string | null): readonly Server[] {
   if (!byHost.has(servers))
     byHost.set(

@@ -25,7 +25,7 @@ export function userPathTranslator({
   const homes = longestFirst.flatMap(({ name, file: { path: conf } }): [string, string][] => [
     // A configuration with secrets is kept here instead of in the evidence folder.
     [`${folder}/${name}/${name}.conf`, conf],
-    // The user's absolute paths are mapped into this folder; see `below`.
+    // The user's absolute paths are mapped into this folder; see `pathInRehearsal`.
     [`${folder}/${name}/files/`, '/'],
     [`${folder}/${name}`, '$ROCKETMQ_HOME'],
     [`${evidenceFolder}/${name}.conf`, conf],
