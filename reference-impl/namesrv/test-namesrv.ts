@@ -23,7 +23,7 @@ export interface TestNamesrv extends AsyncDisposable {
   readonly address: string;
   readonly client: RemotingClient;
   ask(request: RequestInit): Promise<RemotingCommand>;
-  /** Registers a broker with the topics in `body`. Omitted header fields get the defaults of `registration`. */
+  /** Registers a broker with the topics in `body`. Omitted header fields get the defaults of `registrationRequest`. */
   register(header: HeaderInit<typeof registerBroker.request>, body?: TestTopicTable): Promise<RemotingCommand>;
   /** Fetches a topic's route. Returns null on an error response, such as TOPIC_NOT_EXIST. */
   route(topic: string): Promise<TopicRouteData | null>;

@@ -18,7 +18,7 @@ export interface Consumption extends ConsumeOptions, OffsetTrackerOptions {
 
 /** The pause after a round of polls that returned no message. */
 const pauseMs = 50;
-/** Also the heartbeat interval, so that within this time a new master is found and learns of the consumer group. */
+/** The interval of route refreshes and of heartbeats, which announce the consumer group to a new master. */
 const pollNameServerInterval = 1_000;
 
 type Round = readonly (readonly [MessageQueue, PollResult])[];

@@ -27,10 +27,10 @@ test('a checkout path that contains a quote is escaped as one shell word', async
   for (const file of ['package.json', 'tools/base'])
     cpSync(path.join(projectRoot, file), path.join(checkout, file), { recursive: true });
   const moved = (await import(pathToFileURL(path.join(checkout, 'tools/base/text/own-command.ts')).href)) as {
-    readonly ownCommand: typeof switchlabCommand;
+    readonly switchlabCommand: typeof switchlabCommand;
   };
   await withEnv({ ...none, INIT_CWD: '/' }, async () => {
-    assert.match(moved.ownCommand('doctor'), /^npm --prefix '[^']*\/a b\/it'\\''s' run doctor$/);
+    assert.match(moved.switchlabCommand('doctor'), /^npm --prefix '[^']*\/a b\/it'\\''s' run doctor$/);
   });
 });
 

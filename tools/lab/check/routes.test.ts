@@ -23,7 +23,7 @@ test('running brokers listed under their current ids are not stale', () => {
   assert.equal(found({}), '');
 });
 
-test('a broker that has exited is stale, even if only a topic route lists it', () => {
+test('a topic route that still lists an exited broker is stale', () => {
   assert.match(
     found({ brokerAddrs: [] }, { brokers: [master, { ...slave, ...gone }] }),
     /still lists a-1, whose process/,

@@ -9,7 +9,7 @@ export function sentSince(attempts: readonly SendAttempt[], faultMs: number): Se
   return attempts.filter(({ sentMs }) => sentMs > faultMs + graceMs);
 }
 
-/** Whether there are `conclusiveStreak` rows and all have this outcome. Pass the last rows of a ledger. */
+/** Whether a full streak of sends has this outcome. Pass the last `conclusiveStreak` rows of a ledger. */
 export function allEndWith(rows: readonly SendAttempt[], outcome: OutcomeKind): boolean {
   return rows.length === conclusiveStreak && rows.every((row) => row.outcome === outcome);
 }

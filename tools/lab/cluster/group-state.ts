@@ -22,7 +22,7 @@ export interface GroupState {
   readonly outOfSync: readonly string[];
   /** Why the group is not listed or not in sync. */
   readonly missing: readonly string[];
-  /** What `missing` is about; absent if it is empty. */
+  /** The kind of the problems listed in `missing`. Absent if there are none. */
   readonly lacks?: 'route' | 'controller' | 'sync-state-set';
 }
 

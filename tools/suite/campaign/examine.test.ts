@@ -123,7 +123,7 @@ test('a reproducible finding is shrunk for as long as it reproduces', async () =
   assert.ok(found?.isExamined);
 });
 
-test('with two parallel slots, a smaller schedule is abandoned after two runs that do not reproduce', async () => {
+test('shrinking with two parallel slots drops a candidate after two runs without the violation', async () => {
   const yes = [true, true, true];
   const { findings } = await examined([...yes, false, false, ...yes], finding, 2);
   assert.deepEqual(findings[0]?.schedule.actions, finding.schedule.actions.slice(0, 1));

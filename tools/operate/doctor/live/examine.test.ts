@@ -79,7 +79,7 @@ test('the second poll of a newly started NameServer waits for brokers to registe
   assert.ok(secondPollDelayMs(foundIn(dead), dead) < 10_000);
 });
 
-test('a finding that persists at only one of several servers is reported only there', () => {
+test('a finding is reported only for the servers that still have it in the second poll', () => {
   const running = newTopic();
   const lasting = new Set(foundIn(running).flatMap(findingKeysOf));
   const [master, first, second] = running.brokers;

@@ -4,7 +4,7 @@ import { abridgeChangedLine } from './excerpt.ts';
 
 const shown = (line: string) => abridgeChangedLine(line, line.replaceAll('4.9.7', '5.3.3'))[1];
 
-test('a line with only syntax, paths and RocketMQ options is shown in full, so that patch can apply it', () => {
+test('a line that cannot hold a secret is shown in full, so that patch can apply it', () => {
   for (const line of [
     '    image: apache/rocketmq:4.9.7',
     '  - {name: namesrv, image: "apache/rocketmq:4.9.7", command: [sh, mqnamesrv]}',

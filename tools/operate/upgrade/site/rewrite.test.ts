@@ -218,7 +218,7 @@ test('spaces in values are preserved as RocketMQ reads them, and rocketmqHome is
   assert.ok(changes.some(({ key, from }) => key === 'rocketmqHome' && from === '/opt/rocketmq'));
 });
 
-test('a space in an address list is kept, since it may break the broker, but one in a peer list is rejected', async () => {
+test('a rehearsal reproduces a space in an address list, but rejects one in a peer list', async () => {
   await using folder = await temporaryFolder();
   const written = async (more: Settings) => {
     const keys = { brokerName: 'a', brokerIP1: 'm', namesrvAddr: 'ns:9876 ; nt:9876', ...more };
