@@ -6,9 +6,9 @@ import { runAdmin } from '../admin/run.ts';
 import { ManualClock } from '../base/manual-clock.fixture.ts';
 import { type Log, silentLog } from '../base/log.ts';
 import { onlyInFullRun } from '../base/full-run.fixture.ts';
-import { startTestBroker } from '../broker/lab.ts';
+import { startTestBroker } from '../broker/test-broker.fixture.ts';
 import type { BrokerConfig } from '../config/broker.ts';
-import { startTestNamesrv } from '../namesrv/test-namesrv.ts';
+import { startTestNamesrv } from '../namesrv/test-namesrv.fixture.ts';
 import { RequestCode, ResponseCode } from '../remoting/codes.ts';
 import { signedFields } from '../remoting/signing.ts';
 

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import type { Release } from '../base/release.ts';
-import { testBrokerSettings } from '../broker/lab.ts';
+import { testBrokerSettings } from '../broker/test-broker.fixture.ts';
 
 const bin = fileURLToPath(new URL('mqbroker.ts', import.meta.url));
 

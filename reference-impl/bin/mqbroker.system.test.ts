@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { directDial } from '../base/address.ts';
 import { silentLog } from '../base/log.ts';
-import { pullFields, sendFields } from '../broker/lab.ts';
+import { pullFields, sendFields } from '../broker/test-broker.fixture.ts';
 import { parseOffsetMsgId } from '../message/ids.ts';
 import { decodeRecord } from '../message/record.ts';
 import { createRemotingClient } from '../remoting/client.ts';

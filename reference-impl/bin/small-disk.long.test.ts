@@ -12,7 +12,7 @@ import { test, type TestContext } from 'node:test';
 import { directDial } from '../base/address.ts';
 import { systemDisk } from '../base/disk.ts';
 import { silentLog } from '../base/log.ts';
-import { pullFields, sendFields, until } from '../broker/lab.ts';
+import { pullFields, sendFields, until } from '../broker/test-broker.fixture.ts';
 import { decodeRecords } from '../message/record.ts';
 import { createRemotingClient } from '../remoting/client.ts';
 import { RequestCode, ResponseCode } from '../remoting/codes.ts';

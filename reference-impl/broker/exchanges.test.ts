@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { parseFastjson } from '../base/fastjson.ts';
 import { decodeSingleFrame, type GoldenEntry, readGolden } from '../remoting/golden.ts';
 import type { RemotingCommand } from '../remoting/types.ts';
-import { startTestBroker } from './lab.ts';
+import { startTestBroker } from './test-broker.fixture.ts';
 
 // Replays golden/client/exchanges-*.json, recorded between Apache clients and brokers, in order on one connection. The
 // recordings omit some requests, so only the code, remark, field names and JSON shape are compared.

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { decodeSingleFrame, readGolden } from '../remoting/golden.ts';
 import type { RemotingCommand } from '../remoting/types.ts';
 import { readResponseCases, replayResponseCase } from './recorded-responses.fixture.ts';
-import { type TestBroker, startTestBroker } from './lab.ts';
+import { type TestBroker, startTestBroker } from './test-broker.fixture.ts';
 
 // Replays golden/remoting/odd-requests-5.3.3.json: requests with missing, empty or invalid fields. Compares the
 // response code, the field names, and the remark unless it is a Java exception.

@@ -9,7 +9,7 @@ import { decodeProperties } from '../message/properties.ts';
 import { decodeRecords } from '../message/record.ts';
 import type { StoredMessage } from '../message/types.ts';
 import { temporaryFolder } from '../store/store.fixture.ts';
-import { type TestBroker, startTestBroker } from './lab.ts';
+import { type TestBroker, startTestBroker } from './test-broker.fixture.ts';
 
 // Opens the stores in golden/pending, which Apache brokers left with undelivered messages, at their snapshot time.
 

@@ -10,7 +10,7 @@ import { pendingText } from '../message/pending/pending.ts';
 import { openStore } from '../store/open.ts';
 import { freshStore, testMessage, storeOptions } from '../store/store.fixture.ts';
 import type { MessageStore } from '../store/types.ts';
-import { startTestBroker } from './lab.ts';
+import { startTestBroker } from './test-broker.fixture.ts';
 import { OffsetTable } from './offsets/offset-table.ts';
 import { expectedStore, pendingStoreSizes, unpackPendingStore } from './pending.fixture.ts';
 import { countPendingInStore } from './pending.ts';

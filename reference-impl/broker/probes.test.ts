@@ -4,7 +4,7 @@ import type { Release } from '../base/release.ts';
 import { RequestCode } from '../remoting/codes.ts';
 import { decodeSingleFrame, type GoldenEntry, readGolden } from '../remoting/golden.ts';
 import type { ExtFields, RemotingCommand } from '../remoting/types.ts';
-import { type TestBroker, startTestBroker, sendFields } from './lab.ts';
+import { type TestBroker, startTestBroker, sendFields } from './test-broker.fixture.ts';
 
 // Replays requests recorded on Apache brokers: golden/remoting/probes.json (4.9.7), and `rows` below (both releases).
 // Compares the response code, the field names, and the remark unless it is specific to Java or the recording.

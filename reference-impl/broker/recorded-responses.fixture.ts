@@ -9,7 +9,7 @@ import type { Release } from '../base/release.ts';
 import { decodeRecords } from '../message/record.ts';
 import { parseFastjson } from '../base/fastjson.ts';
 import type { RemotingCommand } from '../remoting/types.ts';
-import type { TestBroker } from './lab.ts';
+import type { TestBroker } from './test-broker.fixture.ts';
 
 interface Step {
   readonly sleep?: number;

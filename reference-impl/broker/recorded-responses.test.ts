@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { testVariants } from '../base/full-run.fixture.ts';
 import { type RecordedResponseCase, readResponseCases, replayResponseCase } from './recorded-responses.fixture.ts';
-import { startTestBroker } from './lab.ts';
+import { startTestBroker } from './test-broker.fixture.ts';
 
 /** Responses that differ from Apache RocketMQ's, with the reason. An id may be prefixed with `old` or `new`. */
 const notAsRecorded: Readonly<Record<string, string>> = {

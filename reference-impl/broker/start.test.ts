@@ -3,8 +3,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { SwitchlabError } from '../base/errors.ts';
-import { startTestNamesrv } from '../namesrv/test-namesrv.ts';
-import { startTestBroker } from './lab.ts';
+import { startTestNamesrv } from '../namesrv/test-namesrv.fixture.ts';
+import { startTestBroker } from './test-broker.fixture.ts';
 
 function hasCode(code: string) {
   return (error: unknown) => error instanceof SwitchlabError && error.code === code;

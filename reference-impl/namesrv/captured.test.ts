@@ -7,7 +7,7 @@ import { decodeTopicRoute } from '../remoting/commands/get-routeinfo-by-topic.ts
 import { parseFastjson } from '../base/fastjson.ts';
 import { decodeSingleFrame, readGolden } from '../remoting/golden.ts';
 import type { RemotingCommand } from '../remoting/types.ts';
-import { testTopicConfig, type TestNamesrv, startTestNamesrv } from './test-namesrv.ts';
+import { testTopicConfig, type TestNamesrv, startTestNamesrv } from './test-namesrv.fixture.ts';
 
 // Replays golden/remoting/captured-*.json: requests from Apache's clients and brokers to 4.9.7 and 5.3.3 NameServers,
 // with their responses.

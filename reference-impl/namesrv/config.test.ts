@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { throughPowerFailures } from '../simulation/power-failure.fixture.ts';
 import { RequestCode } from '../remoting/codes.ts';
 import { KvConfig } from './kv-config.ts';
-import { startTestNamesrv } from './test-namesrv.ts';
+import { startTestNamesrv } from './test-namesrv.fixture.ts';
 
 function folder(): { path: string } & Disposable {
   const path = mkdtempSync(join(tmpdir(), 'namesrv-config-'));

@@ -9,7 +9,7 @@ import { silentLog } from '../base/log.ts';
 import { createRemotingClient } from '../remoting/client.ts';
 import { parseFastjson } from '../base/fastjson.ts';
 import type { RemotingClient, RemotingCommand } from '../remoting/types.ts';
-import { startTestNamesrv } from './test-namesrv.ts';
+import { startTestNamesrv } from './test-namesrv.fixture.ts';
 
 interface Recorded {
   readonly code: number;

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { directDial } from '../base/address.ts';
-import { until } from '../broker/lab.ts';
+import { until } from '../broker/test-broker.fixture.ts';
 import { ManualClock } from '../base/manual-clock.fixture.ts';
 import { silentLog } from '../base/log.ts';
 import { releaseHasKey } from '../config/key-table.ts';
@@ -11,7 +11,7 @@ import { createRemotingClient } from '../remoting/client.ts';
 import { RequestCode } from '../remoting/codes.ts';
 import { createRemotingServer } from '../remoting/server.ts';
 import type { ExtFields } from '../remoting/types.ts';
-import { startTestNamesrv, registrationRequest } from './test-namesrv.ts';
+import { startTestNamesrv, registrationRequest } from './test-namesrv.fixture.ts';
 
 const clock = new ManualClock(Date.now());
 const lab = await startTestNamesrv('new', {}, clock);

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { RequestCode } from '../remoting/codes.ts';
 import { parseFastjson } from '../base/fastjson.ts';
 import type { ExtFields } from '../remoting/types.ts';
-import { startTestNamesrv } from './test-namesrv.ts';
+import { startTestNamesrv } from './test-namesrv.fixture.ts';
 
 test('requests with missing fields get the same response codes as from 5.3.3', async () => {
   await using lab = await startTestNamesrv('new');

@@ -8,7 +8,7 @@ import { decodeBrokerMemberGroup } from '../remoting/commands/get-broker-member-
 import type { TopicRouteData } from '../remoting/commands/get-routeinfo-by-topic.ts';
 import { registerBroker } from '../remoting/commands/register-broker.ts';
 import type { RemotingCommand } from '../remoting/types.ts';
-import { askTimeoutMs, startTestNamesrv, type TestNamesrv } from './test-namesrv.ts';
+import { askTimeoutMs, startTestNamesrv, type TestNamesrv } from './test-namesrv.fixture.ts';
 
 // Broker registration behaviour, as observed on running 4.9.7 and 5.3.3 NameServers.
 

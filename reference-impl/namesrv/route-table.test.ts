@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { fc } from '../base/fast-check.fixture.ts';
-import { testTopicConfig } from './test-namesrv.ts';
+import { testTopicConfig } from './test-namesrv.fixture.ts';
 import { type Registration, registerBroker } from './registration.ts';
 import { pickRoute } from './route.ts';
 import { createRouteTable, liveKey, type RouteTable } from './route-table.ts';

@@ -6,7 +6,7 @@ import { RequestCode } from '../remoting/codes.ts';
 import { decodeTopicRoute } from '../remoting/commands/get-routeinfo-by-topic.ts';
 import type { ExtFields } from '../remoting/types.ts';
 import { silentLog } from '../base/log.ts';
-import { testTopicConfig, type TestNamesrv, startTestNamesrv } from './test-namesrv.ts';
+import { testTopicConfig, type TestNamesrv, startTestNamesrv } from './test-namesrv.fixture.ts';
 
 async function topicList(lab: TestNamesrv, code: number, extFields: ExtFields = {}): Promise<string[]> {
   return decodeTopicList((await lab.ask({ code, extFields })).body).topicList.toSorted();

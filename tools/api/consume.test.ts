@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { startTestBroker } from '../../reference-impl/broker/lab.ts';
-import { startTestNamesrv } from '../../reference-impl/namesrv/test-namesrv.ts';
+import { startTestBroker } from '../../reference-impl/broker/test-broker.fixture.ts';
+import { startTestNamesrv } from '../../reference-impl/namesrv/test-namesrv.fixture.ts';
 import { createClient } from './client.ts';
 
 test('a consume loop with idleMs 0 still receives all stored messages', async () => {

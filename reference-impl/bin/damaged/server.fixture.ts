@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type { AddressBook } from '../../base/address.ts';
 import { createLog } from '../../base/log.ts';
 import type { RunningServer } from '../../base/running.ts';
-import { testBrokerSettings } from '../../broker/lab.ts';
+import { testBrokerSettings } from '../../broker/test-broker.fixture.ts';
 import { startBroker } from '../../broker/start.ts';
 import { brokerConfig } from '../../config/broker.ts';
 import { controllerConfig } from '../../config/controller.ts';

@@ -5,7 +5,7 @@ import { temporaryHome } from '../../access/accounts/home.fixture.ts';
 import { ManualClock } from '../../base/manual-clock.fixture.ts';
 import { silentLog } from '../../base/log.ts';
 import { testVariants } from '../../base/full-run.fixture.ts';
-import { startTestBroker } from '../lab.ts';
+import { startTestBroker } from '../test-broker.fixture.ts';
 import { type RecordedAclExchange, readAclExchanges, replayer } from './recorded.fixture.ts';
 
 /** A recorded exchange, optionally preceded by a file edit that the broker has picked up. */

@@ -8,7 +8,7 @@ import { directDial } from '../../base/address.ts';
 import { silentLog } from '../../base/log.ts';
 import { createRemotingClient } from '../../remoting/client.ts';
 import type { RemotingClient } from '../../remoting/types.ts';
-import { startTestBroker } from '../lab.ts';
+import { startTestBroker } from '../test-broker.fixture.ts';
 
 interface Recorded {
   readonly as: string;

@@ -7,7 +7,7 @@ import type { BrokerConfig } from '../../config/broker.ts';
 import { createRemotingClient } from '../../remoting/client.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import type { ExtFields } from '../../remoting/types.ts';
-import { type TestBroker, startTestBroker, sendFields } from '../lab.ts';
+import { type TestBroker, startTestBroker, sendFields } from '../test-broker.fixture.ts';
 import { readAclExchanges, replayer } from './recorded.fixture.ts';
 
 const authentication = 'org.apache.rocketmq.auth.authentication';

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { testVariants } from '../../base/full-run.fixture.ts';
-import { startTestNamesrv } from '../../namesrv/test-namesrv.ts';
+import { startTestNamesrv } from '../../namesrv/test-namesrv.fixture.ts';
 import { RequestCode } from '../../remoting/codes.ts';
-import { startTestBroker, until } from '../lab.ts';
+import { startTestBroker, until } from '../test-broker.fixture.ts';
 
 for (const compatibleWithOldNameSrv of testVariants([true, false])) {
   test(`consumers continue on the acting slave, and the returning master takes over their offsets${compatibleWithOldNameSrv ? '' : ' (901)'}`, async () => {

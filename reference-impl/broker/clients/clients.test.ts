@@ -7,7 +7,7 @@ import { ManualClock } from '../../base/manual-clock.fixture.ts';
 import type { TopicConfig } from '../../remoting/bodies/topic-config.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import type { Connection } from '../../remoting/types.ts';
-import { type TestBroker, startTestBroker, until } from '../lab.ts';
+import { type TestBroker, startTestBroker, until } from '../test-broker.fixture.ts';
 import { Clients } from './clients.ts';
 import { testConsumer, heartbeatBody } from './consumer.fixture.ts';
 import { readHeartbeat } from './heartbeat.ts';

@@ -4,7 +4,7 @@ import { silentLog } from '../../base/log.ts';
 import { createRemotingClient } from '../../remoting/client.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import type { RemotingClient } from '../../remoting/types.ts';
-import type { TestBroker } from '../lab.ts';
+import type { TestBroker } from '../test-broker.fixture.ts';
 import { subscriptionFields, parseSubscription } from './subscription.ts';
 
 export function heartbeatBody(

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { ManualClock } from '../../base/manual-clock.fixture.ts';
 import { RequestCode } from '../../remoting/codes.ts';
-import { startTestBroker } from '../lab.ts';
+import { startTestBroker } from '../test-broker.fixture.ts';
 
 for (const release of ['old', 'new'] as const) {
   test(`${release}: disableConsumeIfConsumerReadSlowly disables a group that lags too far behind`, async () => {

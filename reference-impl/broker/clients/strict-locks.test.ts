@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { startTestNamesrv } from '../../namesrv/test-namesrv.ts';
+import { startTestNamesrv } from '../../namesrv/test-namesrv.fixture.ts';
 import { RequestCode } from '../../remoting/codes.ts';
-import { type TestBroker, startTestBroker } from '../lab.ts';
+import { type TestBroker, startTestBroker } from '../test-broker.fixture.ts';
 import { readLockedQueues } from './queue-locks.ts';
 
 async function locked(broker: TestBroker, clientId: string, code: number = RequestCode.LOCK_BATCH_MQ): Promise<number> {

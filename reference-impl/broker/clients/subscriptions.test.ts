@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { parseFastjson } from '../../base/fastjson.ts';
 import { ManualClock } from '../../base/manual-clock.fixture.ts';
 import { RequestCode } from '../../remoting/codes.ts';
-import { startTestBroker, pullFields } from '../lab.ts';
+import { startTestBroker, pullFields } from '../test-broker.fixture.ts';
 import { testConsumer, heartbeatBody } from './consumer.fixture.ts';
 
 for (const release of ['old', 'new'] as const) {

@@ -19,7 +19,7 @@ import { ConfigFile } from '../../base/config-file.ts';
 import { type FileValue, writePretty } from './pretty.ts';
 import { ConfigFolder } from './config-folder.ts';
 import { StallableDisk } from '../../base/stallable-disk.fixture.ts';
-import { until } from '../lab.ts';
+import { until } from '../test-broker.fixture.ts';
 
 function inFolder(use: (root: string) => void): void {
   const root = mkdtempSync(join(tmpdir(), 'config-files-'));

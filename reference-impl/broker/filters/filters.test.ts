@@ -5,7 +5,7 @@ import { describe, test } from 'node:test';
 import { decodeRecords } from '../../message/record.ts';
 import { parseFastjson } from '../../base/fastjson.ts';
 import { decodeSingleFrame, readGolden } from '../../remoting/golden.ts';
-import { type TestBroker, startTestBroker } from '../lab.ts';
+import { type TestBroker, startTestBroker } from '../test-broker.fixture.ts';
 import { bloom } from './bloom.ts';
 
 const filterOn = { enablePropertyFilter: true };

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { RequestCode } from '../../remoting/codes.ts';
-import { type TestBroker, startTestBroker } from '../lab.ts';
+import { type TestBroker, startTestBroker } from '../test-broker.fixture.ts';
 
 // The expected remarks are those of 5.3.3, without the exception's name and location.
 test('new: group attributes are rejected with the same remarks as in 5.3.3', async () => {

@@ -2,11 +2,11 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { startTestNamesrv } from '../../namesrv/test-namesrv.ts';
+import { startTestNamesrv } from '../../namesrv/test-namesrv.fixture.ts';
 import { decodeRecords } from '../../message/record.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import { parseFastjson } from '../../base/fastjson.ts';
-import { type TestBroker, startTestBroker } from '../lab.ts';
+import { type TestBroker, startTestBroker } from '../test-broker.fixture.ts';
 
 const settings = { enableLmq: true, enableMultiDispatch: true } as const;
 

@@ -9,7 +9,7 @@ import { parseFastjson } from '../../base/fastjson.ts';
 import type { ExtFields, RemotingCommand } from '../../remoting/types.ts';
 import { openStore } from '../../store/open.ts';
 import { goldenStore, storeOptions } from '../../store/store.fixture.ts';
-import { startTestBroker } from '../lab.ts';
+import { startTestBroker } from '../test-broker.fixture.ts';
 
 interface Exchange {
   readonly name: string;

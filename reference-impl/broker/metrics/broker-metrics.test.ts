@@ -6,7 +6,7 @@ import { samplesOf } from '../../metrics/samples.fixture.ts';
 import { ManualClock } from '../../base/manual-clock.fixture.ts';
 import { silentLog } from '../../base/log.ts';
 import { RequestCode } from '../../remoting/codes.ts';
-import { startTestBroker, until } from '../lab.ts';
+import { startTestBroker, until } from '../test-broker.fixture.ts';
 import { runMetricsWorkload } from './workload.fixture.ts';
 
 const recorded = readFileSync(new URL('../../../golden/broker/metrics-5.3.3.txt', import.meta.url), 'utf8');

@@ -8,7 +8,7 @@ import { SysFlag } from '../../message/types.ts';
 import { createRemotingClient } from '../../remoting/client.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import type { ExtFields, RemotingCommand } from '../../remoting/types.ts';
-import { pullFields, sendFields, until } from '../lab.ts';
+import { pullFields, sendFields, until } from '../test-broker.fixture.ts';
 
 const timeoutMs = 5000;
 const hour = '3600';

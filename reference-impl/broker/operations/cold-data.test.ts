@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { parseFastjson } from '../../base/fastjson.ts';
-import { startTestBroker } from '../lab.ts';
+import { startTestBroker } from '../test-broker.fixture.ts';
 
 test('cold data thresholds are reported until they are removed', async () => {
   await using lab = await startTestBroker('new');

@@ -4,7 +4,7 @@ import { directDial } from '../../base/address.ts';
 import { silentLog } from '../../base/log.ts';
 import { decodeRecord } from '../../message/record.ts';
 import { createRemotingClient } from '../../remoting/client.ts';
-import { startTestBroker } from '../lab.ts';
+import { startTestBroker } from '../test-broker.fixture.ts';
 
 for (const release of ['old', 'new'] as const) {
   test(`${release}: CONSUME_MESSAGE_DIRECTLY forwards a stored message to the named consumer`, async () => {

@@ -4,7 +4,7 @@ import { directDial } from '../../base/address.ts';
 import { silentLog } from '../../base/log.ts';
 import { createRemotingClient } from '../../remoting/client.ts';
 import type { ExtFields } from '../../remoting/types.ts';
-import { startTestBroker } from '../lab.ts';
+import { startTestBroker } from '../test-broker.fixture.ts';
 
 const queue = '{"brokerName":"broker-a","queueId":0,"topic":"T"}';
 

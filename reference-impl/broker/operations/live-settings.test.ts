@@ -7,7 +7,7 @@ import { listedKeyUses } from '../../config/key-use.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import { decodeSingleFrame, readGolden } from '../../remoting/golden.ts';
 import { temporaryFolder } from '../../store/store.fixture.ts';
-import { type TestBroker, startTestBroker } from '../lab.ts';
+import { type TestBroker, startTestBroker } from '../test-broker.fixture.ts';
 import { clientRows } from './live-settings/clients.fixture.ts';
 import { controllerRows } from './live-settings/controller.fixture.ts';
 import { metricsRows } from './live-settings/metrics.fixture.ts';

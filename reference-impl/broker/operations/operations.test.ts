@@ -4,7 +4,7 @@ import { decodeRecords } from '../../message/record.ts';
 import { parseFastjson, objectKeyEntries } from '../../base/fastjson.ts';
 import { decodeSingleFrame, readGolden } from '../../remoting/golden.ts';
 import type { RemotingCommand } from '../../remoting/types.ts';
-import { type TestBroker, startTestBroker, until } from '../lab.ts';
+import { type TestBroker, startTestBroker, until } from '../test-broker.fixture.ts';
 
 /** Creates the groups, topic and offsets that the recordings use. */
 async function prepare(lab: TestBroker): Promise<void> {

@@ -12,7 +12,7 @@ import type { Connection, RemotingCommand } from '../../remoting/types.ts';
 import { testMessage, temporaryFolder } from '../../store/store.fixture.ts';
 import type { Broker } from '../broker.ts';
 import { createBroker } from '../create.ts';
-import { startTestBroker, testBrokerSettings, until } from '../lab.ts';
+import { startTestBroker, testBrokerSettings, until } from '../test-broker.fixture.ts';
 import { retentionBrokerService } from './retention.ts';
 
 const sizes = { mappedFileSizeCommitLog: 65_536, mappedFileSizeConsumeQueue: 200, maxIndexNum: 20 };

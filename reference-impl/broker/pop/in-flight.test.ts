@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { ManualClock } from '../../base/manual-clock.fixture.ts';
 import { decodeRecords } from '../../message/record.ts';
 import { RequestCode } from '../../remoting/codes.ts';
-import { startTestBroker } from '../lab.ts';
+import { startTestBroker } from '../test-broker.fixture.ts';
 
 test('with enablePopMessageThreshold, a queue delivers nothing while the group has too many messages in flight', async () => {
   const clock = new ManualClock(Date.now());

@@ -8,7 +8,7 @@ import { decodeRecords } from '../../message/record.ts';
 import { decodeSingleFrame, type GoldenEntry, readGolden } from '../../remoting/golden.ts';
 import type { ExtFields } from '../../remoting/types.ts';
 import { temporaryFolder } from '../../store/store.fixture.ts';
-import { type TestBroker, startTestBroker, until } from '../lab.ts';
+import { type TestBroker, startTestBroker, until } from '../test-broker.fixture.ts';
 import { PopReplay } from './replay.fixture.ts';
 
 async function sendAll(replay: PopReplay, topic: string, letter: string, count: number, queues: number): Promise<void> {

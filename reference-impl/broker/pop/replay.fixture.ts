@@ -5,7 +5,7 @@ import { decodeRecords } from '../../message/record.ts';
 import { parseFastjson } from '../../base/fastjson.ts';
 import { decodeSingleFrame, type GoldenEntry } from '../../remoting/golden.ts';
 import type { ExtFields, RemotingCommand } from '../../remoting/types.ts';
-import { type TestBroker, startTestBroker } from '../lab.ts';
+import { type TestBroker, startTestBroker } from '../test-broker.fixture.ts';
 
 // Replays recorded POP requests at their recorded times, so that their receipt handles stay valid.
 

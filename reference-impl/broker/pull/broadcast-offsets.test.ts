@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { ManualClock } from '../../base/manual-clock.fixture.ts';
 import { RequestCode } from '../../remoting/codes.ts';
-import { type TestBroker, startTestBroker } from '../lab.ts';
+import { type TestBroker, startTestBroker } from '../test-broker.fixture.ts';
 
 /** Starts a broker with ten messages in `T`, and returns helpers for pulls of the broadcasting group `G`. */
 async function broadcastLab(enableBroadcastOffsetStore = true) {

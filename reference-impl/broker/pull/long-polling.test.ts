@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 import type { RemotingCommand } from '../../remoting/types.ts';
-import { type TestBroker, startTestBroker } from '../lab.ts';
+import { type TestBroker, startTestBroker } from '../test-broker.fixture.ts';
 
 const suspend = { sysFlag: '6', suspendTimeoutMillis: '15000' };
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { decodeRecord } from '../../message/record.ts';
-import { startTestBroker } from '../lab.ts';
+import { startTestBroker } from '../test-broker.fixture.ts';
 
 // The expected record is what a 4.9.7 broker wrote for the same pull. 5.3.3 writes none.
 for (const release of ['old', 'new'] as const) {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { startTestBroker } from '../lab.ts';
+import { startTestBroker } from '../test-broker.fixture.ts';
 
 /** Pulls offset 8 from a slave whose queue ends at 1. Returns the response code and the next offset. */
 async function pulledBeyond(release: 'old' | 'new', overrides: Parameters<typeof startTestBroker>[1]) {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { startTestNamesrv } from '../../namesrv/test-namesrv.ts';
+import { startTestNamesrv } from '../../namesrv/test-namesrv.fixture.ts';
 import { decodeClusterInfo, getBrokerClusterInfo } from '../../remoting/commands/get-broker-cluster-info.ts';
 import { ManualClock } from '../../base/manual-clock.fixture.ts';
 import { silentLog } from '../../base/log.ts';
@@ -10,7 +10,7 @@ import { decodeRegisterBroker } from '../../remoting/commands/register-broker.ts
 import { parseFastjson } from '../../base/fastjson.ts';
 import { createRemotingServer } from '../../remoting/server.ts';
 import type { ExtFields } from '../../remoting/types.ts';
-import { startTestBroker, until } from '../lab.ts';
+import { startTestBroker, until } from '../test-broker.fixture.ts';
 
 for (const release of ['old', 'new'] as const) {
   test(`${release}: a broker registers with every NameServer before serving, and unregisters at shutdown`, async () => {

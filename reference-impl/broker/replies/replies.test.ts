@@ -8,7 +8,7 @@ import { createRemotingClient } from '../../remoting/client.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import { decodeSingleFrame, type GoldenEntry, readGolden } from '../../remoting/golden.ts';
 import type { RemotingCommand, ResponseInit } from '../../remoting/types.ts';
-import { type TestBroker, startTestBroker, until } from '../lab.ts';
+import { type TestBroker, startTestBroker, until } from '../test-broker.fixture.ts';
 
 // golden/reply.json: the exchanges of a requester and a replier with a 5.3.3 broker.
 const golden = readGolden('reply.json').filter(({ hex }) => hex !== undefined);

@@ -13,7 +13,7 @@ import type { ExtFields, RemotingCommand } from '../../remoting/types.ts';
 import { openStore } from '../../store/open.ts';
 import { testMessage, storeOptions } from '../../store/store.fixture.ts';
 import type { MessageStore } from '../../store/types.ts';
-import { until } from '../lab.ts';
+import { until } from '../test-broker.fixture.ts';
 import { ConfiguredRole } from './configured.ts';
 import { ControlledRole } from './controlled.ts';
 import { roleHandlers } from './handlers.ts';

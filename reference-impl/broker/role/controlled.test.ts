@@ -12,12 +12,12 @@ import { type BrokerConfig, brokerConfig } from '../../config/broker.ts';
 import { controllerConfig } from '../../config/controller.ts';
 import { startController } from '../../controller/start.ts';
 import { decodeRecords } from '../../message/record.ts';
-import { type TestNamesrv, startTestNamesrv } from '../../namesrv/test-namesrv.ts';
+import { type TestNamesrv, startTestNamesrv } from '../../namesrv/test-namesrv.fixture.ts';
 import { createRemotingClient } from '../../remoting/client.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import { parseFastjson } from '../../base/fastjson.ts';
 import type { RemotingClient, RemotingCommand } from '../../remoting/types.ts';
-import { testBrokerSettings, sendFields, until } from '../lab.ts';
+import { testBrokerSettings, sendFields, until } from '../test-broker.fixture.ts';
 import { startBroker } from '../start.ts';
 
 interface Group {

@@ -11,8 +11,8 @@ import type { Release } from '../../base/release.ts';
 import type { BrokerConfig } from '../../config/broker.ts';
 import { decodeProperties } from '../../message/properties.ts';
 import { decodeRecords } from '../../message/record.ts';
-import { startTestNamesrv } from '../../namesrv/test-namesrv.ts';
-import { type TestBroker, startTestBroker, until } from '../lab.ts';
+import { startTestNamesrv } from '../../namesrv/test-namesrv.fixture.ts';
+import { type TestBroker, startTestBroker, until } from '../test-broker.fixture.ts';
 
 // Ten times as fast as DLedger's defaults, so a lost leader is detected after 600 ms.
 process.env.SWITCHLAB_RAFT_HEARTBEAT_MS = '200';

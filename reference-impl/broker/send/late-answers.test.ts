@@ -11,7 +11,7 @@ import type { Connection, RemotingCommand, ResponseInit } from '../../remoting/t
 import { testMessage } from '../../store/store.fixture.ts';
 import type { Broker, Handlers } from '../broker.ts';
 import { createBroker } from '../create.ts';
-import { testBrokerSettings, sendFields } from '../lab.ts';
+import { testBrokerSettings, sendFields } from '../test-broker.fixture.ts';
 import { sendBackHandlers } from './send-back.ts';
 import { SendPath } from './send-path.ts';
 

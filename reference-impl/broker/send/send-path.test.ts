@@ -7,7 +7,7 @@ import { decodeRecords } from '../../message/record.ts';
 import type { StoredMessage } from '../../message/types.ts';
 import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
 import type { Broker } from '../broker.ts';
-import { type TestBroker, startTestBroker, sendFields, until } from '../lab.ts';
+import { type TestBroker, startTestBroker, sendFields, until } from '../test-broker.fixture.ts';
 import { appendRefusal } from './refusals.ts';
 
 async function stored(lab: TestBroker, topic: string, queueId = 0, offset = 0): Promise<StoredMessage[]> {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
 import type { ResponseInit } from '../../remoting/types.ts';
-import { type TestBroker, startTestBroker } from '../lab.ts';
+import { type TestBroker, startTestBroker } from '../test-broker.fixture.ts';
 import { topicFields } from './operator-changes.fixture.ts';
 
 /** Starts a master that treats `lab.client` as a slave. `copy` handles its change notifications. */

@@ -1,7 +1,7 @@
 import { parseFastjson } from '../../base/fastjson.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import type { ExtFields } from '../../remoting/types.ts';
-import type { TestBroker } from '../lab.ts';
+import type { TestBroker } from '../test-broker.fixture.ts';
 
 type Table = Record<string, Record<string, unknown> | undefined>;
 

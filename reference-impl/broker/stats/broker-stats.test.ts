@@ -4,7 +4,7 @@ import { ManualClock } from '../../base/manual-clock.fixture.ts';
 import { silentLog } from '../../base/log.ts';
 import { decodeRecords } from '../../message/record.ts';
 import { RequestCode } from '../../remoting/codes.ts';
-import { startTestBroker } from '../lab.ts';
+import { startTestBroker } from '../test-broker.fixture.ts';
 
 for (const release of ['old', 'new'] as const) {
   test(`${release}: a delayed message is counted for its real topic, and a send-back for its original topic`, async () => {

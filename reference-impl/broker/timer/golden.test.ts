@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { decodeProperties } from '../../message/properties.ts';
 import { testVariants } from '../../base/full-run.fixture.ts';
-import { until } from '../lab.ts';
+import { until } from '../test-broker.fixture.ts';
 import { countKeys, startPendingStoreBroker, unpackPendingStore } from '../pending.fixture.ts';
 
 /** A slot is delivered one second after its time, and the timer ticks every 100 ms. */

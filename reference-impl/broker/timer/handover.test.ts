@@ -5,7 +5,7 @@ import { ManualClock } from '../../base/manual-clock.fixture.ts';
 import { silentLog } from '../../base/log.ts';
 import { createRemotingClient } from '../../remoting/client.ts';
 import { RequestCode } from '../../remoting/codes.ts';
-import { startTestBroker, until } from '../lab.ts';
+import { startTestBroker, until } from '../test-broker.fixture.ts';
 import { decodeTimerCheckpoint } from './files/timer-checkpoint.ts';
 
 test('a graceful shutdown waits until an Apache slave has the final timer checkpoint', async () => {

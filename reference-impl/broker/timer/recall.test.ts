@@ -4,7 +4,7 @@ import { decodeProperties } from '../../message/properties.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import { decodeSingleFrame, readGolden } from '../../remoting/golden.ts';
 import type { RemotingCommand } from '../../remoting/types.ts';
-import { until } from '../lab.ts';
+import { until } from '../test-broker.fixture.ts';
 import { countKeys, startPendingStoreBroker } from '../pending.fixture.ts';
 
 const exchanges = readGolden('pending/exchanges-5.3.3.json');

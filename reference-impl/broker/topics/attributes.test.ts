@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { RequestCode } from '../../remoting/codes.ts';
-import { startTestBroker, type TestBroker } from '../lab.ts';
+import { startTestBroker, type TestBroker } from '../test-broker.fixture.ts';
 
 // The expected responses are those of a 5.3.3 broker.
 const messageTypes = '[UNSPECIFIED, TRANSACTION, FIFO, MIXED, DELAY, NORMAL]';

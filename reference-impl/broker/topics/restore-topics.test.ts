@@ -8,7 +8,7 @@ import { silentLog } from '../../base/log.ts';
 import { brokerConfig } from '../../config/broker.ts';
 import type { Broker } from '../broker.ts';
 import { createBroker } from '../create.ts';
-import { testBrokerSettings } from '../lab.ts';
+import { testBrokerSettings } from '../test-broker.fixture.ts';
 import { topicConfig } from './topic-config.ts';
 import { restoreTopicsFromLog } from './restore-topics.ts';
 

@@ -10,7 +10,7 @@ import type { StoredMessage } from '../../message/types.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import { decodeSingleFrame, type GoldenEntry, readGolden } from '../../remoting/golden.ts';
 import type { RemotingCommand } from '../../remoting/types.ts';
-import { type TestBroker, startTestBroker, until } from '../lab.ts';
+import { type TestBroker, startTestBroker, until } from '../test-broker.fixture.ts';
 import { startPendingStoreBroker } from '../pending.fixture.ts';
 import { transactionCheckRequest } from './check-request.ts';
 import { TransactionProducer } from './producer.fixture.ts';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { testVariants } from '../../base/full-run.fixture.ts';
-import { until } from '../lab.ts';
+import { until } from '../test-broker.fixture.ts';
 import { countKeys, startPendingStoreBroker } from '../pending.fixture.ts';
 import { TransactionProducer } from './producer.fixture.ts';
 

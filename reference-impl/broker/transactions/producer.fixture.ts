@@ -7,7 +7,7 @@ import { checkTransactionState } from '../../remoting/commands/check-transaction
 import { endTransaction } from '../../remoting/commands/end-transaction.ts';
 import { decodeHeader, encodeHeader, type HeaderInit, type HeaderOf } from '../../remoting/header.ts';
 import type { RemotingCommand } from '../../remoting/types.ts';
-import { type TestBroker, until } from '../lab.ts';
+import { type TestBroker, until } from '../test-broker.fixture.ts';
 
 export const TransactionDecision = { unknown: 0, commit: 8, rollback: 12 } as const;
 export type TransactionDecision = keyof typeof TransactionDecision;

@@ -6,7 +6,7 @@ import { decodeProperties } from '../../message/properties.ts';
 import { decodeRecords } from '../../message/record.ts';
 import type { StoredMessage } from '../../message/types.ts';
 import { RequestCode } from '../../remoting/codes.ts';
-import { type TestBroker, startTestBroker, until } from '../lab.ts';
+import { type TestBroker, startTestBroker, until } from '../test-broker.fixture.ts';
 import { TransactionProducer } from './producer.fixture.ts';
 
 async function messages(lab: TestBroker, topic: string, queueId = 0): Promise<StoredMessage[]> {

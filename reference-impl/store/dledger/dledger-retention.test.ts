@@ -6,7 +6,7 @@ import { testVariants } from '../../base/full-run.fixture.ts';
 import { systemClock } from '../../base/clock.ts';
 import { silentLog } from '../../base/log.ts';
 import { seededRandom } from '../../base/random.ts';
-import { until } from '../../broker/lab.ts';
+import { until } from '../../broker/test-broker.fixture.ts';
 import { RaftDriver } from '../../dledger/driver.ts';
 import { dledgerTimings } from '../../raft/options.ts';
 import { openStore } from '../open.ts';

@@ -6,7 +6,7 @@ import { systemDisk } from '../../base/disk.ts';
 import { ManualClock } from '../../base/manual-clock.fixture.ts';
 import { silentLog } from '../../base/log.ts';
 import type { Release } from '../../base/release.ts';
-import { until } from '../../broker/lab.ts';
+import { until } from '../../broker/test-broker.fixture.ts';
 import { openStore } from '../open.ts';
 import { testMessage, assertAppended, storeOptions, temporaryFolder } from '../store.fixture.ts';
 import type { MessageStore, QueueType } from '../types.ts';

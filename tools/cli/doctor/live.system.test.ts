@@ -3,7 +3,7 @@ import { rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { after, describe, test } from 'node:test';
 import { execa } from 'execa';
-import { startTestNamesrv } from '../../../reference-impl/namesrv/test-namesrv.ts';
+import { startTestNamesrv } from '../../../reference-impl/namesrv/test-namesrv.fixture.ts';
 import { createOperator } from '../../../reference-impl/client/operator.ts';
 import { directDial } from '../../../reference-impl/base/address.ts';
 import { silentLog } from '../../../reference-impl/base/log.ts';

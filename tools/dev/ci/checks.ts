@@ -4,8 +4,8 @@ const check = (name: string, title: string, command: string, ...args: readonly s
   commandPart(name, title, { command, args: () => args, clusters: 0 });
 
 export const staticChecks: readonly TestPart[] = [
-  check('types', 'type check', 'tsc'),
-  check('lint', 'lint, with the allow list of imports', 'oxlint', '--type-aware', '--deny-warnings'),
+  // The linter reports the compiler's errors too, which saves loading the project a second time for `tsc`.
+  check('lint', 'types and lint', 'oxlint', '--type-aware', '--type-check', '--deny-warnings'),
   check('format', 'formatting', 'biome', 'format', '.'),
   check('unused', 'unused code', 'knip'),
 ];

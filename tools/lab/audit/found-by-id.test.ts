@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { directDial } from '../../../reference-impl/base/address.ts';
 import { silentLog } from '../../../reference-impl/base/log.ts';
-import { startTestBroker } from '../../../reference-impl/broker/lab.ts';
+import { startTestBroker } from '../../../reference-impl/broker/test-broker.fixture.ts';
 import { createOperator } from '../../../reference-impl/client/operator.ts';
 import { contentsOf } from '../check/contents.ts';
 import { drainBroker } from '../traffic/drain.ts';

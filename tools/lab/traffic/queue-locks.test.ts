@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { directDial, parseAddress } from '../../../reference-impl/base/address.ts';
 import { ManualClock } from '../../../reference-impl/base/manual-clock.fixture.ts';
 import { silentLog } from '../../../reference-impl/base/log.ts';
-import { startTestBroker } from '../../../reference-impl/broker/lab.ts';
+import { startTestBroker } from '../../../reference-impl/broker/test-broker.fixture.ts';
 import { createOperator } from '../../../reference-impl/client/operator.ts';
 import { until } from '../../base/waiting/until.ts';
 import { QueueLocks } from './queue-locks.ts';

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import { mock } from 'node:test';
 import { RequestCode } from '../../../remoting/codes.ts';
-import { until } from '../../lab.ts';
+import { until } from '../../test-broker.fixture.ts';
 import { createTopicAsBarrier, requestCountProbe } from './namesrv.fixture.ts';
 import { secondControlPlane } from './control-plane.fixture.ts';
 import { delayedSendProbe } from './replicas.fixture.ts';

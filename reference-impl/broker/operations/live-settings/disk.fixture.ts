@@ -1,5 +1,5 @@
 import { systemDisk } from '../../../base/disk.ts';
-import { until } from '../../lab.ts';
+import { until } from '../../test-broker.fixture.ts';
 
 // Patches `systemDisk` for these tests: it reports being half full, and counts flushes.
 

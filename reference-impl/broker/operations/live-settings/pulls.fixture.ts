@@ -1,6 +1,6 @@
 import { decodeRecords } from '../../../message/record.ts';
 import { RequestCode } from '../../../remoting/codes.ts';
-import { pullFields } from '../../lab.ts';
+import { pullFields } from '../../test-broker.fixture.ts';
 import {
   answersWithin,
   readBrokerConfigFile,

@@ -1,6 +1,6 @@
 import { decodeRecords } from '../../../message/record.ts';
 import { RequestCode } from '../../../remoting/codes.ts';
-import { sendFields } from '../../lab.ts';
+import { sendFields } from '../../test-broker.fixture.ts';
 import {
   uniqueName,
   type LiveSettingsBroker,

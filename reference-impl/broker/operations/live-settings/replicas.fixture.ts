@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { connect } from 'node:net';
 import { encodeClassicReport } from '../../../ha/classic-frames.ts';
 import { RequestCode } from '../../../remoting/codes.ts';
-import { sendFields, until } from '../../lab.ts';
+import { sendFields, until } from '../../test-broker.fixture.ts';
 import { answersWithin, type LiveSettingsBroker, type SettingProbe, type SettingCase } from './setting-case.fixture.ts';
 
 // Cases for sends that wait for slaves, and for replication to a fake slave that stores nothing.

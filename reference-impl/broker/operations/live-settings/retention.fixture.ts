@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { RequestCode } from '../../../remoting/codes.ts';
-import { until } from '../../lab.ts';
+import { until } from '../../test-broker.fixture.ts';
 import { flushCounts } from './disk.fixture.ts';
 import { uniqueName, type LiveSettingsBroker, type SettingProbe, type SettingCase } from './setting-case.fixture.ts';
 

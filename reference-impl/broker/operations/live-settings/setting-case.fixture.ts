@@ -8,7 +8,7 @@ import { directDial } from '../../../base/address.ts';
 import { createRemotingClient } from '../../../remoting/client.ts';
 import { RequestCode } from '../../../remoting/codes.ts';
 import type { ExtFields } from '../../../remoting/types.ts';
-import { type TestBroker, startTestBroker } from '../../lab.ts';
+import { type TestBroker, startTestBroker } from '../../test-broker.fixture.ts';
 import { secondControlPlane, MockControlPlane } from './control-plane.fixture.ts';
 
 export interface LiveSettingsBroker extends TestBroker {

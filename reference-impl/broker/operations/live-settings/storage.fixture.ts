@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { RequestCode } from '../../../remoting/codes.ts';
-import { sendFields } from '../../lab.ts';
+import { sendFields } from '../../test-broker.fixture.ts';
 import { flushCounts, waitForFlushes, withoutFlushes } from './disk.fixture.ts';
 import { answersWithin, uniqueName, type SettingProbe, type SettingCase } from './setting-case.fixture.ts';
 

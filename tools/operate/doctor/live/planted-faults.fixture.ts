@@ -5,7 +5,7 @@ import { after, type TestContext } from 'node:test';
 import { directDial } from '../../../../reference-impl/base/address.ts';
 import { silentLog } from '../../../../reference-impl/base/log.ts';
 import { createOperator } from '../../../../reference-impl/client/operator.ts';
-import { startTestNamesrv } from '../../../../reference-impl/namesrv/test-namesrv.ts';
+import { startTestNamesrv } from '../../../../reference-impl/namesrv/test-namesrv.fixture.ts';
 import { type Cluster, startCluster } from '../../../api/index.ts';
 import { cacheFolder } from '../../../lab/machine/folders.ts';
 import { findings, untilFirstFindingIs, untilNoFindings } from './found.fixture.ts';
