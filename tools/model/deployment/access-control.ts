@@ -8,10 +8,10 @@ export const firstReleaseWithoutAcl1 = '5.3.3';
 export const firstReleaseWithAcl2 = '5.3.0';
 
 /** How a broker authenticates requests: by accounts in `plain_acl.yml`, by users in its own database, or not at all. */
-export type AccessControl = 'accounts' | 'users' | 'nothing';
+export type AuthenticationMode = 'accounts' | 'users' | 'nothing';
 
 /** Only brokers authenticate requests, and only keys that their release supports take effect. */
-export function accessControlOf(broker: ConfFile): AccessControl {
+export function accessControlOf(broker: ConfFile): AuthenticationMode {
   if (gte(broker.version, firstReleaseWithAcl2) && broker.flag('authenticationEnabled')) return 'users';
   return !gte(broker.version, firstReleaseWithoutAcl1) && broker.flag('aclEnable') ? 'accounts' : 'nothing';
 }

@@ -1,12 +1,18 @@
 import path from 'node:path';
 import type { ConfFile } from './conf-file.ts';
 import type { Deployment } from './deployment.ts';
-import type { AccountsFile, AuxiliaryFile, JavaOptions, TlsFile, ToolsFile } from './auxiliary-files/auxiliary-file.ts';
+import type {
+  ParsedAccountsFile,
+  AuxiliaryFile,
+  JavaOptions,
+  TlsFile,
+  ToolsFile,
+} from './auxiliary-files/auxiliary-file.ts';
 
 export function accountsOf(
   broker: ConfFile,
   { auxiliaryFiles }: Pick<Deployment, 'auxiliaryFiles'>,
-): readonly AccountsFile[] {
+): readonly ParsedAccountsFile[] {
   return nearest(broker, auxiliaryFiles, 'accounts');
 }
 

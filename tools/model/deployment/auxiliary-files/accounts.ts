@@ -3,8 +3,8 @@
 import { compileAddressPattern } from '../../../../reference-impl/access/accounts/white-address.ts';
 import { decodeText } from '../../../base/input/decoded.ts';
 import { damageOfAccounts, damageOfText, accountField, strictDamageOf } from './accounts-damage.ts';
-import type { Account, AccountsFile, Damage, ScalarAtLine } from './auxiliary-file.ts';
-import type { Resource } from '../platforms/kubernetes/manifests.ts';
+import type { DeclaredAccount, ParsedAccountsFile, Damage, ScalarAtLine } from './auxiliary-file.ts';
+import type { KubernetesResource } from '../platforms/kubernetes/manifests.ts';
 import type { SourceReader } from '../platforms/reader.ts';
 import type { SourceText } from '../platforms/workload.ts';
 import { readYamlTrees, type YamlTree } from '../platforms/yaml-tree.ts';
@@ -20,7 +20,7 @@ function hasAccounts(name: string, text: string): boolean {
 }
 
 /** The accounts files embedded in a ConfigMap or Secret. Line numbers refer to the manifest. */
-export function accountsIn({ path, kind, tree }: Resource): AccountsFile[] {
+export function accountsIn({ path, kind, tree }: KubernetesResource): ParsedAccountsFile[] {
   const written = tree.at(kind === 'Secret' ? 'stringData' : 'data').entries;
   const encoded = kind === 'Secret' ? tree.at('data').entries : [];
   return [
@@ -41,13 +41,13 @@ export function accountsIn({ path, kind, tree }: Resource): AccountsFile[] {
 }
 
 /** Maps all line numbers to `line`, because Base64 content occupies one line of the manifest. */
-function atLine(line: number, file: AccountsFile): AccountsFile {
+function atLine(line: number, file: ParsedAccountsFile): ParsedAccountsFile {
   const moved = JSON.stringify(file, (key, value: unknown) => (key === 'line' ? line : value));
-  return JSON.parse(moved) as AccountsFile;
+  return JSON.parse(moved) as ParsedAccountsFile;
 }
 
 /** Parses an accounts file as brokers do: with SnakeYAML 1.30 up to 5.1.0, and 2.0 later. */
-export function readAccounts({ path, text }: SourceText): AccountsFile {
+export function readAccounts({ path, text }: SourceText): ParsedAccountsFile {
   const trees = readYamlTrees(text);
   const [root, second] = 'why' in trees ? [] : trees;
   const damage =
@@ -72,7 +72,7 @@ export function readAccounts({ path, text }: SourceText): AccountsFile {
   };
 }
 
-function accountOf(tree: YamlTree): Account {
+function accountOf(tree: YamlTree): DeclaredAccount {
   const word = (key: string) => wordOf(accountField(tree, key));
   const has = (key: string) => accountField(tree, key).items.length > 0;
   return {
@@ -94,7 +94,7 @@ function wordOf(tree: YamlTree): ScalarAtLine | null {
 /** Brokers reject a shorter accessKey or secretKey. */
 const keyLettersMin = 7;
 
-function shortKeys({ accessKey, secretKey, line }: Account): AccountsFile['illegal'] {
+function shortKeys({ accessKey, secretKey, line }: DeclaredAccount): ParsedAccountsFile['illegal'] {
   return Object.entries({ accessKey, secretKey }).flatMap(([name, word]) => {
     if (word !== null && word.text.length >= keyLettersMin) return [];
     const why = `${name} ${word === null ? 'is missing' : 'is too short'}`;
@@ -102,7 +102,10 @@ function shortKeys({ accessKey, secretKey, line }: Account): AccountsFile['illeg
   });
 }
 
-function badAddresses(entries: readonly ScalarAtLine[], read: readonly Account[]): AccountsFile['illegal'] {
+function badAddresses(
+  entries: readonly ScalarAtLine[],
+  read: readonly DeclaredAccount[],
+): ParsedAccountsFile['illegal'] {
   const all = [...entries, ...read.flatMap(({ whiteRemoteAddress }) => whiteRemoteAddress ?? [])];
   return all
     .filter(({ text }) => compileAddressPattern(text) === null)
@@ -116,7 +119,7 @@ function overriddenIn(tree: YamlTree): Damage[] {
   }));
 }
 
-function repeated(read: readonly Account[]): Damage[] {
+function repeated(read: readonly DeclaredAccount[]): Damage[] {
   const known = new Set<string>();
   return read.flatMap(({ accessKey, line }) => {
     if (accessKey === null) return [];

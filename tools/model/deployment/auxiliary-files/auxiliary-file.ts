@@ -1,10 +1,10 @@
 import type { PropertyLine } from '../../../../reference-impl/config/properties.ts';
 
 /** A file that a process reads in addition to its configuration. */
-export type AuxiliaryFile = AccountsFile | ToolsFile | TlsFile | JavaOptions;
+export type AuxiliaryFile = ParsedAccountsFile | ToolsFile | TlsFile | JavaOptions;
 
 /** An ACL 1.0 file, for brokers up to 5.3.2: `plain_acl.yml`, or a file in `conf/acl`. */
-export interface AccountsFile {
+export interface ParsedAccountsFile {
   readonly kind: 'accounts';
   /** The path as the user gave it. */
   readonly path: string;
@@ -12,7 +12,7 @@ export interface AccountsFile {
   readonly text: string;
   /** The global allow list: addresses that need no account. */
   readonly white: { readonly line: number; readonly entries: readonly ScalarAtLine[] };
-  readonly accounts: readonly Account[];
+  readonly accounts: readonly DeclaredAccount[];
   /** An error that stops every broker from starting; null if there is none. */
   readonly damage: Damage | null;
   /** An error that stops only brokers of 5.1.1 and newer. */
@@ -29,7 +29,7 @@ export interface Damage {
   readonly why: string;
 }
 
-export interface Account {
+export interface DeclaredAccount {
   readonly line: number;
   readonly accessKey: ScalarAtLine | null;
   readonly secretKey: ScalarAtLine | null;

@@ -11,14 +11,14 @@ export interface EpochStart {
 /** Damage to an epoch file. `folder`: it is a folder. `stops`: the broker exits. `lost`: it runs without its epochs. */
 export type EpochDamage = 'folder' | 'stops' | 'lost';
 
-export interface Epochs {
+export interface StoredEpochs {
   /** Ascending; empty without an epoch file. */
   readonly epochs: readonly EpochStart[];
   /** Null if the file is valid or does not exist yet. */
   readonly epochDamage: EpochDamage | null;
 }
 
-export function readEpochs(file: string): Epochs {
+export function readEpochs(file: string): StoredEpochs {
   if (statSync(file, { throwIfNoEntry: false })?.isDirectory()) return { epochs: [], epochDamage: 'folder' };
   const own = entriesOf(file);
   // RocketMQ falls back to the .bak file if the entries are invalid, but not if the count or CRC is missing.

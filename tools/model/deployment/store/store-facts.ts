@@ -1,7 +1,7 @@
 // brokerIdentity:  cluster#broker name#id                                     (no line end)
 import { existsSync, openSync, closeSync, readdirSync, readFileSync, readSync, statSync } from 'node:fs';
 import path from 'node:path';
-import { type Epochs, readEpochs } from './store-epochs.ts';
+import { type StoredEpochs, readEpochs } from './store-epochs.ts';
 import { type DamagedTable, readTables } from './store-tables.ts';
 
 export interface StoreIdentity {
@@ -11,7 +11,7 @@ export interface StoreIdentity {
 }
 
 /** The segment files of one part of a store, which all have the configured size. */
-export interface Segments {
+export interface SegmentFacts {
   /** The folder of the first non-empty segment, whose size is `bytes`. */
   readonly folder: string;
   readonly bytes: number;
@@ -26,14 +26,14 @@ const parts = {
 } as const;
 export type SizeKey = keyof typeof parts;
 
-export interface BrokerStore extends Epochs {
+export interface BrokerStore extends StoredEpochs {
   readonly path: string;
   /** Null if no broker in controller mode has used the store. */
   readonly identity: StoreIdentity | null;
   /** Name of the folder of a DLedger commit log, null when there is none. */
   readonly dledgerFolder: string | null;
   /** The actual segment sizes. A part that has no files, or is stored elsewhere, is omitted. */
-  readonly sizes: Readonly<Partial<Record<SizeKey, Segments>>>;
+  readonly sizes: Readonly<Partial<Record<SizeKey, SegmentFacts>>>;
   readonly damagedTables: readonly DamagedTable[];
   readonly hasRocksDbQueues: boolean;
 }
@@ -79,7 +79,7 @@ export function readBrokerStore(
 const segmentsDeep = 2;
 
 /** The first non-empty segment below a folder, or null. Empty ones are left by crashes, and brokers delete them. */
-function readSegments(folder: string, deep = segmentsDeep): Segments | null {
+function readSegments(folder: string, deep = segmentsDeep): SegmentFacts | null {
   if (!existsSync(folder)) return null;
   const entries = readdirSync(folder, { withFileTypes: true });
   for (const entry of entries) {

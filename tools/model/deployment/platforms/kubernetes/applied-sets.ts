@@ -1,26 +1,26 @@
 import path from 'node:path';
 import { podsOf } from './kubernetes-pods.ts';
 import { isOperatorResource } from './operator.ts';
-import type { Resource } from './manifests.ts';
+import type { KubernetesResource } from './manifests.ts';
 import type { ReaderResult } from '../workload.ts';
 
 /** Resources that are applied together and can refer to each other by name. */
 export interface AppliedSet {
   /** The folder that contains only this set. */
   readonly folder: string;
-  readonly resources: readonly Resource[];
+  readonly resources: readonly KubernetesResource[];
 }
 
 /**
  * Splits resources into sets with unique workload names. Folders that define the same workload, such as those of
  * different environments, become separate sets. Of duplicates within one folder, only the first counts.
  */
-export function appliedSets(resources: readonly Resource[]): {
+export function appliedSets(resources: readonly KubernetesResource[]): {
   sets: AppliedSet[];
   leftOut: ReaderResult['leftOut'][number][];
 } {
   const leftOut: ReaderResult['leftOut'][number][] = [];
-  const split = (own: readonly Resource[], folder: string, depth: number): AppliedSet[] => {
+  const split = (own: readonly KubernetesResource[], folder: string, depth: number): AppliedSet[] => {
     const repeated = repeatedIn(own);
     if (repeated.length === 0) return [{ folder, resources: own }];
     const byFolder = Map.groupBy(own, ({ path: file }) => foldersOf(file)[depth] ?? null);
@@ -42,8 +42,8 @@ export function appliedSets(resources: readonly Resource[]): {
 
 const foldersOf = (file: string) => path.dirname(path.normalize(file)).split(path.sep);
 
-function repeatedIn(resources: readonly Resource[]) {
-  const known = new Map<string, Resource>();
+function repeatedIn(resources: readonly KubernetesResource[]) {
+  const known = new Map<string, KubernetesResource>();
   return resources.flatMap((resource) => {
     if (!isOperatorResource(resource) && podsOf(resource) === null) return [];
     const id = `${resource.kind} ${resource.namespace ?? 'default'} ${resource.name}`;

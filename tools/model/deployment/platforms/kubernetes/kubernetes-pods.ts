@@ -1,9 +1,9 @@
-import type { Resource } from './manifests.ts';
+import type { KubernetesResource } from './manifests.ts';
 import { sameNamespace } from './manifests.ts';
 import type { YamlTree } from '../yaml-tree.ts';
 
 export interface PodTemplate {
-  readonly resource: Resource;
+  readonly resource: KubernetesResource;
   readonly metadata: YamlTree;
   readonly spec: YamlTree;
   readonly replicas: number;
@@ -24,7 +24,7 @@ const templates = new Set([
 ]);
 
 /** The resource's pod template; null if it creates no long-running pods. */
-export function podsOf(resource: Resource): PodTemplate | null {
+export function podsOf(resource: KubernetesResource): PodTemplate | null {
   const { kind, name, tree } = resource;
   if (kind === 'Pod') {
     const metadata = tree.at('metadata');
@@ -50,24 +50,27 @@ export function podsOf(resource: Resource): PodTemplate | null {
 const podsMax = 64;
 
 export class ConfigMaps {
-  readonly #resources: readonly Resource[];
-  readonly #byName: ReadonlyMap<string, readonly Resource[]>;
+  readonly #resources: readonly KubernetesResource[];
+  readonly #byName: ReadonlyMap<string, readonly KubernetesResource[]>;
 
-  constructor(resources: readonly Resource[]) {
+  constructor(resources: readonly KubernetesResource[]) {
     this.#resources = resources.filter(({ kind }) => kind === 'ConfigMap' || kind === 'Secret');
     this.#byName = Map.groupBy(this.#resources, ({ kind, name }) => `${kind} ${name}`);
   }
 
-  get all(): readonly { readonly map: Resource; readonly entries: readonly (readonly [string, YamlTree])[] }[] {
+  get all(): readonly {
+    readonly map: KubernetesResource;
+    readonly entries: readonly (readonly [string, YamlTree])[];
+  }[] {
     return this.#resources.map((map) => ({ map, entries: entriesOf(map) }));
   }
 
-  find(name: string | null, kind: 'ConfigMap' | 'Secret', user: Resource): Resource | null {
+  find(name: string | null, kind: 'ConfigMap' | 'Secret', user: KubernetesResource): KubernetesResource | null {
     return this.#byName.get(`${kind} ${name}`)?.find((map) => sameNamespace(map, user)) ?? null;
   }
 }
 
-export function entriesOf(map: Resource): readonly (readonly [string, YamlTree])[] {
+export function entriesOf(map: KubernetesResource): readonly (readonly [string, YamlTree])[] {
   return map.tree.at(map.kind === 'Secret' ? 'stringData' : 'data').entries;
 }
 
@@ -83,7 +86,7 @@ const namesrvs = 'NAMESRV_ADDR';
 
 export function variablesOf(
   container: YamlTree,
-  resource: Resource,
+  resource: KubernetesResource,
   podName: string | null,
   maps: ConfigMaps,
 ): Variable[] {

@@ -1,18 +1,18 @@
-import { type Resource, sameNamespace } from './manifests.ts';
+import { type KubernetesResource, sameNamespace } from './manifests.ts';
 import type { PodTemplate } from './kubernetes-pods.ts';
 import type { PublishedPort, Service } from '../workload.ts';
 import type { YamlTree } from '../yaml-tree.ts';
 
 export interface ServiceResource {
   readonly service: Service;
-  readonly resource: Resource;
+  readonly resource: KubernetesResource;
   readonly spec: YamlTree;
 }
 
 export class Services {
-  readonly #byLabel: ReadonlyMap<string, readonly Resource[]>;
+  readonly #byLabel: ReadonlyMap<string, readonly KubernetesResource[]>;
 
-  constructor(resources: readonly Resource[]) {
+  constructor(resources: readonly KubernetesResource[]) {
     const selecting = resources.filter(({ kind, tree }) => kind === 'Service' && selectorOf(tree).length > 0);
     this.#byLabel = Map.groupBy(selecting, ({ tree }) => labelId(selectorOf(tree)[0]!));
   }
@@ -22,7 +22,7 @@ export class Services {
   }
 
   /** The Services in `user`'s namespace that select pods with the given labels, such as `app=broker`. */
-  with(given: readonly string[], podNames: readonly string[], user: Resource): ServiceResource[] {
+  with(given: readonly string[], podNames: readonly string[], user: KubernetesResource): ServiceResource[] {
     const labels = new Set(given);
     const own = podNames.map((name) => `${podLabel}=${name}`);
     return [...labels, ...own].flatMap((label) =>
@@ -48,7 +48,7 @@ const podLabel = 'statefulset.kubernetes.io/pod-name';
 const selectorOf = (service: YamlTree) => service.at('spec', 'selector').entries;
 const labelId = ([name, { text }]: readonly [string, YamlTree]) => `${name}=${text}`;
 
-function serviceOf(resource: Resource, pod: string | null): ServiceResource {
+function serviceOf(resource: KubernetesResource, pod: string | null): ServiceResource {
   const { path, line, name, namespace, tree } = resource;
   const spec = tree.at('spec');
   const isHeadless = spec.at('clusterIP').text === 'None';

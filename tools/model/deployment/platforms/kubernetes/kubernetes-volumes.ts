@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { type ConfigMaps, entriesOf, type PodTemplate } from './kubernetes-pods.ts';
-import type { Resource } from './manifests.ts';
+import type { KubernetesResource } from './manifests.ts';
 import type { Mount } from '../workload.ts';
 import type { YamlTree } from '../yaml-tree.ts';
 
@@ -8,7 +8,7 @@ import type { YamlTree } from '../yaml-tree.ts';
 export interface MountedText {
   /** Path in the container. */
   readonly target: string;
-  readonly map: Resource;
+  readonly map: KubernetesResource;
   /** Key in the map. */
   readonly name: string;
   /** Identifies the entry across all containers that mount it. */
@@ -55,7 +55,7 @@ export function mountedTexts(container: YamlTree, pods: PodTemplate, maps: Confi
 
 function textsOf(
   volume: YamlTree,
-  user: Resource,
+  user: KubernetesResource,
   maps: ConfigMaps,
 ): (Omit<MountedText, 'target'> & { file: string })[] {
   const projected = volume.at('projected', 'sources').items;
@@ -75,7 +75,7 @@ function textsOf(
   });
 }
 
-export function textId(map: Resource, key: string): string {
+export function textId(map: KubernetesResource, key: string): string {
   return `${map.path}:${map.line}#${key}`;
 }
 

@@ -5,7 +5,7 @@ import type { PodProcess } from './kubernetes-containers.ts';
 import type { PodTemplate } from './kubernetes-pods.ts';
 import { probesOf, publishedPorts, type Services } from './kubernetes-services.ts';
 import { mountsOf } from './kubernetes-volumes.ts';
-import type { Resource } from './manifests.ts';
+import type { KubernetesResource } from './manifests.ts';
 import type { Pods, Service, Workload } from '../workload.ts';
 import type { YamlTree } from '../yaml-tree.ts';
 
@@ -118,7 +118,7 @@ export function memoryOf(container: YamlTree, path: string): Pods['memory'] {
 }
 
 /** Whether an update starts a new pod before the old one stops. Only a Deployment does, unless it disables surge. */
-function overlaps({ kind, tree }: Resource): boolean {
+function overlaps({ kind, tree }: KubernetesResource): boolean {
   const strategy = tree.at('spec', 'strategy');
   const surge = strategy.at('rollingUpdate', 'maxSurge').text;
   return kind === 'Deployment' && strategy.at('type').text !== 'Recreate' && !/^0%?$/.test(surge ?? '');

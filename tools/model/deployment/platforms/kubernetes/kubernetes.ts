@@ -8,7 +8,7 @@ import { Services } from './kubernetes-services.ts';
 import { confOf, scriptTexts, unreadConfigurations, sourceOfEntry } from './kubernetes-settings.ts';
 import { textId } from './kubernetes-volumes.ts';
 import { workloadOf } from './kubernetes-workload.ts';
-import { isHelmValuesFile, isManifest, readManifests, type Resource } from './manifests.ts';
+import { isHelmValuesFile, isManifest, readManifests, type KubernetesResource } from './manifests.ts';
 import { commonText, isOperatorResource, operatedBrokers, operatedServices, operatedWorkload } from './operator.ts';
 import type { SourceReader, FileAccess } from '../reader.ts';
 import type { ReaderResult, FoundConf, FileLocation, Workload } from '../workload.ts';
@@ -82,7 +82,7 @@ function readSet({ folder, resources }: AppliedSet, around: FileAccess): ReaderR
 }
 
 function readOperated(
-  resources: readonly Resource[],
+  resources: readonly KubernetesResource[],
   maps: ConfigMaps,
   services: Services,
   network: string,

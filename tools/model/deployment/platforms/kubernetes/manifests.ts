@@ -3,7 +3,7 @@ import { shellQuoted } from '../../../../base/text/own-command.ts';
 import type { ReaderResult, FileLocation, SourceText } from '../workload.ts';
 import { readYamlTrees, type YamlTree } from '../yaml-tree.ts';
 
-export interface Resource extends FileLocation {
+export interface KubernetesResource extends FileLocation {
   readonly apiVersion: string;
   readonly kind: string;
   readonly name: string;
@@ -33,10 +33,10 @@ export function isHelmValuesFile({ path: file, text }: SourceText): boolean {
 
 /** Parses the manifests into resources. Helm files and invalid YAML are returned in `leftOut`. */
 export function readManifests(files: readonly SourceText[]): {
-  resources: Resource[];
+  resources: KubernetesResource[];
   leftOut: ReaderResult['leftOut'][number][];
 } {
-  const resources: Resource[] = [];
+  const resources: KubernetesResource[] = [];
   const leftOut: ReaderResult['leftOut'][number][] = [];
   const charts = new Set<string>();
   for (const file of files) {
@@ -74,14 +74,14 @@ export function readManifests(files: readonly SourceText[]): {
 const kinds = ['ConfigMap', 'Secret', 'StatefulSet', 'Deployment', 'DaemonSet', 'Pod', 'Service', 'Job'];
 
 /** Reports a kind that differs from a known one only in case or stray characters; null for any other. */
-function misspeltKind({ path: file, kind, tree }: Resource): ReaderResult['leftOut'][number] | null {
+function misspeltKind({ path: file, kind, tree }: KubernetesResource): ReaderResult['leftOut'][number] | null {
   const plain = kind.normalize('NFKC').replace(/\W+$/, '').toLowerCase();
   const meant = kinds.find((known) => known.toLowerCase() === plain);
   if (meant === undefined || meant === kind) return null;
   return { path: file, line: tree.at('kind').line, why: `Kubernetes has no kind ${kind}: write ${meant}` };
 }
 
-function resourcesOf(tree: YamlTree, file: string): Resource[] {
+function resourcesOf(tree: YamlTree, file: string): KubernetesResource[] {
   const kind = tree.at('kind').text ?? '';
   const items = tree.at('items').items;
   if (kind.endsWith('List') && items.length > 0) return items.flatMap((item) => resourcesOf(item, file));
@@ -92,7 +92,10 @@ function resourcesOf(tree: YamlTree, file: string): Resource[] {
   return [{ path: file, line: tree.line, apiVersion, kind, name, namespace: metadata.at('namespace').text, tree }];
 }
 
-export function sameNamespace(a: Pick<Resource, 'namespace'>, b: Pick<Resource, 'namespace'>): boolean {
+export function sameNamespace(
+  a: Pick<KubernetesResource, 'namespace'>,
+  b: Pick<KubernetesResource, 'namespace'>,
+): boolean {
   return a.namespace === null || b.namespace === null || a.namespace === b.namespace;
 }
 

@@ -11,7 +11,7 @@ import { releaseOfImage } from '../image.ts';
 import { publishedPorts, type ServiceResource, type Services } from './kubernetes-services.ts';
 import { isPinned, memoryOf } from './kubernetes-workload.ts';
 import { type ConfigMaps, entriesOf, variablesOf } from './kubernetes-pods.ts';
-import { type Resource, sameNamespace } from './manifests.ts';
+import { type KubernetesResource, sameNamespace } from './manifests.ts';
 import type { FoundConf, Mount, PlacedLine, Workload } from '../workload.ts';
 import type { YamlTree } from '../yaml-tree.ts';
 
@@ -24,16 +24,21 @@ const kinds = new Map<string, { readonly role: Role; readonly label: string; rea
 /** A cap on `size`. A larger value is assumed to be a typo. */
 const groupsMax = 1_000;
 
-export function isOperatorResource({ kind, apiVersion }: Resource): boolean {
+export function isOperatorResource({ kind, apiVersion }: KubernetesResource): boolean {
   return kinds.has(kind) && apiVersion.startsWith('rocketmq.apache.org/');
 }
 
-export function operatedServices(resource: Resource, services: Services): ServiceResource[] {
+export function operatedServices(resource: KubernetesResource, services: Services): ServiceResource[] {
   const { label } = kinds.get(resource.kind)!;
   return services.with([`app=${label}`, `${label}_cr=${resource.name}`], [], resource);
 }
 
-export function operatedWorkload(resource: Resource, maps: ConfigMaps, services: Services, network: string): Workload {
+export function operatedWorkload(
+  resource: KubernetesResource,
+  maps: ConfigMaps,
+  services: Services,
+  network: string,
+): Workload {
   const inFront = operatedServices(resource, services);
   const { kind, path, line, name, namespace, tree } = resource;
   const { role, image: imageKey } = kinds.get(kind)!;
@@ -91,7 +96,7 @@ function storeOf(spec: YamlTree, path: string): Mount[] {
 }
 
 /** The ConfigMap entry that all brokers of the resource start from. */
-export function commonText(broker: Resource, maps: ConfigMaps) {
+export function commonText(broker: KubernetesResource, maps: ConfigMaps) {
   const volume = broker.tree.at('spec', 'volumes').items[0]?.at('configMap');
   const map = volume === undefined ? null : maps.find(volume.at('name').text, 'ConfigMap', broker);
   const item = volume?.at('items').items.find((one) => one.at('path').text === mountedName);
@@ -104,14 +109,14 @@ const mountedName = 'broker-common.conf';
 
 /** The configurations that the operator generates for a Broker resource from the common file. */
 export function operatedBrokers(
-  broker: Resource,
+  broker: KubernetesResource,
   common: {
     readonly path: string;
     readonly within: string | null;
     readonly line?: number;
     readonly pairs: readonly PropertyLine[];
   },
-  resources: readonly Resource[],
+  resources: readonly KubernetesResource[],
   maps: ConfigMaps,
   services: Services,
   network: string,

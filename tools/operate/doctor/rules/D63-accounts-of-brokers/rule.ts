@@ -1,5 +1,5 @@
 import {
-  type AccessControl,
+  type AuthenticationMode,
   accessControlOf,
   signerOf,
   signsRequests,
@@ -11,7 +11,7 @@ import { type ConfiguredGroup, type Deployment, inControllerMode } from '../../.
 import { isFixedMaster, isFixedSlave } from '../../../../model/deployment/fixed-roles.ts';
 import { isIpAddress } from '../../../../model/deployment/host.ts';
 import { diagnosticAt, missingSettingDiagnostic, type Rule, type Diagnostic } from '../../rule.ts';
-import type { AccountsFile } from '../../../../model/deployment/auxiliary-files/auxiliary-file.ts';
+import type { ParsedAccountsFile } from '../../../../model/deployment/auxiliary-files/auxiliary-file.ts';
 
 const credentials = 'innerClientAuthenticationCredentials';
 
@@ -28,7 +28,7 @@ function sidesOf({ replicas }: ConfiguredGroup) {
 
 /** Reports each accounts file whose allow list omits slaves that do not sign their requests. */
 function refusedAddresses(deployment: Deployment): Diagnostic[] {
-  const refused = new Map<AccountsFile, Set<ConfFile>>();
+  const refused = new Map<ParsedAccountsFile, Set<ConfFile>>();
   for (const group of deployment.groups) {
     const { slaves, masters } = sidesOf(group);
     for (const master of masters.filter((broker) => accessControlOf(broker) === 'accounts')) {
@@ -52,7 +52,7 @@ function refusedAddresses(deployment: Deployment): Diagnostic[] {
 }
 
 /** Whether the slave is on an allow list. One with an unknown address is assumed to be on any non-empty list. */
-function isWhite(slave: ConfFile, files: readonly AccountsFile[]): boolean {
+function isWhite(slave: ConfFile, files: readonly ParsedAccountsFile[]): boolean {
   const entries = files.flatMap(({ white }) => white.entries);
   const address = addressOf(slave);
   if (address === null) return entries.length > 0;
@@ -145,7 +145,7 @@ function withoutAccounts({ replicas }: ConfiguredGroup, deployment: Deployment):
   });
 }
 
-const keyOf: Readonly<Record<AccessControl, string>> = {
+const keyOf: Readonly<Record<AuthenticationMode, string>> = {
   accounts: 'aclEnable',
   users: 'authenticationEnabled',
   nothing: 'aclEnable',

@@ -1,7 +1,7 @@
 import { gte } from 'semver';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
-import type { Segments, SizeKey } from '../../../../model/deployment/store/store-facts.ts';
+import type { SegmentFacts, SizeKey } from '../../../../model/deployment/store/store-facts.ts';
 
 /** The size of a consume queue entry. The file size is rounded up to a multiple of it. */
 const entryBytes = 20;
@@ -21,7 +21,7 @@ function sizeOf(broker: ConfFile, key: SizeKey): number {
 function wrongSizes(broker: ConfFile): Diagnostic[] {
   const { store } = broker.facts;
   if (store === undefined || broker.flag('enableDLegerCommitLog')) return [];
-  const sizes = Object.entries(store.sizes) as [SizeKey, Segments][];
+  const sizes = Object.entries(store.sizes) as [SizeKey, SegmentFacts][];
   const wrong = sizes.filter(([key, { bytes }]) => sizeOf(broker, key) !== bytes);
   const [first, ...others] = wrong.toSorted(([a], [b]) => Number(!broker.given(a)) - Number(!broker.given(b)));
   if (first === undefined) return [];

@@ -5,14 +5,14 @@ import { accountsOf } from '../../../../model/deployment/auxiliary-lookup.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
-import type { AccountsFile } from '../../../../model/deployment/auxiliary-files/auxiliary-file.ts';
+import type { ParsedAccountsFile } from '../../../../model/deployment/auxiliary-files/auxiliary-file.ts';
 
 /** The first release that reads unquoted secrets literally, and rejects unknown keys. */
 const strictSince = '5.1.1';
 /** The secret in every distribution's sample file. */
 const samples = new Set(['12345678']);
 
-function findProblems(file: AccountsFile, readers: readonly ConfFile[]): Diagnostic[] {
+function findProblems(file: ParsedAccountsFile, readers: readonly ConfFile[]): Diagnostic[] {
   const diagnostic = (name: string, line: number, text: string) => ({ case: name, file, line, text });
   const isStrict = readers.some(({ version }) => gte(version, strictSince));
   const damage = file.damage ?? (isStrict ? file.strictDamage : null);
@@ -51,7 +51,7 @@ function differing(deployment: Deployment): Diagnostic[] {
   });
 }
 
-function contentOf(files: readonly AccountsFile[]): string {
+function contentOf(files: readonly ParsedAccountsFile[]): string {
   return files
     .flatMap(({ accounts }) => accounts.map(({ all }) => all))
     .sort()
@@ -139,7 +139,7 @@ export const rule: Rule = {
     },
   },
   check: (deployment) => {
-    const readers = new Map<AccountsFile, ConfFile[]>();
+    const readers = new Map<ParsedAccountsFile, ConfFile[]>();
     for (const broker of deployment.brokers.filter((one) => accessControlOf(one) === 'accounts'))
       for (const file of accountsOf(broker, deployment)) {
         const own = readers.get(file);

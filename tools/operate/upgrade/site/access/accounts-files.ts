@@ -3,7 +3,7 @@ import path from 'node:path';
 import { isCoercedByYaml } from '../../../../model/deployment/access-control.ts';
 import { accountsOf } from '../../../../model/deployment/auxiliary-lookup.ts';
 import { readAccounts } from '../../../../model/deployment/auxiliary-files/accounts.ts';
-import type { AccountsFile, AuxiliaryFile } from '../../../../model/deployment/auxiliary-files/auxiliary-file.ts';
+import type { ParsedAccountsFile, AuxiliaryFile } from '../../../../model/deployment/auxiliary-files/auxiliary-file.ts';
 import type { Account } from '../../../../../reference-impl/remoting/types.ts';
 import { SetupError } from '../../../../base/errors.ts';
 import { findNearFile, readUserFile } from '../../plan/find-near-file.ts';
@@ -20,7 +20,7 @@ export function accountsFor(
   { file }: Server,
   auxiliaryFiles: readonly AuxiliaryFile[],
   base: string,
-): readonly AccountsFile[] {
+): readonly ParsedAccountsFile[] {
   const given = accountsOf(file, { auxiliaryFiles });
   const files = given.length > 0 ? given : (findNearFile(file.path, base, (folder) => accountsIn(folder, base)) ?? []);
   for (const { path: name, damage, illegal } of files) {
@@ -31,14 +31,14 @@ export function accountsFor(
   return files;
 }
 
-function accountsIn(folder: string, base: string): AccountsFile[] | null {
+function accountsIn(folder: string, base: string): ParsedAccountsFile[] | null {
   const names = accountsFiles.flatMap((pattern) => globSync(pattern, { cwd: path.resolve(base, folder) }).sort());
   const files = names.map((name) => path.join(folder, name));
   return files.length === 0 ? null : files.map((file) => readAccounts({ path: file, text: readUserFile(file, base) }));
 }
 
 /** Returns the accounts that have full permissions, and the same credentials, in every release. */
-export function adminsIn(files: readonly AccountsFile[]): Account[] {
+export function adminsIn(files: readonly ParsedAccountsFile[]): Account[] {
   const all = files.flatMap(({ accounts }) => accounts);
   return all.flatMap(({ accessKey, secretKey, admin, isBound }, i) => {
     if (accessKey === null || secretKey === null || !admin || isBound) return [];

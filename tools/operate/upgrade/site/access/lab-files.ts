@@ -1,5 +1,5 @@
 import { type Document, isMap, isSeq, parseDocument, Scalar } from 'yaml';
-import type { AccountsFile } from '../../../../model/deployment/auxiliary-files/auxiliary-file.ts';
+import type { ParsedAccountsFile } from '../../../../model/deployment/auxiliary-files/auxiliary-file.ts';
 import type { HomeFiles } from '../../../../lab/access/access-control.ts';
 import type { Account } from '../../../../../reference-impl/remoting/types.ts';
 import type { SettingChange } from '../rewrite.ts';
@@ -15,7 +15,11 @@ const white = 'globalWhiteRemoteAddresses';
  * @param own an admin account to add; null if the lab signs with one of the user's accounts
  * @param hosts the hosts of brokers and controllers
  */
-export function labAccountsFiles(accounts: readonly AccountsFile[], own: Account | null, hosts: readonly string[]) {
+export function labAccountsFiles(
+  accounts: readonly ParsedAccountsFile[],
+  own: Account | null,
+  hosts: readonly string[],
+) {
   const homeFiles: Record<string, string> = {};
   const changes: SettingChange[] = [];
   for (const [i, file] of accounts.entries()) {
@@ -38,7 +42,7 @@ export function labAccountsFiles(accounts: readonly AccountsFile[], own: Account
   return { homeFiles: Object.fromEntries(inHome) as HomeFiles, changes };
 }
 
-function isInFolder({ path: file }: AccountsFile): boolean {
+function isInFolder({ path: file }: ParsedAccountsFile): boolean {
   return /(^|\/)acl\//.test(file);
 }
 

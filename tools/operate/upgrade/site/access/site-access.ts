@@ -6,7 +6,7 @@ import { isOn, type Settings } from '../../../../base/input/settings-file.ts';
 import { settingsOf } from '../../plan/fit.ts';
 import type { SettingChange } from '../rewrite.ts';
 import type { Server } from '../server.ts';
-import type { AccountsFile, AuxiliaryFile } from '../../../../model/deployment/auxiliary-files/auxiliary-file.ts';
+import type { ParsedAccountsFile, AuxiliaryFile } from '../../../../model/deployment/auxiliary-files/auxiliary-file.ts';
 import { accountsFor, adminsIn } from './accounts-files.ts';
 import { labAccountsFiles } from './lab-files.ts';
 import { toolsAccountIn, toolsAccountOf } from './tools-file.ts';
@@ -44,7 +44,7 @@ export interface SiteAccess {
 interface Checking {
   readonly server: Server;
   readonly settings: Settings;
-  readonly accounts: readonly AccountsFile[];
+  readonly accounts: readonly ParsedAccountsFile[];
   readonly hasStore: boolean;
 }
 
