@@ -1,4 +1,4 @@
-import { Account } from './account.ts';
+import { AclAccount } from './account.ts';
 import type { AccountsFile } from './accounts-file.ts';
 import { type HostMatcher, compileAddressPattern } from './white-address.ts';
 
@@ -6,7 +6,7 @@ import { type HostMatcher, compileAddressPattern } from './white-address.ts';
 export class AccountTable {
   /** Access keys that appear in more than one file. */
   readonly repeated: readonly string[];
-  readonly #accounts = new Map<string, { readonly account: Account; readonly path: string }>();
+  readonly #accounts = new Map<string, { readonly account: AclAccount; readonly path: string }>();
   readonly #white: readonly HostMatcher[];
 
   /** @param files keyed by path. For a duplicate access key, the first file wins, and within it the last entry. */
@@ -16,7 +16,7 @@ export class AccountTable {
       for (const entry of accounts) {
         const former = this.#accounts.get(entry.accessKey);
         if (former !== undefined && former.path !== path) repeated.push(entry.accessKey);
-        else this.#accounts.set(entry.accessKey, { account: new Account(entry), path });
+        else this.#accounts.set(entry.accessKey, { account: new AclAccount(entry), path });
       }
     }
     this.repeated = repeated;
@@ -28,7 +28,7 @@ export class AccountTable {
     return this.#accounts.keys();
   }
 
-  find(accessKey: string): Account | null {
+  find(accessKey: string): AclAccount | null {
     return this.#accounts.get(accessKey)?.account ?? null;
   }
 

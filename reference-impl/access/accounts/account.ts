@@ -3,7 +3,7 @@ import type { AccountEntry } from './accounts-file.ts';
 import { type Permission, permissionOf, permissionPair } from './permission.ts';
 import { type HostMatcher, compileAddressPattern } from './white-address.ts';
 
-export class Account {
+export class AclAccount {
   readonly accessKey: string;
   readonly secretKey: string;
   readonly admin: boolean;

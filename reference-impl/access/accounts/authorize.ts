@@ -2,7 +2,7 @@ import type { Release } from '../../base/release.ts';
 import { RequestCode } from '../../remoting/codes.ts';
 import type { RemotingCommand } from '../../remoting/types.ts';
 import { type RequiredPermission, groupPermission, trafficPermissions } from '../required-permissions.ts';
-import type { Account } from './account.ts';
+import type { AclAccount } from './account.ts';
 
 const adminCodes: ReadonlySet<number> = new Set([
   RequestCode.UPDATE_AND_CREATE_TOPIC,
@@ -25,7 +25,7 @@ const replyCodes: ReadonlySet<number> = new Set([RequestCode.SEND_REPLY_MESSAGE,
  * to the cluster's reply topic. Throws BODY_MALFORMED.
  */
 export function missingPermission(
-  account: Account,
+  account: AclAccount,
   request: RemotingCommand,
   release: Release,
   clusterName: string,
