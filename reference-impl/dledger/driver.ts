@@ -3,7 +3,7 @@ import type { Clock, Timer } from '../base/clock.ts';
 import type { Log } from '../base/log.ts';
 import { type Entry, entryHeaderBytes, segmentFillerBytes } from '../raft/entry.ts';
 import type { OutgoingRequest, RaftInput, RaftRequest, RaftResponse } from '../raft/messages.ts';
-import { type AppendRefusal, RaftNode, type RaftStatus, type Ready } from '../raft/node.ts';
+import { type ProposalRefusal, RaftNode, type RaftStatus, type Ready } from '../raft/node.ts';
 import type { RaftOptions } from '../raft/options.ts';
 import type { DurableLog } from './durable-log.ts';
 import { LeadershipTransfer, preferredTransferee, type TransferRequest, type TransferResponse } from './transfer.ts';
@@ -162,7 +162,7 @@ export class RaftDriver {
   }
 
   /** Returns the index and term of the next entry, or the reason why `count` entries cannot be appended now. */
-  next(count: number): { readonly index: number; readonly term: number } | AppendRefusal {
+  next(count: number): { readonly index: number; readonly term: number } | ProposalRefusal {
     if (this.#stopped) return 'NOT_LEADER';
     const index = this.#node.nextIndex(count);
     return typeof index === 'string' ? index : { index, term: this.#node.status.currTerm };

@@ -30,7 +30,7 @@ const commitPauseMs = 1000;
  * Replicates the leader's log to one follower. It finds the last common entry (COMPARE, one entry at a time), makes the
  * follower truncate after it (TRUNCATE), and then pipelines the entries (APPEND).
  */
-export class Dispatcher {
+export class EntryDispatcher {
   /** The highest index up to which the follower's log is known to match the leader's. */
   matchIndex = -1;
   #phase: 'COMPARE' | 'TRUNCATE' | 'APPEND' = 'COMPARE';

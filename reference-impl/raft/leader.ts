@@ -1,4 +1,4 @@
-import { Dispatcher } from './dispatcher.ts';
+import { EntryDispatcher } from './dispatcher.ts';
 import { HeartBeatRound } from './heartbeat.ts';
 import type { RaftLog } from './log.ts';
 import { type PushRequest, RaftCode, type RaftResponse } from './messages.ts';
@@ -16,7 +16,7 @@ export class Leader {
    * existing entry.
    */
   readonly servingIndex: number;
-  readonly #dispatchers = new Map<string, Dispatcher>();
+  readonly #dispatchers = new Map<string, EntryDispatcher>();
   /** Followers that accepted a heartbeat and have not failed a request since. */
   readonly #alive = new Set<string>();
   #round: HeartBeatRound | null = null;
@@ -32,7 +32,8 @@ export class Leader {
     this.#nextHeartBeatMs = nowMs;
     this.#quorumSeenMs = nowMs;
     for (const peer of options.peerIds) {
-      if (peer !== options.selfId) this.#dispatchers.set(peer, new Dispatcher(log, options.timings, outbox.nextSeq));
+      if (peer !== options.selfId)
+        this.#dispatchers.set(peer, new EntryDispatcher(log, options.timings, outbox.nextSeq));
     }
   }
 

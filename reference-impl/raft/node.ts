@@ -55,9 +55,9 @@ export interface RaftStatus {
 }
 
 /** The reason why an append is rejected, named as in `DLedgerResponseCode`. */
-export type AppendRefusal = 'NOT_LEADER' | 'LEADER_PENDING_FULL' | 'LEADER_TRANSFERRING';
+export type ProposalRefusal = 'NOT_LEADER' | 'LEADER_PENDING_FULL' | 'LEADER_TRANSFERRING';
 
-export type Proposal = { readonly firstIndex: number; readonly lastIndex: number } | AppendRefusal;
+export type Proposal = { readonly firstIndex: number; readonly lastIndex: number } | ProposalRefusal;
 
 const pendingMax = 10000;
 const applyBatchMax = 1000;
@@ -140,7 +140,7 @@ export class RaftNode {
   }
 
   /** Returns the index for the next entry, or the reason why `count` entries cannot be appended now. */
-  nextIndex(count: number): number | AppendRefusal {
+  nextIndex(count: number): number | ProposalRefusal {
     if (this.#leader === null) return 'NOT_LEADER';
     if (this.#transferee !== null) return 'LEADER_TRANSFERRING';
     // Entries from earlier terms do not count as pending. Otherwise a long log would block the first entry, which

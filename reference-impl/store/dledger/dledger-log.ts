@@ -13,7 +13,7 @@ import {
 } from '../../dledger/state-file.ts';
 import { type Entry, entryHeaderBytes, entrySize } from '../../raft/entry.ts';
 import type { HardState } from '../../raft/member.ts';
-import type { AppendRefusal } from '../../raft/node.ts';
+import type { ProposalRefusal } from '../../raft/node.ts';
 import type { CommitLog } from '../commit-log/commit-log.ts';
 import type { DLedgerFraming } from './dledger-framing.ts';
 import { DLedgerIndex, indexSegmentBytes } from './dledger-index.ts';
@@ -23,7 +23,7 @@ const scannedSegments = 3;
 
 /** The part of `RaftDriver` that admits new entries and is notified of them. */
 export interface RaftAppender {
-  next(count: number): { readonly index: number; readonly term: number } | AppendRefusal;
+  next(count: number): { readonly index: number; readonly term: number } | ProposalRefusal;
   append(entry: Entry): void;
 }
 
@@ -100,7 +100,7 @@ export class DLedgerLog implements DurableLog {
   }
 
   /** Prepares the index and term for the store's next append. Returns the reason if this member cannot append now. */
-  next(count: number): AppendRefusal | null {
+  next(count: number): ProposalRefusal | null {
     const next = this.#appender?.next(count) ?? 'NOT_LEADER';
     if (typeof next === 'string') return next;
     this.#framing.index = next.index;
