@@ -5,7 +5,7 @@ import { incompleteText, notCheckedLines } from '../operate/doctor/output/not-ch
 import { defaultVersion, readDeployment } from '../model/deployment/read/read-deployment.ts';
 import { renderReleases } from '../operate/doctor/output/render-releases.ts';
 import { withUnresolved } from '../operate/doctor/unresolved-values.ts';
-import { entersControllerMode, inControllerMode } from '../operate/upgrade/plan/in-controller-mode.ts';
+import { entersControllerMode, asControllerModeDeployment } from '../operate/upgrade/plan/in-controller-mode.ts';
 import { SetupError } from '../base/errors.ts';
 import { switchlabCommand } from '../base/text/own-command.ts';
 import { samplePath, userFolder } from '../base/paths/user-folder.ts';
@@ -29,7 +29,7 @@ function releases(paths: readonly string[], { from, goal, hostsByFolder = false,
   const request = { base: userFolder(), paths, versions: [from], hostsByFolder, sample, ...nothing };
   const { deployment, leftOut } = withUnresolved(readDeployment(request));
   const migrates = goal === undefined ? entersControllerMode(deployment) : goal === 'controller-mode';
-  const later = laterReleases(migrates ? inControllerMode(deployment) : deployment, from);
+  const later = laterReleases(migrates ? asControllerModeDeployment(deployment) : deployment, from);
   if (later.length === 0) throw new SetupError(`Switchlab knows no release from ${from} on.`);
   const columns = Math.max(60, process.stdout.isTTY ? process.stdout.columns : 120);
   const skipped = leftOut.length === 0 ? [] : ['', ...notCheckedLines(leftOut), incompleteText(leftOut.length)];

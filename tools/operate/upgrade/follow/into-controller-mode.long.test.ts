@@ -3,7 +3,7 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import type { Machines } from '../testing/stand-ins/machines.fixture.ts';
-import type { Operator } from '../testing/stand-ins/operator.fixture.ts';
+import type { RunbookExecutor } from '../testing/stand-ins/operator.fixture.ts';
 import { onDistributions } from '../testing/stand-ins/samples.fixture.ts';
 import { executeUpgrade } from '../testing/stand-ins/execution.fixture.ts';
 import { copySamples, startFollow, withLocalAddresses } from './followed.fixture.ts';
@@ -14,9 +14,9 @@ import { instructionBlock } from './instruction.ts';
 /** A simulated operator who executes the instructions that `follow` prints. */
 class Follower {
   readonly following: ReturnType<typeof startFollow>;
-  readonly #operator: Operator;
+  readonly #operator: RunbookExecutor;
 
-  constructor(operator: Operator, machines: Machines, printed: string) {
+  constructor(operator: RunbookExecutor, machines: Machines, printed: string) {
     this.#operator = operator;
     this.following = startFollow(machines, withLocalAddresses(readRunbook(printed, printed), machines));
   }

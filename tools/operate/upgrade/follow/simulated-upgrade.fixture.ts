@@ -3,14 +3,18 @@ import { withoutLaunching } from '../../../lab/targets/target.ts';
 import { parseOneTarget } from '../../../lab/targets/targets.ts';
 import { readPlan } from '../../../lab/upgrade/plan-file.ts';
 import { planForServers } from '../testing/planned.fixture.ts';
-import type { Server } from '../site/server.ts';
+import type { DeployedServer } from '../site/server.ts';
 import { type StepsFile, stepsOf } from '../runbook/steps-file.ts';
 import { UpgradeTracker } from './tracker.ts';
 import { initialProgress, type UpgradeProgress } from './progress.ts';
 import { SimulatedCluster } from './simulated-cluster.fixture.ts';
 
 /** Returns the steps of a plan that upgrades these servers from `release` to 5.3.3. */
-export async function runbookFor(servers: readonly Server[], planName: string, release: string): Promise<StepsFile> {
+export async function runbookFor(
+  servers: readonly DeployedServer[],
+  planName: string,
+  release: string,
+): Promise<StepsFile> {
   const [from, to] = [withoutLaunching(parseOneTarget(release)), withoutLaunching(parseOneTarget('5.3.3'))];
   const { script } = await planForServers(servers, planName, to, from);
   return stepsOf({ plan: readPlan(planName), from, to }, script, null);

@@ -5,7 +5,7 @@ import type { Upgrade } from '../plan/fit.ts';
 import { type ConfLines, confLinesAfterPlan, type PlannedFiles } from '../plan/new-files.ts';
 import { isUpgraded } from '../plan/steps-on.ts';
 import { installationOf, launchOf } from '../platforms/launch.ts';
-import type { Server } from '../site/server.ts';
+import type { DeployedServer } from '../site/server.ts';
 import { type GuaranteeDifference, guaranteeDifferences, guaranteesOf } from './guarantees.ts';
 
 /** A guarantee of a broker that differs after the last step. */
@@ -50,7 +50,7 @@ function versionOf({ rocketmq, release }: Target): string {
   return rocketmq ?? (release === 'old' ? '4.9.7' : '5.3.3');
 }
 
-function javaOptionsOf(server: Server): string | null {
+function javaOptionsOf(server: DeployedServer): string | null {
   const launch = launchOf(server);
   const variables =
     server.container?.workload.environment.map(({ key, value }) => [key, value] as const) ??

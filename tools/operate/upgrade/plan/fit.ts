@@ -11,7 +11,7 @@ import {
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import { roleModeOf } from '../../../lab/upgrade/site.ts';
 import { planAddsControllers, missingFiles, whyControllersCannotMove, whyAddedFilesDoNotFit } from '../site/joining.ts';
-import type { Server } from '../site/server.ts';
+import type { DeployedServer } from '../site/server.ts';
 
 export interface PlanFit {
   readonly plan: UpgradePlan;
@@ -24,7 +24,7 @@ export interface PlanFit {
 }
 
 export interface Upgrade {
-  readonly servers: readonly Server[];
+  readonly servers: readonly DeployedServer[];
   readonly from: Target;
   readonly to: Target;
 }
@@ -119,7 +119,7 @@ function releaseMisfit({ start, mayKeepRelease }: UpgradePlan, from: Target, to:
   return `it upgrades to a newer release, but ${which}.`;
 }
 
-function factsOf(servers: readonly Server[], controllersJoin: boolean, from: Target, to: Target): ClusterFacts {
+function factsOf(servers: readonly DeployedServer[], controllersJoin: boolean, from: Target, to: Target): ClusterFacts {
   const count = (joining: boolean) =>
     servers.filter(({ role, joins }) => role === 'controller' && (controllersJoin || joins) === joining).length;
   const namesrvs = servers.filter(({ role }) => role === 'namesrv');
@@ -127,7 +127,7 @@ function factsOf(servers: readonly Server[], controllersJoin: boolean, from: Tar
   const [joining, brokers] = [true, false].map((joins) =>
     servers.filter((server) => server.role === 'broker' && server.joins === joins),
   );
-  const factsOfBroker = ({ name, file }: Server) => brokerFacts(name, settingsOf(file));
+  const factsOfBroker = ({ name, file }: DeployedServer) => brokerFacts(name, settingsOf(file));
   return {
     from,
     to,
@@ -143,6 +143,6 @@ function factsOf(servers: readonly Server[], controllersJoin: boolean, from: Tar
   };
 }
 
-export function settingsOf({ facts }: Server['file']): Settings {
+export function settingsOf({ facts }: DeployedServer['file']): Settings {
   return Object.fromEntries(facts.pairs.map(({ key, value }) => [key, value]));
 }

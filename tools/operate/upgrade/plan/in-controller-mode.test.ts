@@ -5,7 +5,7 @@ import { projectRoot } from '../../../base/paths/project-root.ts';
 import { readDeployment } from '../../../model/deployment/read/read-deployment.ts';
 import { laterReleases } from '../../doctor/releases/better-release.ts';
 import { sampleControllers } from '../testing/samples.fixture.ts';
-import { entersControllerMode, inControllerMode } from './in-controller-mode.ts';
+import { entersControllerMode, asControllerModeDeployment } from './in-controller-mode.ts';
 
 const base = path.join(projectRoot, 'configs/samples');
 const read = (paths: string[], version = '4.9.7') => readDeployment({ base, paths, versions: [version] }).deployment;
@@ -18,7 +18,7 @@ test('controllers that no broker uses yet indicate a migration to controller mod
 
 test('later releases are evaluated for the mode that the cluster will have after the migration', () => {
   const now = read(['production-4.9', ...sampleControllers]);
-  const later = laterReleases(inControllerMode(now), '4.9.7');
+  const later = laterReleases(asControllerModeDeployment(now), '4.9.7');
   const settingsFor = (releases: typeof later) => releases.find(({ version }) => version === '5.5.1')!.settings;
   assert.equal(settingsFor(laterReleases(now, '4.9.7')).minInSyncReplicas, undefined);
   assert.equal(settingsFor(later).minInSyncReplicas, 2);

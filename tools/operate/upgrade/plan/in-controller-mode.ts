@@ -14,7 +14,13 @@ export function entersControllerMode({ controllers, brokers, controllerModeBroke
 const replacedKeys = new Set(['brokerRole', 'brokerId', 'enableDLegerCommitLog', 'enableControllerMode']);
 
 /** The deployment after a migration to controller mode, before a release is chosen: synchronous groups stay synchronous. */
-export function inControllerMode({ files, groups, probes, workloads, auxiliaryFiles }: Deployment): Deployment {
+export function asControllerModeDeployment({
+  files,
+  groups,
+  probes,
+  workloads,
+  auxiliaryFiles,
+}: Deployment): Deployment {
   // With no specific release, settings that only some releases need are not added; they appear as advice instead.
   const targetOf = (release: 'old' | 'new') => ({ ...parseOneTarget(`reference:${release}`), rocketmq: null });
   const migrated = new Map(

@@ -1,14 +1,14 @@
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script.ts';
 import type { SiteMember } from '../../../lab/upgrade/site.ts';
-import type { Server } from '../site/server.ts';
+import type { DeployedServer } from '../site/server.ts';
 import { stepsOn } from './steps-on.ts';
 import { fillSettings } from '../../../lab/upgrade/instructions/placeholders.ts';
 
 export interface PlannedFiles {
   readonly members: readonly SiteMember[];
   readonly script: readonly ScriptStep[];
-  readonly serverOf: (member: SiteMember) => Server | null;
+  readonly serverOf: (member: SiteMember) => DeployedServer | null;
 }
 
 export type ConfLines = ConfFile['facts']['pairs'];

@@ -2,9 +2,9 @@ import type { PlanVerb } from '../../../lab/upgrade/action.ts';
 import type { PlanStep, UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import type { StageSelector, StepSelector } from '../../../lab/upgrade/selectors.ts';
 import type { PlatformContext } from '../platforms/platform.ts';
-import type { Server } from '../site/server.ts';
+import type { DeployedServer } from '../site/server.ts';
 
-type Role = Server['role'];
+type Role = DeployedServer['role'];
 
 /**
  * For each stage selector, the roles whose servers the stage handles one at a time. A NameServer may contain a

@@ -1,6 +1,6 @@
 import { SetupError } from '../../../base/errors.ts';
 import type { PlannedFiles } from './new-files.ts';
-import type { Server } from '../site/server.ts';
+import type { DeployedServer } from '../site/server.ts';
 
 /** Throws `SetupError` when a step stops a server whose pod or container also runs others: the plan's order could not be kept. */
 export function assertStoppedAlone({ members, script, serverOf }: PlannedFiles): void {
@@ -16,13 +16,13 @@ export function assertStoppedAlone({ members, script, serverOf }: PlannedFiles):
 }
 
 /** Equal for the servers of one pod or container. The operator gives each server a pod of its own. */
-function unitOf({ container }: Server): string | null {
+function unitOf({ container }: DeployedServer): string | null {
   if (container === null || container.workload.kind === 'operator') return null;
   const { path, line, pods } = container.workload;
   return JSON.stringify([path, pods === undefined ? line : [pods.namespace, pods.owner], container.name]);
 }
 
-function refusal(step: number, { name, container }: Server, others: readonly Server[]): string {
+function refusal(step: number, { name, container }: DeployedServer, others: readonly DeployedServer[]): string {
   const { path, line, pods } = container!.workload;
   const unit = pods === undefined ? 'container' : 'pod';
   return [

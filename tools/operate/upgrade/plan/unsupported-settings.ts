@@ -4,7 +4,7 @@ import type { Settings } from '../../../base/input/settings-file.ts';
 import { type RefusedSetting, refusedSettings } from '../../../lab/targets/refused-settings.ts';
 import type { Target } from '../../../lab/targets/target.ts';
 import type { Upgrade } from './fit.ts';
-import type { Server } from '../site/server.ts';
+import type { DeployedServer } from '../site/server.ts';
 
 interface Refused {
   readonly file: ConfFile;
@@ -36,7 +36,7 @@ export function assertSettingsSupported(upgrade: Upgrade, overrides: Settings, r
 }
 
 /** Returns a broker's unsupported settings, each key once, with the reason from the first release that rejects it. */
-function refusedOf({ file, joins }: Server, { from, to }: Upgrade, overrides: Settings): Refused[] {
+function refusedOf({ file, joins }: DeployedServer, { from, to }: Upgrade, overrides: Settings): Refused[] {
   const found = (target: Target) => {
     const read = target.rocketmq === null ? file : new ConfFile({ ...file.facts, version: target.rocketmq });
     const valueOf = (key: string) => (overrides[key] === undefined ? read.text(key) : String(overrides[key]));

@@ -1,8 +1,8 @@
 import { shellQuoted } from '../../../base/text/own-command.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
-import type { Server } from '../site/server.ts';
+import type { DeployedServer } from '../site/server.ts';
 
-export function containerNotes({ start, stages }: UpgradePlan, servers: readonly Server[]): string[] {
+export function containerNotes({ start, stages }: UpgradePlan, servers: readonly DeployedServer[]): string[] {
   const own = servers.filter(({ container }) => container !== null);
   const [first] = own.toSorted((a, b) => Number(b.role === 'broker') - Number(a.role === 'broker'));
   if (first === undefined) return [];
@@ -18,7 +18,7 @@ export function containerNotes({ start, stages }: UpgradePlan, servers: readonly
   const kept = verbs.has('keep')
     ? ` A backup made there next to the store is deleted with the container. ${copy}.`
     : '';
-  const isShared = ({ role, container }: Server) =>
+  const isShared = ({ role, container }: DeployedServer) =>
     role === 'broker' && container!.count > 1 && container!.workload.kind === 'kubernetes';
   const elected =
     start.roles === 'elected' ? own.filter((server) => isShared(server) && server.container!.index === 0) : [];

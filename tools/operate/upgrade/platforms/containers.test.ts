@@ -11,12 +11,12 @@ import {
 import { assertRunnableOnOwnServer, runningRelease } from '../site/image-release.ts';
 import { generalRunbookNotes } from '../rehearsal/notes.ts';
 import { type Files, serversIn } from '../testing/planned.fixture.ts';
-import type { Server } from '../site/server.ts';
+import type { DeployedServer } from '../site/server.ts';
 import { command } from '../../../lab/upgrade/instructions/instruction.ts';
 import { commandsAmong, editsAmong, runbookForFiles } from '../testing/cases.fixture.ts';
 import { confPlaceOf } from './platform.ts';
 
-const placesOf = (servers: readonly Server[]) =>
+const placesOf = (servers: readonly DeployedServer[]) =>
   servers.map((server) => {
     const { within, file } = confPlaceOf(server);
     return [server.name, server.address, within === null ? file : `${within} in ${file}`];

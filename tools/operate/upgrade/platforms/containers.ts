@@ -8,7 +8,7 @@ import { SetupError } from '../../../base/errors.ts';
 import { splitList } from '../site/namesrvs.ts';
 
 /** One of the containers that a Compose file or manifest starts from the same configuration. */
-export interface Container {
+export interface ServerContainer {
   readonly workload: Workload;
   /** The name of the pod or service. If a service has several containers, a number is appended. */
   readonly name: string;
@@ -25,7 +25,7 @@ export interface Container {
 /** A deployment in which each container has its own `ConfFile`. */
 export interface ContainerDeployment {
   readonly deployment: Deployment;
-  readonly containerOf: ReadonlyMap<ConfFile, Container>;
+  readonly containerOf: ReadonlyMap<ConfFile, ServerContainer>;
 }
 
 /**
@@ -34,7 +34,7 @@ export interface ContainerDeployment {
  */
 export function splitIntoContainers(deployment: Deployment): ContainerDeployment {
   const referenced = referencedHosts(deployment);
-  const containerOf = new Map<ConfFile, Container>();
+  const containerOf = new Map<ConfFile, ServerContainer>();
   const files = deployment.files.flatMap((file) => {
     const { workload } = file.facts;
     if (workload == null || file.role === 'proxy') return [file];
@@ -49,14 +49,20 @@ export function splitIntoContainers(deployment: Deployment): ContainerDeployment
 }
 
 /** Whether a server's host name resolves only inside its Docker network or Kubernetes cluster. */
-export function hasInternalName({ container, address }: { container: Container | null; address: string }): boolean {
+export function hasInternalName({
+  container,
+  address,
+}: {
+  container: ServerContainer | null;
+  address: string;
+}): boolean {
   if (container === null || container.workload.onHostNetwork) return false;
   const { host } = parseAddress(address);
   return container.workload.docker?.names.includes(host) ?? isOneOf(host, namesOf(container));
 }
 
 /** Returns the NameServer or controller pods that the RocketMQ operator manages. They have no configuration file. */
-export function operatorManagedPods({ workloads }: Deployment, role: 'namesrv' | 'controller'): Container[] {
+export function operatorManagedPods({ workloads }: Deployment, role: 'namesrv' | 'controller'): ServerContainer[] {
   const workload = workloads.find((one) => one.kind === 'operator' && one.role === role);
   if (workload === undefined) return [];
   const { name, replicas: count } = workload;
@@ -65,7 +71,7 @@ export function operatorManagedPods({ workloads }: Deployment, role: 'namesrv' |
   });
 }
 
-function containersOf(workload: Workload, file: ConfFile, referenced: readonly string[]): Container[] {
+function containersOf(workload: Workload, file: ConfFile, referenced: readonly string[]): ServerContainer[] {
   const { name, replicas, pods } = workload;
   const all = pods?.names ?? [];
   // If the pods of one StatefulSet read different configurations, the workload is named after the first pod that reads
@@ -73,7 +79,7 @@ function containersOf(workload: Workload, file: ConfFile, referenced: readonly s
   const first = Math.max(0, all.indexOf(name));
   const count = Math.max(all.length, replicas);
   const machine = givenHost(file.facts);
-  const containers = Array.from({ length: replicas }, (_, i): Container => {
+  const containers = Array.from({ length: replicas }, (_, i): ServerContainer => {
     const index = first + i;
     return { workload, index, count, machine, name: all[index] ?? (replicas === 1 ? name : `${name}-${i + 1}`) };
   });
@@ -117,7 +123,7 @@ function givenHost({ host, workload }: ConfFile['facts']): string | null {
 
 function fileOf(
   { facts }: ConfFile,
-  container: Container,
+  container: ServerContainer,
   referenced: readonly string[],
   deployment: Deployment,
 ): ConfFile {
@@ -146,7 +152,7 @@ function withEachController(pairs: ConfFile['facts']['pairs'], deployment: Deplo
 }
 
 /** Sets `controllerDLegerSelfId` by finding the pod in the peer list, as the start scripts of pods do. */
-function withOwnId({ pairs }: ConfFile['facts'], container: Container): ConfFile['facts']['pairs'] {
+function withOwnId({ pairs }: ConfFile['facts'], container: ServerContainer): ConfFile['facts']['pairs'] {
   const list = pairs.findLast(({ key }) => key === 'controllerDLegerPeers');
   const own = readPeers(list?.value ?? '').peers.find(({ host }) => isOneOf(host, namesOf(container)));
   const key = 'controllerDLegerSelfId';
@@ -156,7 +162,7 @@ function withOwnId({ pairs }: ConfFile['facts'], container: Container): ConfFile
 }
 
 /** Returns the host names by which a container can be reached, starting with the one that is unique to it. */
-function namesOf({ workload, name, count }: Container): string[] {
+function namesOf({ workload, name, count }: ServerContainer): string[] {
   const { pods, docker } = workload;
   const ofPod = pods?.serviceName ? [`${name}.${pods.serviceName}`] : [];
   const services = (pods?.services ?? []).filter(({ pod }) => pod === null || pod === name).map((one) => one.name);
@@ -164,7 +170,7 @@ function namesOf({ workload, name, count }: Container): string[] {
   return [...ofPod, ...(ofPod.length === 0 ? [name] : []), ...services, ...ofDocker, workload.name];
 }
 
-function referencedName(container: Container, referenced: readonly string[]): string | null {
+function referencedName(container: ServerContainer, referenced: readonly string[]): string | null {
   const names = namesOf(container);
   return referenced.find((host) => isOneOf(host, names)) ?? null;
 }

@@ -1,5 +1,5 @@
 import { command, manualWork, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
-import type { Server } from '../site/server.ts';
+import type { DeployedServer } from '../site/server.ts';
 import { isBelow } from '../../../model/deployment/place-on-machine.ts';
 import { installationOf, launchOf } from './launch.ts';
 import { hasAccessControl, type PlatformTask } from './platform.ts';
@@ -13,9 +13,9 @@ const accountFiles = ['plain_acl.yml', 'acl/plain_acl.yml', 'tools.yml'];
  * @param neighbours the servers on the same host
  */
 export function copyConfFolderTask(
-  server: Server,
+  server: DeployedServer,
   homes: { readonly old: string; readonly new: string } | null,
-  neighbours: readonly Server[] = [],
+  neighbours: readonly DeployedServer[] = [],
 ): PlatformTask {
   const run = (...args: string[]) => command(server.machine, args);
   const startScript = `bin/run${server.role === 'broker' ? 'broker' : 'server'}.sh`;
@@ -63,7 +63,7 @@ export function copyConfFolderTask(
   return { kind: 'carry over', parts };
 }
 
-function usesFolder(server: Server, folder: string): boolean {
+function usesFolder(server: DeployedServer, folder: string): boolean {
   const launch = launchOf(server);
   if (launch === null) return false;
   const { home, conf } = installationOf(launch);

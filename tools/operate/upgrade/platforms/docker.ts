@@ -2,7 +2,7 @@ import path from 'node:path';
 import type { ComposeCall } from '../../../model/deployment/platforms/workload.ts';
 import { command, manualWork, type InstructionPart, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import { confPlaceOf, type Platform, type PlatformContext, type PlatformTask } from './platform.ts';
-import type { Server } from '../site/server.ts';
+import type { DeployedServer } from '../site/server.ts';
 import { containerRelease, imageIn, runnableImage } from './release-edits.ts';
 import { resolveUserPath } from '../../../base/paths/user-folder.ts';
 import { hasInternalName } from './containers.ts';
@@ -13,7 +13,7 @@ import { withSharedRelease } from './file-edits.ts';
 const stopSeconds = 120;
 const stopTimeout = String(stopSeconds);
 
-export function dockerPlatform(server: Server, context: PlatformContext): Platform {
+export function dockerPlatform(server: DeployedServer, context: PlatformContext): Platform {
   const { workload } = server.container!;
   const { compose, image: old } = workload.docker!;
   const host = server.machine;
@@ -73,7 +73,7 @@ export function dockerPlatform(server: Server, context: PlatformContext): Platfo
   return withSharedRelease(platform, context.joins ? [] : release.sharing);
 }
 
-export function adminImage({ container }: Server, { to }: PlatformContext): string {
+export function adminImage({ container }: DeployedServer, { to }: PlatformContext): string {
   return runnableImage(imageIn(container!.workload), to);
 }
 
@@ -81,7 +81,7 @@ export function adminImage({ container }: Server, { to }: PlatformContext): stri
  * Returns the command that stops a server gracefully from inside its container; null for a NameServer. The images'
  * first process is a shell that does not forward signals, so without `mqshutdown` the server is killed.
  */
-export function inContainerShutdownCommand({ role }: Server): string[] | null {
+export function inContainerShutdownCommand({ role }: DeployedServer): string[] | null {
   return role === 'namesrv' ? null : ['sh', 'mqshutdown', role];
 }
 
@@ -92,7 +92,7 @@ interface Commands {
   readonly questions: readonly string[];
 }
 
-function composeCommands(server: Server, call: ComposeCall, { joins }: PlatformContext): Commands {
+function composeCommands(server: DeployedServer, call: ComposeCall, { joins }: PlatformContext): Commands {
   const { workload, count } = server.container!;
   const service = workload.name;
   const inside = inContainerShutdownCommand(server);
@@ -163,7 +163,7 @@ function composeCommands(server: Server, call: ComposeCall, { joins }: PlatformC
   };
 }
 
-function runCommands(server: Server, { joins }: PlatformContext): Commands {
+function runCommands(server: DeployedServer, { joins }: PlatformContext): Commands {
   const { name, workload } = server.container!;
   const docker = (args: string[], more = {}) => command(server.machine, ['docker', ...args], more);
   const inside = inContainerShutdownCommand(server);
@@ -185,7 +185,7 @@ function runCommands(server: Server, { joins }: PlatformContext): Commands {
  * Returns the Docker network in which all servers' addresses resolve. A command about one server also needs to reach
  * the NameServers.
  */
-function networkOf({ container, machine }: Server, { servers }: PlatformContext): string {
+function networkOf({ container, machine }: DeployedServer, { servers }: PlatformContext): string {
   const { docker, path: file, onHostNetwork } = container!.workload;
   if (onHostNetwork || !servers.some((other) => other.machine === machine && hasInternalName(other))) return 'host';
   // Compose names a project after its folder.

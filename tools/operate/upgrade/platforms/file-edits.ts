@@ -1,6 +1,6 @@
 import { type FileEdit, type InstructionPart, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import type { Platform } from './platform.ts';
-import type { Server } from '../site/server.ts';
+import type { DeployedServer } from '../site/server.ts';
 import { abridgeChangedLine, omissionMark } from './excerpt.ts';
 
 /** The lines in which two versions of a file differ; none if they are equal. Both have the same number of lines. */
@@ -33,7 +33,7 @@ export function editPartsFor(release: 'old' | 'new', edits: readonly FileEdit[])
   return [...shown, ...(isAbridged ? [note] : [])];
 }
 
-export function othersText(others: readonly Server[]): string {
+export function othersText(others: readonly DeployedServer[]): string {
   return others.length > 3 ? `${others.length} other servers` : others.map(({ name }) => name).join(', ');
 }
 
@@ -41,7 +41,7 @@ export function othersText(others: readonly Server[]): string {
  * Wraps the platform of a server whose release is set in lines shared with other servers. These lines may have been
  * changed for another server, so a start on the old release first changes them back.
  */
-export function withSharedRelease<P extends Platform>(platform: P, others: readonly Server[]): P {
+export function withSharedRelease<P extends Platform>(platform: P, others: readonly DeployedServer[]): P {
   if (others.length === 0) return platform;
   const shared = textPart(
     `These lines also apply to ${othersText(others)}, from their next start on. If you have already changed them, leave them as they are.`,

@@ -1,13 +1,13 @@
 import path from 'node:path';
 import { persistentLocationOf } from '../../../model/deployment/place-on-machine.ts';
 import type { HostPath } from '../../../lab/upgrade/instructions/operations.ts';
-import type { Server } from '../site/server.ts';
+import type { DeployedServer } from '../site/server.ts';
 
 /**
  * Maps a folder in a container to its path on the host. The path is known only for a Docker bind mount without
  * variables.
  */
-export function hostPathOf(folder: string, { container, sources }: Server): HostPath {
+export function hostPathOf(folder: string, { container, sources }: DeployedServer): HostPath {
   const { workload } = container!;
   const kept = persistentLocationOf(folder, workload.mounts);
   const unknown = (where: string): HostPath => ({ path: null, description: where });

@@ -2,11 +2,11 @@ import { gte } from 'semver';
 import { command, type Command, manualWork, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import { type HostServer, withoutStartFile } from '../../../lab/upgrade/instructions/operations.ts';
 import { isBelow } from '../../../model/deployment/place-on-machine.ts';
-import { type Installation, installationOf, type Launch, newHomeOf, withNewReleaseFolder } from './launch.ts';
+import { type Installation, installationOf, type HostLaunch, newHomeOf, withNewReleaseFolder } from './launch.ts';
 import { copyConfFolderTask } from './copy-conf-folder.ts';
 import { confPlaceOf, type Platform, type PlatformContext, type PlatformTask } from './platform.ts';
 import { isLoopback } from '../../../model/deployment/host.ts';
-import type { Server } from '../site/server.ts';
+import type { DeployedServer } from '../site/server.ts';
 import type { Target } from '../../../lab/targets/target.ts';
 import { editBetween, editPartsFor } from './file-edits.ts';
 
@@ -18,19 +18,19 @@ export interface HostPlatform extends Omit<Platform, 'stop' | 'start'> {
   /** Returns the release folder that the files name before or after the switch; null if they do not resolve it. */
   home(isSwitched: boolean): string | null;
   /** Other servers started by the same files. */
-  readonly sharing: readonly Server[];
+  readonly sharing: readonly DeployedServer[];
 }
 
-export function hostServer(server: Server, { servers }: PlatformContext): HostServer {
+export function hostServer(server: DeployedServer, { servers }: PlatformContext): HostServer {
   const { machine, role, address, file } = server;
   const neighbours = onHost(servers, machine).filter((other) => other !== server && other.role === role);
   return { host: machine!, role, address, file: file.path, neighbours: neighbours.map(({ name }) => name) };
 }
 
-const byHost = new WeakMap<readonly Server[], ReadonlyMap<string | null, readonly Server[]>>();
+const byHost = new WeakMap<readonly DeployedServer[], ReadonlyMap<string | null, readonly DeployedServer[]>>();
 
 /** The list is indexed once, so that querying all servers takes linear time. */
-function onHost(servers: readonly Server[], host: string | null): readonly Server[] {
+function onHost(servers: readonly DeployedServer[], host: string | null): readonly DeployedServer[] {
   if (!byHost.has(servers))
     byHost.set(
       servers,
@@ -43,7 +43,7 @@ function onHost(servers: readonly Server[], host: string | null): readonly Serve
 const machineOf = (host: string | null) => (host !== null && isLoopback(host) ? 'localhost' : host);
 
 /** Returns the platform for a server for which only the configuration was given, without a start script or unit. */
-export function unknownPlatform(server: Server, context: PlatformContext): Platform {
+export function unknownPlatform(server: DeployedServer, context: PlatformContext): Platform {
   const operations = withoutStartFile(hostServer(server, context));
   const { joins } = context;
   const copy = manualWork('copy', `Copy ${server.file.path} to this host.`);
@@ -72,7 +72,7 @@ export function unknownPlatform(server: Server, context: PlatformContext): Platf
   };
 }
 
-export function hostPlatform(server: Server, launch: Launch, context: PlatformContext): HostPlatform {
+export function hostPlatform(server: DeployedServer, launch: HostLaunch, context: PlatformContext): HostPlatform {
   const host = server.machine!;
   const { start } = launch;
   const old = installationOf(launch);
@@ -159,7 +159,7 @@ export function hostPlatform(server: Server, launch: Launch, context: PlatformCo
 }
 
 /** The data folders and the configuration of a server, where its files give absolute paths. */
-function usedPaths({ file }: Server, { conf, userHome }: Installation): string[] {
+function usedPaths({ file }: DeployedServer, { conf, userHome }: Installation): string[] {
   const stores = file.facts.pairs.flatMap(({ key, value }) => (/storePath/i.test(key) ? value.split(',') : []));
   return [...stores.map((store) => store.trim()), ...[userHome, conf].flatMap((own) => own ?? [])];
 }
@@ -186,7 +186,7 @@ export function mqadminIn(
 const ignoresJavaHome = ({ rocketmq }: Target) => rocketmq !== null && gte(rocketmq, '5.1.0');
 
 export function installReleaseTask(
-  { machine }: Server,
+  { machine }: DeployedServer,
   home: string | null,
   { from, to }: PlatformContext,
 ): PlatformTask {

@@ -7,7 +7,7 @@ import {
   textPart,
 } from '../../../lab/upgrade/instructions/instruction.ts';
 import { confPlaceOf, type Platform, type PlatformContext, type PlatformTask } from './platform.ts';
-import type { Server } from '../site/server.ts';
+import type { DeployedServer } from '../site/server.ts';
 import type { ServerState } from '../../../lab/upgrade/instructions/operations.ts';
 import { adminImage, inContainerShutdownCommand } from './docker.ts';
 import { containerRelease } from './release-edits.ts';
@@ -19,19 +19,19 @@ import { editBetween, editPartsFor, withSharedRelease } from './file-edits.ts';
 const readyTimeout = '--timeout=10m';
 const defaultGraceSeconds = 30;
 
-export function kubectl({ container }: Server, ...args: string[]): Command {
+export function kubectl({ container }: DeployedServer, ...args: string[]): Command {
   const { namespace } = container!.workload.pods!;
   return command(null, ['kubectl', ...(namespace === null ? [] : ['-n', namespace]), ...args]);
 }
 
 /** A server's ConfigMap may be in a separate file. */
-export function kubectlOnManifests(server: Server, verb: 'apply' | 'diff'): Command {
+export function kubectlOnManifests(server: DeployedServer, verb: 'apply' | 'diff'): Command {
   const { container, file } = server;
   const manifests = new Set([...(/\.ya?ml$/.test(file.path) ? [file.path] : []), container!.workload.path]);
   return kubectl(server, verb, ...[...manifests].flatMap((manifest) => ['-f', manifest]));
 }
 
-export function commonPodPlatform(server: Server, context: PlatformContext) {
+export function commonPodPlatform(server: DeployedServer, context: PlatformContext) {
   const run = ['run', 'mqadmin', '--rm', '-i', '--restart=Never', `--image=${adminImage(server, context)}`];
   return {
     host: null,
@@ -49,13 +49,13 @@ export function commonPodPlatform(server: Server, context: PlatformContext) {
   };
 }
 
-const graceOf = ({ container }: Server) => container!.workload.pods!.graceSeconds ?? defaultGraceSeconds;
+const graceOf = ({ container }: DeployedServer) => container!.workload.pods!.graceSeconds ?? defaultGraceSeconds;
 
 /**
  * Whether the configuration is in a ConfigMap. Any other configuration in a manifest is part of the pod template, so
  * changing it restarts the pods.
  */
-function isInConfigMap(server: Server): boolean {
+function isInConfigMap(server: DeployedServer): boolean {
   const { kind, mounts } = server.container!.workload;
   const isMounted = kind === 'operator' || mounts.some((mount) => mount.kind === 'configuration');
   return isMounted && /^[\w.-]+$/.test(confPlaceOf(server).within ?? '');
@@ -65,7 +65,7 @@ function isInConfigMap(server: Server): boolean {
  * Returns the instruction to copy an edit into the pod's volume. A separate configuration file reaches the pod only
  * through a volume, which applying the manifests does not update.
  */
-function publishConf({ file, hasFile, container }: Server): InstructionPart[] {
+function publishConf({ file, hasFile, container }: DeployedServer): InstructionPart[] {
   if (!hasFile || file.facts.within != null) return [];
   const { command: started, mounts } = container!.workload;
   const conf = programOf(started?.words ?? [])?.conf;
@@ -88,7 +88,7 @@ function publishConf({ file, hasFile, container }: Server): InstructionPart[] {
  * Returns the instruction to shut down the server in a terminating pod. If it were run before the pod terminates,
  * Kubernetes would restart the container.
  */
-export function shutdownPod(server: Server, pod: string, container: string | undefined): InstructionPart[] {
+export function shutdownPod(server: DeployedServer, pod: string, container: string | undefined): InstructionPart[] {
   const inside = inContainerShutdownCommand(server);
   if (inside === null) return [];
   return [
@@ -103,7 +103,7 @@ export function shutdownPod(server: Server, pod: string, container: string | und
  * Returns the operations that restart pods of a multi-pod StatefulSet one by one. Kubernetes recreates a deleted pod
  * with the StatefulSet's current image.
  */
-export function podsOneByOne(server: Server, pods: readonly string[], container: string | undefined) {
+export function podsOneByOne(server: DeployedServer, pods: readonly string[], container: string | undefined) {
   const ready = (pod: string) => [
     textPart(`Wait until Kubernetes has recreated ${pod}. If it is not found yet, repeat the command:`),
     kubectl(server, 'wait', '--for=condition=Ready', readyTimeout, `pod/${pod}`),
@@ -127,7 +127,7 @@ export function podsOneByOne(server: Server, pods: readonly string[], container:
  * @param setImage null if the image does not change
  */
 export function onDeleteTasks(
-  server: Server,
+  server: DeployedServer,
   setImage: ((release: 'old' | 'new') => InstructionPart[]) | null,
 ): PlatformTask[] {
   const { owner } = server.container!.workload.pods!;
@@ -165,7 +165,7 @@ export function onDeleteTasks(
  * Returns the platform for a pod from a manifest. It is stopped by editing `replicas` rather than with `kubectl scale`,
  * so that applying the file for one workload does not restart another that is stopped.
  */
-export function kubernetesPlatform(server: Server, context: PlatformContext): Platform {
+export function kubernetesPlatform(server: DeployedServer, context: PlatformContext): Platform {
   const { workload, name, index, count, standsFor = [name] } = server.container!;
   const { resource, owner, names, container } = workload.pods!;
   const apply = kubectlOnManifests(server, 'apply');
@@ -222,7 +222,7 @@ export function checkImagePullTask(image: string): PlatformTask {
   return { kind: 'install', parts: [manualWork('install', `Make sure that the nodes can pull ${image}.`)] };
 }
 
-function resized({ container, sources }: Server, from: number, to: number): InstructionPart[] {
+function resized({ container, sources }: DeployedServer, from: number, to: number): InstructionPart[] {
   const { size, owner } = container!.workload.pods!;
   const line = sources.get(size.path)?.split('\n')[size.line - 1] ?? '';
   const number = /(?<=^\s*replicas:\s*)\d+/;
@@ -236,7 +236,7 @@ function resized({ container, sources }: Server, from: number, to: number): Inst
  * Returns the task that retains the volume claims of a StatefulSet that would delete them on scale-down. Null for any
  * other workload.
  */
-function retainedClaims(server: Server): { task: PlatformTask; edits: FileEdit[] | null } | null {
+function retainedClaims(server: DeployedServer): { task: PlatformTask; edits: FileEdit[] | null } | null {
   const { deletesClaims: place, owner } = server.container!.workload.pods!;
   if (place === undefined) return null;
   const text = server.sources.get(place.path) ?? '';

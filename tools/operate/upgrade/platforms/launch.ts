@@ -1,5 +1,5 @@
 import path from 'node:path';
-import type { Server } from '../site/server.ts';
+import type { DeployedServer } from '../site/server.ts';
 import type { SourceText, StartCommand } from '../../../model/deployment/platforms/workload.ts';
 import type { Target } from '../../../lab/targets/target.ts';
 import { commandsIn, isSystemdUnit } from '../../../model/deployment/platforms/shell/script-text.ts';
@@ -8,7 +8,7 @@ import { resolveUserPath } from '../../../base/paths/user-folder.ts';
 import { escapeRegExp } from './file-edits.ts';
 import { programOf } from '../../../model/deployment/platforms/program.ts';
 
-export interface Launch {
+export interface HostLaunch {
   readonly start: StartCommand;
   /** The script or unit that contains the start command, followed by the unit's environment files. */
   readonly files: readonly SourceText[];
@@ -31,7 +31,7 @@ export interface Installation {
   readonly variables: ReadonlyMap<string, string>;
 }
 
-export function launchOf({ file, sources }: Server): Launch | null {
+export function launchOf({ file, sources }: DeployedServer): HostLaunch | null {
   const { start } = file.facts;
   const text = start && sources.get(start.path);
   if (start === undefined || text === undefined) return null;
@@ -72,7 +72,7 @@ function instanceOf({ conf }: StartCommand, file: string): string {
 /** System folders shared with other programs, which cannot be the folder of a release. */
 const systemFolders = new Set(['/', '/usr', '/usr/local']);
 
-export function installationOf({ start, files, unit }: Launch): Installation {
+export function installationOf({ start, files, unit }: HostLaunch): Installation {
   const [own, ...others] = files as [SourceText, ...SourceText[]];
   const inherited = others.flatMap(({ path: file, text }) =>
     isSystemdUnit(file) ? (text.match(/(?<=^\s*Environment\s*=).*/gm) ?? []) : text.split('\n'),
@@ -124,7 +124,7 @@ export function installationOf({ start, files, unit }: Launch): Installation {
  * Returns the folder of the start file on its host; null if unknown. The given files may be copies. They count as the
  * originals only if the start command names the configuration by the same path that the user gave.
  */
-export function startFolderOf({ file }: Server, launch: Launch): string | null {
+export function startFolderOf({ file }: DeployedServer, launch: HostLaunch): string | null {
   return installationOf(launch).conf === resolveUserPath(file.path)
     ? path.dirname(resolveUserPath(launch.start.path))
     : null;
@@ -140,7 +140,7 @@ export function newHomeOf(old: string, { rocketmq }: Target): string {
  * Returns the start files edited to use the new release's folder; null if no simple edit achieves that. Each candidate
  * edit is verified by parsing the result again.
  */
-export function withNewReleaseFolder(launch: Launch, old: string, next: string): Launch | null {
+export function withNewReleaseFolder(launch: HostLaunch, old: string, next: string): HostLaunch | null {
   const end = String.raw`(?=/bin\b|/?(?:["'\s;&):]|$))`;
   const versionOf = (home: string) => /\d+\.\d+\.\d+/.exec(path.posix.basename(home))?.[0] ?? home;
   const candidates: readonly (readonly [pattern: string, to: string])[] = [

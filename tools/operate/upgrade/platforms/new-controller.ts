@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { command, manualWork, type InstructionPart, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import { confPlaceOf, type Platform, type PlatformContext } from './platform.ts';
-import type { Server } from '../site/server.ts';
+import type { DeployedServer } from '../site/server.ts';
 import { hostServer, installReleaseTask, mqadminIn } from './host.ts';
 import { installationOf, launchOf, newHomeOf, startFolderOf } from './launch.ts';
 import { isBelow } from '../../../model/deployment/place-on-machine.ts';
@@ -15,7 +15,7 @@ import { shutdownParts, withoutStartFile } from '../../../lab/upgrade/instructio
  * Returns the platform for a new controller that has only a configuration. It gets a unit or script modeled on that of
  * a running server, preferably a NameServer, which needs the same JVM options. Null if no server can serve as a model.
  */
-export function newControllerPlatform(server: Server, context: PlatformContext): Platform | null {
+export function newControllerPlatform(server: DeployedServer, context: PlatformContext): Platform | null {
   const model = server.role === 'controller' ? modelFor(server, context) : undefined;
   if (model === undefined) return null;
   const { launch, installation, other } = model;
@@ -125,8 +125,8 @@ function ownUserHome(ofNamesrv: string, name: string): string {
   return path.posix.join(ofNamesrv, isNamed ? '..' : '.', name);
 }
 
-function modelFor({ machine }: Server, { servers }: PlatformContext) {
-  const rank = (other: Server) => Number(other.role !== 'namesrv') * 2 + Number(other.machine !== machine);
+function modelFor({ machine }: DeployedServer, { servers }: PlatformContext) {
+  const rank = (other: DeployedServer) => Number(other.role !== 'namesrv') * 2 + Number(other.machine !== machine);
   return servers
     .filter(({ joins, role }) => !joins && role !== 'controller')
     .toSorted((a, b) => rank(a) - rank(b))

@@ -1,6 +1,6 @@
 import { manualWork, type InstructionPart, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import type { Platform, PlatformContext, PlatformTask } from './platform.ts';
-import type { Server } from '../site/server.ts';
+import type { DeployedServer } from '../site/server.ts';
 import {
   checkImagePullTask,
   kubectl,
@@ -22,7 +22,7 @@ const containerNames = { namesrv: 'name-service', controller: 'controller', brok
  * for all NameServers and one for all controllers. Afterwards it changes neither their images nor the size of a
  * broker's StatefulSet.
  */
-export function operatorPlatform(server: Server, context: PlatformContext): Platform {
+export function operatorPlatform(server: DeployedServer, context: PlatformContext): Platform {
   const { role } = server;
   const [set, pod] = setAndPod(server);
   const container = containerNames[role];
@@ -68,7 +68,7 @@ export function operatorPlatform(server: Server, context: PlatformContext): Plat
   };
 }
 
-function setAndPod({ role, container, file }: Server): [set: string, pod: string] {
+function setAndPod({ role, container, file }: DeployedServer): [set: string, pod: string] {
   const { workload, index } = container!;
   const { owner } = workload.pods!;
   if (role !== 'broker') return [owner, `${owner}-${index}`];
@@ -82,7 +82,7 @@ function setAndPod({ role, container, file }: Server): [set: string, pod: string
  * Updates `NAMESRV_ADDR`, because the NameServers' addresses may have changed since the operator created the
  * StatefulSet.
  */
-function setNamesrvs(server: Server, set: string, { servers }: PlatformContext): InstructionPart[] {
+function setNamesrvs(server: DeployedServer, set: string, { servers }: PlatformContext): InstructionPart[] {
   if (server.file.text('namesrvAddr') !== '') return [];
   const addresses = servers.filter(({ role }) => role === 'namesrv').map(({ address }) => address);
   return [kubectl(server, 'set', 'env', `statefulset/${set}`, `NAMESRV_ADDR=${addresses.join(';')}`)];

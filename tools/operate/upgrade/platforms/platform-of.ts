@@ -1,5 +1,5 @@
 import type { Platform, PlatformContext } from './platform.ts';
-import type { Server } from '../site/server.ts';
+import type { DeployedServer } from '../site/server.ts';
 import { dockerPlatform } from './docker.ts';
 import { hostPathOf } from './host-paths.ts';
 import { kubernetesPlatform } from './kubernetes.ts';
@@ -12,12 +12,12 @@ import { unknownPlatform } from './host.ts';
 import { withSharedConf } from './shared-conf.ts';
 import { withHostPlaceholders } from './unknown-host.ts';
 
-export function platformOf(server: Server, context: PlatformContext): Platform {
+export function platformOf(server: DeployedServer, context: PlatformContext): Platform {
   const { servers } = context;
   return withHostPlaceholders(withSharedConf(byStartFiles(server, context), server, servers), server, servers);
 }
 
-function byStartFiles(server: Server, context: PlatformContext): Platform {
+function byStartFiles(server: DeployedServer, context: PlatformContext): Platform {
   const { workload } = server.container ?? {};
   if (workload !== undefined) {
     const ofPods = workload.kind === 'operator' ? operatorPlatform : kubernetesPlatform;

@@ -1,6 +1,6 @@
 import type { ConfPlace, PlatformOperations } from '../../../lab/upgrade/instructions/operations.ts';
 import type { FileEdit, Instruction, InstructionPart } from '../../../lab/upgrade/instructions/instruction.ts';
-import type { Server } from '../site/server.ts';
+import type { DeployedServer } from '../site/server.ts';
 import type { SiteMember } from '../../../lab/upgrade/site.ts';
 import type { Target } from '../../../lab/targets/target.ts';
 import { isOn } from '../../../base/input/settings-file.ts';
@@ -59,16 +59,16 @@ export interface PlatformContext {
   readonly isConfiguredOneByOne: boolean;
   /** The plan stops several servers of this role at once. */
   readonly isStoppedTogether: boolean;
-  readonly servers: readonly Server[];
+  readonly servers: readonly DeployedServer[];
 }
 
-export function hasAccessControl({ file }: Server): boolean {
+export function hasAccessControl({ file }: DeployedServer): boolean {
   return file.facts.pairs.some(
     ({ key, value }) => /^(aclEnable|authenticationEnabled)$/.test(key) && isOn(value.trim()),
   );
 }
 
-export function confPlaceOf({ file, container }: Server, pathOnHost: string | null = null): ConfPlace {
+export function confPlaceOf({ file, container }: DeployedServer, pathOnHost: string | null = null): ConfPlace {
   const { within = null, start } = file.facts;
   const { docker, pods } = container?.workload ?? {};
   const isText =

@@ -6,7 +6,7 @@ import {
 } from '../../../lab/upgrade/instructions/instruction.ts';
 import type { FileLocation, Workload } from '../../../model/deployment/platforms/workload.ts';
 import { hasAccessControl, type PlatformContext } from './platform.ts';
-import type { Server } from '../site/server.ts';
+import type { DeployedServer } from '../site/server.ts';
 import type { Target } from '../../../lab/targets/target.ts';
 import { maskSecrets } from '../../../base/secrets.ts';
 import { editBetween, editPartsFor, escapeRegExp } from './file-edits.ts';
@@ -35,10 +35,10 @@ export interface ContainerRelease {
   readonly questions: readonly string[];
   switchTo(release: 'old' | 'new'): InstructionPart[];
   /** Servers of other services or workloads whose image is set on the same line. */
-  readonly sharing: readonly Server[];
+  readonly sharing: readonly DeployedServer[];
 }
 
-export function containerRelease(server: Server, { to, servers }: PlatformContext): ContainerRelease {
+export function containerRelease(server: DeployedServer, { to, servers }: PlatformContext): ContainerRelease {
   const { workload } = server.container!;
   const [old, place] = [imageIn(workload), workload.imageAt ?? workload];
   const image = imageOf(old, to);
@@ -94,7 +94,7 @@ interface Replacement extends FileLocation {
 }
 
 /** Returns the paths to change with the image, which has RocketMQ in a folder named after the release. */
-function movedPaths({ container, file }: Server, { rocketmq }: Target): Replacement[] {
+function movedPaths({ container, file }: DeployedServer, { rocketmq }: Target): Replacement[] {
   if (rocketmq === null) return [];
   const { path: own, mounts, command: started, environment } = container!.workload;
   const stores = file.facts.pairs.filter(({ key }) => /storePath/i.test(key)).map(({ value }) => value.trim());
@@ -117,7 +117,7 @@ function movedPaths({ container, file }: Server, { rocketmq }: Target): Replacem
  * Converts replacements to line edits; the first replacement must be the image. Returns null if a text does not appear
  * literally in its file because a variable supplies it.
  */
-function lineEdits({ sources }: Server, replacements: readonly Replacement[]): FileEdit[] | null {
+function lineEdits({ sources }: DeployedServer, replacements: readonly Replacement[]): FileEdit[] | null {
   const edited = new Map<string, string[]>();
   for (const [i, { path: file, line, from, to }] of replacements.entries()) {
     const original = sources.get(file)?.split('\n') ?? [];

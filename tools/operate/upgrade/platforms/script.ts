@@ -1,15 +1,15 @@
 import path from 'node:path';
-import { installationOf, type Launch, startFolderOf } from './launch.ts';
+import { installationOf, type HostLaunch, startFolderOf } from './launch.ts';
 import { command, manualWork, type InstructionPart, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import type { FileLocation } from '../../../model/deployment/platforms/workload.ts';
 import type { Platform, PlatformContext } from './platform.ts';
-import type { Server } from '../site/server.ts';
+import type { DeployedServer } from '../site/server.ts';
 import { hostPlatform, hostServer } from './host.ts';
 import { isWindowsScript } from '../../../model/deployment/platforms/shell/script-text.ts';
 import { shutdownParts } from '../../../lab/upgrade/instructions/operations.ts';
 import { withSharedRelease } from './file-edits.ts';
 
-export function scriptPlatform(server: Server, launch: Launch, context: PlatformContext): Platform {
+export function scriptPlatform(server: DeployedServer, launch: HostLaunch, context: PlatformContext): Platform {
   const base = hostPlatform(server, launch, context);
   const setsHome = installationOf(launch).variables.has('ROCKETMQ_HOME');
   const folder = startFolderOf(server, launch);
@@ -34,7 +34,7 @@ export function scriptPlatform(server: Server, launch: Launch, context: Platform
  * @param folder the script's folder on its host; null if unknown
  */
 export function startByScript(
-  server: Server,
+  server: DeployedServer,
   start: FileLocation,
   env: Record<string, string>,
   folder: string | null = null,

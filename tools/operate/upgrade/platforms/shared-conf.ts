@@ -1,5 +1,5 @@
 import { textPart } from '../../../lab/upgrade/instructions/instruction.ts';
-import type { Server } from '../site/server.ts';
+import type { DeployedServer } from '../site/server.ts';
 import { isGeneratedFromTemplate, serversSharingConf } from '../site/shared-conf.ts';
 import { othersText } from './file-edits.ts';
 import type { Platform } from './platform.ts';
@@ -8,7 +8,11 @@ import type { Platform } from './platform.ts';
  * Adds warnings to the platform of a server whose configuration comes from a template, or from a file shared with other
  * servers.
  */
-export function withSharedConf(platform: Platform, server: Server, servers: readonly Server[]): Platform {
+export function withSharedConf(
+  platform: Platform,
+  server: DeployedServer,
+  servers: readonly DeployedServer[],
+): Platform {
   if (isGeneratedFromTemplate(server)) {
     const file = server.file.path;
     const question = `Who updates the template ${file}? The steps edit the file that it generated on each host, and the next run of the playbook undoes that. Do not run the playbook until the template and the inventory generate the new settings for every host.`;

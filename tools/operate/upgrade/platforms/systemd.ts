@@ -1,14 +1,14 @@
 import path from 'node:path';
-import { type Launch, launchOf } from './launch.ts';
+import { type HostLaunch, launchOf } from './launch.ts';
 import type { Platform, PlatformContext } from './platform.ts';
-import type { Server } from '../site/server.ts';
+import type { DeployedServer } from '../site/server.ts';
 import { command, manualWork, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import { editBetween, editPartsFor, withSharedRelease } from './file-edits.ts';
 import { hostPlatform, hostServer } from './host.ts';
 import { stopSecondsOf, withRaisedStopLimit } from './unit-stop-limit.ts';
 
 /** The server is stopped with `systemctl`, because systemd would restart it after `mqshutdown`. */
-export function systemdPlatform(server: Server, given: Launch, context: PlatformContext): Platform {
+export function systemdPlatform(server: DeployedServer, given: HostLaunch, context: PlatformContext): Platform {
   const { neighbours, host } = hostServer(server, context);
   const unit = given.unit!;
   // mqshutdown stops every server of a role on its host. Without ExecStop, systemd signals only the processes of the unit.

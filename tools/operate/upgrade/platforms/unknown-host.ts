@@ -1,15 +1,19 @@
 import { parseAddress } from '../../../model/deployment/host.ts';
 import { shellQuoted } from '../../../base/text/own-command.ts';
 import type { Platform } from './platform.ts';
-import type { Server } from '../site/server.ts';
+import type { DeployedServer } from '../site/server.ts';
 
-const withoutHost = new WeakMap<readonly Server[], readonly Server[]>();
+const withoutHost = new WeakMap<readonly DeployedServer[], readonly DeployedServer[]>();
 
 /**
  * Puts a placeholder into commands for each broker whose host no file names. Such a broker has its own name as host,
  * which could resolve to any machine.
  */
-export function withHostPlaceholders(platform: Platform, server: Server, servers: readonly Server[]): Platform {
+export function withHostPlaceholders(
+  platform: Platform,
+  server: DeployedServer,
+  servers: readonly DeployedServer[],
+): Platform {
   // Filtered once, so that a cluster whose hosts are known takes linear time.
   if (!withoutHost.has(servers))
     withoutHost.set(

@@ -1,10 +1,10 @@
 import { normalizedAddress } from '../../../model/deployment/host.ts';
 import { type LabAddresses, nextPort, peerAddress } from '../site/lab-addresses.ts';
-import type { Server } from '../site/server.ts';
+import type { DeployedServer } from '../site/server.ts';
 import { splitList } from '../site/namesrvs.ts';
 
 export interface UserPathsOptions {
-  readonly servers: readonly Server[];
+  readonly servers: readonly DeployedServer[];
   readonly addresses: LabAddresses;
   /** The folder that contains the home folders of the rehearsal's processes. */
   readonly folder: string;
@@ -36,7 +36,7 @@ export function userPathTranslator({
       .replaceAll(/127\.0\.0\.1:\d+/g, (address) => users.get(address) ?? 'a port of the rehearsal');
 }
 
-function addressesOf({ role, address, controllerAddress, file }: Server): string[] {
+function addressesOf({ role, address, controllerAddress, file }: DeployedServer): string[] {
   const peers = role === 'broker' && file.flag('enableDLegerCommitLog') ? splitList(file.text('dLegerPeers')) : [];
   return [address, ...(controllerAddress === null ? [] : [controllerAddress]), ...peers.map(peerAddress)];
 }

@@ -4,7 +4,7 @@ import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import { containerNotes } from '../platforms/container-notes.ts';
 import type { Upgrade } from '../plan/fit.ts';
 import { liveSettingsNotes } from '../site/live-settings.ts';
-import type { Server } from '../site/server.ts';
+import type { DeployedServer } from '../site/server.ts';
 import { launchOf } from '../platforms/launch.ts';
 
 /**
@@ -42,7 +42,7 @@ export function notRehearsedNotes({ servers, from, to }: Upgrade): string[] {
   );
 }
 
-function withoutFiles(servers: readonly Server[]): string[] {
+function withoutFiles(servers: readonly DeployedServer[]): string[] {
   const unfiled = Map.groupBy(
     servers.filter(({ hasFile, container }) => !hasFile && container === null),
     ({ role }) => role,
@@ -59,7 +59,7 @@ function withoutFiles(servers: readonly Server[]): string[] {
  * Warns about non-ASCII names: RocketMQ reads files as ISO-8859-1, so it sees different characters in a name written in
  * UTF-8 or GBK.
  */
-function misreadNames(servers: readonly Server[]): string[] {
+function misreadNames(servers: readonly DeployedServer[]): string[] {
   const values = servers.flatMap(({ file }) =>
     ['brokerName', 'storePathRootDir', 'controllerStorePath'].flatMap((key) => file.given(key)?.value.trim() ?? []),
   );
@@ -71,7 +71,7 @@ function misreadNames(servers: readonly Server[]): string[] {
       ];
 }
 
-function onMachines(servers: readonly Server[]): string[] {
+function onMachines(servers: readonly DeployedServer[]): string[] {
   return servers.some((server) => server.container === null && (launchOf(server)?.unit ?? null) === null)
     ? [
         'Start each server as the user who ran it before. A different user has a different home folder, and changes the owner of store files.',

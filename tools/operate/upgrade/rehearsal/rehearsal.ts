@@ -22,7 +22,7 @@ import { compareOriginalLog, type OriginalLogComparison } from '../stores/origin
 import { type PendingOutcome, awaitPendingOutcome } from '../stores/pending-outcome.ts';
 import type { SettingChange } from '../site/rewrite.ts';
 import type { AuxiliaryFile } from '../../../model/deployment/auxiliary-files/auxiliary-file.ts';
-import type { Server } from '../site/server.ts';
+import type { DeployedServer } from '../site/server.ts';
 import { doctorNotes, type UserFiles } from './doctor-notes.ts';
 import { checkUserStores, copyUserStores } from '../stores/user-stores.ts';
 import { prepareUserSite, type UserSite } from '../site/user-site.ts';
@@ -31,13 +31,13 @@ import { type FailoverTrial, runFailoverTrial, synchronousGroups } from '../guar
 import { createScratch, removeOwnedAsync } from '../../../lab/machine/ownership.ts';
 
 export interface RehearsalOptions {
-  readonly servers: readonly Server[];
+  readonly servers: readonly DeployedServer[];
   readonly plan: UpgradePlan;
   readonly from: Target;
   readonly to: Target;
   readonly profile: string;
   readonly seed: number;
-  readonly stores: ReadonlyMap<Server, string>;
+  readonly stores: ReadonlyMap<DeployedServer, string>;
   /** Scratch folder for the copies; removed at the end. */
   readonly folder: string;
   readonly evidenceFolder: string;
@@ -119,7 +119,7 @@ export class Rehearsal implements AsyncDisposable {
     return new Rehearsal(options, userSite, resources.move(), tls.notes);
   }
 
-  get changes(): ReadonlyMap<Server, readonly SettingChange[]> {
+  get changes(): ReadonlyMap<DeployedServer, readonly SettingChange[]> {
     return this.#userSite.changes;
   }
 

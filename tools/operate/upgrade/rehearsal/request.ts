@@ -5,7 +5,7 @@ import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { type HeldFolder, holdResults } from '../../../lab/machine/held-folder.ts';
 import { ownServerNoticeOf } from './own-server.ts';
 import type { RehearsalOptions } from './rehearsal.ts';
-import type { Server } from '../site/server.ts';
+import type { DeployedServer } from '../site/server.ts';
 import { SetupError } from '../../../base/errors.ts';
 import { withoutLaunching, type Target } from '../../../lab/targets/target.ts';
 import { assertCommitLogPathKept } from '../plan/commit-log-path.ts';
@@ -184,7 +184,11 @@ function filesOf(paths: readonly string[], base: string): Set<string> {
   return new Set(deployment.files.map((file) => file.path));
 }
 
-function storesOf(texts: readonly string[], servers: readonly Server[], base: string): Map<Server, string> {
+function storesOf(
+  texts: readonly string[],
+  servers: readonly DeployedServer[],
+  base: string,
+): Map<DeployedServer, string> {
   // Containers are identified by name, because several may have their configurations in one file.
   const named = new Map(
     servers.map((server) => [

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { PlanEvent } from '../../../lab/upgrade/plan-runner.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script.ts';
-import type { Server } from '../site/server.ts';
+import type { DeployedServer } from '../site/server.ts';
 import { changesSummary, changesText, eventText, stepsText } from './terminal.ts';
 import { textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 
@@ -43,7 +43,7 @@ test('progress events are not printed, but completed and failed steps are', () =
 });
 
 test("the list of changed lines abbreviates the scratch folder's path", () => {
-  const server = { file: { path: 'conf/b0.conf' } } as Server;
+  const server = { file: { path: 'conf/b0.conf' } } as DeployedServer;
   const change = { key: 'storePathRootDir', line: 4, from: '/data', to: '/tmp/site-1/b0/files/data' };
   const changes = new Map([[server, [change, { key: 'bindAddress', line: null, from: null, to: '127.0.0.1' }]]]);
   const text = changesText(changes, '/tmp/site-1');

@@ -6,7 +6,7 @@ import type { ScriptStep } from '../../../lab/upgrade/script.ts';
 import { displayText } from '../runbook/display-text.ts';
 import type { SettingChange } from '../site/rewrite.ts';
 import { stageTitle } from '../runbook/runbook.ts';
-import type { Server } from '../site/server.ts';
+import type { DeployedServer } from '../site/server.ts';
 import { instructionLines } from '../runbook/instruction-text.ts';
 
 export function stepText(
@@ -46,7 +46,7 @@ export function eventText(event: PlanEvent, total: number): string | null {
  * Lists the lines that the rehearsal changed in the copies of the user's files.
  * @param folder the folder of the copies, which is printed once and then abbreviated
  */
-export function changesText(changes: ReadonlyMap<Server, readonly SettingChange[]>, folder: string): string {
+export function changesText(changes: ReadonlyMap<DeployedServer, readonly SettingChange[]>, folder: string): string {
   const short = (value: string) => value.replaceAll(folder + path.sep, '…/');
   const files = [...changes].map(([{ file }, made]) => {
     const lines = made.map(({ key, line, from, to }) => {
@@ -59,7 +59,7 @@ export function changesText(changes: ReadonlyMap<Server, readonly SettingChange[
   return `The rehearsal changed only these lines in the copies of your files (… stands for ${folder}):\n${files.join('\n')}`;
 }
 
-export function changesSummary(changes: ReadonlyMap<Server, readonly SettingChange[]>): string {
+export function changesSummary(changes: ReadonlyMap<DeployedServer, readonly SettingChange[]>): string {
   const count = [...changes.values()].reduce((sum, made) => sum + made.length, 0);
   return `In the copies of your files, ${count} lines were changed to use local addresses, ports and folders; --changes lists them.`;
 }

@@ -19,7 +19,7 @@ import { type ClusterCondition, evaluate, sourcesOf } from '../../../model/clust
 import { CheckRunner, type CheckedGroup } from './testing/check-runner.fixture.ts';
 import { testUserName } from './testing/expectations.fixture.ts';
 import { type PrintedCheck, printedChecks, checkedReleases } from './testing/printed-checks.fixture.ts';
-import { type Mqadmin, stockMqadmin } from './testing/stock-mqadmin.fixture.ts';
+import { type StockMqadmin, stockMqadmin } from './testing/stock-mqadmin.fixture.ts';
 import { skipWithout } from '../../../lab/machine/needs.fixture.ts';
 
 const skip = await skipWithout('java', 'javac', 'mvn');
@@ -40,7 +40,7 @@ for (const release of checkedReleases)
     await using links = await startLinkServer({ runFolder: folder.path });
     await using cluster = await prepareCluster(release, checks, links.url, folder.path);
     await using tools = new AsyncDisposableStack();
-    const mqadmins = new Map<string, Mqadmin[]>();
+    const mqadmins = new Map<string, StockMqadmin[]>();
     for (const version of new Set(checks.map(({ mqadmin }) => mqadmin))) {
       const launch = async () => tools.use(await stockMqadmin(version, cluster, folder.path));
       // A 5.x command waits 3 s for its client to shut down, so two instances run in parallel.

@@ -2,7 +2,7 @@ import path from 'node:path';
 import { isBelow, persistentLocationOf } from '../../../model/deployment/place-on-machine.ts';
 import { isConfiguredMaster, operationsOf } from '../../../lab/upgrade/site.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
-import type { Server } from '../site/server.ts';
+import type { DeployedServer } from '../site/server.ts';
 import { isUpgraded, stepsOn } from '../plan/steps-on.ts';
 import { command, type Instruction, manualWork, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import { hostPathOf } from '../platforms/host-paths.ts';
@@ -21,7 +21,7 @@ export function dataLossDangers(files: PlannedFiles): string[] {
   ];
 }
 
-const foldersOf: Readonly<Record<Server['role'], readonly string[]>> = {
+const foldersOf: Readonly<Record<DeployedServer['role'], readonly string[]>> = {
   namesrv: ['controllerStorePath'],
   controller: ['controllerStorePath'],
   broker: ['storePathRootDir', 'storePathCommitLog'],
@@ -115,7 +115,7 @@ export function backupInstructions(files: PlannedFiles): Instruction[] {
   });
 }
 
-function placeOf(folder: string, server: Server): string {
+function placeOf(folder: string, server: DeployedServer): string {
   if (server.container === null) return folder;
   const { path: onHost, description } = hostPathOf(folder, server);
   return onHost === null ? `${folder} in the container, ${description}` : description;

@@ -2,12 +2,12 @@ import path from 'node:path';
 import type { SiteMember } from '../../../lab/upgrade/site.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
 import { stepsOn } from '../plan/steps-on.ts';
-import type { Server } from '../site/server.ts';
+import type { DeployedServer } from '../site/server.ts';
 
 /** A server that has a store and is affected by the plan's steps. */
 export interface StoreOwner {
   readonly member: SiteMember;
-  readonly server: Server;
+  readonly server: DeployedServer;
   readonly store: string;
 }
 
@@ -26,7 +26,7 @@ export function dataFolders({ server, store }: StoreOwner): string[] {
   return [store, ...logFolders(server), ...others].map((folder) => path.posix.normalize(folder));
 }
 
-export function logFolders({ file, role }: Server): string[] {
+export function logFolders({ file, role }: DeployedServer): string[] {
   return role === 'broker' ? foldersIn(file.given('storePathCommitLog')?.value) : [];
 }
 

@@ -2,7 +2,7 @@ import { ConfFile } from '../../../model/deployment/conf-file.ts';
 import type { Upgrade } from '../plan/fit.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
 import { isUpgraded } from '../plan/steps-on.ts';
-import type { Server } from '../site/server.ts';
+import type { DeployedServer } from '../site/server.ts';
 
 /**
  * Warns about proxies inside brokers that would lose their access control, because the new release ignores `enableACL`.
@@ -23,7 +23,7 @@ export function unprotectedProxyDangers(
   ];
 }
 
-function hasProxy(server: Server | null): boolean {
+function hasProxy(server: DeployedServer | null): boolean {
   const start =
     server?.container?.workload.command?.words.join(' ') ?? server?.sources.get(server.file.facts.start?.path ?? '');
   return server?.role === 'broker' && start?.includes('--enable-proxy') === true;

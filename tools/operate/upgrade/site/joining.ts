@@ -1,7 +1,7 @@
 import { parseAddress, normalizedHost } from '../../../model/deployment/host.ts';
 import { SetupError } from '../../../base/errors.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
-import type { Server } from './server.ts';
+import type { DeployedServer } from './server.ts';
 
 /** The files of servers that the upgrade adds, and the running group that each added group replaces. */
 export interface AddedServers {
@@ -42,7 +42,7 @@ export function groupReplacedBy(added: string, running: readonly string[], { rep
  * Describes the files that the plan needs for added servers but did not get, with the option to pass them; null if none
  * is missing.
  */
-export function missingFiles({ start }: UpgradePlan, servers: readonly Server[]): string | null {
+export function missingFiles({ start }: UpgradePlan, servers: readonly DeployedServer[]): string | null {
   if (start.groupsJoin && !added(servers, 'broker'))
     return "the configuration files of the new groups' brokers: --add <files>";
   if (start.controllersJoin && !added(servers, 'controller'))
@@ -50,7 +50,7 @@ export function missingFiles({ start }: UpgradePlan, servers: readonly Server[])
   return null;
 }
 
-export function whyAddedFilesDoNotFit(plan: UpgradePlan, servers: readonly Server[]): string | null {
+export function whyAddedFilesDoNotFit(plan: UpgradePlan, servers: readonly DeployedServer[]): string | null {
   const { groupsJoin, controllersJoin } = plan.start;
   const unwanted =
     (groupsJoin ? undefined : added(servers, 'broker')) ??
@@ -59,12 +59,12 @@ export function whyAddedFilesDoNotFit(plan: UpgradePlan, servers: readonly Serve
   return unwanted === undefined ? null : `it adds no ${unwanted.role}, but --add specifies ${unwanted.name}.`;
 }
 
-function added(servers: readonly Server[], role: Server['role']): Server | undefined {
+function added(servers: readonly DeployedServer[], role: DeployedServer['role']): DeployedServer | undefined {
   return servers.find((server) => server.joins && server.role === role);
 }
 
 /** For a plan that moves controllers into NameServers, returns why that is impossible; otherwise null. */
-export function whyControllersCannotMove({ start }: UpgradePlan, servers: readonly Server[]): string | null {
+export function whyControllersCannotMove({ start }: UpgradePlan, servers: readonly DeployedServer[]): string | null {
   if (!start.controllersMove || start.controllers !== 'apart') return null;
   const homes = namesrvsForControllers(servers);
   const homeless = servers.find((server) => server.role === 'controller' && !homes.has(server));
@@ -74,11 +74,11 @@ export function whyControllersCannotMove({ start }: UpgradePlan, servers: readon
 }
 
 /** Maps each controller to a NameServer on its host that it can move into. Controllers without one are omitted. */
-export function namesrvsForControllers(servers: readonly Server[]): Map<Server, Server> {
+export function namesrvsForControllers(servers: readonly DeployedServer[]): Map<DeployedServer, DeployedServer> {
   const free = new Set(
     servers.filter(({ role, controllerAddress }) => role === 'namesrv' && controllerAddress === null),
   );
-  const homes = new Map<Server, Server>();
+  const homes = new Map<DeployedServer, DeployedServer>();
   for (const controller of servers.filter(({ role }) => role === 'controller')) {
     const home = [...free].find((namesrv) => hostOf(namesrv) === hostOf(controller));
     if (home === undefined) continue;
@@ -88,6 +88,6 @@ export function namesrvsForControllers(servers: readonly Server[]): Map<Server, 
   return homes;
 }
 
-function hostOf({ address }: Server): string {
+function hostOf({ address }: DeployedServer): string {
   return normalizedHost(parseAddress(address).host);
 }

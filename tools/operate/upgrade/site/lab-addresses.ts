@@ -2,7 +2,7 @@ import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { parseAddress, normalizedAddress } from '../../../model/deployment/host.ts';
 import { haPort } from '../../../model/deployment/ports.ts';
 import { clusterPorts } from '../../../lab/machine/ports.ts';
-import type { Server } from './server.ts';
+import type { DeployedServer } from './server.ts';
 import { splitList } from './namesrvs.ts';
 
 /** Maps each address of the user's cluster, normalized by `normalizedAddress`, to its local address in the rehearsal. */
@@ -12,7 +12,7 @@ export type LabAddresses = ReadonlyMap<string, string>;
  * Reserves a loopback port for every address that the servers listen on.
  * @param ports the allocator that also supplies the rehearsal's other ports
  */
-export async function labAddresses(servers: readonly Server[], ports = clusterPorts()): Promise<LabAddresses> {
+export async function labAddresses(servers: readonly DeployedServer[], ports = clusterPorts()): Promise<LabAddresses> {
   const port = () => ports.reserve();
   const brokerPorts = () => ports.reserveBroker();
   const places = new Map<string, string>();

@@ -1,7 +1,7 @@
 import { gte } from 'semver';
 import { isBelow } from '../../../model/deployment/place-on-machine.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
-import type { Server } from './server.ts';
+import type { DeployedServer } from './server.ts';
 
 /**
  * The first release that updates its configuration file in place. Older ones replace the file, which fails if it is
@@ -13,7 +13,7 @@ const writesInPlace = '5.1.0';
  * Returns a note if settings changed with `mqadmin updateBrokerConfig` would be lost at a restart, because the broker
  * cannot write its mounted configuration.
  */
-export function liveSettingsNotes({ stages }: UpgradePlan, servers: readonly Server[]): string[] {
+export function liveSettingsNotes({ stages }: UpgradePlan, servers: readonly DeployedServer[]): string[] {
   const isUsed = stages.some(({ steps }) => steps.some((step) => step.do.verb === 'forbid writes'));
   const brokers = isUsed ? servers.filter(({ role, joins }) => role === 'broker' && !joins) : [];
   const ends = 'a restart undoes changes made with mqadmin updateBrokerConfig';
@@ -26,7 +26,7 @@ export function liveSettingsNotes({ stages }: UpgradePlan, servers: readonly Ser
       ];
 }
 
-function isReadOnly({ container, file }: Server): boolean {
+function isReadOnly({ container, file }: DeployedServer): boolean {
   const mounts = container?.workload.mounts ?? [];
   const isMounted = mounts.some(({ source, isReadOnly }) => isReadOnly === true && isBelow(file.path, source));
   return container !== null && (isMounted || file.facts.within !== null);
@@ -36,7 +36,7 @@ function isReadOnly({ container, file }: Server): boolean {
  * Whether an old release would fail to replace its configuration. That happens only if the file itself is mounted, not
  * its folder.
  */
-function isReplaced({ container, file }: Server): boolean {
+function isReplaced({ container, file }: DeployedServer): boolean {
   const mounts = container?.workload.mounts ?? [];
   return !gte(file.version, writesInPlace) && mounts.some(({ source }) => source === file.path);
 }

@@ -4,7 +4,7 @@ import { parseEndpoint, parseAddress, normalizedAddress, normalizedHost } from '
 import { listenPort } from '../../../model/deployment/ports.ts';
 import { SetupError } from '../../../base/errors.ts';
 
-export interface Namesrv {
+export interface SiteNamesrv {
   readonly address: string;
   readonly file: ConfFile;
   /** False if the NameServer runs with default settings; `file` is then an empty placeholder. */
@@ -17,7 +17,7 @@ export interface Namesrv {
  * default settings. Throws `SetupError`.
  * @param namesrvAddrs addresses given by the user, for brokers that get them on their command line
  */
-export function namesrvsOf(deployment: Deployment, namesrvAddrs: readonly string[]): Namesrv[] {
+export function namesrvsOf(deployment: Deployment, namesrvAddrs: readonly string[]): SiteNamesrv[] {
   const listed = listedBy(deployment, namesrvAddrs);
   const { namesrvs, brokers } = deployment;
   const [first] = brokers;

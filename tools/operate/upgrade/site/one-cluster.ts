@@ -1,12 +1,15 @@
 import path from 'node:path';
 import type { DeploymentReading } from '../../../model/deployment/read/read-deployment.ts';
 import { SetupError } from '../../../base/errors.ts';
-import type { Server } from './server.ts';
+import type { DeployedServer } from './server.ts';
 
 const namedMost = 3;
 
 /** Calls `read`. If it fails and the files belong to several clusters, reports that as the cause instead. */
-export function readAsOneCluster({ clusters }: Pick<DeploymentReading, 'clusters'>, read: () => Server[]): Server[] {
+export function readAsOneCluster(
+  { clusters }: Pick<DeploymentReading, 'clusters'>,
+  read: () => DeployedServer[],
+): DeployedServer[] {
   try {
     return read();
   } catch (thrown) {

@@ -7,7 +7,7 @@ import { SetupError } from '../../../base/errors.ts';
 import { withLabAddresses } from './local-addresses.ts';
 import { type LabAddresses, peerAddress } from './lab-addresses.ts';
 import { isStoreInHome } from './store-in-home.ts';
-import type { Server } from './server.ts';
+import type { DeployedServer } from './server.ts';
 import { splitList } from './namesrvs.ts';
 
 /**
@@ -56,7 +56,7 @@ const withoutExporters: Readonly<Record<string, string>> = {
  * Rewrites a user's configuration with local addresses, ports and paths, and with message expiry disabled. All other
  * keys are kept. Throws `SetupError`.
  */
-export function rewriteConfig(server: Server, options: RewriteOptions): RewrittenConfig {
+export function rewriteConfig(server: DeployedServer, options: RewriteOptions): RewrittenConfig {
   const { file } = server;
   const changes: SettingChange[] = [];
   const config: Record<string, string> = {};
@@ -83,7 +83,7 @@ export function rewriteConfig(server: Server, options: RewriteOptions): Rewritte
 }
 
 /** Returns the new value of a key; null if it is unchanged. */
-function rewritten(server: Server, key: string, value: string, options: RewriteOptions): string | null {
+function rewritten(server: DeployedServer, key: string, value: string, options: RewriteOptions): string | null {
   const at = (address: string) => placed(server, key, address, options.addresses);
   // Disable the DNS lookup, which would resolve to the user's real controllers.
   if (key === dnsSwitch) return 'false';
@@ -128,7 +128,7 @@ export function takesFreePort(key: string, value: string): boolean {
  * Moves the absolute paths in a value under `folder`, regardless of the key, so that the user's files are not touched.
  * Null if there are none.
  */
-function movedPaths({ file }: Server, key: string, value: string, folder: string): string | null {
+function movedPaths({ file }: DeployedServer, key: string, value: string, folder: string): string | null {
   const parts = value.split(',').map((part) => part.trim());
   const paths = parts.filter((part) => path.isAbsolute(part));
   if (paths.length === 0) return null;
@@ -140,7 +140,7 @@ function movedPaths({ file }: Server, key: string, value: string, folder: string
 }
 
 /** Returns settings for keys that the file omits and whose defaults do not suit the rehearsal. */
-function added(server: Server, config: Readonly<Record<string, string>>, options: RewriteOptions) {
+function added(server: DeployedServer, config: Readonly<Record<string, string>>, options: RewriteOptions) {
   const { addresses, namesrvs } = options;
   const wanted: Record<string, string> = {};
   const own = placed(server, 'listenPort', server.address, addresses);
@@ -159,7 +159,7 @@ function added(server: Server, config: Readonly<Record<string, string>>, options
   return Object.fromEntries(Object.entries(wanted).filter(([key]) => config[key] === undefined));
 }
 
-function placed({ file }: Server, key: string, address: string, addresses: LabAddresses): string {
+function placed({ file }: DeployedServer, key: string, address: string, addresses: LabAddresses): string {
   const place = addresses.get(normalizedAddress(address));
   if (place !== undefined) return place;
   throw new SetupError(

@@ -1,16 +1,16 @@
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import type { Role } from '../../../lab/settings/role.ts';
-import type { Container } from '../platforms/containers.ts';
+import type { ServerContainer } from '../platforms/containers.ts';
 import type { ServerIdentity } from '../../../model/cluster/server.ts';
 import type { SourceTexts } from '../platforms/source-texts.ts';
 
-export interface Server extends ServerIdentity {
+export interface DeployedServer extends ServerIdentity {
   readonly file: ConfFile;
   /** False for a NameServer that runs with default settings; `file` is then empty. */
   readonly hasFile: boolean;
   /** The files that start the servers of the cluster. */
   readonly sources: SourceTexts;
-  readonly container: Container | null;
+  readonly container: ServerContainer | null;
   /** A unique name: that of the container or the file, prefixed with folders if needed to be unique. */
   readonly name: string;
   readonly role: Role;

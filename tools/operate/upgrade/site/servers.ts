@@ -6,15 +6,15 @@ import { parseEndpoint, parseAddress, normalizedAddress } from '../../../model/d
 import { listenPort } from '../../../model/deployment/ports.ts';
 import { isJinjaName } from '../../../model/deployment/platforms/ansible/ansible.ts';
 import { SetupError } from '../../../base/errors.ts';
-import { type Container, splitIntoContainers, operatorManagedPods } from '../platforms/containers.ts';
+import { type ServerContainer, splitIntoContainers, operatorManagedPods } from '../platforms/containers.ts';
 import { groupReplacedBy, noAddedServers } from './joining.ts';
 import { namesrvsOf } from './namesrvs.ts';
-import type { Server } from './server.ts';
+import type { DeployedServer } from './server.ts';
 import { controllersWithoutFile } from './controllers-without-file.ts';
 import { readSourceTexts } from '../platforms/source-texts.ts';
 import { userFolder } from '../../../base/paths/user-folder.ts';
 
-type Own = Pick<Server, 'role' | 'group' | 'address' | 'controllerAddress'>;
+type Own = Pick<DeployedServer, 'role' | 'group' | 'address' | 'controllerAddress'>;
 
 /**
  * Returns the servers of a deployment. A broker whose host is unknown gets its own name as host. Throws `SetupError` if
@@ -27,7 +27,7 @@ export function serversOf(
   joining = noAddedServers,
   namesrvAddrs: readonly string[] = [],
   base = userFolder(),
-): Server[] {
+): DeployedServer[] {
   if (given.brokers.length === 0) throw new SetupError('No broker was given: a rehearsal upgrades at least one group.');
   const together = given.files.find(({ reader }) => reader === 'container');
   if (together !== undefined)
@@ -56,7 +56,7 @@ export function serversOf(
   const names = namesOf(files, containerOf, machines);
   const hostOf = (file: ConfFile) => file.given('brokerIP1')?.value.trim() ?? deployment.hostOf(file);
   const sources = readSourceTexts(given, base);
-  const server = (file: ConfFile, own: Own, hasFile = true): Server => ({
+  const server = (file: ConfFile, own: Own, hasFile = true): DeployedServer => ({
     file,
     hasFile,
     sources,
@@ -87,11 +87,11 @@ export function serversOf(
   return servers;
 }
 
-function pairedWith(files: readonly ConfFile[], pods: readonly Container[]): [ConfFile, Container][] {
+function pairedWith(files: readonly ConfFile[], pods: readonly ServerContainer[]): [ConfFile, ServerContainer][] {
   return files.slice(0, pods.length).map((file, i) => [file, pods[i]!]);
 }
 
-function assertApart(servers: readonly Server[]): void {
+function assertApart(servers: readonly DeployedServer[]): void {
   for (const [address, same] of Map.groupBy(servers, (server) => normalizedAddress(server.address)))
     if (same.length > 1)
       throw new SetupError(
@@ -103,7 +103,7 @@ function assertApart(servers: readonly Server[]): void {
  * Returns the host of each Docker container: as the user named it, or else the folder name of its Compose file, since
  * one project runs on one host. Empty if there is only one host.
  */
-function machinesOf(containers: ReadonlyMap<ConfFile, Container>): ReadonlyMap<ConfFile, string> {
+function machinesOf(containers: ReadonlyMap<ConfFile, ServerContainer>): ReadonlyMap<ConfFile, string> {
   const ofDocker = [...containers].filter(([, { workload }]) => workload.docker !== undefined);
   const machines = ofDocker.map(([file, { machine, workload }]) => {
     return [file, machine ?? path.basename(path.dirname(path.resolve(workload.path)))] as const;
@@ -117,7 +117,7 @@ function machinesOf(containers: ReadonlyMap<ConfFile, Container>): ReadonlyMap<C
  */
 function namesOf(
   files: readonly ConfFile[],
-  containers: ReadonlyMap<ConfFile, Container>,
+  containers: ReadonlyMap<ConfFile, ServerContainer>,
   machines: ReadonlyMap<ConfFile, string>,
 ): Map<ConfFile, string> {
   const all = [...containers].map(([file, { name }]) => ({ file, name, machine: machines.get(file) ?? '' }));

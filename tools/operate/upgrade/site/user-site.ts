@@ -18,7 +18,7 @@ import { settingsOf } from '../plan/fit.ts';
 import { namesrvsForControllers, planAddsControllers } from './joining.ts';
 import { labAddresses } from './lab-addresses.ts';
 import { pathInRehearsal, type SettingChange, rewriteConfig, takesFreePort } from './rewrite.ts';
-import type { Server } from './server.ts';
+import type { DeployedServer } from './server.ts';
 import { plaintextSiteTls, type SiteTls } from './tls/site-tls.ts';
 import { userPathTranslator } from '../platforms/user-paths.ts';
 import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
@@ -29,7 +29,7 @@ import { replicaCounts } from '../../../lab/upgrade/instructions/placeholders.ts
 import { withoutStartFile } from '../../../lab/upgrade/instructions/operations.ts';
 
 export interface UserSiteOptions {
-  readonly servers: readonly Server[];
+  readonly servers: readonly DeployedServer[];
   readonly plan: UpgradePlan;
   readonly from: Target;
   readonly to: Target;
@@ -48,9 +48,9 @@ export interface UserSiteOptions {
 /** The user's cluster in its pre-upgrade state, rewritten for this machine. No process has been started. */
 export interface UserSite extends AsyncDisposable {
   readonly site: Site;
-  readonly changes: ReadonlyMap<Server, readonly SettingChange[]>;
+  readonly changes: ReadonlyMap<DeployedServer, readonly SettingChange[]>;
   /** Returns null for a process that has no file yet: a controller that will move out of its NameServer. */
-  readonly serverOf: (member: SiteMember) => Server | null;
+  readonly serverOf: (member: SiteMember) => DeployedServer | null;
   /** Replaces the rehearsal's addresses and paths in a text with the user's own. */
   readonly withUserPaths: (text: string) => string;
 }
@@ -80,12 +80,12 @@ export async function prepareUserSite(options: UserSiteOptions): Promise<UserSit
   const serverLogs = path.join(evidenceFolder, 'server-logs');
   const timeline = createTimeline(path.join(evidenceFolder, 'timeline.ndjson'));
   const labels = labelsOfSite(servers);
-  const changes = new Map<Server, readonly SettingChange[]>();
+  const changes = new Map<DeployedServer, readonly SettingChange[]>();
   const at = (address: string) => addresses.get(normalizedAddress(address))!;
   const controllers = servers.flatMap(({ controllerAddress }) => controllerAddress ?? []).map(at);
   const namesrvs = servers.filter(({ role }) => role === 'namesrv').map(({ address }) => at(address));
   const groups = Map.groupBy(servers, ({ group }) => group);
-  const memberOf = (server: Server): SiteMember => {
+  const memberOf = (server: DeployedServer): SiteMember => {
     const home = path.join(folder, server.name);
     const begins = plan.start[server.role] === 'from' && !server.joins ? from : to;
     if (!begins.support.abilities.has(server.role))
@@ -190,7 +190,7 @@ export async function prepareUserSite(options: UserSiteOptions): Promise<UserSit
  * Sets an absolute `controllerStorePath`. In the rehearsal each process has its own home, so a NameServer and its
  * controller would not share a default folder.
  */
-function sharedFolder({ file }: Server, storeFolder: string | null): SettingChange[] {
+function sharedFolder({ file }: DeployedServer, storeFolder: string | null): SettingChange[] {
   const key = 'controllerStorePath';
   const given = file.given(key);
   if (storeFolder === null || file.role === 'broker' || path.isAbsolute(given?.value.trim() ?? '')) return [];
@@ -201,7 +201,7 @@ function sharedFolder({ file }: Server, storeFolder: string | null): SettingChan
  * Prepares every controller for moving into or out of a NameServer on its host, with the same address and data. Returns
  * the standalone processes for controllers that leave a NameServer; their files are not written yet.
  */
-function secondPlaces(byServer: Map<Server, SiteMember>): SiteMember[] {
+function secondPlaces(byServer: Map<DeployedServer, SiteMember>): SiteMember[] {
   for (const [controller, namesrv] of namesrvsForControllers([...byServer.keys()]))
     byServer.set(namesrv, namesrvWithControllerKeys(byServer.get(controller)!, byServer.get(namesrv)!));
   const leaving = [...byServer].filter(
@@ -225,7 +225,7 @@ function secondPlaces(byServer: Map<Server, SiteMember>): SiteMember[] {
   });
 }
 
-function portKeysOf({ file }: Server) {
+function portKeysOf({ file }: DeployedServer) {
   return file.facts.pairs.filter(({ key, value }) => takesFreePort(key, value.trim()));
 }
 
@@ -233,13 +233,13 @@ function portKeysOf({ file }: Server) {
  * Returns a server's store folder on the user's machine; null if it stores no data.
  * @param begins the release that the server runs before the upgrade
  */
-function storeOf(server: Server, { userHome }: Platform, begins: Target): string | null {
+function storeOf(server: DeployedServer, { userHome }: Platform, begins: Target): string | null {
   if (keepsNothing(server)) return null;
   return givenStore(server) ?? `${userHome ?? '~'}/${defaultFolder(server, begins)}`;
 }
 
 /** Returns a server's store folder in the rehearsal, under the home of its process. Throws `SetupError`. */
-function storeFolderOf(server: Server, home: string, begins: Target): string | null {
+function storeFolderOf(server: DeployedServer, home: string, begins: Target): string | null {
   if (keepsNothing(server)) return null;
   const given = givenStore(server);
   // Each process in the rehearsal has its own home folder, which contains the default store.
@@ -254,16 +254,16 @@ function storeFolderOf(server: Server, home: string, begins: Target): string | n
   );
 }
 
-function keepsNothing({ role, controllerAddress }: Server): boolean {
+function keepsNothing({ role, controllerAddress }: DeployedServer): boolean {
   return role !== 'broker' && controllerAddress === null;
 }
 
-function storeKey({ role }: Server): string {
+function storeKey({ role }: DeployedServer): string {
   return role === 'broker' ? 'storePathRootDir' : 'controllerStorePath';
 }
 
 /** Returns the configured store path without a trailing slash, so that suffixes can be appended for sibling folders. */
-function givenStore(server: Server): string | null {
+function givenStore(server: DeployedServer): string | null {
   return (
     server.file
       .given(storeKey(server))
@@ -276,14 +276,14 @@ function givenStore(server: Server): string | null {
  * Returns the name of the default store folder in the user's home. The controllers' folder was renamed in 5.2.0
  * (CTL-CFG-05).
  */
-function defaultFolder({ role, file }: Server, begins: Target): string {
+function defaultFolder({ role, file }: DeployedServer, begins: Target): string {
   if (role === 'broker') return 'store';
   const isRenamed = begins.rocketmq === null || gte(begins.rocketmq, '5.2.0');
   return isRenamed ? `${file.text('controllerType')}Controller` : 'DledgerController';
 }
 
 /** Returns the cluster-wide placeholder values for a plan's instructions, with the user's own addresses. */
-function labelsOfSite(servers: readonly Server[]): Record<string, string> {
+function labelsOfSite(servers: readonly DeployedServer[]): Record<string, string> {
   const controllers = servers.flatMap(({ controllerAddress }) => controllerAddress ?? []);
   return {
     namesrvs: servers

@@ -7,7 +7,7 @@ import { SetupError } from '../../../base/errors.ts';
 import { readBrokerStore } from '../../../model/deployment/store/store-facts.ts';
 import { type OriginalLog, originalLogOf } from './original-log.ts';
 import { type GroupPending, pendingOf, pendingCountsText } from './pending.ts';
-import type { Server } from '../site/server.ts';
+import type { DeployedServer } from '../site/server.ts';
 import {
   assertEnoughDiskSpace,
   assertSegmentSize,
@@ -22,7 +22,7 @@ import type { UserSite } from '../site/user-site.ts';
 
 export interface UserStoresOptions {
   readonly userSite: UserSite;
-  readonly stores: ReadonlyMap<Server, string>;
+  readonly stores: ReadonlyMap<DeployedServer, string>;
   readonly script: readonly ScriptStep[];
   /** The folder for the copies. */
   readonly folder: string;
@@ -37,7 +37,7 @@ export interface OriginalMessages {
 }
 
 export interface CheckedStores {
-  readonly given: readonly { readonly member: SiteMember; readonly server: Server; readonly from: string }[];
+  readonly given: readonly { readonly member: SiteMember; readonly server: DeployedServer; readonly from: string }[];
   readonly copies: readonly MeasuredCopy[];
   /** One entry per group whose store has pending messages. */
   readonly pending: readonly GroupPending[];
@@ -103,7 +103,12 @@ function pendingIn(brokers: CheckedStores['given']): GroupPending[] {
   });
 }
 
-function storeCopyOf(member: SiteMember, server: Server, from: string, script: readonly ScriptStep[]): StoreCopy {
+function storeCopyOf(
+  member: SiteMember,
+  server: DeployedServer,
+  from: string,
+  script: readonly ScriptStep[],
+): StoreCopy {
   const [to, again] = [member.storeFolder!, copiesByPlan(member, script)];
   // Copy all segments to the first commit log folder: a broker finds them in any of its folders.
   const copy = { of: server.file.path, from, to, commitLog: commitLogFolders(member)[0]!, again };
@@ -114,7 +119,7 @@ function storeCopyOf(member: SiteMember, server: Server, from: string, script: r
   return copy;
 }
 
-function givenStoreOf(member: SiteMember, { file }: Server, folder: string): GivenStore {
+function givenStoreOf(member: SiteMember, { file }: DeployedServer, folder: string): GivenStore {
   const { config } = member.prepared;
   const places = { root: '', identity: '', epochs: '' };
   return {

@@ -8,7 +8,7 @@ import { SetupError } from '../../../base/errors.ts';
 import { parseOneTarget } from '../../../lab/targets/targets.ts';
 import { choosePlan } from '../plan/choose-plan.ts';
 import { sampleControllers as controllers, sampleServers } from './samples.fixture.ts';
-import type { Server } from '../site/server.ts';
+import type { DeployedServer } from '../site/server.ts';
 
 /** Releases on both sides of every version boundary in the plans. */
 const releases = ['4.5.0', '4.9.8', '5.0.0', '5.1.0', '5.1.1', '5.1.4', '5.2.0', '5.3.0', '5.3.2', '5.3.3', '5.5.1'];
@@ -17,7 +17,7 @@ const namesrvs = ['production-4.9/namesrv-1.conf', 'production-4.9/namesrv-2.con
 const embedded = ['namesrv.conf', 'broker-0.conf', 'broker-1.conf'];
 
 /** Returns the name of the plan chosen for these servers, or the error message if there is none. */
-function answer(servers: readonly Server[], from: string, to: string): string {
+function answer(servers: readonly DeployedServer[], from: string, to: string): string {
   const [old, next] = [from, to].map((release) => parseOneTarget(`apache:${release}`));
   try {
     return choosePlan({}, { servers, from: old!, to: next! }).plan.name;
@@ -34,7 +34,11 @@ const way =
  * Checks plan selection for every pair of releases from `since` on.
  * @param expected returns the expected plan, or null if an alternative should be suggested instead
  */
-function walk(servers: readonly Server[], since: string, expected: (from: string, to: string) => string | null): void {
+function walk(
+  servers: readonly DeployedServer[],
+  since: string,
+  expected: (from: string, to: string) => string | null,
+): void {
   const able = releases.filter((release) => gte(release, since));
   for (const from of able)
     for (const to of releases.filter((release) => release !== from)) {

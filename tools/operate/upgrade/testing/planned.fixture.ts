@@ -11,12 +11,12 @@ import type { Upgrade } from '../plan/fit.ts';
 import { runningRelease } from '../site/image-release.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
 import { sampleServers } from './samples.fixture.ts';
-import type { Server } from '../site/server.ts';
+import type { DeployedServer } from '../site/server.ts';
 import { prepareUserSite } from '../site/user-site.ts';
 
 export type Files = Readonly<Record<string, string>>;
 
-export async function serversIn(files: Files): Promise<Server[]> {
+export async function serversIn(files: Files): Promise<DeployedServer[]> {
   await using folder = await temporaryFolder();
   writeFiles(folder.path, files);
   return sampleServers(['.'], { base: folder.path });
@@ -27,7 +27,7 @@ export async function planForFiles(files: Files, planName: string, to?: Target):
 }
 
 export async function planForServers(
-  servers: readonly Server[],
+  servers: readonly DeployedServer[],
   planName: string,
   to: Target = parseOneTarget('reference:new'),
   from: Target = runningRelease(servers.filter(({ role }) => role === 'broker').map(({ file }) => file)).target,

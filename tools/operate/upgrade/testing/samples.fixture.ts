@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { readDeployment } from '../../../model/deployment/read/read-deployment.ts';
-import type { Server } from '../site/server.ts';
+import type { DeployedServer } from '../site/server.ts';
 import { serversOf } from '../site/servers.ts';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 
@@ -18,7 +18,7 @@ interface Sampled {
 export function sampleServers(
   paths: readonly string[],
   { base = samples, add = [], namesrvAddrs = [] }: Sampled = {},
-): Server[] {
+): DeployedServer[] {
   const { deployment } = readDeployment({ base, paths: [...paths] });
   return serversOf(deployment, { files: new Set(add), replaces: new Map() }, namesrvAddrs, base);
 }

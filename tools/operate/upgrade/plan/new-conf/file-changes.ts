@@ -1,7 +1,7 @@
 import type { FileEdit } from '../../../../lab/upgrade/instructions/instruction.ts';
 import { propertiesText } from '../../../../base/text/properties-text.ts';
 import { platformIn } from '../../platforms/platform.ts';
-import type { Server } from '../../site/server.ts';
+import type { DeployedServer } from '../../site/server.ts';
 import { confIdOf, isGeneratedFromTemplate } from '../../site/shared-conf.ts';
 import { type ConfLines, confLinesAfterPlan, confLinesAtLastStart, type PlannedFiles } from '../new-files.ts';
 import { conflictingKeys } from '../shared-settings.ts';
@@ -14,7 +14,7 @@ import type { StoredText } from './stored-text.ts';
 export interface FileChanges {
   readonly file: string;
   /** For a template, the server that this copy is generated for; otherwise null. */
-  readonly generatedFor: Server | null;
+  readonly generatedFor: DeployedServer | null;
   readonly replaced: Map<number, string>;
   /** The removed settings: the key of each, by the number of its first line. */
   readonly removed: Map<number, string>;
@@ -28,7 +28,7 @@ export function fileChangesOf(files: PlannedFiles): FileChanges[] {
   const { members, script, serverOf } = files;
   const conflicts = conflictingKeys(files);
   const all = new Map<string, FileChanges>();
-  const of = (file: string, generatedFor: Server | null = null) => {
+  const of = (file: string, generatedFor: DeployedServer | null = null) => {
     const id = JSON.stringify([file, generatedFor?.name]);
     if (!all.has(id))
       all.set(id, { file, generatedFor, replaced: new Map(), removed: new Map(), added: new Map(), isExact: true });
@@ -75,7 +75,7 @@ function differences(old: ConfLines, lines: ConfLines): { removed: ConfLines; ad
   };
 }
 
-function changeSettings(changes: FileChanges, server: Server, removed: ConfLines, added: ConfLines): void {
+function changeSettings(changes: FileChanges, server: DeployedServer, removed: ConfLines, added: ConfLines): void {
   const { path, pairs, within, isPartial } = server.file.facts;
   const isHere = (pair: ConfLines[number]) => (pair.path ?? path) === path;
   const own = pairs.filter(isHere);

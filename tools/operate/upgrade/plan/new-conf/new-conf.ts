@@ -2,7 +2,7 @@ import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { resolveUserPath } from '../../../../base/paths/user-folder.ts';
 import type { YamlTree } from '../../../../model/deployment/platforms/yaml-tree.ts';
-import type { Server } from '../../site/server.ts';
+import type { DeployedServer } from '../../site/server.ts';
 import type { PlannedFiles } from '../new-files.ts';
 import { isCopyableConf, isCopyableYaml } from './copyable.ts';
 import { changedLines, type FileChanges, fileChangesOf } from './file-changes.ts';
@@ -64,7 +64,7 @@ export function writeNewConf(files: PlannedFiles, folder: string, shown: (place:
   ];
 }
 
-function copyOf(changes: FileChanges, servers: readonly Server[]): Buffer | Omission {
+function copyOf(changes: FileChanges, servers: readonly DeployedServer[]): Buffer | Omission {
   const { file, generatedFor } = changes;
   const isConf =
     generatedFor !== null || servers.some(({ file: own }) => own.path === file && own.facts.within == null);
@@ -94,7 +94,7 @@ function copyOf(changes: FileChanges, servers: readonly Server[]): Buffer | Omis
  * Returns a function that gives the relative path of each copy. Copies keep their paths below the files' common folder;
  * copies of a template are named after their servers.
  */
-function placesFor(running: readonly Server[]): (changes: FileChanges) => string {
+function placesFor(running: readonly DeployedServer[]): (changes: FileChanges) => string {
   const files = running.flatMap(({ hasFile, file, container }) => [
     ...(hasFile ? [file.path] : []),
     ...(container ? [container.workload.path] : []),

@@ -3,7 +3,7 @@ import type { Cluster } from '../../../../lab/cluster/cluster.ts';
 import { addressOf, type PlannedServer } from '../../../../lab/cluster/plan-servers.ts';
 import { type Claim, type CheckContext, expectations } from './expectations.fixture.ts';
 import type { PrintedCheck } from './printed-checks.fixture.ts';
-import type { Mqadmin, MqadminOutput } from './stock-mqadmin.fixture.ts';
+import type { StockMqadmin, MqadminOutput } from './stock-mqadmin.fixture.ts';
 
 export interface CheckedGroup {
   readonly name: string;
@@ -22,14 +22,18 @@ type Outcomes = Partial<Record<Claim, Outcome>>;
 export class CheckRunner {
   readonly #cluster: Cluster;
   readonly #checks: readonly PrintedCheck[];
-  readonly #mqadmins: ReadonlyMap<string, readonly Mqadmin[]>;
+  readonly #mqadmins: ReadonlyMap<string, readonly StockMqadmin[]>;
   readonly #outputs = new Map<string, Promise<MqadminOutput>>();
   readonly #seen = new Map<PrintedCheck, Set<boolean>>();
   readonly #wrong: string[] = [];
   /** The earlier cluster state whose output serves as the baseline that an operator would have noted. */
   notedIn = '';
 
-  constructor(cluster: Cluster, checks: readonly PrintedCheck[], mqadmins: ReadonlyMap<string, readonly Mqadmin[]>) {
+  constructor(
+    cluster: Cluster,
+    checks: readonly PrintedCheck[],
+    mqadmins: ReadonlyMap<string, readonly StockMqadmin[]>,
+  ) {
     [this.#cluster, this.#checks, this.#mqadmins] = [cluster, checks, mqadmins];
   }
 
@@ -56,7 +60,7 @@ export class CheckRunner {
     );
   }
 
-  #leastBusy(version: string): Mqadmin {
+  #leastBusy(version: string): StockMqadmin {
     return this.#mqadmins.get(version)!.toSorted((a, b) => a.waiting - b.waiting)[0]!;
   }
 

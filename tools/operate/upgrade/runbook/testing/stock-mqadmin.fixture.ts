@@ -16,7 +16,7 @@ export interface MqadminOutput {
   readonly error: string | null;
 }
 
-export interface Mqadmin extends AsyncDisposable {
+export interface StockMqadmin extends AsyncDisposable {
   /** The number of commands that are queued or running. */
   readonly waiting: number;
   /** Commands run one after another. */
@@ -26,7 +26,7 @@ export interface Mqadmin extends AsyncDisposable {
 /** Timed-out commands are retried, because mqadmin's 3 s request timeout can expire on a busy machine. */
 const attemptsMax = 3;
 
-export async function stockMqadmin(version: string, cluster: Cluster, scratch: string): Promise<Mqadmin> {
+export async function stockMqadmin(version: string, cluster: Cluster, scratch: string): Promise<StockMqadmin> {
   const isOld = version.startsWith('4.');
   const installation = await installApache(version, isOld ? 'old' : 'new');
   const home = mkdtempSync(path.join(scratch, 'home-'));

@@ -7,7 +7,7 @@ import type { ParsedAccountsFile, AuxiliaryFile } from '../../../../model/deploy
 import type { Account } from '../../../../../reference-impl/remoting/types.ts';
 import { SetupError } from '../../../../base/errors.ts';
 import { findNearFile, readUserFile } from '../../plan/find-near-file.ts';
-import type { Server } from '../server.ts';
+import type { DeployedServer } from '../server.ts';
 
 /** The accounts files in order of precedence: the first definition of an account wins. */
 const accountsFiles = ['acl/**/*.{yml,yaml}', 'plain_acl.yml'];
@@ -17,7 +17,7 @@ const accountsFiles = ['acl/**/*.{yml,yaml}', 'plain_acl.yml'];
  * folder that has any. Throws `SetupError` for a file that would keep a broker from starting.
  */
 export function accountsFor(
-  { file }: Server,
+  { file }: DeployedServer,
   auxiliaryFiles: readonly AuxiliaryFile[],
   base: string,
 ): readonly ParsedAccountsFile[] {

@@ -5,7 +5,7 @@ import { parseAddress } from '../../../../model/deployment/host.ts';
 import { isOn, type Settings } from '../../../../base/input/settings-file.ts';
 import { settingsOf } from '../../plan/fit.ts';
 import type { SettingChange } from '../rewrite.ts';
-import type { Server } from '../server.ts';
+import type { DeployedServer } from '../server.ts';
 import type { ParsedAccountsFile, AuxiliaryFile } from '../../../../model/deployment/auxiliary-files/auxiliary-file.ts';
 import { accountsFor, adminsIn } from './accounts-files.ts';
 import { labAccountsFiles } from './lab-files.ts';
@@ -13,11 +13,11 @@ import { toolsAccountIn, toolsAccountOf } from './tools-file.ts';
 import { hostsOutsideAllowList } from './allow-list.ts';
 
 export interface SiteAccessOptions {
-  readonly servers: readonly Server[];
+  readonly servers: readonly DeployedServer[];
   /** Settings that the user overrides for the rehearsal only. */
   readonly overrides: Settings;
   /** The servers that start from a copy of the user's store. */
-  readonly stores: ReadonlyMap<Server, string>;
+  readonly stores: ReadonlyMap<DeployedServer, string>;
   /** `tools.yml` files named on the command line. They take precedence over those found next to the configurations. */
   readonly tools: readonly string[];
   /** Files found next to the configurations, such as accounts files. */
@@ -37,12 +37,12 @@ export interface SiteAccess {
   /** The account with which the lab's clients sign requests; null if no broker checks. */
   readonly account: Account | null;
   readonly notes: readonly string[];
-  of(server: Server): BrokerAccess;
+  of(server: DeployedServer): BrokerAccess;
 }
 
 /** A broker that authenticates clients, with its settings and accounts files. */
 interface Checking {
-  readonly server: Server;
+  readonly server: DeployedServer;
   readonly settings: Settings;
   readonly accounts: readonly ParsedAccountsFile[];
   readonly hasStore: boolean;
@@ -152,7 +152,7 @@ function notesOf(checking: readonly Checking[], own: Account | null, hosts: read
 }
 
 /** Returns the hosts of brokers and controllers, which rely on the allow list. All other callers have an account. */
-function hostsOf(servers: readonly Server[]): string[] {
+function hostsOf(servers: readonly DeployedServer[]): string[] {
   const addresses = servers.flatMap(({ role, address, controllerAddress }) =>
     role === 'broker' ? [address] : (controllerAddress ?? []),
   );

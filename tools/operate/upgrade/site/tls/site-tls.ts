@@ -3,17 +3,17 @@ import path from 'node:path';
 import { prepareTls, type TlsOfProcesses } from '../../../../lab/access/tls.ts';
 import type { JavaProperties } from '../../../../../reference-impl/base/java-options.ts';
 import { findNearFile } from '../../plan/find-near-file.ts';
-import type { Server } from '../server.ts';
+import type { DeployedServer } from '../server.ts';
 import { type TlsOptionsCache, tlsOptionsOf } from './tls-options.ts';
 
-export interface SiteTls extends Pick<TlsOfProcesses<Server>, 'client' | 'optionsOf'> {
+export interface SiteTls extends Pick<TlsOfProcesses<DeployedServer>, 'client' | 'optionsOf'> {
   readonly notes: readonly string[];
 }
 
 export const plaintextSiteTls: SiteTls = { client: null, notes: [], optionsOf: () => [] };
 
 /** @param folder where certificates and settings are written */
-export function siteTlsOf(servers: readonly Server[], base: string, folder: string): SiteTls {
+export function siteTlsOf(servers: readonly DeployedServer[], base: string, folder: string): SiteTls {
   const known: TlsOptionsCache = new Map();
   const options = servers.map((server) => [server, optionsHere(server, base, known)] as const);
   const given = new Map(options.filter(([, { size }]) => size > 0));
@@ -40,7 +40,7 @@ const settingsFile = 'tls.config.file';
  * Returns a server's TLS options, with `tls.config.file` pointing to a local copy if one is found through a mount or
  * next to the configuration.
  */
-function optionsHere(server: Server, base: string, known: TlsOptionsCache): JavaProperties {
+function optionsHere(server: DeployedServer, base: string, known: TlsOptionsCache): JavaProperties {
   const options = tlsOptionsOf(server, base, known);
   const named = options.get(settingsFile);
   if (named === undefined || existsSync(named)) return options;

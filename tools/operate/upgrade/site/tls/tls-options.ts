@@ -3,7 +3,7 @@ import path from 'node:path';
 import { isStartFile, readJavaOptions } from '../../../../model/deployment/auxiliary-files/java-options.ts';
 import type { JavaProperties } from '../../../../../reference-impl/base/java-options.ts';
 import { findNearFile, readUserFile } from '../../plan/find-near-file.ts';
-import type { Server } from '../server.ts';
+import type { DeployedServer } from '../server.ts';
 
 /** Larger files are skipped, because they cannot be start scripts. */
 const bytesMost = 1024 * 1024;
@@ -16,7 +16,7 @@ export type TlsOptionsCache = Map<string, JavaProperties | null>;
  * @param known cache of the options found in each folder, which many servers can share
  */
 export function tlsOptionsOf(
-  { container, file }: Server,
+  { container, file }: DeployedServer,
   base: string,
   known: TlsOptionsCache = new Map(),
 ): JavaProperties {

@@ -3,7 +3,12 @@ import path from 'node:path';
 import { propertiesText } from '../../../../base/text/properties-text.ts';
 import type { SimulatedService } from './compose-file.fixture.ts';
 import { defaultStoreSettings, placeInContainer, placeOnMachine, serverStartedBy } from './image.fixture.ts';
-import { defaultPorts, type Program, type StandInEnvironment, UserProcess } from './user-process.fixture.ts';
+import {
+  defaultPorts,
+  type StandInProgram,
+  type StandInEnvironment,
+  StandInServerProcess,
+} from './user-process.fixture.ts';
 
 export interface ContainerOptions {
   readonly name: string;
@@ -19,14 +24,14 @@ export interface ContainerOptions {
 }
 
 export class SimulatedContainer {
-  readonly process: UserProcess;
+  readonly process: StandInServerProcess;
   readonly #options: ContainerOptions;
   readonly #around: StandInEnvironment;
   #service: SimulatedService;
 
   constructor(options: ContainerOptions, around: StandInEnvironment) {
     [this.#options, this.#around, this.#service] = [options, around, options.service];
-    this.process = new UserProcess(options.name, this.#program(), options.joins, around);
+    this.process = new StandInServerProcess(options.name, this.#program(), options.joins, around);
   }
 
   get image(): string {
@@ -82,7 +87,7 @@ export class SimulatedContainer {
     return path.join(this.#around.scratch, 'containers', this.#options.name);
   }
 
-  #program(): Program {
+  #program(): StandInProgram {
     const service = this.#service;
     const { role, version, pairs } = serverStartedBy(service);
     const { NAMESRV_ADDR: namesrvAddr = '' } = service.environment;

@@ -5,7 +5,7 @@ import type { Role } from '../../../../lab/settings/role.ts';
 import { type HostStart, programOnHost, publishPorts } from './host-program.fixture.ts';
 import { pairsIn } from './image.fixture.ts';
 import type { StandInFactory, StandIn, UsersFiles } from './stand-in.fixture.ts';
-import { UserProcess } from './user-process.fixture.ts';
+import { StandInServerProcess } from './user-process.fixture.ts';
 import type { Command, ManualWork } from '../../../../lab/upgrade/instructions/instruction.ts';
 
 export interface Releases {
@@ -28,7 +28,7 @@ export function distributionHosts(hosts: Readonly<Record<string, string>>, relea
     // Create the processes only after all ports are published, because their configurations refer to each other.
     for (const [file, host] of Object.entries(hosts)) {
       const program = programOnHost(startOf(file, host, releases.old), files);
-      const process = new UserProcess(path.basename(file, '.conf'), program, joins(file, releases), files);
+      const process = new StandInServerProcess(path.basename(file, '.conf'), program, joins(file, releases), files);
       machines.get(host)!.processes.set(file, process);
     }
     return new Distributions(machines, files);
@@ -37,7 +37,7 @@ export function distributionHosts(hosts: Readonly<Record<string, string>>, relea
 
 class Machine {
   /** Keyed by configuration file. */
-  readonly processes = new Map<string, UserProcess>();
+  readonly processes = new Map<string, StandInServerProcess>();
   readonly host: string;
   readonly #releases: Releases;
   #hasNew: boolean;
@@ -66,7 +66,7 @@ class Machine {
     this.#entered = release;
   }
 
-  running(role: string): UserProcess[] {
+  running(role: string): StandInServerProcess[] {
     return [...this.processes.values()].filter(({ isRunning, program }) => isRunning && program.role === role);
   }
 }
@@ -79,7 +79,7 @@ class Distributions implements StandIn {
     [this.#machines, this.#files] = [machines, files];
   }
 
-  get processes(): UserProcess[] {
+  get processes(): StandInServerProcess[] {
     return [...this.#machines.values()].flatMap(({ processes }) => Array.from(processes.values()));
   }
 

@@ -3,7 +3,7 @@ import { servicesIn } from './compose-file.fixture.ts';
 import { SimulatedContainer } from './container.fixture.ts';
 import { versionOf } from './image.fixture.ts';
 import type { StandInFactory, StandIn, UsersFiles } from './stand-in.fixture.ts';
-import type { UserProcess } from './user-process.fixture.ts';
+import type { StandInServerProcess } from './user-process.fixture.ts';
 import type { Command } from '../../../../lab/upgrade/instructions/instruction.ts';
 
 /** @param projects the host address for each project folder */
@@ -45,7 +45,7 @@ class Docker implements StandIn {
     [this.#files, this.#containers] = [files, containers];
   }
 
-  get processes(): UserProcess[] {
+  get processes(): StandInServerProcess[] {
     return [...this.#containers.values()].map(({ process }) => process);
   }
 

@@ -8,7 +8,7 @@ import { readProfile } from '../../../../lab/settings/profile.ts';
 import { createLoadTopic, topic } from '../../../../lab/upgrade/load/load-topic.ts';
 import { type MessageCheck, UpgradeLoad } from '../../../../lab/upgrade/load/upgrade-load.ts';
 import { type Machines, createMachines, startAll } from './machines.fixture.ts';
-import { Operator } from './operator.fixture.ts';
+import { RunbookExecutor } from './operator.fixture.ts';
 import type { StandInFactory } from './stand-in.fixture.ts';
 import type { InstructionPart } from '../../../../lab/upgrade/instructions/instruction.ts';
 import { stepsFileSchema, stepsFileName } from '../../runbook/steps-file.ts';
@@ -28,7 +28,7 @@ export interface UpgradeToExecute {
   /** Alters parts of the instructions before they are executed, to simulate a faulty runbook. */
   readonly misprint?: (part: InstructionPart) => InstructionPart[];
   /** The test body, which runs while messages are sent and consumed. `printed` is the folder that `rehearse` wrote. */
-  readonly work: (operator: Operator, machines: Machines, printed: string) => Promise<void>;
+  readonly work: (operator: RunbookExecutor, machines: Machines, printed: string) => Promise<void>;
 }
 
 /**
@@ -53,7 +53,7 @@ export async function executeUpgrade(upgrade: UpgradeToExecute): Promise<Message
   for (const group of groups) await createLoadTopic(site, group, profile);
   await using load = await UpgradeLoad.start({ site, topic, seed: 1, evidenceFolder: scratch, rate: 50, deadline });
   await load.awaitFlow(groups, messagesBefore);
-  await work(new Operator(runbook, machines, load, deadline), machines, printed);
+  await work(new RunbookExecutor(runbook, machines, load, deadline), machines, printed);
   return await load.checkMessages();
 }
 

@@ -3,7 +3,7 @@ import path from 'node:path';
 import type { Role } from '../../../../lab/settings/role.ts';
 import { defaultStoreSettings, pairsIn } from './image.fixture.ts';
 import type { UsersFiles } from './stand-in.fixture.ts';
-import { defaultPorts, type Program } from './user-process.fixture.ts';
+import { defaultPorts, type StandInProgram } from './user-process.fixture.ts';
 
 /** A server started directly on a host, without a container. */
 export interface HostStart {
@@ -14,7 +14,7 @@ export interface HostStart {
   readonly conf: string | null;
 }
 
-export function programOnHost({ host, role, version, conf }: HostStart, files: UsersFiles): Program {
+export function programOnHost({ host, role, version, conf }: HostStart, files: UsersFiles): StandInProgram {
   const pairs = pairsOf(conf, files);
   return {
     role,

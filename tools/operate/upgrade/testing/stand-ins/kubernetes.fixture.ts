@@ -6,13 +6,13 @@ import { changedSet } from './kubectl-changes.fixture.ts';
 import {
   containerOf,
   writeConfigMapVolume,
-  type Resource,
+  type StandInResource,
   resourcesIn,
   type StatefulSet,
 } from './manifests.fixture.ts';
 import { addressNameOf, operatorStatefulSets } from './operator-stateful-sets.fixture.ts';
 import type { StandInFactory, StandIn, UsersFiles } from './stand-in.fixture.ts';
-import type { UserProcess } from './user-process.fixture.ts';
+import type { StandInServerProcess } from './user-process.fixture.ts';
 import type { Command } from '../../../../lab/upgrade/instructions/instruction.ts';
 
 /** The termination grace period. Real pods have 30 s or more. */
@@ -48,7 +48,7 @@ class Kubernetes implements StandIn {
     this.#files = files;
   }
 
-  async begin(resources: readonly Resource[]): Promise<void> {
+  async begin(resources: readonly StandInResource[]): Promise<void> {
     const { addresses, ports } = this.#files;
     const written = resources.filter((resource) => resource.kind === 'StatefulSet');
     const sets = [...written, ...operatorStatefulSets(resources)];
@@ -75,7 +75,7 @@ class Kubernetes implements StandIn {
     }
   }
 
-  get processes(): UserProcess[] {
+  get processes(): StandInServerProcess[] {
     return [...this.#pods.values()].map(({ container }) => container.process);
   }
 
@@ -183,7 +183,7 @@ class Kubernetes implements StandIn {
    * Applies a ConfigMap or an operator `Broker`. The operator creates StatefulSets only once, so existing ones do not
    * change.
    */
-  #takeOver(resource: Resource): void {
+  #takeOver(resource: StandInResource): void {
     if (resource.kind === 'ConfigMap') writeConfigMapVolume(resource, this.#volumes);
     if (resource.kind === 'Broker')
       this.#restartsBrokers = resource.spec.allowRestart && resource.spec.nameServers === '';

@@ -52,7 +52,7 @@ export interface Controller {
   readonly spec: { readonly size: number; readonly controllerImage: string };
 }
 
-export interface Broker {
+export interface BrokerManifest {
   readonly kind: 'Broker';
   readonly metadata: Metadata;
   readonly spec: {
@@ -66,7 +66,7 @@ export interface Broker {
   };
 }
 
-export type Resource = StatefulSet | ConfigMap | NameService | Controller | Broker;
+export type StandInResource = StatefulSet | ConfigMap | NameService | Controller | BrokerManifest;
 
 const kinds = new Set<string>([
   'StatefulSet',
@@ -74,10 +74,10 @@ const kinds = new Set<string>([
   'NameService',
   'Controller',
   'Broker',
-] satisfies Resource['kind'][]);
+] satisfies StandInResource['kind'][]);
 
-export function resourcesIn(file: string): Resource[] {
-  const all = parseAllDocuments(readFileSync(file, 'utf8')).map((document) => document.toJS() as Resource);
+export function resourcesIn(file: string): StandInResource[] {
+  const all = parseAllDocuments(readFileSync(file, 'utf8')).map((document) => document.toJS() as StandInResource);
   return all.filter(({ kind }) => kinds.has(kind));
 }
 

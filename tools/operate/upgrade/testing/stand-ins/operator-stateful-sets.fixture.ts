@@ -1,7 +1,7 @@
-import type { Broker, Controller, NameService, Resource, StatefulSet } from './manifests.fixture.ts';
+import type { BrokerManifest, Controller, NameService, StandInResource, StatefulSet } from './manifests.fixture.ts';
 
 /** Returns the StatefulSets that the RocketMQ operator initially creates for its resources. */
-export function operatorStatefulSets(resources: readonly Resource[]): StatefulSet[] {
+export function operatorStatefulSets(resources: readonly StandInResource[]): StatefulSet[] {
   const services = resources.filter((resource) => resource.kind === 'NameService');
   const controllers = resources.filter((resource) => resource.kind === 'Controller');
   const brokers = resources.filter((resource) => resource.kind === 'Broker');
@@ -64,10 +64,10 @@ interface Known {
   readonly controllerAddr: string;
 }
 
-function setsOfBrokers({ metadata, spec }: Broker, { NAMESRV_ADDR, controllerAddr }: Known): StatefulSet[] {
+function setsOfBrokers({ metadata, spec }: BrokerManifest, { NAMESRV_ADDR, controllerAddr }: Known): StatefulSet[] {
   const groups = Array.from({ length: spec.size }, (_, group) => group);
   const members = Array.from({ length: 1 + spec.replicaPerGroup }, (_, id) => id);
-  const [{ name: conf }] = spec.volumes as [Broker['spec']['volumes'][number]];
+  const [{ name: conf }] = spec.volumes as [BrokerManifest['spec']['volumes'][number]];
   const isElected = spec.clusterMode === 'CONTROLLER';
   return groups.flatMap((group) =>
     members.map((id) => {

@@ -14,7 +14,7 @@ import type { StepsFile } from '../../runbook/steps-file.ts';
 type Step = StepsFile['steps'][number];
 
 /** Simulates the person who executes the instructions of `steps.json`, part by part. */
-export class Operator {
+export class RunbookExecutor {
   readonly steps: readonly Step[];
   readonly #runbook: StepsFile;
   readonly #machines: Machines;

@@ -1,11 +1,11 @@
 import type { PortSource } from '../../../../lab/machine/ports.ts';
-import type { StandInEnvironment, UserProcess } from './user-process.fixture.ts';
+import type { StandInEnvironment, StandInServerProcess } from './user-process.fixture.ts';
 import type { Command, ManualWork } from '../../../../lab/upgrade/instructions/instruction.ts';
 
 /** A simulation of the user's machines, on which a runbook's commands can be run. */
 export interface StandIn {
   /** All processes that run before or after the upgrade. */
-  readonly processes: readonly UserProcess[];
+  readonly processes: readonly StandInServerProcess[];
   /** Simulates a command, based on the current files. Resolves with its output, or throws its error message. */
   run(command: Command): Promise<string>;
   /**

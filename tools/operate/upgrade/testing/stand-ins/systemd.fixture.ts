@@ -3,7 +3,7 @@ import path from 'node:path';
 import type { Role } from '../../../../lab/settings/role.ts';
 import { type HostStart, programOnHost, publishPorts } from './host-program.fixture.ts';
 import type { StandInFactory, StandIn, UsersFiles } from './stand-in.fixture.ts';
-import { UserProcess } from './user-process.fixture.ts';
+import { StandInServerProcess } from './user-process.fixture.ts';
 import type { Command, ManualWork } from '../../../../lab/upgrade/instructions/instruction.ts';
 
 /** @param hosts the host address for each folder of units */
@@ -22,7 +22,7 @@ class Unit {
   readonly file: string;
   readonly host: string;
   readonly #files: UsersFiles;
-  #process: UserProcess | null = null;
+  #process: StandInServerProcess | null = null;
   #execStart = '';
 
   constructor(file: string, host: string, files: UsersFiles) {
@@ -34,8 +34,8 @@ class Unit {
     return path.basename(this.file, '.service');
   }
 
-  get process(): UserProcess {
-    this.#process ??= new UserProcess(
+  get process(): StandInServerProcess {
+    this.#process ??= new StandInServerProcess(
       `${this.host}-${this.name}`,
       programOnHost(this.start, this.#files),
       false,
@@ -72,7 +72,7 @@ class Systemd implements StandIn {
     this.#installed = new Set(units.map(({ host, release }) => host + release));
   }
 
-  get processes(): UserProcess[] {
+  get processes(): StandInServerProcess[] {
     return this.#units.map(({ process }) => process);
   }
 

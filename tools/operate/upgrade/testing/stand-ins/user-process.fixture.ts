@@ -13,7 +13,7 @@ import type { SimulatedAddresses } from './addresses.fixture.ts';
 import { pairsIn } from './image.fixture.ts';
 
 /** A RocketMQ server as one of the user's machines would start it. */
-export interface Program {
+export interface StandInProgram {
   readonly role: Role;
   /** The RocketMQ release, such as `4.9.4`. */
   readonly version: string;
@@ -41,13 +41,13 @@ export interface StandInEnvironment {
 export const defaultPorts = { namesrv: 9876, controller: 9878, broker: 10911 } as const;
 
 /** A process of Switchlab's own server that stands in for one of the user's servers. */
-export class UserProcess {
+export class StandInServerProcess {
   readonly member: SiteMember;
   readonly #around: StandInEnvironment;
-  #program: Program;
+  #program: StandInProgram;
 
   /** @param joins the process does not run until the upgrade starts it */
-  constructor(name: string, program: Program, joins: boolean, around: StandInEnvironment) {
+  constructor(name: string, program: StandInProgram, joins: boolean, around: StandInEnvironment) {
     [this.#program, this.#around] = [program, around];
     const { role, pairs, listens } = program;
     const config = this.#config();
@@ -82,7 +82,7 @@ export class UserProcess {
   }
 
   /** The program that the process runs or last ran. */
-  get program(): Program {
+  get program(): StandInProgram {
     return this.#program;
   }
 
@@ -98,7 +98,7 @@ export class UserProcess {
       .map(([key, value]) => [key, this.#around.addresses.toUser(value)]);
   }
 
-  async start(program: Program): Promise<void> {
+  async start(program: StandInProgram): Promise<void> {
     if (this.isRunning) throw new Error(`${this.member.name} cannot start: its port and its store are in use.`);
     this.#program = program;
     const serves = [{ role: program.role, listens: program.listens }];
@@ -134,6 +134,6 @@ export class UserProcess {
   }
 }
 
-function targetOf({ version }: Program): Target {
+function targetOf({ version }: StandInProgram): Target {
   return referenceTarget(version.startsWith('4.') ? 'old' : 'new');
 }
