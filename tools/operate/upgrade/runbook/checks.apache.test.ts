@@ -11,7 +11,7 @@ import { prepareTargets } from '../../../lab/cluster/prepare-targets.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { startLinkServer } from '../../../lab/network/link-server.ts';
 import { readProfile } from '../../../lab/settings/profile.ts';
-import type { BrokerGroup } from '../../../lab/settings/topology.ts';
+import type { TopologyGroup } from '../../../lab/settings/topology.ts';
 import { apacheTarget } from '../../../lab/targets/apache.ts';
 import { parseTargets } from '../../../lab/targets/targets.ts';
 import type { ConditionScope } from '../../../model/cluster/conditions/answer.ts';
@@ -70,7 +70,7 @@ async function prepareCluster(
   const namesrvs = [...new Set(checks.flatMap(({ namesrv }) => namesrv ?? []))].map(apacheTarget);
   for (const target of [isOld ? targets.old : targets.new, ...namesrvs]) await prepareTargets([target]);
   await Promise.all(targets.all.map((target) => target.prepare()));
-  const group = (name: string, roles: BrokerGroup['roles'], replicas: number, config = {}): BrokerGroup => {
+  const group = (name: string, roles: TopologyGroup['roles'], replicas: number, config = {}): TopologyGroup => {
     return { group: name, release: isOld ? 'old' : 'new', roles, replicas, guests: [], config };
   };
   const secured = { authenticationEnabled: true, authorizationEnabled: true };
