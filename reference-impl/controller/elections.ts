@@ -7,7 +7,7 @@ import type { DecisionQueue } from './decision-queue.ts';
 import type { ControllerMetrics } from './metrics/metrics.ts';
 import type { RoleNotifier } from './role-notifier.ts';
 import { controllerInitiatedBrokerId, electMasterOf, type ElectMasterRequest } from './requests/elect-master.ts';
-import { maxLiveBrokers, type Heartbeat, type LiveBroker, type LiveBrokers } from './state/liveness.ts';
+import { maxLiveBrokers, type BrokerHeartbeat, type LiveBroker, type LiveBrokers } from './state/liveness.ts';
 import type { ReplicasInfo } from './state/replicas.ts';
 
 export interface ElectionsOptions {
@@ -84,7 +84,7 @@ export class Elections {
   }
 
   /** Records a heartbeat (request code 904). Returns false if the table of live brokers is full. */
-  recordHeartbeat(heartbeat: Heartbeat, connection: Connection): boolean {
+  recordHeartbeat(heartbeat: BrokerHeartbeat, connection: Connection): boolean {
     const { live, clock, log } = this.#options;
     const result = live.recordHeartbeat(heartbeat, connection, clock.nowMs());
     if (result === 'FULL') return false;

@@ -1,7 +1,7 @@
 import type { Connection } from '../../remoting/types.ts';
 
 /** The content of a BROKER_HEARTBEAT (904) request. */
-export interface Heartbeat {
+export interface BrokerHeartbeat {
   readonly clusterName: string;
   readonly brokerName: string;
   readonly brokerId: number;
@@ -17,7 +17,7 @@ export interface Heartbeat {
   readonly asyncLearner: boolean;
 }
 
-export interface LiveBroker extends Heartbeat {
+export interface LiveBroker extends BrokerHeartbeat {
   readonly lastMs: number;
   /** The newest connection that carried a heartbeat. The broker counts as offline when it closes. */
   readonly connection: Connection;
@@ -34,7 +34,7 @@ export class LiveBrokers {
   readonly #brokers = new Map<string, LiveBroker>();
 
   /** Records a heartbeat. Returns `FIRST` for a new broker, and `FULL` if there is no room for it. */
-  recordHeartbeat(heartbeat: Heartbeat, connection: Connection, nowMs: number): 'FIRST' | 'KNOWN' | 'FULL' {
+  recordHeartbeat(heartbeat: BrokerHeartbeat, connection: Connection, nowMs: number): 'FIRST' | 'KNOWN' | 'FULL' {
     const key = keyOf(heartbeat.clusterName, heartbeat.brokerName, heartbeat.brokerId);
     const known = this.#brokers.get(key);
     if (known === undefined) {

@@ -1,6 +1,6 @@
 import type { ControllerEvent } from './events.ts';
 
-export interface BrokerIdentity {
+export interface RegisteredIdentity {
   readonly address: string;
   /** The token that the broker sent when it applied for its id. It identifies the broker if the request is repeated. */
   readonly registerCheckCode: string;
@@ -11,7 +11,7 @@ export interface BrokerReplicas {
   readonly clusterName: string;
   /** Incremented for each id granted. It need not exceed the largest id, because a broker may apply for any free id. */
   readonly nextBrokerId: number;
-  readonly brokers: ReadonlyMap<number, BrokerIdentity>;
+  readonly brokers: ReadonlyMap<number, RegisteredIdentity>;
 }
 
 export interface SyncState {
