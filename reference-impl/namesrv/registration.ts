@@ -3,7 +3,7 @@ import { MASTER_ID } from '../remoting/bodies/broker-data.ts';
 import type { TopicConfig } from '../remoting/bodies/topic-config.ts';
 import type { RegisterBrokerBody } from '../remoting/commands/register-broker.ts';
 import {
-  type BrokerSet,
+  type RoutedBrokerGroup,
   deleteQueueData,
   liveKey,
   type MinBrokerIdChange,
@@ -96,21 +96,21 @@ function addToCluster(table: RouteTable, clusterName: string, brokerName: string
   else names.add(brokerName);
 }
 
-function addSet(table: RouteTable, cluster: string, brokerName: string): BrokerSet {
+function addSet(table: RouteTable, cluster: string, brokerName: string): RoutedBrokerGroup {
   const set = { cluster, brokerName, brokerAddrs: new Map(), enableActingMaster: false, zoneName: null };
   table.brokerAddrTable.set(brokerName, set);
   return set;
 }
 
 /** Keeps one id per address, so a slave that has become master loses its old id. */
-function dropOtherIds(set: BrokerSet, brokerAddr: string, brokerId: number): void {
+function dropOtherIds(set: RoutedBrokerGroup, brokerAddr: string, brokerId: number): void {
   for (const [id, addr] of set.brokerAddrs) if (addr === brokerAddr && id !== brokerId) set.brokerAddrs.delete(id);
 }
 
 /** Whether another address holds this id with a newer epoch. In controller mode, this identifies a deposed master. */
 function isOutdated(
   table: RouteTable,
-  set: BrokerSet,
+  set: RoutedBrokerGroup,
   { clusterName, brokerAddr, brokerId, body }: Registration,
 ): boolean {
   const holder = set.brokerAddrs.get(brokerId);
@@ -125,7 +125,7 @@ function isOutdated(
  */
 function takeTopics(
   table: RouteTable,
-  set: BrokerSet,
+  set: RoutedBrokerGroup,
   { clusterName, brokerAddr, brokerId, enableActingMaster, body }: Registration,
   first: boolean,
   deletesTopics: boolean,
@@ -169,7 +169,7 @@ export function isDataVersionChanged(
 /** Looks up a slave's master, within the slave's own cluster only. */
 function masterOf(
   table: RouteTable,
-  set: BrokerSet,
+  set: RoutedBrokerGroup,
   { clusterName, brokerId }: Registration,
 ): Omit<RegistrationResult, 'minBrokerIdChange'> {
   const masterAddr = brokerId === MASTER_ID ? undefined : set.brokerAddrs.get(MASTER_ID);
@@ -179,7 +179,7 @@ function masterOf(
 }
 
 /** Builds the notification that tells the other brokers of the group about the new smallest id and its HA address. */
-function joined(set: BrokerSet, haBrokerAddr: string | null): MinBrokerIdChange {
+function joined(set: RoutedBrokerGroup, haBrokerAddr: string | null): MinBrokerIdChange {
   const min = minBrokerId(set)!;
   const notify = [...set.brokerAddrs]
     .filter(([id]) => id !== min || set.brokerAddrs.size === 1)

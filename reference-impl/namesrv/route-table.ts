@@ -12,11 +12,11 @@ export interface RouteTable {
   /** Queue data by topic and broker name. */
   readonly topicQueueTable: Map<string, Map<string, QueueData>>;
   /** Broker groups by broker name. Names are global across clusters. */
-  readonly brokerAddrTable: Map<string, BrokerSet>;
+  readonly brokerAddrTable: Map<string, RoutedBrokerGroup>;
   /** Broker names by cluster. */
   readonly clusterAddrTable: Map<string, Set<string>>;
   /** Live brokers by `liveKey`. */
-  readonly brokerLiveTable: Map<string, LiveBroker>;
+  readonly brokerLiveTable: Map<string, RoutedBroker>;
   /** Filter servers by `liveKey`. Current broker releases have none. */
   readonly filterServerTable: Map<string, readonly string[]>;
   /** Static topic mappings by topic and broker name. Release 5 only. */
@@ -24,7 +24,7 @@ export interface RouteTable {
 }
 
 /** One broker group: the mutable counterpart of `BrokerData`. */
-export interface BrokerSet {
+export interface RoutedBrokerGroup {
   readonly cluster: string;
   readonly brokerName: string;
   readonly brokerAddrs: Map<number, string>;
@@ -33,7 +33,7 @@ export interface BrokerSet {
 }
 
 /** A registered broker, tied to the connection of its latest registration. */
-export interface LiveBroker {
+export interface RoutedBroker {
   readonly clusterName: string;
   readonly brokerAddr: string;
   readonly haServerAddr: string | null;
@@ -72,7 +72,7 @@ export function liveKey(table: RouteTable, clusterName: string, brokerAddr: stri
   return table.release === 'old' ? brokerAddr : `${clusterName}\n${brokerAddr}`;
 }
 
-export function minBrokerId(set: BrokerSet): number | undefined {
+export function minBrokerId(set: RoutedBrokerGroup): number | undefined {
   return set.brokerAddrs.size === 0 ? undefined : Math.min(...set.brokerAddrs.keys());
 }
 

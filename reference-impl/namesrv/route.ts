@@ -1,7 +1,7 @@
 import { javaHashOrder } from '../base/java-order.ts';
 import { type BrokerData, MASTER_ID } from '../remoting/bodies/broker-data.ts';
 import type { QueueData, TopicRouteData } from '../remoting/commands/get-routeinfo-by-topic.ts';
-import { type BrokerSet, liveKey, minBrokerId, Perm, type RouteTable } from './route-table.ts';
+import { type RoutedBrokerGroup, liveKey, minBrokerId, Perm, type RouteTable } from './route-table.ts';
 
 /**
  * Brokers use the routes of these topics to see the real members of their group, so no acting master is substituted.
@@ -31,7 +31,7 @@ export function pickRoute(table: RouteTable, topic: string, supportActingMaster:
   };
 }
 
-function withActingMaster(set: BrokerSet, queues: QueueData): BrokerData {
+function withActingMaster(set: RoutedBrokerGroup, queues: QueueData): BrokerData {
   const min = minBrokerId(set);
   const wanted = set.enableActingMaster && min !== undefined && min !== MASTER_ID && (queues.perm & Perm.WRITE) === 0;
   if (!wanted) return set;
@@ -39,7 +39,7 @@ function withActingMaster(set: BrokerSet, queues: QueueData): BrokerData {
   return { ...set, brokerAddrs: new Map([[MASTER_ID, set.brokerAddrs.get(min)!], ...others]) };
 }
 
-function filterServers(table: RouteTable, sets: readonly BrokerSet[]): Map<string, readonly string[]> {
+function filterServers(table: RouteTable, sets: readonly RoutedBrokerGroup[]): Map<string, readonly string[]> {
   const servers = new Map<string, readonly string[]>();
   if (table.filterServerTable.size === 0) return servers;
   for (const { cluster, brokerAddrs } of sets) {

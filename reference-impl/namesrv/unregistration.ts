@@ -1,8 +1,8 @@
 import { MASTER_ID } from '../remoting/bodies/broker-data.ts';
 import {
-  type BrokerSet,
+  type RoutedBrokerGroup,
   deleteQueueData,
-  type LiveBroker,
+  type RoutedBroker,
   liveKey,
   type MinBrokerIdChange,
   minBrokerId,
@@ -29,7 +29,7 @@ export interface BrokerUnregistration {
 export function unregisterBrokers(table: RouteTable, leaving: readonly BrokerUnregistration[]): MinBrokerIdChange[] {
   const changes = new Map<string, MinBrokerIdChange>();
   const removed = new Set<string>();
-  const reduced = new Set<BrokerSet>();
+  const reduced = new Set<RoutedBrokerGroup>();
   for (const one of leaving) {
     const key = liveKey(table, one.clusterName, one.brokerAddr);
     table.brokerLiveTable.delete(key);
@@ -52,16 +52,16 @@ export function unregisterBrokers(table: RouteTable, leaving: readonly BrokerUnr
   return [...changes.values()];
 }
 
-export function brokersOfConnection(table: RouteTable, connectionId: number): LiveBroker[] {
+export function brokersOfConnection(table: RouteTable, connectionId: number): RoutedBroker[] {
   return [...table.brokerLiveTable.values()].filter((live) => live.connectionId === connectionId);
 }
 
-export function expiredBrokers(table: RouteTable, nowMs: number): LiveBroker[] {
+export function expiredBrokers(table: RouteTable, nowMs: number): RoutedBroker[] {
   return [...table.brokerLiveTable.values()].filter((live) => live.lastUpdateMs + live.heartbeatTimeoutMs < nowMs);
 }
 
 /** Looks up the group and id of a live broker in order to unregister it. The name is empty if no group lists it. */
-export function unregistrationOf(table: RouteTable, { clusterName, brokerAddr }: LiveBroker): BrokerUnregistration {
+export function unregistrationOf(table: RouteTable, { clusterName, brokerAddr }: RoutedBroker): BrokerUnregistration {
   for (const { cluster, brokerName, brokerAddrs } of table.brokerAddrTable.values()) {
     if (table.release === 'new' && cluster !== clusterName) continue;
     for (const [brokerId, addr] of brokerAddrs) {
@@ -72,18 +72,22 @@ export function unregistrationOf(table: RouteTable, { clusterName, brokerAddr }:
 }
 
 /** Release 4.9 removes by broker id, release 5 by address. */
-function removeAddress(table: RouteTable, set: BrokerSet, { brokerAddr, brokerId }: BrokerUnregistration): void {
+function removeAddress(
+  table: RouteTable,
+  set: RoutedBrokerGroup,
+  { brokerAddr, brokerId }: BrokerUnregistration,
+): void {
   if (table.release === 'old') set.brokerAddrs.delete(brokerId);
   else for (const [id, addr] of set.brokerAddrs) if (addr === brokerAddr) set.brokerAddrs.delete(id);
 }
 
-function removeSet(table: RouteTable, { brokerName }: BrokerSet, clusterName: string): void {
+function removeSet(table: RouteTable, { brokerName }: RoutedBrokerGroup, clusterName: string): void {
   table.brokerAddrTable.delete(brokerName);
   const names = table.clusterAddrTable.get(clusterName);
   if (names?.delete(brokerName) && names.size === 0) table.clusterAddrTable.delete(clusterName);
 }
 
-function cleanTopics(table: RouteTable, removed: ReadonlySet<string>, reduced: ReadonlySet<BrokerSet>): void {
+function cleanTopics(table: RouteTable, removed: ReadonlySet<string>, reduced: ReadonlySet<RoutedBrokerGroup>): void {
   const readOnly = [...reduced].filter((set) => set.enableActingMaster && !set.brokerAddrs.has(MASTER_ID));
   if (removed.size === 0 && readOnly.length === 0) return;
   for (const [topic, queues] of table.topicQueueTable) {
@@ -96,7 +100,7 @@ function cleanTopics(table: RouteTable, removed: ReadonlySet<string>, reduced: R
 }
 
 /** Builds the notification that tells the remaining brokers which one went offline and which has the smallest id. */
-function lost(set: BrokerSet, offlineBrokerAddr: string): MinBrokerIdChange {
+function lost(set: RoutedBrokerGroup, offlineBrokerAddr: string): MinBrokerIdChange {
   const min = minBrokerId(set)!;
   return {
     minBrokerId: min,
