@@ -13,10 +13,10 @@ import { type LogLineSignature, signatures } from './diagnosis/signatures.ts';
 import type { LogEvidence, Occurrences } from './input/evidence.ts';
 import { findLogs } from './input/log-files.ts';
 import { readFiles } from './input/read-files.ts';
-import { type Timeline, timelineOf } from './timeline/timeline.ts';
+import { type LogTimeline, timelineOf } from './timeline/timeline.ts';
 
 export interface Incident
-  extends Timeline,
+  extends LogTimeline,
     Pick<LogEvidence, 'problems' | 'unrecognized' | 'formats' | 'recognizedFiles'> {
   /** The causes, most likely first. */
   readonly causes: readonly Diagnosis[];

@@ -1,6 +1,6 @@
 import type { LogEvidence, SignatureMatch } from '../input/evidence.ts';
 import { firstIndex } from '../timeline/time-search.ts';
-import type { Timeline } from '../timeline/timeline.ts';
+import type { LogTimeline } from '../timeline/timeline.ts';
 import { impacts, type LogLineSignature } from './signatures.ts';
 
 export interface Symptom {
@@ -30,7 +30,7 @@ const routeRefreshMs = 30_000;
 /** A symptom has stopped if the logs continue this long without it. */
 const quietMs = 5 * minuteMs;
 
-export function rankCauses({ matches, unexplained, formats }: LogEvidence, timeline: Timeline): Ranking {
+export function rankCauses({ matches, unexplained, formats }: LogEvidence, timeline: LogTimeline): Ranking {
   const hasLoss = timeline.otherLosses.length > 0 || timeline.groups.some(({ losses }) => losses.length > 0);
   const hasMore =
     formats.size > 0 || unexplained.ERROR.size > 0 || [...matches.keys()].some(({ lastResort }) => !lastResort);
@@ -83,7 +83,7 @@ function byLikelihood(a: RootCause, b: RootCause): number {
 }
 
 /** Whether a symptom occurred only around starts and failovers, and has stopped. */
-function sideEffectTest({ groups, starts, endMs }: Timeline): (match: SignatureMatch) => boolean {
+function sideEffectTest({ groups, starts, endMs }: LogTimeline): (match: SignatureMatch) => boolean {
   const moment = ({ atMs }: { readonly atMs: number }) => ({ fromMs: atMs, toMs: atMs });
   const recoveries = [
     ...groups.flatMap(({ terms }) => terms.slice(1).map(moment)),

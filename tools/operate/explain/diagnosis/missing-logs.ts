@@ -1,6 +1,6 @@
 import { listText } from '../../../base/text/list.ts';
 import type { LogEvidence } from '../input/evidence.ts';
-import type { Timeline } from '../timeline/timeline.ts';
+import type { LogTimeline } from '../timeline/timeline.ts';
 import type { Diagnosis } from './advice.ts';
 
 export const whereLogsAre =
@@ -8,7 +8,7 @@ export const whereLogsAre =
   'show only standard output. Java clients write ~/logs/rocketmqlogs/rocketmq_client.log.';
 
 /** A sentence for each missing log that would improve the diagnosis. */
-export function missingLogs(causes: readonly Diagnosis[], { groups }: Timeline, evidence: LogEvidence): string[] {
+export function missingLogs(causes: readonly Diagnosis[], { groups }: LogTimeline, evidence: LogEvidence): string[] {
   const isAbsent = (file: string) => !evidence.sourcesByLog.has(file.replace(/\.log$/, ''));
   const forCause = causes[0]?.findings.length === 0 ? causes[0].signature.see.filter(isAbsent) : [];
   const missing = forCause.map((file) => `${file}: it may explain the first cause`);

@@ -16,7 +16,7 @@ export const chunkBytes = 256 * 1024;
 const tarBlock = 512;
 
 /** Reads a stream in pieces of any size. It never seeks, so the stream can be a pipe. */
-export class ByteReader {
+export class ArchiveByteReader {
   readonly #chunks: AsyncIterator<Buffer>;
   #ahead: Buffer = Buffer.alloc(0);
   position = 0;
@@ -61,14 +61,14 @@ function through(bytes: Bytes, transform: Transform): Bytes {
   return pipeline(bytes, transform, () => undefined);
 }
 
-export async function decompressed(bytes: Bytes): Promise<ByteReader> {
-  const reader = new ByteReader(bytes);
+export async function decompressed(bytes: Bytes): Promise<ArchiveByteReader> {
+  const reader = new ArchiveByteReader(bytes);
   const [first, second] = await reader.peek(2);
   if (first !== 0x1f || second !== 0x8b) return reader;
-  return new ByteReader(through(reader.upTo(), createGunzip({ chunkSize: chunkBytes })));
+  return new ArchiveByteReader(through(reader.upTo(), createGunzip({ chunkSize: chunkBytes })));
 }
 
-export async function archiveFormat(reader: ByteReader): Promise<'tar' | 'zip' | null> {
+export async function archiveFormat(reader: ArchiveByteReader): Promise<'tar' | 'zip' | null> {
   const start = await reader.peek(tarBlock);
   if (start.toString('latin1', 0, 4) === 'PK\u0003\u0004') return 'zip';
   return start.toString('latin1', 257, 262) === 'ustar' && start.includes(0) ? 'tar' : null;
@@ -77,7 +77,7 @@ export async function archiveFormat(reader: ByteReader): Promise<'tar' | 'zip' |
 const longNameMax = 64 * 1024;
 
 /** Regular files of a tar archive in ustar, GNU or pax format. */
-export async function* tarMembers(reader: ByteReader): AsyncGenerator<ArchiveMember> {
+export async function* tarMembers(reader: ArchiveByteReader): AsyncGenerator<ArchiveMember> {
   const text = (bytes: Buffer, from = 0, to = bytes.length) => bytes.toString('utf8', from, to).split('\0')[0]!;
   let longName: string | undefined;
   for (let header = await reader.peek(tarBlock); (header[0] ?? 0) !== 0; header = await reader.peek(tarBlock)) {

@@ -3,7 +3,7 @@ import type { Symptom } from '../diagnosis/causes.ts';
 import type { Finding } from '../../doctor/diagnose.ts';
 import type { Incident } from '../explain.ts';
 import type { Occurrences } from '../input/evidence.ts';
-import { clockTimeText, dateText, type TimelineEvent } from '../timeline/cluster-logs.ts';
+import { clockTimeText, dateText, type LoggedEvent } from '../timeline/cluster-logs.ts';
 
 /** Builds the output of `--json`. Like the times in the logs, its times have no time zone. */
 export function incidentJson(incident: Incident) {
@@ -66,7 +66,7 @@ function occurrences({ atMs, count, places }: Occurrences) {
   return { at: atMs === null ? null : time(atMs), count, lines: places };
 }
 
-function event({ atMs, text, places }: TimelineEvent) {
+function event({ atMs, text, places }: LoggedEvent) {
   return { at: time(atMs), text, lines: places };
 }
 

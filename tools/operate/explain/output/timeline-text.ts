@@ -1,9 +1,9 @@
 import { counted, secondsText } from '../../../base/text/units.ts';
 import { oneLine } from '../../../base/text/one-line.ts';
 import type { ClockSkew } from '../timeline/clocks.ts';
-import { clockTimeText, dateText, type TimelineEvent } from '../timeline/cluster-logs.ts';
+import { clockTimeText, dateText, type LoggedEvent } from '../timeline/cluster-logs.ts';
 import type { FixedMaster } from '../timeline/fixed-roles.ts';
-import { type GroupTimeline, masterChanges, type Timeline } from '../timeline/timeline.ts';
+import { type GroupTimeline, masterChanges, type LogTimeline } from '../timeline/timeline.ts';
 import { quoteLogLines, section } from './layout.ts';
 
 /** If a group had more failovers than this, the summary lists only the last one. */
@@ -36,7 +36,7 @@ function fixedSummary({ address, absences }: FixedMaster): string {
   return `its master ${address} was unavailable from ${clockTimeText(first.atMs)} ${until}${others}, because it ${first.reason}. No slave took over.`;
 }
 
-export function timelineSections({ groups, otherLosses, clocks }: Timeline): string[] {
+export function timelineSections({ groups, otherLosses, clocks }: LogTimeline): string[] {
   return [
     ...groups.flatMap(groupSections),
     section(`Unidentified brokers: where ${lossTitle}`, byDay(otherLosses)),
@@ -52,7 +52,7 @@ function groupSections({ name, terms, fixed, setChanges, losses }: GroupTimeline
   return [section(oneLine(name), byDay(events)), section(`${oneLine(name)}: where ${lossTitle}`, byDay(losses))];
 }
 
-function byDay(events: readonly TimelineEvent[]): string[] {
+function byDay(events: readonly LoggedEvent[]): string[] {
   return events.flatMap(({ atMs, text, places }, i) => {
     const isNew = i === 0 || dateText(events[i - 1]!.atMs) !== dateText(atMs);
     return [...(isNew ? [dateText(atMs)] : []), `${clockTimeText(atMs)}  ${oneLine(text)}${quoteLogLines(places)}`];

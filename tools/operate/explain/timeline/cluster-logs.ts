@@ -4,7 +4,7 @@ import type { LoggedBroker } from './servers.ts';
 import type { EventName } from './event-lines.ts';
 import { lastUpTo } from './time-search.ts';
 
-export interface TimelineEvent {
+export interface LoggedEvent {
   readonly atMs: number;
   readonly text: string;
   readonly places: readonly QuotedLine[];

@@ -1,4 +1,4 @@
-import { type ClusterLogs, clockTimeText, type TimelineEvent } from './cluster-logs.ts';
+import { type ClusterLogs, clockTimeText, type LoggedEvent } from './cluster-logs.ts';
 import { secondsText } from '../../../base/text/units.ts';
 import type { LogEvent } from '../input/evidence.ts';
 import type { LoggedBroker } from './servers.ts';
@@ -9,7 +9,7 @@ export interface Disconnect {
   readonly cause: 'silent' | 'ended';
   /** Follows the broker's name in a sentence: `was killed or crashed`. */
   readonly reason: string;
-  readonly places: TimelineEvent['places'];
+  readonly places: LoggedEvent['places'];
 }
 
 /**

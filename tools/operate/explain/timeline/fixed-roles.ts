@@ -1,11 +1,11 @@
-import type { ClusterLogs, TimelineEvent } from './cluster-logs.ts';
+import type { ClusterLogs, LoggedEvent } from './cluster-logs.ts';
 import { type Disconnect, closedConnectionReason } from './disconnects.ts';
 import type { LogEvent } from '../input/evidence.ts';
 import type { LoggedBroker } from './servers.ts';
 import { firstAfter, lastUpTo } from './time-search.ts';
 
 /** A period in which the master of a group with fixed roles was unavailable. No slave takes over in such a group. */
-export interface MasterOutage extends TimelineEvent, Disconnect {
+export interface MasterOutage extends LoggedEvent, Disconnect {
   /** Null if the master had not returned by the end of the logs. */
   readonly backMs: number | null;
 }

@@ -1,5 +1,5 @@
 import type { LogEvent } from '../input/evidence.ts';
-import type { ClusterLogs, TimelineEvent } from './cluster-logs.ts';
+import type { ClusterLogs, LoggedEvent } from './cluster-logs.ts';
 import { isBefore, relatedEventsMs } from './disconnects.ts';
 import type { LoggedBroker } from './servers.ts';
 import { storedSyncStateSets } from './sync-sets.ts';
@@ -8,7 +8,7 @@ import { findLastUpTo } from './time-search.ts';
 /**
  * Returns a group's possible data losses: log truncations by replicas that joined a new master, and unclean elections.
  */
-export function lossesOf(logs: ClusterLogs, group: string): TimelineEvent[] {
+export function lossesOf(logs: ClusterLogs, group: string): LoggedEvent[] {
   const brokers = logs
     .membersOf(group)
     .filter((broker) => broker.id === null || logs.byId(group, broker.id) === broker);
@@ -18,19 +18,19 @@ export function lossesOf(logs: ClusterLogs, group: string): TimelineEvent[] {
 }
 
 /** Returns the truncations in logs that belong to no known broker, such as a `store.log` given without other logs. */
-export function unattributedLosses(logs: ClusterLogs, brokers: readonly LoggedBroker[]): TimelineEvent[] {
+export function unattributedLosses(logs: ClusterLogs, brokers: readonly LoggedBroker[]): LoggedEvent[] {
   const attributed = new Set(brokers.flatMap((broker) => logs.ownOf('cutAt', broker)));
   const cuts = logs.of('cutAt').filter((cut) => !attributed.has(cut));
   return cuts.flatMap((cut) => truncation(`the broker that wrote ${cut.place.file}`, cut, logs));
 }
 
-function cutsOf(logs: ClusterLogs, broker: LoggedBroker): TimelineEvent[] {
+function cutsOf(logs: ClusterLogs, broker: LoggedBroker): LoggedEvent[] {
   const cuts = logs.ownOf('cutAt', broker).flatMap((cut) => truncation(broker.address, cut, logs));
   // Remove duplicates, which occur when the input has both a log and its compressed copy.
   return cuts.filter(({ atMs, text }, i) => atMs !== cuts[i - 1]?.atMs || text !== cuts[i - 1]!.text);
 }
 
-function truncation(broker: string, cut: LogEvent, logs: ClusterLogs): TimelineEvent[] {
+function truncation(broker: string, cut: LogEvent, logs: ClusterLogs): LoggedEvent[] {
   const end = findLastUpTo(logs.of('logEnds', {}, cut.source), cut.atMs + relatedEventsMs, (fact) =>
     isBefore(fact, cut),
   );
@@ -44,7 +44,7 @@ function truncation(broker: string, cut: LogEvent, logs: ClusterLogs): TimelineE
  * Finds elections of a broker outside the SyncStateSet, which may lack messages. `enableElectUncleanMaster` allows
  * them.
  */
-function uncleanElections(logs: ClusterLogs, group: string): TimelineEvent[] {
+function uncleanElections(logs: ClusterLogs, group: string): LoggedEvent[] {
   return storedSyncStateSets(logs, group).flatMap(({ fact: { what, words, atMs, place } }, i, sets) => {
     const before = sets[i - 1];
     // Logs can lack the set from which it was elected.

@@ -1,4 +1,4 @@
-import type { ClusterLogs, TimelineEvent } from './cluster-logs.ts';
+import type { ClusterLogs, LoggedEvent } from './cluster-logs.ts';
 import { disconnectOf } from './disconnects.ts';
 import type { LogEvent } from '../input/evidence.ts';
 
@@ -23,8 +23,8 @@ export function storedSyncStateSets(logs: ClusterLogs, group: string): StoredSet
 }
 
 /** Returns an event for each broker that left or joined a group's SyncStateSet, according to the controller logs. */
-export function syncStateSetChanges(logs: ClusterLogs, group: string): TimelineEvent[] {
-  const events: TimelineEvent[] = [];
+export function syncStateSetChanges(logs: ClusterLogs, group: string): LoggedEvent[] {
+  const events: LoggedEvent[] = [];
   const formerMembers = new Set<string>();
   let members: readonly string[] | null = null;
   for (const { fact: change, members: now } of storedSyncStateSets(logs, group)) {

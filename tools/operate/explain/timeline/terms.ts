@@ -1,4 +1,4 @@
-import { type ClusterLogs, clockTimeText, type TimelineEvent } from './cluster-logs.ts';
+import { type ClusterLogs, clockTimeText, type LoggedEvent } from './cluster-logs.ts';
 import { disconnectOf, isBefore, relatedEventsMs } from './disconnects.ts';
 import type { EventName } from './event-lines.ts';
 import { masterOutagesOf } from './fixed-roles.ts';
@@ -20,7 +20,7 @@ export interface LoggedMasterTerm {
   readonly cause: ElectionCause | null;
   /** The reason, worded to follow "because". */
   readonly why: string;
-  readonly places: TimelineEvent['places'];
+  readonly places: LoggedEvent['places'];
 }
 
 /**

@@ -1,6 +1,6 @@
 import type { LogEvidence } from '../input/evidence.ts';
 import { type ClockSkew, detectClockSkews, sortByCorrectedTime } from './clocks.ts';
-import { ClusterLogs, type TimelineEvent } from './cluster-logs.ts';
+import { ClusterLogs, type LoggedEvent } from './cluster-logs.ts';
 import { type FixedMaster, fixedMaster } from './fixed-roles.ts';
 import { lossesOf, unattributedLosses } from './losses.ts';
 import { brokersIn } from './servers.ts';
@@ -12,17 +12,17 @@ export interface GroupTimeline {
   readonly terms: readonly LoggedMasterTerm[];
   /** The master of a group with fixed roles; null if masters are elected. */
   readonly fixed: FixedMaster | null;
-  readonly setChanges: readonly TimelineEvent[];
+  readonly setChanges: readonly LoggedEvent[];
   /** Events in which acknowledged messages may have been lost. */
-  readonly losses: readonly TimelineEvent[];
+  readonly losses: readonly LoggedEvent[];
   /** Addresses of former masters in controller mode whose truncations are unknown, because their `store.log` is missing. */
   readonly withoutStoreLog: readonly string[];
 }
 
-export interface Timeline {
+export interface LogTimeline {
   readonly groups: readonly GroupTimeline[];
   /** Possible data loss on brokers that the logs do not identify. */
-  readonly otherLosses: readonly TimelineEvent[];
+  readonly otherLosses: readonly LoggedEvent[];
   readonly clocks: readonly ClockSkew[];
   /** When brokers finished starting. */
   readonly starts: readonly { readonly atMs: number }[];
@@ -30,7 +30,7 @@ export interface Timeline {
   readonly endMs: number;
 }
 
-export function timelineOf(evidence: LogEvidence): Timeline {
+export function timelineOf(evidence: LogEvidence): LogTimeline {
   const clocks = detectClockSkews(evidence);
   const facts = sortByCorrectedTime(evidence.facts, clocks);
   const brokers = brokersIn(facts);
