@@ -1,7 +1,7 @@
 import type { Condition } from './conditions/condition.ts';
 
 /** The conditions after a step or after its rollback. */
-export interface Checkpoint {
+export interface ConditionsAfterStep {
   readonly after: readonly Condition[];
   /** The group that the step applies to, or null if it applies to several. */
   readonly group: string | null;
@@ -15,12 +15,12 @@ export interface Checkpoint {
  * it can hold, if there is one.
  * @param checkpoints in execution order
  */
-export function withDeferredAcknowledgements(checkpoints: readonly Checkpoint[]): (readonly Condition[])[] {
+export function withDeferredAcknowledgements(checkpoints: readonly ConditionsAfterStep[]): (readonly Condition[])[] {
   const conditions = checkpoints.map(({ after }) => after);
   for (const [i, { after, group, lacksReplicas }] of checkpoints.entries()) {
     if (!lacksReplicas || !after.includes('acknowledged')) continue;
     let next = i + 1;
-    const isTooEarly = (other: Checkpoint) =>
+    const isTooEarly = (other: ConditionsAfterStep) =>
       other.group !== group || other.lacksReplicas || !other.after.includes('serves');
     while (next < checkpoints.length && isTooEarly(checkpoints[next]!)) next++;
     if (next === checkpoints.length) continue;

@@ -39,7 +39,7 @@ export type PlanEvent = { readonly atMs: number; readonly number: number; readon
  * `held`: the step ran and its postconditions hold. `refused`: it was not run, because of possible damage or an unmet
  * precondition.
  */
-export interface StepResult {
+export interface PlanStepResult {
   readonly step: ScriptStep;
   readonly outcome: 'held' | 'failed' | 'refused';
   readonly ms: number;
@@ -53,7 +53,7 @@ export interface StepResult {
 export interface PlanResult {
   /** `stopped`: `mayGoOn` or `upTo` ended the run between two steps. */
   readonly outcome: 'completed' | 'stopped' | 'refused' | 'failed';
-  readonly steps: readonly StepResult[];
+  readonly steps: readonly PlanStepResult[];
   /** The damage that the run demonstrated. */
   readonly harms: readonly PlanHarm[];
   /** The downtime of every group that acknowledged anything, between the first and the last step. */
@@ -89,7 +89,7 @@ export class PlanRunner {
   /** Configuration of each member before the upgrade. */
   readonly originally: ReadonlyMap<SiteMember, Settings>;
   readonly #options: PlanRunnerOptions;
-  readonly #results: StepResult[] = [];
+  readonly #results: PlanStepResult[] = [];
   readonly #harms: PlanHarm[] = [];
   /** The steps that were started and not rolled back. */
   readonly #done: ScriptStep[] = [];
@@ -136,15 +136,19 @@ export class PlanRunner {
     }
   }
 
-  async #runStep(step: ScriptStep): Promise<StepResult> {
+  async #runStep(step: ScriptStep): Promise<PlanStepResult> {
     const { number, stage, action, hand } = step;
     const startedMs = performance.now();
     const fromMs = Date.now();
     const seen: string[] = [];
     let verified: string | undefined;
-    const end = (outcome: StepResult['outcome'], reason: string | null, failure?: FailureDetails): StepResult => {
+    const end = (
+      outcome: PlanStepResult['outcome'],
+      reason: string | null,
+      failure?: FailureDetails,
+    ): PlanStepResult => {
       this.#times.push({ step, fromMs, untilMs: Date.now() });
-      const result: StepResult = {
+      const result: PlanStepResult = {
         step,
         outcome,
         ms: performance.now() - startedMs,

@@ -11,12 +11,12 @@ export interface ConditionContext {
   readonly memory: Map<string, { readonly value: number; readonly sinceMs: number }>;
 }
 
-export interface CheckResult {
+export interface ConditionCheckResult {
   readonly holds: boolean;
   readonly seen: string;
 }
 
 /** @param wrong why the condition does not hold, or empty if it holds */
-export function resultWith(wrong: string): CheckResult {
+export function resultWith(wrong: string): ConditionCheckResult {
   return { holds: wrong === '', seen: wrong || 'all of them' };
 }

@@ -12,7 +12,7 @@ import {
 import { isOn } from '../../../base/input/settings-file.ts';
 import type { Condition } from './condition.ts';
 import type { Load } from '../load/load.ts';
-import { type ConditionContext, type CheckResult, resultWith } from './condition-context.ts';
+import { type ConditionContext, type ConditionCheckResult, resultWith } from './condition-context.ts';
 import { isRunning, processOf, type SiteMember } from '../site.ts';
 import { checkOffsetsCopied, memberLogEnd, checkSlavesServeReads, slavesOf } from './slave-conditions.ts';
 import { epochFiles, hasDledgerLog, namesInStore } from '../stores/stores.ts';
@@ -23,11 +23,11 @@ const proofAcknowledgements = 5;
 const quietMs = 700;
 
 /** Evaluates a condition once. If it throws, the condition does not hold yet. */
-export async function checkCondition(condition: Condition, context: ConditionContext): Promise<CheckResult> {
+export async function checkCondition(condition: Condition, context: ConditionContext): Promise<ConditionCheckResult> {
   return await checks[condition](context);
 }
 
-type Check = (context: ConditionContext) => CheckResult | Promise<CheckResult>;
+type Check = (context: ConditionContext) => ConditionCheckResult | Promise<ConditionCheckResult>;
 
 /** Evaluates a cluster condition that the operator's tools also use, on a snapshot from the lab's observer. */
 const shared =
@@ -126,18 +126,22 @@ export function acknowledgedIn(load: Load, group: string): number {
   );
 }
 
-function all(members: readonly SiteMember[], holds: (member: SiteMember) => boolean, otherwise: string): CheckResult {
+function all(
+  members: readonly SiteMember[],
+  holds: (member: SiteMember) => boolean,
+  otherwise: string,
+): ConditionCheckResult {
   const not = members.filter((member) => !holds(member)).map(({ name }) => name);
   return resultWith(not.length === 0 ? '' : `${not.join(', ')} ${otherwise}`);
 }
 
-function resultOf(condition: ClusterCondition, snapshot: Snapshot, scope: ConditionScope): CheckResult {
+function resultOf(condition: ClusterCondition, snapshot: Snapshot, scope: ConditionScope): ConditionCheckResult {
   const { value, reasons } = evaluate(condition, snapshot, scope);
   return value === 'yes' ? resultWith('') : { holds: false, seen: reasons.join('; ') };
 }
 
 /** The observer knows only whether a process runs, so the members' readiness probes complete its snapshot. */
-async function serves({ site, members }: ConditionContext): Promise<CheckResult> {
+async function serves({ site, members }: ConditionContext): Promise<ConditionCheckResult> {
   const isReady = await Promise.all(
     members.map(async (member) => isRunning(member) && (await member.prepared.isReady())),
   );
@@ -158,7 +162,7 @@ async function serves({ site, members }: ConditionContext): Promise<CheckResult>
  * Compares the slaves with the master's log end at the first poll, because the logs rarely end at the same offset under
  * traffic.
  */
-async function caughtUp({ site, groups, memory }: ConditionContext): Promise<CheckResult> {
+async function caughtUp({ site, groups, memory }: ConditionContext): Promise<ConditionCheckResult> {
   const snapshot = await site.observer.snapshot([]);
   const { atMs } = snapshot;
   // The lab reads the log end of a stopped master from its disk, so that master counts as responding.
@@ -180,7 +184,10 @@ async function caughtUp({ site, groups, memory }: ConditionContext): Promise<Che
   return resultOf('caught up', { ...snapshot, namesrvs: [], controllers: [], brokers }, { groups: replicated });
 }
 
-async function alignment(condition: 'aligned' | 'not aligned', context: ConditionContext): Promise<CheckResult> {
+async function alignment(
+  condition: 'aligned' | 'not aligned',
+  context: ConditionContext,
+): Promise<ConditionCheckResult> {
   const { site, groups } = context;
   const members = groups.flatMap((group) => site.replicas(group)).filter(({ joins }) => !joins);
   const snapshot = await withLogEnds(await site.observer.snapshot(sourcesOf(condition)), members, context);

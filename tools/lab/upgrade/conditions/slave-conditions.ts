@@ -1,5 +1,5 @@
 import { errorText } from '../../../../reference-impl/base/errors.ts';
-import { type ConditionContext, type CheckResult, resultWith } from './condition-context.ts';
+import { type ConditionContext, type ConditionCheckResult, resultWith } from './condition-context.ts';
 import { isConfiguredMaster, isRunning, roleModeOf, type Site, type SiteMember } from '../site.ts';
 import { logEndsOnDisk } from '../stores/stores.ts';
 
@@ -7,7 +7,12 @@ import { logEndsOnDisk } from '../stores/stores.ts';
  * Whether every running slave has the consumer offsets that its master had at the first poll. Slaves copy topics and
  * groups the same way. Unlike log replication, this is subject to access control.
  */
-export async function checkOffsetsCopied({ site, groups, load, memory }: ConditionContext): Promise<CheckResult> {
+export async function checkOffsetsCopied({
+  site,
+  groups,
+  load,
+  memory,
+}: ConditionContext): Promise<ConditionCheckResult> {
   const behind: string[] = [];
   for (const group of groups) {
     const master = await site.servingMaster(group);
@@ -44,7 +49,7 @@ async function progressOn(
   return all.flatMap(({ queues }) => queues).reduce((sum, { consumerOffset }) => sum + consumerOffset, 0);
 }
 
-export async function checkSlavesServeReads({ site, groups, load }: ConditionContext): Promise<CheckResult> {
+export async function checkSlavesServeReads({ site, groups, load }: ConditionContext): Promise<ConditionCheckResult> {
   const slaves = groups.flatMap((group) => slavesOf(site, group));
   const reasons = await Promise.all(slaves.map((slave) => whyUnread(site, slave, load.topics)));
   const problems = slaves.flatMap(({ name }, i) => (reasons[i] === null ? [] : [`${name}: ${reasons[i]}`]));

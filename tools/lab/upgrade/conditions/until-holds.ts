@@ -1,11 +1,11 @@
 import { NotYet } from '../../../base/errors.ts';
 import { type Deadline, until } from '../../../base/waiting/until.ts';
-import type { CheckResult } from './condition-context.ts';
+import type { ConditionCheckResult } from './condition-context.ts';
 import { type Condition, conditionMeanings } from './condition.ts';
 
 export async function untilHolds(
   condition: Condition,
-  check: () => CheckResult | Promise<CheckResult>,
+  check: () => ConditionCheckResult | Promise<ConditionCheckResult>,
   deadline: Deadline,
 ): Promise<string> {
   const poll = async () => {

@@ -1,5 +1,12 @@
 import path from 'node:path';
-import { command, type Command, type Instruction, manualWork, type InstructionPart, textPart } from './instruction.ts';
+import {
+  command,
+  type CommandPart,
+  type Instruction,
+  manualWork,
+  type InstructionPart,
+  textPart,
+} from './instruction.ts';
 import type { ConfPlace, HostPath, PlatformOperations, ServerState } from './operations.ts';
 import { type KeyChange, shownChanges } from './key-changes.ts';
 import { fillPlaceholders, type PlaceholderValues } from './placeholders.ts';
@@ -96,7 +103,7 @@ function filledParts(part: Written, context: InstructionContext): InstructionPar
 function commandOf(
   [program, ...rest]: readonly string[],
   { operations, values, isUpgraded }: InstructionContext,
-): Command {
+): CommandPart {
   const args = rest.map((argument) => fillPlaceholders(argument, values));
   if (program === 'mqadmin') return operations.mqadmin(args, isUpgraded);
   if (program === 'switchlab')

@@ -72,7 +72,7 @@ export const instructionPartSchema = z.discriminatedUnion('kind', [
 ]);
 
 export type InstructionPart = z.infer<typeof instructionPartSchema>;
-export type Command = z.infer<typeof commandPart>;
+export type CommandPart = z.infer<typeof commandPart>;
 export type FileEdit = z.infer<typeof editPart>;
 export type SettingsEdit = z.infer<typeof settingsPart>;
 export type ManualWork = z.infer<typeof manualPart>;
@@ -93,8 +93,8 @@ export function manualWork(task: ManualWork['task'], text: string, path?: string
 export function command(
   host: string | null,
   args: readonly string[],
-  more: Omit<Command, 'kind' | 'host' | 'argv'> = {},
-): Command {
+  more: Omit<CommandPart, 'kind' | 'host' | 'argv'> = {},
+): CommandPart {
   return { kind: 'command', argv: [...args], host, ...more };
 }
 

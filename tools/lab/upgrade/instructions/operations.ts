@@ -1,4 +1,11 @@
-import { command, type Command, manualWork, type InstructionPart, textPart, type SettingsEdit } from './instruction.ts';
+import {
+  command,
+  type CommandPart,
+  manualWork,
+  type InstructionPart,
+  textPart,
+  type SettingsEdit,
+} from './instruction.ts';
 import type { Role } from '../../settings/role.ts';
 import { parseAddress } from '../../../../reference-impl/base/address.ts';
 
@@ -30,7 +37,7 @@ export interface PlatformOperations {
   /** Makes the next start use that release. */
   switchTo(release: 'old' | 'new', state: ServerState): InstructionPart[];
   /** @param isUpgraded the plan upgrades this server, so the preparation installs the new release on its host */
-  mqadmin(args: readonly string[], isUpgraded: boolean): Command;
+  mqadmin(args: readonly string[], isUpgraded: boolean): CommandPart;
   conf(isSwitched: boolean): ConfPlace;
   /** Runs after each configuration edit, on platforms where the server reads a copy of the file. */
   readonly publishConf?: readonly InstructionPart[];

@@ -1,5 +1,5 @@
 import { gte } from 'semver';
-import { command, type Command, manualWork, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
+import { command, type CommandPart, manualWork, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import { type HostServer, withoutStartFile } from '../../../lab/upgrade/instructions/operations.ts';
 import { isBelow } from '../../../model/deployment/place-on-machine.ts';
 import { type Installation, installationOf, type HostLaunch, newHomeOf, withNewReleaseFolder } from './launch.ts';
@@ -173,7 +173,7 @@ export function mqadminIn(
   home: string | null,
   javaHome: string | null,
   args: readonly string[],
-): Command {
+): CommandPart {
   if (home === null) return command(host, ['sh', 'bin/mqadmin', ...args]);
   const env = { ...(javaHome !== null && { JAVA_HOME: javaHome }), ROCKETMQ_HOME: home };
   return command(host, ['sh', `${home}/bin/mqadmin`, ...args], { env });

@@ -1,6 +1,6 @@
 import {
   command,
-  type Command,
+  type CommandPart,
   type FileEdit,
   manualWork,
   type InstructionPart,
@@ -19,13 +19,13 @@ import { editBetween, editPartsFor, withSharedRelease } from './file-edits.ts';
 const readyTimeout = '--timeout=10m';
 const defaultGraceSeconds = 30;
 
-export function kubectl({ container }: DeployedServer, ...args: string[]): Command {
+export function kubectl({ container }: DeployedServer, ...args: string[]): CommandPart {
   const { namespace } = container!.workload.pods!;
   return command(null, ['kubectl', ...(namespace === null ? [] : ['-n', namespace]), ...args]);
 }
 
 /** A server's ConfigMap may be in a separate file. */
-export function kubectlOnManifests(server: DeployedServer, verb: 'apply' | 'diff'): Command {
+export function kubectlOnManifests(server: DeployedServer, verb: 'apply' | 'diff'): CommandPart {
   const { container, file } = server;
   const manifests = new Set([...(/\.ya?ml$/.test(file.path) ? [file.path] : []), container!.workload.path]);
   return kubectl(server, verb, ...[...manifests].flatMap((manifest) => ['-f', manifest]));

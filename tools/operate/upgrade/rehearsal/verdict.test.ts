@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { SendAttempt } from '../../../lab/check/ledger.ts';
-import type { PlanResult, StepResult } from '../../../lab/upgrade/plan-runner.ts';
+import type { PlanResult, PlanStepResult } from '../../../lab/upgrade/plan-runner.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script.ts';
 import type { MessageCheck } from '../../../lab/upgrade/load/upgrade-load.ts';
 import type { RehearsalResult } from './rehearsal.ts';
@@ -13,7 +13,7 @@ function step(number: number, verb = 'stop', member = 'b0'): ScriptStep {
 }
 
 const script = [step(1), step(2, 'start')];
-const held = (of: ScriptStep): StepResult => ({ step: of, outcome: 'held', ms: 5, reason: null, seen: [] });
+const held = (of: ScriptStep): PlanStepResult => ({ step: of, outcome: 'held', ms: 5, reason: null, seen: [] });
 const figures = { sent: 9, acknowledged: 6, refused: 2, unknown: 1, unknownStored: 1, readable: 7, delivered: 8 };
 const messageCheck: MessageCheck = { lost: [], violations: [], skipped: 0, repeated: 1, figures, text: '9 sends' };
 const steps = script.map(held);

@@ -1,4 +1,4 @@
-import type { Command } from '../../../lab/upgrade/instructions/instruction.ts';
+import type { CommandPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import { type Condition, conditionMeanings } from '../../../lab/upgrade/conditions/condition.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script.ts';
@@ -12,7 +12,7 @@ import { readProfile } from '../../../lab/settings/profile.ts';
 export interface OperatorCheck {
   /** What the commands must show or, if there are no commands, what must be true. */
   readonly expected: string;
-  readonly commands: readonly Command[];
+  readonly commands: readonly CommandPart[];
   /** What to do if the expected result does not appear. */
   readonly remedy: string;
   /** The remedy is an investigation, which may lead to a rollback. */
@@ -38,23 +38,23 @@ interface Subject {
   readonly stopLimit: Platform['stopLimit'];
   /** The general remedy, with the log folders of the servers. */
   readonly readLog: string;
-  readonly clusterList: () => Command[];
-  readonly probes: () => Command[];
+  readonly clusterList: () => CommandPart[];
+  readonly probes: () => CommandPart[];
   /** Commands that check whether the other running servers of the same role respond. */
-  readonly probesOfOthers: () => Command[];
-  readonly statusOfOwn: () => Command[];
-  readonly statusOfReplicas: () => Command[];
-  readonly routes: () => Command[];
-  readonly syncStateSets: () => Command[];
-  readonly leaders: () => Command[];
+  readonly probesOfOthers: () => CommandPart[];
+  readonly statusOfOwn: () => CommandPart[];
+  readonly statusOfReplicas: () => CommandPart[];
+  readonly routes: () => CommandPart[];
+  readonly syncStateSets: () => CommandPart[];
+  readonly leaders: () => CommandPart[];
   /**
    * Asks each running replica for its own offsets. `consumerProgress` cannot replace this: it asks only masters, and prints a backlog
    * of 0 when a request fails, as every request of a 5.x mqadmin to a 4.x broker does.
    */
-  readonly consumerOffsets: () => Command[];
+  readonly consumerOffsets: () => CommandPart[];
 }
 
-type Row = readonly [expected: string, commands?: readonly Command[], remedy?: string];
+type Row = readonly [expected: string, commands?: readonly CommandPart[], remedy?: string];
 
 const replication =
   "If a slave is behind, keep waiting as long as its lag shrinks. If the lag does not shrink, read the slave's store.log, and check that the slave can reach the master's HA port.";
@@ -183,7 +183,7 @@ export function stepCheckBuilderFor({ members, script }: Pick<PlannedFiles, 'mem
   return (step, conditions) => {
     const [first] = step.members as [SiteMember];
     const { namesrvs = '', controllers = '' } = first.labels;
-    const ask = (...args: string[]): Command => ({
+    const ask = (...args: string[]): CommandPart => ({
       ...operationsOf(first).mqadmin(args, isUpgraded(script, first)),
       readOnly: true,
     });

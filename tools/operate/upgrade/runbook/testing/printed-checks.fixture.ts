@@ -5,7 +5,12 @@ import { apacheTarget } from '../../../../lab/targets/apache.ts';
 import { withoutLaunching } from '../../../../lab/targets/target.ts';
 import { prepareClusterSite } from '../../../../lab/upgrade/cluster-site.ts';
 import type { Condition } from '../../../../lab/upgrade/conditions/condition.ts';
-import { type Command, command, distinct, type Instruction } from '../../../../lab/upgrade/instructions/instruction.ts';
+import {
+  type CommandPart,
+  command,
+  distinct,
+  type Instruction,
+} from '../../../../lab/upgrade/instructions/instruction.ts';
 import { planNames, readPlan, type UpgradePlan } from '../../../../lab/upgrade/plan-file.ts';
 import { upgradedRoles } from '../../../../lab/upgrade/plan-requirements.ts';
 import { type ScriptStep, scriptOf } from '../../../../lab/upgrade/script.ts';
@@ -99,7 +104,7 @@ async function checksOf(plan: UpgradePlan, from: string, to: string): Promise<Pr
     };
   };
 
-  const kindsOf = (claim: string, { argv }: Command, step: ScriptStep, done: number): PrintedCheck[] => {
+  const kindsOf = (claim: string, { argv }: CommandPart, step: ScriptStep, done: number): PrintedCheck[] => {
     const [, onHost, ...printed] = argv;
     const at = (text: string) =>
       members.filter((one) =>

@@ -6,7 +6,7 @@ import { type HostStart, programOnHost, publishPorts } from './host-program.fixt
 import { pairsIn } from './image.fixture.ts';
 import type { StandInFactory, StandIn, UsersFiles } from './stand-in.fixture.ts';
 import { StandInServerProcess } from './user-process.fixture.ts';
-import type { Command, ManualWork } from '../../../../lab/upgrade/instructions/instruction.ts';
+import type { CommandPart, ManualWork } from '../../../../lab/upgrade/instructions/instruction.ts';
 
 export interface Releases {
   readonly old: string;
@@ -83,7 +83,7 @@ class Distributions implements StandIn {
     return [...this.#machines.values()].flatMap(({ processes }) => Array.from(processes.values()));
   }
 
-  async run({ argv: [shell, script, ...args], host }: Command): Promise<string> {
+  async run({ argv: [shell, script, ...args], host }: CommandPart): Promise<string> {
     if (shell === 'sh' && script === 'bin/mqadmin') return await this.#ask(args);
     if (shell !== 'sh' || script !== 'bin/mqshutdown') throw new Error(`${shell} ${script}: command not found`);
     await shutDown(this.#machineOf(host), args[0] ?? '');

@@ -4,7 +4,7 @@ import { SimulatedContainer } from './container.fixture.ts';
 import { versionOf } from './image.fixture.ts';
 import type { StandInFactory, StandIn, UsersFiles } from './stand-in.fixture.ts';
 import type { StandInServerProcess } from './user-process.fixture.ts';
-import type { Command } from '../../../../lab/upgrade/instructions/instruction.ts';
+import type { CommandPart } from '../../../../lab/upgrade/instructions/instruction.ts';
 
 /** @param projects the host address for each project folder */
 export function dockerHosts(projects: Readonly<Record<string, string>>): StandInFactory {
@@ -49,7 +49,7 @@ class Docker implements StandIn {
     return [...this.#containers.values()].map(({ process }) => process);
   }
 
-  async run({ argv: [program, ...args], host, beside }: Command): Promise<string> {
+  async run({ argv: [program, ...args], host, beside }: CommandPart): Promise<string> {
     if (program !== 'docker') throw new Error(`${program}: command not found on a machine with containers`);
     const project = path.dirname(beside ?? '.');
     if (beside !== undefined && path.basename(project) !== host) throw new Error(`${host} has no folder ${project}.`);

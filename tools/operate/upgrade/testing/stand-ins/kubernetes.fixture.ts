@@ -13,7 +13,7 @@ import {
 import { addressNameOf, operatorStatefulSets } from './operator-stateful-sets.fixture.ts';
 import type { StandInFactory, StandIn, UsersFiles } from './stand-in.fixture.ts';
 import type { StandInServerProcess } from './user-process.fixture.ts';
-import type { Command } from '../../../../lab/upgrade/instructions/instruction.ts';
+import type { CommandPart } from '../../../../lab/upgrade/instructions/instruction.ts';
 
 /** The termination grace period. Real pods have 30 s or more. */
 const graceMs = 15_000;
@@ -79,7 +79,7 @@ class Kubernetes implements StandIn {
     return [...this.#pods.values()].map(({ container }) => container.process);
   }
 
-  async run({ argv: [program, ...args] }: Command): Promise<string> {
+  async run({ argv: [program, ...args] }: CommandPart): Promise<string> {
     if (program !== 'kubectl') throw new Error(`${program}: command not found beside kubectl`);
     return args[0] === '-n' ? await this.#run(args[1]!, args.slice(2)) : await this.#run('default', args);
   }

@@ -8,7 +8,7 @@ import { untilHolds } from '../../../../lab/upgrade/conditions/until-holds.ts';
 import type { UpgradeLoad } from '../../../../lab/upgrade/load/upgrade-load.ts';
 import { Editor } from './edits.fixture.ts';
 import type { Machines } from './machines.fixture.ts';
-import type { Command, Instruction } from '../../../../lab/upgrade/instructions/instruction.ts';
+import type { CommandPart, Instruction } from '../../../../lab/upgrade/instructions/instruction.ts';
 import type { StepsFile } from '../../runbook/steps-file.ts';
 
 type Step = StepsFile['steps'][number];
@@ -107,7 +107,7 @@ export async function execute(
     }
 }
 
-async function run(own: Command, { standIn, folder }: Machines): Promise<void> {
+async function run(own: CommandPart, { standIn, folder }: Machines): Promise<void> {
   const [program = '', ...args] = own.argv;
   if (program === 'cp' && own.beside !== undefined)
     return void (await execa(program, args, { cwd: path.join(folder, path.dirname(own.beside)) }));

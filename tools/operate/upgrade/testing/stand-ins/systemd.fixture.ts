@@ -4,7 +4,7 @@ import type { Role } from '../../../../lab/settings/role.ts';
 import { type HostStart, programOnHost, publishPorts } from './host-program.fixture.ts';
 import type { StandInFactory, StandIn, UsersFiles } from './stand-in.fixture.ts';
 import { StandInServerProcess } from './user-process.fixture.ts';
-import type { Command, ManualWork } from '../../../../lab/upgrade/instructions/instruction.ts';
+import type { CommandPart, ManualWork } from '../../../../lab/upgrade/instructions/instruction.ts';
 
 /** @param hosts the host address for each folder of units */
 export function systemd(hosts: Readonly<Record<string, string>>): StandInFactory {
@@ -76,7 +76,7 @@ class Systemd implements StandIn {
     return this.#units.map(({ process }) => process);
   }
 
-  async run({ argv, host }: Command): Promise<string> {
+  async run({ argv, host }: CommandPart): Promise<string> {
     const [program, verb = '', ...words] = argv;
     const home = /^(.*)\/bin\/mqadmin$/.exec(verb)?.[1];
     if (program === 'sh' && this.#installed.has(`${host}${home}`))
