@@ -11,13 +11,13 @@ import { call } from './call.ts';
 import { consumerHeartbeat } from './heartbeat.ts';
 import { joinGroup } from './membership.ts';
 import { createNamesrvCalls } from './namesrv-calls.ts';
-import type { ClientOptions } from './operator.ts';
+import type { BaseClientOptions } from './operator.ts';
 import { pull, type PullResult } from './pull.ts';
 import { brokerAddress, type MessageQueue, subscribeQueues } from './queues.ts';
 import { refusalCode } from './refused.ts';
 import { createRouteCache } from './route-cache.ts';
 
-export interface ConsumerOptions extends ClientOptions {
+export interface ConsumerOptions extends BaseClientOptions {
   readonly consumerGroup: string;
   readonly topic: string;
   /** In ms. Apache RocketMQ's default is 30000. */

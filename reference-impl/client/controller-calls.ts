@@ -27,7 +27,7 @@ export interface ReplicaIdentity {
 }
 
 /** The controller leader's state for one broker group. */
-export interface ReplicasInfo {
+export interface ReplicasInfoResponse {
   readonly masterBrokerId: number | null;
   readonly masterAddress: string | null;
   readonly masterEpoch: number;
@@ -71,9 +71,12 @@ export interface ControllerCalls {
   ownSyncStateSet(
     controllerAddress: string,
     brokerNames: readonly string[],
-  ): Promise<ReadonlyMap<string, ReplicasInfo>>;
+  ): Promise<ReadonlyMap<string, ReplicasInfoResponse>>;
   /** Queries the leader that `controllerAddress` names. Unknown groups are omitted. */
-  syncStateSet(controllerAddress: string, brokerNames: readonly string[]): Promise<ReadonlyMap<string, ReplicasInfo>>;
+  syncStateSet(
+    controllerAddress: string,
+    brokerNames: readonly string[],
+  ): Promise<ReadonlyMap<string, ReplicasInfoResponse>>;
   /** Asks the leader to elect this specific broker (`designateElect`). */
   electMaster(request: ElectMasterRequest): Promise<ElectedMaster>;
   /** Deletes the metadata of a group or of some of its brokers. Refused with 2009 for a live broker. */
@@ -136,7 +139,7 @@ interface ReplicaBody extends Partial<ReplicaIdentity> {
   readonly address?: string;
 }
 
-interface ReplicasInfoBody extends Omit<ReplicasInfo, 'inSyncReplicas' | 'notInSyncReplicas'> {
+interface ReplicasInfoBody extends Omit<ReplicasInfoResponse, 'inSyncReplicas' | 'notInSyncReplicas'> {
   readonly inSyncReplicas: readonly ReplicaBody[];
   readonly notInSyncReplicas: readonly ReplicaBody[];
 }
@@ -158,7 +161,7 @@ interface RecordBody {
 export function parseReplicasInfo({
   replicasInfoTable,
   inSyncStateTable,
-}: RecordBody): ReadonlyMap<string, ReplicasInfo> {
+}: RecordBody): ReadonlyMap<string, ReplicasInfoResponse> {
   const former = Object.entries(inSyncStateTable ?? {}).map(
     ([name, info]) => [name, asReplicasInfo({ ...info, inSyncReplicas: info.inSyncMembers ?? [] })] as const,
   );
@@ -166,7 +169,7 @@ export function parseReplicasInfo({
   return new Map([...former, ...present]);
 }
 
-function asReplicasInfo(info: Partial<ReplicasInfoBody>): ReplicasInfo {
+function asReplicasInfo(info: Partial<ReplicasInfoBody>): ReplicasInfoResponse {
   return {
     masterBrokerId: info.masterBrokerId ?? null,
     masterAddress: info.masterAddress ?? null,

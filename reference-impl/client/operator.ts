@@ -15,7 +15,7 @@ import { createPopCalls, type PopCalls } from './pop-calls.ts';
 import { createSendCalls, type SendCalls } from './send-calls.ts';
 import { createUserCalls, type UserCalls } from './user-calls.ts';
 
-export interface ClientOptions {
+export interface BaseClientOptions {
   /** `host:port` addresses, tried in order until one responds. */
   readonly namesrvAddrs: readonly string[];
   /** The release whose version number the frames carry. */
@@ -47,7 +47,7 @@ export interface Operator
 }
 
 /** Connects lazily, on the first call. */
-export function createOperator({ namesrvAddrs, ...client }: ClientOptions): Operator {
+export function createOperator({ namesrvAddrs, ...client }: BaseClientOptions): Operator {
   const { release } = client;
   const remoting = createRemotingClient(client);
   const close = () => remoting.close();

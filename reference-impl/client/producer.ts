@@ -4,7 +4,7 @@ import { MASTER_ID } from '../remoting/bodies/broker-data.ts';
 import { createRemotingClient } from '../remoting/client.ts';
 import type { Connection, RemotingClient, RequestInit, SerializeType } from '../remoting/types.ts';
 import { createNamesrvCalls } from './namesrv-calls.ts';
-import type { ClientOptions } from './operator.ts';
+import type { BaseClientOptions } from './operator.ts';
 import { brokerAddress, type MessageQueue, publishQueues } from './queues.ts';
 import { createRouteCache, type RouteCache } from './route-cache.ts';
 import {
@@ -17,7 +17,7 @@ import {
 } from './send-outcome.ts';
 import { type MessageInit, sendBatchRequest, sendRequest } from './send-request.ts';
 
-export interface ProducerOptions extends ClientOptions {
+export interface ProducerOptions extends BaseClientOptions {
   readonly producerGroup: string;
   /** The timeout of one send in ms. Apache RocketMQ's default is 3000. */
   readonly sendMsgTimeout: number;

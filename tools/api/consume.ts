@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { errorText } from '../../reference-impl/base/errors.ts';
 import { type Consumer, createConsumer, type PollResult } from '../../reference-impl/client/consumer.ts';
-import type { ClientOptions } from '../../reference-impl/client/operator.ts';
+import type { BaseClientOptions } from '../../reference-impl/client/operator.ts';
 import type { MessageQueue } from '../../reference-impl/client/queues.ts';
 import { keepProcessAlive } from './keep-alive.ts';
 import { OffsetTracker, type OffsetTrackerOptions } from './offset-tracker.ts';
@@ -9,7 +9,7 @@ import { receivedMessage } from './received-message.ts';
 import type { ConsumeOptions, ReceivedMessage } from './types.ts';
 
 export interface Consumption extends ConsumeOptions, OffsetTrackerOptions {
-  readonly client: ClientOptions;
+  readonly client: BaseClientOptions;
   /** How long a queue may be unreadable before the loop gives up. */
   readonly timeoutMs: number;
   /** Aborted when the client closes, which ends the loop. */

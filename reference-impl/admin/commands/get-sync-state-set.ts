@@ -1,4 +1,4 @@
-import type { ReplicaIdentity, ReplicasInfo } from '../../client/controller-calls.ts';
+import type { ReplicaIdentity, ReplicasInfoResponse } from '../../client/controller-calls.ts';
 import { clusterBrokerNames } from '../cluster.ts';
 import { type AdminCommand, requiredValue, optionalValue } from '../command.ts';
 import { option, requiredOption } from '../options.ts';
@@ -26,7 +26,7 @@ export const getSyncStateSet: AdminCommand = {
   },
 };
 
-function setText(brokerName: string, info: ReplicasInfo): string {
+function setText(brokerName: string, info: ReplicasInfoResponse): string {
   return [
     `\n#brokerName\t${brokerName}`,
     `\n#MasterBrokerId\t${info.masterBrokerId}`,

@@ -1,5 +1,5 @@
 import type { BrokerEpochs } from '../../../reference-impl/client/broker-calls.ts';
-import type { ControllerMetadata, ReplicasInfo } from '../../../reference-impl/client/controller-calls.ts';
+import type { ControllerMetadata, ReplicasInfoResponse } from '../../../reference-impl/client/controller-calls.ts';
 import type { Operator } from '../../../reference-impl/client/operator.ts';
 import type { ClusterInfo } from '../../../reference-impl/remoting/commands/get-broker-cluster-info.ts';
 import type { TopicRouteData } from '../../../reference-impl/remoting/commands/get-routeinfo-by-topic.ts';
@@ -126,7 +126,7 @@ export class Observer implements AsyncDisposable {
    * The leading controller's record of a group, or undefined if it has none. Throws `NotYet` if there is no leader. If
    * two controllers claim to lead, the newer record wins.
    */
-  async record(group: string): Promise<ReplicasInfo | undefined> {
+  async record(group: string): Promise<ReplicasInfoResponse | undefined> {
     const controllers = this.running('controller');
     if (controllers.length === 0) throw new NotYet('No controller is running.');
     const answers = await Promise.allSettled(controllers.map((controller) => this.#poller.records(controller)));

@@ -1,8 +1,8 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { directDial } from '../../../reference-impl/base/address.ts';
 import type { BrokerEpochs } from '../../../reference-impl/client/broker-calls.ts';
-import type { ControllerMetadata, ReplicasInfo } from '../../../reference-impl/client/controller-calls.ts';
-import { type ClientOptions, createOperator, type Operator } from '../../../reference-impl/client/operator.ts';
+import type { ControllerMetadata, ReplicasInfoResponse } from '../../../reference-impl/client/controller-calls.ts';
+import { type BaseClientOptions, createOperator, type Operator } from '../../../reference-impl/client/operator.ts';
 import { refusalCode } from '../../../reference-impl/client/refused.ts';
 import { MASTER_ID } from '../../../reference-impl/remoting/bodies/broker-data.ts';
 import { ResponseCode } from '../../../reference-impl/remoting/codes.ts';
@@ -15,7 +15,7 @@ import type { TimelineEvent } from '../run/timeline.ts';
 import type { ObservedCluster, ObservedServer } from './observed.ts';
 import { SharedRequest } from './shared-request.ts';
 
-export type PollerOptions = Omit<ClientOptions, 'namesrvAddrs' | 'addressBook'>;
+export type PollerOptions = Omit<BaseClientOptions, 'namesrvAddrs' | 'addressBook'>;
 
 /** Every server is polled at least this often, so that the history includes changes that no step waits for. */
 const pollMs = 250;
@@ -25,7 +25,7 @@ const changingMs = 5_000;
 /** Sends the observer's requests, over connections that faults never cut, and records changes in their responses in the timeline. */
 export class Poller implements AsyncDisposable {
   readonly #observed: ObservedCluster;
-  readonly #client: Omit<ClientOptions, 'namesrvAddrs'>;
+  readonly #client: Omit<BaseClientOptions, 'namesrvAddrs'>;
   readonly operator: Operator;
   readonly #operators = new Map<string, Operator>();
   readonly #requests = new Map<string, SharedRequest<unknown>>();
@@ -91,7 +91,7 @@ export class Poller implements AsyncDisposable {
     });
   }
 
-  async records(controller: ObservedServer): Promise<ReadonlyMap<string, ReplicasInfo>> {
+  async records(controller: ObservedServer): Promise<ReadonlyMap<string, ReplicasInfoResponse>> {
     const groups = this.#groups();
     const records = await this.#request(controller, 'record', () =>
       this.operator.ownSyncStateSet(controller.address, groups),

@@ -1,6 +1,6 @@
 import { errorText } from '../../../reference-impl/base/errors.ts';
 import { createConsumer } from '../../../reference-impl/client/consumer.ts';
-import type { ClientOptions } from '../../../reference-impl/client/operator.ts';
+import type { BaseClientOptions } from '../../../reference-impl/client/operator.ts';
 import type { MessageQueue } from '../../../reference-impl/client/queues.ts';
 import { deliveryOf } from './deliveries.ts';
 import { OffsetCommitter } from './offset-committer.ts';
@@ -8,7 +8,7 @@ import type { Ledger } from './ledger-files.ts';
 import { startLoop } from './loops.ts';
 
 export interface BackgroundConsumerOptions {
-  readonly client: ClientOptions;
+  readonly client: BaseClientOptions;
   readonly ledger: Ledger;
   readonly name: string;
   readonly topic: string;

@@ -1,6 +1,6 @@
 import { systemClock, type Timer } from '../../../reference-impl/base/clock.ts';
 import { seededRandom } from '../../../reference-impl/base/random.ts';
-import type { ClientOptions } from '../../../reference-impl/client/operator.ts';
+import type { BaseClientOptions } from '../../../reference-impl/client/operator.ts';
 import { createProducer } from '../../../reference-impl/client/producer.ts';
 import type { MessageQueue } from '../../../reference-impl/client/queues.ts';
 import type { SendOutcome } from '../../../reference-impl/client/send-outcome.ts';
@@ -9,7 +9,7 @@ import type { SendAttempt } from '../check/ledger.ts';
 import type { Ledger } from './ledger-files.ts';
 
 export interface BackgroundProducerOptions {
-  readonly client: ClientOptions;
+  readonly client: BaseClientOptions;
   readonly ledger: Ledger;
   /** Message keys are `<run>-<name>-<n>`, so the pair of `run` and `name` must be unique. */
   readonly run: string;

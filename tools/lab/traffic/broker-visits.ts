@@ -1,4 +1,4 @@
-import { type ClientOptions, createOperator, type Operator } from '../../../reference-impl/client/operator.ts';
+import { type BaseClientOptions, createOperator, type Operator } from '../../../reference-impl/client/operator.ts';
 import { startLoop } from './loops.ts';
 
 export interface VisitedBroker {
@@ -21,7 +21,7 @@ const pauseMs = 750;
  * a hanging visit does not delay other brokers.
  */
 export function visitBrokers(
-  client: ClientOptions,
+  client: BaseClientOptions,
   topic: string,
   visit: (broker: VisitedBroker) => Promise<void>,
 ): BrokerVisits {

@@ -1,4 +1,4 @@
-import type { ClientOptions } from '../../../reference-impl/client/operator.ts';
+import type { BaseClientOptions } from '../../../reference-impl/client/operator.ts';
 import { createProducer, type Producer } from '../../../reference-impl/client/producer.ts';
 import type { MessageQueue } from '../../../reference-impl/client/queues.ts';
 import type { SendKind } from '../../../reference-impl/client/send-outcome.ts';
@@ -6,7 +6,7 @@ import type { SerializeType } from '../../../reference-impl/remoting/types.ts';
 import { SetupError } from '../../base/errors.ts';
 
 export interface MeasureOptions {
-  readonly client: ClientOptions;
+  readonly client: BaseClientOptions;
   readonly topic: string;
   readonly bodyBytes: number;
   /** Sends in flight, all on one connection per broker. */

@@ -1,9 +1,9 @@
-import type { ClientOptions } from '../../../reference-impl/client/operator.ts';
+import type { BaseClientOptions } from '../../../reference-impl/client/operator.ts';
 import type { IsRevocable } from '../check/revoked.ts';
 
 /** The options of all pending traffic, which sends messages that a broker holds back. */
 export interface PendingOptions {
-  readonly client: ClientOptions;
+  readonly client: BaseClientOptions;
   readonly topic: string;
   /** Message keys are `<run>-<n>`. */
   readonly run: string;

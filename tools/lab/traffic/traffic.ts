@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { type Release, releases } from '../../../reference-impl/base/release.ts';
-import type { ClientOptions } from '../../../reference-impl/client/operator.ts';
+import type { BaseClientOptions } from '../../../reference-impl/client/operator.ts';
 import { MASTER_ID } from '../../../reference-impl/remoting/bodies/broker-data.ts';
 import { sendsText } from '../check/checker.ts';
 import type { FilteredDeliveries } from '../check/filtered.ts';
@@ -28,7 +28,7 @@ import { createLedger, type Ledger } from './ledger-files.ts';
 import { SlaveReader } from './slave-reader.ts';
 
 export interface TrafficOptions {
-  readonly client: (release: Release) => ClientOptions;
+  readonly client: (release: Release) => BaseClientOptions;
   readonly topic: string;
   readonly seed: number;
   readonly evidenceFolder: string;

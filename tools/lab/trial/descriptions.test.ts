@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { ReplicasInfo } from '../../../reference-impl/client/controller-calls.ts';
+import type { ReplicasInfoResponse } from '../../../reference-impl/client/controller-calls.ts';
 import { describeControllerRecord, describeViews } from './descriptions.ts';
 import type { Trial } from './trial.ts';
 
@@ -20,7 +20,7 @@ test("the controllers' metadata is described with broker names and epochs", () =
   const inSyncReplicas = [{ brokerAddress: '127.0.0.1:2' }];
   const record = { masterAddress: null, masterEpoch: 2, syncStateSetEpoch: 3, inSyncReplicas };
   assert.equal(
-    describeControllerRecord(trial)(record as unknown as ReplicasInfo),
+    describeControllerRecord(trial)(record as unknown as ReplicasInfoResponse),
     'the controllers had no master in epoch 2 and the SyncStateSet {broker-a-0} in epoch 3',
   );
 });

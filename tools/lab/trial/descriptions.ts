@@ -1,5 +1,5 @@
 // Describes the servers that a failed wait observed, by name, as the clause after "Expected that …, but".
-import type { ReplicasInfo } from '../../../reference-impl/client/controller-calls.ts';
+import type { ReplicasInfoResponse } from '../../../reference-impl/client/controller-calls.ts';
 import { groupBy } from '../check/ledger.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { GroupView } from '../cluster/observer.ts';
@@ -35,7 +35,7 @@ export function describeViews(trial: HasCluster): (views: readonly GroupView[]) 
 }
 
 /** For example, `the controllers had master broker-a-0 in epoch 2 and the SyncStateSet {broker-a-0} in epoch 3`. */
-export function describeControllerRecord(trial: HasCluster): (info: ReplicasInfo | undefined) => string {
+export function describeControllerRecord(trial: HasCluster): (info: ReplicasInfoResponse | undefined) => string {
   return (info) => {
     if (info === undefined) return 'the controller did not know the group';
     const master = info.masterAddress ? `master ${nameAt(trial, info.masterAddress)}` : 'no master';

@@ -1,12 +1,12 @@
 import type { HaStatus } from '../../../reference-impl/client/broker-calls.ts';
-import type { ControllerMetadata, ReplicasInfo } from '../../../reference-impl/client/controller-calls.ts';
+import type { ControllerMetadata, ReplicasInfoResponse } from '../../../reference-impl/client/controller-calls.ts';
 import type { BrokerData } from '../../../reference-impl/remoting/bodies/broker-data.ts';
 import type { TopicRouteData } from '../../../reference-impl/remoting/commands/get-routeinfo-by-topic.ts';
 import type { ServerIdentity } from './server.ts';
 import type { Unchecked } from './unchecked.ts';
 import type { Unreachable } from './unreachable.ts';
 
-export type { ReplicasInfo } from '../../../reference-impl/client/controller-calls.ts';
+export type { ReplicasInfoResponse as ReplicasInfo } from '../../../reference-impl/client/controller-calls.ts';
 
 /**
  * A running cluster at one time, from the lab's `Observer` or from a `ClusterReader`. Throughout, null means that a value was not
@@ -19,7 +19,7 @@ export interface Snapshot {
   readonly controllers: readonly ControllerSnapshot[];
   readonly brokers: readonly BrokerSnapshot[];
   /** The records of the leading controllers, by `brokerName`. */
-  readonly records: ReadonlyMap<string, ReplicasInfo> | null;
+  readonly records: ReadonlyMap<string, ReplicasInfoResponse> | null;
   /** Requests that running servers rejected or answered with unusable data. */
   readonly unchecked: readonly Unchecked[];
   /**

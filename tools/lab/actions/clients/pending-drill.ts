@@ -1,6 +1,6 @@
 import path from 'node:path';
 import type { Release } from '../../../../reference-impl/base/release.ts';
-import type { ClientOptions, Operator } from '../../../../reference-impl/client/operator.ts';
+import type { BaseClientOptions, Operator } from '../../../../reference-impl/client/operator.ts';
 import type { Violation } from '../../check/ledger.ts';
 import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import { until } from '../../../base/waiting/until.ts';
@@ -10,7 +10,7 @@ import { pendingKinds } from '../../traffic/pending-kinds.ts';
 import type { PendingTraffic } from '../../traffic/pending-traffic.ts';
 
 export interface PendingDrillOptions {
-  readonly client: ClientOptions;
+  readonly client: BaseClientOptions;
   readonly operator: Operator;
   readonly from: Omit<DrainedBroker, 'topic'>;
   readonly release: Release;

@@ -1,4 +1,4 @@
-import type { ReplicasInfo } from '../../../../reference-impl/client/controller-calls.ts';
+import type { ReplicasInfoResponse } from '../../../../reference-impl/client/controller-calls.ts';
 import { refusalCode } from '../../../../reference-impl/client/refused.ts';
 import { encodeSyncStateSet } from '../../../../reference-impl/remoting/bodies/sync-state-set.ts';
 import { ResponseCode } from '../../../../reference-impl/remoting/codes.ts';
@@ -155,7 +155,7 @@ function codeNamed(name: string): number {
   return ResponseCode[name as keyof typeof ResponseCode];
 }
 
-function shrinking(brokerName: string, sender: ShrinkRequestSender, info: ReplicasInfo) {
+function shrinking(brokerName: string, sender: ShrinkRequestSender, info: ReplicasInfoResponse) {
   const { masterBrokerId, masterEpoch, syncStateSetEpoch, inSyncReplicas } = info;
   const slave = inSyncReplicas.find(({ brokerId }) => brokerId !== masterBrokerId);
   if (masterBrokerId === null || slave === undefined)

@@ -1,5 +1,5 @@
 import type { BrokerEpochs } from '../../../../reference-impl/client/broker-calls.ts';
-import type { ElectedMaster, ReplicasInfo } from '../../../../reference-impl/client/controller-calls.ts';
+import type { ElectedMaster, ReplicasInfoResponse } from '../../../../reference-impl/client/controller-calls.ts';
 import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
 import { ConditionFailure, Inconclusive, ScenarioError } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
@@ -17,7 +17,7 @@ const settlingMs = 2_000;
 /** Saves and checks the controllers' record of a trial's group: its master, epoch and SyncStateSet. */
 export class ControllerRecord {
   readonly #trial: Trial;
-  #before: ReplicasInfo | null = null;
+  #before: ReplicasInfoResponse | null = null;
   #masterBefore: BrokerEpochs | null = null;
   #named: ElectedMaster | null = null;
 
@@ -31,7 +31,7 @@ export class ControllerRecord {
    */
   async remember(inSyncLeast = 2): Promise<void> {
     assertBrokerIds(this.#trial.options.targets, 'The record');
-    const isLed = ({ masterBrokerId, inSyncReplicas }: ReplicasInfo) =>
+    const isLed = ({ masterBrokerId, inSyncReplicas }: ReplicasInfoResponse) =>
       masterBrokerId !== null && inSyncReplicas.length >= inSyncLeast;
     const what = `a master leads ${inSyncLeast} in-sync replicas`;
     this.#before = await until(
@@ -52,7 +52,7 @@ export class ControllerRecord {
     if (hurries || !isElected || cluster.running('controller').length === 0) return;
     this.#masterBefore = (await this.#askMaster().catch(() => null)) ?? this.#masterBefore;
     const followers = running.filter((server) => cluster.configOf(server).asyncLearner !== true);
-    const isSettled = (info: ReplicasInfo) => info.inSyncReplicas.length >= followers.length;
+    const isSettled = (info: ReplicasInfoResponse) => info.inSyncReplicas.length >= followers.length;
     try {
       const all = 'every running replica is in sync';
       this.#before = await until(all, () => this.#trial.record(), isSettled, { deadlineMs: settlingMs });
@@ -83,7 +83,7 @@ export class ControllerRecord {
   }
 
   async awaitNoMaster(): Promise<void> {
-    const isGone = ({ masterBrokerId }: ReplicasInfo) => masterBrokerId === null;
+    const isGone = ({ masterBrokerId }: ReplicasInfoResponse) => masterBrokerId === null;
     await until(
       'the controllers count the master as dead',
       () => this.#trial.record(),
@@ -95,7 +95,8 @@ export class ControllerRecord {
 
   async awaitSameMasterReelected(): Promise<void> {
     const { masterBrokerId, masterEpoch } = this.remembered;
-    const isAgain = (info: ReplicasInfo) => info.masterBrokerId === masterBrokerId && info.masterEpoch > masterEpoch;
+    const isAgain = (info: ReplicasInfoResponse) =>
+      info.masterBrokerId === masterBrokerId && info.masterEpoch > masterEpoch;
     const info = await until(
       'the same master has a newer epoch',
       () => this.#trial.record(),
@@ -135,7 +136,7 @@ export class ControllerRecord {
     assertBrokerIds(this.#trial.options.targets, 'The record');
     const { cluster, group, operator, replicas } = this.#trial;
     const wanted = replicas.map(addressOf).sort().join(', ');
-    const complete = (info: ReplicasInfo | undefined) =>
+    const complete = (info: ReplicasInfoResponse | undefined) =>
       info?.inSyncReplicas
         .map(({ brokerAddress }) => brokerAddress)
         .sort()
@@ -157,7 +158,7 @@ export class ControllerRecord {
 
   async moveMaster(next: PlannedServer): Promise<void> {
     await this.remember();
-    const isIn = ({ inSyncReplicas }: ReplicasInfo) =>
+    const isIn = ({ inSyncReplicas }: ReplicasInfoResponse) =>
       inSyncReplicas.some(({ brokerAddress }) => brokerAddress === this.#trial.cluster.addressOf(next));
     await until(
       `${next.name} is in sync`,
@@ -189,18 +190,18 @@ export class ControllerRecord {
     return new TrialCondition(this.#trial, condition, [], { earlierRecord: this.remembered });
   }
 
-  async #until(condition: ClusterCondition, what: string): Promise<ReplicasInfo> {
+  async #until(condition: ClusterCondition, what: string): Promise<ReplicasInfoResponse> {
     const { records } = await this.#sinceFault(condition).until(what, this.#trial.within('switch'));
     return records!.get(this.#trial.group)!;
   }
 
-  get remembered(): ReplicasInfo {
+  get remembered(): ReplicasInfoResponse {
     assertBrokerIds(this.#trial.options.targets, 'The record');
     return this.before;
   }
 
   /** Like `remembered`, but also works with controllers that identify replicas by address. */
-  get before(): ReplicasInfo {
+  get before(): ReplicasInfoResponse {
     return known(this.#before);
   }
 
@@ -218,7 +219,7 @@ function known<T>(before: T | null): T {
 }
 
 /** Formats the part of the record that controllers persist, which excludes addresses and liveness. */
-function text(info: ReplicasInfo): string {
+function text(info: ReplicasInfoResponse): string {
   const { masterBrokerId, masterEpoch, syncStateSetEpoch } = info;
   return `master ${masterBrokerId}, master epoch ${masterEpoch}, set {${memberIds(info).join(', ')}}, set epoch ${syncStateSetEpoch}`;
 }
