@@ -5,7 +5,7 @@ import { silentLog } from '../../../reference-impl/base/log.ts';
 import { RequestCode } from '../../../reference-impl/remoting/codes.ts';
 import { createRemotingServer } from '../../../reference-impl/remoting/server.ts';
 import type { ExtFields, ResponseInit } from '../../../reference-impl/remoting/types.ts';
-import { ReadOnlyClient, type ClientOptions } from './read-only-client.ts';
+import { ReadOnlyClient, type ReadOnlyClientOptions } from './read-only-client.ts';
 
 /**
  * A fake server's response by request code. `null` never responds, `close` disconnects, and other codes are rejected.
@@ -55,7 +55,7 @@ export async function startOversizingProxy(t: TestContext, address: string, mark
   return `127.0.0.1:${(relay.address() as AddressInfo).port}`;
 }
 
-export function clientFor(t: TestContext, options: Partial<ClientOptions> = {}): ReadOnlyClient {
+export function clientFor(t: TestContext, options: Partial<ReadOnlyClientOptions> = {}): ReadOnlyClient {
   const client = new ReadOnlyClient({ account: null, tls: null, perSecond: 10_000, ...options });
   t.after(() => client[Symbol.asyncDispose]());
   return client;

@@ -3,10 +3,10 @@ import { test, type TestContext } from 'node:test';
 import { silentLog } from '../../../reference-impl/base/log.ts';
 import { RequestCode } from '../../../reference-impl/remoting/codes.ts';
 import { createRemotingServer } from '../../../reference-impl/remoting/server.ts';
-import { ReadOnlyClient, type ClientOptions } from './read-only-client.ts';
+import { ReadOnlyClient, type ReadOnlyClientOptions } from './read-only-client.ts';
 import { readOnlyRequests } from './requests.ts';
 
-async function site(t: TestContext, options: Partial<ClientOptions> = {}) {
+async function site(t: TestContext, options: Partial<ReadOnlyClientOptions> = {}) {
   const reached: number[] = [];
   let [open, openMost] = [0, 0];
   const log = silentLog;

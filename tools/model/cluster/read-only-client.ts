@@ -7,7 +7,7 @@ import type { Account, ClientTls, RemotingClient } from '../../../reference-impl
 import { isReadOnlyRequest } from './requests.ts';
 import { withDeadline } from './tls-deadline.ts';
 
-export interface ClientOptions {
+export interface ReadOnlyClientOptions {
   /** The account that signs requests; null: they are not signed. */
   readonly account: Account | null;
   readonly tls: ClientTls | null;
@@ -44,7 +44,7 @@ export class ReadOnlyClient implements AsyncDisposable {
     answerMs = 5000,
     addressBook = directDial,
     localAddress,
-  }: ClientOptions) {
+  }: ReadOnlyClientOptions) {
     this.#gapMs = 1000 / perSecond;
     const connectTimeoutMs = Math.min(3000, answerMs);
     const own = { release: 'new', log: silentLog, addressBook, account, localAddress } as const;

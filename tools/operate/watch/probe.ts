@@ -4,7 +4,7 @@ import { silentLog } from '../../../reference-impl/base/log.ts';
 import { createOperator, type Operator } from '../../../reference-impl/client/operator.ts';
 import { TOOLS_CONSUMER } from '../../../reference-impl/client/pull.ts';
 import type { MessageQueue } from '../../../reference-impl/client/queues.ts';
-import type { ClientOptions } from '../../model/cluster/read-only-client.ts';
+import type { ReadOnlyClientOptions } from '../../model/cluster/read-only-client.ts';
 import { errorFailure, type ProbeFailure, ProbeRoute } from './probe-route.ts';
 import { withDeadline } from '../../model/cluster/tls-deadline.ts';
 import { ToolsGroupCheck } from './tools-group.ts';
@@ -46,7 +46,11 @@ export class Probe implements AsyncDisposable {
   readonly #route: ProbeRoute;
   readonly #toolsGroup: ToolsGroupCheck;
 
-  constructor(topic: string, namesrvAddrs: readonly string[], { account, tls, answerMs = 3000 }: ClientOptions) {
+  constructor(
+    topic: string,
+    namesrvAddrs: readonly string[],
+    { account, tls, answerMs = 3000 }: ReadOnlyClientOptions,
+  ) {
     this.#topic = topic;
     const client = { release: 'new', log: silentLog, addressBook: directDial, account } as const;
     this.#operator = createOperator({ namesrvAddrs, ...client, tls: tls && withDeadline(tls, answerMs) });

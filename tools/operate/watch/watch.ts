@@ -3,7 +3,7 @@ import { oneLine } from '../../base/text/one-line.ts';
 import { untilAborted } from '../../lab/machine/interrupts.ts';
 import { SetupError } from '../../base/errors.ts';
 import { errorText } from '../../../reference-impl/base/errors.ts';
-import type { ReadOnlyClient, ClientOptions } from '../../model/cluster/read-only-client.ts';
+import type { ReadOnlyClient, ReadOnlyClientOptions } from '../../model/cluster/read-only-client.ts';
 import { groupsOf } from '../../model/cluster/groups.ts';
 import { assertListed, ClusterReader } from '../../model/cluster/reader.ts';
 import { emptySnapshot, runsInControllerMode, type Snapshot } from '../../model/cluster/snapshot.ts';
@@ -16,7 +16,7 @@ import type { View } from './view.ts';
 
 export interface WatchOptions {
   readonly client: ReadOnlyClient;
-  readonly access: ClientOptions;
+  readonly access: ReadOnlyClientOptions;
   readonly namesrvAddrs: readonly string[];
   /** The topic that the probe writes to and reads; null: no probe. */
   readonly probeTopic: string | null;
