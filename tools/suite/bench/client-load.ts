@@ -14,7 +14,7 @@ import { withServerJvmOptions } from './java-options.ts';
 
 export const clientVersion = '5.3.3';
 
-export interface ClientRun {
+export interface ClientLoadRun {
   readonly messagesPerSecond: number;
   /** CPU time per message in µs, for each server and for the client. */
   readonly serverMicros: readonly number[];
@@ -24,7 +24,7 @@ export interface ClientRun {
 /** A Java process that sends or consumes with Apache's client on command. Disposal kills it. */
 export interface ClientLoad extends AsyncDisposable {
   /** @param order a command line in the format that `java/ClientLoad.java` reads */
-  run(order: string): Promise<ClientRun>;
+  run(order: string): Promise<ClientLoadRun>;
 }
 
 export interface ClientLoadOptions {

@@ -4,7 +4,13 @@ import path from 'node:path';
 import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import type { Targets } from '../../lab/targets/targets.ts';
 import { type BenchCluster, benchTopologies, startBenchCluster } from './bench-cluster.ts';
-import { type ClientLoad, type ClientRun, clientVersion, prepareClientLoad, startClientLoad } from './client-load.ts';
+import {
+  type ClientLoad,
+  type ClientLoadRun,
+  clientVersion,
+  prepareClientLoad,
+  startClientLoad,
+} from './client-load.ts';
 import { tunedForThroughput } from './java-options.ts';
 import { median, table } from './table.ts';
 
@@ -69,8 +75,8 @@ function loadOf({ folder, namesrvAddrs, pids }: BenchCluster) {
 }
 
 /** @returns for each workload, a list of runs per contender */
-async function measure(contenders: readonly Contender[], rounds: number): Promise<Record<string, ClientRun[][]>> {
-  const measured: Record<string, ClientRun[][]> = {};
+async function measure(contenders: readonly Contender[], rounds: number): Promise<Record<string, ClientLoadRun[][]>> {
+  const measured: Record<string, ClientLoadRun[][]> = {};
   for (let round = 1 - warmUps; round <= rounds; round++) {
     for (const [what, order] of Object.entries(work)) {
       const runs = (measured[what] ??= contenders.map(() => []));
@@ -84,15 +90,15 @@ async function measure(contenders: readonly Contender[], rounds: number): Promis
   return measured;
 }
 
-function rowsOf(what: string, contenders: readonly Contender[], runs: readonly ClientRun[][]): string[][] {
+function rowsOf(what: string, contenders: readonly Contender[], runs: readonly ClientLoadRun[][]): string[][] {
   const last = runs.at(-1)!;
   return contenders.map(({ version }, i) => {
     const own = runs[i]!;
-    const cpu = (of: (run: ClientRun) => number | undefined) => {
+    const cpu = (of: (run: ClientLoadRun) => number | undefined) => {
       const values = own.map(of);
       return values.includes(undefined) ? '-' : median(values as number[]).toFixed(1);
     };
-    const ratio = (of: (run: ClientRun) => number) => median(own.map((run, round) => of(run) / of(last[round]!)));
+    const ratio = (of: (run: ClientLoadRun) => number) => median(own.map((run, round) => of(run) / of(last[round]!)));
     const ratios = [ratio(({ messagesPerSecond }) => messagesPerSecond), ratio(({ serverMicros }) => serverMicros[0]!)];
     return [
       `${what}: ${version}`,
