@@ -6,7 +6,7 @@ import { ProcessExit } from '../../base/errors.ts';
 import { lastLines } from '../machine/processes.ts';
 import { processRegistry } from '../machine/process-registry.ts';
 
-export interface CommandLine {
+export interface ClientCommandLine {
   readonly command: string;
   readonly args: readonly string[];
   /** Added to the environment of the runner. */
@@ -25,10 +25,10 @@ export interface StockClient {
    * @param args the NameServers joined by semicolons, and a topic. A producer also takes a message count and a rate per
    * second.
    */
-  command(program: 'producer' | 'consumer', args: readonly string[], folder: string): Promise<CommandLine>;
+  command(program: 'producer' | 'consumer', args: readonly string[], folder: string): Promise<ClientCommandLine>;
 }
 
-export interface ProgramRun extends CommandLine {
+export interface ProgramRun extends ClientCommandLine {
   readonly title: string;
   /** The working folder, created if missing. */
   readonly folder: string;
