@@ -16,10 +16,10 @@ import type { ExportedMetrics } from './metrics/types.ts';
 import type { OffsetTable } from './offsets/offset-table.ts';
 import type { RequestModes } from './pop/assignment/request-modes.ts';
 import type { OrderTable } from './pop/order-table.ts';
-import type { Registration } from './registration/registration.ts';
+import type { NamesrvRegistrar } from './registration/registration.ts';
 import type { BrokerRole } from './role/types.ts';
 import type { ScheduleService } from './schedule/schedule-service.ts';
-import type { Settings } from './settings.ts';
+import type { LiveBrokerSettings } from './settings.ts';
 import type { MappingTable } from './static-topics/mapping-table.ts';
 import type { BrokerStats } from './stats/broker-stats.ts';
 import type { TimerService } from './timer/timer-service.ts';
@@ -35,7 +35,7 @@ export interface Broker {
   readonly folder: ConfigFolder;
   /** The current settings, which UPDATE_BROKER_CONFIG can change. */
   readonly config: Readonly<BrokerConfig>;
-  readonly settings: Settings;
+  readonly settings: LiveBrokerSettings;
   /** The advertised address, `brokerIP1:listenPort`. */
   readonly address: string;
   /** The advertised address in the form stored in records. */
@@ -61,7 +61,7 @@ export interface Broker {
   readonly timer: TimerService;
   readonly transactions: Transactions;
   readonly transactionMetrics: TransactionMetrics;
-  readonly registration: Registration;
+  readonly registration: NamesrvRegistrar;
   readonly stats: BrokerStats;
   /** Null unless a metrics exporter is enabled. */
   readonly metrics: ExportedMetrics | null;

@@ -9,7 +9,7 @@ import { TableVersion } from './config-files/data-version.ts';
 import { bloom } from './filters/bloom.ts';
 
 /** A running broker's configuration, which GET_BROKER_CONFIG reads and UPDATE_BROKER_CONFIG changes. */
-export class Settings {
+export class LiveBrokerSettings {
   readonly version = new TableVersion();
   readonly #live: LiveConfig<BrokerConfig>;
 

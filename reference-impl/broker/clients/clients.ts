@@ -6,7 +6,7 @@ import { encodeHeader } from '../../remoting/header.ts';
 import type { Connection } from '../../remoting/types.ts';
 import { channelScanMs, type ClientIdentity } from './channel.ts';
 import { type ConsumerGroup, ConsumerRegistry } from './consumer-registry.ts';
-import type { ConsumerData, Heartbeat } from './heartbeat.ts';
+import type { ConsumerData, ClientHeartbeat } from './heartbeat.ts';
 import { ProducerRegistry } from './producer-registry.ts';
 import { RequestedSubscriptions } from './requested-subscriptions.ts';
 import type { SubscriptionData } from './subscription.ts';
@@ -25,7 +25,7 @@ type ClientsConfig = Pick<
 const changesMs = 15_000;
 
 /** The V2 heartbeat fields that apply to all its subscriptions. */
-type Subscribed = Pick<Heartbeat, 'fingerprint' | 'withoutSub'>;
+type Subscribed = Pick<ClientHeartbeat, 'fingerprint' | 'withoutSub'>;
 
 /** Tracks online clients, and notifies consumers when their group changes. */
 export class Clients {

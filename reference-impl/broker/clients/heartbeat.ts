@@ -15,7 +15,7 @@ export interface ConsumerData {
   readonly subscriptions: readonly SubscriptionData[];
 }
 
-export interface Heartbeat {
+export interface ClientHeartbeat {
   readonly clientID: string;
   readonly consumers: readonly ConsumerData[];
   readonly producerGroups: readonly string[];
@@ -26,7 +26,7 @@ export interface Heartbeat {
 }
 
 /** Throws BODY_MALFORMED. */
-export function readHeartbeat(body: Buffer | null, release: Release = 'new'): Heartbeat {
+export function readHeartbeat(body: Buffer | null, release: Release = 'new'): ClientHeartbeat {
   if (body === null) throw new SwitchlabError('BODY_MALFORMED', 'A heartbeat without a body.');
   const fields = parseFields(body, 'HeartbeatData');
   const fingerprint = release === 'old' ? 0 : Number(fields.heartbeatFingerprint ?? 0);

@@ -4,7 +4,7 @@ import { histogramTable } from '../../metrics/series-table.ts';
 import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
 import type { Connection, RequestGuard, RemotingCommand, RequestHandler, ResponseInit } from '../../remoting/types.ts';
 import { type ResponseListener, MeasuredConnection } from './measured-connection.ts';
-import type { Handlers, RequestInstrumentation } from './types.ts';
+import type { HandlersByCode, RequestInstrumentation } from './types.ts';
 
 const boundsMs = [1, 3, 5, 7, 10, 100, 1000, 2000, 3000];
 const labels = ['protocol_type', 'is_long_polling', 'request_code', 'response_code', 'result'];
@@ -32,11 +32,11 @@ export class RequestMetrics implements RequestInstrumentation {
     };
   }
 
-  handlers(handlers: Handlers): Handlers {
+  handlers(handlers: HandlersByCode): HandlersByCode {
     return Object.fromEntries(Object.entries(handlers).map(([code, handler]) => [code, this.#measured(handler)]));
   }
 
-  guard(guard: RequestGuard | null, handlers: Handlers): RequestGuard {
+  guard(guard: RequestGuard | null, handlers: HandlersByCode): RequestGuard {
     return (request, connection) => {
       const refusal = guard?.(request, connection) ?? null;
       const isUnknown = handlers[request.code] === undefined;

@@ -1,12 +1,12 @@
 import type { RequestGuard, RequestHandler } from '../../remoting/types.ts';
 
-export type Handlers = Readonly<Record<number, RequestHandler>>;
+export type HandlersByCode = Readonly<Record<number, RequestHandler>>;
 
 /** Wraps a port's handlers and guard so that their requests are counted and timed. */
 export interface RequestInstrumentation {
-  handlers(handlers: Handlers): Handlers;
+  handlers(handlers: HandlersByCode): HandlersByCode;
   /** Counts requests that the guard refuses or that have no handler. */
-  guard(guard: RequestGuard | null, handlers: Handlers): RequestGuard;
+  guard(guard: RequestGuard | null, handlers: HandlersByCode): RequestGuard;
 }
 
 export interface ExportedMetrics {

@@ -11,7 +11,7 @@ import { decodeHeader } from '../../remoting/header.ts';
 import type { ExtFields, ResponseInit } from '../../remoting/types.ts';
 import { jsonResponse } from '../answers.ts';
 import type { Broker, Handlers } from '../broker.ts';
-import type { Settings } from '../settings.ts';
+import type { LiveBrokerSettings } from '../settings.ts';
 
 export function coldDataHandlers({ release, settings }: Broker): Handlers {
   if (release === 'old') return {};
@@ -36,7 +36,7 @@ export function coldDataHandlers({ release, settings }: Broker): Handlers {
 }
 
 /** Only records the setting. The operating system's read-ahead is not changed. */
-function setReadMode(settings: Settings, extFields: ExtFields | null): ResponseInit {
+function setReadMode(settings: LiveBrokerSettings, extFields: ExtFields | null): ResponseInit {
   const answer = (code: ResponseCode, end: string) => ({ code, remark: `set commitlog readahead mode ${end}` });
   if (extFields === null) return answer(ResponseCode.SYSTEM_ERROR, 'param error');
   const mode = decodeHeader({ READ_AHEAD_MODE: 'int' }, extFields).READ_AHEAD_MODE;

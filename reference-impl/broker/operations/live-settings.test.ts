@@ -25,7 +25,7 @@ import {
   updateSettings,
 } from './live-settings/setting-case.fixture.ts';
 import { sendRows } from './live-settings/sends.fixture.ts';
-import { storageRows } from './live-settings/storage.fixture.ts';
+import { storageSettingCases } from './live-settings/storage.fixture.ts';
 
 after(stopSharedBrokers);
 
@@ -37,7 +37,7 @@ const rows: readonly SettingCase[] = [
   ...popRows,
   ...pendingRows,
   ...replicaRows,
-  ...storageRows,
+  ...storageSettingCases,
   ...namesrvRows,
   ...controllerRows,
   ...retentionRows,

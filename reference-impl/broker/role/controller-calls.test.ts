@@ -4,7 +4,7 @@ import { SwitchlabError } from '../../base/errors.ts';
 import { encodeSyncStateSet } from '../../remoting/bodies/sync-state-set.ts';
 import { ResponseCode } from '../../remoting/codes.ts';
 import type { RemotingCommand } from '../../remoting/types.ts';
-import { ControllerCalls } from './controller-calls.ts';
+import { BrokerControllerCalls } from './controller-calls.ts';
 import type { ControllerList } from './controller-list.ts';
 
 const agreed = { members: new Set([1]), epoch: 4 };
@@ -12,7 +12,7 @@ const agreed = { members: new Set([1]), epoch: 4 };
 function propose(answer: () => Partial<RemotingCommand> | null) {
   const controllers = { ask: () => Promise.resolve().then(answer) } as unknown as ControllerList;
   const caller = { clusterName: 'C', brokerName: 'b', brokerAddress: 'h:1' };
-  return new ControllerCalls(controllers, caller).alterSyncStateSet(1, 2, new Set([1, 2]), agreed);
+  return new BrokerControllerCalls(controllers, caller).alterSyncStateSet(1, 2, new Set([1, 2]), agreed);
 }
 
 test('a proposal counts as REFUSED only if the controller cannot have applied it, and otherwise as UNKNOWN', async () => {

@@ -34,7 +34,7 @@ export interface HeartbeatState {
 }
 
 /** The requests that a broker sends to its controllers. Each rejects like `ControllerList.ask`. */
-export class ControllerCalls {
+export class BrokerControllerCalls {
   readonly #controllers: ControllerList;
   readonly #caller: CallerIdentity;
 

@@ -39,7 +39,7 @@ export function roleHandlers(view: RoleView): Readonly<Record<number, RequestHan
         : { code: ResponseCode.SUCCESS, body: Buffer.from(haStatus(view)) },
     [RequestCode.GET_BROKER_EPOCH_CACHE]: () =>
       isControlled(role)
-        ? { code: ResponseCode.SUCCESS, body: Buffer.from(epochCache(view, role)) }
+        ? { code: ResponseCode.SUCCESS, body: Buffer.from(epochCacheBody(view, role)) }
         : { code: ResponseCode.SYSTEM_ERROR, remark: 'this request only for controllerMode ' },
     [RequestCode.EXCHANGE_BROKER_HA_INFO]: ({ extFields }) => exchangeHaInfo(view, initialOffset, extFields),
     [RequestCode.NOTIFY_MIN_BROKER_ID_CHANGE]: ({ extFields }) => {
@@ -103,7 +103,7 @@ export function haStatus({ config, role, store }: RoleView): string {
   });
 }
 
-export function epochCache({ config, store }: RoleView, role: ControlledBrokerRole): string {
+export function epochCacheBody({ config, store }: RoleView, role: ControlledBrokerRole): string {
   const { brokerName, brokerClusterName } = config();
   const epochList = role.ha.epochs.map(({ epoch, startOffset, endOffset }) => ({
     endOffset: endOffset === Infinity ? longMax : endOffset,

@@ -1,7 +1,7 @@
 import type { Clock, Timer } from '../../base/clock.ts';
 import { errorText } from '../../base/errors.ts';
 import type { Log } from '../../base/log.ts';
-import type { ControllerCalls } from './controller-calls.ts';
+import type { BrokerControllerCalls } from './controller-calls.ts';
 import type { ControllerList } from './controller-list.ts';
 import type { IdentityFiles } from './identity.ts';
 import type { ReplicaGroup } from './role-decision.ts';
@@ -14,7 +14,7 @@ const identityStepsMax = 8;
 export interface RoleSearchOptions {
   readonly log: Log;
   readonly clock: Clock;
-  readonly calls: ControllerCalls;
+  readonly calls: BrokerControllerCalls;
   readonly controllers: ControllerList;
   readonly files: IdentityFiles;
   readonly brokerAddress: string;

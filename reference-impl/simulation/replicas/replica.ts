@@ -12,7 +12,7 @@ import { assembleBroker } from '../../broker/create.ts';
 import { ControlledRole } from '../../broker/role/controlled.ts';
 import { Acknowledgements } from '../../broker/send/acknowledgements.ts';
 import type { PendingSend } from '../../broker/send/pending-sends.ts';
-import { Settings } from '../../broker/settings.ts';
+import { LiveBrokerSettings } from '../../broker/settings.ts';
 import { TopicTable } from '../../broker/topics/topic-table.ts';
 import { RunningBroker } from '../../broker/running-broker.ts';
 import { type BrokerConfig, brokerConfig } from '../../config/broker.ts';
@@ -219,7 +219,7 @@ export class SimulatedReplica {
       disk,
       folder,
       topics: new TopicTable(folder, 'new'),
-      settings: new Settings('new', config, log),
+      settings: new LiveBrokerSettings('new', config, log),
       storeHost: { ip: Uint8Array.of(10, 0, 0, this.number), port: config.listenPort },
       store: defect.served?.(store) ?? store,
       role,

@@ -34,7 +34,7 @@ const queueWritten: SettingProbe = async (lab) => {
   return existsSync(join(lab.storePathRootDir, 'consumequeue', topic, '0', '0'.repeat(20)));
 };
 
-export const storageRows: readonly SettingCase[] = [
+export const storageSettingCases: readonly SettingCase[] = [
   { set: 'flushDiskType=SYNC_FLUSH', look: isSent, before: true, now: false },
   { given: 'flushDiskType=SYNC_FLUSH', set: 'syncFlushTimeout=500', look: isSent, before: false, now: true },
   { set: 'flushIntervalCommitLog=5000', look: flushed(20_000), before: true, now: false },
