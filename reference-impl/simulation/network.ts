@@ -14,7 +14,7 @@ import type {
 } from '../remoting/types.ts';
 
 /** A process's presence on the network: it listens at an address and can send requests. */
-export interface Endpoint {
+export interface SimulatedEndpoint {
   readonly address: string;
   readonly process: SimulatedProcess;
   readonly handlers: Map<number, RequestHandler>;
@@ -51,7 +51,7 @@ export class SimulatedNetwork {
   readonly #timeoutMaxMs: number;
   readonly #delayMaxMs: number;
   readonly #onFrame: (fate: FrameFate) => void;
-  readonly #endpoints = new Map<string, Endpoint>();
+  readonly #endpoints = new Map<string, SimulatedEndpoint>();
   readonly #cut = new Set<string>();
   #lives = 0;
   /** The fraction of frames that are lost. At 0, no frames are late or duplicated either. */
@@ -65,7 +65,7 @@ export class SimulatedNetwork {
     this.#onFrame = options.onFrame ?? (() => {});
   }
 
-  listen(address: string, process: SimulatedProcess): Endpoint & Pick<RemotingServer, 'handle'> {
+  listen(address: string, process: SimulatedProcess): SimulatedEndpoint & Pick<RemotingServer, 'handle'> {
     const handlers = new Map<number, RequestHandler>();
     const accepted = new Map<SimulatedProcess, SimulatedConnection>();
     const endpoint = { address, process, handlers, accepted, life: ++this.#lives };
@@ -77,7 +77,7 @@ export class SimulatedNetwork {
    * @param repeats whether requests may be duplicated. Replicas and controllers tolerate that; applications rely on TCP
    * not doing it.
    */
-  client(from: Endpoint, repeats = true): SimulatedClient {
+  client(from: SimulatedEndpoint, repeats = true): SimulatedClient {
     return {
       invoke: (to, request, timeoutMs) =>
         this.#invoke(from, to, request, Math.min(timeoutMs, this.#timeoutMaxMs), repeats),
@@ -90,7 +90,7 @@ export class SimulatedNetwork {
   }
 
   #invoke(
-    from: Endpoint,
+    from: SimulatedEndpoint,
     to: string,
     request: RequestInit,
     timeoutMs: number,
@@ -119,7 +119,7 @@ export class SimulatedNetwork {
    * Delivers a request. Returns the response, null if no process listens at `to`, or undefined if it dies before
    * responding.
    */
-  async #serve(from: Endpoint, to: string, request: RequestInit): Promise<ResponseInit | null | undefined> {
+  async #serve(from: SimulatedEndpoint, to: string, request: RequestInit): Promise<ResponseInit | null | undefined> {
     const target = this.#endpoints.get(to);
     if (target === undefined || !target.process.alive) return null;
     const handler = target.handlers.get(request.code);
@@ -136,7 +136,7 @@ export class SimulatedNetwork {
     }
   }
 
-  #connection(from: Endpoint, target: Endpoint): SimulatedConnection {
+  #connection(from: SimulatedEndpoint, target: SimulatedEndpoint): SimulatedConnection {
     let connection = target.accepted.get(from.process);
     if (connection === undefined || connection.closed) {
       const ask = (request: RequestInit) => void this.client(target).invokeOneway(from.address, request, 0);
@@ -147,7 +147,7 @@ export class SimulatedNetwork {
   }
 
   /** Closes the connections of a dead process at its peers, except for peers that are partitioned from it. */
-  hangUp(dead: Endpoint): void {
+  hangUp(dead: SimulatedEndpoint): void {
     for (const target of this.#endpoints.values()) {
       const connection = target.accepted.get(dead.process);
       if (connection === undefined || this.isCut(dead.address, target.address)) continue;
@@ -200,7 +200,7 @@ class SimulatedConnection implements Omit<Connection, 'request' | 'requestWith'>
   readonly #listeners: (() => void)[] = [];
   readonly #late = new Map<RemotingCommand, (response: ResponseInit) => void>();
 
-  constructor({ life, address }: Endpoint, oneway: (request: RequestInit) => void) {
+  constructor({ life, address }: SimulatedEndpoint, oneway: (request: RequestInit) => void) {
     this.id = life;
     this.remoteAddress = address;
     this.oneway = oneway;

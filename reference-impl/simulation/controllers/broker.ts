@@ -9,8 +9,8 @@ import { controllerGetReplicaInfo } from '../../remoting/commands/controller-get
 import { controllerRegisterBroker } from '../../remoting/commands/controller-register-broker.ts';
 import { notifyBrokerRoleChanged } from '../../remoting/commands/notify-broker-role-changed.ts';
 import { decodeHeader, encodeHeader } from '../../remoting/header.ts';
-import { ControllerCalls } from './calls.ts';
-import type { Endpoint } from '../network.ts';
+import { SimulatedControllerCalls } from './calls.ts';
+import type { SimulatedEndpoint } from '../network.ts';
 import type { SimulatedProcess } from '../virtual-time.ts';
 import type { ControllerWorld } from './world.ts';
 
@@ -25,8 +25,8 @@ const movesEvery = 4;
 
 interface Life {
   readonly process: SimulatedProcess;
-  readonly endpoint: Endpoint;
-  readonly calls: ControllerCalls;
+  readonly endpoint: SimulatedEndpoint;
+  readonly calls: SimulatedControllerCalls;
 }
 
 /** The pending id application, which a broker persists before it sends it. */
@@ -97,7 +97,7 @@ export class SimulatedBroker {
     const process: SimulatedProcess = { alive: true, frozenUntilMs: 0 };
     this.#addresses.add(this.address);
     const endpoint = network.listen(this.address, process);
-    const calls = new ControllerCalls(this.#world, this.#controllers, network.client(endpoint));
+    const calls = new SimulatedControllerCalls(this.#world, this.#controllers, network.client(endpoint));
     this.#life = { process, endpoint, calls };
     this.#registered = false;
     this.#busy = false;
@@ -123,7 +123,7 @@ export class SimulatedBroker {
     this.#life = null;
   }
 
-  #beat({ client, controllers }: ControllerCalls): void {
+  #beat({ client, controllers }: SimulatedControllerCalls): void {
     if (this.#brokerId === null || !this.#registered) return;
     this.#maxOffset += this.#world.random.int(100);
     const extFields = encodeHeader(brokerHeartbeat.request, {
@@ -139,7 +139,7 @@ export class SimulatedBroker {
     for (const to of controllers) void client.invokeOneway(to, { code: brokerHeartbeat.code, extFields }, 0);
   }
 
-  async #act(calls: ControllerCalls): Promise<void> {
+  async #act(calls: SimulatedControllerCalls): Promise<void> {
     const { random } = this.#world;
     if (this.#busy || (this.#masterBrokerId !== null && random.int(asksEvery) > 0)) return;
     this.#busy = true;
@@ -151,7 +151,7 @@ export class SimulatedBroker {
     this.#busy = false;
   }
 
-  async #applyForId(calls: ControllerCalls): Promise<void> {
+  async #applyForId(calls: SimulatedControllerCalls): Promise<void> {
     const set = { clusterName, brokerName: this.name };
     if (this.#application === null) {
       const next = await calls.call(controllerGetNextBrokerId, set);
@@ -166,7 +166,7 @@ export class SimulatedBroker {
     if (applied?.code === ResponseCode.CONTROLLER_BROKER_ID_INVALID) this.#application = null;
   }
 
-  async #register(calls: ControllerCalls, brokerId: number): Promise<void> {
+  async #register(calls: SimulatedControllerCalls, brokerId: number): Promise<void> {
     const header = { clusterName, brokerName: this.name, brokerId, brokerAddress: this.address };
     const answer = await calls.call(controllerRegisterBroker, header);
     if (answer?.code !== ResponseCode.SUCCESS) return;
@@ -175,7 +175,7 @@ export class SimulatedBroker {
     this.#adopt(masterBrokerId, masterEpoch, answer.body);
   }
 
-  async #elect(calls: ControllerCalls, brokerId: number): Promise<void> {
+  async #elect(calls: SimulatedControllerCalls, brokerId: number): Promise<void> {
     const header = { clusterName, brokerName: this.name, brokerId, designateElect: false };
     const answer = await calls.call(controllerElectMaster, header);
     // The election response has no SyncStateSet body in the usual format, so poll for it.
@@ -183,14 +183,14 @@ export class SimulatedBroker {
       await this.#poll(calls);
   }
 
-  async #poll(calls: ControllerCalls): Promise<void> {
+  async #poll(calls: SimulatedControllerCalls): Promise<void> {
     const answer = await calls.call(controllerGetReplicaInfo, { brokerName: this.name });
     if (answer?.code !== ResponseCode.SUCCESS) return;
     const { masterBrokerId, masterEpoch } = decodeHeader(controllerGetReplicaInfo.response, answer.extFields);
     this.#adopt(masterBrokerId, masterEpoch, answer.body);
   }
 
-  async #alter(calls: ControllerCalls, masterBrokerId: number): Promise<void> {
+  async #alter(calls: SimulatedControllerCalls, masterBrokerId: number): Promise<void> {
     const { random, network } = this.#world;
     const calm = network.lossRate === 0;
     const everyone = this.#world.brokerIds(this.name);

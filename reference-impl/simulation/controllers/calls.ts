@@ -7,7 +7,7 @@ import type { ControllerWorld } from './world.ts';
 const callTimeoutMs = 400;
 
 /** Sends requests to the controllers, rotating through them to find the leader, as brokers and admin tools do. */
-export class ControllerCalls {
+export class SimulatedControllerCalls {
   readonly controllers: readonly string[];
   readonly client: SimulatedClient;
   /** Index of the controller that gets the next request. */

@@ -10,7 +10,7 @@ import type { RaftDriver } from '../../dledger/driver.ts';
 import { type ControllerEvent, encodeEvent, isPlausibleBody } from '../../controller/state/events.ts';
 import { ReplicasInfo } from '../../controller/state/replicas.ts';
 import { ControllerDisk } from './disk.ts';
-import type { Endpoint } from '../network.ts';
+import type { SimulatedEndpoint } from '../network.ts';
 import type { SimulatedProcess } from '../virtual-time.ts';
 import { ControllerObserver } from './observer.ts';
 import type { ControllerWorld } from './world.ts';
@@ -26,7 +26,7 @@ const crashInFlushMs = 30;
 
 interface Life {
   readonly process: SimulatedProcess;
-  readonly endpoint: Endpoint;
+  readonly endpoint: SimulatedEndpoint;
   readonly store: DLedgerStore;
   readonly driver: RaftDriver;
   readonly replicas: ReplicasInfo;

@@ -1,7 +1,7 @@
 import type { Random } from '../../base/random.ts';
 import type { SimulatedBroker } from './broker.ts';
 import type { SimulatedController } from './controller.ts';
-import type { SimulatedTool } from './tool.ts';
+import type { SimulatedAdminTool } from './tool.ts';
 import { dummyEventBrokerName } from './observer.ts';
 import type { ControllerWorld } from './world.ts';
 
@@ -16,14 +16,14 @@ export class Faults {
   readonly #random: Random;
   readonly #controllers: readonly SimulatedController[];
   readonly #brokers: readonly SimulatedBroker[];
-  readonly #tool: SimulatedTool;
+  readonly #tool: SimulatedAdminTool;
   #proposed = 0;
 
   constructor(
     world: ControllerWorld,
     controllers: readonly SimulatedController[],
     brokers: readonly SimulatedBroker[],
-    tool: SimulatedTool,
+    tool: SimulatedAdminTool,
   ) {
     this.#world = world;
     this.#random = world.random;

@@ -13,7 +13,7 @@ import { SimulatedNetwork } from '../network.ts';
 import { ScheduleLog } from '../schedule-log.ts';
 import type { ScheduleOutcome } from '../program.ts';
 import { ControllerInvariantChecker } from './safety.ts';
-import { SimulatedTool } from './tool.ts';
+import { SimulatedAdminTool } from './tool.ts';
 import { VirtualTime } from '../virtual-time.ts';
 import type { ControllerWorld } from './world.ts';
 
@@ -79,7 +79,7 @@ class Schedule {
     this.#brokers = [...brokerSets].flatMap(([name, length]) =>
       Array.from({ length }, (_, i) => new SimulatedBroker(world, name, i + 1, addresses)),
     );
-    this.#faults = new Faults(world, this.#controllers, this.#brokers, new SimulatedTool(world, addresses));
+    this.#faults = new Faults(world, this.#controllers, this.#brokers, new SimulatedAdminTool(world, addresses));
   }
 
   outcome(seed: number): ScheduleOutcome {

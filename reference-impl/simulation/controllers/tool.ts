@@ -3,7 +3,7 @@ import { controllerApplyBrokerId } from '../../remoting/commands/controller-appl
 import { controllerElectMaster } from '../../remoting/commands/controller-elect-master.ts';
 import { controllerGetReplicaInfo } from '../../remoting/commands/controller-get-replica-info.ts';
 import { encodeHeader } from '../../remoting/header.ts';
-import { ControllerCalls } from './calls.ts';
+import { SimulatedControllerCalls } from './calls.ts';
 import { clusterName, type SimulatedBroker } from './broker.ts';
 import type { ControllerWorld } from './world.ts';
 
@@ -12,14 +12,14 @@ const ghostBrokerId = 99;
 const askTimeoutMs = 400;
 
 /** Simulates an operator who runs mqadmin commands at arbitrary times. It never crashes. */
-export class SimulatedTool {
+export class SimulatedAdminTool {
   readonly #world: ControllerWorld;
-  readonly #calls: ControllerCalls;
+  readonly #calls: SimulatedControllerCalls;
 
   constructor(world: ControllerWorld, controllers: readonly string[]) {
     this.#world = world;
     const endpoint = world.network.listen('tool:1', { alive: true, frozenUntilMs: 0 });
-    this.#calls = new ControllerCalls(world, controllers, world.network.client(endpoint));
+    this.#calls = new SimulatedControllerCalls(world, controllers, world.network.client(endpoint));
   }
 
   /** Runs `electMaster` for a designated broker. */

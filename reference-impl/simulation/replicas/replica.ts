@@ -18,7 +18,7 @@ import { RunningBroker } from '../../broker/running-broker.ts';
 import { type BrokerConfig, brokerConfig } from '../../config/broker.ts';
 import type { MessageToStore } from '../../message/types.ts';
 import { ResponseCode } from '../../remoting/codes.ts';
-import type { Endpoint, SimulatedClient } from '../network.ts';
+import type { SimulatedEndpoint, SimulatedClient } from '../network.ts';
 import type { Connection, RemotingClient, RemotingCommand } from '../../remoting/types.ts';
 import { openStore } from '../../store/open.ts';
 import type { AppendResult, MessageStore } from '../../store/types.ts';
@@ -64,7 +64,7 @@ export type SendAnswer = 'ACKNOWLEDGED' | 'REFUSED' | 'UNKNOWN';
 
 interface Life {
   readonly process: SimulatedProcess;
-  readonly endpoint: Endpoint;
+  readonly endpoint: SimulatedEndpoint;
   readonly waiting: Map<string, { readonly sent: SimulatedSend; readonly answer: (answer: SendAnswer) => void }>;
   store: MessageStore | null;
   role: ControlledRole | null;

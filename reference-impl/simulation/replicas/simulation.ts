@@ -9,7 +9,7 @@ import { ScheduleLog } from '../schedule-log.ts';
 import type { ScheduleOutcome } from '../program.ts';
 import { controllerGroup, type SimulatedController } from '../controllers/controller.ts';
 import { ControllerInvariantChecker as ControllerSafety } from '../controllers/safety.ts';
-import { SimulatedTool } from '../controllers/tool.ts';
+import { SimulatedAdminTool } from '../controllers/tool.ts';
 import { ApplicationClient, type Application } from './applications/application.ts';
 import { PopApplication } from './applications/pop.ts';
 import { TimerApplication } from './applications/timers.ts';
@@ -22,7 +22,7 @@ import { SimulatedReplica } from './replica.ts';
 import { ReplicaInvariantChecker } from './safety.ts';
 import { SimulatedStreams } from './streams.ts';
 import { brokerName, namesrvAddress, queueCount, topic } from './names.ts';
-import type { Coverage, ReplicaWorld } from './world.ts';
+import type { ScheduleCoverage, ReplicaWorld } from './world.ts';
 
 /** The clock starts above 0, because the store treats a timestamp of 0 as unset. */
 const startMs = 1_000_000;
@@ -52,12 +52,12 @@ class Schedule {
   readonly #world: ReplicaWorld;
   readonly #promises = new ControllerSafety();
   readonly #controllers: readonly SimulatedController[];
-  readonly #tool: SimulatedTool;
+  readonly #tool: SimulatedAdminTool;
   readonly #replicas: readonly SimulatedReplica[];
   readonly #producers: readonly SimulatedProducer[];
   readonly #applications: readonly Application[];
   readonly #notes: ScheduleLog;
-  readonly #coverage: Coverage = {
+  readonly #coverage: ScheduleCoverage = {
     switches: 0,
     crashes: 0,
     powerLosses: 0,
@@ -91,7 +91,7 @@ class Schedule {
     };
     this.#controllers = controllerGroup(controllersWorld, controllerCount);
     const addresses = this.#controllers.map(({ address }) => address);
-    this.#tool = new SimulatedTool(controllersWorld, addresses);
+    this.#tool = new SimulatedAdminTool(controllersWorld, addresses);
     this.#world = {
       ...common,
       streams: new SimulatedStreams(this.#time, random, this.#network),

@@ -5,7 +5,7 @@ import type { ReplicaDefect } from './defect.ts';
 import type { ReplicaInvariantChecker } from './safety.ts';
 import type { SimulatedStreams } from './streams.ts';
 
-export interface Coverage {
+export interface ScheduleCoverage {
   /** How often a replica became master. */
   switches: number;
   crashes: number;
@@ -37,7 +37,7 @@ export interface ReplicaWorld {
   readonly controllers: string;
   /** Whether this schedule includes power failures. If so, brokers use SYNC_FLUSH. */
   readonly losesPower: boolean;
-  readonly coverage: Coverage;
+  readonly coverage: ScheduleCoverage;
   /** Adds a line to the event log that is printed when a schedule fails. */
   readonly note: (text: string) => void;
 }

@@ -4,7 +4,7 @@ import { decodeProperties, PropertyName } from '../../../message/properties.ts';
 import { decodeRecord } from '../../../message/record.ts';
 import type { StoredMessage } from '../../../message/types.ts';
 import { ResponseCode } from '../../../remoting/codes.ts';
-import type { Endpoint, SimulatedClient } from '../../network.ts';
+import type { SimulatedEndpoint, SimulatedClient } from '../../network.ts';
 import type { RemotingCommand } from '../../../remoting/types.ts';
 import type { MessageStore } from '../../../store/types.ts';
 import { brokerName } from '../names.ts';
@@ -27,7 +27,7 @@ const timeoutMs = 400;
 /** An application's network endpoint, with helpers for reaching the current master. */
 export class ApplicationClient {
   readonly client: SimulatedClient;
-  readonly endpoint: Endpoint;
+  readonly endpoint: SimulatedEndpoint;
   readonly world: ReplicaWorld;
   readonly #replicas: readonly SimulatedReplica[];
   #ended = false;
