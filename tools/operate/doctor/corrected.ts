@@ -1,12 +1,12 @@
 import { ConfFile } from '../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../model/deployment/deployment.ts';
-import type { Setting } from './rule.ts';
+import type { SuggestedSetting } from './rule.ts';
 import type { FileLocation, PlacedLine } from '../../model/deployment/platforms/workload.ts';
 import { intendedLines } from './text/intended.ts';
 
 /** Lines that do not have their intended effect, or a setting that is missing. */
 export interface Mistake {
-  readonly lacks: Setting | null;
+  readonly lacks: SuggestedSetting | null;
   readonly places: readonly FileLocation[];
 }
 

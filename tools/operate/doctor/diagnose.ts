@@ -10,7 +10,7 @@ import {
   harms,
   type KnownRule,
   severities,
-  type Setting,
+  type SuggestedSetting,
   type Severity,
   type Diagnostic,
 } from './rule.ts';
@@ -39,7 +39,7 @@ export interface Finding {
   /** The assumption that the finding depends on, as a clause; null if it is certain. */
   readonly assumption: string | null;
   /** The setting that the file is missing; null for other kinds of findings. */
-  readonly lacks: Setting | null;
+  readonly lacks: SuggestedSetting | null;
   /** The finding that causes this one; null for a root cause. */
   readonly follows: Finding | null;
 }

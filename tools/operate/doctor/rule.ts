@@ -77,10 +77,10 @@ export interface Diagnostic {
   /** Other locations with the same problem. Diagnostics with identical text are merged anyway. */
   readonly places?: readonly FileLocation[];
   /** The setting that the file is missing. Findings that it would resolve count as consequences of this one. */
-  readonly lacks?: Setting | undefined;
+  readonly lacks?: SuggestedSetting | undefined;
 }
 
-export type Setting = readonly [key: string, value: string];
+export type SuggestedSetting = readonly [key: string, value: string];
 
 /** The `rule` export of the `rule.ts` in each folder of `rules`. Its id and name come from the folder's name. */
 export interface Rule {
@@ -110,7 +110,7 @@ export function diagnosticAt(name: string, file: ConfFile, key: string, text: st
 export function missingSettingDiagnostic(
   name: string,
   file: ConfFile,
-  lacks: Setting,
+  lacks: SuggestedSetting,
   beside: string,
   text: string,
 ): Diagnostic {

@@ -4,7 +4,7 @@ import type { Deployment } from '../../../model/deployment/deployment.ts';
 import { parseEndpoint, isIpAddress, isLoopback, normalizedAddress } from '../../../model/deployment/host.ts';
 
 /** A broker's `controllerAddr`, compared with the controllers in the given files. */
-export interface ControllerList {
+export interface ConfiguredControllerList {
   /** The entries as RocketMQ splits them: at semicolons, keeping spaces. */
   readonly items: readonly string[];
   /** The addresses that the broker should list; empty if no file describes its controllers. */
@@ -15,7 +15,7 @@ export interface ControllerList {
   readonly raftOnly: readonly string[];
 }
 
-export function controllerList(broker: ConfFile, deployment: Deployment): ControllerList {
+export function controllerList(broker: ConfFile, deployment: Deployment): ConfiguredControllerList {
   const text = broker.text('controllerAddr');
   const items = text === '' ? [] : text.split(';').filter((item) => item.trim() !== '');
   const group = groupOf(items, deployment.controllerGroups);

@@ -1,7 +1,7 @@
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
-import { diagnosticAt, type Setting, type Diagnostic } from '../rule.ts';
+import { diagnosticAt, type SuggestedSetting, type Diagnostic } from '../rule.ts';
 
-export function withSemicolons(file: ConfFile, key: string): Setting {
+export function withSemicolons(file: ConfFile, key: string): SuggestedSetting {
   const list = file.text(key).trim();
   return [key, list.replaceAll(/\s*[;,]\s*/g, ';')];
 }

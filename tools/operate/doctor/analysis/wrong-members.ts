@@ -2,7 +2,7 @@ import { commaList, readPeers } from '../../../model/deployment/controllers.ts';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { misspelled } from './known-keys.ts';
 import { raftKeys } from '../../../model/deployment/raft-members.ts';
-import type { Setting } from '../rule.ts';
+import type { SuggestedSetting } from '../rule.ts';
 import { withSemicolons } from './separators.ts';
 
 /** An error that keeps a Raft member from starting: a malformed peer list, or a self id that is not in it. */
@@ -11,7 +11,7 @@ export interface WrongMembers {
   readonly key: string;
   readonly text: string;
   /** The corrected setting, if it is certain. */
-  readonly lacks?: Setting;
+  readonly lacks?: SuggestedSetting;
 }
 
 /** Checks a file's peer list and self id. Null if they are valid, or if the key is misspelt, which D6 reports. */

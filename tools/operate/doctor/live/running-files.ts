@@ -1,7 +1,7 @@
 import { runsInControllerMode, type ServerSnapshot, type Snapshot } from '../../../model/cluster/snapshot.ts';
 import { ConfFile } from '../../../model/deployment/conf-file.ts';
 import type { Role } from '../../../model/deployment/role.ts';
-import type { Setting } from '../rule.ts';
+import type { SuggestedSetting } from '../rule.ts';
 import { assumedRelease } from './assumed-release.ts';
 import { possibleDefaults } from './possible-defaults.ts';
 import { serversOf } from './servers-of.ts';
@@ -13,7 +13,7 @@ export interface RunningFile {
   readonly server: ServerSnapshot;
   /** The server's release, or an assumed one if it reports none. */
   readonly release: string;
-  readonly lines: readonly Setting[];
+  readonly lines: readonly SuggestedSetting[];
   /** Settings omitted from `lines` because they may be defaults: see `ConfFacts.possibleDefaults`. */
   readonly possibleDefaults: ReadonlyMap<string, string>;
 }
@@ -29,7 +29,7 @@ export function runningFiles(running: Snapshot, kept: readonly ConfFile[] = []):
     const { settings } = server;
     if (settings === null) return [];
     const release = server.release ?? assumedRelease(role, settings, releases);
-    const isConfigured = ([key, value]: Setting) =>
+    const isConfigured = ([key, value]: SuggestedSetting) =>
       kept.some((file) => file.given(key)?.value.trim() === value && isOnlyOf(server, file, running));
     const doubtful = new Map([...possibleDefaults(role, release, settings)].filter((one) => !isConfigured(one)));
     const configuredRole = runsInControllerMode(server) ? undefined : settings.get('brokerRole');

@@ -3,13 +3,13 @@ import { readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
-import type { Setting } from '../rule.ts';
+import type { SuggestedSetting } from '../rule.ts';
 import { replica } from '../../../model/cluster/snapshot.fixture.ts';
 import type { RunningFile } from './running-files.ts';
 import { assertEmpty, saveSite } from './save-site.ts';
 
-const fileOf = (address: string, ...lines: readonly Setting[]): RunningFile => {
-  const named: Setting[] = [['brokerName', 'orders'], ...lines];
+const fileOf = (address: string, ...lines: readonly SuggestedSetting[]): RunningFile => {
+  const named: SuggestedSetting[] = [['brokerName', 'orders'], ...lines];
   return {
     role: 'broker',
     server: replica(0, { address }),
@@ -23,7 +23,7 @@ test('each server is saved to a file named after it, readable only by its owner 
   await using folder = await temporaryFolder();
   const site = path.join(folder.path, 'site');
   assertEmpty(site, 'site');
-  const secret: Setting = ['innerClientAuthenticationCredentials', '{"accessKey":"broker","secretKey":"s"}'];
+  const secret: SuggestedSetting = ['innerClientAuthenticationCredentials', '{"accessKey":"broker","secretKey":"s"}'];
   const files = [fileOf('10.0.1.1:10911', secret), fileOf('10.0.1.2:10911'), fileOf('10.0.1.2:10921')];
   const names = ['10.0.1.1', '10.0.1.2-10911', '10.0.1.2-10921'].map((place) => `broker-orders-${place}.conf`);
   const saved = saveSite(files, site, 'site');

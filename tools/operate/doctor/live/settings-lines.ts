@@ -2,7 +2,7 @@ import { brokerFieldMapping } from '../../../../reference-impl/config/java-field
 import { defaultAt, isDefault } from '../../../../reference-impl/config/key-table.ts';
 import { keyAt } from '../../../../reference-impl/config/keys-at.ts';
 import type { Role } from '../../../model/deployment/role.ts';
-import type { Setting } from '../rule.ts';
+import type { SuggestedSetting } from '../rule.ts';
 
 /** Keys that every process reports but no file needs: installation paths and computed values. */
 const ofProcess = new Set(
@@ -28,9 +28,9 @@ export function asConfigured(
 }
 
 /** The lines that a running server's file would need. Values equal to the release's defaults are omitted. */
-export function settingsLines(role: Role, release: string, settings: ReadonlyMap<string, string>): Setting[] {
+export function settingsLines(role: Role, release: string, settings: ReadonlyMap<string, string>): SuggestedSetting[] {
   const isElected = settings.get('enableControllerMode') === 'true';
-  return Array.from(settings, ([field, value]): Setting => [keyOf(role, release, field), value]).filter(
+  return Array.from(settings, ([field, value]): SuggestedSetting => [keyOf(role, release, field), value]).filter(
     ([key, value]) => {
       if (value === '' || value === 'null' || ofProcess.has(key) || (isElected && ofElection.has(key))) return false;
       if (ofIdentity.has(key)) return value !== '0';

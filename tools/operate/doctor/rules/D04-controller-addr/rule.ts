@@ -1,13 +1,13 @@
 import { splitAddresses } from '../../../../../reference-impl/base/address.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
-import { type ControllerList, controllerList } from '../../analysis/controller-list.ts';
+import { type ConfiguredControllerList, controllerList } from '../../analysis/controller-list.ts';
 import { parseEndpoint, isIpAddress, normalizedAddress } from '../../../../model/deployment/host.ts';
 import { diagnosticAt, type Rule } from '../../rule.ts';
 import { commaSeparatorDiagnostic } from '../../analysis/separators.ts';
 
 const key = 'controllerAddr';
 
-function syntax(broker: ConfFile, { items }: ControllerList) {
+function syntax(broker: ConfFile, { items }: ConfiguredControllerList) {
   const text = broker.text(key);
   if (items.length === 0)
     return [diagnosticAt('empty', broker, key, 'enableControllerMode is true, but controllerAddr is empty')];
@@ -30,7 +30,7 @@ function syntax(broker: ConfFile, { items }: ControllerList) {
   return blank === undefined ? [] : [diagnosticAt('blank', broker, key, `a space next to "${blank.trim()}" in ${key}`)];
 }
 
-function coverage(broker: ConfFile, { items, wanted, isDomain, raftOnly }: ControllerList) {
+function coverage(broker: ConfFile, { items, wanted, isDomain, raftOnly }: ConfiguredControllerList) {
   if (wanted.length === 0 || isDomain) return [];
   const listed = items.map(normalizedAddress);
   const raft = listed.find((address) => raftOnly.includes(address) && !wanted.includes(address));
