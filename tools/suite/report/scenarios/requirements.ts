@@ -46,7 +46,7 @@ export interface PlantedProof {
   readonly proves: readonly string[];
 }
 
-export interface Coverage {
+export interface RequirementCoverage {
   readonly families: readonly {
     readonly family: string;
     readonly about: string;
@@ -111,7 +111,7 @@ export function coverageOf(
   families: readonly RequirementFamily[],
   scenarios: readonly TaggedScenario[],
   proofs: readonly PlantedProof[] = [],
-): Coverage {
+): RequirementCoverage {
   const known = new Set(families.flatMap(({ requirements }) => requirements.map(({ id }) => id)));
   const unknownTags = scenarios.flatMap(({ uri, requirements }) =>
     requirements.filter((id) => !known.has(id)).map((id) => ({ tag: `@${id}`, uri })),
@@ -136,12 +136,12 @@ function stateOf(hasScenario: boolean, hasReason: boolean): CoveredRequirement['
   return hasReason ? 'reason' : 'MISSING';
 }
 
-export function isCoverageComplete({ families, unknownTags }: Coverage): boolean {
+export function isCoverageComplete({ families, unknownTags }: RequirementCoverage): boolean {
   const states = families.flatMap(({ covered }) => covered.map(({ state }) => state));
   return unknownTags.length === 0 && !states.includes('MISSING') && !states.includes('stale');
 }
 
-export function renderCoverage(coverage: Coverage): string {
+export function renderCoverage(coverage: RequirementCoverage): string {
   const lines = coverage.families.flatMap(({ family, about, covered }) => [
     `${family}  ${about}: ${share(covered)}`,
     ...tableLines(
