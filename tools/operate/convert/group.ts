@@ -1,7 +1,7 @@
 import { SetupError } from '../../base/errors.ts';
 import { mergeCarried, type QueueEnd, readCarried, readQueueEnds } from './carried.ts';
 import { chooseLog, type LogChoice, lastIndex } from './choose-log.ts';
-import type { LogFile } from './log-cursor.ts';
+import type { DLedgerLogFile } from './log-cursor.ts';
 import type { MemberPlan } from './member-conversion.ts';
 import type { MemberLog } from './member-log.ts';
 import type { NewSettings } from './new-settings.ts';
@@ -84,7 +84,12 @@ export function planGroup(members: readonly LocalMember[], options: GroupOptions
 }
 
 /** The source files for a member. In place, it uses its own segments as far as they match, and then the winner's. */
-function filesFor(member: LocalMember, winner: LocalMember, common: number, inPlace: boolean): readonly LogFile[] {
+function filesFor(
+  member: LocalMember,
+  winner: LocalMember,
+  common: number,
+  inPlace: boolean,
+): readonly DLedgerLogFile[] {
   if (!inPlace || member === winner) return winner.store.files;
   if (common === lastIndex(winner.log) && common === lastIndex(member.log)) return member.store.files;
   const [shared] = [...member.survey.firstIndexes].findLast(([, index]) => index <= common) ?? [];

@@ -5,7 +5,7 @@ import type { EntryLocation } from '../../../reference-impl/dledger/entry-format
 import { physicalOffsetOf } from '../../../reference-impl/message/record.ts';
 import { SetupError } from '../../base/errors.ts';
 import { entryOf, isIntactFrame } from './entries.ts';
-import { LogCursor, type LogFile } from './log-cursor.ts';
+import { LogCursor, type DLedgerLogFile } from './log-cursor.ts';
 import type { NewSettings } from './new-settings.ts';
 import { NewStore, type StoreMark } from './new-store.ts';
 import { OffsetMap } from './place-map.ts';
@@ -21,7 +21,7 @@ import {
 
 export interface LogTask {
   /** The source segments in ascending order. They may include another member's where this one's log ends early. */
-  readonly files: readonly LogFile[];
+  readonly files: readonly DLedgerLogFile[];
   readonly segmentBytes: number;
   /** The index of the last entry to convert; -1 for only the plain part. */
   readonly lastIndex: number;
@@ -33,7 +33,7 @@ export interface LogTask {
   /** True if the machine has rebooted since the last step, so that data that was not fsynced may be lost. */
   readonly isAfterRestart: boolean;
   /** Source files to delete as soon as their contents are verified in the new store. */
-  readonly freed: ReadonlySet<LogFile>;
+  readonly freed: ReadonlySet<DLedgerLogFile>;
 }
 
 /** A conversion's checkpoint. Everything before it has been written and verified. */
@@ -123,17 +123,21 @@ export class LogConversion {
   #syncLog(): void {
     const { placesFile, folder, settings } = this.#task;
     // A segment's end marker is written together with the first record of the next segment.
-    const isChanged = ({ startOffset }: LogFile) => startOffset + settings.mappedFileSizeCommitLog > this.#syncedEnd;
+    const isChanged = ({ startOffset }: DLedgerLogFile) =>
+      startOffset + settings.mappedFileSizeCommitLog > this.#syncedEnd;
     for (const file of this.#store.files.filter(isChanged)) sync(file.path);
     for (const name of [placesFile, path.join(folder, 'commitlog')]) sync(name);
     this.#syncedEnd = this.#store.log.maxOffset;
   }
 
-  #convert(files: readonly LogFile[], onRead: (position: number) => void): { firstPlace: number; count: number } {
+  #convert(
+    files: readonly DLedgerLogFile[],
+    onRead: (position: number) => void,
+  ): { firstPlace: number; count: number } {
     const { segmentBytes, settings, lastIndex } = this.#task;
     const keepsSegments = segmentBytes === settings.mappedFileSizeCommitLog;
     const cursor = new LogCursor(files, segmentBytes);
-    let file: LogFile | null = null;
+    let file: DLedgerLogFile | null = null;
     let firstPlace = -1;
     let count = 0;
     while (cursor.next()) {
@@ -185,7 +189,7 @@ export class LogConversion {
     return place;
   }
 
-  #assertComplete(file: LogFile): void {
+  #assertComplete(file: DLedgerLogFile): void {
     const { lastIndex } = this.#task;
     if ((this.#lastEntry?.index ?? -1) === lastIndex) return;
     throw new SetupError(`${file.path}: the log ends before entry ${lastIndex}.`);

@@ -4,7 +4,7 @@ import { blankRecord, blankSize, incompleteRecord } from '../../../reference-imp
 import { type Framing, plainFraming } from '../../../reference-impl/store/commit-log/framing.ts';
 import { EntryFraming } from './entry-framing.ts';
 
-export interface LogFile {
+export interface DLedgerLogFile {
   readonly path: string;
   readonly startOffset: number;
   /** True if the file holds bare records, and false if each is wrapped in a DLedger entry. */
@@ -32,8 +32,8 @@ export class LogCursor {
   size = 0;
   /** The frame's offset in the log. */
   position = 0;
-  file: LogFile | null = null;
-  readonly #files: readonly LogFile[];
+  file: DLedgerLogFile | null = null;
+  readonly #files: readonly DLedgerLogFile[];
   readonly #fileBytes: number;
   #fd = -1;
   #fileNumber = -1;
@@ -44,7 +44,7 @@ export class LogCursor {
   #nextAt = 0;
 
   /** @param files in ascending order, each `fileBytes` long */
-  constructor(files: readonly LogFile[], fileBytes: number) {
+  constructor(files: readonly DLedgerLogFile[], fileBytes: number) {
     this.#files = files;
     this.#fileBytes = fileBytes;
   }

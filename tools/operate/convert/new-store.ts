@@ -12,7 +12,7 @@ import { plainFraming } from '../../../reference-impl/store/commit-log/framing.t
 import { type KeyIndexSnapshot, KeyIndex } from '../../../reference-impl/store/key-index/key-index.ts';
 import { QueueTable } from '../../../reference-impl/store/queues/queue-table.ts';
 import type { QueueEnd } from './carried.ts';
-import { LogCursor, type LogFile } from './log-cursor.ts';
+import { LogCursor, type DLedgerLogFile } from './log-cursor.ts';
 import type { NewSettings } from './new-settings.ts';
 import { VerificationFailure } from './proof-failure.ts';
 
@@ -90,7 +90,7 @@ export class NewStore {
       throw new VerificationFailure(`The new log was flushed up to ${end}, but can be read up to ${reached}.`);
   }
 
-  get files(): LogFile[] {
+  get files(): DLedgerLogFile[] {
     return this.log.segments.map(({ path: file, startOffset }) => ({ path: file, startOffset, isPlain: true }));
   }
 

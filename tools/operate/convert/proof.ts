@@ -3,7 +3,7 @@ import { physicalOffsetOf, propertiesLengthPosition, recordPosition } from '../.
 import { hasConsumeQueueEntry } from '../../../reference-impl/message/types.ts';
 import { type ConsumeQueue, consumeQueueUnitSize } from '../../../reference-impl/store/queues/consume-queue.ts';
 import type { Units } from '../../../reference-impl/store/queues/unit-log.ts';
-import { LogCursor, type LogFile } from './log-cursor.ts';
+import { LogCursor, type DLedgerLogFile } from './log-cursor.ts';
 import type { NewStore } from './new-store.ts';
 import { VerificationFailure } from './proof-failure.ts';
 import {
@@ -39,7 +39,7 @@ export class ConversionVerifier {
   }
 
   /** Compares `count` records of `old` with those of the new log from `newFrom` on. Throws `VerificationFailure`. */
-  run(old: readonly LogFile[], newFrom: number, count: number): void {
+  run(old: readonly DLedgerLogFile[], newFrom: number, count: number): void {
     const before = new LogCursor(old, this.#oldSegmentBytes);
     const after = new LogCursor(this.#store.files, this.#store.log.segmentSize);
     after.seek(newFrom);

@@ -6,7 +6,7 @@ import { systemDisk } from '../../../reference-impl/base/disk.ts';
 import { folderDisk } from '../../../reference-impl/dledger/folder-disk.ts';
 import { type Checkpoint, readCheckpoint } from '../../../reference-impl/dledger/state-file.ts';
 import { SetupError } from '../../base/errors.ts';
-import type { LogFile } from './log-cursor.ts';
+import type { DLedgerLogFile } from './log-cursor.ts';
 
 /** The file layout of a stopped DLedger store, determined without reading its log. */
 export interface SourceStore {
@@ -17,7 +17,7 @@ export interface SourceStore {
   readonly folder: string;
   readonly segmentBytes: number;
   /** The segments in ascending order and without gaps, plain ones first. */
-  readonly files: readonly LogFile[];
+  readonly files: readonly DLedgerLogFile[];
   readonly checkpoint: Checkpoint | null;
   /** True if the broker did not shut down cleanly. */
   readonly aborted: boolean;
@@ -82,7 +82,7 @@ function dledgerFolderOf(root: string): string {
   );
 }
 
-function segmentsOf(folder: string, isPlain: boolean): LogFile[] {
+function segmentsOf(folder: string, isPlain: boolean): DLedgerLogFile[] {
   if (!existsSync(folder)) return [];
   const files = readdirSync(folder)
     .filter((name) => /^\d{20}$/.test(name))
@@ -93,7 +93,7 @@ function segmentsOf(folder: string, isPlain: boolean): LogFile[] {
   return files;
 }
 
-function assertFits({ path: file, startOffset }: LogFile, expected: number, segmentBytes: number): void {
+function assertFits({ path: file, startOffset }: DLedgerLogFile, expected: number, segmentBytes: number): void {
   const { size } = statSync(file);
   if (size !== segmentBytes) {
     throw new SetupError(

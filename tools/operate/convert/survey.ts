@@ -6,9 +6,9 @@ import { entryHeaderBytes } from '../../../reference-impl/raft/entry.ts';
 import { indexSegmentBytes } from '../../../reference-impl/store/dledger/dledger-index.ts';
 import { SetupError } from '../../base/errors.ts';
 import { entryOf, isIntactFrame } from './entries.ts';
-import { LogCursor, type LogFile } from './log-cursor.ts';
+import { LogCursor, type DLedgerLogFile } from './log-cursor.ts';
 import type { SourceStore } from './source-store.ts';
-import { type Entry, termStarts, type TermRun } from './term-runs.ts';
+import { type TermRunEntry, termStarts, type TermRun } from './term-runs.ts';
 
 export interface Survey {
   /** The terms in ascending order; empty if DLedger has no entry yet. */
@@ -16,7 +16,7 @@ export interface Survey {
   /** The offset after the last intact record. */
   readonly end: number;
   /** The index of the first entry in each DLedger segment. */
-  readonly firstIndexes: ReadonlyMap<LogFile, number>;
+  readonly firstIndexes: ReadonlyMap<DLedgerLogFile, number>;
 }
 
 /** Scans the last segment, and samples the others to find term boundaries. Throws `SetupError` for a damaged entry. */
@@ -35,7 +35,7 @@ export function surveyLog(store: SourceStore): Survey {
       `${store.folder}: entry ${committedIndex} was committed, but the log can be read only up to ${last.index}. Use the stores of the other members.`,
     );
   }
-  const known = [...(heads.slice(0, count) as Entry[]).filter(({ index }) => index < last.index), last];
+  const known = [...(heads.slice(0, count) as TermRunEntry[]).filter(({ index }) => index < last.index), last];
   const find = (index: number) => findEntry(store, files, known, index);
   const starts = [known[0]!, ...known.slice(1).flatMap((entry, i) => termStarts(known[i]!, entry, find))];
   const runs = starts.map(({ term, index, pos }, i) => {
@@ -49,7 +49,7 @@ export function damageText(file: string, position: number, { folder }: SourceSto
 }
 
 /** The last intact entry and its end. If a segment's first entry is torn, the search continues in the previous one. */
-function lastEntry(store: SourceStore, files: readonly LogFile[]): { last: Entry | null; end: number } {
+function lastEntry(store: SourceStore, files: readonly DLedgerLogFile[]): { last: TermRunEntry | null; end: number } {
   const committed = indexedPosition(store, store.checkpoint?.committedIndex ?? -1);
   for (const file of files.toReversed()) {
     // Start at the committed entry: earlier ones are on disk, and are checked during the conversion.
@@ -62,7 +62,11 @@ function lastEntry(store: SourceStore, files: readonly LogFile[]): { last: Entry
 }
 
 /** The last intact entry of a segment from `position` on; null if there is none. */
-function readOn(store: SourceStore, file: LogFile, position: number): { last: Entry; end: number } | null {
+function readOn(
+  store: SourceStore,
+  file: DLedgerLogFile,
+  position: number,
+): { last: TermRunEntry; end: number } | null {
   const cursor = new LogCursor([file], store.segmentBytes);
   cursor.seek(position);
   let last = null;
@@ -72,7 +76,12 @@ function readOn(store: SourceStore, file: LogFile, position: number): { last: En
 }
 
 /** Finds an entry through DLedger's index file, or else by scanning from the nearest known entry. */
-function findEntry(store: SourceStore, files: readonly LogFile[], known: readonly Entry[], index: number): Entry {
+function findEntry(
+  store: SourceStore,
+  files: readonly DLedgerLogFile[],
+  known: readonly TermRunEntry[],
+  index: number,
+): TermRunEntry {
   const pos = indexedPosition(store, index);
   const file = files.find(({ startOffset }) => pos >= startOffset && pos < startOffset + store.segmentBytes);
   const found = file === undefined ? null : entryAt(file, pos - file.startOffset);
@@ -100,7 +109,7 @@ function indexedPosition({ folder }: SourceStore, index: number): number {
   return (bytes && decodeIndexUnit(bytes)?.pos) ?? -1;
 }
 
-function entryAt(file: LogFile, position: number): Entry | null {
+function entryAt(file: DLedgerLogFile, position: number): TermRunEntry | null {
   const bytes = readBytes(file.path, position, entryHeaderBytes);
   const entry = bytes && decodeEntryHeader(bytes);
   return entry?.pos === file.startOffset + position ? entry : null;

@@ -8,7 +8,7 @@ export interface TermRun {
   readonly crc: number;
 }
 
-export interface Entry {
+export interface TermRunEntry {
   readonly index: number;
   readonly term: number;
   readonly pos: number;
@@ -18,7 +18,11 @@ export interface Entry {
  * Finds the first entry of every term after `low` up to `high` by bisection, which works because terms never decrease.
  * @param entry looks up an entry by its index
  */
-export function termStarts(low: Entry, high: Entry, entry: (index: number) => Entry): Entry[] {
+export function termStarts(
+  low: TermRunEntry,
+  high: TermRunEntry,
+  entry: (index: number) => TermRunEntry,
+): TermRunEntry[] {
   if (low.term === high.term) return [];
   if (high.index === low.index + 1) return [high];
   const middle = entry(Math.floor((low.index + high.index) / 2));
