@@ -5,7 +5,7 @@ import { runVariable } from '../machine/marked-processes.ts';
 import { signalGroup } from '../machine/process-group.ts';
 import { startTimeOf } from '../machine/process-registry.ts';
 import { SetupError } from '../../base/errors.ts';
-import { type ClusterName, type Launch, clusterFolder, type LocalProcess } from './state.ts';
+import { type ClusterName, type StoredLaunch, clusterFolder, type LocalProcess } from './state.ts';
 
 /** The environment mark that identifies a local cluster's processes, even if its state file does not list them. */
 export function processMarkOf(name: ClusterName): string {
@@ -14,7 +14,7 @@ export function processMarkOf(name: ClusterName): string {
 
 /** Starts a process in its own session with its own log, so that it outlives this one. Throws `SetupError`. */
 export function launchDetached(
-  { name, logFile, launch }: Pick<LocalProcess, 'name' | 'logFile'> & { readonly launch: Launch },
+  { name, logFile, launch }: Pick<LocalProcess, 'name' | 'logFile'> & { readonly launch: StoredLaunch },
   cluster: ClusterName,
 ): Pick<LocalProcess, 'pid' | 'start'> {
   mkdirSync(path.dirname(logFile), { recursive: true });

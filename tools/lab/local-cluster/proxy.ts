@@ -11,7 +11,7 @@ import { consoleLogback } from '../targets/apache-installation.ts';
 import { jarsOfArtifact } from '../targets/apache-library.ts';
 import { requireJava } from '../targets/java.ts';
 import { launchDetached } from './launch.ts';
-import type { ClusterName, Launch, LocalProcess } from './state.ts';
+import type { ClusterName, StoredLaunch, LocalProcess } from './state.ts';
 
 export const proxyName = 'proxy-0';
 
@@ -63,7 +63,7 @@ export async function launchProxy(
   writeFileSync(configFile!, config, secretFile);
   writeFileSync(hosts!, hostsText({}));
   writeFileSync(logback!, consoleLogback(version));
-  const launch: Launch = {
+  const launch: StoredLaunch = {
     command: 'java',
     args: [
       ...javaOptions,

@@ -31,10 +31,10 @@ export interface LocalProcess {
   readonly probe: 'answer' | 'connect';
   readonly servers: readonly LocalServer[];
   /** The command for a restart. Absent in state files of early versions. */
-  readonly launch?: Launch;
+  readonly launch?: StoredLaunch;
 }
 
-export interface Launch {
+export interface StoredLaunch {
   readonly command: string;
   readonly args: readonly string[];
   /** Added to the environment. */
