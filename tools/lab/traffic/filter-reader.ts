@@ -3,7 +3,7 @@ import type { Filter } from '../check/filters.ts';
 import { type Delivery, queueName } from '../check/ledger.ts';
 import type { VisitedBroker } from './broker-visits.ts';
 import { deliveryOf } from './deliveries.ts';
-import type { QueueLocks } from './queue-locks.ts';
+import type { ConsumerQueueLocks } from './queue-locks.ts';
 
 const pullMost = 32;
 
@@ -12,12 +12,12 @@ export class FilterReader {
   readonly #topic: string;
   readonly #filter: Filter;
   /** If set, only the queues that this consumer has locked are read. */
-  readonly #held: QueueLocks | null;
+  readonly #held: ConsumerQueueLocks | null;
   readonly #rows: Delivery[] = [];
   readonly #ends = new Map<string, number>();
   readonly #sentBack: object[] = [];
 
-  constructor(topic: string, filter: Filter, held: QueueLocks | null = null) {
+  constructor(topic: string, filter: Filter, held: ConsumerQueueLocks | null = null) {
     this.#topic = topic;
     this.#filter = filter;
     this.#held = held;

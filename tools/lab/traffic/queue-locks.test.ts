@@ -6,7 +6,7 @@ import { silentLog } from '../../../reference-impl/base/log.ts';
 import { startTestBroker } from '../../../reference-impl/broker/test-broker.fixture.ts';
 import { createOperator } from '../../../reference-impl/client/operator.ts';
 import { until } from '../../base/waiting/until.ts';
-import { QueueLocks } from './queue-locks.ts';
+import { ConsumerQueueLocks } from './queue-locks.ts';
 
 test('a locked queue is granted to another consumer only after the lock expires', async () => {
   const clock = new ManualClock(Date.now());
@@ -14,7 +14,7 @@ test('a locked queue is granted to another consumer only after the lock expires'
   const client = { namesrvAddrs: [], release: 'new' as const, log: silentLog, addressBook: directDial };
   await using operator = createOperator(client);
   const master = { operator, brokerName: 'broker-a', brokerId: 0, address: broker.address };
-  const queues = new QueueLocks('T');
+  const queues = new ConsumerQueueLocks('T');
   assert.deepEqual([...(await queues.lockOn(master, [0, 1]))], [0, 1]);
   for (const passedMs of [0, 30_000]) {
     clock.advance(passedMs);
@@ -33,7 +33,7 @@ test('a locked queue is granted to another consumer only after the lock expires'
 test('a restarted master forgets its locks, which does not count as a stolen queue', async () => {
   const client = { namesrvAddrs: [], release: 'new' as const, log: silentLog, addressBook: directDial };
   await using operator = createOperator(client);
-  const queues = new QueueLocks('T');
+  const queues = new ConsumerQueueLocks('T');
   const clock = new ManualClock(Date.now());
   const first = await startTestBroker('new', {}, undefined, undefined, clock);
   const { address } = first;

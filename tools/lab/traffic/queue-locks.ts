@@ -26,7 +26,7 @@ interface Held {
  * Checks queue locks. One member of a consumer group holds the locks on a topic's queues, and the other tries to take
  * them on each visit.
  */
-export class QueueLocks {
+export class ConsumerQueueLocks {
   readonly #topic: string;
   readonly #stolen: StolenQueue[] = [];
   /** The locks by master address. */

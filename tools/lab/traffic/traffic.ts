@@ -23,7 +23,7 @@ import {
 import { type BrokerVisits, type VisitedBroker, visitBrokers } from './broker-visits.ts';
 import { describeKeys, describeSends } from './descriptions.ts';
 import { FilterReader } from './filter-reader.ts';
-import { QueueLocks, type StolenQueue } from './queue-locks.ts';
+import { ConsumerQueueLocks, type StolenQueue } from './queue-locks.ts';
 import { createLedger, type Ledger } from './ledger-files.ts';
 import { SlaveReader } from './slave-reader.ts';
 
@@ -73,7 +73,7 @@ export class Traffic implements AsyncDisposable {
   readonly #ledger: Ledger;
   readonly #consumer: BackgroundConsumer;
   readonly #slaveReader: SlaveReader;
-  readonly #heldQueues: QueueLocks;
+  readonly #heldQueues: ConsumerQueueLocks;
   readonly #filters: readonly Filter[];
   readonly #filterReaders: readonly FilterReader[];
   /** Drives the slave and filter readers. Null unless the traffic is mixed. */
@@ -92,7 +92,7 @@ export class Traffic implements AsyncDisposable {
     this.#consumer = consumer;
     const { topic, client, isMixed = false, hasPropertyFilter = false } = options;
     this.#slaveReader = new SlaveReader(topic);
-    this.#heldQueues = new QueueLocks(topic);
+    this.#heldQueues = new ConsumerQueueLocks(topic);
     this.#filters = hasPropertyFilter ? [tagFilter, sqlFilter] : [tagFilter];
     this.#filterReaders = this.#filters.map(
       (filter) => new FilterReader(topic, filter, filter === tagFilter ? this.#heldQueues : null),
