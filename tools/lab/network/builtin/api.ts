@@ -9,7 +9,7 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import { text } from 'node:stream/consumers';
 import { errorText } from '../../../../reference-impl/base/errors.ts';
 import { Proxies, proxyJson } from './proxies.ts';
-import { Refusal } from './refusal.ts';
+import { LinkApiError } from './refusal.ts';
 
 /** The Toxiproxy API version that this server implements. The suffix identifies the implementation. */
 const version = '2.12.0+switchlab';
@@ -79,7 +79,7 @@ async function answerTo(request: IncomingMessage, body: string, proxies: Proxies
     if (methods === undefined) return { status: 404 };
     return (await methods[request.method!]?.(proxies, names, body)) ?? { status: 405 };
   } catch (thrown) {
-    const status = thrown instanceof Refusal ? thrown.status : 500;
+    const status = thrown instanceof LinkApiError ? thrown.status : 500;
     return { status, body: { error: errorText(thrown), status } };
   }
 }

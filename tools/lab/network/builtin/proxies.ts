@@ -1,5 +1,5 @@
 import { parseToxicUpdate, parseProxies, parseProxy, parseToxic, type ProxyFields } from './bodies.ts';
-import { Refusal, apiErrors } from './refusal.ts';
+import { LinkApiError, apiErrors } from './refusal.ts';
 import { type Toxic, ToxicProxy } from './toxic-proxy.ts';
 
 const newProxy: ProxyFields = { name: '', listen: '', upstream: '', enabled: true };
@@ -8,7 +8,7 @@ export function proxyJson({ name, listen, upstream, enabled, toxics }: ToxicProx
   return { name, listen, upstream, enabled, toxics };
 }
 
-/** The proxies of one server and the API operations on them. Bodies are JSON text. Methods throw `Refusal`. */
+/** The proxies of one server and the API operations on them. Bodies are JSON text. Methods throw `LinkApiError`. */
 export class Proxies {
   readonly #byName = new Map<string, ToxicProxy>();
 
@@ -112,6 +112,6 @@ async function start(proxy: ToxicProxy): Promise<void> {
   } catch (thrown) {
     const { code, message } = thrown as NodeJS.ErrnoException;
     const why = code === 'EADDRINUSE' ? 'bind: address already in use' : message;
-    throw new Refusal(500, `listen tcp ${proxy.listen}: ${why}`);
+    throw new LinkApiError(500, `listen tcp ${proxy.listen}: ${why}`);
   }
 }

@@ -1,5 +1,5 @@
 /** An error response of the API, with the same text as Toxiproxy's. */
-export class Refusal extends Error {
+export class LinkApiError extends Error {
   override name = 'Refusal';
   readonly status: number;
 
@@ -10,12 +10,12 @@ export class Refusal extends Error {
 }
 
 export const apiErrors = {
-  body: (why: string) => new Refusal(400, `bad request body: ${why}`),
-  missing: (field: string) => new Refusal(400, `missing required field: ${field}`),
-  stream: () => new Refusal(400, 'stream was invalid, can be either upstream or downstream'),
-  toxicType: () => new Refusal(400, 'invalid toxic type'),
-  noProxy: () => new Refusal(404, 'proxy not found'),
-  noToxic: () => new Refusal(404, 'toxic not found'),
-  proxyExists: () => new Refusal(409, 'proxy already exists'),
-  toxicExists: () => new Refusal(409, 'toxic already exists'),
+  body: (why: string) => new LinkApiError(400, `bad request body: ${why}`),
+  missing: (field: string) => new LinkApiError(400, `missing required field: ${field}`),
+  stream: () => new LinkApiError(400, 'stream was invalid, can be either upstream or downstream'),
+  toxicType: () => new LinkApiError(400, 'invalid toxic type'),
+  noProxy: () => new LinkApiError(404, 'proxy not found'),
+  noToxic: () => new LinkApiError(404, 'toxic not found'),
+  proxyExists: () => new LinkApiError(409, 'proxy already exists'),
+  toxicExists: () => new LinkApiError(409, 'toxic already exists'),
 };
