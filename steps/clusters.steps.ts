@@ -11,7 +11,7 @@ import { assertOneControllerGroup } from '../tools/lab/assertions/controllers/co
 import { awaitTraffic } from '../tools/lab/assertions/roles/group.ts';
 import { after, beforeCluster } from './support/after.ts';
 import { startGroup } from './support/groups.ts';
-import type { Setting } from './support/params.ts';
+import type { SettingParameter } from './support/params.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
 Given('brokers with the settings', beforeCluster, function (this: SwitchlabWorld, table: DataTable) {
@@ -26,13 +26,17 @@ Given('brokers that check who asks', beforeCluster, function (this: SwitchlabWor
   this.profile = { ...this.profile, accessControl: true };
 });
 
-Given('controllers with {setting}', beforeCluster, function (this: SwitchlabWorld, setting: Setting) {
+Given('controllers with {setting}', beforeCluster, function (this: SwitchlabWorld, setting: SettingParameter) {
   this.set('controller', setting);
 });
 
-Given('{place} with {setting}', beforeCluster, function (this: SwitchlabWorld, name: string, setting: Setting) {
-  this.setOf(name, setting);
-});
+Given(
+  '{place} with {setting}',
+  beforeCluster,
+  function (this: SwitchlabWorld, name: string, setting: SettingParameter) {
+    this.setOf(name, setting);
+  },
+);
 
 Given('{place} starts later', beforeCluster, function (this: SwitchlabWorld, name: string) {
   this.heldBack = [...this.heldBack, name];

@@ -117,11 +117,13 @@ parameterExamples.set('release', ['', ' on Apache 5.1.0']);
 parameterExamples.set('site', ['1 NameServer, 1 controller, 2 groups of 2 replicas']);
 
 /** One `key=value` line of a configuration file. */
-export type Setting = Readonly<Record<string, string>>;
+export type SettingParameter = Readonly<Record<string, string>>;
 defineParameterType({
   name: 'setting',
   regexp: /\+?[A-Za-z][\w.-]*=\S*/,
-  transformer: (text: string): Setting => ({ [text.slice(0, text.indexOf('='))]: text.slice(text.indexOf('=') + 1) }),
+  transformer: (text: string): SettingParameter => ({
+    [text.slice(0, text.indexOf('='))]: text.slice(text.indexOf('=') + 1),
+  }),
 });
 
 defineParameterType({
