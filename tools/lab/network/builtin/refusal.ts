@@ -1,6 +1,6 @@
 /** An error response of the API, with the same text as Toxiproxy's. */
 export class LinkApiError extends Error {
-  override name = 'Refusal';
+  override name = 'LinkApiError';
   readonly status: number;
 
   constructor(status: number, text: string) {
