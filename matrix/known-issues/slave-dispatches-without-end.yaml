@@ -11,7 +11,7 @@ source:
 avoid: null
 cause: >-
   If a slave's log extends beyond the confirm offset, its dispatcher thread never leaves its loop. To truncate the log, the broker first
-  stops that thread, and gives up waiting for it only after 90 s.
+  stops that thread, and gives up waiting for it only after 90 s. A shutdown waits just as long.
 upstream: 9811
 references: [https://github.com/apache/rocketmq/issues/9811, https://github.com/apache/rocketmq/pull/9812]
 shows:
@@ -20,6 +20,7 @@ shows:
     failure:
       - kind: timeout
         id: [group-online, replica-logs-equal, in-sync-state-set, upgraded-in-sync-state-set, about-to-join-sync-state-set]
+      - { kind: assertion, id: [process-stops] }
 proof:
   scenario: slow-master-replaced
 requirement: CTL-REG-25
