@@ -5,13 +5,14 @@ import { action, fault, upgrade } from './action.fixture.ts';
 import { runAndRecord } from './run-schedules.fixture.ts';
 import type { Schedule } from './schedule.ts';
 
+// The NameServer keeps running. If it restarts and a slave registers before its master, Apache's slave stops copying
+// consumer offsets until its next registration, so the verdict would depend on which of the two comes first.
 const schedule: Schedule = {
-  group: '2 replicas under an embedded controller',
+  group: 'a group under one controller',
   settings: { allAckInSyncStateSet: 'true' },
   from: 'apache:5.3.3',
   actions: [
     upgrade('every controller'),
-    upgrade('every NameServer'),
     upgrade('every slave'),
     action(fault('the master', 'killed'), '50 more messages are acknowledged'),
     upgrade('the old master'),
