@@ -20,10 +20,7 @@ export interface Job {
   readonly args: (resultFile: string) => readonly string[];
   /** Added to the environment. `undefined` removes a variable. */
   readonly env?: Readonly<Record<string, string | undefined>>;
-  /**
-   * The job's share of the cluster budget; `Infinity` makes it run alone. Use 0 for jobs that are not timing-sensitive:
-   * they run one at a time in the background, at low priority.
-   */
+  /** Its share of the cluster budget; `Infinity` runs it alone. A job that only computes counts as one cluster. */
   readonly clusters: number;
   /** Timeout after which the job is killed. Default: 15. */
   readonly minutes?: number;

@@ -16,9 +16,7 @@ export async function runJob(job: Job, interrupted: AbortSignal): Promise<Finish
   const startedMs = Date.now();
   await using folder = await temporaryFolder();
   const resultFile = path.join(folder.path, 'result');
-  const args = job.args(resultFile);
-  const [command, allArgs] = job.clusters === 0 ? ['nice', ['-n', '10', job.command, ...args]] : [job.command, args];
-  const { all, exitCode, timedOut, isCanceled, shortMessage } = await execa(command, allArgs, {
+  const { all, exitCode, timedOut, isCanceled, shortMessage } = await execa(job.command, job.args(resultFile), {
     cwd: projectRoot,
     preferLocal: true,
     // Tests download nothing but packages and Maven artifacts.

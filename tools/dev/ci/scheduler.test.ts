@@ -35,7 +35,7 @@ test('jobs run concurrently, but never exceed the cluster budget', async () => {
 test('a failed part shows its output, does not stop other parts, and is the only thing that --failed reruns', async () => {
   await using folder = await temporaryFolder();
   const absent = commandPart('absent', 'absent', { command: 'no-such-tool', args: () => [], clusters: 1 });
-  const parts = [shell('bad', 'echo why; exit 7'), absent, shell('good', 'true', { clusters: 0 })];
+  const parts = [shell('bad', 'echo why; exit 7'), absent, shell('good', 'true')];
   const results = await run(parts, 1);
   assert.equal(hasPassed(results), false);
   assert.match(summaryText(results, 1), /FAILED +bad\n.*FAILED +absent\n.*passed +good\n/);

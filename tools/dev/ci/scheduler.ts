@@ -45,11 +45,7 @@ export async function runParts(parts: readonly TestPart[], options: SchedulerOpt
   const queue = parts
     .filter((part) => results.get(part)!.skipped === null)
     .flatMap((part) => part.jobs(part.items).map((job) => ({ part, job })));
-  const inBackground = async () => {
-    for (const queued of queue) if (queued.job.clusters === 0) await run(queued);
-  };
-  const inBudget = queue.filter(({ job }) => job.clusters > 0);
-  await Promise.all([inBackground(), runWithinBudget(inBudget, clusters, run)]);
+  await runWithinBudget(queue, clusters, run);
 
   for (const [part, result] of results) {
     result.replaced = result.jobs.filter(({ verdict }) => verdict === 'inconclusive');
