@@ -5,6 +5,20 @@ import { runSchedule } from './simulation.ts';
 
 const defectSchedulesMax = 1000;
 
+/**
+ * The seed that detects each defect; default 1. A change of the server can alter what a seed does. The test then tries the
+ * following seeds, and prints the one to store here.
+ */
+const firstSeeds: Partial<Record<ControllerDefectName, number>> = {
+  FORGETS_VOTE: 36,
+  ACKNOWLEDGES_BEFORE_PERSISTING: 3,
+  VOTES_FOR_SHORTER_LOG: 2,
+  APPLIES_BEFORE_COMMIT: 64,
+  READS_WITHOUT_MAJORITY: 160,
+  STALE_SYNC_STATE_SET_EPOCH: 4,
+  STALE_MASTER: 19,
+};
+
 /** For each planted defect, the invariants that it may violate first. */
 const found: Record<ControllerDefectName, RegExp> = {
   FORGETS_VOTE: /^election safety/,
@@ -25,7 +39,7 @@ const found: Record<ControllerDefectName, RegExp> = {
 
 for (const defect of Object.keys(defects) as ControllerDefectName[]) {
   test(`the simulation detects ${defect}, and the same seed reproduces it`, async (t) => {
-    for (let seed = 1; seed <= defectSchedulesMax; seed++) {
+    for (let seed = firstSeeds[defect] ?? 1; seed <= defectSchedulesMax; seed++) {
       const outcome = await runSchedule(seed, defect);
       if (outcome.violation === null) continue;
       t.diagnostic(`npm run simulate -- --schedules 1 --seed ${seed} --defect ${defect}`);

@@ -6,13 +6,16 @@ import { runSchedule } from './simulation.ts';
 const defectSchedulesMax = 1000;
 
 /**
- * First seed to try for defects that few schedules detect. After a change to the simulation, take new seeds from the
- * test's diagnostics.
+ * The seed that detects each defect; default 1. A change of the server can alter what a seed does. The test then tries the
+ * following seeds, and prints the one to store here.
  */
 const firstSeeds: Partial<Record<ReplicaDefectName, number>> = {
-  ACKNOWLEDGES_FOR_FORMER_ROLE: 56,
-  SHRINKS_ALONE: 45,
-  SKIPS_SLOTS: 110,
+  ACKNOWLEDGES_EARLY: 14,
+  ACKNOWLEDGES_FOR_FORMER_ROLE: 91,
+  KEEPS_TAIL: 14,
+  JOINS_BEFORE_CAUGHT_UP: 7,
+  SHRINKS_ALONE: 91,
+  SKIPS_SLOTS: 371,
 };
 
 /** For each planted defect, the invariants that it may violate first. */

@@ -14,7 +14,9 @@ export async function runAndRecord(
   schedule: Schedule,
   target = 'reference',
 ): Promise<{ run: ScheduleRun; journal: CampaignJournal }> {
-  await using _scratch = await watchedScratch();
+  const scratch = await watchedScratch();
+  // TMPDIR points to the scratch folder from now on, so it must last until the test ends.
+  t.after(() => scratch[Symbol.asyncDispose]());
   const campaign = `test-campaign-${process.pid}`;
   const journal = new CampaignJournal(runFolderOf(campaign));
   await using _held = await holdCampaign(journal.folder);
