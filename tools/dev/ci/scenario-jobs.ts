@@ -43,7 +43,9 @@ function resultOf(exitCode: number, reportFile: string): JobResult {
   return {
     verdict,
     unpassed: having('fail', 'inconclusive').map(({ id, uri, line }) => id ?? `${uri}:${line}`),
-    skipped: having('unsupported').map(({ failure }) => failure?.split('\n')[0] ?? 'not supported'),
+    skipped: having('unsupported').map(
+      () => `not supported by this target or machine; the reasons are in ${path.relative(process.cwd(), reportFile)}`,
+    ),
   };
 }
 

@@ -37,21 +37,22 @@ export function summaryText(results: readonly PartResult[], seconds: number): st
   return [
     `\nAll parts: ${secondsText(seconds)}`,
     ...tableLines(rows, { isRight: (column) => column === 0, minWidths: [9, 8] }),
-    ...section(
-      'Did not pass:',
-      unpassed.flatMap((job) => job.unpassed),
-    ),
+    ...section('Did not pass:', unpassed.flatMap(unpassedLines)),
     ...section(
       'Inconclusive at first, and rerun alone:',
-      results.flatMap(({ replaced }) => replaced.flatMap((job) => job.unpassed)),
+      results.flatMap(({ replaced }) => replaced.flatMap(unpassedLines)),
     ),
-    ...section('Skipped on this machine:', [
+    ...section('Skipped:', [
       ...results.flatMap(({ name, skipped }) => (skipped === null ? [] : [`part ${name}: ${skipped}`])),
       ...Array.from(missing, ([reason, { length }]) => `${counted(length, 'test')}: ${reason}`),
     ]),
     ...(ofTestAll === 0 ? [] : [`\nLeft to npm run test:all: ${counted(ofTestAll, 'test')} in these files.`]),
   ].join('\n');
 }
+
+const listedItemsMax = 20;
+
+const unpassedLines = ({ title, unpassed }: FinishedJob) => (unpassed.length > listedItemsMax ? [title] : unpassed);
 
 const section = (title: string, lines: readonly string[]) =>
   lines.length === 0 ? [] : [`\n${title}`, ...lines.map((line) => `  ${line}`)];
