@@ -1,3 +1,4 @@
+import { z } from 'zod';
 import { type AddressBook, parseAddress, splitAddresses } from '../../reference-impl/base/address.ts';
 import { errorText } from '../../reference-impl/base/errors.ts';
 import type { Log } from '../../reference-impl/base/log.ts';
@@ -6,8 +7,8 @@ import { keepProcessAlive } from './keep-alive.ts';
 import { consumeTopic } from './consume.ts';
 import {
   abortSignal,
-  assertOptions,
-  type OptionChecks,
+  assertValue,
+  optionsOf,
   count,
   milliseconds,
   plain,
@@ -21,10 +22,11 @@ import type { Client, ClientOptions, ConsumeOptions, Message, ReceivedMessage } 
 
 const sendTimeoutMsDefault = 30_000;
 
-const consumeOptions: OptionChecks<ConsumeOptions> = { group: text, idleMs: milliseconds, signal: abortSignal };
-const any = () => undefined;
+const consumeOptions = optionsOf<ConsumeOptions>({ group: text, idleMs: milliseconds, signal: abortSignal });
+const topicOptions = optionsOf<{ queues: number }>({ queues: count });
+const any = z.unknown();
 /** The fields of a received message are accepted too, so that it can be forwarded unchanged. */
-const messageFields: OptionChecks<Message & ReceivedMessage> = {
+const messageFields = optionsOf<Message & ReceivedMessage>({
   body: any,
   tags: plain,
   keys: plain,
@@ -36,7 +38,7 @@ const messageFields: OptionChecks<Message & ReceivedMessage> = {
   brokerName: any,
   queueOffset: any,
   storeTimestamp: any,
-};
+});
 
 /** The client logs nothing. Problems are reported by the errors that calls throw. */
 const silent: Log = { debug() {}, info() {}, warn() {}, error() {}, child: () => silent };
@@ -72,13 +74,13 @@ export function openClient({ namesrvAddr, sendTimeoutMs, account }: ClientOption
     },
     consume(topic, options) {
       assertText('topic', topic);
-      assertOptions('consume', options, consumeOptions);
+      assertValue('consume', options, consumeOptions);
       assertText('group', options.group);
       return consumeTopic({ ...options, topic, client, operator, positions, timeoutMs, closing: closing.signal });
     },
     async createTopic(topic, options = {}) {
       assertText('topic', topic);
-      assertOptions<typeof options>('createTopic', options, { queues: count });
+      assertValue('createTopic', options, topicOptions);
       await keepProcessAlive(sender.createTopic(topic, options.queues ?? 4));
     },
     close,
@@ -99,7 +101,7 @@ function addressesIn(namesrvAddr: string): string[] {
 
 function messageOf(given: string | Uint8Array | Message): Message {
   const message = typeof given === 'object' && given !== null && 'body' in given ? given : { body: given };
-  assertOptions('send', message, messageFields);
+  assertValue('send', message, messageFields);
   if (typeof message.body === 'string' || ArrayBuffer.isView(message.body)) return message;
   throw new TypeError(`The body of a message must be a string or bytes. Use JSON.stringify to send an object.`);
 }

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { assertValue, milliseconds, optionsOf, settings } from './options.ts';
 import { createClient, startCluster } from './index.ts';
 
 test('startCluster rejects unknown or mistyped options and suggests the closest name', async () => {
@@ -25,4 +26,15 @@ test('a client rejects unknown options and message fields', async () => {
   await assert.rejects(client.send('Orders', { body: 'x', tag: 'new' } as never), /Did you mean tags\?/);
   await assert.rejects(client.createTopic('Orders', { queue: 8 } as never), /Did you mean queues\?/);
   await assert.rejects(client.createTopic('Orders', { queues: -1 }), /queues must be a whole number, not -1/);
+});
+
+test('options may be null, infinite timeouts or instances of classes', () => {
+  class Properties {
+    readonly region = 'eu';
+    readonly absent = undefined;
+  }
+  const schema = optionsOf<{ idleMs: number; properties: object }>({ idleMs: milliseconds, properties: settings });
+  assertValue('call', { idleMs: Number.POSITIVE_INFINITY, properties: new Properties() }, schema);
+  assertValue('call', { idleMs: null, properties: undefined, unknown: undefined }, schema);
+  assert.throws(() => assertValue('call', { idleMs: Number.NaN }, schema), /idleMs must be a time in ms, not NaN\./);
 });

@@ -1,69 +1,63 @@
+import { z } from 'zod';
 import { didYouMean } from '../base/text/nearest.ts';
 
-/** Throws `TypeError` for an invalid value. @param place the option's full name, such as `config.broker` */
-export type OptionCheck = (place: string, value: unknown) => void;
+// Schemas for the arguments of the public API. Each error message is a predicate, to which `assertValue` adds the name
+// of the option. Null and undefined count as not given.
 
-export type OptionChecks<T> = { readonly [name in keyof T]-?: OptionCheck };
+/** One schema for each option of `T`. */
+type OptionSchemas<T> = { readonly [name in keyof T]-?: z.ZodType };
 
-export const text = being('a text', (value) => typeof value === 'string');
-export const texts = being('a string or an array of strings', (value) =>
-  [value].flat().every((one) => typeof one === 'string'),
-);
-export const trueOrFalse = being('true or false', (value) => typeof value === 'boolean');
-export const milliseconds = being('a time in ms', (value) => typeof value === 'number' && value >= 0);
-export const count = being('a whole number', (value) => Number.isInteger(value) && Number(value) >= 0);
+const mustBe = (words: string) => ({
+  error: ({ input }: { readonly input?: unknown }) => `must be ${words}, not ${describeValue(input)}`,
+});
+const takesOptions = ({ input }: { readonly input?: unknown }) =>
+  `takes options like { name: value }, not ${describeValue(input)}`;
+
+/** Unlike `z.number()`, accepts `Infinity`, which disables a timeout. */
+const anyNumber = (words: string) => z.custom<number>((value) => typeof value === 'number', mustBe(words));
+
+export const text = z.string(mustBe('a string'));
+export const texts = z.union([text, z.array(text)], mustBe('a string or an array of strings'));
+export const trueOrFalse = z.boolean(mustBe('true or false'));
+export const milliseconds = anyNumber('a time in ms').refine((ms) => ms >= 0, mustBe('a time in ms'));
+export const count = z.int(mustBe('a whole number')).nonnegative(mustBe('a whole number'));
 /** Checks by duck typing, because test environments can have their own `AbortSignal` class. */
-export const abortSignal = being(
-  'an AbortSignal, such as t.signal',
+export const abortSignal = z.custom(
   (value) => typeof (value as Partial<AbortSignal>).throwIfAborted === 'function',
+  mustBe('an AbortSignal, such as t.signal'),
 );
-export const plain = being('a string, a number or a boolean', (value) =>
-  ['string', 'number', 'boolean'].includes(typeof value),
-);
-
-export function callbackLike(example: string): OptionCheck {
-  return being(`a function, such as ${example}`, (value) => typeof value === 'function');
-}
-
+export const plain = z.union([text, anyNumber('a number'), trueOrFalse], mustBe('a string, a number or a boolean'));
 export const settings = mapping(plain);
 
-function being(words: string, fits: (value: unknown) => boolean): OptionCheck {
-  return (place, value) => {
-    if (!fits(value)) throw new TypeError(`${place} must be ${words}, not ${describeValue(value)}.`);
-  };
+export function callbackLike(example: string): z.ZodType {
+  return z.custom((value) => typeof value === 'function', mustBe(`a function, such as ${example}`));
 }
 
-export function options<T>(checks: OptionChecks<T>): OptionCheck {
-  return (place, value) => assertNames(place, `${place}.`, value, checks);
+export function mapping(values: z.ZodType): z.ZodType {
+  return z.preprocess(withoutAbsent, z.record(z.string(), values, { error: takesOptions }));
 }
 
-export function mapping(check: OptionCheck): OptionCheck {
-  return (place, value) => {
-    for (const [name, one] of entriesOf(place, value)) check(`${place}.${name}`, one);
-  };
+/** Rejects an unknown option, which would otherwise be silently ignored. */
+export function optionsOf<T>(schemas: OptionSchemas<T>): z.ZodType {
+  const names = Object.keys(schemas);
+  const unknown = (name: string) =>
+    `has no option "${name}".${didYouMean(name, names) || ` Valid options: ${names.join(', ')}`}`;
+  const object = z.strictObject(schemas as z.ZodRawShape, {
+    error: (issue) => (issue.code === 'unrecognized_keys' ? unknown(issue.keys[0]!) : takesOptions(issue)),
+  });
+  return z.preprocess(withoutAbsent, object.partial());
 }
 
-/** Throws `TypeError` for an invalid value, and for an unknown option, which would otherwise be silently ignored. */
-export function assertOptions<T>(call: string, given: unknown, checks: OptionChecks<T>): void {
-  assertNames(call, '', given, checks);
+function withoutAbsent(given: unknown): unknown {
+  if (typeof given !== 'object' || given === null || Array.isArray(given)) return given;
+  return Object.fromEntries(Object.entries(given).filter(([, value]) => value !== undefined && value !== null));
 }
 
-function assertNames<T>(place: string, prefix: string, given: unknown, checks: OptionChecks<T>): void {
-  const names = Object.keys(checks);
-  for (const [name, value] of entriesOf(place, given)) {
-    if (!names.includes(name))
-      throw new TypeError(
-        `${place} has no option "${name}".${didYouMean(name, names) || ` Valid options: ${names.join(', ')}.`}`,
-      );
-    checks[name as keyof T](prefix + name, value);
-  }
-}
-
-/** The entries of an options object. Null and undefined values count as not given. */
-function entriesOf(place: string, given: unknown): [string, unknown][] {
-  if (typeof given !== 'object' || given === null || Array.isArray(given))
-    throw new TypeError(`${place} takes options like { name: value }, not ${describeValue(given)}.`);
-  return Object.entries(given).filter(([, value]) => value !== undefined && value !== null);
+/** Throws `TypeError` for the first mistake in a value. @param name the call or argument that the message names */
+export function assertValue(name: string, value: unknown, schema: z.ZodType): void {
+  const issue = schema.safeParse(value).error?.issues[0];
+  if (issue === undefined) return;
+  throw new TypeError(`${issue.path.join('.') || name} ${issue.message}${issue.message.endsWith('?') ? '' : '.'}`);
 }
 
 export function describeValue(value: unknown): string {

@@ -5,11 +5,10 @@ import { openClient } from './open-client.ts';
 import type { StartedCluster, StartRequest } from './operations.ts';
 import {
   abortSignal,
-  assertOptions,
+  assertValue,
   callbackLike,
-  type OptionChecks,
   mapping,
-  options as named,
+  optionsOf,
   settings,
   describeValue,
   text,
@@ -19,14 +18,14 @@ import {
 import { survive } from './survive.ts';
 import type { Cluster, Server, StartClusterOptions } from './types.ts';
 
-const startOptions: OptionChecks<StartClusterOptions> = {
+const startOptions = optionsOf<StartClusterOptions>({
   topology: texts,
   target: text,
   guest: text,
   profile: text,
   accessControl: trueOrFalse,
   failpoints: trueOrFalse,
-  config: named<NonNullable<StartClusterOptions['config']>>({
+  config: optionsOf<NonNullable<StartClusterOptions['config']>>({
     namesrv: settings,
     controller: settings,
     broker: settings,
@@ -36,14 +35,14 @@ const startOptions: OptionChecks<StartClusterOptions> = {
   logFolder: text,
   log: callbackLike('console.log'),
   signal: abortSignal,
-};
+});
 
 /**
  * Starts a RocketMQ cluster on free ports of this machine, and resolves when every broker has joined its group. The cluster stops
  * when you call `stop`, at the end of the block that declares it with `await using`, or when this process exits for any reason.
  */
 export async function startCluster(options: StartClusterOptions = {}): Promise<Cluster> {
-  assertOptions('startCluster', options, startOptions);
+  assertValue('startCluster', options, startOptions);
   const { log, signal } = options;
   signal?.throwIfAborted();
   const running = new ClusterProcess(log ?? (() => undefined));
@@ -95,7 +94,7 @@ function clusterOf(running: ClusterProcess, { servers, logFolder, dials, account
   const stop = () => (stopping ??= end());
 
   async function hit<Lost>(call: string, server: string, fault: string, brokerName?: string): Promise<Lost> {
-    text('The fault', fault);
+    assertValue('The fault', fault, text);
     return (await running.request('hit', place(call, server), fault, brokerName ?? null)) as Lost;
   }
   const mend = async (call: string, server?: string) =>

@@ -2,10 +2,10 @@ import { randomUUID } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
 import { errorText } from '../../reference-impl/base/errors.ts';
 import { within } from '../base/waiting/within.ts';
-import { assertOptions, callbackLike, type OptionChecks, milliseconds, text } from './options.ts';
+import { assertValue, callbackLike, milliseconds, optionsOf, text } from './options.ts';
 import type { Messaging, SurvivalOptions, Work } from './types.ts';
 
-const survivalOptions: OptionChecks<SurvivalOptions> = { topic: text, withinMs: milliseconds };
+const survivalOptions = optionsOf<SurvivalOptions>({ topic: text, withinMs: milliseconds });
 /**
  * The consecutive successful calls that count as recovery. One is not enough: producers rotate over queues, and one of
  * several groups may still lack a master.
@@ -29,12 +29,12 @@ export async function survive(
   options: SurvivalOptions,
   work: Work,
 ): Promise<number> {
-  callbackLike("() => cluster.kill('master')")('The fault', fault);
-  assertOptions('survives', options, survivalOptions);
+  assertValue('The fault', fault, callbackLike("() => cluster.kill('master')"));
+  assertValue('survives', options, survivalOptions);
   const { topic, withinMs } = options;
-  text('topic', topic);
-  milliseconds('withinMs', withinMs);
-  callbackLike('(id) => shop.order(id)')('The work', work);
+  assertValue('topic', topic, text);
+  assertValue('withinMs', withinMs, milliseconds);
+  assertValue('The work', work, callbackLike('(id) => shop.order(id)'));
   const calls = new Calls(work, withinMs);
   try {
     await calls.steady('before the fault');
