@@ -172,7 +172,6 @@ function prepare(planned: PlannedProcess, folder: string, { profile, failpoints 
     evidenceFolder: path.join(folder, 'logs'),
     environment: profile.environment,
     failpoints,
-    labDefect: null,
     note: () => undefined,
   });
 }

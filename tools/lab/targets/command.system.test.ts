@@ -237,7 +237,6 @@ test('a target file may have a BOM, CRLF, UTF-16, trailing whitespace and empty 
     configFile: '/c',
     hosts: {},
     dials: {},
-    labDefect: null,
     tls: [],
   } as const;
   for (const target of saved.map((text) => commandTarget(yamlFile(text)))) {

@@ -122,7 +122,6 @@ export async function prepareUserSite(options: UserSiteOptions): Promise<UserSit
       serves,
       evidenceFolder: serverLogs,
       environment: options.profile.environment,
-      labDefect: null,
       note: timeline.note,
       tls: { options: tls.optionsOf(server), client: tls.client },
     });

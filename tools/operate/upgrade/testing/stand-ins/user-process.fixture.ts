@@ -63,7 +63,6 @@ export class StandInServerProcess {
       serves: [{ role, listens }],
       evidenceFolder: path.join(around.scratch, 'logs'),
       environment: around.profile.environment,
-      labDefect: null,
       note: around.note,
     });
     const store = { namesrv: undefined, controller: config.controllerStorePath, broker: config.storePathRootDir }[role];
