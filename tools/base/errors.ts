@@ -31,15 +31,15 @@ export function failureDetails(thrown: unknown): FailureDetails {
  * Whether an exception comes from a bug in the lab's own code, which says nothing about the target. System errors are
  * not bugs: they have a `code`, and `fetch` reports them as the cause of a `TypeError`.
  */
-export function isLabDefect(thrown: unknown): boolean {
+export function isLabBug(thrown: unknown): boolean {
   if (thrown instanceof AssertionFailure || !(thrown instanceof Error)) return true;
   const isBuiltIn = [TypeError, RangeError, ReferenceError, SyntaxError].some((kind) => thrown instanceof kind);
   return isBuiltIn && !(thrown.cause instanceof Error && 'code' in thrown.cause);
 }
 
 /** A `catch` handler for requests that may fail: returns null, but rethrows bugs of the lab. */
-export function ignoreUnlessLabDefect(thrown: unknown): null {
-  if (isLabDefect(thrown)) throw thrown;
+export function ignoreUnlessLabBug(thrown: unknown): null {
+  if (isLabBug(thrown)) throw thrown;
   return null;
 }
 

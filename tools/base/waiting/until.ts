@@ -4,7 +4,7 @@ import { errorText } from '../../../reference-impl/base/errors.ts';
 import {
   ConditionFailure,
   Inconclusive,
-  isLabDefect,
+  isLabBug,
   NotYet,
   ProcessExit,
   ScenarioError,
@@ -42,7 +42,7 @@ interface Description {
 const final = [ConditionFailure, Inconclusive, ProcessExit, ScenarioError, SetupError, Unsupported];
 
 function isFinal(thrown: unknown): boolean {
-  return isLabDefect(thrown) || final.some((kind) => thrown instanceof kind);
+  return isLabBug(thrown) || final.some((kind) => thrown instanceof kind);
 }
 
 /**

@@ -8,7 +8,7 @@ import { awaitGroupOnline } from '../assertions/roles/group.ts';
 import { brokerIntervalMs } from '../assertions/intervals.ts';
 import { epochViolations } from '../assertions/roles/masters.ts';
 import { awaitCaughtUp, logFolder } from '../assertions/replication/replica-logs.ts';
-import { ConditionFailure, ignoreUnlessLabDefect, type Inconclusive, NotYet } from '../../base/errors.ts';
+import { ConditionFailure, ignoreUnlessLabBug, type Inconclusive, NotYet } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
 import { assertNoViolations, causedBy } from '../run/violations.ts';
 import { type AssignedEnding, type Ending, endings } from '../settings/endings.ts';
@@ -236,7 +236,7 @@ export class Audit {
 
   async #isServed(): Promise<boolean> {
     const { observer } = this.#trial.cluster;
-    const master = await observer.master(this.#trial.group).catch(ignoreUnlessLabDefect);
+    const master = await observer.master(this.#trial.group).catch(ignoreUnlessLabBug);
     const isServed = observer.running('broker').some(({ name }) => name === master?.name);
     if (!isServed) this.#leavesOut('tables and routes, because no master is running');
     return isServed;
@@ -283,7 +283,7 @@ export class Audit {
     const look = async () => (found = await this.#changes.lostChanges());
     const isNone = (forgotten: readonly Violation[]) => this.#known.unexplained(forgotten).length === 0;
     // A timeout is not an error here: the caller reports whatever is still missing.
-    await until('metadata tables are complete', look, isNone, { deadlineMs: copyingMs }).catch(ignoreUnlessLabDefect);
+    await until('metadata tables are complete', look, isNone, { deadlineMs: copyingMs }).catch(ignoreUnlessLabBug);
     return found;
   }
 

@@ -1,5 +1,5 @@
 import { parseOffsetMsgId } from '../../../reference-impl/message/ids.ts';
-import { ignoreUnlessLabDefect } from '../../base/errors.ts';
+import { ignoreUnlessLabBug } from '../../base/errors.ts';
 import { storedKeys, certainlyMissing } from '../assertions/messages/certain-loss.ts';
 import { LedgerCheck, type LedgerResult } from '../assertions/messages/ledger-check.ts';
 import { logEnds } from '../assertions/replication/log-files.ts';
@@ -49,7 +49,7 @@ export class ScenarioMessages {
     const { traffic, cluster } = this.#trial;
     await traffic.stop();
     if (this.#check.isUpToDate) return { violations: [] };
-    const read = await readMaster(this.#trial).catch(ignoreUnlessLabDefect);
+    const read = await readMaster(this.#trial).catch(ignoreUnlessLabBug);
     if (read === null) return this.#inAnyLog();
     const missingIn = (ledger: MessageEvidence) => missingMessages({ ...ledger, readable: read.readable });
     const missing = missingIn(this.#unsettled());

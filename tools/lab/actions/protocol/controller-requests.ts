@@ -9,7 +9,7 @@ import type { RequestInit } from '../../../../reference-impl/remoting/types.ts';
 import { clusterNameOf, idsOf, nextId } from '../../assertions/controllers/broker-ids.ts';
 import { ControllerRecord } from '../../assertions/controllers/controller-record.ts';
 import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
-import { ConditionFailure, ignoreUnlessLabDefect, Inconclusive, ScenarioError } from '../../../base/errors.ts';
+import { ConditionFailure, ignoreUnlessLabBug, Inconclusive, ScenarioError } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
 import { raftLogOf } from '../../assertions/controllers/raft-logs.ts';
 import { injectFault } from '../faults/faults.ts';
@@ -84,10 +84,10 @@ export class ControllerRequests {
     await Promise.all(followers.map((server) => injectFault(trial, server, 'killed')));
     const { length } = raftLogOf(trial, leader);
     // Without a majority, the request times out or is refused.
-    const asked = trial.ask(leader, request).catch(ignoreUnlessLabDefect);
+    const asked = trial.ask(leader, request).catch(ignoreUnlessLabBug);
     const hasLogged = () => raftLogOf(trial, leader).length > length;
     const isLogged = await until('the leader logs the request', hasLogged, Boolean, trial.within('quiet')).catch(
-      ignoreUnlessLabDefect,
+      ignoreUnlessLabBug,
     );
     await injectFault(trial, leader, 'killed');
     await asked;
