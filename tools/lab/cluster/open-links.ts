@@ -1,0 +1,50 @@
+import { assert } from '../../../reference-impl/base/assert.ts';
+import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
+import { createLink, type Link, type LinkedProxy } from '../network/link.ts';
+import { createProxy, type Proxy } from '../network/proxy.ts';
+import { openRelay } from '../network/relay.ts';
+import type { TimelineRecorder } from '../run/timeline.ts';
+import type { PlannedLink } from './plan-links.ts';
+import { probeRequests } from './prepared-process.ts';
+
+/** Creates the proxies and relays of the planned links. They are removed when `resources` is disposed. */
+export async function openLinks(
+  planned: readonly PlannedLink[],
+  toxiproxyUrl: string | null,
+  resources: AsyncDisposableStack,
+  note: TimelineRecorder,
+): Promise<Link[]> {
+  const relays = resources.use(new AsyncDisposableStack());
+  const opened: Proxy[] = [];
+  resources.defer(async () => {
+    await Promise.all(opened.map((proxy) => proxy.remove()));
+  });
+  const links = await Promise.allSettled(
+    planned.map(async ({ from, to, proxies, unbreakable }) => {
+      const linked: LinkedProxy[] = [];
+      for (const [i, { proxy: listen, listens, relay }] of proxies.entries()) {
+        assert(toxiproxyUrl !== null, 'a proxy was planned without a server');
+        if (relay !== null) relays.use(await openRelay({ ...relay, listen: relay.listens, upstream: listens }));
+        const upstream = relay?.listens ?? listens;
+        // The name includes the address, which is unique on this machine, because many clusters can share the link
+        // server.
+        const proxy = await createProxy(
+          toxiproxyUrl,
+          `${from.name}_${to.name}_${listen.replace(':', '_')}`,
+          listen,
+          upstream,
+        );
+        opened.push(proxy);
+        // Only the main port can be probed with a request: the HA port does not answer, and not every broker has a fast
+        // port.
+        linked.push({ proxy, question: i === 0 ? probeRequests[to.role] : null });
+      }
+      return createLink({ from: from.name, to: to.name, proxies: linked, unbreakable, note });
+    }),
+  );
+  // Throw only after all have settled, so that every opened proxy is registered for cleanup.
+  return links.map((link) => {
+    if (link.status === 'fulfilled') return link.value;
+    throw link.reason;
+  });
+}
