@@ -9,7 +9,7 @@ import type { Release } from '../base/release.ts';
 import { type BrokerConfig, brokerConfig } from '../config/broker.ts';
 import { createRemotingClient } from '../remoting/client.ts';
 import { RequestCode } from '../remoting/codes.ts';
-import { encodeSendMessageV2 } from '../remoting/commands/send-message.ts';
+import { encodeSendMessageV2 } from '../remoting/commands/produce/send-message.ts';
 import type { ExtFields, RemotingClient, RemotingCommand } from '../remoting/types.ts';
 import { startBroker } from './start.ts';
 

@@ -5,7 +5,7 @@ import {
   getBrokerClusterAclInfo,
   updateAndCreateAclConfig,
   updateGlobalWhiteAddrsConfig,
-} from '../remoting/commands/acl-config.ts';
+} from '../remoting/commands/admin/acl-config.ts';
 import { parseFastjson } from '../base/fastjson.ts';
 import type { HeaderInit } from '../remoting/header.ts';
 import type { RemotingClient } from '../remoting/types.ts';

@@ -1,8 +1,8 @@
 import { SwitchlabError } from '../base/errors.ts';
 import { RequestCode } from '../remoting/codes.ts';
-import { cleanBrokerData } from '../remoting/commands/clean-broker-data.ts';
-import { controllerElectMaster } from '../remoting/commands/controller-elect-master.ts';
-import { controllerGetMetadataInfo } from '../remoting/commands/controller-get-metadata-info.ts';
+import { cleanBrokerData } from '../remoting/commands/controller/clean-broker-data.ts';
+import { controllerElectMaster } from '../remoting/commands/controller/controller-elect-master.ts';
+import { controllerGetMetadataInfo } from '../remoting/commands/controller/controller-get-metadata-info.ts';
 import { required } from '../remoting/header.ts';
 import type { RemotingClient } from '../remoting/types.ts';
 import { bareCommand, call, jsonBody } from './call.ts';

@@ -1,10 +1,10 @@
 import type { Release } from '../base/release.ts';
 import { RequestCode } from '../remoting/codes.ts';
-import { deleteSubscriptionGroup } from '../remoting/commands/delete-subscription-group.ts';
-import { getConsumeStats } from '../remoting/commands/get-consume-stats.ts';
-import { getConsumerConnectionList } from '../remoting/commands/get-consumer-connection-list.ts';
-import { updateAndGetGroupForbidden } from '../remoting/commands/update-and-get-group-forbidden.ts';
-import { queryTopicConsumeByWho } from '../remoting/commands/query-topic-consume-by-who.ts';
+import { deleteSubscriptionGroup } from '../remoting/commands/admin/delete-subscription-group.ts';
+import { getConsumeStats } from '../remoting/commands/offsets/get-consume-stats.ts';
+import { getConsumerConnectionList } from '../remoting/commands/consume/get-consumer-connection-list.ts';
+import { updateAndGetGroupForbidden } from '../remoting/commands/admin/update-and-get-group-forbidden.ts';
+import { queryTopicConsumeByWho } from '../remoting/commands/offsets/query-topic-consume-by-who.ts';
 import { objectKeyEntries } from '../base/fastjson.ts';
 import type { RemotingClient } from '../remoting/types.ts';
 import { bareCommand, call, jsonBody } from './call.ts';

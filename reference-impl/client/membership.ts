@@ -1,7 +1,7 @@
 import type { Clock } from '../base/clock.ts';
 import { errorText } from '../base/errors.ts';
 import type { Log } from '../base/log.ts';
-import { unregisterClient } from '../remoting/commands/unregister-client.ts';
+import { unregisterClient } from '../remoting/commands/consume/unregister-client.ts';
 import type { RemotingClient, RequestInit } from '../remoting/types.ts';
 import { call, callTimeoutMs } from './call.ts';
 import { expectSuccess } from './refused.ts';

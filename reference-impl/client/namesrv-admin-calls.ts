@@ -1,8 +1,8 @@
-import { addWritePermOfBroker } from '../remoting/commands/add-write-perm-of-broker.ts';
-import { deleteKvConfig } from '../remoting/commands/delete-kv-config.ts';
-import { deleteTopicInNamesrv } from '../remoting/commands/delete-topic-in-namesrv.ts';
-import { putKvConfig } from '../remoting/commands/put-kv-config.ts';
-import { wipeWritePermOfBroker } from '../remoting/commands/wipe-write-perm-of-broker.ts';
+import { addWritePermOfBroker } from '../remoting/commands/namesrv/add-write-perm-of-broker.ts';
+import { deleteKvConfig } from '../remoting/commands/namesrv/delete-kv-config.ts';
+import { deleteTopicInNamesrv } from '../remoting/commands/namesrv/delete-topic-in-namesrv.ts';
+import { putKvConfig } from '../remoting/commands/namesrv/put-kv-config.ts';
+import { wipeWritePermOfBroker } from '../remoting/commands/namesrv/wipe-write-perm-of-broker.ts';
 import { required } from '../remoting/header.ts';
 import type { RemotingClient } from '../remoting/types.ts';
 import { call } from './call.ts';

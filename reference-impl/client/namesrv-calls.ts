@@ -5,12 +5,12 @@ import {
   type ClusterInfo,
   decodeClusterInfo,
   getBrokerClusterInfo,
-} from '../remoting/commands/get-broker-cluster-info.ts';
+} from '../remoting/commands/namesrv/get-broker-cluster-info.ts';
 import {
   decodeTopicRoute,
   getRouteinfoByTopic,
   type TopicRouteData,
-} from '../remoting/commands/get-routeinfo-by-topic.ts';
+} from '../remoting/commands/namesrv/get-routeinfo-by-topic.ts';
 import type { Command, HeaderInit, HeaderSchema } from '../remoting/header.ts';
 import type { RemotingClient } from '../remoting/types.ts';
 import { type CallResponse, bareCommand, call } from './call.ts';

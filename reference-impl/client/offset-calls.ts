@@ -1,7 +1,7 @@
 import { RequestCode } from '../remoting/codes.ts';
-import { invokeBrokerToResetOffset } from '../remoting/commands/invoke-broker-to-reset-offset.ts';
-import { searchOffsetByTimestamp } from '../remoting/commands/search-offset-by-timestamp.ts';
-import { updateConsumerOffset } from '../remoting/commands/update-consumer-offset.ts';
+import { invokeBrokerToResetOffset } from '../remoting/commands/offsets/invoke-broker-to-reset-offset.ts';
+import { searchOffsetByTimestamp } from '../remoting/commands/offsets/search-offset-by-timestamp.ts';
+import { updateConsumerOffset } from '../remoting/commands/offsets/update-consumer-offset.ts';
 import { objectKeyEntries } from '../base/fastjson.ts';
 import { required } from '../remoting/header.ts';
 import type { RemotingClient } from '../remoting/types.ts';

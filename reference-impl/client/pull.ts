@@ -2,7 +2,7 @@ import { SwitchlabError } from '../base/errors.ts';
 import { decodeRecords } from '../message/record.ts';
 import type { StoredMessage } from '../message/types.ts';
 import { ResponseCode } from '../remoting/codes.ts';
-import { pullMessage } from '../remoting/commands/pull-message.ts';
+import { pullMessage } from '../remoting/commands/consume/pull-message.ts';
 import { decodeHeader, required } from '../remoting/header.ts';
 import type { RemotingClient } from '../remoting/types.ts';
 import { callTimeoutMs, requestOf } from './call.ts';

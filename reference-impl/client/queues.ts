@@ -1,5 +1,5 @@
 import { MASTER_ID } from '../remoting/bodies/broker-data.ts';
-import type { TopicRouteData } from '../remoting/commands/get-routeinfo-by-topic.ts';
+import type { TopicRouteData } from '../remoting/commands/namesrv/get-routeinfo-by-topic.ts';
 
 export interface MessageQueue {
   readonly topic: string;

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { systemClock } from '../base/clock.ts';
 import { silentLog } from '../base/log.ts';
 import { RequestCode, ResponseCode } from '../remoting/codes.ts';
-import type { TopicRouteData } from '../remoting/commands/get-routeinfo-by-topic.ts';
+import type { TopicRouteData } from '../remoting/commands/namesrv/get-routeinfo-by-topic.ts';
 import type { RemotingCommand } from '../remoting/types.ts';
 import type { NamesrvCalls } from './namesrv-calls.ts';
 import { RefusedError } from './refused.ts';

@@ -2,7 +2,7 @@ import type { Clock } from '../base/clock.ts';
 import { errorText } from '../base/errors.ts';
 import type { Log } from '../base/log.ts';
 import { ResponseCode } from '../remoting/codes.ts';
-import type { TopicRouteData } from '../remoting/commands/get-routeinfo-by-topic.ts';
+import type { TopicRouteData } from '../remoting/commands/namesrv/get-routeinfo-by-topic.ts';
 import type { NamesrvCalls } from './namesrv-calls.ts';
 import { refusalCode } from './refused.ts';
 

@@ -1,8 +1,8 @@
 import type { Release } from '../base/release.ts';
 import { systemClock } from '../base/clock.ts';
 import { uniqKeySource } from '../message/ids.ts';
-import { consumerSendMsgBack } from '../remoting/commands/consumer-send-msg-back.ts';
-import { recallMessage } from '../remoting/commands/recall-message.ts';
+import { consumerSendMsgBack } from '../remoting/commands/consume/consumer-send-msg-back.ts';
+import { recallMessage } from '../remoting/commands/produce/recall-message.ts';
 import { required } from '../remoting/header.ts';
 import type { RemotingClient } from '../remoting/types.ts';
 import { call } from './call.ts';

@@ -3,7 +3,7 @@ import { type BatchMessage, encodeBatch } from '../message/batch.ts';
 import { encodeProperties, PropertyName } from '../message/properties.ts';
 import { SysFlag } from '../message/types.ts';
 import { RequestCode } from '../remoting/codes.ts';
-import { encodeSendMessageV2, type SendMessageHeader } from '../remoting/commands/send-message.ts';
+import { encodeSendMessageV2, type SendMessageHeader } from '../remoting/commands/produce/send-message.ts';
 import type { RequestInit } from '../remoting/types.ts';
 import type { MessageQueue } from './queues.ts';
 

@@ -1,6 +1,6 @@
 import { errorText } from '../base/errors.ts';
 import type { Log } from '../base/log.ts';
-import { notifyBrokerRoleChanged } from '../remoting/commands/notify-broker-role-changed.ts';
+import { notifyBrokerRoleChanged } from '../remoting/commands/controller/notify-broker-role-changed.ts';
 import { encodeHeader } from '../remoting/header.ts';
 import { encodeSyncStateSet } from '../remoting/bodies/sync-state-set.ts';
 import type { RemotingClient, RequestInit } from '../remoting/types.ts';

@@ -3,17 +3,17 @@ import { encodeKvTable } from '../remoting/bodies/kv-table.ts';
 import { dataVersionFields, readDataVersion } from '../remoting/bodies/data-version.ts';
 import { parseFields, requiredFields } from '../remoting/bodies/fields.ts';
 import { RequestCode, ResponseCode } from '../remoting/codes.ts';
-import { addWritePermOfBroker } from '../remoting/commands/add-write-perm-of-broker.ts';
-import { queryDataVersion } from '../remoting/commands/query-data-version.ts';
+import { addWritePermOfBroker } from '../remoting/commands/namesrv/add-write-perm-of-broker.ts';
+import { queryDataVersion } from '../remoting/commands/namesrv/query-data-version.ts';
 import {
   decodeRegisterBroker,
   noDataVersion,
   registerBroker as registerBrokerCommand,
   type RegisterBrokerBody,
-} from '../remoting/commands/register-broker.ts';
-import { decodeCompressedRegisterBroker } from '../remoting/commands/register-broker-compressed.ts';
-import { unregisterBroker } from '../remoting/commands/unregister-broker.ts';
-import { wipeWritePermOfBroker } from '../remoting/commands/wipe-write-perm-of-broker.ts';
+} from '../remoting/commands/namesrv/register-broker.ts';
+import { decodeCompressedRegisterBroker } from '../remoting/commands/namesrv/register-broker-compressed.ts';
+import { unregisterBroker } from '../remoting/commands/namesrv/unregister-broker.ts';
+import { wipeWritePermOfBroker } from '../remoting/commands/namesrv/wipe-write-perm-of-broker.ts';
 import { decodeHeader, encodeHeader, required } from '../remoting/header.ts';
 import { writeFastjson } from '../base/fastjson-writer.ts';
 import type { Connection, RemotingCommand, RemotingServer, ResponseInit } from '../remoting/types.ts';

@@ -1,9 +1,9 @@
 import { encodeKvTable } from '../remoting/bodies/kv-table.ts';
 import { ResponseCode } from '../remoting/codes.ts';
-import { deleteKvConfig } from '../remoting/commands/delete-kv-config.ts';
-import { getKvConfig } from '../remoting/commands/get-kv-config.ts';
-import { getKvListByNamespace } from '../remoting/commands/get-kvlist-by-namespace.ts';
-import { putKvConfig } from '../remoting/commands/put-kv-config.ts';
+import { deleteKvConfig } from '../remoting/commands/namesrv/delete-kv-config.ts';
+import { getKvConfig } from '../remoting/commands/namesrv/get-kv-config.ts';
+import { getKvListByNamespace } from '../remoting/commands/namesrv/get-kvlist-by-namespace.ts';
+import { putKvConfig } from '../remoting/commands/namesrv/put-kv-config.ts';
 import { decodeHeader, encodeHeader } from '../remoting/header.ts';
 import type { RemotingServer } from '../remoting/types.ts';
 import type { KvConfig } from './kv-config.ts';

@@ -3,10 +3,10 @@ import { test } from 'node:test';
 import { ManualClock } from '../base/manual-clock.fixture.ts';
 import type { Release } from '../base/release.ts';
 import { RequestCode } from '../remoting/codes.ts';
-import { decodeClusterInfo } from '../remoting/commands/get-broker-cluster-info.ts';
-import { decodeBrokerMemberGroup } from '../remoting/commands/get-broker-member-group.ts';
-import type { TopicRouteData } from '../remoting/commands/get-routeinfo-by-topic.ts';
-import { registerBroker } from '../remoting/commands/register-broker.ts';
+import { decodeClusterInfo } from '../remoting/commands/namesrv/get-broker-cluster-info.ts';
+import { decodeBrokerMemberGroup } from '../remoting/commands/namesrv/get-broker-member-group.ts';
+import type { TopicRouteData } from '../remoting/commands/namesrv/get-routeinfo-by-topic.ts';
+import { registerBroker } from '../remoting/commands/namesrv/register-broker.ts';
 import type { RemotingCommand } from '../remoting/types.ts';
 import { askTimeoutMs, startTestNamesrv, type TestNamesrv } from './test-namesrv.fixture.ts';
 

@@ -1,7 +1,7 @@
 import { type DataVersion, sameDataVersion } from '../remoting/bodies/data-version.ts';
 import { MASTER_ID } from '../remoting/bodies/broker-data.ts';
 import type { TopicConfig } from '../remoting/bodies/topic-config.ts';
-import type { RegisterBrokerBody } from '../remoting/commands/register-broker.ts';
+import type { RegisterBrokerBody } from '../remoting/commands/namesrv/register-broker.ts';
 import {
   type RoutedBrokerGroup,
   deleteQueueData,

@@ -1,17 +1,17 @@
 import { encodeTopicList, type TopicList } from '../remoting/bodies/topic-list.ts';
 import { RequestCode, ResponseCode } from '../remoting/codes.ts';
-import { deleteTopicInNamesrv } from '../remoting/commands/delete-topic-in-namesrv.ts';
-import { getAllTopicListFromNameserver } from '../remoting/commands/get-all-topic-list-from-nameserver.ts';
-import { encodeClusterInfo, getBrokerClusterInfo } from '../remoting/commands/get-broker-cluster-info.ts';
-import { encodeBrokerMemberGroup, getBrokerMemberGroup } from '../remoting/commands/get-broker-member-group.ts';
+import { deleteTopicInNamesrv } from '../remoting/commands/namesrv/delete-topic-in-namesrv.ts';
+import { getAllTopicListFromNameserver } from '../remoting/commands/namesrv/get-all-topic-list-from-nameserver.ts';
+import { encodeClusterInfo, getBrokerClusterInfo } from '../remoting/commands/namesrv/get-broker-cluster-info.ts';
+import { encodeBrokerMemberGroup, getBrokerMemberGroup } from '../remoting/commands/namesrv/get-broker-member-group.ts';
 import {
   decodeTopicRoute,
   encodeStandardTopicRoute,
   encodeTopicRoute,
   getRouteinfoByTopic,
-} from '../remoting/commands/get-routeinfo-by-topic.ts';
-import { getTopicsByCluster } from '../remoting/commands/get-topics-by-cluster.ts';
-import { registerTopicInNamesrv } from '../remoting/commands/register-topic-in-namesrv.ts';
+} from '../remoting/commands/namesrv/get-routeinfo-by-topic.ts';
+import { getTopicsByCluster } from '../remoting/commands/namesrv/get-topics-by-cluster.ts';
+import { registerTopicInNamesrv } from '../remoting/commands/namesrv/register-topic-in-namesrv.ts';
 import { decodeHeader } from '../remoting/header.ts';
 import type { RemotingCommand, RemotingServer, ResponseInit } from '../remoting/types.ts';
 import { orderTopicConfigNamespace } from './kv-config.ts';

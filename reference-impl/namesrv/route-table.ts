@@ -1,7 +1,7 @@
 import type { Release } from '../base/release.ts';
 import type { DataVersion } from '../remoting/bodies/data-version.ts';
 import type { TopicQueueMappingInfo } from '../remoting/bodies/topic-queue-mapping-info.ts';
-import type { QueueData } from '../remoting/commands/get-routeinfo-by-topic.ts';
+import type { QueueData } from '../remoting/commands/namesrv/get-routeinfo-by-topic.ts';
 
 /**
  * A NameServer's in-memory state of brokers and topics (`RouteInfoManager`). The functions in this folder mutate it in

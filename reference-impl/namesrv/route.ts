@@ -1,6 +1,6 @@
 import { javaHashOrder } from '../base/java-order.ts';
 import { type BrokerData, MASTER_ID } from '../remoting/bodies/broker-data.ts';
-import type { QueueData, TopicRouteData } from '../remoting/commands/get-routeinfo-by-topic.ts';
+import type { QueueData, TopicRouteData } from '../remoting/commands/namesrv/get-routeinfo-by-topic.ts';
 import { type RoutedBrokerGroup, liveKey, minBrokerId, Perm, type RouteTable } from './route-table.ts';
 
 /**

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { createRemotingServer } from '../remoting/server.ts';
 import { decodeTopicList } from '../remoting/bodies/topic-list.ts';
 import { RequestCode } from '../remoting/codes.ts';
-import { decodeTopicRoute } from '../remoting/commands/get-routeinfo-by-topic.ts';
+import { decodeTopicRoute } from '../remoting/commands/namesrv/get-routeinfo-by-topic.ts';
 import type { ExtFields } from '../remoting/types.ts';
 import { silentLog } from '../base/log.ts';
 import { testTopicConfig, type TestNamesrv, startTestNamesrv } from './test-namesrv.fixture.ts';

@@ -6,7 +6,7 @@ import type { RunningServer } from '../base/running.ts';
 import { liveConfig } from '../config/live.ts';
 import { type NamesrvConfig, namesrvServerKeys } from '../config/namesrv.ts';
 import { createRemotingClient } from '../remoting/client.ts';
-import { notifyMinBrokerIdChange } from '../remoting/commands/notify-min-broker-id-change.ts';
+import { notifyMinBrokerIdChange } from '../remoting/commands/namesrv/notify-min-broker-id-change.ts';
 import { encodeHeader } from '../remoting/header.ts';
 import { createRemotingServer } from '../remoting/server.ts';
 import type { Connection, ProcessTls, RemotingClient } from '../remoting/types.ts';

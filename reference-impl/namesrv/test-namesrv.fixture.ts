@@ -13,8 +13,8 @@ import {
   decodeTopicRoute,
   getRouteinfoByTopic,
   type TopicRouteData,
-} from '../remoting/commands/get-routeinfo-by-topic.ts';
-import { encodeRegisterBroker, registerBroker } from '../remoting/commands/register-broker.ts';
+} from '../remoting/commands/namesrv/get-routeinfo-by-topic.ts';
+import { encodeRegisterBroker, registerBroker } from '../remoting/commands/namesrv/register-broker.ts';
 import { encodeHeader, type HeaderInit } from '../remoting/header.ts';
 import type { RemotingClient, RemotingCommand, RequestInit } from '../remoting/types.ts';
 import { startNamesrv } from './start.ts';

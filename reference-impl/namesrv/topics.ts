@@ -1,6 +1,6 @@
 import { javaHashOrder } from '../base/java-order.ts';
 import type { TopicList } from '../remoting/bodies/topic-list.ts';
-import type { QueueData } from '../remoting/commands/get-routeinfo-by-topic.ts';
+import type { QueueData } from '../remoting/commands/namesrv/get-routeinfo-by-topic.ts';
 import { deleteQueueData, Perm, type RouteTable, setQueueData } from './route-table.ts';
 
 /** The bits of `topicSysFlag`. */

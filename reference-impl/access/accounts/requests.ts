@@ -1,11 +1,11 @@
-// Requests 50 to 54, remoting/commands/acl-config.ts. Refused with 209, 210, 211 and the reason.
+// Requests 50 to 54, remoting/commands/admin/acl-config.ts. Refused with 209, 210, 211 and the reason.
 // GET_BROKER_CLUSTER_ACL_CONFIG (54, old)  response body {"globalWhiteAddrs","plainAccessConfigs"}
 // Source: AdminBrokerProcessor, 4.9.7 and 5.3.2.
 import { errorText } from '../../base/errors.ts';
 import type { Release } from '../../base/release.ts';
 import { dataVersionFields } from '../../remoting/bodies/data-version.ts';
 import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
-import { updateAndCreateAclConfig } from '../../remoting/commands/acl-config.ts';
+import { updateAndCreateAclConfig } from '../../remoting/commands/admin/acl-config.ts';
 import { writeFastjson } from '../../base/fastjson-writer.ts';
 import { decodeHeader } from '../../remoting/header.ts';
 import type { ExtFields, RemotingCommand, RequestHandler, ResponseInit } from '../../remoting/types.ts';

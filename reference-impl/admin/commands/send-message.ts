@@ -2,7 +2,7 @@ import { SwitchlabError } from '../../base/errors.ts';
 import { brokerAddress, type MessageQueue, publishQueues } from '../../client/queues.ts';
 import { refusalCode } from '../../client/refused.ts';
 import { ResponseCode } from '../../remoting/codes.ts';
-import type { TopicRouteData } from '../../remoting/commands/get-routeinfo-by-topic.ts';
+import type { TopicRouteData } from '../../remoting/commands/namesrv/get-routeinfo-by-topic.ts';
 import { padCell } from '../columns.ts';
 import { type AdminCommand, type AdminContext, requiredValue, integerValue, optionalValue } from '../command.ts';
 import { ToolFailure } from '../failure.ts';

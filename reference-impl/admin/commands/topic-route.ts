@@ -1,5 +1,5 @@
 import type { Release } from '../../base/release.ts';
-import type { TopicRouteData } from '../../remoting/commands/get-routeinfo-by-topic.ts';
+import type { TopicRouteData } from '../../remoting/commands/namesrv/get-routeinfo-by-topic.ts';
 import { padCell } from '../columns.ts';
 import { type AdminCommand, requiredValue } from '../command.ts';
 import { requiredOption, switchOption } from '../options.ts';

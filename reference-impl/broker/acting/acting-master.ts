@@ -3,8 +3,11 @@ import { type Clock, everyConfiguredPeriod, type Timer } from '../../base/clock.
 import type { Release } from '../../base/release.ts';
 import type { BrokerConfig } from '../../config/broker.ts';
 import { ResponseCode } from '../../remoting/codes.ts';
-import { decodeBrokerMemberGroup, getBrokerMemberGroup } from '../../remoting/commands/get-broker-member-group.ts';
-import { decodeTopicRoute, getRouteinfoByTopic } from '../../remoting/commands/get-routeinfo-by-topic.ts';
+import {
+  decodeBrokerMemberGroup,
+  getBrokerMemberGroup,
+} from '../../remoting/commands/namesrv/get-broker-member-group.ts';
+import { decodeTopicRoute, getRouteinfoByTopic } from '../../remoting/commands/namesrv/get-routeinfo-by-topic.ts';
 import { encodeHeader } from '../../remoting/header.ts';
 import type { RemotingClient } from '../../remoting/types.ts';
 import type { BrokerRole } from '../role/types.ts';

@@ -1,7 +1,7 @@
 import type { Clock, Timer } from '../../base/clock.ts';
 import type { Release } from '../../base/release.ts';
 import type { BrokerConfig } from '../../config/broker.ts';
-import { notifyConsumerIdsChanged } from '../../remoting/commands/notify-consumer-ids-changed.ts';
+import { notifyConsumerIdsChanged } from '../../remoting/commands/consume/notify-consumer-ids-changed.ts';
 import { encodeHeader } from '../../remoting/header.ts';
 import type { Connection } from '../../remoting/types.ts';
 import { channelScanMs, type ClientIdentity } from './channel.ts';

@@ -3,7 +3,10 @@ import { errorText } from '../../base/errors.ts';
 import type { Log } from '../../base/log.ts';
 import type { BrokerConfig } from '../../config/broker.ts';
 import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
-import { decodeBrokerMemberGroup, getBrokerMemberGroup } from '../../remoting/commands/get-broker-member-group.ts';
+import {
+  decodeBrokerMemberGroup,
+  getBrokerMemberGroup,
+} from '../../remoting/commands/namesrv/get-broker-member-group.ts';
 import { writeFastjson } from '../../base/fastjson-writer.ts';
 import { encodeHeader } from '../../remoting/header.ts';
 import type { RemotingClient } from '../../remoting/types.ts';

@@ -1,9 +1,9 @@
 import { SwitchlabError } from '../../base/errors.ts';
 import { type Fields, fieldsOf, requiredFields, textField } from '../../remoting/bodies/fields.ts';
 import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
-import { deleteSubscriptionGroup } from '../../remoting/commands/delete-subscription-group.ts';
-import { getSubscriptionGroupConfig } from '../../remoting/commands/get-subscription-group-config.ts';
-import { updateAndGetGroupForbidden } from '../../remoting/commands/update-and-get-group-forbidden.ts';
+import { deleteSubscriptionGroup } from '../../remoting/commands/admin/delete-subscription-group.ts';
+import { getSubscriptionGroupConfig } from '../../remoting/commands/admin/get-subscription-group-config.ts';
+import { updateAndGetGroupForbidden } from '../../remoting/commands/admin/update-and-get-group-forbidden.ts';
 import { decodeHeader, required } from '../../remoting/header.ts';
 import type { ExtFields, RemotingCommand, ResponseInit } from '../../remoting/types.ts';
 import { jsonResponse, slaveRefusal } from '../answers.ts';

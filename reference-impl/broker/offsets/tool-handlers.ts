@@ -1,6 +1,6 @@
 import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
-import { cloneGroupOffset } from '../../remoting/commands/clone-group-offset.ts';
-import { queryCorrectionOffset } from '../../remoting/commands/query-correction-offset.ts';
+import { cloneGroupOffset } from '../../remoting/commands/offsets/clone-group-offset.ts';
+import { queryCorrectionOffset } from '../../remoting/commands/offsets/query-correction-offset.ts';
 import { decodeHeader, required } from '../../remoting/header.ts';
 import type { ExtFields, ResponseInit } from '../../remoting/types.ts';
 import { jsonResponse } from '../answers.ts';

@@ -1,9 +1,9 @@
 import { SwitchlabError } from '../../base/errors.ts';
 import { languageName } from '../../remoting/language.ts';
 import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
-import { getConsumerConnectionList } from '../../remoting/commands/get-consumer-connection-list.ts';
-import { getConsumerRunningInfo } from '../../remoting/commands/get-consumer-running-info.ts';
-import { getProducerConnectionList } from '../../remoting/commands/get-producer-connection-list.ts';
+import { getConsumerConnectionList } from '../../remoting/commands/consume/get-consumer-connection-list.ts';
+import { getConsumerRunningInfo } from '../../remoting/commands/consume/get-consumer-running-info.ts';
+import { getProducerConnectionList } from '../../remoting/commands/produce/get-producer-connection-list.ts';
 import { decodeHeader, required } from '../../remoting/header.ts';
 import type { ExtFields, RemotingCommand, ResponseInit } from '../../remoting/types.ts';
 import type { Broker, Handlers } from '../broker.ts';

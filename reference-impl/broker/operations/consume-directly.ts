@@ -1,6 +1,6 @@
 import { SwitchlabError } from '../../base/errors.ts';
 import { parseOffsetMsgId } from '../../message/ids.ts';
-import { consumeMessageDirectly } from '../../remoting/commands/consume-message-directly.ts';
+import { consumeMessageDirectly } from '../../remoting/commands/consume/consume-message-directly.ts';
 import { decodeHeader } from '../../remoting/header.ts';
 import type { ExtFields, RemotingCommand } from '../../remoting/types.ts';
 import type { Broker } from '../broker.ts';

@@ -5,7 +5,7 @@
 import { decodeProperties, tagsCodeOf } from '../../message/properties.ts';
 import { decodeRecord } from '../../message/record.ts';
 import { ResponseCode } from '../../remoting/codes.ts';
-import { queryConsumeQueue } from '../../remoting/commands/query-consume-queue.ts';
+import { queryConsumeQueue } from '../../remoting/commands/admin/query-consume-queue.ts';
 import { decodeHeader, required } from '../../remoting/header.ts';
 import type { ExtFields, ResponseInit } from '../../remoting/types.ts';
 import { jsonResponse, unsetRemark } from '../answers.ts';

@@ -3,7 +3,7 @@
 //   body {"offsetTable":{<queue>:offset}}
 //   or for a request from C++, {"offsetTable":[{"brokerName","offset","queueId","topic"},…]}
 import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
-import { invokeBrokerToResetOffset } from '../../remoting/commands/invoke-broker-to-reset-offset.ts';
+import { invokeBrokerToResetOffset } from '../../remoting/commands/offsets/invoke-broker-to-reset-offset.ts';
 import { writeFastjson } from '../../base/fastjson-writer.ts';
 import { decodeHeader, encodeHeader, javaText, required } from '../../remoting/header.ts';
 import type { ExtFields, ResponseInit } from '../../remoting/types.ts';

@@ -1,10 +1,10 @@
 import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
-import { getBrokerConsumeStats } from '../../remoting/commands/get-broker-consume-stats.ts';
-import { getConsumeStats } from '../../remoting/commands/get-consume-stats.ts';
-import { getTopicStatsInfo } from '../../remoting/commands/get-topic-stats-info.ts';
-import { queryTopicConsumeByWho } from '../../remoting/commands/query-topic-consume-by-who.ts';
-import { queryTopicsByConsumer } from '../../remoting/commands/query-topics-by-consumer.ts';
-import { viewBrokerStatsData } from '../../remoting/commands/view-broker-stats-data.ts';
+import { getBrokerConsumeStats } from '../../remoting/commands/offsets/get-broker-consume-stats.ts';
+import { getConsumeStats } from '../../remoting/commands/offsets/get-consume-stats.ts';
+import { getTopicStatsInfo } from '../../remoting/commands/admin/get-topic-stats-info.ts';
+import { queryTopicConsumeByWho } from '../../remoting/commands/offsets/query-topic-consume-by-who.ts';
+import { queryTopicsByConsumer } from '../../remoting/commands/offsets/query-topics-by-consumer.ts';
+import { viewBrokerStatsData } from '../../remoting/commands/admin/view-broker-stats-data.ts';
 import { JavaDouble } from '../../base/fastjson-writer.ts';
 import { decodeHeader, javaText, required } from '../../remoting/header.ts';
 import type { ExtFields, ResponseInit } from '../../remoting/types.ts';

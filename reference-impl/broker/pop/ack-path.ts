@@ -3,7 +3,7 @@
 import { SwitchlabError } from '../../base/errors.ts';
 import { type Fields, fieldsOf, numberField, parseFields, textField } from '../../remoting/bodies/fields.ts';
 import { ResponseCode } from '../../remoting/codes.ts';
-import { ackMessage } from '../../remoting/commands/ack-message.ts';
+import { ackMessage } from '../../remoting/commands/consume/ack-message.ts';
 import { decodeHeader, required } from '../../remoting/header.ts';
 import type { Connection, RemotingCommand, ResponseInit } from '../../remoting/types.ts';
 import { storeRefusal } from '../send/refusals.ts';

@@ -1,5 +1,5 @@
 import { ResponseCode } from '../../remoting/codes.ts';
-import { changeMessageInvisibleTime } from '../../remoting/commands/change-message-invisible-time.ts';
+import { changeMessageInvisibleTime } from '../../remoting/commands/consume/change-message-invisible-time.ts';
 import { decodeHeader, encodeHeader, required } from '../../remoting/header.ts';
 import type { Connection, RemotingCommand, ResponseInit } from '../../remoting/types.ts';
 import { unsetRemark } from '../answers.ts';

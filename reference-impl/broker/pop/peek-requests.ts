@@ -1,7 +1,7 @@
 import { ResponseCode } from '../../remoting/codes.ts';
-import { notification } from '../../remoting/commands/notification.ts';
-import { peekMessage } from '../../remoting/commands/peek-message.ts';
-import { pollingInfo } from '../../remoting/commands/polling-info.ts';
+import { notification } from '../../remoting/commands/consume/notification.ts';
+import { peekMessage } from '../../remoting/commands/consume/peek-message.ts';
+import { pollingInfo } from '../../remoting/commands/consume/polling-info.ts';
 import { decodeHeader, encodeHeader, required } from '../../remoting/header.ts';
 import type { Connection, ExtFields, RemotingCommand, ResponseInit } from '../../remoting/types.ts';
 import { unsetRemark } from '../answers.ts';

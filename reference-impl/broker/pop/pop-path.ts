@@ -3,7 +3,7 @@ import { FilterError } from '../../filter/sql-filter.ts';
 import { viewOf } from '../../base/bytes.ts';
 import { physicalOffsetOf } from '../../message/record.ts';
 import { ResponseCode } from '../../remoting/codes.ts';
-import { popMessage } from '../../remoting/commands/pop-message.ts';
+import { popMessage } from '../../remoting/commands/consume/pop-message.ts';
 import { decodeHeader, encodeHeader, required } from '../../remoting/header.ts';
 import type { Connection, RemotingCommand, ResponseInit } from '../../remoting/types.ts';
 import type { MessageFilter } from '../../store/types.ts';

@@ -1,6 +1,6 @@
 import { totalmem } from 'node:os';
 import { ResponseCode } from '../../remoting/codes.ts';
-import { pullMessage } from '../../remoting/commands/pull-message.ts';
+import { pullMessage } from '../../remoting/commands/consume/pull-message.ts';
 import { encodeHeader } from '../../remoting/header.ts';
 import type { ResponseInit } from '../../remoting/types.ts';
 import type { GetMessageResult, GetMessageStatus } from '../../store/types.ts';

@@ -1,4 +1,4 @@
-import { pullMessage } from '../../remoting/commands/pull-message.ts';
+import { pullMessage } from '../../remoting/commands/consume/pull-message.ts';
 import { decodeHeader, required } from '../../remoting/header.ts';
 import type { RemotingCommand } from '../../remoting/types.ts';
 

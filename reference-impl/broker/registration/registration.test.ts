@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { startTestNamesrv } from '../../namesrv/test-namesrv.fixture.ts';
-import { decodeClusterInfo, getBrokerClusterInfo } from '../../remoting/commands/get-broker-cluster-info.ts';
+import { decodeClusterInfo, getBrokerClusterInfo } from '../../remoting/commands/namesrv/get-broker-cluster-info.ts';
 import { ManualClock } from '../../base/manual-clock.fixture.ts';
 import { silentLog } from '../../base/log.ts';
 import type { TopicConfig } from '../../remoting/bodies/topic-config.ts';
 import { RequestCode } from '../../remoting/codes.ts';
-import { decodeRegisterBroker } from '../../remoting/commands/register-broker.ts';
+import { decodeRegisterBroker } from '../../remoting/commands/namesrv/register-broker.ts';
 import { parseFastjson } from '../../base/fastjson.ts';
 import { createRemotingServer } from '../../remoting/server.ts';
 import type { ExtFields } from '../../remoting/types.ts';

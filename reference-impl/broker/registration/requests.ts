@@ -5,8 +5,8 @@ import {
   encodeRegisterBroker,
   type RegisterBrokerBody,
   registerBroker,
-} from '../../remoting/commands/register-broker.ts';
-import { encodeCompressedRegisterBroker } from '../../remoting/commands/register-broker-compressed.ts';
+} from '../../remoting/commands/namesrv/register-broker.ts';
+import { encodeCompressedRegisterBroker } from '../../remoting/commands/namesrv/register-broker-compressed.ts';
 import { encodeHeader } from '../../remoting/header.ts';
 import type { RequestInit } from '../../remoting/types.ts';
 import { ReadWrite } from '../topics/topic-config.ts';

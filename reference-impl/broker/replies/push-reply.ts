@@ -1,8 +1,8 @@
 import { hostText } from '../../message/host.ts';
 import { encodeProperties } from '../../message/properties.ts';
 import { ResponseCode } from '../../remoting/codes.ts';
-import { pushReplyMessageToClient } from '../../remoting/commands/push-reply-message-to-client.ts';
-import type { SendMessageHeader } from '../../remoting/commands/send-message.ts';
+import { pushReplyMessageToClient } from '../../remoting/commands/produce/push-reply-message-to-client.ts';
+import type { SendMessageHeader } from '../../remoting/commands/produce/send-message.ts';
 import { encodeHeader } from '../../remoting/header.ts';
 import type { Broker } from '../broker.ts';
 

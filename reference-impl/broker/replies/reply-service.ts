@@ -2,7 +2,7 @@ import { SwitchlabError } from '../../base/errors.ts';
 import { hostHex, offsetMsgId } from '../../message/ids.ts';
 import { decodeProperties } from '../../message/properties.ts';
 import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
-import { decodeSendMessage, type SendMessageHeader } from '../../remoting/commands/send-message.ts';
+import { decodeSendMessage, type SendMessageHeader } from '../../remoting/commands/produce/send-message.ts';
 import { decodeHeader, required } from '../../remoting/header.ts';
 import type { Connection, ExtFields, RemotingCommand, ResponseInit } from '../../remoting/types.ts';
 import type { Broker, Handlers } from '../broker.ts';

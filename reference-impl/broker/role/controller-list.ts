@@ -6,7 +6,7 @@ import { failpointAsync } from '../../base/failpoints.ts';
 import type { Log } from '../../base/log.ts';
 import type { BrokerConfig } from '../../config/broker.ts';
 import { ResponseCode } from '../../remoting/codes.ts';
-import { controllerGetMetadataInfo } from '../../remoting/commands/controller-get-metadata-info.ts';
+import { controllerGetMetadataInfo } from '../../remoting/commands/controller/controller-get-metadata-info.ts';
 import { decodeHeader } from '../../remoting/header.ts';
 import type { RemotingClient, RemotingCommand, RequestInit } from '../../remoting/types.ts';
 

@@ -10,8 +10,8 @@
 import { assert } from '../../base/assert.ts';
 import type { BrokerConfig } from '../../config/broker.ts';
 import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
-import { exchangeBrokerHaInfo } from '../../remoting/commands/exchange-broker-ha-info.ts';
-import { notifyMinBrokerIdChange } from '../../remoting/commands/notify-min-broker-id-change.ts';
+import { exchangeBrokerHaInfo } from '../../remoting/commands/admin/exchange-broker-ha-info.ts';
+import { notifyMinBrokerIdChange } from '../../remoting/commands/namesrv/notify-min-broker-id-change.ts';
 import { writeFastjson } from '../../base/fastjson-writer.ts';
 import { decodeHeader, encodeHeader, required } from '../../remoting/header.ts';
 import type { ExtFields, RequestHandler, ResponseInit } from '../../remoting/types.ts';

@@ -9,7 +9,7 @@ import {
 } from '../../message/properties.ts';
 import type { MessageToStore } from '../../message/types.ts';
 import { ResponseCode } from '../../remoting/codes.ts';
-import type { SendMessageHeader } from '../../remoting/commands/send-message.ts';
+import type { SendMessageHeader } from '../../remoting/commands/produce/send-message.ts';
 import type { Connection, RemotingCommand, ResponseInit } from '../../remoting/types.ts';
 import { innerBatch, isInnerBatch } from '../../store/batch-queues/inner-batch.ts';
 import type { AppendRefusal, AppendResult } from '../../store/types.ts';

@@ -5,7 +5,7 @@ import { uniqKeySource } from '../../message/ids.ts';
 import { joinProperties } from '../../message/properties.ts';
 import { type Host, type MessageToStore, SysFlag } from '../../message/types.ts';
 import type { TopicConfig } from '../../remoting/bodies/topic-config.ts';
-import type { SendMessageHeader } from '../../remoting/commands/send-message.ts';
+import type { SendMessageHeader } from '../../remoting/commands/produce/send-message.ts';
 import type { Connection, RemotingCommand } from '../../remoting/types.ts';
 import type { Broker } from '../broker.ts';
 import { brokerProperties, type PropertiesPolicy, SentProperties, storedProperties } from './sent-properties.ts';

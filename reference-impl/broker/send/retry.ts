@@ -1,5 +1,5 @@
 import { ResponseCode } from '../../remoting/codes.ts';
-import type { SendMessageHeader } from '../../remoting/commands/send-message.ts';
+import type { SendMessageHeader } from '../../remoting/commands/produce/send-message.ts';
 import type { ResponseInit } from '../../remoting/types.ts';
 import type { Broker } from '../broker.ts';
 import { withFaq } from '../help-link.ts';

@@ -1,6 +1,6 @@
 import { SwitchlabError } from '../../base/errors.ts';
 import { ResponseCode } from '../../remoting/codes.ts';
-import type { SendMessageHeader } from '../../remoting/commands/send-message.ts';
+import type { SendMessageHeader } from '../../remoting/commands/produce/send-message.ts';
 import type { TopicConfig } from '../../remoting/bodies/topic-config.ts';
 import type { ResponseInit } from '../../remoting/types.ts';
 import type { Broker } from '../broker.ts';

@@ -1,7 +1,7 @@
 import { errorText } from '../../base/errors.ts';
 import type { DataVersion } from '../../remoting/bodies/data-version.ts';
 import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
-import { updateConsumerOffset } from '../../remoting/commands/update-consumer-offset.ts';
+import { updateConsumerOffset } from '../../remoting/commands/offsets/update-consumer-offset.ts';
 import { decodeHeader, javaText } from '../../remoting/header.ts';
 import type { Connection, RemotingCommand, RequestHandler } from '../../remoting/types.ts';
 import { type Broker, type Handlers, isSlave } from '../broker.ts';

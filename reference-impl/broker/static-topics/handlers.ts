@@ -1,7 +1,7 @@
 import { parseFields } from '../../remoting/bodies/fields.ts';
 import { readMappingDetail } from '../../remoting/bodies/topic-queue-mapping-detail.ts';
 import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
-import { updateAndCreateTopic } from '../../remoting/commands/update-and-create-topic.ts';
+import { updateAndCreateTopic } from '../../remoting/commands/admin/update-and-create-topic.ts';
 import { decodeHeader } from '../../remoting/header.ts';
 import type { RemotingCommand, ResponseInit } from '../../remoting/types.ts';
 import { unsetRemark } from '../answers.ts';

@@ -2,7 +2,7 @@ import { splitAddressesUntrimmed } from '../../base/address.ts';
 import { SwitchlabError } from '../../base/errors.ts';
 import type { BrokerConfig } from '../../config/broker.ts';
 import { MASTER_ID } from '../../remoting/bodies/broker-data.ts';
-import { decodeTopicRoute, getRouteinfoByTopic } from '../../remoting/commands/get-routeinfo-by-topic.ts';
+import { decodeTopicRoute, getRouteinfoByTopic } from '../../remoting/commands/namesrv/get-routeinfo-by-topic.ts';
 import { encodeHeader } from '../../remoting/header.ts';
 import type { RemotingClient, RemotingCommand, RequestInit } from '../../remoting/types.ts';
 

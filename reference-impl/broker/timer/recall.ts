@@ -2,7 +2,7 @@ import { parseHost } from '../../message/host.ts';
 import { encodeProperties, PropertyName } from '../../message/properties.ts';
 import type { MessageToStore } from '../../message/types.ts';
 import { ResponseCode } from '../../remoting/codes.ts';
-import { recallMessage } from '../../remoting/commands/recall-message.ts';
+import { recallMessage } from '../../remoting/commands/produce/recall-message.ts';
 import { decodeHeader, required } from '../../remoting/header.ts';
 import type { Connection, RemotingCommand, ResponseInit } from '../../remoting/types.ts';
 import { unsetRemark } from '../answers.ts';

@@ -4,9 +4,9 @@ import { mappingDetailFields } from '../../remoting/bodies/topic-queue-mapping-d
 import type { DataVersion } from '../../remoting/bodies/data-version.ts';
 import { readTopicConfig, type TopicConfig, topicConfigFields } from '../../remoting/bodies/topic-config.ts';
 import { RequestCode, ResponseCode } from '../../remoting/codes.ts';
-import { deleteTopicInBroker } from '../../remoting/commands/delete-topic-in-broker.ts';
-import { getTopicConfig } from '../../remoting/commands/get-topic-config.ts';
-import { updateAndCreateTopic } from '../../remoting/commands/update-and-create-topic.ts';
+import { deleteTopicInBroker } from '../../remoting/commands/admin/delete-topic-in-broker.ts';
+import { getTopicConfig } from '../../remoting/commands/admin/get-topic-config.ts';
+import { updateAndCreateTopic } from '../../remoting/commands/admin/update-and-create-topic.ts';
 import { decodeHeader, type HeaderOf, required } from '../../remoting/header.ts';
 import type { ExtFields, RemotingCommand, ResponseInit } from '../../remoting/types.ts';
 import { jsonResponse, slaveRefusal, topicNotExist, unsetRemark } from '../answers.ts';

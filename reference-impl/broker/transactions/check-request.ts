@@ -5,7 +5,7 @@ import { HALF_TOPIC } from '../../message/transaction-topics.ts';
 import { decodeProperties, encodeProperties, PropertyName } from '../../message/properties.ts';
 import { encodeRecord, recordMagic, recordSizeBound } from '../../message/record.ts';
 import type { StoredMessage } from '../../message/types.ts';
-import { checkTransactionState } from '../../remoting/commands/check-transaction-state.ts';
+import { checkTransactionState } from '../../remoting/commands/produce/check-transaction-state.ts';
 import { encodeHeader } from '../../remoting/header.ts';
 import type { RequestInit } from '../../remoting/types.ts';
 import type { AppendResult } from '../../store/types.ts';

@@ -3,7 +3,7 @@ import { decodeProperties, PropertyName } from '../../message/properties.ts';
 import { decodeRecord } from '../../message/record.ts';
 import { type StoredMessage, SysFlag } from '../../message/types.ts';
 import { ResponseCode } from '../../remoting/codes.ts';
-import { endTransaction } from '../../remoting/commands/end-transaction.ts';
+import { endTransaction } from '../../remoting/commands/produce/end-transaction.ts';
 import { decodeHeader, type HeaderOf, required } from '../../remoting/header.ts';
 import type { Connection, RemotingCommand, ResponseInit } from '../../remoting/types.ts';
 import { unsetRemark } from '../answers.ts';

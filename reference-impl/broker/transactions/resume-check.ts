@@ -4,7 +4,7 @@ import { decodeProperties, PropertyName } from '../../message/properties.ts';
 import { decodeRecord } from '../../message/record.ts';
 import type { StoredMessage } from '../../message/types.ts';
 import { ResponseCode } from '../../remoting/codes.ts';
-import { resumeCheckHalfMessage } from '../../remoting/commands/resume-check-half-message.ts';
+import { resumeCheckHalfMessage } from '../../remoting/commands/produce/resume-check-half-message.ts';
 import { decodeHeader } from '../../remoting/header.ts';
 import type { RemotingCommand, ResponseInit } from '../../remoting/types.ts';
 import type { Broker } from '../broker.ts';

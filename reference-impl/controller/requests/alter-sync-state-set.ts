@@ -1,6 +1,6 @@
 import { encodeSyncStateSet, type SyncStateSet } from '../../remoting/bodies/sync-state-set.ts';
 import { ResponseCode } from '../../remoting/codes.ts';
-import { controllerAlterSyncStateSet } from '../../remoting/commands/controller-alter-sync-state-set.ts';
+import { controllerAlterSyncStateSet } from '../../remoting/commands/controller/controller-alter-sync-state-set.ts';
 import { encodeHeader, type HeaderOf, required } from '../../remoting/header.ts';
 import { successDecision, type Decision, type DecisionContext, errorDecision, withEvent } from './decision.ts';
 

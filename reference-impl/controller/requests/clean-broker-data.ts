@@ -1,5 +1,5 @@
 import { ResponseCode } from '../../remoting/codes.ts';
-import type { cleanBrokerData } from '../../remoting/commands/clean-broker-data.ts';
+import type { cleanBrokerData } from '../../remoting/commands/controller/clean-broker-data.ts';
 import { type HeaderOf, required } from '../../remoting/header.ts';
 import { successDecision, type Decision, type DecisionContext, errorDecision, withEvent } from './decision.ts';
 import { masterLostEvent } from './elect-master.ts';

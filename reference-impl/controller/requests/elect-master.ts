@@ -1,5 +1,5 @@
 import { ResponseCode } from '../../remoting/codes.ts';
-import { controllerElectMaster } from '../../remoting/commands/controller-elect-master.ts';
+import { controllerElectMaster } from '../../remoting/commands/controller/controller-elect-master.ts';
 import { writeFastjson } from '../../base/fastjson-writer.ts';
 import { encodeHeader, type HeaderOf } from '../../remoting/header.ts';
 import { electMaster } from '../state/election.ts';

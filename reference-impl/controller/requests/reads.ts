@@ -1,6 +1,6 @@
 import { encodeSyncStateSet } from '../../remoting/bodies/sync-state-set.ts';
 import { ResponseCode } from '../../remoting/codes.ts';
-import { controllerGetReplicaInfo } from '../../remoting/commands/controller-get-replica-info.ts';
+import { controllerGetReplicaInfo } from '../../remoting/commands/controller/controller-get-replica-info.ts';
 import { writeFastjson } from '../../base/fastjson-writer.ts';
 import { encodeHeader, type HeaderOf, required } from '../../remoting/header.ts';
 import type { BrokerSet } from '../state/replicas.ts';

@@ -4,16 +4,20 @@ import { test } from 'node:test';
 import { inflateSync } from 'node:zlib';
 import { javaCrc32 } from '../../base/bytes.ts';
 import type { Release } from '../../base/release.ts';
-import { decodeClusterInfo, encodeClusterInfo } from '../commands/get-broker-cluster-info.ts';
-import { decodeBrokerMemberGroup, encodeBrokerMemberGroup } from '../commands/get-broker-member-group.ts';
-import { decodeTopicRoute, encodeStandardTopicRoute, encodeTopicRoute } from '../commands/get-routeinfo-by-topic.ts';
-import { notifyMinBrokerIdChange } from '../commands/notify-min-broker-id-change.ts';
-import { decodeRegisterBroker, encodeRegisterBroker, registerBroker } from '../commands/register-broker.ts';
+import { decodeClusterInfo, encodeClusterInfo } from '../commands/namesrv/get-broker-cluster-info.ts';
+import { decodeBrokerMemberGroup, encodeBrokerMemberGroup } from '../commands/namesrv/get-broker-member-group.ts';
+import {
+  decodeTopicRoute,
+  encodeStandardTopicRoute,
+  encodeTopicRoute,
+} from '../commands/namesrv/get-routeinfo-by-topic.ts';
+import { notifyMinBrokerIdChange } from '../commands/namesrv/notify-min-broker-id-change.ts';
+import { decodeRegisterBroker, encodeRegisterBroker, registerBroker } from '../commands/namesrv/register-broker.ts';
 import {
   decodeCompressedRegisterBroker,
   encodeCompressedRegisterBroker,
-} from '../commands/register-broker-compressed.ts';
-import { unregisterBroker } from '../commands/unregister-broker.ts';
+} from '../commands/namesrv/register-broker-compressed.ts';
+import { unregisterBroker } from '../commands/namesrv/unregister-broker.ts';
 import { parseFastjson } from '../../base/fastjson.ts';
 import { writeFastjson } from '../../base/fastjson-writer.ts';
 import { type Command, decodeHeader, encodeHeader, type HeaderSchema } from '../header.ts';

@@ -1,7 +1,7 @@
-import { cleanBrokerData } from '../../remoting/commands/clean-broker-data.ts';
-import { controllerApplyBrokerId } from '../../remoting/commands/controller-apply-broker-id.ts';
-import { controllerElectMaster } from '../../remoting/commands/controller-elect-master.ts';
-import { controllerGetReplicaInfo } from '../../remoting/commands/controller-get-replica-info.ts';
+import { cleanBrokerData } from '../../remoting/commands/controller/clean-broker-data.ts';
+import { controllerApplyBrokerId } from '../../remoting/commands/controller/controller-apply-broker-id.ts';
+import { controllerElectMaster } from '../../remoting/commands/controller/controller-elect-master.ts';
+import { controllerGetReplicaInfo } from '../../remoting/commands/controller/controller-get-replica-info.ts';
 import { encodeHeader } from '../../remoting/header.ts';
 import { SimulatedControllerCalls } from './calls.ts';
 import { clusterName, type SimulatedBroker } from './broker.ts';

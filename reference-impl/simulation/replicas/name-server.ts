@@ -1,6 +1,6 @@
 import type { SimulatedProcess } from '../virtual-time.ts';
 import { ResponseCode } from '../../remoting/codes.ts';
-import { registerBroker } from '../../remoting/commands/register-broker.ts';
+import { registerBroker } from '../../remoting/commands/namesrv/register-broker.ts';
 import { decodeHeader, encodeHeader } from '../../remoting/header.ts';
 import { namesrvAddress } from './names.ts';
 import type { ReplicaWorld } from './world.ts';

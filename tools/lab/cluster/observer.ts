@@ -1,8 +1,8 @@
 import type { BrokerEpochs } from '../../../reference-impl/client/broker-calls.ts';
 import type { ControllerMetadata, ReplicasInfoResponse } from '../../../reference-impl/client/controller-calls.ts';
 import type { Operator } from '../../../reference-impl/client/operator.ts';
-import type { ClusterInfo } from '../../../reference-impl/remoting/commands/get-broker-cluster-info.ts';
-import type { TopicRouteData } from '../../../reference-impl/remoting/commands/get-routeinfo-by-topic.ts';
+import type { ClusterInfo } from '../../../reference-impl/remoting/commands/namesrv/get-broker-cluster-info.ts';
+import type { TopicRouteData } from '../../../reference-impl/remoting/commands/namesrv/get-routeinfo-by-topic.ts';
 import { NotYet } from '../../base/errors.ts';
 import type { Source } from '../../model/cluster/conditions/conditions.ts';
 import { type Listing, listingOf, newestRecords } from '../../model/cluster/groups.ts';

@@ -6,8 +6,8 @@ import { type BaseClientOptions, createOperator, type Operator } from '../../../
 import { refusalCode } from '../../../reference-impl/client/refused.ts';
 import { MASTER_ID } from '../../../reference-impl/remoting/bodies/broker-data.ts';
 import { ResponseCode } from '../../../reference-impl/remoting/codes.ts';
-import type { ClusterInfo } from '../../../reference-impl/remoting/commands/get-broker-cluster-info.ts';
-import type { TopicRouteData } from '../../../reference-impl/remoting/commands/get-routeinfo-by-topic.ts';
+import type { ClusterInfo } from '../../../reference-impl/remoting/commands/namesrv/get-broker-cluster-info.ts';
+import type { TopicRouteData } from '../../../reference-impl/remoting/commands/namesrv/get-routeinfo-by-topic.ts';
 import { starvation } from '../../base/waiting/starvation.ts';
 import { listingOf } from '../../model/cluster/groups.ts';
 import { signingAs } from '../access/account.ts';

@@ -2,7 +2,7 @@ import { SwitchlabError } from '../../../reference-impl/base/errors.ts';
 import { createBrokerCalls, type HaStatus } from '../../../reference-impl/client/broker-calls.ts';
 import { call, jsonBody } from '../../../reference-impl/client/call.ts';
 import { RefusedError } from '../../../reference-impl/client/refused.ts';
-import { viewBrokerStatsData } from '../../../reference-impl/remoting/commands/view-broker-stats-data.ts';
+import { viewBrokerStatsData } from '../../../reference-impl/remoting/commands/admin/view-broker-stats-data.ts';
 import type { RemotingClient } from '../../../reference-impl/remoting/types.ts';
 
 // Each request throws BODY_MALFORMED if the response lacks an expected number, so that it never counts as zero.

@@ -1,7 +1,7 @@
 import type { HaStatus } from '../../../reference-impl/client/broker-calls.ts';
 import type { ControllerMetadata, ReplicasInfoResponse } from '../../../reference-impl/client/controller-calls.ts';
 import type { BrokerData } from '../../../reference-impl/remoting/bodies/broker-data.ts';
-import type { TopicRouteData } from '../../../reference-impl/remoting/commands/get-routeinfo-by-topic.ts';
+import type { TopicRouteData } from '../../../reference-impl/remoting/commands/namesrv/get-routeinfo-by-topic.ts';
 import type { ServerIdentity } from './server.ts';
 import type { Unchecked } from './unchecked.ts';
 import type { Unreachable } from './unreachable.ts';

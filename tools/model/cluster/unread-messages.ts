@@ -1,7 +1,7 @@
 import { objectKeyEntries } from '../../../reference-impl/base/fastjson.ts';
 import { call, jsonBody } from '../../../reference-impl/client/call.ts';
 import type { MessageQueue } from '../../../reference-impl/client/queues.ts';
-import { getBrokerConsumeStats } from '../../../reference-impl/remoting/commands/get-broker-consume-stats.ts';
+import { getBrokerConsumeStats } from '../../../reference-impl/remoting/commands/offsets/get-broker-consume-stats.ts';
 import type { RemotingClient } from '../../../reference-impl/remoting/types.ts';
 import type { ConsumerLag } from './snapshot.ts';
 

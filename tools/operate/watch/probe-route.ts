@@ -8,7 +8,7 @@ import {
 } from '../../../reference-impl/client/queues.ts';
 import { refusalCode } from '../../../reference-impl/client/refused.ts';
 import { ResponseCode } from '../../../reference-impl/remoting/codes.ts';
-import type { TopicRouteData } from '../../../reference-impl/remoting/commands/get-routeinfo-by-topic.ts';
+import type { TopicRouteData } from '../../../reference-impl/remoting/commands/namesrv/get-routeinfo-by-topic.ts';
 
 /**
  * Why a probe attempt failed. For every cause except `error`, the route ruled the attempt out and no request was sent.

@@ -1,7 +1,7 @@
 import { silentLog } from '../../../base/log.ts';
 import { encodeSyncStateSet } from '../../../remoting/bodies/sync-state-set.ts';
 import { RequestCode } from '../../../remoting/codes.ts';
-import { encodeTopicRoute, type TopicRouteData } from '../../../remoting/commands/get-routeinfo-by-topic.ts';
+import { encodeTopicRoute, type TopicRouteData } from '../../../remoting/commands/namesrv/get-routeinfo-by-topic.ts';
 import { createRemotingServer } from '../../../remoting/server.ts';
 import type { ExtFields, ResponseInit } from '../../../remoting/types.ts';
 

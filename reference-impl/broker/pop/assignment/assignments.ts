@@ -8,7 +8,7 @@ import { splitAddressesUntrimmed } from '../../../base/address.ts';
 import { SwitchlabError } from '../../../base/errors.ts';
 import { enumField, parseFields, textField } from '../../../remoting/bodies/fields.ts';
 import { RequestCode, ResponseCode } from '../../../remoting/codes.ts';
-import { decodeTopicRoute, getRouteinfoByTopic } from '../../../remoting/commands/get-routeinfo-by-topic.ts';
+import { decodeTopicRoute, getRouteinfoByTopic } from '../../../remoting/commands/namesrv/get-routeinfo-by-topic.ts';
 import { encodeHeader } from '../../../remoting/header.ts';
 import type { ExtFields, RemotingCommand, ResponseInit } from '../../../remoting/types.ts';
 import { isLightQueue } from '../../../store/queues/light-queues.ts';

@@ -2,8 +2,8 @@ import type { ReplicasInfoResponse } from '../../../../reference-impl/client/con
 import { refusalCode } from '../../../../reference-impl/client/refused.ts';
 import { encodeSyncStateSet } from '../../../../reference-impl/remoting/bodies/sync-state-set.ts';
 import { ResponseCode } from '../../../../reference-impl/remoting/codes.ts';
-import { controllerAlterSyncStateSet } from '../../../../reference-impl/remoting/commands/controller-alter-sync-state-set.ts';
-import { controllerApplyBrokerId } from '../../../../reference-impl/remoting/commands/controller-apply-broker-id.ts';
+import { controllerAlterSyncStateSet } from '../../../../reference-impl/remoting/commands/controller/controller-alter-sync-state-set.ts';
+import { controllerApplyBrokerId } from '../../../../reference-impl/remoting/commands/controller/controller-apply-broker-id.ts';
 import { encodeHeader } from '../../../../reference-impl/remoting/header.ts';
 import type { RequestInit } from '../../../../reference-impl/remoting/types.ts';
 import { clusterNameOf, idsOf, nextId } from '../../assertions/controllers/broker-ids.ts';

@@ -1,6 +1,6 @@
 import type { ReplicaIdentity } from '../../../../reference-impl/client/controller-calls.ts';
 import { ResponseCode } from '../../../../reference-impl/remoting/codes.ts';
-import { controllerGetNextBrokerId } from '../../../../reference-impl/remoting/commands/controller-get-next-broker-id.ts';
+import { controllerGetNextBrokerId } from '../../../../reference-impl/remoting/commands/controller/controller-get-next-broker-id.ts';
 import { decodeHeader, encodeHeader } from '../../../../reference-impl/remoting/header.ts';
 import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
 import { BrokenPromise, ConditionFailure, NotYet } from '../../../base/errors.ts';

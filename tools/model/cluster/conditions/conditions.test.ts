@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ReplicaIdentity } from '../../../../reference-impl/client/controller-calls.ts';
-import type { TopicRouteData } from '../../../../reference-impl/remoting/commands/get-routeinfo-by-topic.ts';
+import type { TopicRouteData } from '../../../../reference-impl/remoting/commands/namesrv/get-routeinfo-by-topic.ts';
 import type { ConditionScope } from './answer.ts';
 import { type ClusterCondition, evaluate } from './conditions.ts';
 import {

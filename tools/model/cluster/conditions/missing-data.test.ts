@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { fc } from '../../../../reference-impl/base/fast-check.fixture.ts';
-import type { TopicRouteData } from '../../../../reference-impl/remoting/commands/get-routeinfo-by-topic.ts';
+import type { TopicRouteData } from '../../../../reference-impl/remoting/commands/namesrv/get-routeinfo-by-topic.ts';
 import { addressOf, controllerAt, stoppedServerFields, namesrvWith, replica } from '../snapshot.fixture.ts';
 import {
   allServers,

@@ -1,4 +1,4 @@
-import type { TopicRouteData } from '../../../../reference-impl/remoting/commands/get-routeinfo-by-topic.ts';
+import type { TopicRouteData } from '../../../../reference-impl/remoting/commands/namesrv/get-routeinfo-by-topic.ts';
 import { allOf, type ConditionAnswer, no, type ConditionScope, unknown, yes } from './answer.ts';
 import { type BrokerGroup, listingOf } from '../groups.ts';
 import { respondingOrStopped } from './known.ts';
