@@ -6,7 +6,7 @@ import type { ApacheInstallation } from './apache-installation.ts';
 import type { StartEveryRole, Target } from './target.ts';
 
 /** Saves a fifth of the CPU time of a start. The JVM that writes an archive still verifies its classes. */
-export const withoutVerification = ['-XX:+UnlockDiagnosticVMOptions', '-XX:-BytecodeVerificationRemote'];
+export const withoutVerification = '-XX:-BytecodeVerificationRemote';
 
 const dumpDeadlineMs = 60_000;
 
@@ -31,7 +31,7 @@ export async function createClassDataArchives(
 function record(target: Target): Target['launch'] {
   return (spec) => {
     const launch = target.launch(spec);
-    const args = launch.args.filter((arg) => !withoutVerification.includes(arg));
+    const args = launch.args.filter((arg) => arg !== withoutVerification);
     return { ...launch, args: ['-XX:+RecordDynamicDumpInfo', ...args] };
   };
 }

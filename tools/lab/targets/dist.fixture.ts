@@ -8,7 +8,7 @@ import { parseTargets } from './targets.ts';
 // These scripts imitate a distribution's: each role's script calls `runserver.sh`, which starts the server and waits
 // for it.
 const roleScript = (main: string) => `sh "$ROCKETMQ_HOME/bin/runserver.sh" -Drole=1 ${main} $@\n`;
-export const javaRunserverScript = `JAVA_OPT="\${JAVA_OPT} -server -Xms4g -Xmx4g -XX:+AlwaysPreTouch \${JAVA_OPT_EXT}"
+export const javaRunserverScript = `JAVA_OPT="\${JAVA_OPT} -server -Xms4g -Xmx4g -XX:+UseG1GC -XX:G1HeapRegionSize=16m -XX:+AlwaysPreTouch \${JAVA_OPT_EXT}"
 java \${JAVA_OPT} -cp "$ROCKETMQ_HOME/lib/*" $@
 `;
 /** A `runserver.sh` that prints its JVM options, and starts a Node.js echo server instead of Java. */

@@ -57,7 +57,7 @@ test("stop, pause and kill signals reach the server behind a distribution's two 
   const home = distribution({ version: '5.3.3', roles: everyRole, runserver: nodeRunserverScript });
   await using cluster = await startDistribution(home);
   const namesrv = cluster.process('namesrv-0');
-  assert.match(namesrvLogOf(cluster), /options -Xms64m .*-Duser\.home=/);
+  assert.match(namesrvLogOf(cluster), /options .*-Xmx256m .*-Duser\.home=/);
   const first = servingPid(cluster);
   assert.notEqual(first, namesrv.pid);
   namesrv.pause();

@@ -1,3 +1,4 @@
+import { compilerDirectivesOption } from '../../lab/targets/jvm-options.ts';
 import type { Target } from '../../lab/targets/target.ts';
 import type { Targets } from '../../lab/targets/targets.ts';
 
@@ -7,7 +8,8 @@ const serverOptions = ['-XX:TieredStopAtLevel=4', '-Xmx1g'];
 /** Adds full JIT compilation and a larger heap to `java` arguments. If an option is repeated, the last one applies. */
 export function withServerJvmOptions(args: readonly string[]): string[] {
   const at = args.indexOf('-cp');
-  return [...args.slice(0, at), ...serverOptions, ...args.slice(at)];
+  const options = args.slice(0, at).filter((option) => !option.startsWith(compilerDirectivesOption));
+  return [...options, ...serverOptions, ...args.slice(at)];
 }
 
 export function tunedForThroughput(targets: Targets): Targets {
