@@ -2,10 +2,10 @@ Feature: Deletion of old messages
   A master deletes files of its log by age, and when its disk fills up.
 
   @CTL-DSN-20 @slow
-  Rule: A master keeps what a connected slave still has to copy
+  Rule: A slave that lags behind the deletion of old messages gets back in sync
 
     @id:old-messages-deleted
-    Scenario: the master does not delete old messages that a paused slave still has to copy
+    Scenario: a slave that was paused while the master deleted old messages catches up
       Given brokers with the settings
         | mappedFileSizeCommitLog | 1048576 |
         | fileReservedTime        | 0       |
@@ -19,5 +19,5 @@ Feature: Deletion of old messages
       And the large messages stop
       When the master deletes old messages
       And the slave comes back
-      Then the master still has the messages that the slave lacks
+      Then the slave has caught up
       And the slave is in the SyncStateSet

@@ -22,7 +22,7 @@ proof:
   scenario: old-messages-deleted
 shows:
   - scenarios: [old-messages-deleted]
-    steps: [the master still has the messages that the slave lacks]
+    steps: [the slave has caught up]
     failure:
-      - { kind: assertion }
+      - { kind: timeout, id: [replica-logs-equal] }
 note: Observed in controller mode. For fixed roles, it was found in the source, and the public issue reports it for 4.3.2 and 4.4.0.

@@ -1,8 +1,9 @@
 import pMap from 'p-map';
 import { SetupError } from '../base/errors.ts';
 import { isPackage } from '../base/paths/project-root.ts';
-import { writePages } from '../model/known-issues/pages.ts';
-import { recordRun } from '../model/known-issues/track-record.ts';
+import { recordRun } from '../model/known-issues/recorded-results.ts';
+import { outcomeOf } from '../model/known-issues/track-record.ts';
+import { writePages } from '../suite/published/pages.ts';
 import type { Shard } from '../suite/report/types.ts';
 import { type PlannedRun, plannedRuns, unrecordedIssues } from '../suite/track-record/pairs.ts';
 import { isAsExpected, isAvailable, runProof } from '../suite/track-record/run.ts';
@@ -17,7 +18,7 @@ const runsAtATime = 2;
 
 /** Returns 0 if every issue was reproduced on its affected release and not on its fixed one. */
 export async function trackRecord(ids: string | true, options: Options, stop: AbortSignal): Promise<number> {
-  if (isPackage) throw new SetupError('--track-record writes to matrix/track-record: run it in a checkout.');
+  if (isPackage) throw new SetupError('--track-record writes to matrix/results: run it in a checkout.');
   const asked = ids === true ? unrecordedIssues(options.shard ?? null).map(({ id }) => id) : ids.split(',');
   const left: PlannedRun[] = [];
   for (const one of asked) left.push(...(await plannedRuns(one, isAvailable)));
@@ -28,11 +29,13 @@ export async function trackRecord(ids: string | true, options: Options, stop: Ab
   const runRepetitions = async (same: readonly PlannedRun[]) => {
     for (const [repetition, planned] of same.entries()) {
       const run = await runProof(planned, options.seed + repetition, stop);
-      recordRun(planned.issue.id, run);
-      const isExpected = isAsExpected(planned, run);
+      recordRun(run);
+      const outcome = outcomeOf(planned.issue.id, run.results);
+      const isExpected = isAsExpected(planned, outcome);
       if (!isExpected) unexpected++;
-      const reason = run.reason === undefined ? '' : `\n  ${run.reason}`;
-      console.log(`${planned.issue.id} on ${run.release}: ${run.outcome}${isExpected ? '' : ' (UNEXPECTED)'}${reason}`);
+      console.log(`${planned.issue.id} on ${run.release}: ${outcome}${isExpected ? '' : ' (UNEXPECTED)'}`);
+      for (const { verdict, reason, issues } of isExpected ? [] : run.results)
+        if (verdict !== 'pass') console.log(`  ${reason ?? `known issue ${issues?.join(', ')}`}`);
     }
   };
   try {

@@ -1,30 +1,22 @@
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { createInterface } from 'node:readline';
 import { type TestContext, test } from 'node:test';
 import { execa } from 'execa';
 import { holdRunFolder } from '../suite/conformance/finish.ts';
 import { temporaryFolder } from '../lab/machine/folders.ts';
 import { projectRoot } from '../base/paths/project-root.ts';
+import { until } from '../base/waiting/until.ts';
 import type { RunReport } from '../suite/report/types.ts';
 import { onlyInFullRun } from '../../reference-impl/base/full-run.fixture.ts';
 
-const conformance = (t: TestContext, name: string, ...steps: readonly string[]) =>
-  conformanceUntil(t, name, steps, null);
-
-/** Like `conformance`, but sends SIGTERM as soon as an output line contains `text`. */
-async function conformanceUntil(t: TestContext, name: string, steps: readonly string[], text: string | null) {
+async function conformance(t: TestContext, name: string, ...steps: readonly string[]) {
   await using folder = await temporaryFolder();
   const feature = path.join(folder.path, 'own.feature');
   writeFileSync(feature, ['Feature: F', '  Scenario: S', ...steps.map((step) => `    ${step}`), ''].join('\n'));
   t.after(() => rmSync(path.join(projectRoot, 'test-results', name), { recursive: true, force: true }));
   const args = ['tools/cli/conformance.ts', feature, '--name', name];
-  const run = execa(process.execPath, args, { cwd: projectRoot, reject: false });
-  createInterface({ input: run.stdout }).on('line', (line) => {
-    if (text !== null && line.includes(text)) run.kill('SIGTERM');
-  });
-  return await run;
+  return await execa(process.execPath, args, { cwd: projectRoot, reject: false });
 }
 
 test('a misspelt step makes the run exit with 3 before any server starts', async (t) => {
@@ -53,28 +45,53 @@ test(
   },
 );
 
-test(
-  'an interrupted run reports the finished scenarios, and prints the command to run the rest',
-  onlyInFullRun,
-  async (t) => {
-    const name = `test-rest-${process.pid}`;
-    // Each of these scenarios finishes immediately, without starting a server.
-    const rows = Array.from({ length: 1_000 }, (_, i) => `| ${i} |`);
-    const steps = ['When the master is killed', 'Examples:', '| n |', ...rows];
-    const { exitCode, stdout, stderr } = await conformanceUntil(t, name, steps, 'own.feature:7');
-    assert.equal(exitCode, 143, stderr);
-    const folder = path.join(projectRoot, 'test-results', name);
-    const { scenarios, left = 0 } = JSON.parse(readFileSync(path.join(folder, 'report.json'), 'utf8')) as RunReport;
-    assert.ok(scenarios.length > 0 && left > 0, `${scenarios.length} ended, ${left} left`);
-    assert.equal(scenarios.length + left, rows.length);
-    for (const file of ['report.html', 'junit.xml']) assert.ok(existsSync(path.join(folder, file)), file);
-    assert.match(stdout, new RegExp(`^Interrupted after ${scenarios.length} of 1,000 scenarios\\. `, 'm'));
-    assert.match(
-      stderr,
-      /all started processes have been stopped\. To run the rest:\n.* conformance .*own\.feature(:\d+)+$/,
-    );
-  },
-);
+/** Runs scenarios that finish immediately, without a server, and sends a signal when the report has a result. */
+async function interruptThenResume(t: TestContext, signal: NodeJS.Signals) {
+  await using folder = await temporaryFolder();
+  const feature = path.join(folder.path, 'own.feature');
+  const rows = Array.from({ length: scenarioCount }, (_, i) => `| ${i} |`);
+  writeFileSync(
+    feature,
+    ['Feature: F', 'Scenario: S', 'When the master is killed', 'Examples:', '| n |', ...rows].join('\n'),
+  );
+  const name = `test-rest-${signal}-${process.pid}`;
+  const runFolder = path.join(projectRoot, 'test-results', name);
+  t.after(() => rmSync(runFolder, { recursive: true, force: true }));
+  const start = (...args: string[]) =>
+    execa(process.execPath, ['tools/cli/conformance.ts', ...args], { cwd: projectRoot, reject: false });
+  const report = () => JSON.parse(readFileSync(path.join(runFolder, 'report.json'), 'utf8')) as RunReport;
+  const run = start(feature, '--name', name, '--parallel', '1', '--no-confirm');
+  const hasReport = async () => existsSync(path.join(runFolder, 'report.sarif'));
+  await until('the run in progress has a report', hasReport, Boolean, { deadlineMs: 120_000 });
+  run.kill(signal);
+  const interrupted = await run;
+  const partial = report();
+  assert.ok(
+    partial.scenarios.length > 0 && partial.left! > 0,
+    `${partial.scenarios.length} ended, ${partial.left} left`,
+  );
+  assert.equal(partial.scenarios.length + partial.left!, scenarioCount);
+
+  assert.match((await start('--resume', name, '--seed', '2')).stderr, /remove --seed/);
+  const resumed = await start('--resume', name, '--parallel', '2');
+  const { scenarios, left, startedMs } = report();
+  assert.deepEqual([scenarios.length, left, startedMs], [scenarioCount, undefined, partial.startedMs], resumed.stderr);
+  assert.deepEqual(scenarios.slice(0, partial.scenarios.length), partial.scenarios);
+  return { ...interrupted, name };
+}
+
+const scenarioCount = 1_000;
+
+test('an interrupted run prints the command that resumes it, which keeps its results', onlyInFullRun, async (t) => {
+  const { exitCode, stdout, stderr, name } = await interruptThenResume(t, 'SIGTERM');
+  assert.equal(exitCode, 143, stderr);
+  assert.match(stdout, /^Incomplete: \d+ of 1,000 scenarios finished\. /m);
+  assert.match(stderr, new RegExp(`To run the rest:\\n.* conformance .*--resume ${name}$`));
+});
+
+test('a killed run has a report, and can be resumed', onlyInFullRun, async (t) => {
+  assert.equal((await interruptThenResume(t, 'SIGKILL')).signal, 'SIGKILL');
+});
 
 test("a run whose name is in use fails, and leaves the other run's folder untouched", async (t) => {
   const name = `test-held-${process.pid}`;

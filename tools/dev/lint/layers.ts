@@ -65,9 +65,10 @@ export const mayImport: Readonly<Record<string, readonly string[]>> = {
   'tools/suite/report': wholeLab,
   'tools/suite/bench': wholeLab,
   'tools/suite/matrix': [...wholeLab, ...suite('report')],
-  'tools/suite/conformance': [...wholeLab, ...suite('report matrix')],
+  'tools/suite/published': [...wholeLab, ...model('procedures'), ...suite('report')],
+  'tools/suite/conformance': [...wholeLab, ...suite('report matrix published')],
   'tools/suite/planted': [...wholeLab, ...suite('report conformance')],
-  'tools/suite/track-record': [...wholeLab, ...suite('report conformance')],
+  'tools/suite/track-record': [...wholeLab, ...suite('report conformance published')],
   'tools/suite/bisect': [...wholeLab, ...suite('report matrix conformance')],
   'tools/suite/campaign': [...wholeLab, ...model('deployment'), ...suite('report conformance')],
 
@@ -85,7 +86,7 @@ export const mayImport: Readonly<Record<string, readonly string[]>> = {
   'tools/cli': [
     ...wholeLab,
     ...model('deployment'),
-    ...suite('report bench matrix planted track-record conformance bisect campaign'),
+    ...suite('report bench matrix planted published track-record conformance bisect campaign'),
     ...operate('convert doctor explain watch upgrade'),
   ],
   'tools/dev/ci': [...base, ...lab('machine'), ...suite('report')],

@@ -15,7 +15,7 @@ const data = [
   'package.json',
   'features/**/*.feature',
   'configs/**',
-  'matrix/**/*.{yaml,json}',
+  'matrix/**/*.{yaml,ndjson}',
   'docs/report.schema.json',
   'tools/lab/stock-clients/{java,features,go}/**',
   'tools/suite/bench/java/**',

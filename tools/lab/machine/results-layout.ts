@@ -22,7 +22,7 @@ const metadata = /(?:^|\/)(?:\.DS_Store|Thumbs\.db)$/;
 
 const fixedNames = anyOf(
   /lock|\.switchlab-results\.json/,
-  /report\.(?:json|html|sarif)|junit\.xml|matrix\.(?:json|html)/,
+  /report\.(?:json|html|sarif|new)|journal\.ndjson|junit\.xml|matrix\.(?:json|html)/,
   /settings(?:-\d+)?\.json|messages(?:-again)?(?:-\d+)?\.ndjson|(?:links|toxiproxy)\.log/,
   /(?:cluster|recovery|violations)\.json|timeline\.ndjson|(?:attempts|deliveries|progress|CrashDrill\w+)\.jsonl/,
   /runbook\.(?:md|html)|(?:steps|verdict)\.json|error\.txt/,

@@ -10,14 +10,14 @@ export interface ScenarioLocation {
 
 /**
  * The evidence folder of a scenario, relative to the run's folder. The name is readable, and unique by feature file and
- * line.
+ * line. A rerun's evidence is in a subfolder of the first run's.
  */
-export function evidenceFolder({ uri, line, name }: ScenarioLocation): string {
+export function evidenceFolder({ uri, line, name }: ScenarioLocation, isRerun = false): string {
   const feature = path.basename(uri, '.feature');
   const title = name.replaceAll(/[^\w]+/g, '-').slice(0, 80);
   // Users may have features with the same name in several folders.
   const own = uri.startsWith('features/') ? '' : `-${createHash('sha256').update(uri).digest('hex').slice(0, 6)}`;
-  return path.posix.join('scenarios', `${feature}-${line}-${title}${own}`);
+  return path.posix.join('scenarios', `${feature}-${line}-${title}${own}`, isRerun ? 'again' : '');
 }
 
 /** The evidence file that lists the keys that an operator changed in a running process. */

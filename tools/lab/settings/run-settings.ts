@@ -29,6 +29,8 @@ export interface RunSettings {
   readonly endings?: Readonly<Record<string, AssignedEnding>>;
   /** The final audit restarts no server and causes no failover. */
   readonly skipsEndings?: boolean;
+  /** The scenarios run for the second time, because they did not pass. */
+  readonly isRerun?: boolean;
 }
 
 const variable = 'SWITCHLAB_RUN_SETTINGS';

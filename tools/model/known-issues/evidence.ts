@@ -1,6 +1,7 @@
-import { sort } from 'semver';
+import { satisfies, sort } from 'semver';
 import type { KnownIssue } from './known-issue.ts';
-import { recordedRuns } from './track-record.ts';
+import { recordedRuns, showsIssue } from './recorded-results.ts';
+import { proofsOf, runsOfRole } from './track-record.ts';
 
 export interface Evidence {
   /**
@@ -10,10 +11,15 @@ export interface Evidence {
   readonly releases: readonly string[];
 }
 
-export function evidenceOf({ id, seen }: Pick<KnownIssue, 'id' | 'seen'>, runs = recordedRuns(id)): Evidence {
-  const reproduced = new Set(runs.filter(({ outcome }) => outcome === 'reproduced').map(({ release }) => release));
-  if (reproduced.size > 0) return { level: 'reproduced', releases: sort([...reproduced]) };
-  return { level: seen.length > 0 ? 'observed' : 'read', releases: seen };
+export function evidenceOf(issue: KnownIssue, runs = recordedRuns()): Evidence {
+  const affectedAmong = (found: readonly { readonly release: string }[]) =>
+    found.map(({ release }) => release).filter((release) => satisfies(release, issue.affected));
+  const reproduced = affectedAmong(proofsOf(issue, runs).filter(({ outcome }) => outcome === 'reproduced'));
+  if (reproduced.length > 0 && issue.notReproduced === undefined)
+    return { level: 'reproduced', releases: sort([...new Set(reproduced)]) };
+  const credited = runsOfRole(issue, runs).filter(({ results }) => results.some((one) => showsIssue(one, issue.id)));
+  const observed = sort([...new Set([...issue.seen, ...affectedAmong(credited)])]);
+  return { level: observed.length > 0 ? 'observed' : 'read', releases: observed };
 }
 
 /** For example `reproduced on 5.3.3`. */

@@ -93,6 +93,7 @@ const issueFile = z.strictObject({
     during: z.enum(['upgrade', 'mode-change', 'way-back']).optional(),
   }),
   affected: releaseRange,
+  /** The releases on which it was observed. Those of recorded runs need not be listed. */
   seen: z.array(version),
   /** The first fixed release. If two release lines have the fix, the one in the newer line. */
   fixed: version.nullable(),
@@ -123,6 +124,7 @@ const issueFile = z.strictObject({
       others: version.optional(),
     })
     .optional(),
+  /** Why the issue does not count as reproduced, even if its scenario fails with its signature. */
   notReproduced: text.optional(),
   /** The issue's signatures. A violation is credited to the issue only if it matches one, and `hits` applies. */
   shows: z.array(shown).optional(),

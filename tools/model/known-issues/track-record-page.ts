@@ -4,20 +4,35 @@ import { projectRoot } from '../../base/paths/project-root.ts';
 import { markdownTable } from '../../base/text/table.ts';
 import { evidenceOf, evidenceText } from './evidence.ts';
 import { type KnownIssue, knownIssues, rangeText } from './known-issue.ts';
-import { type RecordedRun, recordedRuns } from './track-record.ts';
+import { isFixedIn, type Proof, type ProofOutcome, proofsOf } from './track-record.ts';
 
 export const trackRecordFile = path.join(projectRoot, 'docs/track-record.md');
 
-const isReproduced = (issue: KnownIssue) =>
-  issue.notReproduced === undefined && evidenceOf(issue).level === 'reproduced';
+const isReproduced = (issue: KnownIssue) => evidenceOf(issue).level === 'reproduced';
 const upstreamBugs = () => knownIssues().filter(({ upstream }) => upstream !== undefined);
+const controlsOf = (issue: KnownIssue) => proofsOf(issue).filter(({ release }) => isFixedIn(release, issue));
 
-export function headlineFigures(): { readonly reproduced: number; readonly selected: number } {
-  return { reproduced: upstreamBugs().filter(isReproduced).length, selected: upstreamBugs().length };
+interface HeadlineFigures {
+  readonly selected: number;
+  readonly reproduced: number;
+  /** The reproduced bugs whose scenario passed on a fixed release. */
+  readonly confirmed: number;
+  /** The reproduced bugs that have no fix. */
+  readonly unfixed: number;
+}
+
+export function headlineFigures(): HeadlineFigures {
+  const reproduced = upstreamBugs().filter(isReproduced);
+  return {
+    selected: upstreamBugs().length,
+    reproduced: reproduced.length,
+    confirmed: reproduced.filter((issue) => controlsOf(issue).some(({ outcome }) => outcome === 'passed')).length,
+    unfixed: reproduced.filter(({ fixed }) => fixed === null).length,
+  };
 }
 
 export function trackRecordPage(): string {
-  const { reproduced, selected } = headlineFigures();
+  const { reproduced, selected, confirmed, unfixed } = headlineFigures();
   const others = knownIssues().filter((issue) => issue.upstream === undefined && isReproduced(issue));
   const open = upstreamBugs().filter((issue) => !isReproduced(issue));
   const openRows = open.map((issue) => [
@@ -27,11 +42,12 @@ export function trackRecordPage(): string {
   ]);
   return `# Track record
 
-Switchlab reproduces **${reproduced} of ${selected}** selected bugs in failover, replication and recovery. Each was reported or fixed upstream, affects
-5.0.0 or a later release, and is visible to a black-box test. The selection is model-labelled: a language model applied these
-criteria. A bug counts when its scenario fails on a real
-release with the bug's signature: the expected step and kind of failure. The scenario then runs on the first fixed release that Maven
-provides, where it must pass.
+Switchlab reproduces **${reproduced} of ${selected}** selected bugs in failover, replication and recovery. For **${confirmed}** of them, the same scenario also passed on a
+release with the fix. Of the others, ${unfixed} have no fix, and ${reproduced - confirmed - unfixed} have a fix but no passing run.
+
+Each selected bug was reported or fixed upstream, affects 5.0.0 or a later release, and is visible to a black-box test. The selection is
+model-labelled: a language model applied these criteria. A bug counts as reproduced when its scenario fails on a real release with the
+bug's signature: the expected step and kind of failure.
 
 To rerun a row, use its id:
 
@@ -39,9 +55,10 @@ To rerun a row, use its id:
 npm run conformance -- --track-record truncated-messages-come-back
 \`\`\`
 
-This adds the runs to \`matrix/track-record\`, from which this page is generated. Without ids, the command runs the scenarios that have no
-recorded result; \`--shard\` divides them into parts. The runs skip the restarts and failovers of the final audit. Runs that
-were inconclusive because the machine was overloaded are recorded, but not counted here.
+This runs the scenario on an affected release and on the first fixed release that Maven provides, without the restarts and failovers of
+the final audit. It adds the runs to \`matrix/results\`, from which this page is generated; the [runs of the whole suite](apache-results.md)
+count too. Without ids, the command runs the scenarios that have no recorded result; \`--shard\` divides them into parts. A run that was
+inconclusive, or that another known issue ended, is recorded but not counted.
 
 ## Reproduced
 
@@ -55,21 +72,19 @@ ${others.length === 0 ? '' : `\n## Other known issues that are reproduced\n\n${r
 
 function reproducedTable(issues: readonly KnownIssue[]): string {
   const rows = issues.map((issue) => {
-    const runs = recordedRuns(issue.id);
-    const isAffected = ({ release }: RecordedRun) => satisfies(release, issue.affected);
-    const fixed = runs.filter((run) => !isAffected(run));
-    const onFixed = tally(fixed, 'passed') || (issue.fixed === null ? '' : 'not run');
-    return [bug(issue), releases(issue), `\`${issue.id}\``, tally(runs.filter(isAffected), 'reproduced'), onFixed];
+    const affected = proofsOf(issue).filter(({ release }) => satisfies(release, issue.affected));
+    const onFixed = tally(controlsOf(issue), 'passed') || (issue.fixed === null ? '' : 'not run');
+    return [bug(issue), releases(issue), `\`${issue.id}\``, tally(affected, 'reproduced'), onFixed];
   });
   return markdownTable(['Bug', 'Releases', 'Id', 'Reproduced', 'Passes after the fix'], rows).join('\n');
 }
 
 /** Counts the decisive runs with the wanted outcome per release, such as `5.3.3: 3 of 3`. */
-function tally(runs: readonly RecordedRun[], wanted: RecordedRun['outcome']): string {
+function tally(runs: readonly Proof[], wanted: ProofOutcome): string {
   const parts = [...Map.groupBy(runs, ({ release }) => release)].map(([release, own]) => {
-    const decided = own.filter(({ outcome }) => outcome !== 'inconclusive');
+    const decided = own.filter(({ outcome }) => outcome !== 'undecided');
     const count = decided.filter(({ outcome }) => outcome === wanted).length;
-    return `${release}: ${decided.length === 0 ? 'inconclusive' : `${count} of ${decided.length}`}`;
+    return `${release}: ${decided.length === 0 ? 'no result' : `${count} of ${decided.length}`}`;
   });
   return parts.join('; ');
 }

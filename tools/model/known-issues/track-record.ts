@@ -1,30 +1,46 @@
-// matrix/track-record/<id of a known issue>.json: the runs of its scenario on real releases, oldest first.
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import path from 'node:path';
-import { z } from 'zod';
-import { version } from '../../base/input/settings-file.ts';
-import { projectRoot } from '../../base/paths/project-root.ts';
+// What the recorded runs say about one known issue.
+import { gte, satisfies } from 'semver';
+import type { KnownIssue } from './known-issue.ts';
+import { type RecordedResult, type RecordedRun, recordedRuns, showsIssue } from './recorded-results.ts';
 
-const recordedRun = z.strictObject({
-  release: version,
-  date: z.iso.date(),
-  /** `reproduced`: the scenario failed with the issue's signature. `failed`: it failed in any other way. */
-  outcome: z.enum(['reproduced', 'passed', 'failed', 'inconclusive', 'unsupported']),
-  reason: z.string().optional(),
-});
-const recordedRunList = z.array(recordedRun);
+/**
+ * `reproduced`: the scenario failed with the issue's signature. `failed`: it failed in a way that no known issue explains.
+ * `undecided`: it could not be carried out, or another known issue ended it.
+ */
+export type ProofOutcome = 'reproduced' | 'passed' | 'failed' | 'undecided';
 
-export type RecordedRun = z.output<typeof recordedRun>;
-
-const trackRecordFolder = path.join(projectRoot, 'matrix/track-record');
-
-export function recordedRuns(id: string, folder = trackRecordFolder): RecordedRun[] {
-  const file = path.join(folder, `${id}.json`);
-  return existsSync(file) ? recordedRunList.parse(JSON.parse(readFileSync(file, 'utf8'))) : [];
+/** One run of an issue's proof scenario. */
+export interface Proof {
+  readonly release: string;
+  readonly outcome: ProofOutcome;
 }
 
-export function recordRun(id: string, run: RecordedRun, folder = trackRecordFolder): void {
-  const runs = [...recordedRuns(id, folder), run];
-  mkdirSync(folder, { recursive: true });
-  writeFileSync(path.join(folder, `${id}.json`), `${JSON.stringify(runs, null, 2)}\n`);
+type Issue = Pick<KnownIssue, 'id' | 'role' | 'proof' | 'affected' | 'fixed'>;
+
+/** The runs in which the release ran the issue's role. */
+export function runsOfRole({ role }: Pick<KnownIssue, 'role'>, runs: readonly RecordedRun[]): RecordedRun[] {
+  return runs.filter((run) => run.role === undefined || run.role === role);
+}
+
+/** The runs of an issue's scenario, those of the oldest release first. */
+export function proofsOf(issue: Issue, runs = recordedRuns()): Proof[] {
+  const wanted = issue.proof?.scenario;
+  if (wanted === undefined) return [];
+  return runsOfRole(issue, runs)
+    .flatMap(({ release, results }) => {
+      const own = results.filter(({ scenario }) => scenario === wanted || scenario.startsWith(`${wanted}/`));
+      return own.length === 0 ? [] : [{ release, outcome: outcomeOf(issue.id, own) }];
+    })
+    .reverse();
+}
+
+/** @param results one for each row of the scenario's examples */
+export function outcomeOf(id: string, results: readonly RecordedResult[]): ProofOutcome {
+  if (results.some((result) => showsIssue(result, id))) return 'reproduced';
+  if (results.some(({ verdict }) => verdict === 'fail')) return 'failed';
+  return results.every(({ verdict }) => verdict === 'pass') ? 'passed' : 'undecided';
+}
+
+export function isFixedIn(release: string, { affected, fixed }: Pick<KnownIssue, 'affected' | 'fixed'>): boolean {
+  return fixed !== null && gte(release, fixed) && !satisfies(release, affected);
 }

@@ -15,7 +15,7 @@ export function proceduresPage(): string {
   });
   return `# Procedures that change a store
 
-<!-- Generated from matrix/procedures.yaml by tools/model/known-issues/write-page.ts. -->
+<!-- Generated from matrix/procedures.yaml by tools/suite/published/write-pages.ts. -->
 
 [\`explain\`](explain.md), the [doctor](doctor.md), [\`follow\`](follow.md) and the [known issues](known-issues.md) refer to these procedures
 whenever files of a broker or controller must change. The commands of each one first copy the data, and stop at the first error. Keep the

@@ -60,7 +60,7 @@ export async function runSchedules(
     confirm: false,
   };
   await using held = new AsyncDisposableStack();
-  const { report } = await runConformance(request, { stop, screen, verbose: false, held });
+  const report = await runConformance(request, { stop, screen, verbose: false, held });
   return report.scenarios.flatMap((scenario) => {
     const schedule = schedules.find((_, i) => titleOf(i) === scenario.name);
     return schedule === undefined ? [] : [{ schedule, scenario, cause: causeOf(scenario), report, runFolder }];

@@ -39,14 +39,14 @@ function guestReleases({ guest }: Targets): TargetRelease[] {
 }
 
 /** Adds the evidence from the run's folder to the results, and applies the known issues of its releases. */
-export type Assessor = (results: readonly ScenarioResult[], runFolder: string) => ScenarioResult[];
+export type Assessor = (results: readonly ScenarioResult[], runFolder: string, isRerun?: boolean) => ScenarioResult[];
 
 /** The known issues are read now, before any scenario runs. */
 export function assessorOf(targets: Targets): Assessor {
   const issues = applicableIssues(knownIssues(), targetReleases(targets));
   const withGuest = applicableIssues(knownIssues(), [...targetReleases(targets), ...guestReleases(targets)]);
-  return (results, runFolder) => {
-    const found = results.map((result) => withEvidence(result, runFolder));
+  return (results, runFolder, isRerun = false) => {
+    const found = results.map((result) => withEvidence(result, runFolder, isRerun));
     const processesOf = ({ evidence }: ScenarioResult) =>
       evidence === null ? [] : readProcesses(path.join(runFolder, evidence));
     return found.flatMap((result) =>

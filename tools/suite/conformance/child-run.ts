@@ -2,7 +2,7 @@ import path from 'node:path';
 import { execa } from 'execa';
 import { SetupError } from '../../base/errors.ts';
 import { moduleExtension, projectRoot } from '../../base/paths/project-root.ts';
-import type { RunReport, ScenarioResult } from '../report/types.ts';
+import type { RunReport } from '../report/types.ts';
 
 const program = path.join(import.meta.dirname, `../../cli/conformance${moduleExtension}`);
 /** Otherwise GitHub would show the child run's expected failures as errors of the job. */
@@ -14,7 +14,7 @@ export async function runInChild(
   args: readonly string[],
   stop: AbortSignal,
   env: Readonly<Record<string, string>> = {},
-): Promise<{ readonly exitCode?: number; readonly scenarios: readonly ScenarioResult[] }> {
+): Promise<{ readonly exitCode?: number; readonly report: RunReport }> {
   const { exitCode, stdout, stderr } = await execa(
     process.execPath,
     ['--disable-warning=ExperimentalWarning', program, ...args, '--name', name, '--no-confirm', '--json'],
@@ -28,5 +28,5 @@ export async function runInChild(
   );
   stop.throwIfAborted();
   if (stdout === '') throw new SetupError(`${name}: ${stderr}`);
-  return { exitCode, scenarios: (JSON.parse(stdout) as RunReport).scenarios };
+  return { exitCode, report: JSON.parse(stdout) as RunReport };
 }

@@ -1,3 +1,4 @@
+import { locationKey } from '../../lab/settings/endings.ts';
 import { missedMessages, violatedSafety } from '../report/decide.ts';
 import type { ScenarioResult, ScenarioRun } from '../report/types.ts';
 import { counted } from '../../base/text/units.ts';
@@ -19,35 +20,40 @@ interface Again {
 
 /**
  * Reruns failed and inconclusive scenarios. A safety violation in either run is a failure; the rerun only tells how often it occurs. A
- * liveness failure that does not repeat is flaky. A run that could not be carried out gets the verdict of its rerun.
+ * liveness failure that does not repeat is flaky. A run that could not be carried out gets the verdict of its rerun. A
+ * scenario that has already run twice is not rerun.
  */
 export async function confirmFailures(
   results: readonly ScenarioResult[],
   { play, say }: Again,
 ): Promise<ScenarioResult[]> {
-  const failed = spread(results.filter(({ verdict }) => verdict === 'fail'));
+  const once = results.filter(({ runs }) => runs === undefined);
+  const failed = spread(once.filter(({ verdict }) => verdict === 'fail'));
   const second = new Map<string, ScenarioResult>();
   const runAgain = async (some: readonly ScenarioResult[]) => {
-    if (some.length > 0) for (const result of await play(some)) second.set(placeOf(result), result);
+    if (some.length > 0) for (const result of await play(some)) second.set(locationKey(result), result);
   };
-  await runAgain(results.filter(({ verdict }) => verdict === 'inconclusive').slice(0, openMost));
+  await runAgain(once.filter(({ verdict }) => verdict === 'inconclusive').slice(0, openMost));
   const [first, others] = [failed.slice(0, firstOnes), failed.slice(firstOnes, most)];
   await runAgain(first);
-  const isBroken = first.every((result) => second.get(placeOf(result))?.verdict === 'fail');
+  const isBroken = first.every((result) => second.get(locationKey(result))?.verdict === 'fail');
   if (!isBroken) await runAgain(others);
-  const left = failed.filter((result) => !second.has(placeOf(result))).length;
+  const left = failed.filter((result) => !second.has(locationKey(result))).length;
   if (left > 0)
     say(
       `${counted(left, 'failure')} not run again: ${isBroken ? `the first ${first.length} failed again` : `the limit is ${most}`}.`,
     );
-  return results.map((result) => joined(result, second.get(placeOf(result))));
+  return results.map((result) => joined(result, second.get(locationKey(result))));
 }
 
-function joined(first: ScenarioResult, again: ScenarioResult | undefined): ScenarioResult {
+/** The result of a scenario, given its first run and its rerun, if it had one. */
+export function joined(first: ScenarioResult, again: ScenarioResult | undefined): ScenarioResult {
   if (again === undefined) return first;
   const runs = [runOf(first), runOf(again)];
   if (violatedSafety(first)) return { ...first, runs };
   if (violatedSafety(again)) return { ...again, runs };
+  // After a resume, an issue that has become known may explain the first run.
+  if (first.verdict === 'deviates' && again.verdict !== 'fail') return { ...first, runs };
   if (first.verdict === 'fail') return { ...first, verdict: again.verdict === 'fail' ? 'fail' : 'inconclusive', runs };
   // The rerun sends other messages, so it cannot show what became of those that were missing.
   return missedMessages(first) && again.verdict !== 'fail' ? { ...first, runs } : { ...again, runs };
@@ -55,10 +61,6 @@ function joined(first: ScenarioResult, again: ScenarioResult | undefined): Scena
 
 function runOf({ verdict, startedMs, durationMs, failure, failureDetails, evidence }: ScenarioResult): ScenarioRun {
   return { verdict, startedMs, durationMs, failure, ...(failureDetails && { failureDetails }), evidence };
-}
-
-function placeOf({ uri, line }: ScenarioResult): string {
-  return `${uri}:${line}`;
 }
 
 /** Interleaves results by feature: the first of each feature, then the second of each, and so on. */

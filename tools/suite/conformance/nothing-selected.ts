@@ -5,14 +5,8 @@ import { switchlabCommand } from '../../base/text/own-command.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { didYouMean } from '../../base/text/nearest.ts';
 import { builtInScenarios } from '../report/scenarios/scenario-ids.ts';
+import type { ExcludedScenarios } from '../report/scenarios/excluded-scenarios.ts';
 import { selectScenarios } from './select-scenarios.ts';
-
-/** Scenarios that a run excludes automatically. */
-export interface ExcludedScenarios {
-  readonly tags: string;
-  /** A sentence that says what they need and how to provide it. */
-  readonly needs: string;
-}
 
 interface Selection {
   readonly features: readonly string[];

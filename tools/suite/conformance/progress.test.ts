@@ -5,8 +5,6 @@ import { RunProgress } from './progress.ts';
 import { scenarioAt as scenario } from './scenario.fixture.ts';
 import { logScreen } from './screen.ts';
 
-const assess = (result: ScenarioResult) => result;
-
 /** Simulates running the scenarios in sequence, `seconds` each, and returns the log lines. */
 function logOf(played: readonly ScenarioResult[], seconds: number, verbose: boolean): string[] {
   const lines: string[] = [];
@@ -17,7 +15,6 @@ function logOf(played: readonly ScenarioResult[], seconds: number, verbose: bool
     screen: logScreen((line) => lines.push(line), now),
     places: 1,
     verbose,
-    assess,
     now,
   });
   for (const one of played) {
@@ -51,7 +48,6 @@ test('the estimated time left follows the pace of the run, and covers the longes
     screen: logScreen(() => undefined),
     places: 2,
     verbose: false,
-    assess,
     now,
   });
   assert.equal(progress.secondsLeft(), 200);

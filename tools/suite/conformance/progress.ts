@@ -20,8 +20,6 @@ interface Options {
   /** The number of scenarios that run in parallel. */
   readonly places: number;
   readonly verbose: boolean;
-  /** Applies the target's known issues to a result. */
-  readonly assess: (result: ScenarioResult) => ScenarioResult;
   readonly now?: () => number;
 }
 
@@ -50,7 +48,7 @@ export class RunProgress implements Disposable {
 
   onEvent({ what, scenario }: ScenarioEvent): void {
     if (what === 'begins') this.#begins(scenario);
-    else this.#ended(this.#options.assess(scenario));
+    else this.#ended(scenario);
   }
 
   #begins(scenario: ScenarioResult): void {

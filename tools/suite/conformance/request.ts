@@ -1,11 +1,10 @@
 import type { RoleTargets } from '../../lab/settings/role.ts';
 import { SetupError } from '../../base/errors.ts';
-import { knowsBrokersByAddress } from '../../lab/targets/support.ts';
-import { inheritedRelease } from '../../lab/targets/target.ts';
 import type { Targets } from '../../lab/targets/targets.ts';
 import { withRegressionTags } from '../report/known-issues.ts';
 import type { Shard } from '../report/types.ts';
-import { assertSelectsScenarios, type ExcludedScenarios } from './nothing-selected.ts';
+import { leftOutOf } from '../report/scenarios/excluded-scenarios.ts';
+import { assertSelectsScenarios } from './nothing-selected.ts';
 import { selectScenarios } from './select-scenarios.ts';
 
 /** The options of a conformance run. Null means not given. */
@@ -29,6 +28,11 @@ export interface ConformanceRequest {
   readonly skipsEndings?: boolean;
 }
 
+/** The target lists of the run, the guest and the roles. */
+export function targetListsOf({ target, guest, roles }: ConformanceRequest): string[] {
+  return [target, ...(guest === null ? [] : [guest]), ...Object.values(roles)];
+}
+
 const clientFeature = 'features/compatibility/table.feature';
 
 /** The user's tag expression, restricted to the scenarios that these targets can run. */
@@ -39,28 +43,6 @@ export function tagsOf(request: ConformanceRequest, targets: Targets): string {
 
 function typedTags({ tags }: ConformanceRequest): string | null {
   return tags && withRegressionTags(tags);
-}
-
-/** The scenarios that these targets cannot run, such as those that need a guest or a particular release. */
-function leftOutOf(targets: Targets): ExcludedScenarios[] {
-  const { guest } = targets;
-  const oldGuest =
-    'its scenarios need a second implementation of an old release. For example, add --guest apache:4.9.7.';
-  const anyGuest = 'its scenarios need a second implementation. For example, add --guest apache:5.3.3.';
-  const all = [
-    guest === null && { tags: 'not @mixed', needs: anyGuest },
-    guest?.release === 'old' && { tags: 'not @mixed or @old-guest', needs: anyGuest },
-    guest?.release === 'new' && { tags: 'not @old-guest', needs: oldGuest },
-    !knowsBrokersByAddress(targets) && {
-      tags: 'not @identity-by-address',
-      needs: 'its scenarios apply to releases up to 5.1.0. Specify one, such as --target apache:5.1.0.',
-    },
-    inheritedRelease(targets.new) === null && {
-      tags: 'not @from-apache',
-      needs: 'its scenarios apply to Apache RocketMQ releases. Specify one, such as --target apache:5.3.3.',
-    },
-  ];
-  return all.filter((one) => one !== false);
 }
 
 /** Throws `SetupError` if no scenario is selected, or if none would use the requested client, guest or defect. */

@@ -25,7 +25,7 @@ export async function runLineUp(lineUp: LineUp, options: RunOptions): Promise<re
   const request = { ...asked, target, guest: null, roles, client, shard: null, name: run, labDefect: null };
   await using held = new AsyncDisposableStack();
   try {
-    return (await runConformance(request, { stop, screen, verbose: true, held })).report.scenarios;
+    return (await runConformance(request, { stop, screen, verbose: true, held })).scenarios;
   } catch (thrown) {
     if (thrown instanceof SetupError || systemErrorText(thrown) !== null) throw thrown;
     // Wrap it in a `SetupError`, so that the other line-ups still run.

@@ -1,4 +1,4 @@
-import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import { prepareTargets } from '../../lab/cluster/prepare-targets.ts';
@@ -11,16 +11,22 @@ import type { RunSettings } from '../../lab/settings/run-settings.ts';
 import { absoluteTargets, parseTargets, type Targets, pathsOfTargets } from '../../lab/targets/targets.ts';
 import { messagesAgainFile, messagesFile, readScenarioResults } from '../report/messages.ts';
 import { withTitles } from '../report/text/report-name.ts';
-import { byFileAndLine, type NamedScenario } from '../report/scenarios/scenario-names.ts';
+import type { NamedScenario } from '../report/scenarios/scenario-names.ts';
 import { reportSchema, type RunReport, type ScenarioResult } from '../report/types.ts';
 import { counted } from '../../base/text/units.ts';
 import { stockClientVersions } from '../../lab/stock-clients/stock-client.ts';
 import { unmetPrerequisitesText } from './prerequisites.ts';
 import { confirmFailures } from './confirm.ts';
-import { holdRunFolder } from './finish.ts';
+import { holdRunFolder, runFolderOf } from './finish.ts';
 import { assessorOf } from './assess-results.ts';
-import { RunProgress } from './progress.ts';
-import { assertValidRequest, type ConformanceRequest, tagsOf } from './request.ts';
+import { type ExpectedScenario, RunProgress } from './progress.ts';
+import { hardwareText, switchlabCommit } from './provenance.ts';
+import { appendToJournal } from './resume/journal.ts';
+import { LiveReport } from './resume/live-report.ts';
+import { hashOfTargets, reopenRun } from './resume/resume.ts';
+import { RunResults } from './resume/run-results.ts';
+import { comparerOf } from '../published/compare.ts';
+import { assertValidRequest, type ConformanceRequest, tagsOf, targetListsOf } from './request.ts';
 import { Runner } from './runner.ts';
 import type { Screen } from './screen.ts';
 import { planEndings } from './ending-plan.ts';
@@ -28,14 +34,8 @@ import { pathsOf } from '../report/scenarios/scenario-ids.ts';
 import { planScenarios, selectScenarios } from './select-scenarios.ts';
 import { renderUnmatchedStep } from './wrong-steps.ts';
 import type { AsyncDisposableStack } from '../../base/disposable-stack.ts';
-import { createScratch, removeOwned } from '../../lab/machine/ownership.ts';
+import { holdResults } from '../../lab/machine/held-folder.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
-
-interface Outcome {
-  readonly report: RunReport;
-  /** The scenarios that had not finished when the run was stopped. They are not in the report. */
-  readonly left: readonly NamedScenario[];
-}
 
 interface Surroundings {
   readonly stop: AbortSignal;
@@ -43,17 +43,19 @@ interface Surroundings {
   readonly verbose: boolean;
   /** Receives the lock on the run's folder, which the caller releases after writing the reports. */
   readonly held: AsyncDisposableStack;
+  /** Continue the run that the request names, instead of replacing it. */
+  readonly resumes?: boolean;
+  /** Called now and then with the report of the run in progress. */
+  readonly onProgress?: (report: RunReport, runFolder: string) => void;
 }
 
 /**
- * Tests a target with the selected features, and leaves their evidence in the run's folder. The caller must have
- * started `watchedScratch`, which provides the folder for temporary files. Throws `SetupError` if the request cannot be
- * carried out.
+ * Tests a target with the selected features, and leaves their evidence in the run's folder. If the run is stopped, the
+ * report has the results so far. The caller must have started `watchedScratch`, which provides the folder for temporary
+ * files. Throws `SetupError` if the request cannot be carried out.
  */
-export async function runConformance(
-  request: ConformanceRequest,
-  { stop, screen, verbose, held }: Surroundings,
-): Promise<Outcome> {
+export async function runConformance(request: ConformanceRequest, surroundings: Surroundings): Promise<RunReport> {
+  const { stop, screen, verbose, held, resumes = false, onProgress } = surroundings;
   const startedMs = Date.now();
   const { features, target, guest, roles, client, seed, shard, labDefect } = request;
   const targets = parseTargets(target, guest ?? undefined, roles);
@@ -64,11 +66,22 @@ export async function runConformance(
   const selection = await selectScenarios(features, tags);
   // Before the shard is chosen, so that a scenario has the same ending however the run is split.
   const endings = planEndings(selection, seed, intervals);
+  const scenarios = planScenarios(selection, shard, profile);
   const assess = assessorOf(targets);
+  const compare = comparerOf(targets);
   const run = request.name ?? ownName(startedMs, withTitles(target, targets.titles).join(','));
-  // A named run starts with an empty folder, so that results of the previous run are not mistaken for its own.
-  const { path: runFolder } = held.use(await holdRunFolder(run, inputsOf(request)));
+  const targetHash = hashOfTargets(request, targets);
+  const inputs = inputsOf(request);
+  // A new run starts with an empty folder, so that results of the previous run are not mistaken for its own.
+  const folder = held.use(await (resumes ? holdResults(runFolderOf(run), inputs) : holdRunFolder(run, inputs)));
+  const runFolder = folder.path;
   await reapOrphans();
+  const earlier = resumes ? reopenRun(folder, targetHash, scenarios) : null;
+  appendToJournal(runFolder, { part: { request: { ...request, name: run }, targetHash, startedMs } });
+  const results = new RunResults(assess, runFolder);
+  for (const entry of earlier?.results ?? []) results.add(entry);
+  const unfinished = () => scenarios.filter((scenario) => !results.has(scenario));
+  if (earlier !== null) screen.say(resumingText(scenarios.length - unfinished().length, earlier.outdated));
   const { parallel, computing } = parallelismOf(request, targets);
   const planned: RunSettings = {
     target: absoluteTargets(target),
@@ -84,43 +97,47 @@ export async function runConformance(
     endings,
     skipsEndings: request.skipsEndings,
   };
-  const messages = path.join(runFolder, messagesFile);
-  const scenarios = planScenarios(selection, shard, profile);
-  let stoppedMs = Number.POSITIVE_INFINITY;
   const versions: Record<string, string> = {
     node: process.version,
     ...targets.versions,
     ...stockClientVersions(client),
   };
-  const noteStop = () => (stoppedMs = Date.now());
-  stop.addEventListener('abort', noteStop, { once: true });
-  const results = scenarios.length === 0 ? [] : await play().catch(endedBefore);
-  stop.removeEventListener('abort', noteStop);
-  const left = scenarios.filter((one) => !results.some((result) => byFileAndLine(one, result) === 0));
-  const report: RunReport = {
-    schema: reportSchema,
-    run,
-    target,
-    guest: planned.guest,
-    roles: { ...roles, ...(client === null ? {} : { client }) },
-    ...(Object.keys(targets.titles).length === 0 ? {} : { titles: targets.titles }),
-    ...(labDefect === null ? {} : { labDefect }),
-    profile,
-    seed,
-    selection: { features, tags: request.tags },
-    shard,
-    startedMs,
-    durationMs: Date.now() - startedMs,
-    versions,
-    scenarios: results.sort(byFileAndLine),
-    ...(left.length === 0 ? {} : { left: left.length }),
-  };
-  return { report, left };
+  const commit = switchlabCommit();
+  using live = new LiveReport(() => onProgress?.(reportSoFar(), runFolder));
+  try {
+    if (scenarios.length > 0) await runUnfinished();
+  } catch (thrown) {
+    await reapOrphans();
+    if (!stop.aborted) throw thrown;
+  }
+  return reportSoFar();
 
-  async function play(): Promise<ScenarioResult[]> {
-    const selected = { paths: pathsOf(scenarios), tags };
+  function reportSoFar(): RunReport {
+    const left = unfinished().length;
+    return {
+      schema: reportSchema,
+      run,
+      target,
+      guest: planned.guest,
+      roles: { ...roles, ...(client === null ? {} : { client }) },
+      ...(Object.keys(targets.titles).length === 0 ? {} : { titles: targets.titles }),
+      ...(labDefect === null ? {} : { labDefect }),
+      profile,
+      seed,
+      selection: { features, tags: request.tags },
+      shard,
+      startedMs: earlier?.startedMs ?? startedMs,
+      durationMs: (earlier?.durationMs ?? 0) + Date.now() - startedMs,
+      hardware: hardwareText(),
+      versions,
+      scenarios: results.all().map(compare),
+      ...(left === 0 ? {} : { left }),
+    };
+  }
+
+  async function runUnfinished(): Promise<void> {
     await using runner = new Runner(planned, stop);
-    const { wrong, asked } = await runner.check(selected);
+    const { wrong, asked } = await runner.check({ paths: pathsOf(scenarios), tags });
     if (wrong.length > 0) throw new SetupError(wrong.map(renderUnmatchedStep).join('\n'));
     const lacking = await unmetPrerequisitesText(asked, targets);
     if (lacking !== null) screen.say(lacking);
@@ -130,87 +147,70 @@ export async function runConformance(
     await untilAborted(prepareTargets(targets.all), stop);
     const settings: RunSettings = { ...planned, toxiproxyUrl: linkServer.url };
     writeFileSync(path.join(runFolder, 'settings.json'), `${JSON.stringify(settings, null, 1)}\n`);
-    {
-      using progress = new RunProgress(scenarios, { screen, places: parallel, verbose, assess: assessOne });
-      screen.say(progress.plan());
-      // Start no more threads than scenarios: each takes a second or two to load the steps.
-      const threads = Math.min(parallel, scenarios.length);
-      await runner.run({ selected, parallel: threads, settings, messages }, (message) => progress.onEvent(message));
+    if (unfinished().length > 0) {
+      await runBatch(runner, settings, unfinished());
+      // A runner that fails early leaves scenarios that never ended. They are reported as inconclusive, and are not in
+      // the journal, so a resumed run tries them again.
+      const all = readScenarioResults(path.join(runFolder, messagesFile));
+      if (all.length === 0)
+        throw new Error('The feature runner crashed before its first scenario; see its output above.');
+      for (const result of all) if (!results.has(result)) results.add({ result, isRerun: false });
     }
-    // A scenario that hung leaves its processes behind when its thread exits.
-    await reapOrphans();
-    const results = readScenarioResults(messages);
-    // At least one scenario was selected, so no results means that the runner crashed.
-    if (results.length === 0)
-      throw new Error('The feature runner crashed before its first scenario; see its output above.');
-    const assessed = assess(results, runFolder);
-    if (!request.confirm) return assessed;
-    return await confirmFailures(assessed, {
-      play: (some) => runAgain(runner, settings, some),
+    if (!request.confirm) return;
+    await confirmFailures(results.all(), {
+      play: (some) => {
+        screen.say(`Rerunning failures one at a time: ${counted(some.length, 'scenario')}`);
+        const expected = some.map((one) => Object.assign({}, one, { seconds: one.durationMs / 1000 }));
+        return runBatch(runner, { ...settings, computing: 1, isRerun: true }, expected);
+      },
       say: (line) => screen.say(line),
     });
   }
 
-  /**
-   * Reruns scenarios one at a time with the same seed. Each one's evidence goes into a subfolder of its first run's.
-   */
-  async function runAgain(
+  /** Runs scenarios, and records each result as it arrives. Reruns go one at a time, with the same seed. */
+  async function runBatch(
     runner: Runner,
     settings: RunSettings,
-    some: readonly ScenarioResult[],
+    some: readonly (NamedScenario & ExpectedScenario)[],
   ): Promise<ScenarioResult[]> {
-    const folder = path.join(runFolder, 'again');
-    createScratch(folder);
-    const again = { ...settings, runFolder: folder, computing: 1 };
-    const order = { selected: { paths: pathsOf(some), tags }, parallel: 1, settings: again };
+    const isRerun = settings.isRerun ?? false;
+    const places = isRerun ? 1 : parallel;
     const ended: ScenarioResult[] = [];
-    screen.say(`Rerunning failures one at a time: ${counted(some.length, 'scenario')}`);
-    {
-      const expected = some.map(({ uri, line, durationMs }) => ({ uri, line, seconds: durationMs / 1000 }));
-      using progress = new RunProgress(expected, {
-        screen,
-        places: 1,
-        verbose: true,
-        assess: (one) => assess([one], folder)[0]!,
-      });
-      await runner.run({ ...order, messages: path.join(runFolder, messagesAgainFile) }, (message) => {
-        progress.onEvent(message);
-        if (message.what === 'ended') ended.push(message.scenario);
-      });
-    }
-    await reapOrphans();
-    const assessed = assess(ended, folder).map((result) => {
-      if (result.evidence === null) return result;
-      const evidence = path.posix.join(result.evidence, 'again');
-      mkdirSync(path.join(runFolder, result.evidence), { recursive: true });
-      renameSync(path.join(folder, result.evidence), path.join(runFolder, evidence));
-      return Object.assign({}, result, { evidence });
+    using progress = new RunProgress(some, { screen, places, verbose: verbose || isRerun });
+    if (!isRerun) screen.say(progress.plan());
+    const order = {
+      selected: { paths: pathsOf(some), tags },
+      // Start no more threads than scenarios: each takes a second or two to load the steps.
+      parallel: Math.min(places, some.length),
+      settings,
+      messages: path.join(runFolder, isRerun ? messagesAgainFile : messagesFile),
+    };
+    await runner.run(order, ({ what, scenario }) => {
+      if (what === 'begins') return progress.onEvent({ what, scenario });
+      // The interruption itself may have ended the scenario.
+      if (stop.aborted) return;
+      const entry = { result: { ...scenario, ...(commit === null ? {} : { commit }) }, isRerun };
+      appendToJournal(runFolder, entry);
+      ended.push(results.add(entry));
+      progress.onEvent({ what, scenario: ended.at(-1)! });
+      live.noteResult();
     });
-    removeOwned(folder, 'private');
-    return assessed;
-  }
-
-  /** Applies known issues to a single result, so that live progress does not show them as failures. */
-  function assessOne(result: ScenarioResult): ScenarioResult {
-    return assess([result], runFolder)[0]!;
-  }
-
-  /** If the run was stopped, returns the results that had finished by then. Otherwise rethrows. */
-  async function endedBefore(thrown: unknown): Promise<ScenarioResult[]> {
+    // A scenario that hung leaves its processes behind when its thread exits.
     await reapOrphans();
-    if (!stop.aborted) throw thrown;
-    const ended = readScenarioResults(messages).filter(
-      ({ startedMs, durationMs }) => durationMs > 0 && startedMs + durationMs < stoppedMs,
-    );
-    return assess(ended, runFolder);
+    return ended;
   }
 }
 
-function inputsOf({ features, target, guest, roles }: ConformanceRequest): string[] {
-  const lists = [target, ...(guest === null ? [] : [guest]), ...Object.values(roles)];
+function resumingText(kept: number, outdated: number): string {
+  const changed =
+    outdated === 0 ? '' : ` Not kept, because the feature has changed since: ${counted(outdated, 'result')}.`;
+  return `Resuming with ${counted(kept, 'result')}.${changed}`;
+}
+
+function inputsOf(request: ConformanceRequest): string[] {
   return [
-    ...features.map((one) => path.resolve(projectRoot, one.replace(/(:\d+)+$/, ''))),
-    ...lists.flatMap(pathsOfTargets),
+    ...request.features.map((one) => path.resolve(projectRoot, one.replace(/(:\d+)+$/, ''))),
+    ...targetListsOf(request).flatMap(pathsOfTargets),
   ];
 }
 

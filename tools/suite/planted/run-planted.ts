@@ -58,9 +58,15 @@ export async function runPlanted(defect: PlantedDefect, options: RunOptions): Pr
   return { name, harm, outcome: exitCode === requirementFailed ? noticed : otherwise, reason, seconds };
 }
 
-function runFeatures({ name }: PlantedDefect, folder: string, asked: readonly string[], { seed, stop }: RunOptions) {
+async function runFeatures(
+  { name }: PlantedDefect,
+  folder: string,
+  asked: readonly string[],
+  { seed, stop }: RunOptions,
+) {
   const env = { [programsVariable]: folder, [rocketmqChecksVariable]: '1' };
-  return runInChild(`planted-${name}`, [...asked, '--seed', String(seed)], stop, env);
+  const { exitCode, report } = await runInChild(`planted-${name}`, [...asked, '--seed', String(seed)], stop, env);
+  return { exitCode, scenarios: report.scenarios };
 }
 
 const outcomeLabels: Readonly<Record<PlantedResult['outcome'], string>> = {

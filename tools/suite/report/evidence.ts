@@ -43,8 +43,8 @@ function logsIn(folder: string): string[] {
   return [...printed, ...written].sort();
 }
 
-export function withEvidence(result: ScenarioResult, runFolder: string): ScenarioResult {
-  const evidence = evidenceFolder(result);
+export function withEvidence(result: ScenarioResult, runFolder: string, isRerun = false): ScenarioResult {
+  const evidence = evidenceFolder(result, isRerun);
   const found = readEvidence(runFolder, { ...result, evidence });
   if (found === null) return result;
   const cluster = readJson(path.join(found.folder, 'cluster.json')) as { asked?: readonly OverriddenSetting[] } | null;

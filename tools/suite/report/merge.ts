@@ -30,10 +30,12 @@ export function mergeReports(reports: readonly RunReport[], run: string): RunRep
   const twice = scenarios.find((scenario, i) => i > 0 && byFileAndLine(scenario, scenarios[i - 1]!) === 0);
   if (twice !== undefined) throw new SetupError(`${twice.uri}:${twice.line} is in two of these runs.`);
   const links = [...new Set(reports.flatMap(({ versions }) => versions.links ?? []))].join(' and ');
+  const hardware = [...new Set(reports.flatMap((report) => report.hardware ?? []))].join('; ');
   const left = reports.reduce((sum, report) => sum + (report.left ?? 0), 0);
   return {
     ...first,
     ...(left === 0 ? {} : { left }),
+    ...(hardware === '' ? {} : { hardware }),
     run,
     shard: null,
     versions: links === '' ? first.versions : { ...first.versions, links },

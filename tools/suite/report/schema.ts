@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { reportSchema, verdicts } from './verdicts.ts';
+import { publishedChanges, reportSchema, verdicts } from './verdicts.ts';
 import { failureKinds } from '../../base/failure.ts';
 
 // The schema of `report.json`. The types in `types.ts` and `docs/report.schema.json` are derived from it.
@@ -184,6 +184,19 @@ export const scenario = z
       .describe(
         'How long a published client was interrupted, where that was measured: ms from the loss of the master.',
       ),
+    commit: z.string().optional().describe('The commit of Switchlab that ran the scenario, if it ran from a checkout.'),
+    published: z
+      .strictObject({
+        release: z.string().describe('The Apache release with published results that is nearest to the tested build.'),
+        verdict: verdict.nullable().describe('Its result. Null if it has none for this scenario.'),
+        change: z
+          .enum(publishedChanges)
+          .describe(
+            'new-failure: it passed there, or failed differently. passed-this-time: it failed there, but not on every run. not-compared: one of the two has no result.',
+          ),
+      })
+      .optional()
+      .describe('The comparison with published results. Absent if the target is not derived from an Apache release.'),
     runs: z
       .array(scenarioRun)
       .optional()
@@ -225,14 +238,17 @@ export const report = z
     selection: selection.describe('What the run was asked to test.'),
     shard: shard.nullable().describe('Part of the selection that this run tested; null for all of it.'),
     startedMs: z.number(),
-    durationMs: z.number().describe('For merged shards, the sum of their durations.'),
+    durationMs: z.number().describe('For merged shards or a resumed run, the sum of the parts.'),
+    hardware: z.string().optional().describe('Processors, memory and platform. Older reports do not have it.'),
     versions: z.record(z.string(), z.string()).describe('Versions of the software that ran, by name.'),
     scenarios: z
       .array(scenario)
       .describe('Sorted by feature file and line. Each row of an outline is a separate scenario.'),
     left: count
       .optional()
-      .describe('For an interrupted run, the number of unfinished scenarios. They are not listed in scenarios.'),
+      .describe(
+        'For a run that is in progress or was interrupted, the number of unfinished scenarios. They are not listed in scenarios.',
+      ),
   })
   .meta({
     title: `report.json of Switchlab, schema ${reportSchema}`,

@@ -25,6 +25,7 @@ export type LedgerSummary = Of<typeof schema.ledger>;
 /** One part of a run that was split: `2/4` is `{ index: 2, of: 4 }`. */
 export type Shard = Of<typeof schema.shard>;
 export type Verdict = ScenarioResult['verdict'];
+export type PublishedChange = NonNullable<ScenarioResult['published']>['change'];
 
 /** Something a step saw, attached to the message stream as JSON under `observationMediaType`. */
 export type Observation = Of<typeof schema.observation>;

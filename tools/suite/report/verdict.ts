@@ -21,7 +21,7 @@ export function overallVerdict({ scenarios, left = 0 }: Results): Verdict {
 export function runSummary({ scenarios, left = 0 }: Results): string {
   const answer = [answerOf(scenarios), ...lossesOf(scenarios)].join(' ');
   if (left === 0) return answer;
-  return `Interrupted after ${scenarios.length} of ${counted(scenarios.length + left, 'scenario')}. ${answer}`;
+  return `Incomplete: ${scenarios.length} of ${counted(scenarios.length + left, 'scenario')} finished. ${answer}`;
 }
 
 function answerOf(scenarios: readonly ScenarioResult[]): string {

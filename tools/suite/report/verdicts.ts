@@ -1,6 +1,9 @@
 /** The possible verdicts of a scenario. `schema.ts` documents each. */
 export const verdicts = ['pass', 'deviates', 'fail', 'inconclusive', 'unsupported'] as const;
 
+/** How a result compares with the published one. `schema.ts` documents each. */
+export const publishedChanges = ['new-failure', 'fixed', 'passed-this-time', 'unchanged', 'not-compared'] as const;
+
 export const reportSchema = 2;
 
 export const verdictWords: Readonly<Record<(typeof verdicts)[number], string>> = {

@@ -1,9 +1,9 @@
-import { gte, satisfies } from 'semver';
+import { satisfies } from 'semver';
 import { SetupError } from '../../base/errors.ts';
 import { didYouMean } from '../../base/text/nearest.ts';
 import { listedReleases } from '../../model/known-issues/apache-releases.ts';
 import { type KnownIssue, knownIssues } from '../../model/known-issues/known-issue.ts';
-import { recordedRuns } from '../../model/known-issues/track-record.ts';
+import { isFixedIn, proofsOf } from '../../model/known-issues/track-record.ts';
 import type { Shard } from '../report/types.ts';
 
 export type ProvableIssue = KnownIssue & Required<Pick<KnownIssue, 'proof'>>;
@@ -26,7 +26,7 @@ export function unrecordedIssues(shard: Shard | null): ProvableIssue[] {
   return knownIssues()
     .filter(hasProof)
     .filter((_, index) => shard === null || index % shard.of === shard.index - 1)
-    .filter(({ id }) => recordedRuns(id).length === 0);
+    .filter((issue) => proofsOf(issue).length === 0);
 }
 
 /**
@@ -59,6 +59,6 @@ async function pairOf(
     proof.on === undefined ? listedReleases().filter((one) => satisfies(one, affected)) : [proof.on],
   );
   if (bad.length === 0) throw new SetupError(`Maven provides no complete release affected by ${id}.`);
-  const isFixed = (one: string) => fixed !== null && gte(one, fixed) && !satisfies(one, affected);
+  const isFixed = (one: string) => isFixedIn(one, { affected, fixed });
   return [...bad, ...(await firstAvailable(listedReleases().filter(isFixed).reverse()))];
 }

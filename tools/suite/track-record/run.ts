@@ -1,10 +1,9 @@
 import { satisfies } from 'semver';
-import { auditNotes } from '../../lab/audit/notes.ts';
 import { installApache } from '../../lab/targets/apache-installation.ts';
-import type { RecordedRun } from '../../model/known-issues/track-record.ts';
+import type { RecordedRun } from '../../model/known-issues/recorded-results.ts';
+import type { ProofOutcome } from '../../model/known-issues/track-record.ts';
 import { runInChild } from '../conformance/child-run.ts';
-import type { ScenarioResult } from '../report/types.ts';
-import { reasonOf } from '../report/verdict.ts';
+import { compactRun } from '../published/record.ts';
 import type { IsAvailable, PlannedRun } from './pairs.ts';
 
 export const isAvailable: IsAvailable = async (release, role) => {
@@ -22,25 +21,10 @@ export async function runProof({ issue, release }: PlannedRun, seed: number, sto
     ...(proof.others === undefined ? [] : [`--${role}-target`, `apache:${release}`]),
   ];
   const options = [...targets, '--seed', String(seed), '--parallel', '1', '--no-endings'];
-  const { scenarios } = await runInChild(`track-${id}-${release}`, [proof.scenario, ...options], stop);
-  return { release, date: new Date().toISOString().slice(0, 10), ...outcomeOf(id, scenarios) };
+  const { report } = await runInChild(`track-${id}-${release}`, [proof.scenario, ...options], stop);
+  return compactRun(report, { release, purpose: 'proof', ...(proof.others === undefined ? {} : { role }) });
 }
 
-/** @param results one for each row of the scenario's examples */
-export function outcomeOf(id: string, results: readonly ScenarioResult[]): Pick<RecordedRun, 'outcome' | 'reason'> {
-  const failed = results.find(({ knownIssue }) => knownIssue === id);
-  const isNoted = ({ observations }: ScenarioResult) =>
-    observations.some(({ what, value }) => what === auditNotes.knownIssue && value === id);
-  if (failed !== undefined || results.some(isNoted)) return { outcome: 'reproduced' };
-  const other = results.find(({ verdict }) => verdict !== 'pass');
-  if (other === undefined) return { outcome: 'passed' };
-  const { verdict } = other;
-  return {
-    outcome: verdict === 'inconclusive' || verdict === 'unsupported' ? verdict : 'failed',
-    reason: reasonOf(other) ?? verdict,
-  };
-}
-
-export function isAsExpected({ issue, release }: PlannedRun, { outcome }: RecordedRun): boolean {
+export function isAsExpected({ issue, release }: PlannedRun, outcome: ProofOutcome): boolean {
   return outcome === (satisfies(release, issue.affected) ? 'reproduced' : 'passed');
 }

@@ -1,4 +1,5 @@
 import { replayCommand } from '../replay.ts';
+import { publishedComparison } from '../text/published-changes.ts';
 import type { RunReport, ScenarioResult, Verdict } from '../types.ts';
 import { reasonOf, verdictLabel } from '../verdict.ts';
 import { counted } from '../../../base/text/units.ts';
@@ -9,11 +10,19 @@ export function renderAttention(report: RunReport): string {
   const of = (verdict: Verdict) => report.scenarios.filter((scenario) => scenario.verdict === verdict);
   const [failed, open, known, lacking] = [of('fail'), of('inconclusive'), of('deviates'), of('unsupported')];
   return [
+    renderChanges(report),
     section('failed', 'What failed', failed, (one) => renderCard(report, one)),
     section('incomplete', 'What could not be completed', open, (one) => renderCard(report, one)),
     folded(counted(known.length, 'known issue'), known),
     folded(`${counted(lacking.length, 'scenario')} not supported by this release or machine`, lacking),
   ].join('');
+}
+
+function renderChanges(report: RunReport): string {
+  const comparison = publishedComparison(report);
+  if (comparison === null) return '';
+  const groups = comparison.groups.map(({ title, scenarios }) => `<h3>${title}</h3>${listOf(scenarios)}`);
+  return `<section aria-labelledby="changes"><h2 id="changes">What changed</h2><p>${escape(comparison.summary)}</p>${groups.join('')}</section>`;
 }
 
 function section(
@@ -33,9 +42,13 @@ function renderCard(report: RunReport, scenario: ScenarioResult): string {
 
 function folded(title: string, scenarios: readonly ScenarioResult[]): string {
   if (scenarios.length === 0) return '';
-  const rows = scenarios.map(
-    (scenario) =>
-      `<li><a href="#${scenarioAnchor(scenario)}">${escape(scenario.name)}</a>: ${escape(reasonOf(scenario))}</li>`,
-  );
-  return `<details class="fold"><summary>${title}</summary><ul>${rows.join('')}</ul></details>`;
+  return `<details class="fold"><summary>${title}</summary>${listOf(scenarios)}</details>`;
+}
+
+function listOf(scenarios: readonly ScenarioResult[]): string {
+  const rows = scenarios.map((scenario) => {
+    const reason = scenario.verdict === 'pass' ? '' : `: ${escape(reasonOf(scenario))}`;
+    return `<li><a href="#${scenarioAnchor(scenario)}">${escape(scenario.name)}</a>${reason}</li>`;
+  });
+  return `<ul>${rows.join('')}</ul>`;
 }

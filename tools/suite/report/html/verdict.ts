@@ -25,6 +25,7 @@ function renderRun(report: RunReport): string {
     ...(guest === null ? [] : [['second implementation', named(guest)] as const]),
     ...(labDefect === undefined ? [] : [['injected defect', labDefect] as const]),
     ...Object.entries(versions),
+    ...(report.hardware === undefined ? [] : [['hardware', report.hardware] as const]),
     ['profile', profile],
     ['seed', String(seed)],
     ...(shard === null ? [] : [['shard', `${shard.index} of ${shard.of}; this page shows only this shard`] as const]),

@@ -1,4 +1,5 @@
 import { replayCommand } from '../replay.ts';
+import { publishedComparison } from '../text/published-changes.ts';
 import { reportTitle } from '../text/report-name.ts';
 import type { RunReport, ScenarioResult, Verdict } from '../types.ts';
 import { countVerdicts, reasonOf, runRemarks, runSummary, verdictLabel } from '../verdict.ts';
@@ -17,12 +18,24 @@ export function renderRun(report: RunReport, others: readonly RunReport[], table
 export function renderSummary(report: RunReport): string {
   const rest = runRemarks(report);
   return [
+    ...changes(report),
     `${runSummary(report)}${rest === '' ? '' : `\n${rest}`}`,
     ...listOf(report, 'fail', (scenario) => describe(report, scenario)),
     ...listOf(report, 'inconclusive', (scenario) => describe(report, scenario)),
     ...listOf(report, 'deviates', (scenario) => `KNOWN ISSUE  ${reasonOf(scenario)}\n  scenario: ${titleOf(scenario)}`),
     ...unsupported(report),
   ].join('\n\n');
+}
+
+function changes(report: RunReport): string[] {
+  const comparison = publishedComparison(report);
+  if (comparison === null) return [];
+  const lines = comparison.groups.flatMap(({ title, scenarios }) => {
+    const more = scenarios.length > listedMax ? [`    … and ${scenarios.length - listedMax} more, in report.html`] : [];
+    const listed = scenarios.slice(0, listedMax).map((one) => `    ${verdictLabel(one)}: ${one.name} (${one.id})`);
+    return [`  ${title}:`].concat(listed, more);
+  });
+  return [[comparison.summary, ...lines].join('\n')];
 }
 
 function renderFigures(report: RunReport): string {

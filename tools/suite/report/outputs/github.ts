@@ -1,4 +1,5 @@
 import { markdownCodeCell, markdownCode, markdownText } from '../text/markdown.ts';
+import { publishedComparison } from '../text/published-changes.ts';
 import { reportTitle } from '../text/report-name.ts';
 import { replayCommand, replayRunCommand } from '../replay.ts';
 import { countVerdicts, reasonOf, runRemarks, runSummary, verdictLabel } from '../verdict.ts';
@@ -19,6 +20,7 @@ export function renderStepSummary(report: RunReport): string {
   return [
     `### ${markdownText(runSummary(report))}`,
     '',
+    ...changesOf(report),
     `${part}${markdownText(runRemarks(report))}`.trimEnd(),
     '',
     ...tableOf(report, bad),
@@ -28,6 +30,15 @@ export function renderStepSummary(report: RunReport): string {
     `${markdownText(reportTitle(report))}, profile ${markdownText(profile)}, seed ${seed}: ${countVerdicts(scenarios)}. Run it again: ${markdownCode(replayRunCommand(report))}`,
     '',
   ].join('\n');
+}
+
+function changesOf(report: RunReport): string[] {
+  const comparison = publishedComparison(report);
+  if (comparison === null) return [];
+  const groups = comparison.groups.map(
+    ({ title, scenarios }) => `- ${title}: ${scenarios.map(({ id }) => markdownCode(id!)).join(', ')}`,
+  );
+  return [`**${comparison.summary}**`, '', ...(groups.length === 0 ? [] : [...groups, ''])];
 }
 
 function tableOf(report: RunReport, scenarios: readonly ScenarioResult[]): string[] {

@@ -1,4 +1,4 @@
-import { appendFileSync, existsSync, globSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, existsSync, globSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { SetupError } from '../../../base/errors.ts';
 import { decodeText } from '../../../base/input/decoded.ts';
@@ -11,8 +11,12 @@ import { readRequirements } from '../scenarios/requirements.ts';
 import { renderSarif } from './sarif.ts';
 import { reportSchema, type RunReport } from '../types.ts';
 
+/** Replaces each file atomically, because the reports of a run in progress may be read at any time. */
 export function writeReports(report: RunReport, others: readonly RunReport[], runFolder: string): void {
-  const write = (file: string, text: string) => writeFileSync(path.join(runFolder, file), text);
+  const write = (file: string, text: string) => {
+    writeFileSync(path.join(runFolder, 'report.new'), text);
+    renameSync(path.join(runFolder, 'report.new'), path.join(runFolder, file));
+  };
   write('report.json', `${JSON.stringify(report, null, 1)}\n`);
   write('report.html', renderHtml(report, others, runFolder));
   write('junit.xml', renderJUnit(report));

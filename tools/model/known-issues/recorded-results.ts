@@ -1,0 +1,99 @@
+// matrix/results/<release>.ndjson: the results of scenarios on one Apache release, one JSON value per line. A line with
+// `run` describes a run, and the lines up to the next one are its results. Runs are in the order in which they were added.
+//
+// The results page, the track record, the evidence of each known issue and the comparison in reports are derived from
+// these files.
+import { existsSync, globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { z } from 'zod';
+import { projectRoot } from '../../base/paths/project-root.ts';
+import { newestFirst } from './apache-releases.ts';
+
+const runLine = z.strictObject({
+  /** `suite`: with the final audit, for the results page. `proof`: one issue's scenario without endings, for the track record. */
+  purpose: z.enum(['suite', 'proof']),
+  /** The oldest proofs have only a date, and none of the optional fields. */
+  started: z.union([z.iso.datetime(), z.iso.date()]),
+  /** The value of `--target`. */
+  target: z.string().optional(),
+  /** The only role that ran this release, if the others ran `target`. */
+  role: z.string().optional(),
+  profile: z.string().optional(),
+  seed: z.int().optional(),
+  hardware: z.string().optional(),
+  minutes: z.number().optional(),
+});
+
+const resultLine = z.strictObject({
+  /** The id of a scenario. The oldest proofs name an outline for all of its rows. */
+  scenario: z.string(),
+  verdict: z.enum(['pass', 'deviates', 'fail', 'inconclusive', 'unsupported']),
+  /** The known issues that explain failed steps. */
+  issues: z.array(z.string()).optional(),
+  /** The known issues that the final audit noted without failing the scenario. */
+  noted: z.array(z.string()).optional(),
+  /** Acknowledged messages were missing. */
+  lost: z.literal(true).optional(),
+  /** It failed, but not when it was rerun alone. */
+  flaky: z.literal(true).optional(),
+  /** For a failure that no known issue explains: its kind, and the checks or the wait that failed. */
+  failure: z.string().optional(),
+  /** Why it failed, or has no result. */
+  reason: z.string().optional(),
+  /** The commit of Switchlab. */
+  commit: z.string().optional(),
+});
+
+export type RecordedResult = z.output<typeof resultLine>;
+export type RecordedRun = z.output<typeof runLine> & {
+  readonly release: string;
+  readonly results: readonly RecordedResult[];
+};
+
+const resultsFolder = path.join(projectRoot, 'matrix/results');
+const cache = new Map<string, readonly RecordedRun[]>();
+
+/** All recorded runs, those of the newest release first. */
+export function recordedRuns(folder = resultsFolder): readonly RecordedRun[] {
+  if (!cache.has(folder)) {
+    const releases = newestFirst(globSync('*.ndjson', { cwd: folder }).map((file) => path.parse(file).name));
+    cache.set(
+      folder,
+      releases.flatMap((release) => runsOf(release, folder)),
+    );
+  }
+  return cache.get(folder)!;
+}
+
+/** Adds a run. An earlier record of the same run, such as one made before it was resumed, is replaced. */
+export function recordRun(run: RecordedRun, folder = resultsFolder): void {
+  const others = runsOf(run.release, folder).filter(
+    (one) => one.started !== run.started || one.purpose !== run.purpose,
+  );
+  const lines = [...others, run].flatMap(({ release: _, results, ...about }) => [{ run: about }, ...results]);
+  mkdirSync(folder, { recursive: true });
+  writeFileSync(path.join(folder, `${run.release}.ndjson`), lines.map((line) => `${JSON.stringify(line)}\n`).join(''));
+  cache.delete(folder);
+}
+
+function runsOf(release: string, folder: string): RecordedRun[] {
+  const file = path.join(folder, `${release}.ndjson`);
+  const runs: (RecordedRun & { readonly results: RecordedResult[] })[] = [];
+  const lines = existsSync(file) ? readFileSync(file, 'utf8').split('\n') : [];
+  for (const [index, line] of lines.entries()) {
+    if (line.trim() === '') continue;
+    try {
+      const value = JSON.parse(line) as { readonly run?: unknown };
+      if (value.run === undefined) runs.at(-1)!.results.push(resultLine.parse(value));
+      else runs.push({ ...runLine.parse(value.run), release, results: [] });
+    } catch (thrown) {
+      throw new Error(`${file}:${index + 1} is neither a run nor a result that follows one.`, { cause: thrown });
+    }
+  }
+  return runs;
+}
+
+/** Whether a known issue showed in a result, in a step or in the final audit. */
+export function showsIssue({ issues = [], noted = [] }: RecordedResult, id: string): boolean {
+  return issues.includes(id) || noted.includes(id);
+}

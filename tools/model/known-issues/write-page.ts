@@ -1,4 +1,0 @@
-import { writePages } from './pages.ts';
-
-// Run this script after changing a known issue.
-writePages();

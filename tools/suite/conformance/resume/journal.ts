@@ -1,0 +1,81 @@
+// <run folder>/journal.ndjson: what is needed to resume a run, one JSON value per line.
+//
+//   {"part": {"request": …, "targetHash": …, "startedMs": …}}    a process began to work on the run
+//   {"result": …, "isRerun": false}                              a scenario ended
+//
+// Results are stored before known issues are applied. Lines are appended synchronously, so a killed run loses none.
+import { appendFileSync, existsSync, readFileSync, truncateSync } from 'node:fs';
+import path from 'node:path';
+import { SetupError } from '../../../base/errors.ts';
+import { displayPath } from '../../../base/paths/user-folder.ts';
+import { readLines } from '../../report/evidence.ts';
+import type { ScenarioResult } from '../../report/types.ts';
+import type { ConformanceRequest } from '../request.ts';
+
+const journalFile = 'journal.ndjson';
+
+export interface RunPart {
+  readonly request: ConformanceRequest;
+  /** Changes when a target is rebuilt or edited. */
+  readonly targetHash: string;
+  readonly startedMs: number;
+}
+
+export interface JournalResult {
+  readonly result: ScenarioResult;
+  readonly isRerun: boolean;
+}
+
+type Entry = { readonly part: RunPart } | JournalResult;
+
+export interface Journal {
+  readonly first: RunPart;
+  readonly parts: number;
+  readonly results: readonly JournalResult[];
+  /** The time that the parts ran, up to the last result of each. */
+  readonly durationMs: number;
+}
+
+export function appendToJournal(runFolder: string, entry: Entry): void {
+  appendFileSync(path.join(runFolder, journalFile), `${JSON.stringify(entry)}\n`);
+}
+
+/** Throws `SetupError` if the folder has no readable journal. */
+export function readJournal(runFolder: string): Journal {
+  const file = path.join(runFolder, journalFile);
+  const refusal = (why: string) =>
+    new SetupError(`${displayPath(runFolder)} cannot be resumed: ${why}. Start a new run.`);
+  if (!existsSync(file)) throw refusal(`it has no ${journalFile}`);
+  const entries = readEntries(file);
+  const [first] = entries ?? [];
+  if (entries === null || first === undefined || !('part' in first)) throw refusal(`its ${journalFile} is damaged`);
+  const spans: { readonly fromMs: number; untilMs: number }[] = [];
+  for (const entry of entries) {
+    if ('part' in entry) spans.push({ fromMs: entry.part.startedMs, untilMs: entry.part.startedMs });
+    else spans.at(-1)!.untilMs = Math.max(spans.at(-1)!.untilMs, entry.result.startedMs + entry.result.durationMs);
+  }
+  return {
+    first: first.part,
+    parts: spans.length,
+    results: entries.filter((entry) => 'result' in entry),
+    durationMs: Math.round(spans.reduce((sum, { fromMs, untilMs }) => sum + untilMs - fromMs, 0)),
+  };
+}
+
+/** Removes the partial last line that a kill or a full disk may have left, so that entries can be appended. */
+export function trimJournal(runFolder: string): void {
+  const file = path.join(runFolder, journalFile);
+  truncateSync(file, readFileSync(file).lastIndexOf('\n') + 1);
+}
+
+function readEntries(file: string): Entry[] | null {
+  const isEntry = (value: unknown) =>
+    typeof value === 'object' && value !== null && ('part' in value || 'result' in value);
+  try {
+    const entries = readLines<Entry>(file);
+    return entries.every(isEntry) ? entries : null;
+  } catch (thrown) {
+    if (thrown instanceof SyntaxError) return null;
+    throw thrown;
+  }
+}

@@ -1,0 +1,107 @@
+import assert from 'node:assert/strict';
+import { appendFileSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { test } from 'node:test';
+import { withEnv } from '../../../base/with-env.fixture.ts';
+import { temporaryFolder } from '../../../lab/machine/folders.ts';
+import { holdResults } from '../../../lab/machine/held-folder.ts';
+import { evidenceFolder } from '../../../lab/run/evidence-folder.ts';
+import { failureMediaType, type ScenarioResult, type Verdict } from '../../report/types.ts';
+import type { ConformanceRequest } from '../request.ts';
+import { scenarioAt } from '../scenario.fixture.ts';
+import { appendToJournal, readJournal } from './journal.ts';
+import { reopenRun, resumeCommand } from './resume.ts';
+import { RunResults } from './run-results.ts';
+
+const uri = 'features/a.feature';
+const resultAt = (line: number, verdict?: Verdict) => scenarioAt(uri, line, verdict);
+const definedAt = (line: number, ...texts: string[]) => ({
+  ...resultAt(line),
+  steps: texts.map((text) => ({ id: text, text, astNodeIds: [] })),
+});
+const part = (startedMs: number) => ({ part: { request: {} as ConformanceRequest, targetHash: 'same', startedMs } });
+
+async function interruptedRun(folder: string, ...results: readonly ScenarioResult[]) {
+  const held = await holdResults(path.join(folder, 'run'));
+  appendToJournal(held.path, part(0));
+  for (const result of results) appendToJournal(held.path, { result, isRerun: false });
+  return held;
+}
+
+test('a resumed run keeps finished results and their evidence, and deletes that of unfinished scenarios', async () => {
+  await using folder = await temporaryFolder();
+  await using held = await interruptedRun(folder.path, resultAt(1), resultAt(2, 'fail'));
+  const folders = [evidenceFolder(resultAt(2)), evidenceFolder(resultAt(2), true), evidenceFolder(resultAt(3))];
+  const files = folders.map((one) => path.join(held.path, one, 'timeline.ndjson'));
+  for (const file of files) {
+    mkdirSync(path.dirname(file), { recursive: true });
+    writeFileSync(file, '');
+  }
+  appendFileSync(path.join(held.path, 'journal.ndjson'), '{"result":{"uri":"feat');
+  const earlier = reopenRun(
+    held,
+    'same',
+    [1, 2, 3].map((line) => definedAt(line)),
+  );
+  assert.deepEqual(
+    earlier.results.map(({ result }) => result.verdict),
+    ['pass', 'fail'],
+  );
+  assert.deepEqual(files.map(existsSync), [true, false, false]);
+  appendToJournal(held.path, part(10_000));
+  appendToJournal(held.path, { result: { ...resultAt(3), startedMs: 10_500 }, isRerun: false });
+  const { results, durationMs } = readJournal(held.path);
+  assert.deepEqual([results.length, durationMs], [3, 1_501 + 2_000]);
+});
+
+test('the result of a scenario that was edited since is not kept, and is counted', async () => {
+  await using folder = await temporaryFolder();
+  await using held = await interruptedRun(folder.path, resultAt(1), resultAt(2), resultAt(3));
+  const earlier = reopenRun(held, 'same', [definedAt(1), definedAt(2, 'a new step')]);
+  assert.deepEqual([earlier.results.map(({ result }) => result.line), earlier.outdated], [[1], 2]);
+});
+
+test('a run is not resumed on a target that has changed, or without a journal', async () => {
+  await using folder = await temporaryFolder();
+  await using held = await interruptedRun(folder.path, resultAt(1));
+  assert.throws(() => reopenRun(held, 'other', [definedAt(1)]), /The target has changed/);
+  assert.throws(() => readJournal(folder.path), /cannot be resumed: it has no journal\.ndjson/);
+  appendFileSync(path.join(held.path, 'journal.ndjson'), 'null\n');
+  assert.throws(() => readJournal(held.path), /journal\.ndjson is damaged/);
+});
+
+test('a scenario that had lost messages when it was interrupted stays failed', async () => {
+  await using folder = await temporaryFolder();
+  await using held = await interruptedRun(folder.path);
+  const time = { seconds: 1, nanos: 0 };
+  const step = { testCaseStartedId: 'started', testStepId: 'step' };
+  const loss = { kind: 'violation', message: 'lost', violations: [{ check: 'no-acknowledged-loss' }] };
+  const steps = [{ id: 'text', text: 'nothing is lost', type: 'Outcome', astNodeIds: [] }];
+  const exception = { type: 'ConditionFailure', message: 'lost' };
+  const messages = [
+    { pickle: { id: 'pickle', uri, name: 'scenario 1', location: { line: 1 }, astNodeIds: [], tags: [], steps } },
+    { testCase: { id: 'case', pickleId: 'pickle', testSteps: [{ id: 'step', pickleStepId: 'text' }] } },
+    { testCaseStarted: { id: 'started', testCaseId: 'case', timestamp: time } },
+    { attachment: { ...step, mediaType: failureMediaType, body: JSON.stringify(loss) } },
+    { testStepFinished: { ...step, timestamp: time, testStepResult: { duration: time, status: 'FAILED', exception } } },
+  ];
+  writeFileSync(path.join(held.path, 'messages.ndjson'), messages.map((one) => `${JSON.stringify(one)}\n`).join(''));
+  const verdicts = () =>
+    reopenRun(held, 'same', [definedAt(1, 'nothing is lost', 'a later step')]).results.map(
+      ({ result }) => result.verdict,
+    );
+  assert.deepEqual([verdicts(), verdicts()], [['fail'], ['fail']]);
+});
+
+test('a rerun that passed does not hide a known issue that now explains the first run', () => {
+  const results = new RunResults((some) => [...some], '');
+  results.add({ result: resultAt(1, 'deviates'), isRerun: false });
+  results.add({ result: resultAt(1, 'pass'), isRerun: true });
+  assert.equal(results.all()[0]!.verdict, 'deviates');
+});
+
+test('the resume command keeps the same --output', async () => {
+  await withEnv({ SWITCHLAB_OUTPUT: 'my results' }, async () => {
+    assert.match(resumeCommand('nightly'), / --resume nightly --output 'my results'$/);
+  });
+});

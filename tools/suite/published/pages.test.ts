@@ -1,0 +1,9 @@
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { generatedPages } from './pages.ts';
+
+test('the generated pages are up to date', () => {
+  for (const [file, text] of generatedPages())
+    assert.equal(readFileSync(file, 'utf8'), text, 'run node tools/suite/published/write-pages.ts');
+});

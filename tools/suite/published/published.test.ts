@@ -1,0 +1,143 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { auditNotes } from '../../lab/audit/notes.ts';
+import { parseTargets } from '../../lab/targets/targets.ts';
+import { knownIssues } from '../../model/known-issues/known-issue.ts';
+import { type RecordedResult, type RecordedRun, recordedRuns } from '../../model/known-issues/recorded-results.ts';
+import { renderSummary } from '../report/outputs/console.ts';
+import { scenariosWithId } from '../report/scenarios/scenario-ids.ts';
+import type { RunReport, ScenarioResult } from '../report/types.ts';
+import { changeOf, comparerOf } from './compare.ts';
+import { publishableRun } from './publishable.ts';
+import { resultsPage } from './results-page.ts';
+import { publishedReleases } from './standing.ts';
+
+/** A known issue always fails this scenario on 5.5.0. */
+const always = {
+  scenario: 'offsets-survive-failover',
+  verdict: 'deviates',
+  issues: ['consumer-offsets-not-copied'],
+} as const;
+const row = (fields: object): RecordedResult => ({ scenario: 'x', verdict: 'pass', ...fields });
+const runOn = (release: string, ...results: readonly object[]): RecordedRun => ({
+  release,
+  purpose: 'suite',
+  started: '2026-01-01',
+  target: `apache:${release}`,
+  seed: 1,
+  results: results.map(row),
+});
+const standingOf = (...results: readonly object[]) =>
+  [...publishedReleases(results.map((one) => runOn('5.5.0', one)))[0]!.standings.values()][0]!;
+
+const passed = {
+  id: 'x',
+  uri: 'features/x.feature',
+  line: 1,
+  name: 'the master is replaced',
+  verdict: 'pass',
+  durationMs: 1,
+  commit: 'abc',
+  failure: null,
+  deviation: null,
+  ...Object.fromEntries(['requirements', 'steps', 'observations', 'broken'].map((key) => [key, []])),
+} as unknown as ScenarioResult;
+const reportOf = (fields: object) =>
+  ({
+    run: 'r',
+    target: 'apache:5.5.1',
+    guest: null,
+    profile: 'tuned',
+    seed: 1,
+    startedMs: 0,
+    durationMs: 0,
+    scenarios: [passed],
+    ...fields,
+  }) as unknown as RunReport;
+
+test('the worst of several results is published, and results that differ depend on timing', () => {
+  const lost = { verdict: 'inconclusive', lost: true };
+  const summary = (...results: object[]) => {
+    const { verdict, lost, dependsOnTiming } = standingOf(...results);
+    return [verdict, lost === true, dependsOnTiming];
+  };
+  assert.deepEqual(summary({ verdict: 'inconclusive' }, {}), ['pass', false, false]);
+  assert.deepEqual(summary({ verdict: 'fail' }, {}), ['fail', false, true]);
+  assert.deepEqual(summary(lost, { verdict: 'fail' }, {}), ['inconclusive', true, true]);
+  assert.deepEqual(summary(always), ['deviates', false, false]);
+  assert.deepEqual(summary({ ...always, scenario: 'x' }), ['deviates', false, true]);
+});
+
+test('a failure is unchanged only if it is the same failure, and fixed only if it always occurred', () => {
+  const unexplained = { verdict: 'fail', failure: 'timeout a' };
+  const cases: [before: object, now: object, change: string][] = [
+    [{}, {}, 'unchanged'],
+    [{}, unexplained, 'new-failure'],
+    [{}, always, 'new-failure'],
+    [{}, { lost: true }, 'new-failure'],
+    [always, always, 'unchanged'],
+    [always, { ...always, lost: true }, 'new-failure'],
+    [always, { ...always, issues: ['other'] }, 'new-failure'],
+    [always, unexplained, 'new-failure'],
+    [unexplained, unexplained, 'unchanged'],
+    [unexplained, { ...unexplained, failure: 'timeout b' }, 'new-failure'],
+    [always, {}, 'fixed'],
+    [{ ...always, scenario: 'x' }, {}, 'passed-this-time'],
+    [always, { verdict: 'inconclusive' }, 'not-compared'],
+    [{ verdict: 'unsupported' }, {}, 'not-compared'],
+  ];
+  for (const [before, now, change] of cases)
+    assert.equal(changeOf(standingOf(before), row(now)), change, JSON.stringify([before, now]));
+  assert.equal(changeOf(undefined, row({})), 'not-compared');
+});
+
+test('a build is compared with the nearest published release, and the summary begins with that', () => {
+  const published = publishedReleases([runOn('5.5.1', { verdict: 'fail' }), runOn('5.3.3', {})]);
+  const compared = (target: string, result = passed) => comparerOf(parseTargets(target), published)(result);
+  const nearest = ['5.1.4', '5.3.4', '5.4.0', '5.5.0', '5.6.0', 'reference'].map(
+    (one) => compared(one).published?.release,
+  );
+  assert.deepEqual(nearest, ['5.3.3', '5.3.3', '5.3.3', '5.5.1', '5.5.1', undefined]);
+  assert.equal(compared('5.6.0', { ...passed, uri: '../mine.feature' }).published, undefined);
+  assert.match(
+    renderSummary(reportOf({ scenarios: [compared('5.6.0')] })),
+    /^Compared with the published results of 5\.5\.1: 0 new failures, 1 fixed, 0 unchanged\.\n {2}Fixed:\n.*the master is replaced \(x\)/,
+  );
+});
+
+test('only a run that a reader could repeat is published, with any loss that the audit noted', () => {
+  const observations = [{ what: auditNotes.knownLoss, value: 'one' }];
+  const { release, results } = publishableRun(reportOf({ scenarios: [{ ...passed, observations }] }), false);
+  assert.deepEqual(
+    [release, results],
+    ['5.5.1', [{ scenario: 'x', verdict: 'pass', noted: ['one'], lost: true, commit: 'abc' }]],
+  );
+  const refused = [
+    { target: 'reference' },
+    { roles: { broker: 'reference' } },
+    { profile: 'documented' },
+    { scenarios: [{ ...passed, commit: 'abc-dirty' }] },
+    { scenarios: [{ ...passed, uri: 'mine.feature' }] },
+  ];
+  for (const fields of refused) assert.throws(() => publishableRun(reportOf(fields), false), /cannot be published/);
+  assert.throws(() => publishableRun(reportOf({}), true), /--no-endings/);
+});
+
+test('the page lists data loss first with a command, and never counts a scenario without a result as passed', () => {
+  const page = resultsPage(publishedReleases([runOn('5.5.0', { ...always, lost: true })]));
+  const [, first] = page.split('\n## ');
+  assert.match(
+    first!,
+    /^Acknowledged messages were lost\n[^]*CTL-REG-21.*\*\*lost messages\*\*.*consumer-offsets-not-copied/,
+  );
+  assert.match(first!, /`npm run conformance -- offsets-survive-failover --target apache:5\.5\.0 --seed 1`/);
+  assert.doesNotMatch(page, /## Statements that held/);
+});
+
+test('recorded results name existing scenarios and known issues', () => {
+  const issueIds = new Set(knownIssues().map(({ id }) => id));
+  for (const { scenario, issues = [], noted = [] } of recordedRuns().flatMap(({ results }) => results)) {
+    assert.notEqual(scenariosWithId(scenario).length, 0, scenario);
+    for (const id of [...issues, ...noted]) assert.ok(issueIds.has(id), id);
+  }
+});

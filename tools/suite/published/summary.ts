@@ -1,0 +1,37 @@
+import { markdownTable } from '../../base/text/table.ts';
+import { parseTargets } from '../../lab/targets/targets.ts';
+import { builtInScenarios, type DefinedScenario } from '../report/scenarios/scenario-ids.ts';
+import { excludedTagsOf } from '../report/scenarios/excluded-scenarios.ts';
+import type { PublishedRelease } from './standing.ts';
+
+/** The scenarios that a run of the whole suite on a release selects. */
+export function scenariosFor(release: string): DefinedScenario[] {
+  const excluded = excludedTagsOf(parseTargets(`apache:${release}`));
+  return builtInScenarios().filter(({ tags }) => !tags.some((tag) => excluded.includes(tag)));
+}
+
+const headings = {
+  en: [
+    'Release',
+    'Scenarios',
+    'Passed',
+    'Known issue',
+    'Unexplained failure',
+    'Inconclusive',
+    'Not supported',
+    'Not run',
+    'Lost acknowledged messages',
+  ],
+  zh: ['版本', '场景数', '通过', '已知缺陷', '原因不明的失败', '无结论', '不支持', '未运行', '丢失已确认消息的场景'],
+};
+
+/** The number of scenarios with each result, by release. */
+export function summaryTable(published: readonly PublishedRelease[], language: keyof typeof headings): string[] {
+  const rows = published.map(({ release, standings }) => {
+    const results = scenariosFor(release).map(({ id }) => standings.get(id!));
+    const verdicts = ['pass', 'deviates', 'fail', 'inconclusive', 'unsupported', undefined];
+    const counts = verdicts.map((verdict) => results.filter((result) => result?.verdict === verdict).length);
+    return [release, results.length, ...counts, results.filter((result) => result?.lost).length].map(String);
+  });
+  return markdownTable(headings[language], rows);
+}

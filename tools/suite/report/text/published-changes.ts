@@ -1,0 +1,37 @@
+import { counted } from '../../../base/text/units.ts';
+import type { PublishedChange, RunReport, ScenarioResult } from '../types.ts';
+
+/** How a run differs from the published results of an Apache release. */
+export interface PublishedComparison {
+  /** `Compared with the published results of 5.5.1: 1 new failure, 2 fixed, 300 unchanged.` */
+  readonly summary: string;
+  /** The scenarios whose result changed, the new failures first. */
+  readonly groups: readonly { readonly title: string; readonly scenarios: readonly ScenarioResult[] }[];
+}
+
+const titles: Readonly<Partial<Record<PublishedChange, string>>> = {
+  'new-failure': 'New failures',
+  fixed: 'Fixed',
+  'passed-this-time': 'Passed this time, but the published failure depends on timing',
+};
+
+/** Null if no scenario of the run was compared. */
+export function publishedComparison({ scenarios }: Pick<RunReport, 'scenarios'>): PublishedComparison | null {
+  const release = scenarios.find(({ published }) => published !== undefined)?.published?.release;
+  if (release === undefined) return null;
+  const withChange = (change: string) => scenarios.filter(({ published }) => published?.change === change);
+  const ifAny = (change: PublishedChange, words: string) =>
+    withChange(change).length === 0 ? [] : [`${withChange(change).length} ${words}`];
+  const counts = [
+    counted(withChange('new-failure').length, 'new failure'),
+    `${withChange('fixed').length} fixed`,
+    `${withChange('unchanged').length} unchanged`,
+    ...ifAny('passed-this-time', 'passed this time'),
+    ...ifAny('not-compared', 'not compared'),
+  ];
+  const groups = Object.entries(titles).map(([change, title]) => ({ title, scenarios: withChange(change) }));
+  return {
+    summary: `Compared with the published results of ${release}: ${counts.join(', ')}.`,
+    groups: groups.filter((group) => group.scenarios.length > 0),
+  };
+}
