@@ -42,7 +42,7 @@ export function optionsOf<T>(schemas: OptionSchemas<T>): z.ZodType {
   const names = Object.keys(schemas);
   const unknown = (name: string) =>
     `has no option "${name}".${didYouMean(name, names) || ` Valid options: ${names.join(', ')}`}`;
-  const object = z.strictObject(schemas as z.ZodRawShape, {
+  const object = z.strictObject(schemas, {
     error: (issue) => (issue.code === 'unrecognized_keys' ? unknown(issue.keys[0]!) : takesOptions(issue)),
   });
   return z.preprocess(withoutAbsent, object.partial());

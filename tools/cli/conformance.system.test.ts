@@ -77,20 +77,21 @@ async function interruptThenResume(t: TestContext, signal: NodeJS.Signals) {
   const { scenarios, left, startedMs } = report();
   assert.deepEqual([scenarios.length, left, startedMs], [scenarioCount, undefined, partial.startedMs], resumed.stderr);
   assert.deepEqual(scenarios.slice(0, partial.scenarios.length), partial.scenarios);
-  return { ...interrupted, name };
+  return { interrupted, name };
 }
 
 const scenarioCount = 1_000;
 
 test('an interrupted run prints the command that resumes it, which keeps its results', onlyInFullRun, async (t) => {
-  const { exitCode, stdout, stderr, name } = await interruptThenResume(t, 'SIGTERM');
+  const { interrupted, name } = await interruptThenResume(t, 'SIGTERM');
+  const { exitCode, stdout, stderr } = interrupted;
   assert.equal(exitCode, 143, stderr);
   assert.match(stdout, /^Incomplete: \d+ of 1,000 scenarios finished\. /m);
   assert.match(stderr, new RegExp(`To run the rest:\\n.* conformance .*--resume ${name}$`));
 });
 
 test('a killed run has a report, and can be resumed', onlyInFullRun, async (t) => {
-  assert.equal((await interruptThenResume(t, 'SIGKILL')).signal, 'SIGKILL');
+  assert.equal((await interruptThenResume(t, 'SIGKILL')).interrupted.signal, 'SIGKILL');
 });
 
 test("a run whose name is in use fails, and leaves the other run's folder untouched", async (t) => {

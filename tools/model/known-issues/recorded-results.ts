@@ -70,10 +70,15 @@ export function recordRun(run: RecordedRun, folder = resultsFolder): void {
   const others = runsOf(run.release, folder).filter(
     (one) => one.started !== run.started || one.purpose !== run.purpose,
   );
-  const lines = [...others, run].flatMap(({ release: _, results, ...about }) => [{ run: about }, ...results]);
+  const lines = [...others, run].flatMap(linesOf);
   mkdirSync(folder, { recursive: true });
   writeFileSync(path.join(folder, `${run.release}.ndjson`), lines.map((line) => `${JSON.stringify(line)}\n`).join(''));
   cache.delete(folder);
+}
+
+function linesOf(run: RecordedRun): object[] {
+  // The file's name is the release, and JSON omits undefined fields.
+  return [{ run: { ...run, release: undefined, results: undefined } }, ...run.results];
 }
 
 function runsOf(release: string, folder: string): RecordedRun[] {

@@ -37,7 +37,8 @@ export async function stockMqadmin(version: string, cluster: Cluster, scratch: s
   const hosts = hostsOf(cluster);
   const archive = installation.archiveOf('broker');
   const options = [
-    ...withoutVerification,
+    '-XX:+UnlockDiagnosticVMOptions',
+    withoutVerification,
     ...(existsSync(archive) ? [`-XX:SharedArchiveFile=${archive}`] : []),
     // Without -n, mqadmin asks a web server for the NameServers. This keeps that request on an unused local port.
     `-Drocketmq.namesrv.domain=127.0.0.1:${await clusterPorts().reserve()}`,
