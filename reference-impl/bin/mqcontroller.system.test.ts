@@ -5,6 +5,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
+import { killOnDispose } from '../base/kill-on-dispose.fixture.ts';
 import { freePort } from '../base/free-port.fixture.ts';
 import { directDial } from '../base/address.ts';
 import { silentLog } from '../base/log.ts';
@@ -29,12 +30,12 @@ async function setUp(t: TestContext): Promise<{ address: string; file: string; f
   return { address, file, folder };
 }
 
-async function start(t: TestContext, file: string, home: string): Promise<ChildProcess> {
+async function start(running: AsyncDisposableStack, file: string, home: string): Promise<ChildProcess> {
   const child = spawn(process.execPath, ['--disable-warning=ExperimentalWarning', program, '-c', file], {
     env: { ...process.env, ROCKETMQ_HOME: home, HOME: home },
     stdio: ['ignore', 'pipe', 'pipe'],
   });
-  t.after(() => child.kill('SIGKILL'));
+  running.use(killOnDispose(child));
   let seen = '';
   for await (const chunk of child.stdout.iterator({ destroyOnReturn: false })) {
     seen += String(chunk);
@@ -45,12 +46,13 @@ async function start(t: TestContext, file: string, home: string): Promise<ChildP
 
 test('a killed controller recovers its committed state, and takes its settings from its file again', async (t) => {
   const { address, file, folder } = await setUp(t);
+  await using running = new AsyncDisposableStack();
   const client = createRemotingClient({ release: 'new', log: silentLog, addressBook: directDial });
   t.after(() => client.close());
   const ask = (code: number, extFields: Record<string, string>, body = '') =>
     client.invoke(address, { code, extFields, body: Buffer.from(body) }, 3000);
   const set = { clusterName: 'c', brokerName: 'broker-a' };
-  const first = await start(t, file, folder);
+  const first = await start(running, file, folder);
   assert.equal((await ask(1013, { ...set, appliedBrokerId: '1', registerCheckCode: '127.0.0.1:20001;1' })).code, 0);
   assert.equal((await ask(1002, { ...set, brokerId: '1', designateElect: 'false' })).code, 0);
   const before = String((await ask(1006, {}, '["broker-a"]')).body);
@@ -66,7 +68,7 @@ test('a killed controller recovers its committed state, and takes its settings f
   await once(first, 'exit');
   client.disconnect(address);
 
-  const second = await start(t, file, folder);
+  const second = await start(running, file, folder);
   assert.equal(String((await ask(1006, {}, '["broker-a"]')).body), before);
   assert.match(await settings(), /^enableElectUncleanMaster=false$/m);
   second.kill('SIGTERM');

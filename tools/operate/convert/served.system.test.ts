@@ -4,8 +4,10 @@ import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
-import { test, type TestContext } from 'node:test';
+import { test } from 'node:test';
 import { testVariants } from '../../../reference-impl/base/full-run.fixture.ts';
+import { killOnDispose } from '../../../reference-impl/base/kill-on-dispose.fixture.ts';
+import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import { createClient } from '../../api/index.ts';
 import { reserveBrokerPort, reservePort } from '../../lab/machine/ports.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
@@ -23,11 +25,11 @@ interface Server {
   readonly logged: string[];
 }
 
-async function start(t: TestContext, script: string, ...args: readonly string[]): Promise<Server> {
+async function start(running: AsyncDisposableStack, script: string, ...args: readonly string[]): Promise<Server> {
   const env = { ...process.env, ROCKETMQ_HOME: projectRoot, SWITCHLAB_LOG: 'warn', INIT_CWD: projectRoot };
   const file = path.join(projectRoot, script);
   const child = spawn(process.execPath, ['--disable-warning=ExperimentalWarning', file, ...args], { env });
-  t.after(() => child.kill('SIGKILL'));
+  running.use(killOnDispose(child));
   const logged: string[] = [];
   child.stderr.on('data', (text) => logged.push(String(text)));
   for await (const line of createInterface({ input: child.stdout })) {
@@ -51,6 +53,7 @@ function settings(folder: string, name: string, pairs: Readonly<Record<string, s
 for (const group of testVariants(['4.9.7-killed', '5.3.3-clean'])) {
   test(`${group}: the converted stores serve every acknowledged message in controller mode, also after a failover`, async (t) => {
     const folder = temporaryFolder(t);
+    await using running = new AsyncDisposableStack();
     const [namesrv, controller] = [await reservePort(), await reservePort()];
     const namesrvAddr = `127.0.0.1:${namesrv}`;
     const sizes = {
@@ -75,11 +78,11 @@ for (const group of testVariants(['4.9.7-killed', '5.3.3-clean'])) {
       });
     const confs = [await brokerConf('n0'), await brokerConf('n1')];
     const args = [...unpack(group, folder), '--to', path.join(folder, 'new'), '--conf', confs[0]!];
-    const conversion = await start(t, 'tools/cli/convert.ts', ...args);
+    const conversion = await start(running, 'tools/cli/convert.ts', ...args);
     assert.match(conversion.logged.join('\n'), /Verified: \d{2,} records/);
 
     await start(
-      t,
+      running,
       'reference-impl/bin/mqnamesrv.ts',
       '-c',
       settings(folder, 'namesrv.conf', {
@@ -94,7 +97,7 @@ for (const group of testVariants(['4.9.7-killed', '5.3.3-clean'])) {
       }),
     );
     const brokers = [];
-    for (const conf of confs) brokers.push(await start(t, 'reference-impl/bin/mqbroker.ts', '-c', conf));
+    for (const conf of confs) brokers.push(await start(running, 'reference-impl/bin/mqbroker.ts', '-c', conf));
 
     const { toldStored } = expectedContentsOf(group);
     await using client = createClient({ namesrvAddr });

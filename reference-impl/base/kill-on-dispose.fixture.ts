@@ -1,0 +1,14 @@
+import type { ChildProcess } from 'node:child_process';
+import { once } from 'node:events';
+
+/**
+ * Kills a child process at the end of an `await using` block, and waits for its exit. That is before a test's `after`
+ * hooks run: removing a folder in which a server still writes can throw, and Node then skips the remaining hooks.
+ */
+export function killOnDispose(child: ChildProcess): AsyncDisposable {
+  return {
+    async [Symbol.asyncDispose]() {
+      if (child.kill('SIGKILL')) await once(child, 'exit');
+    },
+  };
+}
