@@ -73,14 +73,13 @@ stages:
           - { use: back up conf }
           - 'Forbid writes to {name}:'
           - { run: [mqadmin, updateBrokerConfig, -b, '{address}', -k, brokerPermission, -v, '4'] }
+          - { use: restore conf }
+          - { use: keep writes forbidden }
           - 'Producers stop sending to {group} within 30 s, when they refresh their routes.'
         rollback:
           do: allow writes
           after: [acknowledged]
-          hand:
-            - 'Allow writes to {name}:'
-            - { run: [mqadmin, updateBrokerConfig, -b, '{address}', -k, brokerPermission, -v, '6'] }
-            - { use: restore conf }
+          hand: [{ use: allow writes }]
       - do: { wait: not written }
         on: master
         requirement: CTL-UPG-03
@@ -150,12 +149,8 @@ stages:
         on: master
         requirement: CTL-UPG-03
         after: [acknowledged]
-        hand:
-          - 'Allow writes to {name}:'
-          - { run: [mqadmin, updateBrokerConfig, -b, '{address}', -k, brokerPermission, -v, '6'] }
+        hand: [{ use: allow writes }]
         rollback:
           do: forbid writes
           after: [writes forbidden]
-          hand:
-            - 'Forbid writes to {name}:'
-            - { run: [mqadmin, updateBrokerConfig, -b, '{address}', -k, brokerPermission, -v, '4'] }
+          hand: [{ use: forbid writes }]

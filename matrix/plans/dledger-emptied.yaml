@@ -29,12 +29,11 @@ stages:
           - { use: back up conf }
           - 'Forbid writes to {name}, since any replica can become the leader:'
           - { run: [mqadmin, updateBrokerConfig, -b, '{address}', -k, brokerPermission, -v, '4'] }
+          - { use: restore conf }
+          - { use: keep writes forbidden }
         rollback:
           do: allow writes
-          hand:
-            - 'Allow writes to {name}:'
-            - { run: [mqadmin, updateBrokerConfig, -b, '{address}', -k, brokerPermission, -v, '6'] }
-            - { use: restore conf }
+          hand: [{ use: allow writes }]
       - do: { wait: not written }
         on: replicas
         requirement: CTL-UPG-06

@@ -34,14 +34,13 @@ stages:
           - { use: back up conf }
           - 'Forbid writes to {name}, since any replica can become the leader:'
           - { run: [mqadmin, updateBrokerConfig, -b, '{address}', -k, brokerPermission, -v, '4'] }
+          - { use: restore conf }
+          - { use: keep writes forbidden }
           - 'Save the consumer offsets of {name}. You will compare them before you allow writes again:'
           - { read: [mqadmin, brokerConsumeStats, -b, '{address}'] }
         rollback:
           do: allow writes
-          hand:
-            - 'Allow writes to {name}:'
-            - { run: [mqadmin, updateBrokerConfig, -b, '{address}', -k, brokerPermission, -v, '6'] }
-            - { use: restore conf }
+          hand: [{ use: allow writes }]
       - do: stop
         on: replicas
         requirement: CTL-UPG-03
@@ -162,9 +161,8 @@ stages:
             Check that {name} lists every row that you saved when you forbade writes, with a Consumer Offset that is at least
             as high:
           - { read: [mqadmin, brokerConsumeStats, -b, '{address}'] }
-          - 'Allow writes to {name}:'
-          - { run: [mqadmin, updateBrokerConfig, -b, '{address}', -k, brokerPermission, -v, '6'] }
-          - 'Check that {conf} also has brokerPermission=6, because the broker may be unable to write to this file.'
+          - { use: allow writes }
+          - 'Check that {conf} no longer has brokerPermission=4.'
         noReturn: >-
           New messages are only in the new stores. A rollback to the old stores loses these messages, and consumers receive
           again what they have read since the group stopped.

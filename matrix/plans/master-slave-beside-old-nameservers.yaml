@@ -44,14 +44,13 @@ stages:
           - { use: back up conf }
           - 'Forbid writes to {name}:'
           - { run: [mqadmin, updateBrokerConfig, -b, '{address}', -k, brokerPermission, -v, '4'] }
+          - { use: restore conf }
+          - { use: keep writes forbidden }
           - 'Producers stop sending to {group} within 30 s, when they refresh their routes.'
         rollback:
           do: allow writes
           after: [acknowledged]
-          hand:
-            - 'Allow writes to {name}:'
-            - { run: [mqadmin, updateBrokerConfig, -b, '{address}', -k, brokerPermission, -v, '6'] }
-            - { use: restore conf }
+          hand: [{ use: allow writes }]
       - do: { wait: not written }
         on: master
         requirement: CTL-UPG-03
@@ -90,7 +89,10 @@ stages:
           after: [serves]
           hand:
             - { use: restore conf }
-            - 'Do not skip the restore: the old release cannot start with a file that the new one has rewritten. Start {name}:'
+            - { use: keep writes forbidden }
+            - >-
+              Skip neither change: the old release cannot start with a file that the new one has rewritten, and the master
+              must refuse writes until its slaves are back. Start {name}:
             - { use: start }
       - do: { upgrade: to }
         on: replicas
@@ -130,15 +132,11 @@ stages:
         on: master
         requirement: CTL-UPG-03
         after: [acknowledged]
-        hand:
-          - 'Allow writes to {name}:'
-          - { run: [mqadmin, updateBrokerConfig, -b, '{address}', -k, brokerPermission, -v, '6'] }
+        hand: [{ use: allow writes }]
         rollback:
           do: forbid writes
           after: [writes forbidden]
-          hand:
-            - 'Forbid writes to {name}:'
-            - { run: [mqadmin, updateBrokerConfig, -b, '{address}', -k, brokerPermission, -v, '4'] }
+          hand: [{ use: forbid writes }]
       - do: start
         on: slaves
         requirement: CTL-UPG-03

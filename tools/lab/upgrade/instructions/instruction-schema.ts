@@ -11,6 +11,9 @@ const operation = z.enum([
   'undo',
   'back up conf',
   'restore conf',
+  'forbid writes',
+  'allow writes',
+  'keep writes forbidden',
 ]);
 const argv = z.array(z.coerce.string()).min(1);
 const text = z.string().trim().min(1);

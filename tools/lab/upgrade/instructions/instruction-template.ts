@@ -1,4 +1,3 @@
-import path from 'node:path';
 import {
   command,
   type CommandPart,
@@ -7,13 +6,14 @@ import {
   type InstructionPart,
   textPart,
 } from './instruction.ts';
-import type { ConfPlace, HostPath, PlatformOperations, ServerState } from './operations.ts';
+import type { HostPath, PlatformOperations, ServerState } from './operations.ts';
 import { type KeyChange, shownChanges } from './key-changes.ts';
 import { fillPlaceholders, type PlaceholderValues } from './placeholders.ts';
 import type { PlanVerb } from '../action.ts';
 import { fillCommandLine, parseLegacyTemplate } from './legacy-sentences.ts';
 import { switchlabArguments } from '../../../base/text/own-command.ts';
 import { reversedChanges } from './reversed-changes.ts';
+import { confCopy, permissionEdit, permissionUpdate } from './write-permission.ts';
 import type { InstructionTemplate, TemplatePart, OperationName } from './instruction-schema.ts';
 
 export interface InstructionContext {
@@ -25,6 +25,8 @@ export interface InstructionContext {
   readonly isUpgraded: boolean;
   /** The changes that the forward step makes to the server's configuration. */
   readonly changes: readonly KeyChange[];
+  /** `brokerPermission` in the user's file; null if it is not set. */
+  readonly givenPermission: string | null;
 }
 
 export function instructionOf(written: InstructionTemplate, context: InstructionContext): Instruction {
@@ -111,10 +113,8 @@ function commandOf(
   return command(operations.host, [fillPlaceholders(program!, values), ...args]);
 }
 
-function operationParts(
-  name: OperationName,
-  { operations, state, changes, values }: InstructionContext,
-): InstructionPart[] {
+function operationParts(name: OperationName, context: InstructionContext): InstructionPart[] {
+  const { operations, state, changes, values } = context;
   const conf = operations.conf(state.isSwitched);
   const settings = (own: readonly KeyChange[]): InstructionPart[] => [
     { kind: 'settings', ...conf, changes: shownChanges(own, values) },
@@ -133,31 +133,13 @@ function operationParts(
       return settings(changes);
     case 'undo':
       return settings(reversedChanges(changes));
+    case 'forbid writes':
+      return permissionUpdate('4', context);
+    case 'allow writes':
+      return permissionUpdate('6', context);
+    case 'keep writes forbidden':
+      return permissionEdit('4', context);
     default:
-      return confCopy(name === 'restore conf', conf, operations.host);
+      return confCopy(name === 'restore conf' ? 'restore' : 'back up', 'before-upgrade', context);
   }
-}
-
-/**
- * Backs up or restores a configuration file, which a broker rewrites after `updateBrokerConfig`. Not needed if the
- * configuration is part of another file, such as a ConfigMap.
- */
-function confCopy(
-  isRestored: boolean,
-  { file, within, pathOnHost }: ConfPlace,
-  host: string | null,
-): InstructionPart[] {
-  if (within !== null) return [];
-  const own = pathOnHost ?? `./${path.basename(file)}`;
-  const copy = `${own}.before-upgrade`;
-  const place = pathOnHost === null ? { beside: file } : {};
-  return isRestored
-    ? [
-        textPart('Restore the configuration, which the broker may have rewritten:'),
-        command(host, ['cp', '-p', copy, own], place),
-      ]
-    : [
-        textPart('Back up the configuration. If the file is writable, updateBrokerConfig makes the broker rewrite it:'),
-        command(host, ['cp', '-p', own, copy], place),
-      ];
 }

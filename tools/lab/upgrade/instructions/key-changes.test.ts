@@ -70,7 +70,7 @@ test('in every plan, a change and its rollback use matching operations', () => {
         assert.ok(Array.isArray(hand) && Array.isArray(rollback?.hand ?? []), place);
         if (action.verb === 'forbid writes')
           assert.ok(
-            uses(hand, 'back up conf') && uses(rollback?.hand ?? [{ use: 'restore conf' }], 'restore conf'),
+            uses(hand, 'back up conf') && (uses(hand, 'restore conf') || uses(rollback?.hand ?? [], 'restore conf')),
             place,
           );
         if (['set', 'unset', 'keep synchronous'].includes(action.verb)) assert.ok(uses(hand, 'change'), place);

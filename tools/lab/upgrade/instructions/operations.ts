@@ -43,6 +43,8 @@ export interface PlatformOperations {
   readonly publishConf?: readonly InstructionPart[];
   /** Applies configuration edits that no restart follows. */
   readonly applyConf?: readonly InstructionPart[];
+  /** Whether other servers read the same configuration. */
+  readonly sharesConf?: boolean;
   /** Whether the platform restarts the server as soon as `stop` has stopped it. */
   restartsAtOnce?(state: ServerState): boolean;
   /** Absent if the server runs directly on the host and uses host paths. */

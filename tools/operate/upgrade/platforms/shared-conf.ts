@@ -28,5 +28,5 @@ export function withSharedConf(
   const shared = textPart(
     `This configuration also applies to ${othersText(others)}, from their next start on. If you have already made this change, leave it as it is.`,
   );
-  return { ...platform, publishConf: [shared, ...(platform.publishConf ?? [])] };
+  return { ...platform, sharesConf: true, publishConf: [shared, ...(platform.publishConf ?? [])] };
 }

@@ -18,35 +18,9 @@ export function verificationOf(files: PlannedFiles): TaskSection[] {
     command(null, [...switchlabArguments('doctor'), '--live', namesrvs], { readOnly: true }),
   ];
   return [
-    { title: 'Remove the settings that brokers wrote back', hand: writtenBack(files) },
     { title: 'Check the running cluster', hand: [{ host: null, parts: doctor }] },
     { title: 'Optional: try a failover', hand: trialFailover(files) },
   ].filter(({ hand }) => hand.length > 0);
-}
-
-/**
- * Returns instructions to remove role settings from the file again. `updateBrokerConfig` makes a broker write all its
- * keys to its file, including the role that the controllers assigned.
- */
-function writtenBack({ members, script }: PlannedFiles): Instruction[] {
-  return members.flatMap((member) => {
-    const steps = stepsOn(script, member);
-    const rewrite = steps.findLastIndex(({ action }) => action.verb === 'allow writes');
-    const removed = steps
-      .slice(0, Math.max(rewrite, 0))
-      .flatMap(({ action }) => (action.verb === 'unset' ? action.of : []));
-    const changes = [
-      { key: 'brokerRole', from: 'SYNC_MASTER', to: null },
-      { key: 'brokerId', from: '0', to: null },
-    ].filter(({ key }) => removed.includes(key));
-    const operations = operationsOf(member);
-    const conf = operations.conf(isUpgraded(script, member));
-    if (changes.length === 0 || conf.within !== null) return [];
-    const why = textPart(
-      `Step ${steps[rewrite]!.number} can make the broker rewrite its file. Remove these keys again if they are there; no restart is needed.`,
-    );
-    return [{ host: operations.host, parts: [why, { kind: 'settings', ...conf, changes }] }];
-  });
 }
 
 /**

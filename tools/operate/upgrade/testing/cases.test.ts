@@ -134,15 +134,14 @@ test('commands and settings use the paths on the host, and a new controller gets
   );
 });
 
-test('the runbook names the steps of the outage, and the verification removes the role that the broker wrote back', async () => {
+test('the runbook names the steps of the outage, and the checks that follow it', async () => {
   const { runbook } = await runbookFor(controllerMode);
   const titleOf = (number: number | null) => runbook.steps[number! - 1]!.title;
   assert.deepEqual(
     runbook.outages.map(({ stops, readsStop, resumes }) => [stops, readsStop, resumes].map(titleOf)),
     [['Forbid writes to broker-a', 'Stop broker-a', 'Allow writes to broker-a']],
   );
-  const [roles, doctor, failover] = runbook.verification.map(({ hand }) => instructionText(hand[0]!));
-  assert.match(roles!, /Remove brokerRole and brokerId from \/etc\/rocketmq\/broker-a\.properties/);
+  const [doctor, failover] = runbook.verification.map(({ hand }) => instructionText(hand[0]!));
   assert.match(doctor!, / --live 127\.0\.77\.1:29876$/);
   assert.match(failover!, /getSyncStateSet.* Stop broker-a: /);
 });

@@ -1,0 +1,62 @@
+// `mqadmin updateBrokerConfig` makes a broker write every setting, including the defaults of its release, into its
+// configuration file (Configuration#persist). The broker would keep those values on later releases, and differ from its
+// replicas. These instructions put the operator's own file back, and change only `brokerPermission` in it.
+
+import path from 'node:path';
+import { command, type InstructionPart, textPart } from './instruction.ts';
+import type { InstructionContext } from './instruction-template.ts';
+
+type Permission = '4' | '6';
+
+/** Sets the permission of a running broker, and of its next start. */
+export function permissionUpdate(permission: Permission, context: InstructionContext): InstructionPart[] {
+  const { operations, values, isUpgraded } = context;
+  const args = ['updateBrokerConfig', '-b', values.address!, '-k', 'brokerPermission', '-v', permission];
+  return [
+    ...confCopy('back up', 'saved', context),
+    textPart(`${permission === '4' ? 'Forbid' : 'Allow'} writes to ${values.name}:`),
+    operations.mqadmin(args, isUpgraded),
+    ...confCopy('restore', 'saved', context),
+    ...permissionEdit(permission, context),
+  ];
+}
+
+/**
+ * Sets the permission for a broker's next start. The edit is left out if it would restart the broker, or reach other
+ * replicas, which would then refuse writes after a failover.
+ */
+export function permissionEdit(permission: Permission, context: InstructionContext): InstructionPart[] {
+  const { operations, state, values, givenPermission } = context;
+  const { publishConf = [], applyConf = [], sharesConf = false } = operations;
+  const conf = operations.conf(state.isSwitched);
+  if (sharesConf || (operations.hostPath !== undefined && conf.within !== null && applyConf.length === 0))
+    return permission === '4'
+      ? [textPart(`A restart of ${values.name} allows writes again. Stop the producers if that must not happen.`)]
+      : [];
+  const open = givenPermission === '4' ? '6' : givenPermission;
+  const [from, to] = permission === '4' ? [open, '4'] : ['4', open];
+  return [
+    { kind: 'settings', ...conf, changes: [{ key: 'brokerPermission', from, to }] },
+    ...publishConf,
+    ...applyConf,
+  ];
+}
+
+/** Backs up or restores a configuration file. A broker cannot rewrite one that is part of a manifest or a command. */
+export function confCopy(
+  direction: 'back up' | 'restore',
+  suffix: 'before-upgrade' | 'saved',
+  { operations, state }: InstructionContext,
+): InstructionPart[] {
+  const { file, within, pathOnHost } = operations.conf(state.isSwitched);
+  if (within !== null) return [];
+  const own = pathOnHost ?? `./${path.basename(file)}`;
+  const copy = (...files: string[]) =>
+    command(operations.host, ['cp', '-p', ...files], pathOnHost === null ? { beside: file } : {});
+  return direction === 'restore'
+    ? [textPart('Restore the configuration, which the broker may have rewritten:'), copy(`${own}.${suffix}`, own)]
+    : [
+        textPart('Back up the configuration. If the file is writable, updateBrokerConfig makes the broker rewrite it:'),
+        copy(own, `${own}.${suffix}`),
+      ];
+}
