@@ -194,6 +194,9 @@ export class PlanRunner {
       hand: rollback.hand,
     });
     try {
+      const hasHeld = this.#results.findLast((result) => result.step === step)?.outcome === 'held';
+      const deadline = { deadlineMs: this.#options.deadlines.online };
+      for (const condition of hasHeld ? rollback.before : []) await this.#waitFor(step, condition, deadline);
       await this.#perform(step, rollback.action, rollback.after, []);
     } catch (thrown) {
       this.#emit({ kind: 'rollback failed', number, ms: ms(), reason: errorText(thrown) });

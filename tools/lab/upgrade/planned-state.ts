@@ -3,7 +3,7 @@ import type { Target } from '../targets/target.ts';
 import type { PlanAction } from './action.ts';
 import { changedSettings, type KeyChange, keyChanges } from './instructions/key-changes.ts';
 import type { UpgradePlan } from './plan-file.ts';
-import { roleModeOf, type Site, type SiteMember } from './site.ts';
+import { isConfiguredMaster, roleModeOf, type Site, type SiteMember } from './site.ts';
 import { replicasNeeded, synchronousSettings } from './synchronous-replication.ts';
 
 interface MemberState {
@@ -74,5 +74,20 @@ export class PlannedState {
       ({ settings, target }) =>
         roleModeOf(settings) !== 'dledger' && replicasNeeded(settings, target, replicas.length) > running.length,
     );
+  }
+
+  /**
+   * Whether a group stores new messages at this point, once any election is over. A 4.x master stores them even while
+   * its slave is down.
+   */
+  acceptsWrites(group: string): boolean {
+    const replicas = this.#site.replicas(group).map((replica) => this.#current.get(replica)!);
+    const running = replicas.filter(({ runs }) => runs);
+    const masters = running.filter(({ settings }) => roleModeOf(settings) !== 'fixed' || isConfiguredMaster(settings));
+    const accepts = ({ settings, target }: MemberState) =>
+      String(settings.brokerPermission).trim() !== '4' &&
+      ((target.release === 'old' && roleModeOf(settings) === 'fixed') ||
+        replicasNeeded(settings, target, replicas.length) <= running.length);
+    return masters.length > 0 && masters.every(accepts);
   }
 }

@@ -11,9 +11,9 @@ export interface StepTime {
 const routeMs = 1_000;
 
 /**
- * Counts the sends that were rejected during planned write outages. An outage lasts from the step that forbids writes
- * or stops the master to the step that sees new acknowledgements. A send has an empty broker name if the client knew no
- * writable group.
+ * Counts the sends that were rejected during planned write outages. An outage lasts from the step that stops
+ * writes to the step that sees new acknowledgements. A send has an empty broker name if the client knew no writable
+ * group.
  */
 export function refusedOnPurpose(
   attempts: readonly SendAttempt[],
@@ -35,15 +35,18 @@ export function refusedOnPurpose(
   ).length;
 }
 
-export function stopsWrites({ action: { verb }, members }: ScriptStep, masters: Masters): boolean {
-  if (verb === 'forbid writes') return true;
+export function stopsWrites({ action: { verb }, members, closes = [] }: ScriptStep, masters: Masters): boolean {
+  if (verb === 'forbid writes' || closes.length > 0) return true;
   return verb === 'stop' && members.some((member) => masters.get(member.group ?? '') === member);
+}
+
+/** Whether a group acknowledges messages again after this step. */
+export function resumesWrites({ groups, after, opens = [], closes = [] }: ScriptStep, group: string): boolean {
+  return opens.includes(group) || (groups.includes(group) && after.includes('acknowledged') && !closes.includes(group));
 }
 
 /** When a group was seen to accept writes again, or Infinity if it was not. */
 function againFrom(group: string, fromMs: number, times: readonly StepTime[]): number {
-  const again = times.find(
-    (time) => time.fromMs > fromMs && time.step.groups.includes(group) && time.step.after.includes('acknowledged'),
-  );
+  const again = times.find((time) => time.fromMs > fromMs && resumesWrites(time.step, group));
   return again?.untilMs ?? Number.POSITIVE_INFINITY;
 }

@@ -2,8 +2,8 @@ import { counted, secondsText } from '../../../base/text/units.ts';
 import type { PlanResult } from '../../../lab/upgrade/plan-runner.ts';
 import type { MessageCheck } from '../../../lab/upgrade/load/upgrade-load.ts';
 import type { PendingOutcome } from '../stores/pending-outcome.ts';
-import { stopsWrites } from '../../../lab/upgrade/planned-stops.ts';
-import { durationRangeText, manualOutageSeconds } from '../runbook/manual-duration.ts';
+import { outagesOf } from '../runbook/outages.ts';
+import { durationRangeText } from '../runbook/manual-duration.ts';
 import { failoverLines, weakenedGroups } from '../guarantees/failover-text.ts';
 import type { RehearsalResult, RollbackResult } from './rehearsal.ts';
 
@@ -94,9 +94,10 @@ function outageOf({ downtimes, steps }: PlanResult): string[] {
 
 /** Estimates the write outage when the steps are run by hand, which is longer than in the rehearsal. */
 function byHand({ script, run: { downtimes }, masters }: RehearsalResult): string[] {
-  const stops = downtimes
-    .filter(({ ms }) => ms >= noticedMs)
-    .map(({ group }) => manualOutageSeconds(script, group, (step) => stopsWrites(step, masters)));
+  const noticed = new Set(downtimes.flatMap(({ ms, group }) => (ms >= noticedMs ? [group] : [])));
+  const stops = outagesOf({ members: [], script }, masters).flatMap(({ group, seconds }) =>
+    noticed.has(group) ? [seconds] : [],
+  );
   const longest = stops.toSorted(([, a], [, b]) => b - a)[0];
   if (longest === undefined || longest[1] === 0) return [];
   return [`When you run the steps by hand, expect writes to a group to stop for ${durationRangeText(longest)}.`];

@@ -10,6 +10,8 @@ const step = (number: number, ...hosts: readonly (string | null)[]): RunbookStep
   const nothing = {
     before: [],
     after: [],
+    rollbackBefore: [],
+    rollbackDowntime: { begins: null, ends: null },
     rollbackAfter: [],
     rollbackTitle: '',
     noReturn: null,

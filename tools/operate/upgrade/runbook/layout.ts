@@ -2,7 +2,7 @@
 
 import { type OperatorCheck, conditionWaitMs } from './checks.ts';
 import { distinct, type Instruction, type InstructionPart } from '../../../lab/upgrade/instructions/instruction.ts';
-import type { Runbook } from './runbook.ts';
+import type { Runbook, RunbookStep } from './runbook.ts';
 import { commandLine, diffLines, editCaption, folderHint, isNewFile } from './instruction-text.ts';
 import { counted } from '../../../base/text/units.ts';
 import { displayText } from './display-text.ts';
@@ -213,19 +213,25 @@ function rollback({ steps, backWarnings, beforeRollback }: Runbook): RunbookBloc
   const warnings = backWarnings.map(({ instruction }) => instruction);
   const blocks = [
     paragraph(
-      `The entries below undo the steps in reverse order. Skip the entries for steps that you never started, and carry out all the others.${end}`,
+      `The entries below undo the steps in reverse order. Skip the entries for steps that you never started, and carry out all the others. If a step failed, skip the checks before its own entry.${end}`,
     ),
     ...titled(3, taskTitles['before rollback'], tasks('before-rollback', beforeRollback)),
-    ...reversible.map(({ number, rollbackTitle, rollback: hand, rollbackAfter, rollbackWaitsFor = [] }) =>
-      step(`undo-${number}`, `${rollbackTitle} (undoes step ${number})`, [
-        ...precondition(rollbackWaitsFor, []),
-        ...tasks(`undo-${number}`, hand),
-        ...expectation(rollbackAfter, false),
-      ]),
-    ),
+    ...reversible.map(rollbackEntry),
   ];
   return [
     ...titled(3, 'A rollback can lose data', tasks('warning', warnings)),
     { kind: 'fold', summary: 'Open this only to roll back', isRollback: true, blocks },
   ];
+}
+
+function rollbackEntry(own: RunbookStep): RunbookBlock {
+  const { number, rollbackTitle, rollbackDowntime: downtime, rollbackWaitsFor = [] } = own;
+  const notice = (text: string | null) => (text === null ? [] : [paragraph(text, { tone: 'warning' })]);
+  return step(`undo-${number}`, `${rollbackTitle} (undoes step ${number})`, [
+    ...notice(downtime.begins),
+    ...precondition(rollbackWaitsFor, own.rollbackBefore),
+    ...tasks(`undo-${number}`, own.rollback),
+    ...expectation(own.rollbackAfter, false),
+    ...notice(downtime.ends),
+  ]);
 }

@@ -1,4 +1,5 @@
 import type { PlanVerb } from '../../../lab/upgrade/action.ts';
+import { resumesWrites } from '../../../lab/upgrade/planned-stops.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script.ts';
 
 /**
@@ -38,7 +39,7 @@ export function manualOutageSeconds(
   const own = script.filter(({ groups }) => groups.includes(group));
   const from = own.findIndex(stopsWrites);
   if (from === -1) return [0, 0];
-  const again = own.findIndex(({ after }, i) => i > from && after.includes('acknowledged'));
+  const again = own.findIndex((step, i) => i > from && resumesWrites(step, group));
   const stopped = own.slice(from, again === -1 ? undefined : again + 1);
   return stopped.reduce<readonly [number, number]>(
     ([least, most], { action, members }) => {

@@ -1,7 +1,7 @@
 import type { Masters, ScriptStep } from '../../../lab/upgrade/script.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
 import { durationRangeText, manualOutageSeconds } from './manual-duration.ts';
-import { stopsWrites } from '../../../lab/upgrade/planned-stops.ts';
+import { resumesWrites, stopsWrites } from '../../../lab/upgrade/planned-stops.ts';
 
 /** A period in which a group accepts no writes. */
 export interface Outage {
@@ -15,26 +15,75 @@ export interface Outage {
   readonly seconds: readonly [number, number];
 }
 
-/** The first outage of each group. */
+/** The outages of each group, in the order of the steps. */
 export function outagesOf({ members, script }: Pick<PlannedFiles, 'members' | 'script'>, masters: Masters): Outage[] {
   const replicas = Map.groupBy(members, ({ group }) => group);
   const visits = script.flatMap((step) => step.groups.map((group) => ({ group, step })));
-  return [...Map.groupBy(visits, ({ group }) => group)].flatMap(([group, own]) => {
+  const isStop = (step: ScriptStep) => stopsWrites(step, masters);
+  const outages = [...Map.groupBy(visits, ({ group }) => group)].flatMap(([group, own]) => {
     const steps = own.map(({ step }) => step);
-    const isStop = (step: ScriptStep) => stopsWrites(step, masters);
-    const stop = steps.find(isStop);
-    if (stop === undefined) return [];
-    const resume = steps.find(({ number, after }) => number > stop.number && after.includes('acknowledged'));
     const running = new Set(replicas.get(group));
-    const dark = steps.find(({ action, members: its }) => {
+    const dark = steps.filter(({ action, members: its }) => {
       for (const member of its.filter((one) => one.group === group))
         if (action.verb === 'stop') running.delete(member);
         else if (action.verb === 'start') running.add(member);
       return running.size === 0;
     });
-    const seconds = manualOutageSeconds(steps, group, isStop);
-    return [{ group, stops: stop.number, resumes: resume?.number ?? null, readsStop: dark?.number ?? null, seconds }];
+    return periodsIn(steps, isStop, (step) => resumesWrites(step, group)).map(({ during, isEnded }) => ({
+      group,
+      stops: during[0]!.number,
+      resumes: isEnded ? during.at(-1)!.number : null,
+      readsStop: during.find((step) => dark.includes(step))?.number ?? null,
+      seconds: manualOutageSeconds(during, group, isStop),
+    }));
   });
+  return outages.toSorted((a, b) => a.stops - b.stops);
+}
+
+/** Splits off each run of steps from one that `begins` a period to the next that `ends` it. */
+function periodsIn(
+  steps: readonly ScriptStep[],
+  begins: (step: ScriptStep) => boolean,
+  ends: (step: ScriptStep) => boolean,
+): { during: ScriptStep[]; isEnded: boolean }[] {
+  const periods: { during: ScriptStep[]; isEnded: boolean }[] = [];
+  for (const step of steps) {
+    const current = periods.at(-1);
+    if (current?.isEnded === false) {
+      current.during.push(step);
+      current.isEnded = ends(step);
+    } else if (begins(step)) periods.push({ during: [step], isEnded: false });
+  }
+  return periods;
+}
+
+/** The downtime of the whole upgrade in one or two sentences. */
+export function outageSummary(outages: readonly Outage[]): string {
+  const [longest] = outages.filter(({ resumes }) => resumes !== null).toSorted((a, b) => b.seconds[1] - a.seconds[1]);
+  if (outages.length === 0) return 'No step stops writes.';
+  if (outages.length === 1 || longest === undefined) return outageText(outages[0]!);
+  return `Writes to a group stop ${outages.length} times, first at step ${outages[0]!.stops}. Expect ${durationRangeText(longest.seconds)} for the longest stop.`;
+}
+
+/** What the rollback of a step does to writes: the notices before and after its instructions. */
+export interface RollbackDowntime {
+  readonly begins: string | null;
+  readonly ends: string | null;
+}
+
+/** @param isElected whether the step's servers can become master without a change of their configuration */
+export function rollbackDowntimeOf(
+  { opens = [], closes = [], rollback, members, groups }: ScriptStep,
+  isElected: boolean,
+): RollbackDowntime {
+  const [stopped] = members;
+  const mayFailOver = isElected && rollback?.action.verb === 'stop' && members.length === 1;
+  const pause = `If ${stopped?.labels.name} is the master of ${groups.join(', ')}, writes pause until another replica has taken over.`;
+  const begins = `Downtime begins: writes to ${opens.join(', ')} stop with this entry.`;
+  return {
+    begins: opens.length > 0 ? begins : mayFailOver ? pause : null,
+    ends: closes.length === 0 ? null : `Downtime ends: ${closes.join(', ')} accepts writes again after this entry.`,
+  };
 }
 
 export function outageText({ group, stops, resumes, readsStop, seconds }: Outage): string {

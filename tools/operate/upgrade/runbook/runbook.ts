@@ -3,13 +3,14 @@ import type { Assessment } from '../rehearsal/assessment.ts';
 import { type OperatorCheck, type StepCheckBuilder, stepCheckBuilderFor } from './checks.ts';
 import type { Instruction } from '../../../lab/upgrade/instructions/instruction.ts';
 import type { Masters, ScriptStep } from '../../../lab/upgrade/script.ts';
-import { type Outage, outagesOf } from './outages.ts';
+import { type Outage, outagesOf, type RollbackDowntime, rollbackDowntimeOf } from './outages.ts';
 import type { PlanResult } from '../../../lab/upgrade/plan-runner.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
 import type { Target } from '../../../lab/targets/target.ts';
 import type { Upgrade } from '../plan/fit.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import { conditionMeanings } from '../../../lab/upgrade/conditions/condition.ts';
+import { roleModeOf, type SiteMember } from '../../../lab/upgrade/site.ts';
 import { displayText } from './display-text.ts';
 import { secondsText } from '../../../base/text/units.ts';
 
@@ -39,6 +40,8 @@ export interface RunbookStep {
   readonly hand: readonly Instruction[];
   readonly after: readonly OperatorCheck[];
   readonly rollbackTitle: string;
+  readonly rollbackBefore: readonly OperatorCheck[];
+  readonly rollbackDowntime: RollbackDowntime;
   readonly rollback: readonly Instruction[];
   readonly rollbackAfter: readonly OperatorCheck[];
   /** Only in a per-host runbook: what other hosts must have done before the step, and before its rollback. */
@@ -105,6 +108,8 @@ const verbTitles: Readonly<Partial<Record<PlanVerb, string>>> = {
 
 const outcomes = { held: 'done in', failed: 'failed after', refused: 'not done, stopped after' } as const;
 
+const isElected = ({ role, settings = {} }: SiteMember) => role === 'broker' && roleModeOf(settings) !== 'fixed';
+
 function stepOf(
   step: ScriptStep,
   checks: StepCheckBuilder,
@@ -132,6 +137,9 @@ function stepOf(
     hand,
     after: [...awaited(action), ...checks(step, step.after)],
     rollbackTitle: rollback === null ? '' : titleOf(rollback.action),
+    // The rollback begins in the state after the step.
+    rollbackBefore: checks({ ...step, number: number + 1 }, rollback?.before ?? []),
+    rollbackDowntime: rollbackDowntimeOf(step, members.every(isElected)),
     rollback: rollback?.hand ?? [],
     rollbackAfter:
       rollback === null

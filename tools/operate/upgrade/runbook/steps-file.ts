@@ -70,7 +70,14 @@ const content = z.strictObject({
       ms: z.number().nullable(),
       /** Why no rollback is possible from this step on; null if it is possible. */
       noReturn: z.string().nullable(),
-      back: z.strictObject({ hand: instructions, after: z.array(conditionSchema) }).nullable(),
+      back: z
+        .strictObject({
+          hand: instructions,
+          /** Preconditions, unless the step itself has failed. Absent in older files. */
+          before: z.array(conditionSchema).optional(),
+          after: z.array(conditionSchema),
+        })
+        .nullable(),
       /** How a rollback can lose data once this step has begun. Several steps can have the same warning. */
       backWarnings: z.array(z.string()).optional(),
     }),
@@ -169,7 +176,10 @@ export function stepsOf(
         after: [...after],
         ms: executed === undefined ? null : Math.round(executed.ms),
         noReturn,
-        back: rollback === null ? null : { hand: rollback.hand.map(stored), after: [...rollback.after] },
+        back:
+          rollback === null
+            ? null
+            : { hand: rollback.hand.map(stored), before: [...rollback.before], after: [...rollback.after] },
         ...(warningsOf.has(number) && { backWarnings: warningsOf.get(number)!.map(({ text }) => text) }),
       };
     }),

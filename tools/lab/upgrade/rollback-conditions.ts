@@ -1,0 +1,18 @@
+import type { Condition } from './conditions/condition.ts';
+import type { ScriptStep } from './script.ts';
+
+type Step = Pick<ScriptStep, 'action' | 'before' | 'after'>;
+
+/**
+ * Returns the preconditions for the rollback of a step: the conditions that make the same action safe on the way
+ * forward.
+ * @param stop the last earlier step that stopped the same server, if any
+ */
+export function rollbackPreconditions({ action, before, after }: Step, stop: Step | undefined): Condition[] {
+  const among = (conditions: readonly Condition[], ...wanted: Condition[]) =>
+    conditions.filter((condition) => wanted.includes(condition));
+  if (action.verb === 'start')
+    return [...among(stop?.before ?? [], 'another serves'), ...among(after, 'online', 'caught up')];
+  // Writes stay forbidden until every replica is back.
+  return among(before, action.verb === 'forbid writes' ? 'online' : 'stopped');
+}

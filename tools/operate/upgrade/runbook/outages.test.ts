@@ -1,0 +1,57 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { runbookFor } from '../testing/cases.fixture.ts';
+import type { Runbook } from './runbook.ts';
+import { renderMarkdown } from './runbook-markdown.ts';
+
+const elected = { plan: 'elected-roles', from: '5.1.4', to: '5.5.1' };
+const intoControllerMode = {
+  paths: ['two-hosts-with-accounts', 'new-controllers'],
+  plan: 'cluster-to-controller-mode',
+  to: '5.3.1',
+};
+
+const periodsOf = ({ outages, steps }: Runbook) =>
+  outages.map(({ stops, resumes }) => `${steps[stops - 1]!.title} … ${steps[resumes! - 1]!.title}`);
+
+test('writes also stop with a slave if its master needs every replica', async () => {
+  const pair = await runbookFor({ ...elected, paths: ['elected-pods'] });
+  assert.deepEqual(periodsOf(pair.runbook), ['Stop broker-a-0 … Wait for broker-a-1']);
+  const { runbook } = await runbookFor({ ...elected, paths: ['elected-pods-minimum-two'] });
+  assert.deepEqual(periodsOf(runbook), ['Stop broker-a-1 … Start broker-a-1', 'Stop broker-a-0 … Start broker-a-0']);
+  assert.match(renderMarkdown(runbook), /Stop broker-a-1\n\n\*\*Downtime begins/);
+});
+
+test('a rollback announces its downtime, which lasts until the slave is back', async () => {
+  const { runbook } = await runbookFor(intoControllerMode);
+  const entries = runbook.steps
+    .toReversed()
+    .flatMap(({ rollbackTitle, rollbackDowntime: { begins, ends } }) =>
+      /broker-a/.test(rollbackTitle) && /^(Start|Stop|Allow|Forbid)/.test(rollbackTitle)
+        ? [`${rollbackTitle}${begins === null ? '' : ': begins'}${ends === null ? '' : ': ends'}`]
+        : [],
+    );
+  assert.deepEqual(entries, [
+    'Stop broker-a-s',
+    'Forbid writes to broker-a: begins',
+    'Stop broker-a',
+    'Start broker-a',
+    'Start broker-a-s',
+    'Allow writes to broker-a: ends',
+  ]);
+  assert.match(
+    renderMarkdown(runbook),
+    /Allow writes to broker-a \(undoes step \d+\)\n\n\*\*Only if:\*\* .* shows every broker/,
+  );
+});
+
+test('the rollback of a rolling upgrade stops a broker only if its group is complete, and warns of the failover', async () => {
+  const { files, runbook } = await runbookFor({ ...elected, paths: ['elected-pods'] });
+  assert.deepEqual(files.script.at(-1)!.rollback!.before, ['online']);
+  assert.match(
+    runbook.steps.at(-1)!.rollbackDowntime.begins!,
+    /^If broker-a-0 is the master of broker-a, writes pause/,
+  );
+  const fixed = await runbookFor({ paths: ['statefulsets'] });
+  assert.deepEqual(fixed.files.script.at(-1)!.rollback!.before, ['online', 'caught up']);
+});
