@@ -31,7 +31,9 @@ export interface InstructionContext {
 
 export function instructionOf(written: InstructionTemplate, context: InstructionContext): Instruction {
   const parts = typeof written === 'string' ? parseLegacyTemplate(written, context.verb) : written;
-  return { host: context.operations.host, parts: parts.flatMap((part) => partsOf(part, context)) };
+  const { host, withholdGuesses } = context.operations;
+  const own = parts.flatMap((part) => partsOf(part, context));
+  return { host, parts: withholdGuesses?.(own) ?? own };
 }
 
 function partsOf(part: TemplatePart, context: InstructionContext): InstructionPart[] {

@@ -47,6 +47,8 @@ export interface PlatformOperations {
   readonly sharesConf?: boolean;
   /** Whether the platform restarts the server as soon as `stop` has stopped it. */
   restartsAtOnce?(state: ServerState): boolean;
+  /** Replaces the commands that depend on something that the user's files do not show. */
+  readonly withholdGuesses?: (parts: readonly InstructionPart[]) => InstructionPart[];
   /** Absent if the server runs directly on the host and uses host paths. */
   hostPath?(folder: string): HostPath;
 }

@@ -73,6 +73,8 @@ export interface Workload extends FileLocation {
   readonly environment: readonly PlacedLine[];
   /** The container's command; null if the image's default applies. */
   readonly command: (FileLocation & { readonly words: readonly string[] }) | null;
+  /** The working folder that replaces the image's own; absent if the files set none. */
+  readonly workingFolder?: FileLocation & { readonly folder: string };
   /** True if the container uses the host's network, and so the host's ports and addresses. */
   readonly onHostNetwork: boolean;
   /** Containers with the same network resolve each other's names. If absent, those of one file do. */
@@ -115,6 +117,8 @@ export interface DockerFacts {
   readonly hasUnresolvedPorts: boolean;
   /** `docker run --rm`: stopping the container removes it, with its anonymous volumes. */
   readonly isRemovedOnStop?: boolean;
+  /** `--init`: the container's first process forwards signals to the command, and exits with it. */
+  readonly hasInit?: boolean;
   /** The part of the command that Docker Compose silently drops. */
   readonly dropped: string;
   readonly reads: ConfReading;

@@ -46,6 +46,9 @@ export interface DeploymentReading {
   readonly leftOut: readonly LeftOut[];
 }
 
+/** The files may describe a deployment, but none of them could be read as one. */
+export class NothingReadable extends SetupError {}
+
 export const defaultVersion = '5.3.3';
 
 const defaults: Omit<DeploymentRequest, 'base'> = {
@@ -102,7 +105,7 @@ export function readDeployment(
   });
   if (files.length === 0 && sources.workloads.length === 0) {
     const reasons = leftOut.map(({ path: file, line, why }) => `\n${oneLine(`${file}:${line}: ${why}`)}.`).join('');
-    if (reasons !== '') throw new SetupError(`Nothing here can be checked:${reasons}`);
+    if (reasons !== '') throw new NothingReadable(`Nothing here can be checked:${reasons}`);
     const paths = [...new Set(request.paths)].join(', ');
     const empty = `${paths}: nothing there configures or runs a NameServer, a controller or a broker.`;
     const answer = paths === '' ? 'No configuration file was given. Specify files or a folder.' : empty;

@@ -5,7 +5,7 @@ import { parseEndpoint } from '../../../model/deployment/host.ts';
 import { SetupError } from '../../../base/errors.ts';
 import { propertiesText } from '../../../base/text/properties-text.ts';
 import type { Target } from '../../../lab/targets/target.ts';
-import { runnableImage } from '../platforms/release-edits.ts';
+import { apacheImageOf } from '../platforms/images.ts';
 
 const port = 9878;
 
@@ -20,9 +20,7 @@ export function writeControllers(list: string, folder: string, brokers: readonly
   const pods = brokers.find(({ facts }) => facts.workload?.kind === 'kubernetes')?.facts.workload!.pods;
   // A name that is not a valid Service name denotes a host outside Kubernetes.
   const podImage =
-    pods !== undefined && given.every((address) => /^[a-z][a-z\d-]*:/.test(address))
-      ? runnableImage(pods.image, to)
-      : null;
+    pods !== undefined && given.every((address) => /^[a-z][a-z\d-]*:/.test(address)) ? imageOf(to) : null;
   const addresses = podImage === null ? given : given.map((address) => address.replace(/^[^:]+/, '$&-0.$&'));
   const image = brokers.flatMap(({ facts }) => facts.workload?.docker?.image ?? [])[0];
   const peers = addresses.map((address, i) => `n${i}-${address}`).join(';');
@@ -43,9 +41,16 @@ export function writeControllers(list: string, folder: string, brokers: readonly
       continue;
     }
     writeFileSync(path.join(own, 'controller.conf'), propertiesText(settings));
-    if (image !== undefined)
-      writeFileSync(path.join(own, 'docker-compose.yml'), composeText(runnableImage(image, to), i, listen));
+    if (image !== undefined) writeFileSync(path.join(own, 'docker-compose.yml'), composeText(imageOf(to), i, listen));
   }
+}
+
+function imageOf(to: Target): string {
+  const image = apacheImageOf(to);
+  if (image !== null) return image;
+  throw new SetupError(
+    `--controllers writes containers, but ${to.name} names no release for their image. Write their files yourself, and pass them with --add.`,
+  );
 }
 
 function addressOf(item: string): string {

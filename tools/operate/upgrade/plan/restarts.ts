@@ -34,15 +34,21 @@ const rolesOfStep: Readonly<Partial<Record<StepSelector, readonly Role[]>>> = {
 export function restartPatternOf(
   { stages }: UpgradePlan,
   role: Role,
-): Pick<PlatformContext, 'isOneByOne' | 'isConfiguredOneByOne' | 'isStoppedTogether'> {
+): Pick<PlatformContext, 'isUpgraded' | 'commandValues' | 'isOneByOne' | 'isConfiguredOneByOne' | 'isStoppedTogether'> {
   const oneByOne = stages.flatMap((stage) => (rolesOfStage[stage.for].includes(role) ? stage.steps : []));
   const together = stages
     .flatMap((stage) => (rolesOfStage[stage.for].length === 0 ? stage.steps : []))
     .filter(({ on }) => (rolesOfStep[on] ?? ['broker']).includes(role));
   const has = (steps: readonly PlanStep[], ...verbs: PlanVerb[]) => steps.some((step) => verbs.includes(step.do.verb));
+  const steps = [...oneByOne, ...together];
+  const commands = steps
+    .flatMap(({ hand, rollback }) => [hand, rollback?.hand ?? []].flat())
+    .flatMap((part) => (typeof part === 'string' || 'use' in part ? [] : 'run' in part ? part.run : part.read));
   return {
+    isUpgraded: has(steps, 'upgrade'),
+    commandValues: new Set(commands.join(' ').match(/(?<=\{(?:master\.)?)\w+(?=\})/g)),
     isOneByOne: has(oneByOne, 'upgrade'),
-    isConfiguredOneByOne: has([...oneByOne, ...together], 'set', 'unset', 'keep synchronous') && has(oneByOne, 'stop'),
+    isConfiguredOneByOne: has(steps, 'set', 'unset', 'keep synchronous') && has(oneByOne, 'stop'),
     isStoppedTogether: has(together, 'stop'),
   };
 }

@@ -22,9 +22,6 @@ export function containerNotes({ start, stages }: UpgradePlan, servers: readonly
     role === 'broker' && container!.count > 1 && container!.workload.kind === 'kubernetes';
   const elected =
     start.roles === 'elected' ? own.filter((server) => isShared(server) && server.container!.index === 0) : [];
-  const operated = own.filter(
-    ({ role, container }) => role !== 'controller' && container!.workload.kind === 'operator',
-  );
   return [
     ...(isPods && verbs.has('set')
       ? [
@@ -41,11 +38,6 @@ export function containerNotes({ start, stages }: UpgradePlan, servers: readonly
           "RocketMQ's images do not include Switchlab. Convert the stores on a machine that has both Switchlab and the store volumes, using the paths on that machine.",
         ]
       : []),
-    ...(operated.length === 0
-      ? []
-      : [
-          `NameServers and brokers managed by the operator have no DNS names. In commands, replace ${operated.map(({ address }) => address).join(', ')} with the addresses of their pods, which kubectl get pods -o wide shows.`,
-        ]),
     ...elected.map(
       ({ name, container }) =>
         `Kubernetes stops the pods of ${container!.workload.pods!.owner} with the highest numbers first, so ${name} must be the master. If it is not, elect it with mqadmin electMaster.`,

@@ -8,7 +8,7 @@ import {
   kubernetesFiles,
   statefulSet,
 } from '../testing/containers.fixture.ts';
-import { assertRunnableOnOwnServer, runningRelease } from '../site/image-release.ts';
+import { assertRunnableOnOwnServer, runningRelease } from '../site/running-release.ts';
 import { generalRunbookNotes } from '../rehearsal/notes.ts';
 import { type Files, serversIn } from '../testing/planned.fixture.ts';
 import type { DeployedServer } from '../site/server.ts';
@@ -128,7 +128,8 @@ test('an image tag from a variable is pinned per service, and a tag without a re
 
 test("Compose commands keep the folder, variables and options of the user's script; an unresolved call raises a question", async () => {
   const startBy = async (script: string) => {
-    const { partsOf, runbook } = await runbookForFiles({ ...composeFiles, 'prod.env': 'A=1\n', 'up.sh': script });
+    const files = { ...composeFiles, 'prod.env': 'A=1\n', 'up.sh': script };
+    const { partsOf, runbook } = await runbookForFiles(files, { to: '5.2.0' });
     return [...commandsAmong(partsOf('start', 'broker-a')), ...runbook.decisions.map((text) => text.split('?')[0])];
   };
   assert.deepEqual(await startBy('cd /srv/mq\nexport DATA="/a b"\ndocker-compose --env-file prod.env -p x up -d\n'), [

@@ -3,7 +3,10 @@ import type { ComposeCall } from '../../../model/deployment/platforms/workload.t
 import { command, manualWork, type InstructionPart, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import { confPlaceOf, type Platform, type PlatformContext, type PlatformTask } from './platform.ts';
 import type { DeployedServer } from '../site/server.ts';
-import { containerRelease, imageIn, runnableImage } from './release-edits.ts';
+import { containerRelease } from './release-edits.ts';
+import { inContainerShutdownCommand } from './shutdown-in-container.ts';
+import { adminImage } from './unread-inputs.ts';
+import type { ServerState } from '../../../lab/upgrade/instructions/operations.ts';
 import { resolveUserPath } from '../../../base/paths/user-folder.ts';
 import { hasInternalName } from './containers.ts';
 import { isSafeVariable } from './plain-values.ts';
@@ -27,7 +30,7 @@ export function dockerPlatform(server: DeployedServer, context: PlatformContext)
   ];
   const platform: Platform = {
     host,
-    stop: () => commands.stop,
+    stop: commands.stop,
     start: () => commands.start,
     switchTo: (to) => release.switchTo(to),
     // Run `mqadmin` in a separate container, so that it has all commands of the new release whichever release is
@@ -65,7 +68,7 @@ export function dockerPlatform(server: DeployedServer, context: PlatformContext)
     questions: [...commands.questions, ...(context.joins ? [] : release.questions)],
     releaseEdits: release.edits,
     keepsWorkingFolder: true,
-    ...(inContainerShutdownCommand(server) !== null && {
+    ...(server.role !== 'namesrv' && {
       stopLimit: { seconds: stopSeconds, setting: '-t of the stop command' },
     }),
     userHome: workload.docker!.home,
@@ -73,20 +76,18 @@ export function dockerPlatform(server: DeployedServer, context: PlatformContext)
   return withSharedRelease(platform, context.joins ? [] : release.sharing);
 }
 
-export function adminImage({ container }: DeployedServer, { to }: PlatformContext): string {
-  return runnableImage(imageIn(container!.workload), to);
-}
-
 /**
- * Returns the command that stops a server gracefully from inside its container; null for a NameServer. The images'
- * first process is a shell that does not forward signals, so without `mqshutdown` the server is killed.
+ * With an init process, `docker stop` ends the start script at once, and the container with it, while the server still
+ * flushes. The command then waits until the container has exited.
  */
-export function inContainerShutdownCommand({ role }: DeployedServer): string[] | null {
-  return role === 'namesrv' ? null : ['sh', 'mqshutdown', role];
+function shutdownOf(server: DeployedServer, state: ServerState): string[] | null {
+  const inside = inContainerShutdownCommand(server, state);
+  if (inside === null || !server.container!.workload.docker!.hasInit) return inside;
+  return ['sh', '-c', `${inside[1] === '-c' ? inside[2] : inside.join(' ')}; sleep ${stopTimeout}`];
 }
 
 interface Commands {
-  readonly stop: InstructionPart[];
+  readonly stop: (state: ServerState) => InstructionPart[];
   readonly start: InstructionPart[];
   readonly verify: readonly PlatformTask[];
   readonly questions: readonly string[];
@@ -95,15 +96,14 @@ interface Commands {
 function composeCommands(server: DeployedServer, call: ComposeCall, { joins }: PlatformContext): Commands {
   const { workload, count } = server.container!;
   const service = workload.name;
-  const inside = inContainerShutdownCommand(server);
   if (call.isUnresolved) {
     const script = `${call.script!.path}:${call.script!.line}`;
     const usual = `with the options and variables that ${script} passes to Compose`;
     return {
-      stop: [
+      stop: () => [
         manualWork(
           'stop',
-          `Stop the service ${service}, ${usual}.${inside === null ? '' : ` Run mqshutdown ${server.role} in its container first.`}`,
+          `Stop the service ${service}, ${usual}.${server.role === 'namesrv' ? '' : ` Run mqshutdown ${server.role} in its container first.`}`,
         ),
       ],
       start: [manualWork('start', `Bring up only the service ${service}, without its dependencies, ${usual}.`)],
@@ -135,7 +135,7 @@ function composeCommands(server: DeployedServer, call: ComposeCall, { joins }: P
     });
   const indexes = Array.from({ length: count }, (_, i) => (count === 1 ? [] : ['--index', String(i + 1)]));
   // mqshutdown fails for a broker with a proxy although it stops it, and Docker may restart a container that has exited.
-  const stop =
+  const stop = (inside: string[] | null) =>
     inside === null
       ? compose(['stop', service])
       : compose(...indexes.map((index) => ['exec'].concat(index, service, inside)), [
@@ -156,7 +156,11 @@ function composeCommands(server: DeployedServer, call: ComposeCall, { joins }: P
     { ...compose(['ps']), readOnly: true },
   ];
   return {
-    stop: [...exportFirst, stop, ...(joins ? [compose(['rm', '-f', service])] : [])],
+    stop: (state) => [
+      ...exportFirst,
+      stop(shutdownOf(server, state)),
+      ...(joins ? [compose(['rm', '-f', service])] : []),
+    ],
     start: [...exportFirst, compose(['up', '-d', '--no-deps', service])],
     verify: [{ kind: 'verify', parts: verify }],
     questions: [],
@@ -166,15 +170,14 @@ function composeCommands(server: DeployedServer, call: ComposeCall, { joins }: P
 function runCommands(server: DeployedServer, { joins }: PlatformContext): Commands {
   const { name, workload } = server.container!;
   const docker = (args: string[], more = {}) => command(server.machine, ['docker', ...args], more);
-  const inside = inContainerShutdownCommand(server);
-  const stop =
+  const stop = (inside: string[] | null) =>
     inside === null
       ? docker(['stop', name])
       : docker(['exec', name, ...inside], { followedBy: [['docker', 'stop', '-t', stopTimeout, name]] });
   const { parts, questions } = startByScript(server, workload, {});
   const remove = workload.docker!.isRemovedOnStop ? [] : [docker(['rm', name])];
   return {
-    stop: joins ? [stop, ...remove] : [stop],
+    stop: (state) => [stop(shutdownOf(server, state)), ...(joins ? remove : [])],
     start: joins ? parts : [...remove, ...parts],
     verify: [],
     questions,

@@ -66,7 +66,7 @@ export function unknownPlatform(server: DeployedServer, context: PlatformContext
     ],
     questions: [
       'How are the servers started? Your files include no start script or systemd unit for some servers, so their steps say "By hand". To get exact commands, put those files next to the configuration files and rehearse again.',
-      'In which folders is RocketMQ installed? Run each "sh bin/mqadmin" command in the folder of the new release, and each "sh bin/mqshutdown" command in the folder of the running release. If systemd manages a server, stop it with systemctl instead, because systemd may restart it after mqshutdown.',
+      'In which folders is RocketMQ installed? Run each "sh bin/mqadmin" command in the folder of the new release, and each "sh bin/mqshutdown" command in the folder of the running release. If systemd manages a server, stop it with systemctl instead, because systemd may restart it after mqshutdown. The same holds for Docker and Kubernetes.',
     ],
     keepsWorkingFolder: false,
   };

@@ -9,7 +9,8 @@ import {
 import { confPlaceOf, type Platform, type PlatformContext, type PlatformTask } from './platform.ts';
 import type { DeployedServer } from '../site/server.ts';
 import type { ServerState } from '../../../lab/upgrade/instructions/operations.ts';
-import { adminImage, inContainerShutdownCommand } from './docker.ts';
+import { inContainerShutdownCommand } from './shutdown-in-container.ts';
+import { adminImage } from './unread-inputs.ts';
 import { containerRelease } from './release-edits.ts';
 import { programOf } from '../../../model/deployment/platforms/program.ts';
 import { mountSourceOf } from '../../../model/deployment/platforms/docker/container-conf.ts';
@@ -88,8 +89,13 @@ function publishConf({ file, hasFile, container }: DeployedServer): InstructionP
  * Returns the instruction to shut down the server in a terminating pod. If it were run before the pod terminates,
  * Kubernetes would restart the container.
  */
-export function shutdownPod(server: DeployedServer, pod: string, container: string | undefined): InstructionPart[] {
-  const inside = inContainerShutdownCommand(server);
+export function shutdownPod(
+  server: DeployedServer,
+  pod: string,
+  container: string | undefined,
+  state: ServerState,
+): InstructionPart[] {
+  const inside = inContainerShutdownCommand(server, state);
   if (inside === null) return [];
   return [
     textPart(
@@ -108,12 +114,13 @@ export function podsOneByOne(server: DeployedServer, pods: readonly string[], co
     textPart(`Wait until Kubernetes has recreated ${pod}. If it is not found yet, repeat the command:`),
     kubectl(server, 'wait', '--for=condition=Ready', readyTimeout, `pod/${pod}`),
   ];
-  const remove = (pod: string) => [
-    kubectl(server, 'delete', 'pod', pod, ...(inContainerShutdownCommand(server) === null ? [] : ['--wait=false'])),
-    ...shutdownPod(server, pod, container),
+  const remove = (pod: string, state: ServerState) => [
+    kubectl(server, 'delete', 'pod', pod, ...(server.role === 'namesrv' ? [] : ['--wait=false'])),
+    ...shutdownPod(server, pod, container, state),
   ];
   return {
-    stop: pods.flatMap((pod, i) => [...(i === 0 ? [] : ready(pods[i - 1]!)), ...remove(pod)]),
+    stop: (state: ServerState) =>
+      pods.flatMap((pod, i) => [...(i === 0 ? [] : ready(pods[i - 1]!)), ...remove(pod, state)]),
     start: ready(pods.at(-1)!),
     switchTo: (release: 'old' | 'new'): InstructionPart[] => [
       textPart(`Check that the recreated pod has the ${release} image:`),
@@ -173,13 +180,14 @@ export function kubernetesPlatform(server: DeployedServer, context: PlatformCont
   const workloadName = `${resource.toLowerCase()}/${owner}`;
   // A StatefulSet stops the pods with the highest numbers first, and starts them last.
   const [stopped, running] = server.role === 'broker' ? [Math.min(index, 1), index === 0 ? 1 : count] : [0, count];
-  const ending = shutdownPod(server, names.length === 0 ? workloadName : name, container);
+  const ending = (state: ServerState) =>
+    shutdownPod(server, names.length === 0 ? workloadName : name, container, state);
   const each = names.length > 1 && !context.joins ? podsOneByOne(server, standsFor, container) : null;
   const single = ({ isWholeGroup }: ServerState) => (isWholeGroup ? null : each);
   // Apply the ConfigMap first, because the recreated pod reads it at once.
-  const recreate = each && [
+  const recreate = (state: ServerState) => [
     ...(context.isConfiguredOneByOne && server.hasFile && server.file.facts.within != null ? [apply] : []),
-    ...each.stop,
+    ...each!.stop(state),
   ];
   const scalesDown = each === null || context.isStoppedTogether;
   const claims = scalesDown ? retainedClaims(server) : null;
@@ -194,8 +202,8 @@ export function kubernetesPlatform(server: DeployedServer, context: PlatformCont
     ...commonPodPlatform(server, context),
     stop: (state) =>
       context.joins
-        ? [kubectl(server, 'scale', workloadName, '--replicas=0'), ...ending]
-        : ((single(state) && recreate) ?? [...resized(server, running, stopped), apply, ...ending]),
+        ? [kubectl(server, 'scale', workloadName, '--replicas=0'), ...ending(state)]
+        : ((single(state) && recreate(state)) ?? [...resized(server, running, stopped), apply, ...ending(state)]),
     restartsAtOnce: (state) => single(state) !== null,
     start: (state) =>
       context.joins ? [apply] : (single(state)?.start ?? [...resized(server, stopped, running), apply]),

@@ -2,8 +2,6 @@ import assert from 'node:assert/strict';
 import path from 'node:path';
 import { test } from 'node:test';
 import { projectRoot } from '../../../base/paths/project-root.ts';
-import { readPlan } from '../../../lab/upgrade/plan-file.ts';
-import { generalRunbookNotes } from '../rehearsal/notes.ts';
 import { sampleServers } from '../testing/samples.fixture.ts';
 import { commandsAmong, editsAmong, runbookFor } from '../testing/cases.fixture.ts';
 
@@ -22,15 +20,20 @@ test('operator-managed pods are named after their resource, and their NameServer
 });
 
 test('each operator-managed broker is upgraded by changing the size, image and NAMESRV_ADDR of its StatefulSet', async () => {
-  const { partsOf } = await runbookFor({ paths: ['operator'], base: standIns });
+  const images = { 'apacherocketmq/rocketmq-broker:4.9.7-alpine-operator-0.4.0': 'example.com/broker:5.3.3' };
+  const { partsOf, runbook } = await runbookFor({ paths: ['operator'], base: standIns, images });
   assert.deepEqual(commandsAmong(partsOf('stop', 'orders-1-1')), [
     'kubectl -n mq scale statefulset/orders-1-replica-1 --replicas=0',
     'kubectl -n mq exec orders-1-replica-1-0 -c broker -- sh mqshutdown broker',
   ]);
+  assert.deepEqual(commandsAmong(partsOf('upgrade', 'orders-1-1')), [
+    'kubectl -n mq set image statefulset/orders-1-replica-1 broker=example.com/broker:5.3.3',
+  ]);
   assert.match(
-    commandsAmong(partsOf('upgrade', 'orders-1-1')).join('\n'),
-    /^kubectl -n mq set image statefulset\/orders-1-replica-1 broker=apacherocketmq\/rocketmq-broker:5\.3\.3-\S+\n.* set env .* 'NAMESRV_ADDR=name-service-0:9876;name-service-1:9876'$/,
+    JSON.stringify(partsOf('upgrade', 'orders-1-1')),
+    /"manual".* set env .*NAMESRV_ADDR=<host of name-service-0>:9876;<host of name-service-1>:9876/,
   );
+  assert.match(runbook.decisions.join('\n'), /^Which addresses do the pods/m);
 });
 
 test('the preparation keeps the operator and Kubernetes from restarting several pods at once', async () => {
@@ -40,10 +43,6 @@ test('the preparation keeps the operator and Kubernetes from restarting several 
     commandsAmong(preparation).includes(
       `kubectl -n mq patch statefulset name-service -p '{"spec":{"updateStrategy":{"type":"OnDelete","rollingUpdate":null}}}'`,
     ),
-  );
-  assert.match(
-    generalRunbookNotes(readPlan('fixed-roles'), { servers }).join('\n'),
-    /replace name-service-0:9876, .* with the addresses of their pods/,
   );
 });
 

@@ -10,7 +10,9 @@ import {
   shutdownPod,
   kubectlOnManifests,
 } from './kubernetes.ts';
-import { containerRelease, imageIn } from './release-edits.ts';
+import { containerRelease } from './release-edits.ts';
+import { imageIn } from './images.ts';
+import type { ServerState } from '../../../lab/upgrade/instructions/operations.ts';
 import { editPartsFor } from './file-edits.ts';
 import { inControllerMode } from '../../../model/deployment/deployment.ts';
 
@@ -40,7 +42,7 @@ export function operatorPlatform(server: DeployedServer, context: PlatformContex
   const commands =
     role === 'broker'
       ? {
-          stop: [scale(0), ...shutdownPod(server, pod, container)],
+          stop: (state: ServerState) => [scale(0), ...shutdownPod(server, pod, container, state)],
           start: [kubectlOnManifests(server, 'apply'), scale(1)],
           switchTo: (release: 'old' | 'new') => [...setImage(release), ...setNamesrvs(server, set, context)],
         }
@@ -51,7 +53,7 @@ export function operatorPlatform(server: DeployedServer, context: PlatformContex
   );
   return {
     ...commonPodPlatform(server, context),
-    stop: () => commands.stop,
+    stop: commands.stop,
     start: () => commands.start,
     switchTo: commands.switchTo,
     restartsAtOnce: () => role !== 'broker',

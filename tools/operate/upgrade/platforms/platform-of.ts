@@ -10,11 +10,29 @@ import { scriptPlatform } from './script.ts';
 import { systemdPlatform } from './systemd.ts';
 import { unknownPlatform } from './host.ts';
 import { withSharedConf } from './shared-conf.ts';
-import { withHostPlaceholders } from './unknown-host.ts';
+import { unreadInputsOf } from './unread-inputs.ts';
+import { unseenContainerPlatform } from './unseen-container.ts';
+import { withholdingGuesses } from './withhold-guesses.ts';
 
-export function platformOf(server: DeployedServer, context: PlatformContext): Platform {
-  const { servers } = context;
-  return withHostPlaceholders(withSharedConf(byStartFiles(server, context), server, servers), server, servers);
+/** Returns the platform of every server. All of them withhold the commands that depend on an unread input. */
+export function platformsOf(
+  servers: readonly DeployedServer[],
+  contextOf: (server: DeployedServer) => PlatformContext,
+): Map<DeployedServer, Platform> {
+  const own = servers.map((server) => {
+    const context = contextOf(server);
+    return { server, context, unread: unreadInputsOf(server, context) };
+  });
+  const withholdGuesses = withholdingGuesses(own.flatMap(({ unread }) => unread));
+  const contained = own.find(({ server, context }) => server.container !== null && !context.joins);
+  const neighbour = contained === undefined ? null : byStartFiles(contained.server, contained.context);
+  return new Map(
+    own.map(({ server, context, unread }) => {
+      const base = server.mayBeContainer ? unseenContainerPlatform(server, neighbour) : byStartFiles(server, context);
+      const platform = withSharedConf(base, server, servers);
+      return [server, { ...platform, withholdGuesses, unread }];
+    }),
+  );
 }
 
 function byStartFiles(server: DeployedServer, context: PlatformContext): Platform {

@@ -3,6 +3,7 @@ import type { FileEdit, Instruction, InstructionPart } from '../../../lab/upgrad
 import type { DeployedServer } from '../site/server.ts';
 import type { SiteMember } from '../../../lab/upgrade/site.ts';
 import type { Target } from '../../../lab/targets/target.ts';
+import type { UnreadInput } from './unread-inputs.ts';
 import { isOn } from '../../../base/input/settings-file.ts';
 
 /** The titles of the tasks outside the numbered steps, in the order in which they are done. */
@@ -29,6 +30,8 @@ export interface Platform extends PlatformOperations {
   tasks(isUpgraded: boolean): PlatformTask[];
   /** Questions that the files do not answer and the user must. */
   readonly questions: readonly string[];
+  /** The inputs of commands that were not read. Commands on other servers may need them too. */
+  readonly unread?: readonly UnreadInput[];
   /** Warnings about data that the switch to the new release would leave behind. */
   readonly dangers?: readonly string[];
   /** The edits that switch the server to the new release; null if some cannot be expressed as line edits. */
@@ -53,6 +56,10 @@ export interface PlatformContext {
   readonly to: Target;
   /** The server is new: it does not run until the plan starts it. */
   readonly joins: boolean;
+  /** The plan switches the servers of this role to the new release. */
+  readonly isUpgraded: boolean;
+  /** The placeholders, such as `store`, that the plan uses in commands. */
+  readonly commandValues: ReadonlySet<string>;
   /** The plan upgrades the servers of this role one at a time. */
   readonly isOneByOne: boolean;
   /** The plan changes the settings of this role's servers while restarting them one at a time. */

@@ -1,3 +1,4 @@
+import { gte, lt } from 'semver';
 import {
   distinct,
   type FileEdit,
@@ -9,26 +10,12 @@ import { hasAccessControl, type PlatformContext } from './platform.ts';
 import type { DeployedServer } from '../site/server.ts';
 import type { Target } from '../../../lab/targets/target.ts';
 import { maskSecrets } from '../../../base/secrets.ts';
+import { isApacheImage, isApacheImageOrMirror, releaseOfImage } from '../../../model/deployment/platforms/image.ts';
+import { imageIn, newImageOf } from './images.ts';
 import { editBetween, editPartsFor, escapeRegExp } from './file-edits.ts';
 
-/** Returns the image with the target release in its tag; null if the tag contains no release number. */
-function imageOf(image: string, { rocketmq }: Target): string | null {
-  const release = /(?<=:[^/]*)\d+\.\d+\.\d+/;
-  return rocketmq === null || !release.test(image) ? null : image.replace(release, rocketmq).replace(/@.*$/, '');
-}
-
-/**
- * Returns the image for a container that the runbook adds: the user's image for the new release or, if that is unknown,
- * `apache/rocketmq`.
- */
-export function runnableImage(image: string, to: Target): string {
-  return imageOf(image, to) ?? `apache/rocketmq:${to.rocketmq ?? 'latest'}`;
-}
-
-export const imageIn = ({ pods, docker }: Workload) => pods?.image ?? docker?.image ?? '';
-
 export interface ContainerRelease {
-  /** Null if the tag of the old image names no release. */
+  /** Null if the new image is unknown. */
   readonly image: string | null;
   /** Null if some changes cannot be expressed as line edits. */
   readonly edits: readonly FileEdit[] | null;
@@ -38,28 +25,28 @@ export interface ContainerRelease {
   readonly sharing: readonly DeployedServer[];
 }
 
-export function containerRelease(server: DeployedServer, { to, servers }: PlatformContext): ContainerRelease {
+export function containerRelease(server: DeployedServer, { from, to, servers }: PlatformContext): ContainerRelease {
   const { workload } = server.container!;
   const [old, place] = [imageIn(workload), workload.imageAt ?? workload];
-  const image = imageOf(old, to);
+  const image = newImageOf(server, to);
   const moves = movedPaths(server, to);
-  const edits = image === null ? null : lineEdits(server, [{ ...place, from: old, to: image }, ...moves]);
+  // The new paths are known only if both images have Apache's folders.
+  const arePathsKnown = image !== null && (moves.length === 0 || [old, image].every(isApacheImageOrMirror));
+  const edits = !arePathsKnown ? null : lineEdits(server, [{ ...place, from: old, to: image }, ...moves]);
   const wanted = `an image of ${to.rocketmq ?? 'the new release'}`;
   const byHand = (release: 'old' | 'new') => {
     const own = release === 'new' ? (image ?? wanted) : old || 'the old one';
     const paths = distinct(
-      moves.map(({ from, to: moved }) => {
-        if (image === null) return from;
-        return release === 'new' ? `${from} with ${moved}` : `${moved} with ${from}`;
+      moves.map(({ from: path, to: moved }) => {
+        if (!arePathsKnown) return path;
+        return release === 'new' ? `${path} with ${moved}` : `${moved} with ${path}`;
       }),
     ).join(', ');
-    // The new paths can be given only if the new image is known.
-    const ofPaths =
-      image !== null
-        ? ` In its command, mounts and variables, replace ${paths}.`
-        : release === 'new'
-          ? ` Its command, mounts or variables name ${paths}: if you adapt such a path to the new image, do so in all of them.`
-          : ` Restore ${paths} wherever you changed it.`;
+    const ofPaths = arePathsKnown
+      ? ` In its command, mounts and variables, replace ${paths}.`
+      : release === 'new'
+        ? ` Its command, mounts or variables name ${paths}: if you adapt such a path to the new image, do so in all of them.`
+        : ` Restore ${paths} wherever you changed it.`;
     const text = `In ${place.path}, set the image of ${workload.pods?.owner ?? workload.name} to ${own}.`;
     return [manualWork(`use ${release} release`, maskSecrets(paths === '' ? text : text + ofPaths))];
   };
@@ -70,11 +57,12 @@ export function containerRelease(server: DeployedServer, { to, servers }: Platfo
     image,
     edits,
     questions: [
-      ...(image === null
+      ...(image !== null && isApacheImage(image) && !isApacheImageOrMirror(old)
         ? [
-            `Which image replaces ${old || 'the one that you build'} in ${place.path}? The steps need ${wanted}, whose user can write to the stores. apache/rocketmq runs as user 3000.`,
+            `Can the user of ${image} write to the stores? It replaces ${old || 'the image that you build'}, and runs as user 3000 with the home folder /home/rocketmq. Check the owner of each store with ls -ldn in its container. If it is another user, change the owner while the server is stopped, or run the container as that user.`,
           ]
         : []),
+      ...(server.role === 'broker' ? heapQuestions(workload, image, from) : []),
       ...(hasAccessControl(server)
         ? [
             "Are plain_acl.yml, acl/ and tools.yml mounted into the containers? If not, the new image uses Apache's published sample accounts instead. The container that runs mqadmin needs your tools.yml, too.",
@@ -88,6 +76,20 @@ export function containerRelease(server: DeployedServer, { to, servers }: Platfo
   };
 }
 
+/** The first release after September 2024, when rocketmq-docker (commit efda76d) gave its images a fixed heap size. */
+const fixedHeapSince = '5.3.1';
+
+function heapQuestions({ environment }: Workload, image: string | null, from: Target): string[] {
+  const release = image !== null && isApacheImageOrMirror(image) ? releaseOfImage(image) : null;
+  const isCrossed = release !== null && gte(release, fixedHeapSince) && lt(from.rocketmq ?? release, fixedHeapSince);
+  const isSet = environment.some(({ key, value }) => /^(HEAP_OPTS|JAVA_OPT_EXT)$/.test(key) && value.includes('-Xmx'));
+  return isCrossed && !isSet
+    ? [
+        `Are 2 GiB of heap and 1 GiB of direct memory enough for a broker? Apache's images have these limits since September 2024; older ones took a quarter of the RAM, up to 8 GiB. To keep your sizes, set HEAP_OPTS in the brokers' containers together with the image, for example to -Xms8g -Xmx8g -XX:MaxDirectMemorySize=8g.`,
+      ]
+    : [];
+}
+
 interface Replacement extends FileLocation {
   readonly from: string;
   readonly to: string;
@@ -96,13 +98,16 @@ interface Replacement extends FileLocation {
 /** Returns the paths to change with the image, which has RocketMQ in a folder named after the release. */
 function movedPaths({ container, file }: DeployedServer, { rocketmq }: Target): Replacement[] {
   if (rocketmq === null) return [];
-  const { path: own, mounts, command: started, environment } = container!.workload;
+  const { path: own, mounts, command: started, environment, workingFolder } = container!.workload;
   const stores = file.facts.pairs.filter(({ key }) => /storePath/i.test(key)).map(({ value }) => value.trim());
   // Do not move the mount of a store: the configuration refers to its path.
   const moved = mounts.filter(({ target }) => !stores.some((store) => `${store}/`.startsWith(`${target}/`)));
   const texts = [
     ...environment.map(({ path: where = own, line, value }) => ({ path: where, line, text: value })),
     ...(started?.words ?? []).map((text) => ({ path: started!.path, line: started!.line, text })),
+    ...(workingFolder === undefined
+      ? []
+      : [{ path: workingFolder.path, line: workingFolder.line, text: workingFolder.folder }]),
     ...moved.map(({ path: where, line, target }) => ({ path: where, line, text: target })),
   ];
   const replacements = texts.flatMap(({ text, ...place }) =>
@@ -113,9 +118,11 @@ function movedPaths({ container, file }: DeployedServer, { rocketmq }: Target): 
   return distinct(replacements.filter(({ from, to }) => from !== to));
 }
 
+const anyVariable = String.raw`\$\{\w+(?::?[-?][^}]*)?\}|\$\w+`;
+
 /**
  * Converts replacements to line edits; the first replacement must be the image. Returns null if a text does not appear
- * literally in its file because a variable supplies it.
+ * in its file. A release that a variable supplies is replaced with a literal, so that only this service changes.
  */
 function lineEdits({ sources }: DeployedServer, replacements: readonly Replacement[]): FileEdit[] | null {
   const edited = new Map<string, string[]>();
@@ -125,11 +132,10 @@ function lineEdits({ sources }: DeployedServer, replacements: readonly Replaceme
     edited.set(file, lines);
     // Do not match the source of a mount, before the colon: it is a host path and does not change.
     const pattern = new RegExp(
-      `${escapeRegExp(from)}(?=$|[\\s'",;&|?\\]}]|:(?:r[ow]|[zZ])\\b${i === 0 ? '' : '|:(?![/$])'})`,
+      `${escapeRegExp(from).replaceAll(/\d+\\\.\d+\\\.\d+/g, (release) => `(?:${release}|${anyVariable})`)}(?=$|[\\s'",;&|?\\]}]|:(?:r[ow]|[zZ])\\b${i === 0 ? '' : '|:(?![/$])'})`,
       'g',
     );
     const at = valueLines(original, line - 1).find((n) => original[n]!.search(pattern) !== -1);
-    // An image given by variables is replaced with a literal, so that only this service changes.
     const variable = /(?<=\bimage:\s*["']?)[^\s"']*\$[^\s"']*/;
     if (at !== undefined) lines[at] = lines[at]!.replaceAll(pattern, () => to);
     else if (i === 0 && variable.test(lines[line - 1] ?? ''))

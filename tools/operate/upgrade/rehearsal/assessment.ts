@@ -18,7 +18,7 @@ export interface Assessment extends RunbookSections, ReleaseAdvice {
 /** Assesses the upgrade, and writes the final versions of the user's files to `new-conf`. */
 export function assessUpgrade(
   { files, tlsNotes }: Pick<Rehearsal, 'files' | 'tlsNotes'>,
-  { settings, leftOut, proxies }: Pick<ResolvedRequest, 'settings' | 'leftOut' | 'proxies'>,
+  { settings, leftOut, proxies, releaseQuestions }: Omit<ResolvedRequest, 'introduction'>,
   argv: readonly string[],
 ): Assessment {
   const { plan, from, to, access, evidenceFolder, shown } = settings;
@@ -37,7 +37,7 @@ export function assessUpgrade(
     ...doctors('after'),
   ];
   return {
-    ...runbookSectionsOf({ ...files, proxies }),
+    ...runbookSectionsOf({ ...files, proxies, releaseQuestions }),
     ...releaseAdviceFor(files, settings, argv),
     fixFirst: doctors('before'),
     notes,

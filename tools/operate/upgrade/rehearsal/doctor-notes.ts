@@ -11,6 +11,7 @@ import type { SiteMember } from '../../../lab/upgrade/site.ts';
 import type { Upgrade } from '../plan/fit.ts';
 import { type ConfLines, confLinesAfterPlan, type PlannedFiles } from '../plan/new-files.ts';
 import { isUpgraded } from '../plan/steps-on.ts';
+import { isReleaseAssumed } from '../site/running-release.ts';
 
 export interface DoctorNote {
   /**
@@ -39,7 +40,7 @@ function deploymentsOf({ members, from, to, script, serverOf, auxiliaryFiles }: 
   const after = given.map(({ file, member }) => {
     const pairs = confLinesAfterPlan(script, member, file);
     if (!member.joins && !isUpgraded(script, member)) return readBy(file, begins(member), pairs);
-    return readBy(file, to, pairs, member.joins ? null : from.rocketmq);
+    return readBy(file, to, pairs, member.joins || isReleaseAssumed(from) ? null : from.rocketmq);
   });
   // Use the original workloads, because the file of a single container does not have the replica count.
   const workloads = [...new Set(members.flatMap((member) => serverOf(member)?.container?.workload ?? []))];
@@ -107,7 +108,7 @@ export function doctorNotes(files: UserFiles): DoctorNote[] {
   ];
 }
 
-/** @param from the release that ran before, if any */
+/** @param from the release that ran before, if it is known */
 function readBy({ facts }: ConfFile, { rocketmq }: Target, pairs: ConfLines, from: string | null = null): ConfFile {
   const before = from === null ? {} : { from };
   return new ConfFile({ ...facts, ...before, pairs, versionGiven: true, version: rocketmq ?? facts.version });

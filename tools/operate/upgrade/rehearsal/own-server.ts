@@ -1,4 +1,5 @@
 import type { Target } from '../../../lab/targets/target.ts';
+import { isReleaseAssumed } from '../site/running-release.ts';
 import { rehearsalCommand } from './command-line.ts';
 
 /** A notice that the rehearsal runs Switchlab's own server, with the command that rehearses Apache RocketMQ instead. */
@@ -14,7 +15,7 @@ export function ownServerNoticeOf(from: Target, to: Target, argv: readonly strin
   const what = from === to || own.length === 2 ? '' : ` as ${own[0]!.name}`;
   const real = (option: '--from' | '--to', target: Target) => [
     option,
-    target.isReference ? `apache:${target.rocketmq}` : target.name,
+    isReleaseAssumed(target) ? 'YOUR_RELEASE' : target.isReference ? `apache:${target.rocketmq}` : target.name,
   ];
   return {
     said: `This rehearsal runs Switchlab's own server${what}, not Apache RocketMQ. To rehearse with Apache RocketMQ, run:`,

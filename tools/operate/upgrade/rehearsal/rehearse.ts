@@ -17,6 +17,7 @@ import { planScopeText } from '../plan/fit.ts';
 import { startWatcher } from '../../../lab/machine/watcher.ts';
 import { userFolder } from '../../../base/paths/user-folder.ts';
 import { rehearsalVerdictOf } from './verdict.ts';
+import { dryRunScope, rehearsalScopeOf } from './scope.ts';
 import { within } from '../../../base/waiting/within.ts';
 import { writeRunbooks } from '../runbook/write-runbooks.ts';
 import { writeSteps } from '../runbook/steps-file.ts';
@@ -54,12 +55,13 @@ export async function rehearse(
   const resolved = await resolveRequest(request, held, () => {
     reached.kept = path.relative(userFolder(), evidenceFolder);
   });
-  const { settings, introduction } = resolved;
+  const { settings, introduction, proxies, releaseQuestions } = resolved;
   const { plan, from, to, folder, shown } = settings;
   await reapOrphans();
   createScratch(folder);
   await using _watcher = startWatcher([folder]);
   say(`Plan ${plan.name}, from ${from.name} to ${to.name}: ${plan.title}\n${introduction.join('\n')}\n`);
+  if (options.dryRun) say(dryRunScope);
   // The command line of a process is known only once its release is downloaded.
   if (!options.dryRun) await untilInterrupted(prepareTargets([from, to]));
   const total = (): number => rehearsal.script().length;
@@ -97,9 +99,9 @@ export async function rehearse(
     // Use the script that actually ran: the controllers may have elected different masters than the dry run assumed.
     const files = { ...rehearsal.files, script: result?.script ?? rehearsal.script() };
     const final =
-      result === null ? assessment : { ...assessment, ...runbookSectionsOf({ ...files, proxies: resolved.proxies }) };
+      result === null ? assessment : { ...assessment, ...runbookSectionsOf({ ...files, proxies, releaseQuestions }) };
     writeSteps(evidenceFolder, settings, files.script, result, final);
-    const rehearsed = result && { steps: result.run.steps, lines };
+    const rehearsed = result && { steps: result.run.steps, lines, scope: rehearsalScopeOf(settings, result) };
     const masters = result?.masters ?? rehearsal.expectedMasters;
     const runbook = runbookOf({ plan, files, masters, assessment: final, rehearsed });
     say(`\n${writeRunbooks(runbook, evidenceFolder, shown)}`);
@@ -115,19 +117,21 @@ export async function rehearse(
     sayNotes();
     writeRunbook(null, []);
     const steps = script.map((step) => stepFields(step, { hand: step.hand.map(instructionText) }));
-    return { exitCode: 0, json: jsonOf({ plan: plan.name, ...names, advice, notes, steps }) };
+    return { exitCode: 0, json: jsonOf({ plan: plan.name, ...names, scope: [dryRunScope], advice, notes, steps }) };
   }
   sayNotes();
   const result = await untilInterrupted(rehearsal.run());
   const { lines, exitCode } = rehearsalVerdictOf(result);
   const [answer, ...figures] = lines;
+  const scope = rehearsalScopeOf(settings, result);
   const paragraphs = [
+    scope,
     [answer, ...dangers.map(displayText), ...planScopeText(plan, from, to), ...figures],
     decisions.length === 0 ? [] : ['Open decisions:', ...decisions.map((text) => `- ${displayText(text)}`)],
     onRelease,
   ];
   for (const paragraph of paragraphs) if (paragraph.length > 0) say(`\n${paragraph.join('\n')}`);
-  const json = jsonOf({ plan: plan.name, ...names, exitCode, advice, notes, lines, ...resultFields(result) });
+  const json = jsonOf({ plan: plan.name, ...names, exitCode, scope, advice, notes, lines, ...resultFields(result) });
   writeFileSync(path.join(evidenceFolder, 'verdict.json'), `${json}\n`);
   writeRunbook(result, lines);
   say(`server logs: ${shown(path.join(evidenceFolder, 'server-logs'))}${path.sep}`);

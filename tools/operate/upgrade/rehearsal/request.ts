@@ -9,7 +9,7 @@ import type { DeployedServer } from '../site/server.ts';
 import { SetupError } from '../../../base/errors.ts';
 import { withoutLaunching, type Target } from '../../../lab/targets/target.ts';
 import { assertCommitLogPathKept } from '../plan/commit-log-path.ts';
-import { assertRunnableOnOwnServer, runningRelease } from '../site/image-release.ts';
+import { asAssumedRelease, assertRunnableOnOwnServer, runningRelease } from '../site/running-release.ts';
 import { assertSettingsSupported } from '../plan/unsupported-settings.ts';
 import { choosePlan } from '../plan/choose-plan.ts';
 import { resolveUserPath, samplePath, userFolder } from '../../../base/paths/user-folder.ts';
@@ -17,15 +17,17 @@ import { isToolsFile } from '../site/access/tools-file.ts';
 import { isWithin } from '../../../base/paths/real-path.ts';
 import { leftOutNotes } from './notes.ts';
 import { namesrvOption } from '../site/namesrvs.ts';
-import { readAsOneCluster } from '../site/one-cluster.ts';
+import { readAsOneCluster, withLiveAlternative } from '../site/one-cluster.ts';
 import { switchlabCommand } from '../../../base/text/own-command.ts';
 import { parseOneTarget, pathsOfTargets } from '../../../lab/targets/targets.ts';
-import { readDeployment } from '../../../model/deployment/read/read-deployment.ts';
+import { NothingReadable, readDeployment } from '../../../model/deployment/read/read-deployment.ts';
 import { refuseDamaged } from '../../../model/deployment/read/damaged-files.ts';
 import { removeOwned } from '../../../lab/machine/ownership.ts';
 import { serversOf } from '../site/servers.ts';
 import { resolveTargets } from '../../../lab/targets/resolve-targets.ts';
 import { siteAccessOf } from '../site/access/site-access.ts';
+import { withNewImages } from '../platforms/images.ts';
+import { releaseQuestionsOf } from './release-questions.ts';
 import { writeControllers } from '../plan/new-controllers.ts';
 
 export interface RehearseArguments {
@@ -41,6 +43,7 @@ export interface RehearseArguments {
   readonly replaces?: string[];
   readonly store?: string[];
   readonly host?: string[];
+  readonly image?: string[];
   readonly set?: string[];
   readonly profile: string;
   readonly seed: number;
@@ -72,6 +75,7 @@ export interface ResolvedRequest {
   readonly leftOut: readonly string[];
   /** Proxy configurations. Proxies are not rehearsed, but one may run inside a broker. */
   readonly proxies: readonly ConfFile[];
+  readonly releaseQuestions: readonly string[];
 }
 
 /**
@@ -91,7 +95,7 @@ export async function resolveRequest(
   const byRole = { namesrv: namesrvs.files, controller: options.controller, broker: options.broker };
   const sample = switchlabCommand('rehearse', `${samplePath('production-4.9')} --goal nameservers`);
   const readWith = (more: readonly string[], versions: readonly string[] = []) =>
-    readDeployment({
+    readFiles({
       base,
       paths: [...paths, ...more],
       byRole,
@@ -123,11 +127,15 @@ export async function resolveRequest(
     options.from === undefined
       ? runningRelease(readWith(added).deployment.brokers)
       : { target: await targetOf(options.from), origin: null };
-  const from = forThisRun(running.target);
+  const isAssumed = options.from === undefined && running.origin === null;
+  const from = isAssumed ? asAssumedRelease(forThisRun(running.target)) : forThisRun(running.target);
   const read = readWith(added, from.rocketmq === null ? [] : [`broker=${from.rocketmq}`]);
   const { deployment } = read;
   refuseDamaged(deployment.files.map(({ facts }) => facts));
-  const servers = readAsOneCluster(read, () => serversOf(deployment, joining, namesrvs.addresses));
+  const servers = withNewImages(
+    readAsOneCluster(read, () => serversOf(deployment, joining, namesrvs.addresses, base, read.leftOut)),
+    new Map((options.image ?? []).map((text) => assigned('--image', text))),
+  );
   const upgrade = { servers, from, to };
   const { plan, why } = choosePlan(options, upgrade);
   const ownServer = ownServerNoticeOf(from, to, argv);
@@ -166,8 +174,22 @@ export async function resolveRequest(
   };
   const introduction = [...(running.origin === null ? [] : [running.origin]), plan.about, ...why];
   const proxies = deployment.files.filter(({ role }) => role === 'proxy');
-  return { settings, introduction, leftOut: leftOutNotes(read), proxies };
+  return {
+    settings,
+    introduction,
+    leftOut: leftOutNotes(read),
+    proxies,
+    releaseQuestions: releaseQuestionsOf(plan, upgrade),
+  };
 }
+
+const readFiles: typeof readDeployment = (request) => {
+  try {
+    return readDeployment(request);
+  } catch (thrown) {
+    throw thrown instanceof NothingReadable ? withLiveAlternative(thrown) : thrown;
+  }
+};
 
 function namedInputs(
   paths: readonly string[],

@@ -13,6 +13,7 @@ import { portCheckInstructions } from './open-ports.ts';
 import { guaranteeChangeMessages } from '../guarantees/decisions.ts';
 import { type PlannedChange, plannedChanges } from '../guarantees/planned-changes.ts';
 import { verificationOf } from './verification.ts';
+import { withholdGuessesOf } from '../platforms/withhold-guesses.ts';
 import { operationsOf } from '../../../lab/upgrade/site.ts';
 
 /** The parts of a runbook other than the numbered steps. */
@@ -31,10 +32,19 @@ export interface RunbookSections {
   readonly backWarnings: readonly RollbackWarning[];
 }
 
-export function runbookSectionsOf(
-  files: PlannedFiles & Pick<Upgrade, 'from' | 'to'> & { readonly proxies?: readonly ConfFile[] },
-): RunbookSections {
-  const { members, script } = files;
+interface SectionsInput extends PlannedFiles, Pick<Upgrade, 'from' | 'to'> {
+  readonly proxies?: readonly ConfFile[];
+  /** Open decisions about the releases before and after the upgrade. */
+  readonly releaseQuestions?: readonly string[];
+}
+
+export function runbookSectionsOf(files: SectionsInput): RunbookSections {
+  const { members, script, releaseQuestions = [] } = files;
+  const withhold = withholdGuessesOf(files);
+  const printable = ({ host, parts }: Instruction) => ({ host, parts: withhold(parts) });
+  const sections = (all: readonly TaskSection[]) =>
+    all.flatMap(({ title, hand }) => (hand.length === 0 ? [] : [{ title, hand: hand.map(printable) }]));
+  const unread = members.flatMap((member) => platformIn(member)?.unread ?? []);
   const touched = members.flatMap((member) => {
     const platform = stepsOn(script, member).length === 0 ? null : platformIn(member);
     return platform === null ? [] : [{ platform, isSwitched: isUpgraded(script, member) }];
@@ -71,16 +81,21 @@ export function runbookSectionsOf(
       ...announced.dangers,
     ],
     decisions: [
+      ...releaseQuestions,
       ...announced.decisions,
+      ...new Set(unread.map(({ question }) => question)),
       ...new Set(touched.flatMap(({ platform }) => platform.questions)),
       ...storeQuestions(files),
     ],
     changes,
-    preparation: preparation.filter(({ hand }) => hand.length > 0),
-    verification: verificationOf(files),
-    beforeRollback: handOf('before rollback'),
-    cleanup: handOf('cleanup'),
-    backWarnings: rollbackWarningsOf(files),
+    preparation: sections(preparation),
+    verification: sections(verificationOf(files)),
+    beforeRollback: handOf('before rollback').map(printable),
+    cleanup: handOf('cleanup').map(printable),
+    backWarnings: rollbackWarningsOf(files).map(({ instruction, steps }) => ({
+      instruction: printable(instruction),
+      steps,
+    })),
   };
 }
 

@@ -34,6 +34,7 @@ const runbook = (...steps: readonly RunbookStep[]): Runbook => ({
   changes: [],
   fixFirst: [],
   notes: [],
+  scope: [],
   result: [],
   outages: [],
   verification: [],

@@ -108,7 +108,7 @@ export function backupInstructions(files: PlannedFiles): Instruction[] {
     const config = path.posix.join(store, 'config');
     const text = `As a precaution, back up the topics and consumer offsets of ${group}:`;
     const parts =
-      server.container === null && store.startsWith('/')
+      operationsOf(member).hostPath === undefined && store.startsWith('/')
         ? [textPart(text), command(host, ['cp', '-aT', config, `${config}.before-upgrade`])]
         : [manualWork('copy', `${text} ${placeOf(config, server)}`)];
     return [{ host, parts }];

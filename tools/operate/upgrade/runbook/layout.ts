@@ -1,11 +1,12 @@
 // The order and wording of a runbook, shared by its HTML and Markdown formats.
 
-import { type OperatorCheck, conditionWaitMs } from './checks.ts';
+import { conditionWaitMs } from './checks.ts';
 import { distinct, type Instruction, type InstructionPart } from '../../../lab/upgrade/instructions/instruction.ts';
-import type { Runbook, RunbookStep } from './runbook.ts';
+import type { PrintedCheck, Runbook, RunbookStep } from './runbook.ts';
 import { commandLine, diffLines, editCaption, folderHint, isNewFile } from './instruction-text.ts';
 import { counted } from '../../../base/text/units.ts';
 import { displayText } from './display-text.ts';
+import { dryRunScope } from '../rehearsal/scope.ts';
 import { outageText } from './outages.ts';
 import { type TaskSection, taskTitles } from '../platforms/platform.ts';
 
@@ -68,11 +69,12 @@ export function runbookLayoutOf(runbook: Runbook): RunbookBlock[] {
   ];
 }
 
-function verdict({ dangers, advice, result, ownServer, from, to, about }: Runbook): RunbookBlock[] {
+function verdict({ scope, dangers, advice, result, ownServer, from, to, about }: Runbook): RunbookBlock[] {
   const [answer, ...figures] = result;
   const releases =
     from === to ? `This runbook keeps the release, ${from}.` : `This runbook upgrades from ${from} to ${to}.`;
   return [
+    ...(answer === undefined ? [dryRunScope] : scope).map((text) => paragraph(text)),
     ...dangers.map((text) => paragraph(text, { tone: 'warning' })),
     paragraph(`${releases} ${about}`),
     ...(advice === null ? [] : [paragraph(advice, { tone: 'verdict' })]),
@@ -82,9 +84,7 @@ function verdict({ dangers, advice, result, ownServer, from, to, about }: Runboo
           paragraph(ownServer.said),
           { kind: 'code', language: 'sh', lines: [displayText(ownServer.command)] } as const,
         ]),
-    ...(answer === undefined
-      ? [paragraph('This is a dry run: no step was rehearsed.')]
-      : [paragraph(answer, { tone: 'verdict' }), ...list(figures)]),
+    ...(answer === undefined ? [] : [paragraph(answer, { tone: 'verdict' }), ...list(figures)]),
     paragraph(
       'The steps below show the paths of the files that you rehearsed with. If you rehearsed with copies, edit the files that your servers really use.',
       { tone: 'aside' },
@@ -177,7 +177,7 @@ function maintenanceWindow({ outages, hasOneGroup, steps }: Runbook): RunbookBlo
   return [...summary, ...blocks];
 }
 
-function precondition(waitsFor: readonly string[], checks: readonly OperatorCheck[]): RunbookBlock[] {
+function precondition(waitsFor: readonly string[], checks: readonly PrintedCheck[]): RunbookBlock[] {
   const texts = [...waitsFor, ...checks.map(({ expected }) => expected)];
   const commands = distinct(checks.flatMap((check) => check.commands));
   return [
@@ -188,7 +188,7 @@ function precondition(waitsFor: readonly string[], checks: readonly OperatorChec
   ];
 }
 
-function expectation(checks: readonly OperatorCheck[], canRollBack: boolean): RunbookBlock[] {
+function expectation(checks: readonly PrintedCheck[], canRollBack: boolean): RunbookBlock[] {
   if (checks.length === 0) return [];
   const byCommands = Map.groupBy(checks, ({ commands }) => JSON.stringify(commands));
   const remedies = [...new Set(checks.map(({ remedy }) => remedy))];

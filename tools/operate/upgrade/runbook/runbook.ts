@@ -1,7 +1,7 @@
 import type { PlanAction, PlanVerb } from '../../../lab/upgrade/action.ts';
 import type { Assessment } from '../rehearsal/assessment.ts';
-import { type OperatorCheck, type StepCheckBuilder, stepCheckBuilderFor } from './checks.ts';
-import type { Instruction } from '../../../lab/upgrade/instructions/instruction.ts';
+import { type OperatorCheck, stepCheckBuilderFor } from './checks.ts';
+import type { Instruction, InstructionPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import type { Masters, ScriptStep } from '../../../lab/upgrade/script.ts';
 import { type Outage, outagesOf, type RollbackDowntime, rollbackDowntimeOf } from './outages.ts';
 import type { PlanResult } from '../../../lab/upgrade/plan-runner.ts';
@@ -9,8 +9,10 @@ import type { PlannedFiles } from '../plan/new-files.ts';
 import type { Target } from '../../../lab/targets/target.ts';
 import type { Upgrade } from '../plan/fit.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
-import { conditionMeanings } from '../../../lab/upgrade/conditions/condition.ts';
+import { type Condition, conditionMeanings } from '../../../lab/upgrade/conditions/condition.ts';
 import { roleModeOf, type SiteMember } from '../../../lab/upgrade/site.ts';
+import { withholdGuessesOf } from '../platforms/withhold-guesses.ts';
+import { isReleaseAssumed } from '../site/running-release.ts';
 import { displayText } from './display-text.ts';
 import { secondsText } from '../../../base/text/units.ts';
 
@@ -24,6 +26,8 @@ export interface Runbook extends Assessment {
   /** The release names shown to the operator. */
   readonly from: string;
   readonly to: string;
+  /** What was rehearsed on which server, and what was not; empty after a dry run. */
+  readonly scope: readonly string[];
   /** The lines of the rehearsal's verdict, overall result first; empty after a dry run. */
   readonly result: readonly string[];
   readonly outages: readonly Outage[];
@@ -31,19 +35,22 @@ export interface Runbook extends Assessment {
   readonly steps: readonly RunbookStep[];
 }
 
+/** A check whose commands may be work by hand, because they depend on an open decision. */
+export type PrintedCheck = Omit<OperatorCheck, 'commands'> & { readonly commands: readonly InstructionPart[] };
+
 export interface RunbookStep {
   readonly number: number;
   /** The title of the step's stage. */
   readonly stage: string;
   readonly title: string;
-  readonly before: readonly OperatorCheck[];
+  readonly before: readonly PrintedCheck[];
   readonly hand: readonly Instruction[];
-  readonly after: readonly OperatorCheck[];
+  readonly after: readonly PrintedCheck[];
   readonly rollbackTitle: string;
-  readonly rollbackBefore: readonly OperatorCheck[];
+  readonly rollbackBefore: readonly PrintedCheck[];
   readonly rollbackDowntime: RollbackDowntime;
   readonly rollback: readonly Instruction[];
-  readonly rollbackAfter: readonly OperatorCheck[];
+  readonly rollbackAfter: readonly PrintedCheck[];
   /** Only in a per-host runbook: what other hosts must have done before the step, and before its rollback. */
   readonly waitsFor?: readonly string[];
   readonly rollbackWaitsFor?: readonly string[];
@@ -53,25 +60,34 @@ export interface RunbookStep {
   readonly rehearsed: string | null;
 }
 
+type PrintedChecks = (step: ScriptStep, conditions: readonly Condition[]) => PrintedCheck[];
+
 export interface RunbookInput {
   readonly plan: UpgradePlan;
   readonly files: PlannedFiles & Pick<Upgrade, 'from' | 'to'>;
   readonly masters: Masters;
   readonly assessment: Assessment;
   /** Null after a dry run. */
-  readonly rehearsed: { readonly steps: PlanResult['steps']; readonly lines: readonly string[] } | null;
+  readonly rehearsed: {
+    readonly steps: PlanResult['steps'];
+    readonly lines: readonly string[];
+    readonly scope?: readonly string[];
+  } | null;
 }
 
 export function runbookOf({ plan, files, masters, assessment, rehearsed }: RunbookInput): Runbook {
   const { title, about } = plan;
-  const checks = stepCheckBuilderFor(files);
+  const [build, withhold] = [stepCheckBuilderFor(files), withholdGuessesOf(files)];
+  const checks: PrintedChecks = (step, conditions) =>
+    build(step, conditions).map((check) => ({ ...check, commands: withhold(check.commands) }));
   const results = new Map(rehearsed?.steps.map((result) => [result.step.number, result]));
   return {
     ...assessment,
     title,
     about,
-    from: releaseOf(files.from),
+    from: `${releaseOf(files.from)}${isReleaseAssumed(files.from) ? ' (assumed)' : ''}`,
     to: releaseOf(files.to),
+    scope: rehearsed?.scope ?? [],
     result: rehearsed?.lines ?? [],
     outages: outagesOf(files, masters),
     hasOneGroup: new Set(files.members.flatMap(({ group }) => group ?? [])).size === 1,
@@ -110,11 +126,7 @@ const outcomes = { held: 'done in', failed: 'failed after', refused: 'not done, 
 
 const isElected = ({ role, settings = {} }: SiteMember) => role === 'broker' && roleModeOf(settings) !== 'fixed';
 
-function stepOf(
-  step: ScriptStep,
-  checks: StepCheckBuilder,
-  result: PlanResult['steps'][number] | undefined,
-): RunbookStep {
+function stepOf(step: ScriptStep, checks: PrintedChecks, result: PlanResult['steps'][number] | undefined): RunbookStep {
   const { number, action, members, hand, rollback, noReturn, harm } = step;
   const names = members.map(({ labels, name }) => labels.name ?? name).join(', ');
   const titleOf = ({ verb }: PlanAction) =>

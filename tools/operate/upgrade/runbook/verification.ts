@@ -20,7 +20,7 @@ export function verificationOf(files: PlannedFiles): TaskSection[] {
   return [
     { title: 'Check the running cluster', hand: [{ host: null, parts: doctor }] },
     { title: 'Optional: try a failover', hand: trialFailover(files) },
-  ].filter(({ hand }) => hand.length > 0);
+  ];
 }
 
 /**

@@ -1,9 +1,20 @@
 import path from 'node:path';
 import type { DeploymentReading } from '../../../model/deployment/read/read-deployment.ts';
 import { SetupError } from '../../../base/errors.ts';
+import { switchlabCommand } from '../../../base/text/own-command.ts';
+import { unsavedFolder } from '../../doctor/releases/better-release.ts';
 import type { DeployedServer } from './server.ts';
 
 const namedMost = 3;
+
+/** Adds the way that needs no guessing to an error about files that do not describe their servers. */
+export function withLiveAlternative(refusal: SetupError): SetupError {
+  const save = switchlabCommand('doctor', `--live HOST:9876 --save ${unsavedFolder}`);
+  return new SetupError(
+    `${refusal.message}\nOr let the running servers report their settings, and rehearse with the folder that this writes. The runbook then does not know how they are started:\n  ${save}`,
+    { cause: refusal },
+  );
+}
 
 /** Calls `read`. If it fails and the files belong to several clusters, reports that as the cause instead. */
 export function readAsOneCluster(
@@ -13,7 +24,8 @@ export function readAsOneCluster(
   try {
     return read();
   } catch (thrown) {
-    if (!(thrown instanceof SetupError) || clusters.length < 2) throw thrown;
+    if (!(thrown instanceof SetupError)) throw thrown;
+    if (clusters.length < 2) throw withLiveAlternative(thrown);
     const lists = clusters.map(({ files }) => `  ${namesOf(files.map((file) => file.path))}`);
     throw new SetupError(
       `These files belong to ${clusters.length} clusters. Specify the files or the folder of just one.\n${lists.join('\n')}`,

@@ -11,6 +11,10 @@ export interface DeployedServer extends ServerIdentity {
   /** The files that start the servers of the cluster. */
   readonly sources: SourceTexts;
   readonly container: ServerContainer | null;
+  /** The image that replaces that of its container, if the user named one. */
+  readonly newImage?: string;
+  /** True if no file shows how the server is started, although the files suggest that it runs in a container. */
+  readonly mayBeContainer?: boolean;
   /** A unique name: that of the container or the file, prefixed with folders if needed to be unique. */
   readonly name: string;
   readonly role: Role;

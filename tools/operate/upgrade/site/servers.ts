@@ -12,6 +12,8 @@ import { namesrvsOf } from './namesrvs.ts';
 import type { DeployedServer } from './server.ts';
 import { controllersWithoutFile } from './controllers-without-file.ts';
 import { readSourceTexts } from '../platforms/source-texts.ts';
+import type { LeftOut } from '../../../model/deployment/platforms/workload.ts';
+import { assertContainersRead, withUnseenContainers } from './unread-containers.ts';
 import { userFolder } from '../../../base/paths/user-folder.ts';
 
 type Own = Pick<DeployedServer, 'role' | 'group' | 'address' | 'controllerAddress'>;
@@ -21,13 +23,16 @@ type Own = Pick<DeployedServer, 'role' | 'group' | 'address' | 'controllerAddres
  * the files do not identify the servers unambiguously.
  * @param namesrvAddrs NameServer addresses, for brokers that get them on their command line
  * @param base the folder against which relative paths are resolved
+ * @param leftOut the input that could not be read
  */
 export function serversOf(
   given: Deployment,
   joining = noAddedServers,
   namesrvAddrs: readonly string[] = [],
   base = userFolder(),
+  leftOut: readonly LeftOut[] = [],
 ): DeployedServer[] {
+  assertContainersRead(given);
   if (given.brokers.length === 0) throw new SetupError('No broker was given: a rehearsal upgrades at least one group.');
   const together = given.files.find(({ reader }) => reader === 'container');
   if (together !== undefined)
@@ -84,7 +89,7 @@ export function serversOf(
     }),
   ];
   assertApart(servers);
-  return servers;
+  return withUnseenContainers(servers, given, leftOut);
 }
 
 function pairedWith(files: readonly ConfFile[], pods: readonly ServerContainer[]): [ConfFile, ServerContainer][] {

@@ -24,7 +24,7 @@ import { userPathTranslator } from '../platforms/user-paths.ts';
 import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import type { Platform } from '../platforms/platform.ts';
 import { restartPatternOf } from '../plan/restarts.ts';
-import { platformOf } from '../platforms/platform-of.ts';
+import { platformsOf } from '../platforms/platform-of.ts';
 import { replicaCounts } from '../../../lab/upgrade/instructions/placeholders.ts';
 import { withoutStartFile } from '../../../lab/upgrade/instructions/operations.ts';
 
@@ -85,6 +85,14 @@ export async function prepareUserSite(options: UserSiteOptions): Promise<UserSit
   const controllers = servers.flatMap(({ controllerAddress }) => controllerAddress ?? []).map(at);
   const namesrvs = servers.filter(({ role }) => role === 'namesrv').map(({ address }) => at(address));
   const groups = Map.groupBy(servers, ({ group }) => group);
+  const joins = (server: DeployedServer) => server.joins || (server.role === 'controller' && planAddsControllers(plan));
+  const platforms = platformsOf(servers, (server) => ({
+    from,
+    to,
+    joins: joins(server),
+    servers,
+    ...restartPatternOf(plan, server.role),
+  }));
   const memberOf = (server: DeployedServer): SiteMember => {
     const home = path.join(folder, server.name);
     const begins = plan.start[server.role] === 'from' && !server.joins ? from : to;
@@ -129,21 +137,14 @@ export async function prepareUserSite(options: UserSiteOptions): Promise<UserSit
     resources.use(prepared);
     const { host } = parseAddress(server.address);
     const { address, name } = server;
-    const joins = server.joins || (server.role === 'controller' && planAddsControllers(plan));
-    const platform = platformOf(server, {
-      from,
-      to,
-      joins,
-      servers,
-      ...restartPatternOf(plan, server.role),
-    });
+    const platform = platforms.get(server)!;
     const { file: conf, within, pathOnHost } = platform.conf(false);
     return {
       name,
       role: server.role,
       group: server.group,
       replaces: server.replaces,
-      joins,
+      joins: joins(server),
       address: at(address),
       controllerAddress,
       storeFolder,

@@ -9,6 +9,7 @@ import { referenceTarget } from '../../../lab/targets/reference.ts';
 import { runbookOf } from '../runbook/runbook.ts';
 import { sampleServers } from './samples.fixture.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
+import { withNewImages } from '../platforms/images.ts';
 import { writeFiles } from './containers.fixture.ts';
 
 /** Regression cases: deployments whose runbook could lose a store, an account or an option. */
@@ -20,6 +21,8 @@ export interface RunbookCase {
   readonly plan?: string;
   readonly from?: string;
   readonly to?: string;
+  /** The values of `--image`. */
+  readonly images?: Readonly<Record<string, string>>;
 }
 
 /** Builds the runbook of a dry run, with accessors for the parts of its steps and its preparation. */
@@ -29,13 +32,15 @@ export async function runbookFor({
   plan: name = 'fixed-roles',
   from = '4.9.7',
   to = '5.3.3',
+  images = {},
 }: RunbookCase) {
   const release = (rocketmq: string) => ({
     ...referenceTarget(rocketmq.startsWith('4.') ? 'old' : 'new'),
     name: rocketmq,
     rocketmq,
   });
-  const files = await planForServers(sampleServers(paths, { base }), name, release(to), release(from));
+  const servers = withNewImages(sampleServers(paths, { base }), new Map(Object.entries(images)));
+  const files = await planForServers(servers, name, release(to), release(from));
   const assessment = { ...runbookSectionsOf(files), advice: null, ownServer: null, fixFirst: [], notes: [] };
   const input = { plan: readPlan(name), files, masters: files.masters, assessment, rehearsed: null };
   const stepOf = (verb: PlanVerb, server: string) =>

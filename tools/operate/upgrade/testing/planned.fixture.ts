@@ -8,7 +8,7 @@ import { type Masters, scriptOf } from '../../../lab/upgrade/script.ts';
 import { isConfiguredMaster } from '../../../lab/upgrade/site.ts';
 import { writeFiles } from './containers.fixture.ts';
 import type { Upgrade } from '../plan/fit.ts';
-import { runningRelease } from '../site/image-release.ts';
+import { runningRelease } from '../site/running-release.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
 import { sampleServers } from './samples.fixture.ts';
 import type { DeployedServer } from '../site/server.ts';

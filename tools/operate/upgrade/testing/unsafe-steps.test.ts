@@ -109,11 +109,11 @@ test("a unit's short stop timeout is raised in the preparation", async () => {
   assert.deepEqual(limits.map(stopSecondsOf), [90, 45, 90, null, null]);
 });
 
-test("bindAddress identifies a broker's host; without it, commands contain a placeholder", async () => {
+test("bindAddress identifies a broker's host; without it, commands become work by hand", async () => {
   const hosts = (text: string) => [...new Set(text.match(/(?<=brokerStatus -b ).*(?=:)/g))].toSorted();
   assert.deepEqual(hosts(renderMarkdown((await runbookFor({ paths: ['units-one-host'] })).runbook)), ['10.0.0.5']);
   const { runbook } = await runbookForFiles(changed('units-one-host', /^bindAddress.*/gm, ''));
-  assert.deepEqual(hosts(renderMarkdown(runbook)), ["'<host of master>", "'<host of slave>"]);
+  assert.deepEqual(hosts(renderMarkdown(runbook)), ["'\\<host of master>", "'\\<host of slave>"]);
   assert.match(runbook.decisions.join('\n'), /^Which host runs master\?.* --host master\.conf=HOST/m);
 });
 

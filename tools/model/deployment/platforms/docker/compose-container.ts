@@ -38,11 +38,18 @@ export function containerOf(service: ComposeService, project: ComposeProject, ar
     subnets: subnetsOf(fields),
     replicas: Number(fields.text('deploy', 'replicas') ?? fields.text('scale') ?? 1) || 1,
     user: fields.text('user'),
+    hasInit: fields.text('init') === 'true',
+    workingFolder: workingFolderOf(fields),
     memory: memoryOf(fields),
   };
 }
 
 const placeOf = (layer: ComposeLayer | undefined) => layer && { path: layer.path, line: layer.tree.line };
+
+function workingFolderOf(fields: Fields): Container['workingFolder'] {
+  const place = placeOf(fields.last('working_dir'));
+  return place && { ...place, folder: fields.text('working_dir') ?? '' };
+}
 
 const units: Readonly<Record<string, number>> = { '': 1, k: 2 ** 10, m: 2 ** 20, g: 2 ** 30 };
 

@@ -99,6 +99,7 @@ function findIn(
     mounts: mounts.map((mount) => (mount.kind === 'file' ? withOwner(mount, around) : mount)),
     environment,
     command,
+    ...(container.workingFolder !== undefined && { workingFolder: container.workingFolder }),
     onHostNetwork,
     docker: {
       ...(container.compose !== undefined && { compose: container.compose }),
@@ -109,6 +110,7 @@ function findIn(
       ...(container.network !== undefined && { network: container.network }),
       ...(container.subnets?.length && { subnets: container.subnets }),
       ...(container.isRemovedOnStop && { isRemovedOnStop: true }),
+      ...(container.hasInit && { hasInit: true }),
       hasUnresolvedPorts: container.hasUnresolvedPorts,
       dropped: command?.dropped ?? '',
       reads: reading,

@@ -1,5 +1,14 @@
 import type { ShellLine } from '../shell/shell-piece.ts';
-import type { ComposeCall, Mount, FileLocation, PlacedLine, Pods, PublishedPort, Subnet } from '../workload.ts';
+import type {
+  ComposeCall,
+  Mount,
+  FileLocation,
+  PlacedLine,
+  Pods,
+  PublishedPort,
+  Subnet,
+  Workload,
+} from '../workload.ts';
 
 export interface Container extends FileLocation {
   readonly name: string;
@@ -24,6 +33,8 @@ export interface Container extends FileLocation {
   readonly uses: readonly string[];
   readonly subnets?: readonly Subnet[];
   readonly isRemovedOnStop?: boolean;
+  readonly hasInit?: boolean;
+  readonly workingFolder?: Workload['workingFolder'];
   readonly replicas: number;
   readonly user: string | null;
   readonly memory?: Pods['memory'];

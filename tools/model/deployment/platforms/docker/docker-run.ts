@@ -16,6 +16,7 @@ const longNames: Readonly<Record<string, string>> = {
   '-e': '--env',
   '-h': '--hostname',
   '-u': '--user',
+  '-w': '--workdir',
   '--net': '--network',
   '--net-alias': '--network-alias',
 };
@@ -34,6 +35,7 @@ interface Run {
   readonly image: ShellLine;
   readonly command: readonly ShellLine[];
   readonly isRemovedOnStop: boolean;
+  readonly hasInit: boolean;
 }
 
 /** A key for deduplication. Identical commands with a `--name` are alternatives, such as foreground and detached. */
@@ -67,8 +69,9 @@ function runOf(words: readonly ShellLine[]): Run | null {
   }
   const image = words[at];
   if (image === undefined) return null;
-  const isRemovedOnStop = words.slice(verb, at).some(({ text }) => /^--rm(=(true|1))?$/.test(text));
-  return { line: words[verb]!.line, options, image, command: words.slice(at + 1), isRemovedOnStop };
+  const isOn = (name: string) => words.slice(verb, at).some(({ text }) => text.replace(/=(true|1)$/, '') === name);
+  const command = words.slice(at + 1);
+  return { line: words[verb]!.line, options, image, command, isRemovedOnStop: isOn('--rm'), hasInit: isOn('--init') };
 }
 
 function containerOf(run: Run, all: readonly Run[], script: string, around: FileAccess): Container {
@@ -82,6 +85,7 @@ function containerOf(run: Run, all: readonly Run[], script: string, around: File
   );
   const entry = values('--entrypoint');
   const words = [...entry, ...run.command];
+  const workdir = values('--workdir').at(-1);
   const links = values('--link').map(({ text }) => text.split(':'));
   const peers = all.filter((other) => networkOf(other) === network).flatMap(namesOf);
   return {
@@ -117,6 +121,8 @@ function containerOf(run: Run, all: readonly Run[], script: string, around: File
     sharesNetwork: network.startsWith('container:'),
     uses: links.map(([name = '']) => name),
     isRemovedOnStop: run.isRemovedOnStop,
+    hasInit: run.hasInit,
+    workingFolder: workdir && { ...place(workdir), folder: workdir.text },
     replicas: 1,
     user: values('--user')[0]?.text ?? null,
   };

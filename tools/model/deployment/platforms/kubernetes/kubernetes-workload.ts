@@ -21,6 +21,7 @@ export function workloadOf(
   const file = resource.path;
   const services = all.of(pods);
   const whenScaled = resource.tree.at('spec', 'persistentVolumeClaimRetentionPolicy', 'whenScaled');
+  const workingDir = container.at('workingDir');
   const environment = variables.flatMap(({ name, value, path: from, line }) =>
     name === 'HOSTNAME'
       ? []
@@ -39,6 +40,7 @@ export function workloadOf(
     environment,
     command:
       words.length === 0 ? null : { path: file, line: words[0]!.line, words: words.map(({ text }) => text ?? '') },
+    ...(workingDir.text !== null && { workingFolder: { path: file, line: workingDir.line, folder: workingDir.text } }),
     onHostNetwork: spec.at('hostNetwork').text === 'true',
     network,
     pods: {

@@ -58,16 +58,22 @@ export const withKubernetes: Sample = {
 export const withOperator: Sample = {
   files: own('operator'),
   setUp: kubernetes('cluster.yaml'),
-  asked: ['.', '--plan', 'fixed-roles'],
+  asked: ['.', '--plan', 'fixed-roles', ...operatorImages('4.9.7', 'nameserver', 'broker')],
 };
 
 /** One group in controller mode, managed by the RocketMQ operator. */
 export const operatorInControllerMode: Sample = {
   files: own('operator-controllers'),
   setUp: kubernetes('cluster.yaml'),
-  asked: ['.', '--plan', 'elected-roles'],
+  asked: ['.', '--plan', 'elected-roles', ...operatorImages('5.1.4', 'nameserver', 'controller', 'broker')],
   releases: ['5.1.4', '5.3.3'],
 };
+
+function operatorImages(from: string, ...programs: readonly string[]): string[] {
+  const image = (program: string, release: string) =>
+    `apacherocketmq/rocketmq-${program}:${release}-alpine-operator-0.4.0`;
+  return ['--image', ...programs.map((program) => `${image(program, from)}=${image(program, '5.3.3')}`)];
+}
 
 function shipped(name: string, releases: Releases): Pick<Sample, 'files' | 'setUp'> {
   return onDistributions(path.join(projectRoot, 'configs/samples', name), releases);

@@ -8,27 +8,35 @@ import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 /** The release assumed to be running when `--from` is not given. */
 export interface RunningRelease {
   readonly target: Target;
-  /** A sentence that says where the release was found; null if no image names one. */
+  /** A sentence that says where the release was found; null if no file names one. */
   readonly origin: string | null;
 }
 
 /**
- * Returns Switchlab's own server standing in for the release in the brokers' image tags. If they differ, the oldest is
- * used.
+ * Returns Switchlab's own server standing in for the release in the brokers' image tags or start commands. If they
+ * differ, the oldest is used.
  */
 export function runningRelease(brokers: readonly ConfFile[]): RunningRelease {
-  const inContainers = brokers.filter(({ facts }) => facts.workload != null && facts.versionGiven);
-  const [oldest] = inContainers.toSorted((a, b) => compare(a.version, b.version));
+  const known = brokers.filter(({ facts }) => facts.versionGiven && (facts.workload ?? facts.start) !== undefined);
+  const [oldest] = known.toSorted((a, b) => compare(a.version, b.version));
   if (oldest === undefined) return { target: parseOneTarget('reference:old'), origin: null };
   const { version, release, facts } = oldest;
-  const { path, line, name } = facts.workload!;
+  const { path, line } = facts.workload ?? facts.start!;
+  const source = facts.workload ? `The image of ${facts.workload.name}` : 'The broker started';
   const own = parseOneTarget(`reference:${release}`);
   const target = own.rocketmq === version ? own : { ...own, name: `${own.name} as ${version}`, rocketmq: version };
   return {
     target,
-    origin: `The image of ${name} in ${path}:${line} is release ${version}, so the upgrade starts from that release.`,
+    origin: `${source} in ${path}:${line} is release ${version}, so the upgrade starts from that release.`,
   };
 }
+
+/** Marks the release that a rehearsal starts from if neither a file nor `--from` names one. */
+export function asAssumedRelease(target: Target): Target {
+  return Object.assign({ isAssumed: true }, target);
+}
+
+export const isReleaseAssumed = (target: Target) => 'isAssumed' in target;
 
 /**
  * Throws `SetupError` if the plan depends on behavior of the running release that Switchlab's own server does not

@@ -1,0 +1,52 @@
+import { SetupError } from '../../../base/errors.ts';
+import type { Target } from '../../../lab/targets/target.ts';
+import { isApacheImageOrMirror } from '../../../model/deployment/platforms/image.ts';
+import type { Workload } from '../../../model/deployment/platforms/workload.ts';
+import type { DeployedServer } from '../site/server.ts';
+
+/** A release on Docker Hub under Apache's name or a former one, without a variant such as `-alpine`. */
+const published =
+  /^((?:index\.)?docker\.io\/)?(?:(?:apache|apacherocketmq)\/rocketmq:\d+\.\d+\.\d+|rocketmqinc\/rocketmq(?::[\w.-]+)?)(?:@.*)?$/;
+
+export const imageIn = ({ pods, docker }: Workload) => pods?.image ?? docker?.image ?? '';
+
+/** The name by which `--image` refers to a container's image. A service that is built without one goes by its own. */
+export const imageKeyOf = (workload: Workload) => imageIn(workload) || workload.name;
+
+/** Apache's image of a release; null for a build that names no release. */
+export function apacheImageOf({ rocketmq }: Target): string | null {
+  return rocketmq === null ? null : `apache/rocketmq:${rocketmq}`;
+}
+
+/**
+ * Returns the image that a container runs after the upgrade; null if that is unknown. The tags of any registry or
+ * repository other than Apache's cannot be derived from the old tag.
+ */
+export function newImageOf({ container, newImage }: DeployedServer, to: Target): string | null {
+  const match = published.exec(imageIn(container!.workload));
+  return newImage ?? (match === null || to.rocketmq === null ? null : `${match[1] ?? ''}${apacheImageOf(to)}`);
+}
+
+/** Returns an image with Apache's folder layout for a container that runs `mqadmin`; null if none is known. */
+export function adminImageOf(server: DeployedServer, to: Target): string | null {
+  const own = newImageOf(server, to);
+  return own !== null && (isApacheImageOrMirror(own) || to.rocketmq === null) ? own : apacheImageOf(to);
+}
+
+/** Applies the values of `--image`, each an old image and its replacement. Throws `SetupError` for an unused one. */
+export function withNewImages(
+  servers: readonly DeployedServer[],
+  images: ReadonlyMap<string, string>,
+): DeployedServer[] {
+  const used = new Set(servers.flatMap(({ container }) => (container === null ? [] : imageKeyOf(container.workload))));
+  for (const [old, next] of images) {
+    const known = used.size === 0 ? 'Your files have no containers.' : `Their images: ${[...used].join(', ')}.`;
+    if (!used.has(old)) throw new SetupError(`--image ${old}=${next}: no server runs ${old}. ${known}`);
+    if (!/^[a-z\d][\w./:@-]*$/i.test(next))
+      throw new SetupError(`--image ${old}=${next}: expected an image such as example.com/rocketmq:5.3.3 after "=".`);
+  }
+  return servers.map((server) => {
+    const newImage = server.container === null ? undefined : images.get(imageKeyOf(server.container.workload));
+    return newImage === undefined ? server : { ...server, newImage };
+  });
+}

@@ -1,0 +1,135 @@
+// Every input of a command that the user's files and options may fail to provide. A rehearsal can run with a guess, but
+// an operator must not: `withhold-guesses.ts` keeps a command with such an input from being printed as one.
+
+import { shellQuoted } from '../../../base/text/own-command.ts';
+import { parseAddress } from '../../../model/deployment/host.ts';
+import type { DeployedServer } from '../site/server.ts';
+import { adminImageOf, imageKeyOf, newImageOf } from './images.ts';
+import { installationOf, launchOf } from './launch.ts';
+import type { PlatformContext } from './platform.ts';
+import { binFolderOf, binFolderPlaceholder } from './shutdown-in-container.ts';
+
+export interface UnreadInput {
+  /** The open decision: what is unknown, and the option or file that answers it. */
+  readonly question: string;
+  /** What an instruction shows in its place; absent if the whole instruction is left to the operator. */
+  readonly placeholder?: string;
+  /** The value that the rehearsal uses instead; absent if platforms write the placeholder themselves. */
+  readonly guess?: string;
+}
+
+type Finder = (server: DeployedServer, context: PlatformContext) => UnreadInput[];
+
+export function unreadInputsOf(server: DeployedServer, context: PlatformContext): UnreadInput[] {
+  const finders: readonly Finder[] = [
+    platform,
+    image,
+    binFolder,
+    address,
+    group,
+    settings,
+    controllerFile,
+    homeFolder,
+    confPath,
+  ];
+  return finders.flatMap((find) => find(server, context));
+}
+
+const imagePlaceholder = '<image of the new release>';
+
+export function adminImage(server: DeployedServer, { to }: PlatformContext): string {
+  return adminImageOf(server, to) ?? imagePlaceholder;
+}
+
+export const mqadminPlaceholder = '<mqadmin of the new release>';
+
+function platform({ mayBeContainer, role }: DeployedServer): UnreadInput[] {
+  if (!mayBeContainer) return [];
+  const servers = role === 'namesrv' ? 'NameServers' : `${role}s`;
+  const question = `Where do the ${servers} run? Your files point to containers, but do not show how these servers start, so their steps say "By hand". Add their manifest, Compose file, script or unit, with the command that runs mq${role}, and rehearse again.`;
+  return [{ question, placeholder: mqadminPlaceholder }];
+}
+
+function image(server: DeployedServer, { to, joins, isUpgraded }: PlatformContext): UnreadInput[] {
+  if (server.container === null || joins || newImageOf(server, to) !== null) return [];
+  if (!isUpgraded && adminImageOf(server, to) !== null) return [];
+  const { workload } = server.container;
+  const old = imageKeyOf(workload);
+  const question = `Which image replaces ${old} in ${(workload.imageAt ?? workload).path}? The steps need an image of ${to.rocketmq ?? 'the new release'} whose user can write to the stores, and your files do not show that one exists. Rehearse again with --image ${shellQuoted(old)}=IMAGE.`;
+  return [{ question, placeholder: imagePlaceholder }];
+}
+
+function binFolder(server: DeployedServer, { isUpgraded }: PlatformContext): UnreadInput[] {
+  if (server.container === null || server.role === 'namesrv' || binFolderOf(server, isUpgraded) !== null) return [];
+  const { workload } = server.container;
+  const question = `Where is mqshutdown in the containers of ${imageKeyOf(workload)}? The steps need it to stop a ${server.role} cleanly. Make the command in ${workload.path} run mq${server.role} from a folder that is the same in the old and the new image, such as $ROCKETMQ_HOME/bin, and rehearse again.`;
+  return [{ question, placeholder: binFolderPlaceholder }];
+}
+
+function address({ name, file, container, address: guess, isHostKnown }: DeployedServer): UnreadInput[] {
+  const { host, port } = parseAddress(guess);
+  const placeholder = `<host of ${name}>:${port}`;
+  if (container?.workload.kind === 'operator' && host === container.name) {
+    const question =
+      'Which addresses do the pods of NameServers and brokers have? The operator gives them no DNS names, and a restart can change them. Read them from kubectl get pods -o wide before each step.';
+    return [{ question, placeholder, guess }];
+  }
+  if (!isHostKnown) {
+    const question = `Which host runs ${name}? No file names it, so the steps say "On ${name}". Rehearse again with --host ${shellQuoted(file.path)}=HOST.`;
+    return [{ question, placeholder, guess }];
+  }
+  const key = ['brokerIP1', 'listenPort'].find((own) => unresolvedValue({ file }, own) !== null);
+  return key === undefined ? [] : [{ question: setAtStart(key, file), placeholder: `<address of ${name}>`, guess }];
+}
+
+/** Without `brokerName`, a broker names its group after its host. */
+function group({ role, file, group: guess, name }: DeployedServer): UnreadInput[] {
+  if (role !== 'broker' || file.facts.pairs.some(({ key }) => key === 'brokerName')) return [];
+  const question = `What is the brokerName of ${name}? ${file.path} does not set it. Add the name that mqadmin clusterList shows, and rehearse again.`;
+  return [{ question, placeholder: '<brokerName>', guess: guess! }];
+}
+
+function settings({ file }: DeployedServer): UnreadInput[] {
+  return ['brokerName', 'namesrvAddr', 'controllerAddr', 'storePathRootDir', 'controllerStorePath'].flatMap((key) => {
+    const guess = unresolvedValue({ file }, key);
+    return guess === null ? [] : [{ question: setAtStart(key, file), placeholder: `<${key}>`, guess }];
+  });
+}
+
+function unresolvedValue({ file }: Pick<DeployedServer, 'file'>, key: string): string | null {
+  const pair = file.facts.pairs.findLast((own) => own.key === key);
+  return pair?.isUnresolved === true && pair.value.trim() !== '' ? pair.value.trim() : null;
+}
+
+function setAtStart(key: string, file: DeployedServer['file']): string {
+  const { path, line } = file.place(key);
+  return `What is ${key} in ${path}:${line}? Its value is filled in when the server starts. Rehearse again with a copy that has the value itself.`;
+}
+
+function controllerFile({ role, hasFile, container }: DeployedServer): UnreadInput[] {
+  if (role !== 'controller' || hasFile || container !== null) return [];
+  const question =
+    'Which settings do the controllers have? No file was given for them, so the steps assume the default data folder. Rehearse again with --controller FILES.';
+  return [{ question }];
+}
+
+/** A shell would expand `~` to the home folder of the operator, who may not be the server's user. */
+function homeFolder(server: DeployedServer, { commandValues }: PlatformContext): UnreadInput[] {
+  const { role, file, container, controllerAddress } = server;
+  const key = role === 'broker' ? 'storePathRootDir' : 'controllerStorePath';
+  const hasStore = role === 'broker' || controllerAddress !== null;
+  if (!commandValues.has('store') || container !== null || !hasStore || file.given(key) !== undefined) return [];
+  const launch = launchOf(server);
+  if (launch !== null && installationOf(launch).userHome !== null) return [];
+  const question = `In whose home folder do the servers without ${key} keep their data? Set ${key} to the folder that is in use, and rehearse again.`;
+  return [{ question, placeholder: "<home folder of the server's user>", guess: '~' }];
+}
+
+function confPath(server: DeployedServer, { commandValues }: PlatformContext): UnreadInput[] {
+  const launch = launchOf(server);
+  const isKnown = launch !== null && installationOf(launch).conf !== null;
+  if (!commandValues.has('conf') || server.container !== null || isKnown) return [];
+  const question =
+    'Where are the configuration files on their hosts? Some commands need their paths. Add the scripts or units that name them with -c, and rehearse again.';
+  return [{ question, placeholder: `<path of ${server.file.path} on its host>`, guess: server.file.path }];
+}

@@ -1,0 +1,28 @@
+import { command, manualWork } from '../../../lab/upgrade/instructions/instruction.ts';
+import type { DeployedServer } from '../site/server.ts';
+import { confPlaceOf, type Platform } from './platform.ts';
+import { mqadminPlaceholder } from './unread-inputs.ts';
+
+/**
+ * Returns the platform for a server that may run in a container that no file describes. It has no commands: after
+ * `mqshutdown` in a container, its platform would start the old image again.
+ * @param neighbour the platform of another server in a container, whose `mqadmin` reaches this one too
+ */
+export function unseenContainerPlatform(server: DeployedServer, neighbour: Platform | null): Platform {
+  const { role, name, hasFile } = server;
+  const flush = role === 'namesrv' ? '' : ` In a container, mqshutdown ${role} makes it flush its data first.`;
+  return {
+    host: null,
+    stop: () => [manualWork('stop', `Stop ${name} in a way that keeps its platform from starting it again.${flush}`)],
+    start: () => [manualWork('start', `Start ${name} the way you usually do, with the same volumes or folders.`)],
+    switchTo: (release) => [
+      manualWork(`use ${release} release`, `Give ${name} the image or folder of the ${release} release.`),
+    ],
+    mqadmin: (args, isUpgraded) => neighbour?.mqadmin(args, isUpgraded) ?? command(null, [mqadminPlaceholder, ...args]),
+    conf: () => (hasFile ? confPlaceOf(server) : { file: 'its command line', within: null, pathOnHost: null }),
+    hostPath: () => ({ path: null, description: 'in a place that the files do not show' }),
+    tasks: () => [],
+    questions: [],
+    keepsWorkingFolder: false,
+  };
+}

@@ -1,0 +1,45 @@
+import { type CommandPart, type InstructionPart, manualWork } from '../../../lab/upgrade/instructions/instruction.ts';
+import type { PlannedFiles } from '../plan/new-files.ts';
+import { commandLine, folderHint } from '../runbook/instruction-text.ts';
+import { escapeRegExp } from './file-edits.ts';
+import type { UnreadInput } from './unread-inputs.ts';
+
+export type WithholdGuesses = (parts: readonly InstructionPart[]) => InstructionPart[];
+
+/**
+ * Returns the function through which all instructions of a runbook pass. It turns each command that depends on an
+ * unread input into work by hand, with a placeholder for that input.
+ * @param inputs those of all servers, since a command on one server can name any other
+ */
+export function withholdingGuesses(inputs: readonly UnreadInput[]): WithholdGuesses {
+  const shown = inputs.flatMap(({ placeholder, guess }) => (placeholder === undefined ? [] : [{ placeholder, guess }]));
+  if (shown.length === 0) return (parts) => [...parts];
+  const placeholderOf = new Map(shown.map(({ placeholder, guess }) => [guess ?? placeholder, placeholder]));
+  const texts = [...placeholderOf.keys()].toSorted((a, b) => b.length - a.length).map(escapeRegExp);
+  // A value begins an argument, an item of a list, an assignment, or the path in `host:path`.
+  const unread = new RegExp(String.raw`(?<=^|[\s;=:])(?:${texts.join('|')})(?![\w-])`, 'g');
+
+  const withheld = (part: CommandPart): InstructionPart => {
+    let isGuessed = false;
+    const filled = (argv: readonly string[]) =>
+      argv.map((argument) =>
+        argument.replaceAll(unread, (text) => {
+          isGuessed = true;
+          return placeholderOf.get(text)!;
+        }),
+      );
+    const outline = { ...part, argv: filled(part.argv), followedBy: part.followedBy?.map(filled) };
+    if (!isGuessed) return part;
+    const where = folderHint(part)?.replace(/^In(.*):$/, ' in$1') ?? '';
+    return manualWork(
+      'edit',
+      `Fill in what is in angle brackets (see "Open decisions"), and run${where}: ${commandLine(outline)}`,
+    );
+  };
+  return (parts) => parts.map((part) => (part.kind === 'command' ? withheld(part) : part));
+}
+
+/** Returns the function that all platforms of a site share. */
+export function withholdGuessesOf({ members }: Pick<PlannedFiles, 'members'>): WithholdGuesses {
+  return members[0]?.operations?.withholdGuesses ?? ((parts) => [...parts]);
+}

@@ -1,0 +1,40 @@
+import type { Target } from '../../../lab/targets/target.ts';
+import type { RehearsalOptions, RehearsalResult } from './rehearsal.ts';
+
+export const dryRunScope = 'Nothing was rehearsed: this is a dry run, which starts no server.';
+
+type Rehearsed = Pick<RehearsalResult, 'script' | 'failover' | 'wayBack'> & {
+  readonly run: Pick<RehearsalResult['run'], 'steps'>;
+};
+
+/** Says what was rehearsed on which server, and what was not. */
+export function rehearsalScopeOf(
+  { from, to, stores }: Pick<RehearsalOptions, 'from' | 'to' | 'stores'>,
+  { script, run, failover, wayBack }: Rehearsed,
+): [rehearsed: string, notRehearsed: string] {
+  const [reached, total] = [run.steps.filter(({ outcome }) => outcome !== 'refused').length, script.length];
+  const parts: readonly (readonly [what: string, isRehearsed: boolean])[] = [
+    ['a failover', failover !== null && failover.groups.length > 0],
+    ['the rollback', wayBack !== null],
+    ['your own messages (--store)', stores.size > 0],
+  ];
+  const those = (wanted: boolean) => parts.flatMap(([what, isRehearsed]) => (isRehearsed === wanted ? [what] : []));
+  const steps = reached === total ? `all ${total} steps` : `${reached} of the ${total} steps`;
+  const standIns = [...new Set([from, to].filter(({ isReference }) => isReference).map(({ rocketmq }) => rocketmq!))];
+  const missing = [
+    ...(standIns.length === 0 ? [] : [`Apache RocketMQ ${standIns.join(' and ')}`]),
+    ...(reached === total ? [] : [`the steps from ${reached + 1} on`]),
+    ...those(false),
+    "the runbook's commands, with your scripts, units, images or manifests",
+    'your clients and proxies',
+  ];
+  return [
+    `Rehearsed on this machine, with ${[...new Set([from, to].map(serverText))].join(' and ')}: ${[steps, ...those(true)].join('; ')}.`,
+    `Not rehearsed: ${missing.join('; ')}.`,
+  ];
+}
+
+function serverText({ isReference, name, rocketmq }: Target): string {
+  if (isReference) return "Switchlab's own server";
+  return name.startsWith('apache:') ? `Apache RocketMQ ${rocketmq}` : name;
+}

@@ -1,0 +1,52 @@
+import { SetupError } from '../../../base/errors.ts';
+import type { Deployment } from '../../../model/deployment/deployment.ts';
+import { parseAddress } from '../../../model/deployment/host.ts';
+import { startsNoProgram } from '../../../model/deployment/platforms/idle.ts';
+import type { LeftOut } from '../../../model/deployment/platforms/workload.ts';
+import type { DeployedServer } from './server.ts';
+import { isGeneratedFromTemplate } from './shared-conf.ts';
+
+/**
+ * Throws `SetupError` for a container of a broker or controller whose configuration was not found. A runbook would
+ * leave it out, or treat it as a host without checking its volumes.
+ */
+export function assertContainersRead({ files, workloads }: Deployment): void {
+  const read = new Set(files.map(({ facts }) => facts.workload));
+  const unread = workloads.find(
+    (one) =>
+      (one.role === 'broker' || one.role === 'controller') &&
+      one.kind !== 'operator' &&
+      !read.has(one) &&
+      !startsNoProgram(one),
+  );
+  if (unread === undefined) return;
+  const { path, line, name, role, pods } = unread;
+  const example = pods === undefined ? `/etc/${role}.conf` : '/conf/$(HOSTNAME).conf';
+  const units = pods === undefined ? name : `each pod of ${name}`;
+  throw new SetupError(
+    `${path}:${line}: which configuration file does ${units} read? These files do not show it, so the steps cannot be written. Give the container a command that names it, such as "sh mq${role} -c ${example}", and pass that file too.`,
+  );
+}
+
+const isYaml = (file: string) => /\.ya?ml$/i.test(file);
+
+/** Matches the DNS name of a Kubernetes Service, or of a pod behind a Service that is named like its StatefulSet. */
+const kubernetesName = /\.svc(\.|$)|^([a-z][\w-]*)-\d+\.\2(-[\w-]+)?(\.[\w-]+)?$/;
+
+/** Marks the servers that have no start file, if anything in the files suggests that they run in containers. */
+export function withUnseenContainers(
+  servers: readonly DeployedServer[],
+  { workloads }: Deployment,
+  leftOut: readonly LeftOut[],
+): DeployedServer[] {
+  const hasContainers = workloads.length > 0 || leftOut.some(({ path }) => isYaml(path));
+  // Controllers that no broker uses yet are new, and run wherever the user puts them.
+  const hasElected = servers.some(({ role, file }) => role === 'broker' && file.flag('enableControllerMode'));
+  return servers.map((server) => {
+    const { container, file, joins, role, address } = server;
+    const isNew = joins || (role === 'controller' && !hasElected);
+    if (container !== null || file.facts.start !== undefined || isNew || isGeneratedFromTemplate(server)) return server;
+    const isSuggested = hasContainers || isYaml(file.path) || kubernetesName.test(parseAddress(address).host);
+    return isSuggested ? { ...server, mayBeContainer: true } : server;
+  });
+}
