@@ -1,6 +1,6 @@
-// A server reads its configuration only at startup. Plans edit it between a stop and a start, which is too late on a
-// platform that restarts a stopped server immediately, as Kubernetes does in a StatefulSet. On such platforms, the
-// edits are moved before the stop.
+// A server gets its release and configuration only at startup. Plans change them between a stop and a start, which is
+// too late on a platform that restarts a stopped server immediately, as Kubernetes does in a StatefulSet. On such
+// platforms, the edits are moved before the stop.
 
 import { distinct, type Instruction, type InstructionPart, textPart } from './instruction.ts';
 import type { InstructionContext } from './instruction-template.ts';
@@ -54,8 +54,8 @@ const isEdit = ({ verb, changes }: InstructionContext) => (verb === 'set' || ver
  * Moves the edits before the stop. Rolling back the start is also a stop, so the reverse edits are moved before that.
  */
 function editBeforeStop(steps: Step[], stop: number, between: readonly Use[], start: number): void {
-  const edits = between.flatMap(({ index, context }) => (isEdit(context) ? [index] : []));
-  const why = textPart('The server is restarted as soon as it stops, so change its configuration first.');
+  const edits = between.flatMap(({ index, context }) => (isEdit(context) || context.verb === 'upgrade' ? [index] : []));
+  const why = textPart('The server is restarted as soon as it stops, so make its changes first.');
   const first = (hands: readonly Instruction[]) =>
     hands.length === 0 ? [] : [why, ...hands.flatMap(({ parts }) => parts)];
   const forward = first(edits.flatMap((index) => steps[index]!.hand));
@@ -65,9 +65,7 @@ function editBeforeStop(steps: Step[], stop: number, between: readonly Use[], st
   steps[start] = withRollback(steps[start]!, (hand) => precededBy(back, hand));
   for (const index of edits) {
     const { host } = steps[index]!.hand[0]!;
-    const done = (text: string) => [
-      { host, parts: [textPart(`Nothing to do: ${text} has changed the configuration.`)] },
-    ];
+    const done = (text: string) => [{ host, parts: [textPart(`Nothing to do: ${text} has made this change.`)] }];
     steps[index] = { ...steps[index]!, hand: done(`step ${stop + 1}`) };
     if (hasRollback) steps[index] = withRollback(steps[index], () => done(`the rollback of step ${start + 1}`));
   }

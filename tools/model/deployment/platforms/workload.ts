@@ -176,6 +176,8 @@ export interface Pods {
   readonly keepsNode: boolean;
   /** Where `whenScaled: Delete` is written: scaling down deletes the claims of `volumeClaimTemplates`. */
   readonly deletesClaims?: FileLocation;
+  /** A StatefulSet's `updateStrategy`, at its `type` if it has one; absent if the manifest leaves it to the default. */
+  readonly strategy?: FileLocation & { readonly type: string | null; readonly hasOptions: boolean };
   /** The location of the replica count, or else of the resource. */
   readonly size: FileLocation;
   /** The pod names, if they are known in advance, as for a StatefulSet. */

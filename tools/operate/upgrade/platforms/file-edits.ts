@@ -48,6 +48,7 @@ export function withSharedRelease<P extends Platform>(platform: P, others: reado
   );
   return {
     ...platform,
+    switchedWith: [...(platform.switchedWith ?? []), ...others],
     switchTo: (release, state) => [...platform.switchTo(release, state), shared],
     start: (state) =>
       state.isSwitched

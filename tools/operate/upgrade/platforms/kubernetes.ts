@@ -1,6 +1,4 @@
 import {
-  command,
-  type CommandPart,
   type FileEdit,
   manualWork,
   type InstructionPart,
@@ -11,6 +9,8 @@ import type { DeployedServer } from '../site/server.ts';
 import type { ServerState } from '../../../lab/upgrade/instructions/operations.ts';
 import { inContainerShutdownCommand } from './shutdown-in-container.ts';
 import { adminImage } from './unread-inputs.ts';
+import { onDeleteStrategy } from './update-strategy.ts';
+import { kubectl, kubectlOnManifests } from './kubectl.ts';
 import { containerRelease } from './release-edits.ts';
 import { programOf } from '../../../model/deployment/platforms/program.ts';
 import { mountSourceOf } from '../../../model/deployment/platforms/docker/container-conf.ts';
@@ -19,18 +19,6 @@ import { editBetween, editPartsFor, withSharedRelease } from './file-edits.ts';
 /** Long enough for a first probe after a minute, and for the recovery of a large store. */
 const readyTimeout = '--timeout=10m';
 const defaultGraceSeconds = 30;
-
-export function kubectl({ container }: DeployedServer, ...args: string[]): CommandPart {
-  const { namespace } = container!.workload.pods!;
-  return command(null, ['kubectl', ...(namespace === null ? [] : ['-n', namespace]), ...args]);
-}
-
-/** A server's ConfigMap may be in a separate file. */
-export function kubectlOnManifests(server: DeployedServer, verb: 'apply' | 'diff'): CommandPart {
-  const { container, file } = server;
-  const manifests = new Set([...(/\.ya?ml$/.test(file.path) ? [file.path] : []), container!.workload.path]);
-  return kubectl(server, verb, ...[...manifests].flatMap((manifest) => ['-f', manifest]));
-}
 
 export function commonPodPlatform(server: DeployedServer, context: PlatformContext) {
   const run = ['run', 'mqadmin', '--rm', '-i', '--restart=Never', `--image=${adminImage(server, context)}`];
@@ -109,7 +97,12 @@ export function shutdownPod(
  * Returns the operations that restart pods of a multi-pod StatefulSet one by one. Kubernetes recreates a deleted pod
  * with the StatefulSet's current image.
  */
-export function podsOneByOne(server: DeployedServer, pods: readonly string[], container: string | undefined) {
+export function podsOneByOne(
+  server: DeployedServer,
+  pods: readonly string[],
+  container: string | undefined,
+  { isUpgraded }: PlatformContext,
+) {
   const ready = (pod: string) => [
     textPart(`Wait until Kubernetes has recreated ${pod}. If it is not found yet, repeat the command:`),
     kubectl(server, 'wait', '--for=condition=Ready', readyTimeout, `pod/${pod}`),
@@ -121,51 +114,16 @@ export function podsOneByOne(server: DeployedServer, pods: readonly string[], co
   return {
     stop: (state: ServerState) =>
       pods.flatMap((pod, i) => [...(i === 0 ? [] : ready(pods[i - 1]!)), ...remove(pod, state)]),
-    start: ready(pods.at(-1)!),
-    switchTo: (release: 'old' | 'new'): InstructionPart[] => [
-      textPart(`Check that the recreated pod has the ${release} image:`),
-      ...pods.map((pod) => ({ ...kubectl(server, 'describe', 'pod', pod), readOnly: true })),
+    start: ({ isSwitched }: ServerState) => [
+      ...ready(pods.at(-1)!),
+      ...(isUpgraded
+        ? [
+            textPart(`Check that it has the ${isSwitched ? 'new' : 'old'} image:`),
+            ...pods.map((pod) => ({ ...kubectl(server, 'describe', 'pod', pod), readOnly: true })),
+          ]
+        : []),
     ],
   };
-}
-
-/**
- * Returns the tasks that keep Kubernetes from restarting all pods of a StatefulSet when its template changes.
- * @param setImage null if the image does not change
- */
-export function onDeleteTasks(
-  server: DeployedServer,
-  setImage: ((release: 'old' | 'new') => InstructionPart[]) | null,
-): PlatformTask[] {
-  const { owner } = server.container!.workload.pods!;
-  const strategy = (updateStrategy: object) =>
-    kubectl(server, 'patch', 'statefulset', owner, '-p', JSON.stringify({ spec: { updateStrategy } }));
-  const isInManifest = /^\s*updateStrategy:/m.test(server.sources.get(server.container!.workload.path) ?? '');
-  const inManifest = (text: string) =>
-    isInManifest ? [manualWork('edit', `If the manifest gives ${owner} an updateStrategy, ${text}`)] : [];
-  const why = `Kubernetes restarts all pods of ${owner} when their image or command changes. With OnDelete, each takes the change only when a step deletes it:`;
-  return [
-    {
-      kind: 'protect',
-      parts: [
-        textPart(why),
-        strategy({ type: 'OnDelete', rollingUpdate: null }),
-        ...inManifest('set it to { type: OnDelete } there too. Otherwise applying the manifest undoes the patch.'),
-        ...(setImage?.('new') ?? []),
-      ],
-    },
-    ...(setImage === null
-      ? []
-      : [{ kind: 'before rollback', parts: [textPart(`Give ${owner} the old image:`), ...setImage('old')] } as const]),
-    {
-      kind: 'cleanup',
-      parts: [
-        textPart(`Turn rolling updates of ${owner} back on:`),
-        strategy({ type: 'RollingUpdate' }),
-        ...inManifest('restore its original value.'),
-      ],
-    },
-  ];
 }
 
 /**
@@ -182,16 +140,16 @@ export function kubernetesPlatform(server: DeployedServer, context: PlatformCont
   const [stopped, running] = server.role === 'broker' ? [Math.min(index, 1), index === 0 ? 1 : count] : [0, count];
   const ending = (state: ServerState) =>
     shutdownPod(server, names.length === 0 ? workloadName : name, container, state);
-  const each = names.length > 1 && !context.joins ? podsOneByOne(server, standsFor, container) : null;
+  const each = names.length > 1 && !context.joins ? podsOneByOne(server, standsFor, container, context) : null;
   const single = ({ isWholeGroup }: ServerState) => (isWholeGroup ? null : each);
-  // Apply the ConfigMap first, because the recreated pod reads it at once.
-  const recreate = (state: ServerState) => [
-    ...(context.isConfiguredOneByOne && server.hasFile && server.file.facts.within != null ? [apply] : []),
-    ...each!.stop(state),
-  ];
+  const isEdited =
+    context.isOneByOne || (context.isConfiguredOneByOne && server.hasFile && server.file.facts.within != null);
+  // Apply the image and the ConfigMap first, because the recreated pod gets them at once.
+  const recreate = (state: ServerState) => [...(isEdited ? [apply] : []), ...each!.stop(state)];
   const scalesDown = each === null || context.isStoppedTogether;
   const claims = scalesDown ? retainedClaims(server) : null;
   const isTemplateEdited = context.isConfiguredOneByOne && server.file.facts.within != null && !isInConfigMap(server);
+  const onDelete = each !== null && (context.isOneByOne || isTemplateEdited) ? onDeleteStrategy(server) : null;
   const diff = [
     textPart(
       "This must show no difference. If it does, for example because Helm or Kustomize adds to these files, make the steps' edits in those sources, and deploy them as usual:",
@@ -206,24 +164,34 @@ export function kubernetesPlatform(server: DeployedServer, context: PlatformCont
         : ((single(state) && recreate(state)) ?? [...resized(server, running, stopped), apply, ...ending(state)]),
     restartsAtOnce: (state) => single(state) !== null,
     start: (state) =>
-      context.joins ? [apply] : (single(state)?.start ?? [...resized(server, stopped, running), apply]),
-    switchTo: (to, state) => single(state)?.switchTo(to) ?? release.switchTo(to),
+      context.joins ? [apply] : (single(state)?.start(state) ?? [...resized(server, stopped, running), apply]),
+    switchTo: (to, state) => [...release.switchTo(to), ...(single(state) === null ? [] : [sharedByPods(owner)])],
+    switchedWith: each !== null && context.isOneByOne ? podsBeside(server, context) : [],
     tasks: (isUpgraded) => [
       ...(context.joins ? [] : [{ kind: 'verify', parts: diff } as const]),
       ...(isUpgraded && release.image !== null ? [checkImagePullTask(release.image)] : []),
-      ...(isUpgraded && each !== null && context.isOneByOne
-        ? onDeleteTasks(server, (to) => [...release.switchTo(to), apply])
-        : each !== null && isTemplateEdited
-          ? onDeleteTasks(server, null)
-          : []),
+      ...(onDelete?.tasks ?? []),
       ...(claims === null ? [] : [claims.task]),
     ],
     scalesDown,
-    lastingEdits: claims === null ? [] : claims.edits,
+    lastingEdits: [claims, onDelete].some((own) => own?.edits === null)
+      ? null
+      : [claims, onDelete].flatMap((own) => own?.edits ?? []),
     questions: context.joins ? [] : release.questions,
     releaseEdits: release.edits,
   };
   return withSharedRelease(platform, context.joins ? [] : release.sharing);
+}
+
+export function sharedByPods(owner: string): InstructionPart {
+  return textPart(`All pods of ${owner} share this image. If you have already changed it, leave it as it is.`);
+}
+
+/** The other servers of the same StatefulSet. */
+function podsBeside(server: DeployedServer, { servers }: PlatformContext): DeployedServer[] {
+  const setOf = ({ container }: DeployedServer) =>
+    `${container?.workload.pods?.namespace}/${container?.workload.pods?.owner}`;
+  return servers.filter((other) => other !== server && setOf(other) === setOf(server));
 }
 
 export function checkImagePullTask(image: string): PlatformTask {

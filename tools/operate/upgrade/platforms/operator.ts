@@ -1,15 +1,9 @@
 import { manualWork, type InstructionPart, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import type { Platform, PlatformContext, PlatformTask } from './platform.ts';
 import type { DeployedServer } from '../site/server.ts';
-import {
-  checkImagePullTask,
-  kubectl,
-  onDeleteTasks,
-  commonPodPlatform,
-  podsOneByOne,
-  shutdownPod,
-  kubectlOnManifests,
-} from './kubernetes.ts';
+import { checkImagePullTask, commonPodPlatform, podsOneByOne, shutdownPod, sharedByPods } from './kubernetes.ts';
+import { kubectl, kubectlOnManifests } from './kubectl.ts';
+import { onDeleteStrategy } from './update-strategy.ts';
 import { containerRelease } from './release-edits.ts';
 import { imageIn } from './images.ts';
 import type { ServerState } from '../../../lab/upgrade/instructions/operations.ts';
@@ -43,10 +37,13 @@ export function operatorPlatform(server: DeployedServer, context: PlatformContex
     role === 'broker'
       ? {
           stop: (state: ServerState) => [scale(0), ...shutdownPod(server, pod, container, state)],
-          start: [kubectlOnManifests(server, 'apply'), scale(1)],
+          start: () => [kubectlOnManifests(server, 'apply'), scale(1)],
           switchTo: (release: 'old' | 'new') => [...setImage(release), ...setNamesrvs(server, set, context)],
         }
-      : podsOneByOne(server, [pod], container);
+      : {
+          ...podsOneByOne(server, [pod], container, context),
+          switchTo: (release: 'old' | 'new') => [...setImage(release), sharedByPods(set)],
+        };
   const resources = manualWork(
     'edit',
     "Write the new images into the operator's resources. The operator uses them for pods that it adds.",
@@ -54,7 +51,7 @@ export function operatorPlatform(server: DeployedServer, context: PlatformContex
   return {
     ...commonPodPlatform(server, context),
     stop: commands.stop,
-    start: () => commands.start,
+    start: commands.start,
     switchTo: commands.switchTo,
     restartsAtOnce: () => role !== 'broker',
     tasks: (isUpgraded) =>
@@ -62,7 +59,7 @@ export function operatorPlatform(server: DeployedServer, context: PlatformContex
         ? [
             ...(image === null ? [] : [checkImagePullTask(image)]),
             ...(role === 'namesrv' ? restartTasks(context) : []),
-            ...(role === 'broker' ? [] : onDeleteTasks(server, setImage)),
+            ...(role === 'broker' ? [] : onDeleteStrategy(server).tasks),
             { kind: 'cleanup', parts: [resources] },
           ]
         : [],

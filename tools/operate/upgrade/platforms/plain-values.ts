@@ -7,7 +7,7 @@ const place = String.raw`(?:\.{0,2}/|~/|bin/|conf/|\$\{?\w+\}?(?=/|$))[\w./%{}$-
 const address = String.raw`[\w.-]+:\d{1,5}|\d+(?:\.\d+){3}`;
 const shell = String.raw`export|exec|nohup|setsid|sudo|env|cd|(?:ba)?sh|docker|run|-[dit]+|--rm|-c|-|[12]?>{0,2}(?:/[\w./-]+)?|\\|r[ow]|[zZ]`;
 const program = String.raw`mq(?:broker|namesrv|controller|proxy|shutdown)|broker|namesrv|controller|-n|-pc|--enable-proxy`;
-const key = String.raw`Exec\w+|Environment|ROCKETMQ_HOME|(?:image|command|entrypoint|args|volumes|value|target|replicas|allowRestart|persistentVolumeClaimRetentionPolicy|whenScaled|whenDeleted):|Retain|Delete|:`;
+const key = String.raw`Exec\w+|Environment|ROCKETMQ_HOME|(?:image|command|entrypoint|args|volumes|value|target|replicas|allowRestart|persistentVolumeClaimRetentionPolicy|whenScaled|whenDeleted|working_dir|workingDir|updateStrategy|type):|Retain|Delete|:`;
 const plainWord = new RegExp(String.raw`^[[{]*(?:${[place, address, shell, program, key].join('|')})[\]}]*$`);
 
 /** Matches an option that names a container, a network, a mount or a port. */

@@ -34,6 +34,8 @@ export interface Platform extends PlatformOperations {
   readonly unread?: readonly UnreadInput[];
   /** Warnings about data that the switch to the new release would leave behind. */
   readonly dangers?: readonly string[];
+  /** The servers whose switch to the new release also takes effect at this server's next start. */
+  readonly switchedWith?: readonly DeployedServer[];
   /** The edits that switch the server to the new release; null if some cannot be expressed as line edits. */
   readonly releaseEdits?: readonly FileEdit[] | null;
   /**

@@ -12,6 +12,7 @@ import { unprotectedProxyDangers } from './unprotected-proxies.ts';
 import { portCheckInstructions } from './open-ports.ts';
 import { guaranteeChangeMessages } from '../guarantees/decisions.ts';
 import { type PlannedChange, plannedChanges } from '../guarantees/planned-changes.ts';
+import { earlySwitchDecisions } from './early-switches.ts';
 import { verificationOf } from './verification.ts';
 import { withholdGuessesOf } from '../platforms/withhold-guesses.ts';
 import { operationsOf } from '../../../lab/upgrade/site.ts';
@@ -85,6 +86,7 @@ export function runbookSectionsOf(files: SectionsInput): RunbookSections {
       ...announced.decisions,
       ...new Set(unread.map(({ question }) => question)),
       ...new Set(touched.flatMap(({ platform }) => platform.questions)),
+      ...earlySwitchDecisions(files),
       ...storeQuestions(files),
     ],
     changes,

@@ -83,6 +83,7 @@ test("kubectl steps name the broker's container, the grace period and a timeout"
   assert.match(JSON.stringify(partsOf('stop', 'broker-a-0')), /kills the server 30 s after/);
   assert.deepEqual(commandsAmong(partsOf('start', 'namesrv-1')), [
     'kubectl -n mq wait --for=condition=Ready --timeout=10m pod/namesrv-1',
+    'kubectl -n mq describe pod namesrv-1',
   ]);
 });
 
@@ -93,10 +94,13 @@ test('each pod behind a shared Service is restarted by name, and the Service is 
       line.replace(/ --\S+/g, ''),
     ),
     [
+      'kubectl apply -f pods-behind-one-service/mq.yaml',
       'kubectl delete pod names-0',
       'kubectl wait pod/names-0',
       'kubectl delete pod names-1',
       'kubectl wait pod/names-1',
+      'kubectl describe pod names-0',
+      'kubectl describe pod names-1',
     ],
   );
   assert.match(doctorNotes(files).find(({ when }) => when === 'before')!.text, /is one Service for 2 NameServers/);

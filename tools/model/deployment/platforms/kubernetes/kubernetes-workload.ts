@@ -51,6 +51,7 @@ export function workloadOf(
       graceSeconds: spec.at('terminationGracePeriodSeconds').number ?? undefined,
       keepsNode: resource.kind === 'DaemonSet' || isPinned(spec),
       ...(whenScaled.text === 'Delete' && { deletesClaims: { path: file, line: whenScaled.line } }),
+      ...strategyOf(resource),
       size: { path: file, line: pods.sizeLine },
       names: pods.podNames,
       serviceName: resource.tree.at('spec', 'serviceName').text || null,
@@ -64,6 +65,14 @@ export function workloadOf(
       probes: probesOf(container, file),
     },
   };
+}
+
+function strategyOf({ tree, path: file }: KubernetesResource): Pick<Pods, 'strategy'> {
+  const strategy = tree.at('spec', 'updateStrategy');
+  if (!strategy.exists) return {};
+  const type = strategy.at('type');
+  const { line } = type.exists ? type : strategy;
+  return { strategy: { path: file, line, type: type.text, hasOptions: strategy.at('rollingUpdate').exists } };
 }
 
 const hostLabel = 'kubernetes.io/hostname';
