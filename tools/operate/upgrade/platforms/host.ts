@@ -8,6 +8,7 @@ import { confPlaceOf, type Platform, type PlatformContext, type PlatformTask } f
 import { isLoopback } from '../../../model/deployment/host.ts';
 import type { DeployedServer } from '../site/server.ts';
 import type { Target } from '../../../lab/targets/target.ts';
+import { environmentEdits, environmentSharers, withHomeInUnit } from './shared-environment.ts';
 import { editBetween, editPartsFor } from './file-edits.ts';
 
 /**
@@ -79,8 +80,15 @@ export function hostPlatform(server: DeployedServer, launch: HostLaunch, context
   const newHome = old.home === null || context.joins ? old.home : newHomeOf(old.home, context.to);
   const moved = old.home === null || context.joins ? null : withNewReleaseFolder(launch, old.home, newHome!);
   const next = moved === null ? old : installationOf(moved);
+  const sharers = moved === null ? [] : environmentSharers(launch, moved, onHost(context.servers, host));
+  const inUnit = sharers.length === 0 ? null : withHomeInUnit(launch, moved!, newHome!);
   const edits =
-    moved?.files.flatMap(({ path: file, text }, i) => editBetween(file, launch.files[i]!.text, text)) ?? null;
+    (inUnit ?? moved?.files)?.flatMap(({ path: file, text }, i) => editBetween(file, launch.files[i]!.text, text)) ??
+    null;
+  const cleanup = () => [
+    textPart('Each unit now names its own release. Once all of them run the new one, update the file that they share:'),
+    ...editPartsFor('new', environmentEdits(launch, moved!)),
+  ];
   const homes = old.home === null ? null : { old: old.home, new: newHome! };
   const home = (isSwitched: boolean) => (isSwitched ? newHome : old.home);
   const confMoves = old.conf !== null && next.conf !== null && old.conf !== next.conf;
@@ -93,7 +101,9 @@ export function hostPlatform(server: DeployedServer, launch: HostLaunch, context
     sharing: context.joins
       ? []
       : onHost(context.servers, host).filter(
-          (other) => other !== server && other.file.facts.start?.path === start.path,
+          (other) =>
+            other !== server &&
+            (other.file.facts.start?.path === start.path || (inUnit === null && sharers.includes(other))),
         ),
     switchTo: (release) => [
       ...(edits === null
@@ -119,6 +129,7 @@ export function hostPlatform(server: DeployedServer, launch: HostLaunch, context
     tasks: (isUpgraded) => [
       ...(isUpgraded || context.joins ? [installReleaseTask(server, newHome, context)] : []),
       ...(isUpgraded && !context.joins ? [copyConfFolderTask(server, homes, onHost(context.servers, host))] : []),
+      ...(isUpgraded && inUnit !== null ? [{ kind: 'cleanup', parts: cleanup() } as const] : []),
       ...(context.joins
         ? [
             {
