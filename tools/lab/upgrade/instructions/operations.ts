@@ -85,10 +85,7 @@ export function withoutStartFile(server: HostServer): PlatformOperations {
 }
 
 /** Stops one server. `mqshutdown` stops every server of a role on the host, so it is used only if there is just one. */
-export function shutdownParts(
-  { host, role, address, file, neighbours }: HostServer,
-  mqshutdown: string,
-): InstructionPart[] {
+export function shutdownParts({ host, role, address, neighbours }: HostServer, mqshutdown: string): InstructionPart[] {
   if (neighbours.length === 0)
     return [
       textPart(
@@ -96,12 +93,12 @@ export function shutdownParts(
       ),
       command(host, ['sh', mqshutdown, role]),
     ];
+  // With the quotes, kill fails unless exactly one process listens on the port.
+  const pid = `ss -Hltnp sport = :${parseAddress(address).port} | grep -o "pid=[0-9]*" | cut -d= -f2 | sort -u`;
   return [
-    command(host, ['ss', '-ltnp', `sport = :${parseAddress(address).port}`], { readOnly: true }),
-    manualWork(
-      'stop',
-      `Run kill (without -9) on the PID that this command shows. Do not use mqshutdown: it would stop ${neighbours.join(', ')}, too.`,
-      file,
+    textPart(
+      `mqshutdown would stop ${neighbours.join(', ')}, too. Run this as the server's user; it signals only the process on its port:`,
     ),
+    command(host, ['sh', '-c', `kill "$(${pid})"`]),
   ];
 }

@@ -78,8 +78,13 @@ function address({ name, file, container, address: guess, isHostKnown }: Deploye
     const question = `Which host runs ${name}? No file names it, so the steps say "On ${name}". Rehearse again with --host ${shellQuoted(file.path)}=HOST.`;
     return [{ question, placeholder, guess }];
   }
-  const key = ['brokerIP1', 'listenPort'].find((own) => unresolvedValue({ file }, own) !== null);
-  return key === undefined ? [] : [{ question: setAtStart(key, file), placeholder: `<address of ${name}>`, guess }];
+  const key = ['listenPort', 'brokerIP1'].find((own) => unresolvedValue({ file }, own) !== null);
+  if (key === undefined) return [];
+  const question = setAtStart(key, file);
+  return [
+    { question, placeholder: `<address of ${name}>`, guess },
+    ...(key === 'listenPort' ? [{ question, placeholder: 'sport = :<listenPort>', guess: `sport = :${port}` }] : []),
+  ];
 }
 
 /** Without `brokerName`, a broker names its group after its host. */

@@ -152,8 +152,8 @@ test('the runbook names the steps of the outage, and the checks that follow it',
 
 test('servers at different loopback addresses share a machine, so none is stopped with mqshutdown', async () => {
   const { partsOf, rollbackOf } = await runbookFor(controllerMode);
-  assert.deepEqual(commandsAmong(partsOf('stop', 'broker-a-s')), ["ss -ltnp 'sport = :21911'"]);
-  assert.deepEqual(commandsAmong(rollbackOf('start', 'controller-1')), ["ss -ltnp 'sport = :29871'"]);
+  assert.match(commandsAmong(partsOf('stop', 'broker-a-s')).join(), /^sh -c 'kill .* sport = :21911 [^,]*$/);
+  assert.match(commandsAmong(rollbackOf('start', 'controller-1')).join(), /^sh -c 'kill .* sport = :29871 [^,]*$/);
 });
 
 test('for stopped replicas, the precondition refers to the earlier comparison of their logs', async () => {

@@ -26,7 +26,7 @@ function assertNothingGuessed(site: GeneratedSite, page: string, newImage: strin
   for (const used of pasted.match(/[\w./-]*rocketmq[\w-]*:[\w.-]+/g) ?? [])
     assert.ok([image, newImage, 'apache/rocketmq:5.3.3'].includes(used), `${used} is invented`);
   assert.doesNotMatch(pasted, /<[\w' ]+ of |<[a-zR]|\(host name\)|[ :]~\//);
-  if (hasContainers) assert.doesNotMatch(pasted, /sh bin\/mq|systemctl|^ss /m, 'a container is treated as a host');
+  if (hasContainers) assert.doesNotMatch(pasted, /sh bin\/mq|systemctl|kill /, 'a container is treated as a host');
   if (page.includes('angle brackets')) assert.match(decisions, /rehearse again/i);
   if (hidden === 'brokerIP1' && !hasContainers) assert.doesNotMatch(pasted, /broker-[ms]:10911/);
 }
