@@ -1,8 +1,19 @@
 import { shellQuoted } from '../../../base/text/own-command.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
+import { restartPatternOf } from '../plan/restarts.ts';
 import type { DeployedServer } from '../site/server.ts';
 
-export function containerNotes({ start, stages }: UpgradePlan, servers: readonly DeployedServer[]): string[] {
+/** Returns the brokers that must be masters, because the plan scales their StatefulSet down and they stop last. */
+export function podsThatMustLead(plan: UpgradePlan, servers: readonly DeployedServer[]): DeployedServer[] {
+  if (plan.start.roles !== 'elected' || !restartPatternOf(plan, 'broker').isStoppedTogether) return [];
+  return servers.filter(
+    ({ role, container }) =>
+      role === 'broker' && container?.workload.kind === 'kubernetes' && container.count > 1 && container.index === 0,
+  );
+}
+
+export function containerNotes(plan: UpgradePlan, servers: readonly DeployedServer[]): string[] {
+  const { stages } = plan;
   const own = servers.filter(({ container }) => container !== null);
   const [first] = own.toSorted((a, b) => Number(b.role === 'broker') - Number(a.role === 'broker'));
   if (first === undefined) return [];
@@ -18,10 +29,6 @@ export function containerNotes({ start, stages }: UpgradePlan, servers: readonly
   const kept = verbs.has('keep')
     ? ` A backup made there next to the store is deleted with the container. ${copy}.`
     : '';
-  const isShared = ({ role, container }: DeployedServer) =>
-    role === 'broker' && container!.count > 1 && container!.workload.kind === 'kubernetes';
-  const elected =
-    start.roles === 'elected' ? own.filter((server) => isShared(server) && server.container!.index === 0) : [];
   return [
     ...(isPods && verbs.has('set')
       ? [
@@ -38,7 +45,7 @@ export function containerNotes({ start, stages }: UpgradePlan, servers: readonly
           "RocketMQ's images do not include Switchlab. Convert the stores on a machine that has both Switchlab and the store volumes, using the paths on that machine.",
         ]
       : []),
-    ...elected.map(
+    ...podsThatMustLead(plan, servers).map(
       ({ name, container }) =>
         `Kubernetes stops the pods of ${container!.workload.pods!.owner} with the highest numbers first, so ${name} must be the master. If it is not, elect it with mqadmin electMaster.`,
     ),

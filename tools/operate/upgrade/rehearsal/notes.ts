@@ -1,7 +1,7 @@
 import { settingsIgnoredByOwnServer } from '../../doctor/releases/own-server.ts';
 import type { DeploymentReading } from '../../../model/deployment/read/read-deployment.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
-import { containerNotes } from '../platforms/container-notes.ts';
+import { containerNotes, podsThatMustLead } from '../platforms/container-notes.ts';
 import type { Upgrade } from '../plan/fit.ts';
 import { liveSettingsNotes } from '../site/live-settings.ts';
 import type { DeployedServer } from '../site/server.ts';
@@ -16,7 +16,7 @@ export function generalRunbookNotes(plan: UpgradePlan, { servers }: Pick<Upgrade
     ...withoutFiles(servers),
     ...misreadNames(servers),
     ...leaderLast(plan),
-    ...electedRoles(plan),
+    ...electedRoles(plan, servers),
     ...onMachines(servers),
     ...containerNotes(plan, servers),
     ...liveSettingsNotes(plan, servers),
@@ -72,7 +72,9 @@ function misreadNames(servers: readonly DeployedServer[]): string[] {
 }
 
 function onMachines(servers: readonly DeployedServer[]): string[] {
-  return servers.some((server) => server.container === null && (launchOf(server)?.unit ?? null) === null)
+  return servers.some(
+    (server) => server.container === null && !server.mayBeContainer && (launchOf(server)?.unit ?? null) === null,
+  )
     ? [
         'Start each server as the user who ran it before. A different user has a different home folder, and changes the owner of store files.',
       ]
@@ -87,8 +89,8 @@ function leaderLast({ stages }: UpgradePlan): string[] {
     : [];
 }
 
-function electedRoles({ start }: UpgradePlan): string[] {
-  return start.roles === 'elected'
+function electedRoles(plan: UpgradePlan, servers: readonly DeployedServer[]): string[] {
+  return plan.start.roles === 'elected' && podsThatMustLead(plan, servers).length === 0
     ? [
         'The controllers assign the roles, so your masters may differ from those in the rehearsal. Find the current master of each group with mqadmin getSyncStateSet. If it is a different broker, swap the two brokers in every step, including the rollback.',
       ]

@@ -7,6 +7,8 @@ import { isUpgraded, stepsOn } from '../plan/steps-on.ts';
 import { type Platform, platformIn } from '../platforms/platform.ts';
 import { changedStoreRemedy } from '../../../model/cluster/changed-store.ts';
 import { listText } from '../../../base/text/list.ts';
+import type { DeployedServer } from '../site/server.ts';
+import { hasProxy } from './unprotected-proxies.ts';
 import { readProfile } from '../../../lab/settings/profile.ts';
 
 export interface OperatorCheck {
@@ -34,7 +36,8 @@ interface Subject {
    * them.
    */
   readonly release: 'old' | 'new' | null;
-  readonly isBroker: boolean;
+  /** How to tell that a broker has shut down cleanly; null for other servers. */
+  readonly cleanStop: string | null;
   readonly stopLimit: Platform['stopLimit'];
   /** The general remedy, with the log folders of the servers. */
   readonly readLog: string;
@@ -65,11 +68,11 @@ const rows: Readonly<Partial<Record<Condition, (subject: Subject) => Row>>> = {
     `${names} responds, and its log has a new "boot success" line.${release === null ? '' : ` brokerVersionDesc shows the ${release} release.`}`,
     probes(),
   ],
-  stopped: ({ names, stopLimit, isBroker }) => {
+  stopped: ({ names, stopLimit, cleanStop }) => {
     const exited = `The process or container of ${names} has exited.`;
     if (stopLimit === undefined)
       return [exited, [], 'Keep waiting as long as the server still writes to its log file. Do not use kill -9.'];
-    const clean = isBroker ? ' A clean shutdown logs "Shutdown hook over" in broker.log.' : '';
+    const clean = cleanStop === null ? '' : ` A clean shutdown ${cleanStop}.`;
     return [
       `${exited} It is killed if it takes more than ${stopLimit.seconds} s (${stopLimit.setting}).${clean}`,
       [],
@@ -169,7 +172,15 @@ export type StepCheckBuilder = (step: ScriptStep, conditions: readonly Condition
 /** Maximum number of groups that a cluster-wide step queries, so that the runbook does not grow quadratically. */
 const groupsMax = 4;
 
-export function stepCheckBuilderFor({ members, script }: Pick<PlannedFiles, 'members' | 'script'>): StepCheckBuilder {
+/** With `--enable-proxy`, the shutdown hook is that of ProxyStartup, which logs no last line. */
+const cleanStopOf = (servers: readonly (DeployedServer | null)[]) =>
+  servers.some(hasProxy) ? 'removes the file abort from the store' : 'logs "Shutdown hook over" in broker.log';
+
+export function stepCheckBuilderFor({
+  members,
+  script,
+  serverOf,
+}: Pick<PlannedFiles, 'members' | 'script'> & Partial<PlannedFiles>): StepCheckBuilder {
   const byGroup = Map.groupBy(members, ({ group }) => group);
   const addressOf = ({ labels, address }: SiteMember) => labels.address ?? address;
   const lastSteps = (step: ScriptStep) => (member: SiteMember) =>
@@ -209,7 +220,7 @@ export function stepCheckBuilderFor({ members, script }: Pick<PlannedFiles, 'mem
       named:
         step.groups.length > groupsMax ? 'each group' : `group${groups.length === 1 ? '' : 's'} ${listText(groups)}`,
       release: isBroker && isUpgraded(script, first) ? releaseAt(step, first) : null,
-      isBroker,
+      cleanStop: isBroker ? cleanStopOf(step.members.map((member) => serverOf?.(member) ?? null)) : null,
       stopLimit: platformIn(first)?.stopLimit,
       readLog: `Read the server's log in ${[...logs].join(' or ')}.`,
       clusterList: () => [

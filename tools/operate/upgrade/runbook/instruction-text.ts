@@ -1,6 +1,7 @@
 // Instructions are converted to text only in this file. All results are printable, and commands are quoted here and
 // nowhere else.
 
+import path from 'node:path';
 import type {
   FileEdit,
   Instruction,
@@ -33,7 +34,9 @@ export function commandLine(part: Runnable): string {
 
 /** Says where to run a command whose folder on the host is unknown; null for any other command. */
 export function folderHint(part: Runnable): string | null {
-  return part.kind === 'shell' || part.beside === undefined ? null : `In the folder of ${displayText(part.beside)}:`;
+  if (part.kind === 'shell' || part.beside === undefined) return null;
+  const [name, given] = [path.basename(part.beside), part.beside].map(displayText);
+  return `In the folder where the host has ${name}${name === given ? '' : ` (${given} in your files)`}:`;
 }
 
 export function editCaption(part: FileEdit | SettingsEdit): string {
@@ -42,6 +45,31 @@ export function editCaption(part: FileEdit | SettingsEdit): string {
   if (part.changes.length === 0) return `Leave ${place} as it is.`;
   if (part.changes.every(({ to }) => to === null)) return `Remove these lines from ${place}:`;
   return `Edit ${place} as shown. If the file already has a line for the same key, replace it:`;
+}
+
+/**
+ * Returns a command that makes a change of settings; null if the file's path is unknown, or a value is masked, needs
+ * escaping, or may span several lines.
+ */
+export function settingsCommand({ pathOnHost, within, changes }: SettingsEdit): string | null {
+  const isPlain = changes.every(({ key, from, to }) =>
+    /^\w+=[\w.-]*=[\w.,:;/-]*$/.test(`${key}=${from ?? ''}=${to ?? ''}`),
+  );
+  if (pathOnHost === null || within !== null || changes.length === 0 || !isPlain) return null;
+  // The appends come first, because `d` skips the rest of the script for the last line too.
+  const script = [
+    ...changes.flatMap(({ key, to }) => (to === null ? [] : [`$a ${key}=${to}`])),
+    `/^\\s*(${changes.map(({ key }) => key).join('|')})(\\s|[=:])/d`,
+  ];
+  const argv = ['sed', '-i', '--follow-symlinks', '-E', ...script.flatMap((line) => ['-e', line]), pathOnHost];
+  return commandLine({ kind: 'command', host: null, argv });
+}
+
+/** The length of the part of a command line that only locates `mqadmin`; 0 for any other command. */
+export function mqadminPrefixLength(part: Runnable): number {
+  if (part.kind === 'shell') return 0;
+  const at = part.argv.findLastIndex((word) => /(^|\/)mqadmin$/.test(word));
+  return at === -1 ? 0 : commandLine({ ...part, argv: part.argv.slice(0, at + 1) }).length - 'mqadmin'.length;
 }
 
 export const isNewFile = ({ lines }: FileEdit) => lines.every(({ before }) => before === null);

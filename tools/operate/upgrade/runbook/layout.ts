@@ -3,11 +3,19 @@
 import { conditionWaitMs } from './checks.ts';
 import { distinct, type Instruction, type InstructionPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import type { PrintedCheck, Runbook, RunbookStep } from './runbook.ts';
-import { commandLine, diffLines, editCaption, folderHint, isNewFile } from './instruction-text.ts';
+import {
+  commandLine,
+  diffLines,
+  editCaption,
+  folderHint,
+  isNewFile,
+  mqadminPrefixLength,
+  settingsCommand,
+} from './instruction-text.ts';
 import { counted } from '../../../base/text/units.ts';
 import { displayText } from './display-text.ts';
 import { dryRunScope } from '../rehearsal/scope.ts';
-import { outageText } from './outages.ts';
+import { outageSummary, outageText } from './outages.ts';
 import { type TaskSection, taskTitles } from '../platforms/platform.ts';
 
 export type RunbookBlock =
@@ -21,7 +29,13 @@ export type RunbookBlock =
     }
   | { readonly kind: 'list'; readonly items: readonly string[] }
   /** The lines are already printable. Each command is one line. */
-  | { readonly kind: 'code'; readonly language: 'sh' | 'diff' | 'text'; readonly lines: readonly string[] }
+  | {
+      readonly kind: 'code';
+      readonly language: 'sh' | 'diff' | 'text';
+      readonly lines: readonly string[];
+      /** The number of leading characters that many commands repeat, and that a format may play down. */
+      readonly prefixLength?: number;
+    }
   | { readonly kind: 'step'; readonly id: string; readonly title: string; readonly blocks: readonly RunbookBlock[] }
   /** The work on one host, shown with a checkbox. */
   | { readonly kind: 'task'; readonly id: string; readonly label: string; readonly blocks: readonly RunbookBlock[] }
@@ -69,7 +83,7 @@ export function runbookLayoutOf(runbook: Runbook): RunbookBlock[] {
   ];
 }
 
-function verdict({ scope, dangers, advice, result, ownServer, from, to, about }: Runbook): RunbookBlock[] {
+function verdict({ scope, dangers, advice, result, ownServer, from, to, about, outages }: Runbook): RunbookBlock[] {
   const [answer, ...figures] = result;
   const releases =
     from === to ? `This runbook keeps the release, ${from}.` : `This runbook upgrades from ${from} to ${to}.`;
@@ -77,7 +91,8 @@ function verdict({ scope, dangers, advice, result, ownServer, from, to, about }:
     ...(answer === undefined ? [dryRunScope] : scope).map((text) => paragraph(text)),
     ...dangers.map((text) => paragraph(text, { tone: 'warning' })),
     paragraph(`${releases} ${about}`),
-    ...(advice === null ? [] : [paragraph(advice, { tone: 'verdict' })]),
+    paragraph(outageSummary(outages), { tone: 'verdict' }),
+    ...(advice === null ? [] : [paragraph(advice, { label: 'Release' })]),
     ...(ownServer === null
       ? []
       : [
@@ -116,16 +131,18 @@ function partBlocks(parts: readonly InstructionPart[]): RunbookBlock[] {
     if (part.kind === 'edit' || part.kind === 'settings') {
       const lines = diffLines(part);
       const language = part.kind === 'edit' && isNewFile(part) ? 'text' : 'diff';
+      const edit = part.kind === 'settings' ? settingsCommand(part) : null;
       return [
         paragraph(editCaption(part)),
         ...(lines.length === 0 ? [] : [{ kind: 'code', language, lines } as const]),
+        ...(edit === null ? [] : [paragraph('Or run:'), { kind: 'code', language: 'sh', lines: [edit] } as const]),
       ];
     }
     const before = hint;
     hint = folderHint(part);
     return [
       ...(hint === null || hint === before ? [] : [paragraph(hint)]),
-      { kind: 'code', language: 'sh', lines: [commandLine(part)] },
+      { kind: 'code', language: 'sh', lines: [commandLine(part)], prefixLength: mqadminPrefixLength(part) },
     ];
   });
 }

@@ -34,11 +34,11 @@ test('the HTML runbook copies commands, persists its checkboxes, and includes th
   page.on('pageerror', (error) => errors.push(error));
   await page.goto(pathToFileURL(file).href);
 
-  await page.locator('#step-3 .task button').last().click();
+  await page.locator('#step-3 .task button').nth(1).click();
   await page.getByRole('button', { name: 'Copied' }).waitFor();
   assert.equal(
     await page.evaluate('navigator.clipboard.readText()'),
-    commandsAmong(runbook.steps[2]!.hand[0]!.parts).at(-1),
+    commandsAmong(runbook.steps[2]!.hand[0]!.parts)[1],
   );
   await page.evaluate(axe.source);
   assert.deepEqual(

@@ -14,7 +14,7 @@ nav a{margin-right:1rem}.verdict{font-size:1.2rem;font-weight:600}.aside{font-si
 input{width:1.1rem;height:1.1rem;margin:0 .6rem 0 0;vertical-align:-.15rem}.task:has(input:checked){opacity:.55}
 .code{display:flex;align-items:start;gap:.5rem;margin:.4rem 0;background:var(--code);border-radius:4px}
 pre{flex:1;min-width:0;margin:0;padding:.5rem .7rem;font:14px/1.45 ui-monospace,monospace;white-space:pre-wrap;overflow-wrap:anywhere}
-.word{display:inline-block;max-width:100%}.code button{margin:.4rem;min-width:4.5rem}
+pre small{font-size:.75em}.word{display:inline-block;max-width:100%}.code button{margin:.4rem;min-width:4.5rem}
 ins,del{text-decoration:none}ins{background:#2a43}del{background:#e333}summary{cursor:pointer}
 .rollback{border:2px dashed var(--warn);border-radius:6px;padding:.7rem 1rem}.rollback>summary{color:var(--warn);font-weight:600}
 @media print{body{font-size:11pt;max-width:none;margin:0}button,nav{display:none}.task:has(input:checked){opacity:1}
@@ -98,8 +98,9 @@ function blockHtml(block: RunbookBlock): string {
     case 'list':
       return `<ul>${block.items.map((item) => `<li>${escape(item)}</li>`).join('')}</ul>`;
     case 'code': {
-      const { language, lines } = block;
-      const content = lines.map({ sh: commandHtml, diff: diffHtml, text: escape }[language]).join('\n');
+      const { language, lines, prefixLength = 0 } = block;
+      const sh = (line: string) => (prefixLength === 0 ? commandHtml(line) : withSmallPrefix(line, prefixLength));
+      const content = lines.map({ sh, diff: diffHtml, text: escape }[language]).join('\n');
       return `<div class="code ${language}"><pre>${content}</pre>${language === 'diff' ? '' : '<button>Copy</button>'}</div>`;
     }
     case 'step':
@@ -117,6 +118,10 @@ function commandHtml(line: string): string {
     .split(' ')
     .map((word) => (/[-/]/.test(word) ? `<span class="word">${escape(word)}</span>` : escape(word)))
     .join(' ');
+}
+
+function withSmallPrefix(line: string, length: number): string {
+  return `<small>${escape(line.slice(0, length))}</small><b>${commandHtml(line.slice(length))}</b>`;
 }
 
 function diffHtml(line: string): string {

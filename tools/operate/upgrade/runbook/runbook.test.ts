@@ -171,3 +171,15 @@ test('every mqadmin command in a plan or check exists and is given valid options
     );
   }
 });
+
+test('the downtime is the boldest line of a dry run, and the page plays down the path of mqadmin', async () => {
+  const paths = ['two-hosts-with-accounts', 'new-controllers'];
+  const { runbook } = await runbookFor({ paths, plan: 'cluster-to-controller-mode', to: '5.3.1' });
+  const page = renderRunbookHtml({ ...runbook, advice: 'Use another release.' });
+  assert.match(
+    page.match(/(?<=class="verdict">).*/g)!.join('\n'),
+    /^broker-a: writes stop at step 9 and resume at step 19\.[^\n]*$/,
+  );
+  assert.match(page, /<pre><small>JAVA_HOME=[^<]*\/bin\/<\/small><b>mqadmin clusterList /);
+  assert.match(page, /In the folder where the host has start-broker\.sh \(\S+ in your files\):/);
+});

@@ -13,6 +13,7 @@ import { type Condition, conditionMeanings } from '../../../lab/upgrade/conditio
 import { roleModeOf, type SiteMember } from '../../../lab/upgrade/site.ts';
 import { withholdGuessesOf } from '../platforms/withhold-guesses.ts';
 import { isReleaseAssumed } from '../site/running-release.ts';
+import { checksBeforeStop } from './stop-checks.ts';
 import { displayText } from './display-text.ts';
 import { secondsText } from '../../../base/text/units.ts';
 
@@ -78,8 +79,9 @@ export interface RunbookInput {
 export function runbookOf({ plan, files, masters, assessment, rehearsed }: RunbookInput): Runbook {
   const { title, about } = plan;
   const [build, withhold] = [stepCheckBuilderFor(files), withholdGuessesOf(files)];
-  const checks: PrintedChecks = (step, conditions) =>
-    build(step, conditions).map((check) => ({ ...check, commands: withhold(check.commands) }));
+  const printed = (check: OperatorCheck): PrintedCheck => ({ ...check, commands: withhold(check.commands) });
+  const checks: PrintedChecks = (step, conditions) => build(step, conditions).map(printed);
+  const beforeStop = (step: ScriptStep) => checksBeforeStop(step, files.script, masters, build).map(printed);
   const results = new Map(rehearsed?.steps.map((result) => [result.step.number, result]));
   return {
     ...assessment,
@@ -91,7 +93,7 @@ export function runbookOf({ plan, files, masters, assessment, rehearsed }: Runbo
     result: rehearsed?.lines ?? [],
     outages: outagesOf(files, masters),
     hasOneGroup: new Set(files.members.flatMap(({ group }) => group ?? [])).size === 1,
-    steps: files.script.map((step) => stepOf(step, checks, results.get(step.number))),
+    steps: files.script.map((step) => stepOf(step, checks, beforeStop(step), results.get(step.number))),
   };
 }
 
@@ -126,7 +128,12 @@ const outcomes = { held: 'done in', failed: 'failed after', refused: 'not done, 
 
 const isElected = ({ role, settings = {} }: SiteMember) => role === 'broker' && roleModeOf(settings) !== 'fixed';
 
-function stepOf(step: ScriptStep, checks: PrintedChecks, result: PlanResult['steps'][number] | undefined): RunbookStep {
+function stepOf(
+  step: ScriptStep,
+  checks: PrintedChecks,
+  beforeStop: readonly PrintedCheck[],
+  result: PlanResult['steps'][number] | undefined,
+): RunbookStep {
   const { number, action, members, hand, rollback, noReturn, harm } = step;
   const names = members.map(({ labels, name }) => labels.name ?? name).join(', ');
   const titleOf = ({ verb }: PlanAction) =>
@@ -145,7 +152,7 @@ function stepOf(step: ScriptStep, checks: PrintedChecks, result: PlanResult['ste
     number,
     stage: stageTitle(step),
     title: titleOf(action),
-    before: checks(step, step.before),
+    before: [...checks(step, step.before), ...beforeStop],
     hand,
     after: [...awaited(action), ...checks(step, step.after)],
     rollbackTitle: rollback === null ? '' : titleOf(rollback.action),

@@ -23,7 +23,7 @@ export function unprotectedProxyDangers(
   ];
 }
 
-function hasProxy(server: DeployedServer | null): boolean {
+export function hasProxy(server: DeployedServer | null): boolean {
   const start =
     server?.container?.workload.command?.words.join(' ') ?? server?.sources.get(server.file.facts.start?.path ?? '');
   return server?.role === 'broker' && start?.includes('--enable-proxy') === true;

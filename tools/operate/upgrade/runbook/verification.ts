@@ -38,7 +38,14 @@ function trialFailover({ members, script, serverOf }: PlannedFiles): Instruction
     ({ length }) => length > 1,
   );
   if (replicas === undefined) return [];
-  const master = replicas.find(({ prepared }) => isConfiguredMaster(prepared.config)) ?? replicas[0]!;
+  // The old master starts first when a group enters controller mode. After a rolling upgrade, any replica can be master.
+  const configured = replicas.find(({ settings = {} }) => isConfiguredMaster(settings));
+  return configured === undefined
+    ? replicas.map((replica) => failoverOf(replica, script, 'Do this only on the broker that is the master now. '))
+    : [failoverOf(configured, script, '')];
+}
+
+function failoverOf(master: SiteMember, script: PlannedFiles['script'], choice: string): Instruction {
   const { name, address, controller = '' } = master.labels;
   const operations = operationsOf(master);
   const state = { isSwitched: isUpgraded(script, master), isWholeGroup: false };
@@ -48,7 +55,7 @@ function trialFailover({ members, script, serverOf }: PlannedFiles): Instruction
   };
   const parts = [
     textPart(
-      `Writes to ${master.group} pause for up to 30 s. Continue only if this shows ${address} as MasterAddr, and every replica as InSyncReplica:`,
+      `${choice}Writes to ${master.group} pause for up to 30 s. Continue only if this shows ${address} as MasterAddr, and every replica as InSyncReplica:`,
     ),
     ask,
     textPart(`Stop ${name}:`),
@@ -61,5 +68,5 @@ function trialFailover({ members, script, serverOf }: PlannedFiles): Instruction
     ...operations.start(state),
     ask,
   ];
-  return [{ host: operations.host, parts }];
+  return { host: operations.host, parts };
 }

@@ -1,0 +1,48 @@
+import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { readFileSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { test } from 'node:test';
+import { execa } from 'execa';
+import { parseAllProperties } from '../../../../reference-impl/config/properties.ts';
+import { temporaryFolder } from '../../../lab/machine/folders.ts';
+import { shutdownParts } from '../../../lab/upgrade/instructions/operations.ts';
+import { settingsCommand } from '../runbook/instruction-text.ts';
+import { commandsAmong } from './cases.fixture.ts';
+
+const onLinux = { skip: process.platform !== 'linux' && 'these commands are for Linux hosts' };
+const hasSs = (await execa('ss', ['-V'], { reject: false })).exitCode === 0;
+
+test('the command for a change of settings makes that change, however often it runs', onLinux, async () => {
+  await using folder = await temporaryFolder();
+  const file = path.join(folder.path, 'my broker.conf');
+  writeFileSync(file, '#brokerId=7\n  brokerId = 0\nbrokerIdOther=1\nbrokerRole:SYNC_MASTER');
+  const changes = [
+    { key: 'brokerId', from: '0', to: null },
+    { key: 'brokerRole', from: 'SYNC_MASTER', to: 'SLAVE' },
+    { key: 'controllerAddr', from: null, to: 'a:9878;b:9878' },
+  ];
+  const edit = { kind: 'settings', file, within: null, pathOnHost: file, changes } as const;
+  for (const _ of [1, 2]) await execa('sh', ['-c', settingsCommand(edit)!]);
+  assert.deepEqual(
+    parseAllProperties(readFileSync(file, 'latin1')).map(({ key, value }) => `${key}=${value}`),
+    ['brokerIdOther=1', 'brokerRole=SLAVE', 'controllerAddr=a:9878;b:9878'],
+  );
+  assert.equal(settingsCommand({ ...edit, changes: [{ key: 'secret', from: null, to: '***' }] }), null);
+});
+
+test('the command that stops one of several servers signals only the process on its port', {
+  skip: !hasSs && 'install ss (iproute2)',
+}, async (t) => {
+  const listen = "const s = net.createServer().listen(0, '127.0.0.1', () => console.log(String(s.address().port)))";
+  const [own, other] = [0, 1].map(() => spawn(process.execPath, ['-e', listen]));
+  t.after(() => [own, other].map((child) => child!.kill()));
+  const [port] = await Promise.all(
+    [own, other].map(async (child) => Number(String(await once(child!.stdout, 'data')))),
+  );
+  const server = { host: '', role: 'broker', address: `127.0.0.1:${port}`, file: '', neighbours: ['b'] } as const;
+  const exited = once(own!, 'exit');
+  await execa('sh', ['-c', commandsAmong(shutdownParts(server, 'bin/mqshutdown')).join('\n')]);
+  assert.deepEqual([await exited, other!.signalCode], [[null, 'SIGTERM'], null]);
+});
