@@ -27,7 +27,8 @@ export function releaseAdviceFor(
   const best = recommendedRelease(files, (version) => planFitOf(plan, { ...upgrade, to: as(version) }).reason === null);
   const ownServer = ownServerNoticeOf(from, best === null ? to : as(best.version), argv)!;
   if (best === null) return { advice: null, ownServer };
-  const instead = best.version === to.rocketmq ? '' : ` You chose ${to.rocketmq}.`;
+  const instead =
+    best.version === to.rocketmq ? '' : ` These steps are for ${to.rocketmq}, because --to names no Apache release.`;
   const advice = `Recommended release: ${releaseText(best)}. Of all releases, it has the least serious known issues for your configuration.${instead}`;
   return { advice, ownServer };
 }

@@ -94,7 +94,9 @@ test("an image under Apache's former name is replaced with the current one, with
 test('--image is refused for an image that no server runs, and a release that the files contradict is a decision', async () => {
   const folder = path.join(casesFolder, 'former-image');
   await assert.rejects(dryRun([folder], { image: ['mq:1=mq:2'] }), /no server runs mq:1\. Their images: rocketmqinc/);
-  const decisions = decisionsIn(pageOf(await dryRun([folder], { from: '4.9.7' })));
+  const page = pageOf(await dryRun([folder], { from: '4.9.7' }));
+  const decisions = decisionsIn(page);
+  assert.doesNotMatch(page, /You chose/);
   assert.match(decisions, /By your files, names runs 4\.4\.0, not 4\.9\.7/);
   assert.match(decisions, /Which release do you upgrade to\?/);
 });
