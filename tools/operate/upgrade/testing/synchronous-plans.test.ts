@@ -76,7 +76,11 @@ test('every plan keeps a synchronous group synchronous, and its rollback removes
   for (const plan of plans) {
     const { files, settings, warnings } = await planOn(plan, { replicas: 3, to: '5.5.1' });
     const withoutControllers = plan.start.roles === 'fixed' ? 'inSyncReplicas=2 totalReplicas=3' : '';
-    const expected = endsWithControllers(plan) ? 'allAckInSyncStateSet=true minInSyncReplicas=2' : withoutControllers;
+    // A group that first gets the new release with fixed roles keeps those settings. allAckInSyncStateSet overrides them.
+    const withControllers = plan.plans.includes('fixed-roles-to-users')
+      ? 'allAckInSyncStateSet=true inSyncReplicas=2 minInSyncReplicas=2 totalReplicas=3'
+      : 'allAckInSyncStateSet=true minInSyncReplicas=2';
+    const expected = endsWithControllers(plan) ? withControllers : withoutControllers;
     assert.deepEqual([settings, warnings], [[expected], ''], plan.name);
     for (const [i, { action, rollback }] of files.script.entries()) {
       const isReversible = files.script.slice(0, i).every(({ noReturn }) => noReturn === null);
