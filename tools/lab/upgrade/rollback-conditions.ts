@@ -1,7 +1,11 @@
+import type { PlanAction } from './action.ts';
 import type { Condition } from './conditions/condition.ts';
-import type { ScriptStep } from './script.ts';
 
-type Step = Pick<ScriptStep, 'action' | 'before' | 'after'>;
+interface Step {
+  readonly action: PlanAction;
+  readonly before: readonly Condition[];
+  readonly after: readonly Condition[];
+}
 
 /**
  * Returns the preconditions for the rollback of a step: the conditions that make the same action safe on the way

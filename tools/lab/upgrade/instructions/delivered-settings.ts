@@ -3,7 +3,7 @@
 // platforms, the edits are moved before the stop.
 
 import { distinct, type Instruction, type InstructionPart, textPart } from './instruction.ts';
-import type { InstructionContext } from './instruction-template.ts';
+import type { InstructionContext } from './instruction-context.ts';
 import type { SiteMember } from '../site.ts';
 
 export type StepContexts = ReadonlyMap<SiteMember, InstructionContext>;

@@ -6,28 +6,15 @@ import {
   type InstructionPart,
   textPart,
 } from './instruction.ts';
-import type { HostPath, PlatformOperations, ServerState } from './operations.ts';
+import type { HostPath } from './operations.ts';
 import { type KeyChange, shownChanges } from './key-changes.ts';
-import { fillPlaceholders, type PlaceholderValues } from './placeholders.ts';
-import type { PlanVerb } from '../action.ts';
+import { fillPlaceholders } from './placeholders.ts';
+import type { InstructionContext } from './instruction-context.ts';
 import { fillCommandLine, parseLegacyTemplate } from './legacy-sentences.ts';
 import { switchlabArguments } from '../../../base/text/own-command.ts';
 import { reversedChanges } from './reversed-changes.ts';
 import { confCopy, permissionEdit, permissionUpdate } from './write-permission.ts';
 import type { InstructionTemplate, TemplatePart, OperationName } from './instruction-schema.ts';
-
-export interface InstructionContext {
-  readonly verb: PlanVerb;
-  readonly operations: PlatformOperations;
-  readonly values: PlaceholderValues;
-  readonly state: ServerState;
-  /** The plan upgrades this server at some step. */
-  readonly isUpgraded: boolean;
-  /** The changes that the forward step makes to the server's configuration. */
-  readonly changes: readonly KeyChange[];
-  /** `brokerPermission` in the user's file; null if it is not set. */
-  readonly givenPermission: string | null;
-}
 
 export function instructionOf(written: InstructionTemplate, context: InstructionContext): Instruction {
   const parts = typeof written === 'string' ? parseLegacyTemplate(written, context.verb) : written;

@@ -4,7 +4,7 @@
 
 import path from 'node:path';
 import { command, type InstructionPart, textPart } from './instruction.ts';
-import type { InstructionContext } from './instruction-template.ts';
+import type { InstructionContext } from './instruction-context.ts';
 
 type Permission = '4' | '6';
 

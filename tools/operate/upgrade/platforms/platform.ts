@@ -3,7 +3,6 @@ import type { FileEdit, Instruction, InstructionPart } from '../../../lab/upgrad
 import type { DeployedServer } from '../site/server.ts';
 import type { SiteMember } from '../../../lab/upgrade/site.ts';
 import type { Target } from '../../../lab/targets/target.ts';
-import type { UnreadInput } from './unread-inputs.ts';
 import { isOn } from '../../../base/input/settings-file.ts';
 
 /** The titles of the tasks outside the numbered steps, in the order in which they are done. */
@@ -22,6 +21,16 @@ export const taskTitles = {
 export interface PlatformTask {
   readonly kind: keyof typeof taskTitles;
   readonly parts: readonly InstructionPart[];
+}
+
+/** An input of a command that neither the user's files nor an option provide. */
+export interface UnreadInput {
+  /** The open decision: what is unknown, and the option or file that answers it. */
+  readonly question: string;
+  /** What an instruction shows in its place; absent if the whole instruction is left to the operator. */
+  readonly placeholder?: string;
+  /** The value that the rehearsal uses instead; absent if platforms write the placeholder themselves. */
+  readonly guess?: string;
 }
 
 /** Describes how one of the user's servers is operated: with a script, systemd, Docker or Kubernetes. */

@@ -6,17 +6,8 @@ import { parseAddress } from '../../../model/deployment/host.ts';
 import type { DeployedServer } from '../site/server.ts';
 import { adminImageOf, imageKeyOf, newImageOf } from './images.ts';
 import { installationOf, launchOf } from './launch.ts';
-import type { PlatformContext } from './platform.ts';
+import type { PlatformContext, UnreadInput } from './platform.ts';
 import { binFolderOf, binFolderPlaceholder } from './shutdown-in-container.ts';
-
-export interface UnreadInput {
-  /** The open decision: what is unknown, and the option or file that answers it. */
-  readonly question: string;
-  /** What an instruction shows in its place; absent if the whole instruction is left to the operator. */
-  readonly placeholder?: string;
-  /** The value that the rehearsal uses instead; absent if platforms write the placeholder themselves. */
-  readonly guess?: string;
-}
 
 type Finder = (server: DeployedServer, context: PlatformContext) => UnreadInput[];
 

@@ -2,7 +2,7 @@ import { type CommandPart, type InstructionPart, manualWork } from '../../../lab
 import type { PlannedFiles } from '../plan/new-files.ts';
 import { commandLine, folderHint } from '../runbook/instruction-text.ts';
 import { escapeRegExp } from './file-edits.ts';
-import type { UnreadInput } from './unread-inputs.ts';
+import type { UnreadInput } from './platform.ts';
 
 export type WithholdGuesses = (parts: readonly InstructionPart[]) => InstructionPart[];
 

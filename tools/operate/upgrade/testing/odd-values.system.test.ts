@@ -74,7 +74,7 @@ test('hostile configuration values cannot inject commands or terminal escapes in
   assert.deepEqual(readdirSync(empty.path), []);
   const expected = [
     ...values.flatMap((value, group) => [`${group}${value}x`, `/data/${value}x-converted`]),
-    ...brokers.flatMap(([name]) => [name, name.replace(/conf$/, 'txt')]),
+    ...brokers.flatMap(([name]) => [`./${name}`, name.replace(/conf$/, 'txt')]),
   ];
   assert.deepEqual(
     expected.filter((word) => !words.has(word)),

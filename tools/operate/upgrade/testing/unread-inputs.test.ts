@@ -40,7 +40,8 @@ test('a command is printed only if all of its inputs were read; otherwise a deci
     const planned = await runbookForFiles(filesOfSite(site), { images }).catch((thrown: unknown) => thrown as Error);
     if (planned instanceof Error) {
       assert.ok(planned instanceof SetupError && hasContainers && !site.hasCommand, String(planned.stack));
-      return void outcomes.add('refused');
+      outcomes.add('refused');
+      return;
     }
     const page = renderMarkdown(planned.runbook);
     assertNothingGuessed(site, page, newImage);

@@ -1,0 +1,18 @@
+import type { PlanVerb } from '../action.ts';
+import type { KeyChange } from './key-changes.ts';
+import type { PlatformOperations, ServerState } from './operations.ts';
+import type { PlaceholderValues } from './placeholders.ts';
+
+/** What an instruction needs to know about one server at one step. */
+export interface InstructionContext {
+  readonly verb: PlanVerb;
+  readonly operations: PlatformOperations;
+  readonly values: PlaceholderValues;
+  readonly state: ServerState;
+  /** The plan upgrades this server at some step. */
+  readonly isUpgraded: boolean;
+  /** The changes that the forward step makes to the server's configuration. */
+  readonly changes: readonly KeyChange[];
+  /** `brokerPermission` in the user's file; null if it is not set. */
+  readonly givenPermission: string | null;
+}
