@@ -117,6 +117,8 @@ export interface DockerFacts {
   readonly hasUnresolvedPorts: boolean;
   /** `docker run --rm`: stopping the container removes it, with its anonymous volumes. */
   readonly isRemovedOnStop?: boolean;
+  /** The program that runs the container, if it is not `docker`: `podman` or `nerdctl`. */
+  readonly engine?: string;
   /** `--init`: the container's first process forwards signals to the command, and exits with it. */
   readonly hasInit?: boolean;
   /** The part of the command that Docker Compose silently drops. */

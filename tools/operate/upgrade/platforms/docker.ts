@@ -26,7 +26,7 @@ export function dockerPlatform(server: DeployedServer, context: PlatformContext)
   const network = networkOf(server, context);
   const pull = [
     textPart('Pull the image now, so that no step waits for it:'),
-    command(host, ['docker', 'pull', image ?? '']),
+    command(host, [engineOf(server), 'pull', image ?? '']),
   ];
   const platform: Platform = {
     host,
@@ -37,7 +37,7 @@ export function dockerPlatform(server: DeployedServer, context: PlatformContext)
     // running.
     mqadmin: (args) =>
       command(host, [
-        'docker',
+        engineOf(server),
         'run',
         '--rm',
         '--network',
@@ -74,6 +74,11 @@ export function dockerPlatform(server: DeployedServer, context: PlatformContext)
     userHome: workload.docker!.home,
   };
   return withSharedRelease(platform, context.joins ? [] : release.sharing);
+}
+
+function engineOf({ container }: DeployedServer): string {
+  const { engine, compose } = container!.workload.docker!;
+  return engine ?? /(?:^|\/)(podman|nerdctl)(?:-compose)?$/.exec(compose?.argv[0] ?? '')?.[1] ?? 'docker';
 }
 
 /**
@@ -169,11 +174,11 @@ function composeCommands(server: DeployedServer, call: ComposeCall, { joins }: P
 
 function runCommands(server: DeployedServer, { joins }: PlatformContext): Commands {
   const { name, workload } = server.container!;
-  const docker = (args: string[], more = {}) => command(server.machine, ['docker', ...args], more);
+  const docker = (args: string[], more = {}) => command(server.machine, [engineOf(server), ...args], more);
   const stop = (inside: string[] | null) =>
     inside === null
       ? docker(['stop', name])
-      : docker(['exec', name, ...inside], { followedBy: [['docker', 'stop', '-t', stopTimeout, name]] });
+      : docker(['exec', name, ...inside], { followedBy: [[engineOf(server), 'stop', '-t', stopTimeout, name]] });
   const { parts, questions } = startByScript(server, workload, {});
   const remove = workload.docker!.isRemovedOnStop ? [] : [docker(['rm', name])];
   return {

@@ -8,7 +8,7 @@ import { confPlaceOf, type Platform, type PlatformContext, type PlatformTask } f
 import type { DeployedServer } from '../site/server.ts';
 import type { ServerState } from '../../../lab/upgrade/instructions/operations.ts';
 import { inContainerShutdownCommand } from './shutdown-in-container.ts';
-import { adminImage } from './unread-inputs.ts';
+import { adminImage, isScalable } from './unread-inputs.ts';
 import { onDeleteStrategy } from './update-strategy.ts';
 import { kubectl, kubectlOnManifests } from './kubectl.ts';
 import { containerRelease } from './release-edits.ts';
@@ -180,7 +180,14 @@ export function kubernetesPlatform(server: DeployedServer, context: PlatformCont
     questions: context.joins ? [] : release.questions,
     releaseEdits: release.edits,
   };
-  return withSharedRelease(platform, context.joins ? [] : release.sharing);
+  const byHand = {
+    stop: () => [manualWork('stop', `Stop the pod of ${name}, and keep Kubernetes from recreating it.`)],
+    start: () => [manualWork('start', `Let Kubernetes create the pod of ${name} from the current manifest.`)],
+  };
+  return withSharedRelease(
+    isScalable(server) ? platform : { ...platform, ...byHand },
+    context.joins ? [] : release.sharing,
+  );
 }
 
 export function sharedByPods(owner: string): InstructionPart {

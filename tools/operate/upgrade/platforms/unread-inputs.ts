@@ -14,6 +14,7 @@ type Finder = (server: DeployedServer, context: PlatformContext) => UnreadInput[
 export function unreadInputsOf(server: DeployedServer, context: PlatformContext): UnreadInput[] {
   const finders: readonly Finder[] = [
     platform,
+    scaling,
     image,
     binFolder,
     address,
@@ -39,6 +40,18 @@ function platform({ mayBeContainer, role }: DeployedServer): UnreadInput[] {
   const servers = role === 'namesrv' ? 'NameServers' : `${role}s`;
   const question = `Where do the ${servers} run? Your files point to containers, but do not show how these servers start, so their steps say "By hand". Add their manifest, Compose file, script or unit, with the command that runs mq${role}, and rehearse again.`;
   return [{ question, placeholder: mqadminPlaceholder }];
+}
+
+/** Whether a server's pods can be stopped by changing `replicas`. */
+export function isScalable({ container }: DeployedServer): boolean {
+  return !['DaemonSet', 'Pod', 'Job'].includes(container?.workload.pods?.resource ?? '');
+}
+
+function scaling(server: DeployedServer): UnreadInput[] {
+  if (isScalable(server)) return [];
+  const { resource, owner } = server.container!.workload.pods!;
+  const question = `How do you stop and start the ${resource} ${owner}? It has no replicas to scale, so its steps say "By hand". Run it as a StatefulSet and rehearse again for exact commands.`;
+  return [{ question }];
 }
 
 function image(server: DeployedServer, { to, joins, isUpgraded }: PlatformContext): UnreadInput[] {

@@ -9,7 +9,12 @@ import type { DeployedServer } from '../site/server.ts';
 import { SetupError } from '../../../base/errors.ts';
 import { withoutLaunching, type Target } from '../../../lab/targets/target.ts';
 import { assertCommitLogPathKept } from '../plan/commit-log-path.ts';
-import { asAssumedRelease, assertRunnableOnOwnServer, runningRelease } from '../site/running-release.ts';
+import {
+  asAssumedRelease,
+  assertRunnableOnOwnServer,
+  isReleaseAssumed,
+  runningRelease,
+} from '../site/running-release.ts';
 import { assertSettingsSupported } from '../plan/unsupported-settings.ts';
 import { choosePlan } from '../plan/choose-plan.ts';
 import { resolveUserPath, samplePath, userFolder } from '../../../base/paths/user-folder.ts';
@@ -137,7 +142,7 @@ export async function resolveRequest(
     new Map((options.image ?? []).map((text) => assigned('--image', text))),
   );
   const upgrade = { servers, from, to };
-  const { plan, why } = choosePlan(options, upgrade);
+  const { plan, why } = choosePlanFrom(options, upgrade);
   const ownServer = ownServerNoticeOf(from, to, argv);
   if (!options.dryRun && ownServer !== null) assertRunnableOnOwnServer(running, plan, ownServer.command);
   const overrides = Object.fromEntries((options.set ?? []).map((text) => assigned('--set', text)));
@@ -182,6 +187,17 @@ export async function resolveRequest(
     releaseQuestions: releaseQuestionsOf(plan, upgrade),
   };
 }
+
+/** Like `choosePlan`, but a refusal also says that the current release is only assumed. */
+const choosePlanFrom: typeof choosePlan = (request, upgrade) => {
+  try {
+    return choosePlan(request, upgrade);
+  } catch (thrown) {
+    if (!(thrown instanceof SetupError) || !isReleaseAssumed(upgrade.from)) throw thrown;
+    const assumed = `No file names your current release, so ${upgrade.from.rocketmq} was assumed. Name yours with --from.`;
+    throw new SetupError(`${thrown.message}\n${assumed}`, { cause: thrown });
+  }
+};
 
 const readFiles: typeof readDeployment = (request) => {
   try {

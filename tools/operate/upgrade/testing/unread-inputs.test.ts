@@ -144,3 +144,25 @@ test("mqshutdown is found from the container's command, or is an open decision",
   const { preparation } = await runbookFor({ paths: ['compose-own-image'] });
   assert.ok(!commandsAmong(preparation).some((line) => line.startsWith('docker pull')));
 });
+
+const plain = { image: 'apache/rocketmq:4.9.7', hasCommand: true, namesrv: 'with command', hidden: null } as const;
+
+test('the commands use the container engine of the script', async () => {
+  const files = filesOfSite({ ...plain, platform: 'docker run' });
+  const { runbook } = await runbookForFiles({ ...files, 'run.sh': files['run.sh']!.replaceAll('docker', 'podman') });
+  const pasted = pastedIn(renderMarkdown(runbook)).join('\n');
+  assert.match(pasted, /^podman exec broker-s sh mqshutdown broker; podman stop/m);
+  assert.doesNotMatch(pasted, /docker/);
+});
+
+test('a workload without replicas is not scaled', async () => {
+  const manifest = filesOfSite({ ...plain, platform: 'kubernetes' })['mq.yaml']!;
+  const { runbook, partsOf } = await runbookForFiles({ 'mq.yaml': manifest.replaceAll('StatefulSet', 'DaemonSet') });
+  assert.deepEqual(commandsAmong(partsOf('stop', 'broker-s')), []);
+  assert.match(runbook.decisions.join('\n'), /^How do you stop and start the DaemonSet broker-s\?/m);
+});
+
+test('a refusal that rests on the assumed release says so', async () => {
+  const files = filesOfSite({ ...plain, platform: 'configurations' });
+  await assert.rejects(dryRunOf(files, { to: '4.9.4' }), /so 4\.9\.7 was assumed\. Name yours with --from\.$/);
+});

@@ -110,6 +110,7 @@ function findIn(
       ...(container.network !== undefined && { network: container.network }),
       ...(container.subnets?.length && { subnets: container.subnets }),
       ...(container.isRemovedOnStop && { isRemovedOnStop: true }),
+      ...(container.engine !== undefined && { engine: container.engine }),
       ...(container.hasInit && { hasInit: true }),
       hasUnresolvedPorts: container.hasUnresolvedPorts,
       dropped: command?.dropped ?? '',

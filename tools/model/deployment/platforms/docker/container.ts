@@ -33,6 +33,8 @@ export interface Container extends FileLocation {
   readonly uses: readonly string[];
   readonly subnets?: readonly Subnet[];
   readonly isRemovedOnStop?: boolean;
+  /** See `DockerFacts.engine`. */
+  readonly engine?: string;
   readonly hasInit?: boolean;
   readonly workingFolder?: Workload['workingFolder'];
   readonly replicas: number;

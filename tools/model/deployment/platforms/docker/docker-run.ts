@@ -36,6 +36,7 @@ interface Run {
   readonly command: readonly ShellLine[];
   readonly isRemovedOnStop: boolean;
   readonly hasInit: boolean;
+  readonly engine: string;
 }
 
 /** A key for deduplication. Identical commands with a `--name` are alternatives, such as foreground and detached. */
@@ -71,7 +72,15 @@ function runOf(words: readonly ShellLine[]): Run | null {
   if (image === undefined) return null;
   const isOn = (name: string) => words.slice(verb, at).some(({ text }) => text.replace(/=(true|1)$/, '') === name);
   const command = words.slice(at + 1);
-  return { line: words[verb]!.line, options, image, command, isRemovedOnStop: isOn('--rm'), hasInit: isOn('--init') };
+  return {
+    line: words[verb]!.line,
+    options,
+    image,
+    command,
+    isRemovedOnStop: isOn('--rm'),
+    hasInit: isOn('--init'),
+    engine: path.posix.basename(words[program]!.text),
+  };
 }
 
 function containerOf(run: Run, all: readonly Run[], script: string, around: FileAccess): Container {
@@ -122,6 +131,7 @@ function containerOf(run: Run, all: readonly Run[], script: string, around: File
     uses: links.map(([name = '']) => name),
     isRemovedOnStop: run.isRemovedOnStop,
     hasInit: run.hasInit,
+    ...(run.engine !== 'docker' && { engine: run.engine }),
     workingFolder: workdir && { ...place(workdir), folder: workdir.text },
     replicas: 1,
     user: values('--user')[0]?.text ?? null,
