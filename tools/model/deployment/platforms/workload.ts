@@ -73,6 +73,8 @@ export interface Workload extends FileLocation {
   readonly environment: readonly PlacedLine[];
   /** The container's command; null if the image's default applies. */
   readonly command: (FileLocation & { readonly words: readonly string[] }) | null;
+  /** The working folder that replaces the image's own; absent if the files set none. */
+  readonly workingFolder?: FileLocation & { readonly folder: string };
   /** True if the container uses the host's network, and so the host's ports and addresses. */
   readonly onHostNetwork: boolean;
   /** Containers with the same network resolve each other's names. If absent, those of one file do. */
@@ -115,6 +117,10 @@ export interface DockerFacts {
   readonly hasUnresolvedPorts: boolean;
   /** `docker run --rm`: stopping the container removes it, with its anonymous volumes. */
   readonly isRemovedOnStop?: boolean;
+  /** The program that runs the container, if it is not `docker`: `podman` or `nerdctl`. */
+  readonly engine?: string;
+  /** `--init`: the container's first process forwards signals to the command, and exits with it. */
+  readonly hasInit?: boolean;
   /** The part of the command that Docker Compose silently drops. */
   readonly dropped: string;
   readonly reads: ConfReading;
@@ -172,6 +178,8 @@ export interface Pods {
   readonly keepsNode: boolean;
   /** Where `whenScaled: Delete` is written: scaling down deletes the claims of `volumeClaimTemplates`. */
   readonly deletesClaims?: FileLocation;
+  /** A StatefulSet's `updateStrategy`, at its `type` if it has one; absent if the manifest leaves it to the default. */
+  readonly strategy?: FileLocation & { readonly type: string | null; readonly hasOptions: boolean };
   /** The location of the replica count, or else of the resource. */
   readonly size: FileLocation;
   /** The pod names, if they are known in advance, as for a StatefulSet. */

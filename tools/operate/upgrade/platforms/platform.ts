@@ -23,14 +23,28 @@ export interface PlatformTask {
   readonly parts: readonly InstructionPart[];
 }
 
+/** An input of a command that neither the user's files nor an option provide. */
+export interface UnreadInput {
+  /** The open decision: what is unknown, and the option or file that answers it. */
+  readonly question: string;
+  /** What an instruction shows in its place; absent if the whole instruction is left to the operator. */
+  readonly placeholder?: string;
+  /** The value that the rehearsal uses instead; absent if platforms write the placeholder themselves. */
+  readonly guess?: string;
+}
+
 /** Describes how one of the user's servers is operated: with a script, systemd, Docker or Kubernetes. */
 export interface Platform extends PlatformOperations {
   /** @param isUpgraded whether the plan upgrades this server */
   tasks(isUpgraded: boolean): PlatformTask[];
   /** Questions that the files do not answer and the user must. */
   readonly questions: readonly string[];
+  /** The inputs of commands that were not read. Commands on other servers may need them too. */
+  readonly unread?: readonly UnreadInput[];
   /** Warnings about data that the switch to the new release would leave behind. */
   readonly dangers?: readonly string[];
+  /** The servers whose switch to the new release also takes effect at this server's next start. */
+  readonly switchedWith?: readonly DeployedServer[];
   /** The edits that switch the server to the new release; null if some cannot be expressed as line edits. */
   readonly releaseEdits?: readonly FileEdit[] | null;
   /**
@@ -53,6 +67,10 @@ export interface PlatformContext {
   readonly to: Target;
   /** The server is new: it does not run until the plan starts it. */
   readonly joins: boolean;
+  /** The plan switches the servers of this role to the new release. */
+  readonly isUpgraded: boolean;
+  /** The placeholders, such as `store`, that the plan uses in commands. */
+  readonly commandValues: ReadonlySet<string>;
   /** The plan upgrades the servers of this role one at a time. */
   readonly isOneByOne: boolean;
   /** The plan changes the settings of this role's servers while restarting them one at a time. */

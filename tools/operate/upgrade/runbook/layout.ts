@@ -1,12 +1,21 @@
 // The order and wording of a runbook, shared by its HTML and Markdown formats.
 
-import { type OperatorCheck, conditionWaitMs } from './checks.ts';
+import { conditionWaitMs } from './checks.ts';
 import { distinct, type Instruction, type InstructionPart } from '../../../lab/upgrade/instructions/instruction.ts';
-import type { Runbook } from './runbook.ts';
-import { commandLine, diffLines, editCaption, folderHint, isNewFile } from './instruction-text.ts';
+import type { PrintedCheck, Runbook, RunbookStep } from './runbook.ts';
+import {
+  commandLine,
+  diffLines,
+  editCaption,
+  folderHint,
+  isNewFile,
+  mqadminPrefixLength,
+  settingsCommand,
+} from './instruction-text.ts';
 import { counted } from '../../../base/text/units.ts';
 import { displayText } from './display-text.ts';
-import { outageText } from './outages.ts';
+import { dryRunScope } from '../rehearsal/scope.ts';
+import { outageSummary, outageText } from './outages.ts';
 import { type TaskSection, taskTitles } from '../platforms/platform.ts';
 
 export type RunbookBlock =
@@ -20,7 +29,13 @@ export type RunbookBlock =
     }
   | { readonly kind: 'list'; readonly items: readonly string[] }
   /** The lines are already printable. Each command is one line. */
-  | { readonly kind: 'code'; readonly language: 'sh' | 'diff' | 'text'; readonly lines: readonly string[] }
+  | {
+      readonly kind: 'code';
+      readonly language: 'sh' | 'diff' | 'text';
+      readonly lines: readonly string[];
+      /** The number of leading characters that many commands repeat, and that a format may play down. */
+      readonly prefixLength?: number;
+    }
   | { readonly kind: 'step'; readonly id: string; readonly title: string; readonly blocks: readonly RunbookBlock[] }
   /** The work on one host, shown with a checkbox. */
   | { readonly kind: 'task'; readonly id: string; readonly label: string; readonly blocks: readonly RunbookBlock[] }
@@ -68,23 +83,23 @@ export function runbookLayoutOf(runbook: Runbook): RunbookBlock[] {
   ];
 }
 
-function verdict({ dangers, advice, result, ownServer, from, to, about }: Runbook): RunbookBlock[] {
+function verdict({ scope, dangers, advice, result, ownServer, from, to, about, outages }: Runbook): RunbookBlock[] {
   const [answer, ...figures] = result;
   const releases =
     from === to ? `This runbook keeps the release, ${from}.` : `This runbook upgrades from ${from} to ${to}.`;
   return [
+    ...(answer === undefined ? [dryRunScope] : scope).map((text) => paragraph(text)),
     ...dangers.map((text) => paragraph(text, { tone: 'warning' })),
     paragraph(`${releases} ${about}`),
-    ...(advice === null ? [] : [paragraph(advice, { tone: 'verdict' })]),
+    paragraph(outageSummary(outages), { tone: 'verdict' }),
+    ...(advice === null ? [] : [paragraph(advice, { label: 'Release' })]),
     ...(ownServer === null
       ? []
       : [
           paragraph(ownServer.said),
           { kind: 'code', language: 'sh', lines: [displayText(ownServer.command)] } as const,
         ]),
-    ...(answer === undefined
-      ? [paragraph('This is a dry run: no step was rehearsed.')]
-      : [paragraph(answer, { tone: 'verdict' }), ...list(figures)]),
+    ...(answer === undefined ? [] : [paragraph(answer, { tone: 'verdict' }), ...list(figures)]),
     paragraph(
       'The steps below show the paths of the files that you rehearsed with. If you rehearsed with copies, edit the files that your servers really use.',
       { tone: 'aside' },
@@ -116,16 +131,18 @@ function partBlocks(parts: readonly InstructionPart[]): RunbookBlock[] {
     if (part.kind === 'edit' || part.kind === 'settings') {
       const lines = diffLines(part);
       const language = part.kind === 'edit' && isNewFile(part) ? 'text' : 'diff';
+      const edit = part.kind === 'settings' ? settingsCommand(part) : null;
       return [
         paragraph(editCaption(part)),
         ...(lines.length === 0 ? [] : [{ kind: 'code', language, lines } as const]),
+        ...(edit === null ? [] : [paragraph('Or run:'), { kind: 'code', language: 'sh', lines: [edit] } as const]),
       ];
     }
     const before = hint;
     hint = folderHint(part);
     return [
       ...(hint === null || hint === before ? [] : [paragraph(hint)]),
-      { kind: 'code', language: 'sh', lines: [commandLine(part)] },
+      { kind: 'code', language: 'sh', lines: [commandLine(part)], prefixLength: mqadminPrefixLength(part) },
     ];
   });
 }
@@ -177,7 +194,7 @@ function maintenanceWindow({ outages, hasOneGroup, steps }: Runbook): RunbookBlo
   return [...summary, ...blocks];
 }
 
-function precondition(waitsFor: readonly string[], checks: readonly OperatorCheck[]): RunbookBlock[] {
+function precondition(waitsFor: readonly string[], checks: readonly PrintedCheck[]): RunbookBlock[] {
   const texts = [...waitsFor, ...checks.map(({ expected }) => expected)];
   const commands = distinct(checks.flatMap((check) => check.commands));
   return [
@@ -188,7 +205,7 @@ function precondition(waitsFor: readonly string[], checks: readonly OperatorChec
   ];
 }
 
-function expectation(checks: readonly OperatorCheck[], canRollBack: boolean): RunbookBlock[] {
+function expectation(checks: readonly PrintedCheck[], canRollBack: boolean): RunbookBlock[] {
   if (checks.length === 0) return [];
   const byCommands = Map.groupBy(checks, ({ commands }) => JSON.stringify(commands));
   const remedies = [...new Set(checks.map(({ remedy }) => remedy))];
@@ -213,19 +230,25 @@ function rollback({ steps, backWarnings, beforeRollback }: Runbook): RunbookBloc
   const warnings = backWarnings.map(({ instruction }) => instruction);
   const blocks = [
     paragraph(
-      `The entries below undo the steps in reverse order. Skip the entries for steps that you never started, and carry out all the others.${end}`,
+      `The entries below undo the steps in reverse order. Skip the entries for steps that you never started, and carry out all the others. If a step failed, skip the checks before its own entry.${end}`,
     ),
     ...titled(3, taskTitles['before rollback'], tasks('before-rollback', beforeRollback)),
-    ...reversible.map(({ number, rollbackTitle, rollback: hand, rollbackAfter, rollbackWaitsFor = [] }) =>
-      step(`undo-${number}`, `${rollbackTitle} (undoes step ${number})`, [
-        ...precondition(rollbackWaitsFor, []),
-        ...tasks(`undo-${number}`, hand),
-        ...expectation(rollbackAfter, false),
-      ]),
-    ),
+    ...reversible.map(rollbackEntry),
   ];
   return [
     ...titled(3, 'A rollback can lose data', tasks('warning', warnings)),
     { kind: 'fold', summary: 'Open this only to roll back', isRollback: true, blocks },
   ];
+}
+
+function rollbackEntry(own: RunbookStep): RunbookBlock {
+  const { number, rollbackTitle, rollbackDowntime: downtime, rollbackWaitsFor = [] } = own;
+  const notice = (text: string | null) => (text === null ? [] : [paragraph(text, { tone: 'warning' })]);
+  return step(`undo-${number}`, `${rollbackTitle} (undoes step ${number})`, [
+    ...notice(downtime.begins),
+    ...precondition(rollbackWaitsFor, own.rollbackBefore),
+    ...tasks(`undo-${number}`, own.rollback),
+    ...expectation(own.rollbackAfter, false),
+    ...notice(downtime.ends),
+  ]);
 }

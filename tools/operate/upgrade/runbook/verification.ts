@@ -18,35 +18,9 @@ export function verificationOf(files: PlannedFiles): TaskSection[] {
     command(null, [...switchlabArguments('doctor'), '--live', namesrvs], { readOnly: true }),
   ];
   return [
-    { title: 'Remove the settings that brokers wrote back', hand: writtenBack(files) },
     { title: 'Check the running cluster', hand: [{ host: null, parts: doctor }] },
     { title: 'Optional: try a failover', hand: trialFailover(files) },
-  ].filter(({ hand }) => hand.length > 0);
-}
-
-/**
- * Returns instructions to remove role settings from the file again. `updateBrokerConfig` makes a broker write all its
- * keys to its file, including the role that the controllers assigned.
- */
-function writtenBack({ members, script }: PlannedFiles): Instruction[] {
-  return members.flatMap((member) => {
-    const steps = stepsOn(script, member);
-    const rewrite = steps.findLastIndex(({ action }) => action.verb === 'allow writes');
-    const removed = steps
-      .slice(0, Math.max(rewrite, 0))
-      .flatMap(({ action }) => (action.verb === 'unset' ? action.of : []));
-    const changes = [
-      { key: 'brokerRole', from: 'SYNC_MASTER', to: null },
-      { key: 'brokerId', from: '0', to: null },
-    ].filter(({ key }) => removed.includes(key));
-    const operations = operationsOf(member);
-    const conf = operations.conf(isUpgraded(script, member));
-    if (changes.length === 0 || conf.within !== null) return [];
-    const why = textPart(
-      `Step ${steps[rewrite]!.number} can make the broker rewrite its file. Remove these keys again if they are there; no restart is needed.`,
-    );
-    return [{ host: operations.host, parts: [why, { kind: 'settings', ...conf, changes }] }];
-  });
+  ];
 }
 
 /**
@@ -64,7 +38,14 @@ function trialFailover({ members, script, serverOf }: PlannedFiles): Instruction
     ({ length }) => length > 1,
   );
   if (replicas === undefined) return [];
-  const master = replicas.find(({ prepared }) => isConfiguredMaster(prepared.config)) ?? replicas[0]!;
+  // The old master starts first when a group enters controller mode. After a rolling upgrade, any replica can be master.
+  const configured = replicas.find(({ settings = {} }) => isConfiguredMaster(settings));
+  return configured === undefined
+    ? replicas.map((replica) => failoverOf(replica, script, 'Do this only on the broker that is the master now. '))
+    : [failoverOf(configured, script, '')];
+}
+
+function failoverOf(master: SiteMember, script: PlannedFiles['script'], choice: string): Instruction {
   const { name, address, controller = '' } = master.labels;
   const operations = operationsOf(master);
   const state = { isSwitched: isUpgraded(script, master), isWholeGroup: false };
@@ -74,7 +55,7 @@ function trialFailover({ members, script, serverOf }: PlannedFiles): Instruction
   };
   const parts = [
     textPart(
-      `Writes to ${master.group} pause for up to 30 s. Continue only if this shows ${address} as MasterAddr, and every replica as InSyncReplica:`,
+      `${choice}Writes to ${master.group} pause for up to 30 s. Continue only if this shows ${address} as MasterAddr, and every replica as InSyncReplica:`,
     ),
     ask,
     textPart(`Stop ${name}:`),
@@ -87,5 +68,5 @@ function trialFailover({ members, script, serverOf }: PlannedFiles): Instruction
     ...operations.start(state),
     ask,
   ];
-  return [{ host: operations.host, parts }];
+  return { host: operations.host, parts };
 }

@@ -83,6 +83,7 @@ test("kubectl steps name the broker's container, the grace period and a timeout"
   assert.match(JSON.stringify(partsOf('stop', 'broker-a-0')), /kills the server 30 s after/);
   assert.deepEqual(commandsAmong(partsOf('start', 'namesrv-1')), [
     'kubectl -n mq wait --for=condition=Ready --timeout=10m pod/namesrv-1',
+    'kubectl -n mq describe pod namesrv-1',
   ]);
 });
 
@@ -93,10 +94,13 @@ test('each pod behind a shared Service is restarted by name, and the Service is 
       line.replace(/ --\S+/g, ''),
     ),
     [
+      'kubectl apply -f pods-behind-one-service/mq.yaml',
       'kubectl delete pod names-0',
       'kubectl wait pod/names-0',
       'kubectl delete pod names-1',
       'kubectl wait pod/names-1',
+      'kubectl describe pod names-0',
+      'kubectl describe pod names-1',
     ],
   );
   assert.match(doctorNotes(files).find(({ when }) => when === 'before')!.text, /is one Service for 2 NameServers/);
@@ -134,23 +138,22 @@ test('commands and settings use the paths on the host, and a new controller gets
   );
 });
 
-test('the runbook names the steps of the outage, and the verification removes the role that the broker wrote back', async () => {
+test('the runbook names the steps of the outage, and the checks that follow it', async () => {
   const { runbook } = await runbookFor(controllerMode);
   const titleOf = (number: number | null) => runbook.steps[number! - 1]!.title;
   assert.deepEqual(
     runbook.outages.map(({ stops, readsStop, resumes }) => [stops, readsStop, resumes].map(titleOf)),
     [['Forbid writes to broker-a', 'Stop broker-a', 'Allow writes to broker-a']],
   );
-  const [roles, doctor, failover] = runbook.verification.map(({ hand }) => instructionText(hand[0]!));
-  assert.match(roles!, /Remove brokerRole and brokerId from \/etc\/rocketmq\/broker-a\.properties/);
+  const [doctor, failover] = runbook.verification.map(({ hand }) => instructionText(hand[0]!));
   assert.match(doctor!, / --live 127\.0\.77\.1:29876$/);
   assert.match(failover!, /getSyncStateSet.* Stop broker-a: /);
 });
 
 test('servers at different loopback addresses share a machine, so none is stopped with mqshutdown', async () => {
   const { partsOf, rollbackOf } = await runbookFor(controllerMode);
-  assert.deepEqual(commandsAmong(partsOf('stop', 'broker-a-s')), ["ss -ltnp 'sport = :21911'"]);
-  assert.deepEqual(commandsAmong(rollbackOf('start', 'controller-1')), ["ss -ltnp 'sport = :29871'"]);
+  assert.match(commandsAmong(partsOf('stop', 'broker-a-s')).join(), /^sh -c 'kill .* sport = :21911 [^,]*$/);
+  assert.match(commandsAmong(rollbackOf('start', 'controller-1')).join(), /^sh -c 'kill .* sport = :29871 [^,]*$/);
 });
 
 test('for stopped replicas, the precondition refers to the earlier comparison of their logs', async () => {

@@ -21,6 +21,7 @@ export function workloadOf(
   const file = resource.path;
   const services = all.of(pods);
   const whenScaled = resource.tree.at('spec', 'persistentVolumeClaimRetentionPolicy', 'whenScaled');
+  const workingDir = container.at('workingDir');
   const environment = variables.flatMap(({ name, value, path: from, line }) =>
     name === 'HOSTNAME'
       ? []
@@ -39,6 +40,7 @@ export function workloadOf(
     environment,
     command:
       words.length === 0 ? null : { path: file, line: words[0]!.line, words: words.map(({ text }) => text ?? '') },
+    ...(workingDir.text !== null && { workingFolder: { path: file, line: workingDir.line, folder: workingDir.text } }),
     onHostNetwork: spec.at('hostNetwork').text === 'true',
     network,
     pods: {
@@ -49,6 +51,7 @@ export function workloadOf(
       graceSeconds: spec.at('terminationGracePeriodSeconds').number ?? undefined,
       keepsNode: resource.kind === 'DaemonSet' || isPinned(spec),
       ...(whenScaled.text === 'Delete' && { deletesClaims: { path: file, line: whenScaled.line } }),
+      ...strategyOf(resource),
       size: { path: file, line: pods.sizeLine },
       names: pods.podNames,
       serviceName: resource.tree.at('spec', 'serviceName').text || null,
@@ -62,6 +65,14 @@ export function workloadOf(
       probes: probesOf(container, file),
     },
   };
+}
+
+function strategyOf({ tree, path: file }: KubernetesResource): Pick<Pods, 'strategy'> {
+  const strategy = tree.at('spec', 'updateStrategy');
+  if (!strategy.exists) return {};
+  const type = strategy.at('type');
+  const { line } = type.exists ? type : strategy;
+  return { strategy: { path: file, line, type: type.text, hasOptions: strategy.at('rollingUpdate').exists } };
 }
 
 const hostLabel = 'kubernetes.io/hostname';
