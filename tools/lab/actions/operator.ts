@@ -1,4 +1,5 @@
 import { RequestCode } from '../../../reference-impl/remoting/codes.ts';
+import { brokerIntervalMs } from '../assertions/intervals.ts';
 import { logEnds } from '../assertions/replication/log-files.ts';
 import type { GroupView } from '../cluster/observer.ts';
 import { addressOf, type PlannedServer } from '../cluster/plan-servers.ts';
@@ -44,13 +45,21 @@ export async function wipeWritePermission({ cluster, operator, group }: Trial): 
   for (const address of cluster.addresses('namesrv')) await operator.wipeWritePerm(address, group);
 }
 
-/** Makes a broker delete expired commit log files, and resolves when its log no longer starts at offset 0. */
+/** Makes a broker delete expired commit log files, and resolves when it has deleted some and deletes no more. */
 export async function deleteOldMessages(trial: Trial, server: PlannedServer): Promise<void> {
   const { code, remark } = await trial.ask(server, { code: RequestCode.DELETE_EXPIRED_COMMITLOG });
   if (code !== 0) throw new ConditionFailure(`${server.name} refused to delete messages: ${code} ${remark}`);
-  const look = async () => (await logEnds(trial, server)).minOffset;
-  const deadlineMs = firstDeletionMs + trial.within('online').deadlineMs;
-  await until(`${server.name} deletes old messages`, look, (minOffset) => minOffset > 0, { deadlineMs, pollMs: 500 });
+  // Apache's broker deletes at most ten files in each round.
+  const quietMs = 2 * brokerIntervalMs(trial, 'cleanResourceInterval');
+  let last = { minOffset: 0, sinceMs: Date.now() };
+  const look = async () => {
+    const { minOffset } = await logEnds(trial, server);
+    if (minOffset !== last.minOffset) last = { minOffset, sinceMs: Date.now() };
+    return last;
+  };
+  const isDone = () => last.minOffset > 0 && Date.now() - last.sinceMs >= quietMs;
+  const deadlineMs = firstDeletionMs + quietMs + trial.within('online').deadlineMs;
+  await until(`${server.name} deletes old messages`, look, isDone, { deadlineMs, pollMs: 500 });
 }
 
 /** Creates the traffic's topic on the slaves. Without controller mode they would copy it only once a minute. */

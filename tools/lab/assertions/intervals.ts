@@ -5,6 +5,7 @@ import type { Trial } from '../trial/trial.ts';
 type BrokerInterval =
   | 'haMaxTimeSlaveNotCatchup'
   | 'checkSyncStateSetPeriod'
+  | 'cleanResourceInterval'
   | 'brokerHeartbeatInterval'
   | 'controllerHeartBeatTimeoutMills'
   | 'transactionCheckInterval'

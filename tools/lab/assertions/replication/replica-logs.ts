@@ -71,8 +71,10 @@ export async function assertLogsConverge(
   );
   const [{ server: first, maxOffset, epochList }, ...others] = histories as [ReplicaHistory, ...ReplicaHistory[]];
   trial.observe('history', maxOffset, `logs of ${maxOffset} bytes, epochs ${JSON.stringify(epochList)}`);
+  // Each replica deletes its expired files by itself, so their logs may then begin at different offsets.
+  const expires = running.some((server) => String(trial.cluster.configOf(server).fileReservedTime) === '0');
   for (const { server } of others) {
-    const poll = () => firstDifference(logFolder(trial, first), logFolder(trial, server), maxOffset);
+    const poll = () => firstDifference(logFolder(trial, first), logFolder(trial, server), maxOffset, expires);
     // Check again after a pause, because a broker advances its log end just before it writes the file.
     const at = poll() === null ? null : await delay(writtenMs).then(poll);
     if (at !== null)
@@ -82,9 +84,14 @@ export async function assertLogsConverge(
   }
 }
 
-/** The first offset at which two commit logs differ in a byte or a segment, or null if they are equal. */
-function firstDifference(one: string, other: string, maxOffset: number): number | null {
-  const [segments, others] = [one, other].map((folder) => Array.from(segmentsUpTo(folder, maxOffset)));
+/**
+ * The first offset at which two commit logs differ in a byte or a segment, or null if they are equal.
+ * @param fromCommonStart ignores the oldest segments if only one of the logs has them
+ */
+function firstDifference(one: string, other: string, maxOffset: number, fromCommonStart: boolean): number | null {
+  const logs = [one, other].map((folder) => Array.from(segmentsUpTo(folder, maxOffset)));
+  const start = fromCommonStart ? Math.max(...logs.map((log) => log[0]?.startOffset ?? 0)) : 0;
+  const [segments, others] = logs.map((log) => log.filter(({ startOffset }) => startOffset >= start));
   for (const [i, { startOffset, bytes }] of segments!.entries()) {
     const beside = others![i];
     if (beside?.startOffset !== startOffset) return startOffset;
