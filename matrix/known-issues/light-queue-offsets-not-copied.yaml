@@ -5,7 +5,7 @@ hits:
   modes: [controller, fixed-roles]
   settings:
     enableLmq: true
-affected: '>=5.0.0 <=5.5.1'
+affected: '>=4.9.3 <=5.5.1'
 seen: [5.3.3]
 fixed: null
 source:
@@ -24,4 +24,4 @@ shows:
     steps: [has that offset]
     failure:
       - { kind: timeout, id: [light-offset-copied], fields: { offset: none|0 } }
-note: The reports were closed without a fix. The source of 5.3.3 was checked; releases before 5.0.0 were not checked.
+note: The reports were closed without a fix. Light message queues exist since 4.9.3. The sources of 4.9.7 and 5.3.3 were checked.

@@ -8,6 +8,7 @@ import { asUserError, assertStoreConvertible } from '../operate/convert/refusals
 import { choiceText, progressPrinter, resultText, verifiedText } from '../operate/convert/report.ts';
 import { SetupError } from '../base/errors.ts';
 import { resolveUserPath } from '../base/paths/user-folder.ts';
+import { switchlabCommand } from '../base/text/own-command.ts';
 import type { ConversionSummary } from '../lab/upgrade/stores/store-conversion.ts';
 import { positiveInteger } from './arguments.ts';
 import { runWithExitCode, createProgram } from './program.ts';
@@ -18,7 +19,7 @@ setFlagsFromString('--semi-space-growth-factor=1');
 interface Options {
   readonly to?: string;
   readonly conf?: string;
-  readonly version: string;
+  readonly version?: string;
   readonly line?: true;
   readonly lines?: string[];
   readonly members: number;
@@ -35,7 +36,7 @@ const program = createProgram('convert')
     'empty folder for the new store; with several members, each gets a subfolder (default: <store>-converted)',
   )
   .option('--conf <broker.conf>', "the broker's configuration after the conversion; its file sizes are used")
-  .option('--version <release>', "the broker's release after the conversion", '5.5.0')
+  .option('--version <release>', "the broker's release after the conversion; it must have controller mode")
   .option('--line', 'only print a one-line summary of the log, for use with --lines on the other members')
   .option('--lines <lines...>', "the other members' summary lines, or files that contain them")
   .option('--members <number>', 'number of members in the group', positiveInteger, 3)
@@ -75,7 +76,7 @@ async function run(roots: readonly string[], options: Options): Promise<number> 
     }
     return 0;
   }
-  assertControllerMode(options.version);
+  if (options.version !== undefined) assertControllerMode(options.version);
   const conf = options.conf === undefined ? null : resolveUserPath(options.conf);
   let choice: readonly string[] = [];
   const converted = await convert(
@@ -102,9 +103,10 @@ async function run(roots: readonly string[], options: Options): Promise<number> 
 
 function assertControllerMode(version: string): void {
   const match = /^(\d+)\.\d+\.\d+$/.exec(version);
-  if (match === null) throw new SetupError(`--version ${version} is not a release number such as 5.5.0.`);
+  if (match === null) throw new SetupError(`--version ${version} is not a release number such as 5.5.1.`);
   if (Number(match[1]) >= 5) return;
-  throw new SetupError(`--version ${version}: controller mode was added in 5.0.0. Use 5.3.3 or later.`);
+  const advice = switchlabCommand('releases', `conf/ --from ${version} --goal controller-mode`);
+  throw new SetupError(`--version ${version}: controller mode was added in 5.0.0. ${advice} recommends a release.`);
 }
 
 await program.parseAsync();

@@ -1,11 +1,12 @@
 import { valid } from 'semver';
 import { evidenceOf } from '../model/known-issues/evidence.ts';
-import { laterReleases, leastHarmful } from '../operate/doctor/releases/better-release.ts';
+import { entersControllerMode, laterReleases } from '../operate/doctor/releases/better-release.ts';
+import { leastHarmful } from '../operate/doctor/releases/ranking.ts';
 import { incompleteText, notCheckedLines } from '../operate/doctor/output/not-checked.ts';
 import { defaultVersion, readDeployment } from '../model/deployment/read/read-deployment.ts';
 import { renderReleases } from '../operate/doctor/output/render-releases.ts';
 import { withUnresolved } from '../operate/doctor/unresolved-values.ts';
-import { entersControllerMode, asControllerModeDeployment } from '../operate/upgrade/plan/in-controller-mode.ts';
+import { asControllerModeDeployment } from '../operate/upgrade/plan/in-controller-mode.ts';
 import { SetupError } from '../base/errors.ts';
 import { switchlabCommand } from '../base/text/own-command.ts';
 import { samplePath, userFolder } from '../base/paths/user-folder.ts';
@@ -15,12 +16,13 @@ interface Options {
   readonly from: string;
   readonly goal?: string;
   readonly hostsByFolder?: boolean;
+  readonly all?: boolean;
   readonly json?: boolean;
 }
 
 const goals = ['controller-mode', 'new-release'];
 
-function releases(paths: readonly string[], { from, goal, hostsByFolder = false, json }: Options): string {
+function releases(paths: readonly string[], { from, goal, hostsByFolder = false, all, json }: Options): string {
   if (valid(from) === null) throw new SetupError(`--from takes a release such as 5.3.3, not "${from}".`);
   if (goal !== undefined && !goals.includes(goal))
     throw new SetupError(`--goal takes ${goals.join(' or ')}, not "${goal}".`);
@@ -36,7 +38,7 @@ function releases(paths: readonly string[], { from, goal, hostsByFolder = false,
   const mode = migrates
     ? ['', 'This assumes that the cluster moves to controller mode. To keep its current mode, use --goal new-release.']
     : [];
-  if (!json) return [renderReleases(later, from, columns), ...mode, ...skipped].join('\n');
+  if (!json) return [renderReleases(later, from, columns, all), ...mode, ...skipped].join('\n');
   const best = leastHarmful(later)!;
   const listed = later.map(({ version, hits, settings }) => {
     const issues = hits.map(({ issue }) => ({
@@ -51,7 +53,9 @@ function releases(paths: readonly string[], { from, goal, hostsByFolder = false,
 }
 
 await createProgram('releases')
-  .description('Recommends the RocketMQ release with the fewest serious known issues for your configuration files.')
+  .description(
+    'Recommends a RocketMQ release for your configuration files, based on known issues and published test results.',
+  )
   .argument('<paths...>', 'configuration files or folders, as for doctor')
   .option('--from <version>', 'the current release', defaultVersion)
   .option(
@@ -59,6 +63,7 @@ await createProgram('releases')
     `${goals.join(' or ')} (default: controller-mode if the files have controllers that no broker uses yet)`,
   )
   .option('--hosts-by-folder', 'the folder of each file is named after its machine')
+  .option('--all', 'list every release and every issue, also those that were only read in the source')
   .option('--json', 'print the result as JSON')
   .addHelpText('after', '\nExit codes: 0 success, 3 usage error.')
   .action((paths: string[], options: Options) =>

@@ -26,8 +26,10 @@ configuration files, run:
 npm run releases -- configs/samples/production --from 5.3.3
 \`\`\`
 
-The command recommends the release with the least harmful issues for these files, and the settings to use with it. The [doctor](doctor.md)
-reports the issues that apply to a file. A [conformance run](results.md) expects these issues and reports them as *known issues*, not as
+The command recommends a release for these files and the settings to use with it, and names the issue that decided and what the choice
+costs. Issues that always occur weigh most. Next, a release with [published results](apache-results.md) is preferred, because few issues
+have been observed on the others. Then come the observed issues by their harm. Those that were only read in the source break ties, and
+\`--all\` lists them. The [doctor](doctor.md) and \`rehearse\` use the same ranking. The doctor reports the issues that apply to a file. A [conformance run](results.md) expects these issues and reports them as *known issues*, not as
 failures. To test a release for the issues that have a \`CTL-REG\` id, run:
 
 \`\`\`sh

@@ -52,6 +52,8 @@ export interface RuleCase {
   readonly proof: Proof | string;
   /** The findings that this one causes, as a case (`D4/stranger`) or a whole rule (`D13`). */
   readonly leadsTo?: readonly string[];
+  /** The findings in `leadsTo` are details of this one, which its remedy need not resolve. */
+  readonly summarizes?: boolean;
   /**
    * Marks these lines, or the whole file, as not read the way their author intended. Other findings there count as
    * consequences of this one, as do those that would disappear if the lines took effect.

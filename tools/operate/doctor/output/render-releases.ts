@@ -1,74 +1,108 @@
 import { titleWithEvidence } from '../../../model/known-issues/evidence.ts';
-import { type HarmLevel, harmLevels, workaroundText } from '../../../model/known-issues/known-issue.ts';
-import { leastHarmful, type ReleaseHits, releaseText } from '../releases/better-release.ts';
-import type { IssueHit } from '../releases/known-issues.ts';
+import { type KnownIssue, workaroundText } from '../../../model/known-issues/known-issue.ts';
+import { type ReleaseHits, releaseText } from '../releases/better-release.ts';
+import {
+  classOf,
+  compareHarm,
+  criteria,
+  decidingCriterion,
+  issuesOnlyIn,
+  leastHarmful,
+  scoresOf,
+} from '../releases/ranking.ts';
 import { tableLines } from '../../../base/text/table.ts';
+import { counted } from '../../../base/text/units.ts';
 import { wrap } from '../../../base/text/wrap.ts';
 
-const headings: Readonly<Record<HarmLevel, string>> = {
-  lost: 'data loss',
-  exposed: 'security',
-  damaged: 'corruption',
-  stopped: 'outage',
-  doubled: 'duplicates',
-  late: 'delay',
-  untidy: 'minor',
-};
+/** Keeps the answer on one screen. */
+const rowsMax = 5;
 
-export function renderReleases(releases: readonly ReleaseHits[], from: string, columns: number): string {
+/**
+ * The recommendation, the issue that decided it, its cost, and a table of the best releases.
+ * @param releases newest first
+ * @param listsAll adds every release, and every issue of the recommended one
+ */
+export function renderReleases(
+  releases: readonly ReleaseHits[],
+  from: string,
+  columns: number,
+  listsAll = false,
+): string {
   const best = leastHarmful(releases)!;
   const present = releases.find(({ version }) => version === from);
   const answer =
     best.version === from
-      ? `Stay with ${releaseText(best)}: no later release has fewer serious known issues for this configuration.`
-      : `Use ${releaseText(best)}: it has the fewest serious known issues for this configuration.`;
-  const gone = present === undefined ? [] : present.hits.filter((hit) => !has(best, hit));
-  const come = best.hits.filter((hit) => present !== undefined && !has(present, hit));
-  const lines = [
-    answer,
-    ...(gone.length === 0 ? [] : ['', `Fixed since ${from}:`, ...gone.map(titleOf)]),
-    ...(come.length === 0 ? [] : ['', `New since ${from}:`, ...come.map(withWorkaround)]),
+      ? `Stay with ${releaseText(best)}: no later release ranks better for this configuration.`
+      : `Use ${releaseText(best)}: it ranks best for this configuration.`;
+  // A reader expects the newest release, so a different answer is explained against it.
+  const rival = [releases[0], present].find((one) => one !== undefined && one !== best);
+  const always = new Set([best, present, releases[0]]);
+  const ranked = releases.toSorted(compareHarm);
+  const others = ranked.filter((one) => !always.has(one)).slice(0, rowsMax - always.size);
+  const shown = ranked.filter((one) => listsAll || always.has(one) || others.includes(one));
+  const text = (...lines: readonly string[]) =>
+    lines.map((line) => wrap(line, columns, line.startsWith('- ') ? '  ' : ''));
+  return [
+    ...text(answer, ...(rival === undefined ? [] : ['', ...reasonAndCost(best, rival)]), ''),
+    ...table(shown, from),
     '',
-    ...table(releases, best),
-    '',
-    `${come.length === 0 ? 'Known' : 'Other known'} issues of ${best.version}:`,
-    ...best.hits.filter((hit) => !come.includes(hit)).map(withWorkaround),
+    ...text(
+      '* your release. The leftmost column that differs decides. always: issues of normal operation. tested: has published results. unobserved: only read in the source.',
+      ...(listsAll ? issueLists(best, present) : ['Add --all to list every release and issue.']),
+    ),
+  ].join('\n');
+}
+
+function reasonAndCost(best: ReleaseHits, rival: ReleaseHits): string[] {
+  const added = issuesOnlyIn(best, rival).filter((issue) => classOf(issue) !== 'unobserved');
+  const [worst] = added;
+  return [
+    `Why not ${rival.version}: ${reasonAgainst(rival, best)}`,
+    worst === undefined
+      ? `Cost: no observed issue that ${rival.version} does not have too.`
+      : `Cost: ${counted(added.length, 'observed issue')} that ${rival.version} does not have. The worst: ${titleWithEvidence(worst)}`,
   ];
-  return lines.map((line) => wrap(line, columns, indentationOf(line))).join('\n');
 }
 
-function indentationOf(line: string): string {
-  if (line.startsWith('- ')) return '  ';
-  return ' '.repeat(/^\d[\d. ]+/.exec(line)?.[0].length ?? 0);
+function reasonAgainst(rival: ReleaseHits, best: ReleaseHits): string {
+  const criterion = decidingCriterion(best, rival);
+  const issues = issuesOnlyIn(rival, best);
+  if (criterion === undefined) return 'It ranks the same, and is older.';
+  if (criterion !== 'untested') return titleWithEvidence(issues.find((issue) => classOf(issue) === criterion)!);
+  const observed = issues.find((issue) => classOf(issue) !== 'unobserved');
+  return `It has no published results.${observed === undefined ? '' : ` Also: ${titleWithEvidence(observed)}`}`;
 }
 
-function has({ hits }: ReleaseHits, { issue }: IssueHit): boolean {
-  return hits.some((other) => other.issue === issue);
-}
-
-function titleOf({ issue }: IssueHit): string {
-  return `- ${titleWithEvidence(issue)}`;
-}
-
-function withWorkaround({ issue }: IssueHit): string {
-  return issue.avoid === null
-    ? titleOf({ issue, files: [] })
-    : `- ${titleWithEvidence(issue)} ${workaroundText(issue)}`;
-}
-
-/** One row per release: its issue counts by harm, and its worst issue that the recommended release does not have. */
-function table(releases: readonly ReleaseHits[], best: ReleaseHits): string[] {
-  const kinds = (Object.keys(harmLevels) as HarmLevel[]).filter((cost) =>
-    releases.some(({ hits }) => hits.some(({ issue }) => issue.harm === cost)),
+/** Columns in which every release has zero are left out. */
+function table(releases: readonly ReleaseHits[], from: string): string[] {
+  const scores = releases.map(scoresOf);
+  const used = <T>(cells: readonly T[]) => cells.filter((_, i) => scores.some((row) => row[i]! > 0));
+  const cell = (score: number, i: number) => (criteria[i] === 'untested' ? ['yes', 'no'][score]! : String(score));
+  const rows = releases.map(({ version }, i) =>
+    [version === from ? `${version}*` : version].concat(used(scores[i]!.map(cell))),
   );
-  const rows = releases.map((release) => {
-    const counts = kinds.map((cost) => release.hits.filter(({ issue }) => issue.harm === cost).length);
-    const worst = release.hits.find((hit) => !has(best, hit));
-    const why = release === best ? 'recommended' : (worst?.issue.title ?? '');
-    return [release.version, ...counts.map(String), why];
-  });
-  return tableLines([
-    ['release', ...kinds.map((cost) => headings[cost]), `worst issue that ${best.version} does not have`],
-    ...rows,
-  ]);
+  return tableLines([['release', ...used(criteria.map((name) => (name === 'untested' ? 'tested' : name)))], ...rows]);
+}
+
+function issueLists(best: ReleaseHits, present: ReleaseHits | undefined): string[] {
+  const issues = best.hits.map(({ issue }) => issue);
+  const before = present?.hits.map(({ issue }) => issue);
+  const isUnobserved = (issue: KnownIssue) => classOf(issue) === 'unobserved';
+  const withWorkaround = (issue: KnownIssue) => {
+    const isNew = before !== undefined && !before.includes(issue);
+    return [isNew ? '(new)' : null, titleWithEvidence(issue), workaroundText(issue)].filter(Boolean).join(' ');
+  };
+  const list = (title: string, items: readonly string[]) =>
+    items.length === 0 ? [] : ['', title, ...items.map((item) => `- ${item}`)];
+  return [
+    ...list(
+      `Fixed since ${present?.version}:`,
+      (before ?? []).filter((one) => !issues.includes(one)).map(titleWithEvidence),
+    ),
+    ...list(`Known issues of ${best.version}:`, issues.filter((one) => !isUnobserved(one)).map(withWorkaround)),
+    ...list(
+      `Issues of ${best.version} that were only read in the source:`,
+      issues.filter(isUnobserved).map(withWorkaround),
+    ),
+  ];
 }

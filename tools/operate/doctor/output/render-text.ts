@@ -94,7 +94,7 @@ function renderFinding(
     const isSamePlace = file === finding.file && line === finding.line;
     return row(
       '',
-      `The same fix resolves finding ${id}${isSamePlace ? '' : ` at ${placeText({ path: file, line })}`}: ${wording}.`,
+      `${finding.about.summarizes === true ? 'This includes' : 'The same fix resolves'} finding ${id}${isSamePlace ? '' : ` at ${placeText({ path: file, line })}`}: ${wording}.`,
     );
   });
   const hidden = consequences.length - below.length;

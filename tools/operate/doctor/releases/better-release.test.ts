@@ -4,7 +4,8 @@ import { Deployment } from '../../../model/deployment/deployment.ts';
 import { knownIssues } from '../../../model/known-issues/known-issue.ts';
 import { renderReleases } from '../output/render-releases.ts';
 import { rules } from '../rules/index.ts';
-import { broker } from '../testing/cluster.fixture.ts';
+import { broker, fixedBroker } from '../testing/cluster.fixture.ts';
+import { leastHarmful, scoresOf } from './ranking.ts';
 import { laterReleases, releaseAdvice, upgradeVerdict } from './better-release.ts';
 
 const recommendation = /minInSyncReplicas ?= ?2/;
@@ -38,4 +39,36 @@ test('every workaround and remedy that sets minInSyncReplicas=2 states the cost 
   const sentences = texts.flatMap(sentencesOf);
   assert.ok(sentences.length > 0);
   for (const sentence of sentences) assert.match(sentence, cost);
+});
+
+const withAccounts = new Deployment([0, 1].map((i) => fixedBroker(i, { aclEnable: true }, { version: '4.9.7' })));
+
+test('the answer fits on a screen of 80 by 24, and names the deciding issue and the cost', () => {
+  for (const [cluster, from] of [
+    [groupOf(2), '5.3.3'],
+    [withAccounts, '4.9.7'],
+  ] as const) {
+    const text = renderReleases(laterReleases(cluster, from), from, 80);
+    const lines = text.split('\n');
+    assert.ok(lines.length <= 24 && lines.every(({ length }) => length <= 80), text);
+    assert.match(text, /\nWhy not \d[^]*\nCost: /);
+  }
+  assert.match(renderReleases(laterReleases(withAccounts, '4.9.7'), '4.9.7', 1000), /Why not 5\.5\.1: .*aclEnable/);
+});
+
+test('issues that were only read in the source are listed only on request', () => {
+  const text = (listsAll: boolean) => renderReleases(laterReleases(groupOf(3), '5.3.3'), '5.3.3', 1000, listsAll);
+  assert.doesNotMatch(text(false), /found in the source code/);
+  assert.match(text(true), /only read in the source:\n- .*found in the source code/);
+});
+
+test('no release is better than the recommended one in a column without being worse in an earlier one', () => {
+  for (const cluster of [groupOf(2), withAccounts]) {
+    const releases = laterReleases(cluster, '4.9.7');
+    const best = scoresOf(leastHarmful(releases)!);
+    for (const other of releases) {
+      const differences = scoresOf(other).map((count, i) => count - best[i]!);
+      assert.ok((differences.find((difference) => difference !== 0) ?? 1) > 0, other.version);
+    }
+  }
 });

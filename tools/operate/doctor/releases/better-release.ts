@@ -4,12 +4,13 @@ import { tabledReleases } from '../../../../reference-impl/config/keys/tabled-re
 import { switchlabCommand, shellQuoted } from '../../../base/text/own-command.ts';
 import { resolveUserPath, userFolder } from '../../../base/paths/user-folder.ts';
 import { titleWithEvidence } from '../../../model/known-issues/evidence.ts';
-import { harmLevels, type KnownIssue } from '../../../model/known-issues/known-issue.ts';
+import type { KnownIssue } from '../../../model/known-issues/known-issue.ts';
 import { listedReleases } from '../../../model/known-issues/apache-releases.ts';
 import type { Deployment } from '../../../model/deployment/deployment.ts';
 import { twoReplicaCaveat } from '../analysis/pair-cost.ts';
 import { isServerAddress } from '../place-text.ts';
 import { asRelease, type IssueHit, issueHitsOf } from './known-issues.ts';
+import { classOf, compareHarm, issuesOnlyIn, leastHarmful } from './ranking.ts';
 
 type Settings = NonNullable<NonNullable<KnownIssue['avoid']>['settings']>;
 
@@ -33,7 +34,7 @@ export function laterReleases(deployment: Deployment, from: string): ReleaseHits
   const switches = deployment.controllerModeBrokers.length > 0;
   const fewestReplicas = fewestReplicasOf(deployment);
   return later.flatMap((version) => {
-    const read = asRelease(deployment, version);
+    const read = asRelease(deployment, version, from);
     if (switches && read.controllerModeBrokers.length === 0) return [];
     const hits = issueHitsOf(read);
     const settings = Object.assign({}, ...hits.map(({ issue }) => issue.avoid?.settings)) as Settings;
@@ -59,17 +60,25 @@ export function releaseText({ version, settings, fewestReplicas }: ReleaseHits):
   return `${text} (${fewestReplicas === 1 ? `a single broker refuses all writes with that setting; ${twoReplicaCaveat}` : twoReplicaCaveat})`;
 }
 
+/** Whether the deployment has controllers that no broker uses yet, which indicates a migration to controller mode. */
+export function entersControllerMode({ controllers, brokers, controllerModeBrokers }: Deployment): boolean {
+  return controllers.length > 0 && brokers.length > 0 && controllerModeBrokers.length === 0;
+}
+
 /** Recommends a release in place of `version`. Remedies must not name a release themselves. */
 export function releaseAdvice(deployment: Deployment, version: string): string {
   const compared = `${releasesCommand(deployment, version)} compares the releases.`;
+  // The right release then depends on the files after the migration, which only `releases` derives.
+  if (entersControllerMode(deployment))
+    return `${releasesCommand(deployment, version)} recommends a release for controller mode.`;
   const later = laterReleases(deployment, version);
   const [best, present] = [leastHarmful(later), later.find((one) => one.version === version)];
   const otherMode = gte(version, '5.0.0')
     ? ''
     : ' Controller mode needs 5.x, and rehearse recommends a release for it.';
   if (best === undefined || present === undefined || compareHarm(best, present) >= 0)
-    return `No later release has fewer serious known issues for this configuration.${otherMode} ${compared}`;
-  return `Use ${releaseText(best)}: it has the fewest serious known issues for this configuration. ${compared}`;
+    return `No later release ranks better for this configuration.${otherMode} ${compared}`;
+  return `Use ${releaseText(best)}: it ranks best for this configuration. ${compared}`;
 }
 
 export function releasesCommand(deployment: Deployment, version: string): string {
@@ -77,21 +86,25 @@ export function releasesCommand(deployment: Deployment, version: string): string
 }
 
 /**
- * Advises for or against upgrading to `version`. It advises against if a later release avoids an issue that always
- * occurs, loses messages, or grants unauthorized access.
+ * Advises for or against upgrading to `version`. It advises against if a better one of `releases` avoids an issue that
+ * always occurs, or that was observed to lose messages or to grant unauthorized access.
  */
-export function upgradeVerdict(deployment: Deployment, version: string): string {
-  const releases = laterReleases(deployment, version);
+export function upgradeVerdict(
+  deployment: Deployment,
+  version: string,
+  releases: readonly ReleaseHits[] = laterReleases(deployment, version),
+): string {
   const [best, wanted] = [leastHarmful(releases), releases.find((one) => one.version === version)];
   if (best === undefined || wanted === undefined) return `Switchlab has no data on the known issues of ${version}.`;
   const needs = Object.keys(wanted.settings).length === 0 ? '' : ` Use ${releaseText(wanted)}.`;
   if (compareHarm(best, wanted) >= 0)
-    return `No later release has fewer serious known issues for this configuration than ${version}.${needs}`;
-  const spared = wanted.hits.map(({ issue }) => issue).filter((one) => !best.hits.some(({ issue }) => issue === one));
-  const worst = spared.find(({ always, harm }) => always === true || harm === 'lost' || harm === 'exposed');
+    return `No later release ranks better for this configuration than ${version}.${needs}`;
+  const worst = issuesOnlyIn(wanted, best).find((issue) =>
+    ['always', 'data loss', 'security'].includes(classOf(issue)),
+  );
   const advice = `Use ${releaseText(best)}.`;
   if (worst === undefined)
-    return `${version} is acceptable, but ${best.version} has fewer known issues for this configuration. ${advice}`;
+    return `${version} is acceptable, but ${best.version} ranks better for this configuration. ${advice}`;
   const title = titleWithEvidence(worst);
   const from = deployment.files.find(({ role }) => role === worst.role)?.facts.from;
   const isNotNew = from != null && issueHitsOf(asRelease(deployment, from)).some(({ issue }) => issue === worst);
@@ -110,27 +123,4 @@ function folderOf({ files }: Deployment): string {
   const differs = parts[0]!.findIndex((part, i) => parts.some((own) => own[i] !== part));
   const folder = parts[0]!.slice(0, differs === -1 ? undefined : differs).join(path.sep) || path.sep;
   return shellQuoted(path.relative(userFolder(), folder) || '.');
-}
-
-/** The release with the least harm once workaround settings are applied. Ties go to the newest. */
-export function leastHarmful(releases: readonly ReleaseHits[]): ReleaseHits | undefined {
-  return releases.toSorted((a, b) => compareHarm(a, b))[0];
-}
-
-/**
- * Compares two releases by their numbers of issues without a workaround setting. Issues that always occur outrank rare
- * ones, and within each class the worse harm comes first.
- */
-export function compareHarm(a: ReleaseHits, b: ReleaseHits): number {
-  const [ofA, ofB] = [harmOf(a), harmOf(b)];
-  return ofA.map((count, i) => count - ofB[i]!).find((difference) => difference !== 0) ?? 0;
-}
-
-function harmOf({ hits }: ReleaseHits): number[] {
-  const left = hits.map(({ issue }) => issue).filter(({ avoid }) => avoid?.settings === undefined);
-  return [true, false].flatMap((always) =>
-    Object.keys(harmLevels).map(
-      (cost) => left.filter((one) => one.harm === cost && (one.always ?? false) === always).length,
-    ),
-  );
 }

@@ -3,7 +3,8 @@ import { test } from 'node:test';
 import { compare, satisfies } from 'semver';
 import { type KnownIssue, knownIssues, type Mode } from '../../../model/known-issues/known-issue.ts';
 import { listedReleases } from '../../../model/known-issues/apache-releases.ts';
-import { compareHarm, laterReleases, leastHarmful, releaseAdvice, releasesCommand } from './better-release.ts';
+import { laterReleases, releaseAdvice, releasesCommand } from './better-release.ts';
+import { compareHarm, leastHarmful } from './ranking.ts';
 import {
   broker,
   controller,

@@ -35,12 +35,15 @@ export function issueCount(deployment: Deployment) {
   return { text, version, worst: harmLevels[named[0]!.issue.harm] };
 }
 
-/** The same deployment, as another release would read it. */
+/** The same deployment, as another release would read it. @param from the release that ran before, unless the files say */
 export function asRelease(
   { files, probes, workloads, auxiliaryFiles, running }: Deployment,
   version: string,
+  from?: string,
 ): Deployment {
-  const read = files.map(({ facts }) => new ConfFile({ ...facts, version, versionGiven: true }));
+  const read = files.map(
+    ({ facts }) => new ConfFile({ ...facts, from: facts.from ?? from, version, versionGiven: true }),
+  );
   return new Deployment(read, probes, workloads, auxiliaryFiles, running);
 }
 

@@ -6,11 +6,6 @@ import { parseOneTarget } from '../../../lab/targets/targets.ts';
 import { synchronousSettings } from '../../../lab/upgrade/synchronous-replication.ts';
 import { settingsOf } from './fit.ts';
 
-/** Whether the deployment has controllers that no broker uses yet, which indicates a migration to controller mode. */
-export function entersControllerMode({ controllers, brokers, controllerModeBrokers }: Deployment): boolean {
-  return controllers.length > 0 && brokers.length > 0 && controllerModeBrokers.length === 0;
-}
-
 const replacedKeys = new Set(['brokerRole', 'brokerId', 'enableDLegerCommitLog', 'enableControllerMode']);
 
 /** The deployment after a migration to controller mode, before a release is chosen: synchronous groups stay synchronous. */

@@ -1,4 +1,6 @@
-import { laterReleases, leastHarmful, type ReleaseHits, upgradeVerdict } from '../../doctor/releases/better-release.ts';
+import { gt, major } from 'semver';
+import { laterReleases, type ReleaseHits, upgradeVerdict } from '../../doctor/releases/better-release.ts';
+import { leastHarmful } from '../../doctor/releases/ranking.ts';
 import { titleWithEvidence } from '../../../model/known-issues/evidence.ts';
 import { rangeText } from '../../../model/known-issues/known-issue.ts';
 import { ConfFile } from '../../../model/deployment/conf-file.ts';
@@ -54,10 +56,11 @@ function deploymentsOf({ members, from, to, script, serverOf, auxiliaryFiles }: 
  * Returns advice on whether to upgrade to the new release with these files, based on its known issues; null if the
  * release is unknown or unchanged.
  */
-export function releaseVerdict(files: UserFiles): string | null {
+export function releaseVerdict(files: UserFiles, fits: (version: string) => boolean): string | null {
   const { from, to } = files;
   if (to.rocketmq === null || from.rocketmq === to.rocketmq) return null;
-  return upgradeVerdict(deploymentsOf(files).after, to.rocketmq);
+  const reachable = reachableReleases(files, (version) => version === to.rocketmq || fits(version));
+  return upgradeVerdict(deploymentsOf(files).after, to.rocketmq, reachable);
 }
 
 /**
@@ -67,8 +70,16 @@ export function releaseVerdict(files: UserFiles): string | null {
 export function recommendedRelease(files: UserFiles, fits: (version: string) => boolean): ReleaseHits | null {
   const { from, to } = files;
   if (to.rocketmq === null || from.rocketmq === to.rocketmq) return null;
-  return (
-    leastHarmful(laterReleases(deploymentsOf(files).after, to.rocketmq).filter(({ version }) => fits(version))) ?? null
+  return leastHarmful(reachableReleases(files, fits)) ?? null;
+}
+
+/** The releases that `releases` compares, as far as the plan can reach them. A plan is written for one major release. */
+function reachableReleases(files: UserFiles, fits: (version: string) => boolean): ReleaseHits[] {
+  const to = files.to.rocketmq!;
+  const from = files.from.rocketmq;
+  const oldest = from === null || gt(from, to) ? to : from;
+  return laterReleases(deploymentsOf(files).after, oldest).filter(
+    ({ version }) => version !== from && major(version) === major(to) && fits(version),
   );
 }
 

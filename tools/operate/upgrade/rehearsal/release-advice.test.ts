@@ -1,5 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { projectRoot } from '../../../base/paths/project-root.ts';
+import { readDeployment } from '../../../model/deployment/read/read-deployment.ts';
+import { renderReleases } from '../../doctor/output/render-releases.ts';
+import { laterReleases, releaseAdvice } from '../../doctor/releases/better-release.ts';
 import { withoutLaunching } from '../../../lab/targets/target.ts';
 import { parseOneTarget } from '../../../lab/targets/targets.ts';
 import { readPlan } from '../../../lab/upgrade/plan-file.ts';
@@ -20,5 +24,21 @@ test('if no release is named, one is recommended for the upgraded cluster, with 
 });
 
 test('a named release is assessed for its known issues', async () => {
-  assert.match((await adviceFor('fixed-roles', '5.3.3')).advice!, /^Do not upgrade to 5\.3\.3/);
+  assert.match((await adviceFor('fixed-roles', '5.3.3')).advice!, /^5\.3\.3 is acceptable, but 5\.5\.1 ranks better/);
+  const migration = await adviceFor('cluster-to-controller-mode', '5.5.0', sampleControllers);
+  assert.match(migration.advice!, /^Do not upgrade to 5\.5\.0 .*consumer offsets.* Use 5\.5\.1/);
+});
+
+test('a rehearsal, the doctor and the releases command recommend the same release for the same files', async () => {
+  const { deployment } = readDeployment({
+    base: `${projectRoot}/configs/samples`,
+    paths: ['production-4.9'],
+    versions: ['4.9.7'],
+  });
+  const answers = [
+    (await adviceFor('fixed-roles', 'reference:new')).advice!,
+    releaseAdvice(deployment, '4.9.7'),
+    renderReleases(laterReleases(deployment, '4.9.7'), '4.9.7', 120),
+  ].map((text) => /^(?:Recommended release:|Use) ([\d.]+\d)/.exec(text)![1]);
+  assert.equal(new Set(answers).size, 1, answers.join());
 });

@@ -22,13 +22,14 @@ export function releaseAdviceFor(
   argv: readonly string[],
 ): ReleaseAdvice {
   const { plan, from, to } = upgrade;
-  if (!to.isReference) return { advice: releaseVerdict(files), ownServer: ownServerNoticeOf(from, to, argv) };
   const as = (rocketmq: string) => ({ ...to, rocketmq });
-  const best = recommendedRelease(files, (version) => planFitOf(plan, { ...upgrade, to: as(version) }).reason === null);
+  const fits = (version: string) => planFitOf(plan, { ...upgrade, to: as(version) }).reason === null;
+  if (!to.isReference) return { advice: releaseVerdict(files, fits), ownServer: ownServerNoticeOf(from, to, argv) };
+  const best = recommendedRelease(files, fits);
   const ownServer = ownServerNoticeOf(from, best === null ? to : as(best.version), argv)!;
   if (best === null) return { advice: null, ownServer };
   const instead =
     best.version === to.rocketmq ? '' : ` These steps are for ${to.rocketmq}, because --to names no Apache release.`;
-  const advice = `Recommended release: ${releaseText(best)}. Of all releases, it has the least serious known issues for your configuration.${instead}`;
+  const advice = `Recommended release: ${releaseText(best)}. Of the releases that this plan can reach, it ranks best for your configuration.${instead}`;
   return { advice, ownServer };
 }

@@ -66,6 +66,7 @@ export const issueCases: Readonly<Record<string, RuleCase>> = {
     remedy: 'Use the release with the fewest known issues.',
     reason: 'matrix/known-issues describes each issue and its location in the source code.',
     proof: 'each issue names its own scenario',
+    summarizes: true,
     leadsTo: told.filter((issue) => !standsAlone(issue)).map((issue) => `D19/${caseOf(issue)}`),
   },
   ...cases,
