@@ -47,14 +47,14 @@ export function renderReleases(
     ...table(shown, from),
     '',
     ...text(
-      '* your release. The leftmost column that differs decides. always: issues of normal operation. tested: has published results. unobserved: only read in the source.',
+      '* your release. The leftmost column that differs decides. always: issues of normal operation. tested: has published results. unseen: only read in the source.',
       ...(listsAll ? issueLists(best, present) : ['Add --all to list every release and issue.']),
     ),
   ].join('\n');
 }
 
 function reasonAndCost(best: ReleaseHits, rival: ReleaseHits): string[] {
-  const added = issuesOnlyIn(best, rival).filter((issue) => classOf(issue) !== 'unobserved');
+  const added = issuesOnlyIn(best, rival).filter((issue) => classOf(issue) !== 'unseen');
   const [worst] = added;
   return [
     `Why not ${rival.version}: ${reasonAgainst(rival, best)}`,
@@ -69,7 +69,7 @@ function reasonAgainst(rival: ReleaseHits, best: ReleaseHits): string {
   const issues = issuesOnlyIn(rival, best);
   if (criterion === undefined) return 'It ranks the same, and is older.';
   if (criterion !== 'untested') return titleWithEvidence(issues.find((issue) => classOf(issue) === criterion)!);
-  const observed = issues.find((issue) => classOf(issue) !== 'unobserved');
+  const observed = issues.find((issue) => classOf(issue) !== 'unseen');
   return `It has no published results.${observed === undefined ? '' : ` Also: ${titleWithEvidence(observed)}`}`;
 }
 
@@ -87,7 +87,7 @@ function table(releases: readonly ReleaseHits[], from: string): string[] {
 function issueLists(best: ReleaseHits, present: ReleaseHits | undefined): string[] {
   const issues = best.hits.map(({ issue }) => issue);
   const before = present?.hits.map(({ issue }) => issue);
-  const isUnobserved = (issue: KnownIssue) => classOf(issue) === 'unobserved';
+  const isUnseen = (issue: KnownIssue) => classOf(issue) === 'unseen';
   const withWorkaround = (issue: KnownIssue) => {
     const isNew = before !== undefined && !before.includes(issue);
     return [isNew ? '(new)' : null, titleWithEvidence(issue), workaroundText(issue)].filter(Boolean).join(' ');
@@ -99,10 +99,10 @@ function issueLists(best: ReleaseHits, present: ReleaseHits | undefined): string
       `Fixed since ${present?.version}:`,
       (before ?? []).filter((one) => !issues.includes(one)).map(titleWithEvidence),
     ),
-    ...list(`Known issues of ${best.version}:`, issues.filter((one) => !isUnobserved(one)).map(withWorkaround)),
+    ...list(`Known issues of ${best.version}:`, issues.filter((one) => !isUnseen(one)).map(withWorkaround)),
     ...list(
       `Issues of ${best.version} that were only read in the source:`,
-      issues.filter(isUnobserved).map(withWorkaround),
+      issues.filter(isUnseen).map(withWorkaround),
     ),
   ];
 }

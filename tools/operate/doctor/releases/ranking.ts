@@ -6,7 +6,7 @@ import { recordedRuns } from '../../../model/known-issues/recorded-results.ts';
 import type { IssueHit } from './known-issues.ts';
 
 /** The most serious first. */
-const issueClasses = ['always', 'data loss', 'security', 'corruption', 'outage', 'other', 'unobserved'] as const;
+const issueClasses = ['always', 'data loss', 'security', 'corruption', 'outage', 'other', 'unseen'] as const;
 export type IssueClass = (typeof issueClasses)[number];
 
 /**
@@ -38,8 +38,7 @@ const classes = new WeakMap<KnownIssue, IssueClass>();
  */
 export function classOf(issue: KnownIssue): IssueClass {
   if (issue.always === true) return 'always';
-  if (!classes.has(issue))
-    classes.set(issue, evidenceOf(issue).level === 'read' ? 'unobserved' : classOfHarm[issue.harm]);
+  if (!classes.has(issue)) classes.set(issue, evidenceOf(issue).level === 'read' ? 'unseen' : classOfHarm[issue.harm]);
   return classes.get(issue)!;
 }
 
