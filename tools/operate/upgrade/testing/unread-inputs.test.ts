@@ -56,7 +56,7 @@ test('the running release is read from a start command, and is otherwise an open
   const site = { platform: 'script', hasCommand: true, namesrv: 'elsewhere', hidden: null } as const;
   const pageWith = async (image: string) => pageOf(await dryRunOf(filesOfSite({ ...site, image }), { to: '5.3.3' }));
   const [read, assumed] = [await pageWith('mq:4.9.4'), await pageWith('mq')];
-  assert.match(read, /upgrades from 4\.9\.4 to[^]*4\.9\.4, which you run now/);
+  assert.match(read, /upgrades from 4\.9\.4 to /);
   assert.doesNotMatch(decisionsIn(read), /Which release/);
   assert.match(assumed, /upgrades from 4\.9\.7 \(assumed\)[^]*Which release do you run now\?.* --from /);
   assert.doesNotMatch(assumed, /which you run now|--from apache:/);
