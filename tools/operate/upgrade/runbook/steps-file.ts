@@ -1,6 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
+import { maskedSettingValue } from '../../../base/secrets.ts';
+import { keyChanges } from '../../../lab/upgrade/instructions/key-changes.ts';
 import { roles } from '../../../lab/settings/role.ts';
 import type { Target } from '../../../lab/targets/target.ts';
 import { conditionSchema } from '../../../lab/upgrade/conditions/condition.ts';
@@ -62,6 +64,8 @@ const content = z.strictObject({
       /** The release that the step's servers run from their next start; null if unchanged. */
       release,
       servers: z.array(z.string()),
+      /** The changes of an edit that a running server can confirm. `value` is the one that is set, or removed. */
+      settings: z.array(z.strictObject({ server: z.string(), key: z.string(), value: z.string() })).optional(),
       groups: z.array(z.string()),
       hand: instructions,
       before: z.array(conditionSchema),
@@ -70,9 +74,18 @@ const content = z.strictObject({
       ms: z.number().nullable(),
       /** Why no rollback is possible from this step on; null if it is possible. */
       noReturn: z.string().nullable(),
-      back: z.strictObject({ hand: instructions, after: z.array(conditionSchema) }).nullable(),
+      back: z
+        .strictObject({
+          hand: instructions,
+          /** Preconditions, unless the step itself has failed. Absent in older files. */
+          before: z.array(conditionSchema).optional(),
+          after: z.array(conditionSchema),
+        })
+        .nullable(),
       /** How a rollback can lose data once this step has begun. Several steps can have the same warning. */
       backWarnings: z.array(z.string()).optional(),
+      /** The data that the step itself loses, in a plan that shows a wrong procedure. */
+      harm: z.string().optional(),
     }),
   ),
   /** Work before the first step, before the first rollback, and when no rollback is needed any more. Absent in version 1. */
@@ -83,6 +96,11 @@ const content = z.strictObject({
   changes: z.array(z.strictObject({ server: z.string(), guarantee: guaranteeSchema, after: z.string() })).optional(),
   /** Reasons not to begin: the dangers, and any advice against the target release. */
   warnings: z.array(z.string()).optional(),
+  /** What the operator has to decide, and the errors to fix in the files, before the first step. */
+  decisions: z.array(z.string()).optional(),
+  fixFirst: z.array(z.string()).optional(),
+  /** The `backWarnings` of the steps, with their commands. */
+  rollbackWarnings: z.array(z.strictObject({ steps: z.array(z.number().int()), hand: instructions })).optional(),
   /** The titles of the verification tasks after the last step. */
   verification: z.array(z.string()).optional(),
 });
@@ -112,7 +130,7 @@ interface Upgrade {
 }
 
 /** `advice` is the verdict on the release. */
-type Assessed = RunbookSections & { readonly advice?: string | null };
+type Assessed = RunbookSections & { readonly advice?: string | null; readonly fixFirst?: readonly string[] };
 
 /** @param result null for a dry run */
 export function writeSteps(
@@ -163,6 +181,8 @@ export function stepsOf(
         condition: action.verb === 'wait' || action.verb === 'check' ? action.of : null,
         release: action.verb === 'upgrade' ? { from, to }[action.of].rocketmq : null,
         servers: step.members.map(nameOf),
+        ...(step.harm !== null && { harm: step.harm.what }),
+        ...((action.verb === 'set' || action.verb === 'unset') && { settings: comparableSettings(step, script) }),
         groups: [...groups],
         hand: step.hand.map(stored),
         before: [...before],
@@ -178,6 +198,12 @@ export function stepsOf(
       beforeRollback: around.beforeRollback.map(stored),
       cleanup: around.cleanup.map(stored),
       warnings: [...around.dangers, ...(around.advice?.startsWith('Do not ') ? [around.advice] : [])].map(displayText),
+      decisions: around.decisions.map(displayText),
+      fixFirst: (around.fixFirst ?? []).map(displayText),
+      rollbackWarnings: around.backWarnings.map(({ instruction, steps }) => ({
+        steps: [...steps],
+        hand: [stored(instruction)],
+      })),
       verification: around.verification.map(({ title }) => title),
       changes: around.changes.map((one) => ({
         server: nameOf(one.member),
@@ -189,6 +215,30 @@ export function stepsOf(
 }
 
 const nameOf = ({ labels, name }: SiteMember) => labels.name ?? name;
+
+/**
+ * Returns the changes of an edit that can be compared with the settings of a running server: plain values of keys that
+ * no later step changes. Servers can report addresses and lists in another form.
+ */
+function comparableSettings(
+  step: ScriptStep,
+  script: readonly ScriptStep[],
+): NonNullable<StepsFile['steps'][number]['settings']> {
+  return step.members.flatMap((member) => {
+    const given = member.settings ?? member.prepared.config;
+    const later = script.slice(step.number).filter(({ members }) => members.includes(member));
+    const changedAgain = new Set(
+      later.flatMap(({ action }) =>
+        action.verb === 'unset' ? action.of : keyChanges(action, {}).map(({ key }) => key),
+      ),
+    );
+    return keyChanges(step.action, given).flatMap(({ key, from, to }) => {
+      const value = to ?? from ?? '';
+      const isPlain = /^[\w.]+$/.test(value) && maskedSettingValue(key, value) === value;
+      return isPlain && !changedAgain.has(key) ? [{ server: nameOf(member), key, value }] : [];
+    });
+  });
+}
 
 function stored(instruction: Instruction): StepsFile['steps'][number]['hand'][number] {
   const { host, parts } = instruction;
