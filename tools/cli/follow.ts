@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
-import { follow } from '../operate/upgrade/follow/follow.ts';
-import { readProgress, writeProgress } from '../operate/upgrade/follow/progress.ts';
+import { follow, type FollowOptions } from '../operate/upgrade/follow/follow.ts';
+import { progressAfter, readProgress, writeProgress } from '../operate/upgrade/follow/progress.ts';
 import { readRunbook } from '../operate/upgrade/follow/read-runbook.ts';
 import { upgradeRecordMarkdown } from '../operate/upgrade/follow/record.ts';
 import { rollbackInstructions } from '../operate/upgrade/follow/rollback.ts';
@@ -29,7 +29,11 @@ const program = createProgram('follow')
   )
   .argument('<runbook>', 'folder where rehearse wrote the runbook')
   .option('--live <namesrvAddr>', 'address of a NameServer of the cluster, or several separated by semicolons')
-  .option('--done <step>', 'treat all steps up to this one as done, and continue with the next', positiveInteger)
+  .option(
+    '--done <step>',
+    'treat all steps up to this one as done, and continue with the next; 0 starts over',
+    (text) => (text === '0' ? 0 : positiveInteger(text)),
+  )
   .option('--back', 'print the rollback from the current step, and exit')
   .addHelpText(
     'after',
@@ -45,7 +49,7 @@ program.action((runbookFolder: string, { live, done, back }: Options) =>
     const total = runbook.steps.length;
     const kept = readProgress(folder, total);
     if (done !== undefined && done > total) throw new SetupError(`--done ${done}: the runbook has ${total} steps.`);
-    const progress = done === undefined ? kept : { ...kept, done, executed: undefined };
+    const progress = done === undefined ? kept : progressAfter(kept, done);
     if (back) {
       for (const line of rollbackInstructions(runbook, progress)) print(line);
       return 0;
@@ -57,7 +61,7 @@ program.action((runbookFolder: string, { live, done, back }: Options) =>
     await using client = new ReadOnlyClient({ ...accessOf(process.env), answerMs: 2000 });
     // With `terminal: false`, Ctrl-C still sends a signal.
     const keyboard = process.stdin.isTTY ? createInterface({ input: process.stdin, terminal: false }) : undefined;
-    const reached = await follow({
+    const options: FollowOptions = {
       keyboard,
       client,
       namesrvAddrs,
@@ -67,7 +71,11 @@ program.action((runbookFolder: string, { live, done, back }: Options) =>
       announce: (line) => console.error(line),
       say: (atMs, { text }) => print(`${timeText(atMs)} ${text}`),
       save: (now) => writeProgress(folder, now),
-    }).finally(() => keyboard?.close());
+    };
+    // `--done` with the last step only closes the record.
+    const reached = await (done === total ? Promise.resolve(progress) : follow(options)).finally(() =>
+      keyboard?.close(),
+    );
     writeFileSync(path.join(folder, 'record.md'), upgradeRecordMarkdown(runbook, reached));
     const isOver = reached.done === total;
     console.log(

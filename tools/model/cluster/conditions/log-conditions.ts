@@ -80,7 +80,9 @@ export function caughtUp(now: Snapshot, group: BrokerGroup, { earlier }: Conditi
 /** Checks that the master's log has grown. If not, the answer is unknown, because the producers may be idle. */
 export function written(now: Snapshot, group: BrokerGroup, { earlier }: ConditionScope): ConditionAnswer {
   return withMaster(now, group, (master) =>
-    master.logEnd!.offset > offsetIn(earlier, master) ? yes : unknown(`${group.name} has stored no message yet`),
+    master.logEnd!.offset > offsetIn(earlier, master)
+      ? yes
+      : unknown(`no new message has reached ${group.name} since the step`),
   );
 }
 

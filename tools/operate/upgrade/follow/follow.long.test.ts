@@ -74,7 +74,13 @@ test('follow tracks a complete upgrade, across its own restart and a master cras
     runbook.steps.find(({ verb, servers }) => verb === 'start' && servers.includes('broker-a-0'))!,
   );
   await again.says(/^broker-a-1 is now the master, unlike in the rehearsal/m);
-  for (const step of runbook.steps.slice(slaveFirst)) {
+  // The slave's stop was offered before the crash, and has to be offered again.
+  again.lines.splice(
+    0,
+    again.lines.findIndex((line) => line.includes('unlike in the rehearsal')),
+  );
+  const masterFirst = runbook.steps.findIndex(({ verb, servers }) => verb === 'stop' && servers.includes('broker-a-0'));
+  for (const step of [...runbook.steps.slice(masterFirst), ...runbook.steps.slice(slaveFirst, masterFirst)]) {
     await again.says(turnOf(step.number));
     await doStep(machines, step);
   }
@@ -100,8 +106,8 @@ test('follow detects a skipped installation step, and prints plain lines to a pi
   await doStep(machines, stop!);
   await following.says(/^Step 3 of /m);
   await doStep(machines, start!);
-  await following.says(/^namesrv-1 runs 4\.9\.7, not 5\.3\.3: step 2 was skipped\./m);
-  assert.equal((await following.end()).done, 1);
+  await following.says(/^namesrv-1 runs 4\.9\.7, not 5\.3\.3: step 2 was skipped or rolled back\./m);
+  assert.equal((await following.end()).done, 0);
 
   writeFileSync(path.join(temporary.path, stepsFileName), JSON.stringify(runbook));
   const args = ['tools/cli/follow.ts', temporary.path, '--live', machines.site.namesrvs[0]!.address];

@@ -25,7 +25,7 @@ export interface FollowOptions {
   readonly say: (atMs: number, line: OperatorMessage) => void;
   readonly save: (progress: UpgradeProgress) => void;
   /**
-   * Emits `line` when the operator presses Enter, and `close` at the end of input. Without it, steps cannot be
+   * Emits `line` when the operator answers, and `close` at the end of input. Without it, steps cannot be
    * confirmed.
    */
   readonly keyboard?: Pick<Interface, 'on'> | undefined;
@@ -51,22 +51,21 @@ export async function follow(options: FollowOptions): Promise<UpgradeProgress> {
   const tracker = new UpgradeTracker(runbook, options.progress, options.quietMs);
   let pause = new AbortController();
   tracker.isInteractive = options.keyboard !== undefined;
-  options.keyboard?.on('line', () => {
-    if (tracker.confirm()) pause.abort();
+  options.keyboard?.on('line', (line: string) => {
+    if (tracker.answer(!/^\s*n/i.test(line))) pause.abort();
   });
   options.keyboard?.on('close', () => (tracker.isInteractive = false));
   let previous: Snapshot | null = null;
   const isFinished = () => tracker.isOver || tracker.isLeftToOperator;
   while (!isFinished() && !signal.aborted) {
-    const { progress } = tracker;
-    const now = await names.apply(await reader.poll(), progress.done);
+    const now = await names.apply(await reader.poll(), tracker.done);
     if (previous === null) assertSameCluster(runbook, now);
     const reported = new Set(previous?.unchecked.map(uncheckedKey));
     for (const gap of now.unchecked.filter((one) => !reported.has(uncheckedKey(one))))
       say(now.atMs, { kind: 'waits', text: oneLine(`Not checked: ${gap.subject} (${gap.what}: ${gap.reason})`) });
     previous = now;
-    for (const line of tracker.update(now)) say(now.atMs, line);
-    if (tracker.progress !== progress) save(tracker.progress);
+    for (const line of tracker.update(now).messages) say(now.atMs, line);
+    save(tracker.progress);
     pause = new AbortController();
     if (!isFinished())
       await delay(everyMs, undefined, { signal: AbortSignal.any([signal, pause.signal]) }).catch(() => undefined);

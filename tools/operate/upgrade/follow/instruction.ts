@@ -1,5 +1,5 @@
 // This is the only file of `follow` that looks inside the instructions of a step.
-import type { StoredStep } from './expected-state.ts';
+import { isEdit, type StoredStep } from './expected-state.ts';
 import { type Instruction, type InstructionPart, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import { instructionLines } from '../runbook/instruction-text.ts';
 
@@ -16,8 +16,15 @@ export function instructionBlock(instructions: Instructions): string {
     .join('');
 }
 
+/** Every poll asks for the text of the pending action again. */
+const formatted = new WeakMap<Instruction, string[]>();
+
 function linesOf(instruction: Instruction): string[] {
-  return instructionLines(instruction).map((line) => (line.startsWith(commandIndent) ? line : `  ${line}`));
+  const lines =
+    formatted.get(instruction) ??
+    instructionLines(instruction).map((line) => (line.startsWith(commandIndent) ? line : `  ${line}`));
+  formatted.set(instruction, lines);
+  return lines;
 }
 
 /**
@@ -56,9 +63,12 @@ export function hostsOf(instructions: Instructions): (string | null)[] {
 }
 
 /**
- * Returns the instructions for one of a step's servers. A step has either one instruction per server or instructions
- * common to all.
+ * Returns the instructions for some of a step's servers. A step has either one instruction per server or instructions
+ * common to all. An edit of a shared file is shown with only one of its servers, so edits are left out only for other
+ * hosts.
  */
-export function instructionsFor(name: string, { servers }: StoredStep, instructions: Instructions): Instructions {
-  return instructions.length === servers.length ? [instructions[servers.indexOf(name)]!] : instructions;
+export function instructionsFor(names: readonly string[], step: StoredStep, instructions: Instructions): Instructions {
+  if (instructions.length !== step.servers.length) return instructions;
+  const own = instructions.filter((_, i) => names.includes(step.servers[i]!));
+  return isEdit(step) ? instructions.filter(({ host }) => hostsOf(own).includes(host)) : own;
 }

@@ -9,7 +9,6 @@ import { executeUpgrade } from '../testing/stand-ins/execution.fixture.ts';
 import { copySamples, startFollow, withLocalAddresses } from './followed.fixture.ts';
 import type { UpgradeProgress } from './progress.ts';
 import { readRunbook } from './read-runbook.ts';
-import { instructionBlock } from './instruction.ts';
 
 /** A simulated operator who executes the instructions that `follow` prints. */
 class Follower {
@@ -47,17 +46,11 @@ class Follower {
     await this.#operator.execute(this.#operator.steps[number - 1]!.hand);
   }
 
-  /** Waits for a warning from `follow`, and executes the remedy that it prints. */
+  /** Waits for a warning from `follow`, and starts the server that it names. */
   async applyRemedy(warning: RegExp): Promise<void> {
     await this.following.says(warning);
     const printed = this.following.lines.findLast((line) => warning.test(line))!;
     const { steps } = this.#operator;
-    if (!printed.includes('Before you continue: start it again.')) {
-      const rollbacks = steps.flatMap(({ back }) => back?.hand ?? []);
-      return await this.#operator.execute(
-        rollbacks.filter((one) => printed.includes(instructionBlock([one]))).slice(0, 1),
-      );
-    }
     const start = steps.find(({ verb, servers }) => verb === 'start' && servers.includes(printed.split(' ')[0]!))!;
     await this.#operator.execute(start.hand);
     await this.#operator.waitFor(start.number, ['serves']);
@@ -108,13 +101,13 @@ test('follow warns about a crashed master, an out-of-order step and skipped step
     await follower.typeInTurn(forbid, stopMaster);
     await follower.following.says(/^Step 8 of /m);
     for (let number = install + 1; number <= startMaster; number++) await follower.typeBlindly(number);
-    await follower.following.says(/^broker-a-0 runs 4\.9\.7, not 5\.3\.3: step 8 was skipped\./m);
+    await follower.following.says(/^broker-a-0 runs 4\.9\.7, not 5\.3\.3: step 8 was skipped/m);
     for (const number of [stopMaster, install, startMaster]) await follower.type(number);
 
     await follower.following.says(/^Step 13 of /m);
     await follower.typeBlindly(startSlave);
-    await follower.applyRemedy(/^Step 14 was run for broker-a-1 out of order\. /m);
-    await follower.typeInTurn(allow, startSlave);
+    await follower.following.says(/^The cluster shows that step 14 was run\. /m);
+    await follower.type(allow);
   });
   assert.equal(events.length, 4, JSON.stringify(events));
 });

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { before, test } from 'node:test';
 import { sampleControllers, sampleServers } from '../testing/samples.fixture.ts';
 import type { StepsFile } from '../runbook/steps-file.ts';
-import { recordWithNewId } from '../../../model/cluster/snapshot.fixture.ts';
+import { recordOf, recordWithNewId } from '../../../model/cluster/snapshot.fixture.ts';
 import { initialProgress } from './progress.ts';
 import { simulateUpgrade, stepNumberOf, runbookFor } from './simulated-upgrade.fixture.ts';
 
@@ -35,15 +35,16 @@ test('a rollback of steps before the new controllers start is detected', () => {
   for (const step of [stop!, { ...install!, release: '4.9.7' }, start!]) cluster.runStep(step);
   assert.match(
     poll().join('\n'),
-    /^The cluster shows that steps 1 to 3 were rolled back\. Continuing from there\.\nStep 1 of /,
+    /^namesrv-1 runs 4\.9\.7, .* rolled back\. Its steps from 1 on count as undone\.\nPosition:\n {2}NameServers: at step 1\n[^]*^Step 1 of /m,
   );
   assert.equal(tracker.progress.done, 0);
 });
 
 test('the operator is told not to stop a NameServer while no other NameServer responds', () => {
   const { cluster, poll } = simulateUpgrade(runbook);
-  cluster.stop('namesrv-2');
-  assert.match(poll().join('\n'), /^Do not run step 1 yet: no other server of its kind responds\.$/m);
+  poll();
+  cluster.unreachable.set('namesrv-2', { kind: 'timeout' });
+  assert.match(poll().join('\n'), /^Do not run step 1 yet: namesrv-2 accepts connections but does not respond\.$/m);
 });
 
 test('stopping a slave while its master still accepts writes is reported as out of order', () => {
@@ -71,25 +72,28 @@ test('forbidding writes in the wrong group is reported as out of order', () => {
   cluster.runStep(runbook.steps[stepNumberOf(runbook, 'forbid writes', 'broker-b-0') - 1]!);
   assert.match(
     poll().join('\n'),
-    /^Step 21 was run for broker-b-0 out of order\. Before you continue:\s+On .*\s+sh bin\/mqadmin updateBrokerConfig .* -v 6$/m,
+    /^Step 21 was run for broker-b-0 out of order\. Undo step 21:\s+On [^]*\s+sh bin\/mqadmin updateBrokerConfig .* -v 6$/m,
   );
 });
 
-for (const [what, verb] of [
-  ['before the old master', 'upgrade'],
-  ['while writes are still forbidden', 'allow writes'],
-] as const)
-  test(`starting a slave ${what} is reported as out of order`, () => {
-    const { tracker, cluster, poll } = beginBefore(verb, 'broker-a-0');
-    const { done } = tracker.progress;
-    cluster.start('broker-a-1');
-    assert.match(
-      poll().join('\n'),
-      /^Step 20 was run for broker-a-1 out of order\. Before you continue:\s+On mq-a-1\.example\.com, stop /,
-    );
-    cluster.stop('broker-a-1');
-    assert.match(poll().join('\n'), new RegExp(`^Step ${done + 1} of `, 'm'));
-  });
+test('if a slave is started on the old release while its master is stopped, the edits are undone before the master starts', () => {
+  const { cluster, poll } = beginBefore('upgrade', 'broker-a-0');
+  cluster.start('broker-a-1');
+  assert.match(
+    poll().join('\n'),
+    /^broker-a-1 runs 4\.9\.7[^]*^Undo step 14, if you have run it:\n {2}On mq-a-0[^]*^broker-a-0 is not running/m,
+  );
+});
+
+test('a slave that is started while writes are still forbidden keeps running, and writes are allowed next', () => {
+  const { cluster, poll, tracker } = beginBefore('allow writes', 'broker-a-0');
+  const { done } = tracker;
+  cluster.start('broker-a-1');
+  assert.deepEqual(poll(), [`The cluster shows that step ${done + 2} was run. Continuing from there.`]);
+  cluster.runStep(runbook.steps[done]!);
+  for (let i = 0; i < 3; i++) poll();
+  assert.equal(tracker.done, done + 2);
+});
 
 test('when a slave starts with the old release, the skipped step is reported', () => {
   const { cluster, poll } = beginBefore('upgrade', 'broker-a-0');
@@ -101,7 +105,7 @@ test('when a slave starts with the old release, the skipped step is reported', (
       cluster.runStep(step);
       return poll().concat(poll());
     });
-  assert.match(lines.at(-1)!, /^broker-a-1 runs 4\.9\.7, not 5\.3\.3: step 14 was skipped\./);
+  assert.match(lines.join('\n'), /^broker-a-1 runs 4\.9\.7, not 5\.3\.3: step 14 was skipped[^]*^Step 12 of /m);
 });
 
 test('without saved progress, the current step is inferred from the cluster', () => {
@@ -114,6 +118,16 @@ test('without saved progress, the current step is inferred from the cluster', ()
     for (const one of [poll, again.poll]) for (let i = 0; i < 14; i++) one();
     assert.equal(again.tracker.progress.done, tracker.progress.done, `after step ${step.number}`);
   }
+});
+
+test("the controllers' record of an earlier attempt does not make a slave with a fixed role the master", () => {
+  const { cluster, tracker } = beginBefore('forbid writes', 'broker-a-0');
+  const masterAddress = runbook.servers.find(({ name }) => name === 'broker-a-1')!.address;
+  const records = new Map([['broker-a', { ...recordOf(1).get('broker-a')!, masterAddress }]]);
+  const { done } = tracker;
+  cluster.runStep(runbook.steps[done]!);
+  const lines = [1, 2].flatMap(() => tracker.update({ ...cluster.poll(), records }).messages);
+  assert.match(lines.at(-1)!.text, new RegExp(`^Waiting for step ${done + 2}: the commit log of broker-a-0 `));
 });
 
 function masterStarted() {
@@ -137,7 +151,7 @@ test('a live master that has registered from two stores gets the restore-file re
     const { cluster, tracker } = masterStarted();
     const records = recordWithNewId(runbook.servers.find(({ name }) => name === 'broker-a-0')!.address, isAlive);
     const lines = Array.from({ length: 30 }, () => tracker.update({ ...cluster.poll(), records }));
-    const text = lines.flatMap((own) => own.map((line) => line.text)).join('\n');
+    const text = lines.flatMap((own) => own.messages.map((line) => line.text)).join('\n');
     assert.equal(/broker id 2 now.* former id 1\..* procedure restore-file/.test(text), isAlive);
     assert.equal(text.includes("Check the broker's controllerAddr"), !isAlive);
   }
@@ -157,7 +171,7 @@ test('each confirmed step gets its own time, and a manual check is shown only wi
   for (const step of runbook.steps.slice(first - 1, start - 1)) {
     assert.doesNotMatch(poll().join('\n'), /learner/);
     cluster.runStep(step);
-    assert.ok(tracker.confirm());
+    assert.ok(tracker.answer());
   }
   assert.match(poll().join('\n'), new RegExp(`^Before step ${start}, verify that no broker in this step is a learner`));
   cluster.runStep(runbook.steps[start - 1]!);
@@ -168,7 +182,8 @@ test('each confirmed step gets its own time, and a manual check is shown only wi
 
 test("the runbook's warnings are printed first, and its verification checks last", () => {
   const own = { ...runbook, warnings: ['Do not go to 5.3.3.'], verification: ['Check the running cluster'] };
-  assert.equal(simulateUpgrade(own).poll()[0], 'The runbook warns: Do not go to 5.3.3.');
+  assert.match(simulateUpgrade(own).poll().join('\n'), /^The runbook warns: Do not go to 5\.3\.3\.\n[^]*^Step 1 of/m);
   const over = simulateUpgrade(own, { ...initialProgress, done: own.steps.length });
+  for (const step of own.steps) over.cluster.runStep(step);
   assert.match(over.poll().at(-1)!, /"Verification".*\n {2}V1\. Check the running cluster$/);
 });

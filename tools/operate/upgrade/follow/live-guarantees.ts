@@ -19,7 +19,7 @@ import {
 import type { StepsFile } from '../runbook/steps-file.ts';
 import type { StoredStep } from './expected-state.ts';
 import { deviationMessage, type OperatorMessage } from './operator-message.ts';
-import type { Baseline, UpgradeProgress } from './progress.ts';
+import type { Baseline } from './progress.ts';
 
 export interface RestartCheckInput {
   readonly runbook: StepsFile;
@@ -43,20 +43,17 @@ function liveGuarantees({ servers }: StepsFile, broker: BrokerSnapshot | undefin
 }
 
 /**
- * Updates the baseline for brokers that no step has stopped yet: adds missing ones and advances their log ends. Returns
- * the same object if nothing changes.
+ * Updates the baseline for brokers that no step has stopped yet: adds missing ones and advances their log ends.
  * @param isRenewed replace the entries that an earlier run recorded
  */
 export function withBaseline(
   runbook: StepsFile,
-  progress: UpgradeProgress,
+  baseline: Baseline,
+  stopped: ReadonlySet<string>,
   now: Snapshot,
   isRenewed: boolean,
-): UpgradeProgress {
-  const stopped = new Set(
-    runbook.steps.slice(0, progress.done).flatMap(({ verb, servers }) => (verb === 'stop' ? servers : [])),
-  );
-  const kept = (progress.baseline ?? []).map((one) => {
+): Baseline {
+  const kept = baseline.map((one) => {
     const logEnd = stopped.has(one.name) ? null : lastingEnd(now, brokerNamed(now, one.name));
     return logEnd !== null && logEnd > (one.logEnd ?? -1) ? Object.assign({}, one, { logEnd }) : one;
   });
@@ -68,9 +65,8 @@ export function withBaseline(
     const logStart = Number(broker!.runtime?.commitLogMinOffset);
     return [{ name, group, guarantees, logEnd: lastingEnd(now, broker), ...(logStart >= 0 && { logStart }) }];
   });
-  if (added.length === 0 && kept.every((one, i) => one === progress.baseline![i])) return progress;
   const names = new Set(added.map(({ name }) => name));
-  return { ...progress, baseline: [...kept.filter(({ name }) => !names.has(name)), ...added] };
+  return [...kept.filter(({ name }) => !names.has(name)), ...added];
 }
 
 /**

@@ -14,7 +14,7 @@ import {
   type Snapshot,
 } from '../../../model/cluster/snapshot.ts';
 import { controllerScope, withProcedures } from '../../../model/procedures/references.ts';
-import { groupLedBy } from './expected-state.ts';
+import { groupLedBy } from './current-section.ts';
 import { deviationMessage, type OperatorMessage } from './operator-message.ts';
 import { type RestartCheckInput, skipStepAdvice } from './live-guarantees.ts';
 

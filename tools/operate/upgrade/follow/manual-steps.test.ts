@@ -18,8 +18,17 @@ const shows = (printed: string, number: number) => new RegExp(`^Step ${number} o
 const checksIn = ({ steps }: StepsFile) => steps.filter(({ verb }) => verb === 'check').map(({ number }) => number);
 
 for (const [name, runbook] of Object.entries(runbooks)) {
-  const start = () =>
-    simulateUpgrade(runbook, initialProgress, name.startsWith('elected') ? clusterWithControllers(runbook) : undefined);
+  const start = () => {
+    const upgrade = simulateUpgrade(
+      runbook,
+      initialProgress,
+      name.startsWith('elected') ? clusterWithControllers(runbook) : undefined,
+    );
+    // An older runbook does not say which settings a restart brings.
+    if (runbook.version === 2)
+      for (const server of runbook.servers) upgrade.cluster.settings.set(server.name, { aclEnable: 'true' });
+    return upgrade;
+  };
 
   test(`${name}: on a terminal, every manual step is shown and waits for Enter`, () => {
     const { cluster, poll, tracker } = start();
@@ -32,7 +41,7 @@ for (const [name, runbook] of Object.entries(runbooks)) {
       cluster.runStep(step);
       if (changesServerState(step) || step.condition === 'elected') continue;
       assert.ok(shows(printed, step.number) && !shows(printed, step.number + 1), printed);
-      assert.ok(tracker.confirm());
+      assert.ok(tracker.answer());
     }
     poll();
     assert.ok(tracker.isOver);
@@ -64,7 +73,7 @@ test('manual steps that the cluster is already past are still shown and confirme
       for (const number of isInteractive ? [first, second] : []) {
         const printed = times(3, poll);
         assert.ok(shows(printed, number) && !shows(printed, second + 2), printed);
-        assert.ok(tracker.confirm());
+        assert.ok(tracker.answer());
       }
       const printed = times(3, poll);
       assert.ok(

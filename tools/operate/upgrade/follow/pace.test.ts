@@ -32,7 +32,7 @@ test('the step that stops the slave is offered only after a minute without write
     printed,
     /^Waiting for step 4: the commit log of broker-a has stayed at offset \d+ for .* of the required 60\.0 s\.$/m,
   );
-  assert.match(printed, /^This condition is still not met after 2 min 00 s: .* A client is still writing/m);
+  assert.match(printed, /^This condition is still not met after 2 min 00 s: .* delayed messages/m);
   assert.doesNotMatch(printed + polls(9), /Step 6 of/);
   assert.match(polls(1), /^Step 6 of/m);
   assert.equal(tracker.progress.done, aligned);
@@ -45,15 +45,14 @@ test('a late message withdraws the offered stop, and stopping anyway is reported
   assert.match(polls(1), /^Do not run step 6 yet: the commit log of broker-a has stayed .* differ/);
   run(stopSlave);
   const printed = polls(1);
-  assert.match(printed, /^Step 6 was run too early: /);
-  assert.match(printed, /^Do not run step 7 yet: .*\nWaiting will not help\. Start the stopped brokers again/m);
+  assert.match(printed, /^Waiting will not help: .* differ.* Undo step 6 for broker-a-s:\n.* start broker-a-s:/m);
   assert.doesNotMatch(printed + polls(5), /Step 7 of/);
 });
 
-test('a stop before the quiet minute has passed is reported at the next poll, with the unmet condition', () => {
+test('a stop before the quiet minute has passed is reported at the next poll, with the command that undoes it', () => {
   const { polls, run } = after(forbid);
   run(stopSlave);
-  assert.match(polls(1), /until step 6\. It is too early: the commit log of broker-a has stayed/);
+  assert.match(polls(1), /until step 6\. Before you continue:\n.*\n {4}nohup sh bin\/mqbroker/);
   assert.equal(polls(10), '');
 });
 
@@ -80,7 +79,7 @@ test('a progress file from an older version is read, and the upgrade continues f
   const progress = readProgress(storedFolder('into-controller-mode'), runbook.steps.length);
   assert.match(rollbackInstructions(runbook, progress)[1]!, /^Undo step 13, if you have run it:/);
   const { cluster, poll, tracker } = simulateUpgrade(runbook, progress, after(allow).cluster);
-  assert.match(poll().join('\n'), /^Step 13 of 13/);
+  assert.match(poll().join('\n'), /^Step 13 of 13/m);
   cluster.start('broker-a-s');
   poll();
   assert.match(upgradeRecordMarkdown(runbook, tracker.progress), /All steps are done/);
@@ -135,21 +134,20 @@ test('in interactive mode, unobservable steps are offered and confirmed one at a
   const { polls, run, tracker } = after(stopSlave);
   const offered = () => polls(2).match(/(?<=^Step )\d+(?= of)/gm) ?? [];
   tracker.isInteractive = true;
-  assert.equal(tracker.confirm(), false);
+  assert.equal(tracker.answer(), false);
   run(stopMaster);
   for (const step of ['8', '9', '10']) {
     assert.deepEqual(offered(), [step]);
-    assert.deepEqual([tracker.confirm(), tracker.confirm()], [true, false]);
+    assert.deepEqual([tracker.answer(), tracker.answer()], [true, false]);
   }
   assert.deepEqual(offered(), ['11']);
-  assert.equal(tracker.confirm(), false);
+  assert.equal(tracker.answer(), false);
 });
 
 test('in non-interactive mode, unobservable steps are offered together and need no confirmation', () => {
   const { polls, run, tracker } = after(stopSlave);
   run(stopMaster);
   assert.match(polls(1), /^follow cannot observe step 8\. When it is done, continue with step 9\.\nStep 9 of/m);
-  tracker.isInteractive = true;
   for (const step of [8, 9, 10, 11]) run(step);
   polls(3);
   assert.equal(tracker.progress.done, 11);

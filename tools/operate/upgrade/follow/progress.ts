@@ -20,12 +20,41 @@ const baseline = z.array(
  */
 export type Baseline = z.infer<typeof baseline>;
 
+const position = z.strictObject({
+  steps: z.array(
+    z.strictObject({
+      number: z.number().int(),
+      /** The servers on which the step is in effect, and those on which it is known to have been left out. */
+      ran: z.array(z.string()),
+      missed: z.array(z.string()),
+      isShown: z.boolean(),
+      /** The step may have been run while `follow` was not running. */
+      isUncertain: z.boolean(),
+      /** The step was run on all of its servers, and its postconditions have held. */
+      isComplete: z.boolean(),
+    }),
+  ),
+  /** The first step of the section that the operator was last directed to. */
+  current: z.number().int().nullable(),
+  /** The operator vouches for the steps up to this one, with `--done`. */
+  accepted: z.number().int(),
+  isPrepared: z.boolean(),
+  /** By server: the start time of the process that was seen last, or that it was seen stopped. */
+  processes: z.array(z.tuple([z.string(), z.union([z.number(), z.literal('stopped')])])),
+  /** By stopped broker: where its commit log ended in the last poll before the stop. */
+  logEnds: z.array(z.tuple([z.string(), z.number()])),
+});
+
+export type StoredPosition = z.infer<typeof position>;
+
 const progressFile = z.strictObject({
   version: z.literal(1),
-  /** The number of the last completed step; 0 if none. */
+  /** The number of the last step up to which all are complete; 0 if none. */
   done: z.number().int().min(0),
-  /** The number of a later step that was run, and whose postconditions do not hold yet. */
+  /** Only in files without `position`: a later step that was run, and whose postconditions do not hold yet. */
   executed: z.number().int().optional(),
+  /** If absent, exactly the steps up to `done` are complete. */
+  position: position.optional(),
   /** When each step was shown, when it was seen to have been run, and when it was done; ms since the epoch. */
   times: z.array(
     z.strictObject({
@@ -43,6 +72,11 @@ const progressFile = z.strictObject({
 export type UpgradeProgress = z.infer<typeof progressFile>;
 
 export const initialProgress: UpgradeProgress = { version: 1, done: 0, times: [], events: [] };
+
+/** The progress after `--done`: the steps up to `done` are complete, and nothing is known about later ones. */
+export function progressAfter(progress: UpgradeProgress, done: number): UpgradeProgress {
+  return { ...progress, done, executed: undefined, position: undefined };
+}
 
 const fileIn = (folder: string) => path.join(folder, 'progress.json');
 

@@ -12,7 +12,6 @@ import {
 } from '../../../model/cluster/snapshot.ts';
 import { isOutOfReach, isStopped, unreachableText } from '../../../model/cluster/unreachable.ts';
 import type { StepsFile } from '../runbook/steps-file.ts';
-import { expectedAfter, changesServerState } from './expected-state.ts';
 import type { OperatorMessage } from './operator-message.ts';
 
 /**
@@ -52,10 +51,12 @@ export class Reachability {
 
   /**
    * Marks vanished servers as stopped and removes servers that this machine cannot reach, with a notice for each.
-   * @param done the number of the last completed step
+   * @param due the servers that earlier steps have left stopped, and those that the operator stops next
    */
-  apply(polled: Snapshot, done: number): { readonly now: Snapshot; readonly notices: OperatorMessage[] } {
-    const due = this.#dueToBeDown(done);
+  apply(
+    polled: Snapshot,
+    due: ReadonlySet<string>,
+  ): { readonly now: Snapshot; readonly notices: OperatorMessage[]; readonly assumedStopped: string[] } {
     const canReachOthers = allServers(polled).some(responds);
     const byTurn = <S extends ServerSnapshot>(server: S) =>
       this.#update(polled, server, due.has(server.name) && canReachOthers ? evidences.due : null);
@@ -76,12 +77,13 @@ export class Reachability {
     const assumptions = allServers(now).flatMap(({ name, unreachable }) => {
       const evidence = unreachable?.kind === 'stopped' ? unreachable.evidence : undefined;
       if (evidence === undefined || evidence === evidences.refused || !this.#isPlanned({ name })) return [];
-      return `Assuming that ${name} has stopped: ${evidence}. Verify that it has exited.`;
+      return { name, text: `Assuming that ${name} has stopped: ${evidence}. Verify that it has exited.` };
     });
     const gaps = hidden.map(
       ({ name, unreachable }) => `Not checked: ${name} ${unreachableText(unreachable!)}. follow continues without it.`,
     );
-    return { now, notices: [...gaps, ...assumptions].map((text) => ({ kind: 'waits', text })) };
+    const notices = [...gaps, ...assumptions.map(({ text }) => text)].map((text) => ({ kind: 'waits', text }) as const);
+    return { now, notices, assumedStopped: assumptions.map(({ name }) => name) };
   }
 
   /**
@@ -109,13 +111,6 @@ export class Reachability {
    */
   #isHidden(server: ServerSnapshot): boolean {
     return isOutOfReach(server) && !this.#histories.get(keyOf(server))!.hasResponded && !this.#isPlanned(server);
-  }
-
-  /** The servers that earlier steps have left stopped, and those that the next command stops. */
-  #dueToBeDown(done: number): Set<string> {
-    const next = this.#runbook.steps.slice(done).find(changesServerState);
-    const down = [...expectedAfter(this.#runbook, done)].flatMap(([name, { runs }]) => (runs ? [] : name));
-    return new Set([...down, ...(next?.verb === 'stop' ? next.servers : [])]);
   }
 
   /**

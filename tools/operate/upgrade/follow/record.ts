@@ -5,9 +5,12 @@ import type { UpgradeProgress } from './progress.ts';
 
 export function upgradeRecordMarkdown(
   { title, from, to, steps, warnings = [] }: StepsFile,
-  { done, times, events }: UpgradeProgress,
+  { done, position, times, events }: UpgradeProgress,
 ): string {
-  const rows = steps.slice(0, done).map(({ number, hand, verb, servers, ms }) => {
+  const isComplete = (number: number) =>
+    number <= done || position?.steps.some((step) => step.number === number && step.isComplete);
+  const complete = steps.filter(({ number }) => isComplete(number));
+  const rows = complete.map(({ number, hand, verb, servers, ms }) => {
     const time = times.findLast((one) => one.number === number);
     const hosts = hostsOf(hand)
       .filter((host) => host !== null)
@@ -22,7 +25,7 @@ export function upgradeRecordMarkdown(
         : [timeOf(time.typedMs), secondsText(time.heldMs - (time.offeredMs ?? time.typedMs))];
     return `| ${[number, hosts, what, commands, ...took, ms === null ? '' : secondsText(ms)].join(' | ')} |`;
   });
-  const end = done === steps.length ? 'All steps are done.' : `${done} of ${steps.length} steps are done.`;
+  const end = done === steps.length ? 'All steps are done.' : `${complete.length} of ${steps.length} steps are done.`;
   return [
     `# ${title}`,
     '',

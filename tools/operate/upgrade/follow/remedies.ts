@@ -13,15 +13,10 @@ const remedies: Partial<Record<StepRequirement['condition'], string>> = {
   led: 'More than half of the controllers must be running and able to reach each other. Check their peer lists and logs.',
   elected: "Check the broker's controllerAddr, and read its log.",
   'not written':
-    'A client is still writing to the broker, which accepts sends regardless of its permission. Find it with mqadmin producer, and stop it.',
-  aligned:
-    'Start the stopped brokers again on the old release (follow --back prints how), and stop them only when the logs end at the same offset. A slave that enters controller mode with a shorter log never gets in sync.',
+    'The broker itself appends delayed messages when they fall due, and retries, although writes are forbidden. A client with an old route can also still send. follow cannot tell which: look for scheduleMessageOffset lines that change in mqadmin brokerStatus, and for clients in mqadmin producer.',
+  aligned: 'Search the slave\'s log for "HAClient", and check that it can reach its master\'s HA port.',
   'caught up': 'Search the slave\'s log for "HAClient", and check that it can reach its master\'s HA port.',
-  'in the SyncStateSet': withProcedures(
-    'Do not stop the master. Search the log of the slave for "HAClient".',
-    { 'resync-replica': 'A slave that entered controller mode with a shorter log never gets in sync. In that case' },
-    controllerScope,
-  ).remedy,
+  'in the SyncStateSet': 'Do not stop the master. Search the log of the slave for "HAClient".',
   'has successor':
     'Do not stop the broker. More than half of the controllers must be running, and a master needs another replica in the SyncStateSet.',
   'read from slaves': "Set slaveReadEnable=true in the slave's configuration, and restart it.",
@@ -31,17 +26,40 @@ const otherwise = 'Read the logs of these servers.';
 const whenUnknown = 'Check that this machine can reach these servers, and read their logs.';
 const waysOut = 'follow --back prints the rollback; follow --done skips a step that you have verified yourself.';
 
-/** Returns advice for a blocking condition that waiting cannot resolve, or that has been unmet for `adviceDelayMs`. */
-export function remediesFor(blocking: readonly RequirementResult[], waitedMs: number): OperatorMessage[] {
+/**
+ * Returns advice for a blocking condition that waiting cannot resolve, or that has been unmet for `adviceDelayMs`.
+ * @param resync the replicas that have stopped copying
+ */
+export function remediesFor(
+  blocking: readonly RequirementResult[],
+  waitedMs: number,
+  resync: readonly string[],
+): OperatorMessage[] {
   const hopeless = blocking.find(({ answer }) => answer.isFinal);
   if (hopeless !== undefined)
     return [deviationMessage(`Waiting will not help. ${remedies[hopeless.condition] ?? otherwise}`)];
-  const [first] = blocking;
+  const first = blocking.find(({ condition }) => resync.length === 0 || condition === 'in the SyncStateSet');
   if (first === undefined || waitedMs < adviceDelayMs) return [];
   const remedy = first.answer.value === 'no' ? (remedies[first.condition] ?? otherwise) : whenUnknown;
+  const stalled = `The commit log of ${resync.join(', ')} is shorter than the master's, and has stopped growing. A slave that entered controller mode with a shorter log never gets in sync. In that case`;
+  const advice =
+    resync.length === 0 ? remedy : withProcedures(remedy, { 'resync-replica': stalled }, controllerScope).remedy;
   return [
     deviationMessage(
-      `This condition is still not met after ${durationText(adviceDelayMs)}: ${meaningOf(first)}. ${remedy} ${waysOut}`,
+      `This condition is still not met after ${durationText(adviceDelayMs)}: ${meaningOf(first)}. ${advice} ${waysOut}`,
     ),
   ];
+}
+
+/** Explains why conditions that cannot come true require a stopped server to run again. */
+export function whyToGoBack(hopeless: readonly RequirementResult[]): string {
+  return hopeless.some(({ condition }) => condition === 'aligned')
+    ? 'A slave that enters controller mode with a shorter log never gets in sync, so the brokers have to run on the old release again.'
+    : 'No running replica can become master.';
+}
+
+export function aheadOfMasterText(name: string): string {
+  const text = `Another replica has started first with a shorter commit log, and is now master. Only ${name} has the last messages, and a plain start loses them.`;
+  const references = { 'resync-replica': 'To keep them in a backup, from which you must send them again' };
+  return withProcedures(text, references, controllerScope).remedy;
 }

@@ -8,7 +8,7 @@ import {
   type Snapshot,
 } from '../../../model/cluster/snapshot.ts';
 import type { StepsFile } from '../runbook/steps-file.ts';
-import { expectedAfter } from './expected-state.ts';
+import { runningAfter } from './expected-state.ts';
 import { hostsOf } from './instruction.ts';
 
 type Planned = StepsFile['servers'][number];
@@ -93,10 +93,10 @@ export class ServerNames {
   ): ServerSnapshot | undefined {
     const { steps } = this.#runbook;
     const peers = unmatched.filter(({ role, group }) => role === planned.role && group === planned.group);
-    const expected = expectedAfter(this.#runbook, done);
+    const running = runningAfter(this.#runbook, done);
     const nextStart = steps.slice(done).find(({ verb }) => verb === 'start' || verb === 'stop');
     const shouldRun = ({ name }: Planned) =>
-      expected.get(name)!.runs || (nextStart?.verb === 'start' && nextStart.servers.includes(name));
+      running.has(name) || (nextStart?.verb === 'start' && nextStart.servers.includes(name));
     const wanted = peers.length === among.length ? peers : peers.filter(shouldRun);
     const lastStop = steps.findLast(
       ({ verb, groups, servers }) =>

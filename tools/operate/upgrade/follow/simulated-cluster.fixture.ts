@@ -23,9 +23,15 @@ interface Process {
   bootMs: number;
   takesWrites: boolean;
   logEnd: number;
+  /** The keys that steps have set in its file, and those that the running process has read. */
+  file: Readonly<Record<string, string>>;
+  read: Readonly<Record<string, string>>;
 }
 
-/** A simulated cluster that receives messages continuously. */
+/**
+ * A cluster that a test controls step by step, to check the wording and timing of messages. It needs only a `steps.json`.
+ * The model in `simulation` checks that the advice is right.
+ */
 export class SimulatedCluster {
   /** Replicas that are running but have not caught up. */
   readonly behind = new Set<string>();
@@ -50,18 +56,23 @@ export class SimulatedCluster {
 
   constructor(runbook: StepsFile) {
     this.#runbook = runbook;
-    const begin = { bootMs: 0, takesWrites: true, logEnd: 0 };
+    const begin = { bootMs: 0, takesWrites: true, logEnd: 0, file: {}, read: {} };
     this.#processes = new Map(
       runbook.servers.map(({ name, runs, release }) => [name, { runs, release, installed: release, ...begin }]),
     );
-    // A group's initial master is its last server, or the one to which a step forbids writes.
+    // A group's initial master is the last that a step stops.
     for (const { name, group } of runbook.servers) if (group !== null) this.#masters.set(group, name);
     for (const { verb, groups, servers } of runbook.steps)
-      if (verb === 'forbid writes') this.#masters.set(groups[0]!, servers[0]!);
+      if (verb === 'stop' && this.#replicas(groups[0]!).includes(servers[0]!))
+        this.#masters.set(groups[0]!, servers[0]!);
     if (this.#running('controller').length === 0) this.#fixed = new Set(this.#masters.keys());
   }
 
-  runStep({ verb, servers, groups, release }: StoredStep): void {
+  runStep({ verb, servers, groups, release, settings = [] }: StoredStep): void {
+    for (const { server, key, value } of verb === 'set' ? settings : []) {
+      const process = this.#processes.get(server)!;
+      process.file = { ...process.file, [key]: value };
+    }
     if (verb === 'set' && this.#runbook.steps.some(({ after }) => after.includes('elected')))
       for (const group of groups) this.#fixed.delete(group);
     for (const name of servers)
@@ -83,7 +94,7 @@ export class SimulatedCluster {
 
   start(name: string): void {
     const process = this.#processes.get(name)!;
-    Object.assign(process, { runs: true, release: process.installed, bootMs: this.#atMs });
+    Object.assign(process, { runs: true, release: process.installed, read: process.file, bootMs: this.#atMs });
     for (const [group, master] of this.#masters)
       if (!this.#runs(master) && this.#replicas(group).includes(name) && !this.#fixed.has(group))
         this.#masters.set(group, name);
@@ -124,7 +135,7 @@ export class SimulatedCluster {
         ['enableControllerMode', String(!this.#fixed.has(server.group))],
         ['slaveReadEnable', String(!this.refusingReads.has(server.name))],
         ['brokerId', isMaster ? '0' : '1'],
-        ...Object.entries(this.settings.get(server.name) ?? {}),
+        ...Object.entries({ ...this.settings.get(server.name), ...process.read }),
       ]);
       const own = common(server);
       const logEnd = nextLogEnd(this.#reported.get(server.name) ?? null, responds(own) ? process.logEnd : null, atMs);

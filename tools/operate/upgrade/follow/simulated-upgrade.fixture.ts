@@ -26,18 +26,18 @@ export function simulateUpgrade(
   cluster: SimulatedCluster = new SimulatedCluster(runbook),
 ) {
   const tracker = new UpgradeTracker(runbook, progress);
-  const poll = () => tracker.update(cluster.poll()).map(({ text }) => text);
+  const poll = () => tracker.update(cluster.poll()).messages.map(({ text }) => text);
   /** Runs all steps up to and including step `number`. */
   const typeUpTo = (number: number) => {
     poll();
-    for (const step of runbook.steps.slice(tracker.progress.done, number)) {
+    for (const step of runbook.steps.slice(tracker.done, number)) {
       cluster.runStep(step);
       poll();
       poll();
       // A wait step can take a minute of simulated time.
-      for (let i = 0; step.verb === 'wait' && tracker.progress.done < step.number && i < 20; i++) poll();
+      for (let i = 0; step.verb === 'wait' && tracker.done < step.number && i < 20; i++) poll();
     }
-    assert.equal(tracker.progress.done, number);
+    assert.equal(tracker.done, number);
   };
   return { tracker, cluster, poll, typeUpTo };
 }

@@ -1,8 +1,9 @@
 import { type Condition, conditionMeanings } from '../../../lab/upgrade/conditions/condition.ts';
-import { type ConditionAnswer, final, yes } from '../../../model/cluster/conditions/answer.ts';
+import { type ConditionAnswer, final } from '../../../model/cluster/conditions/answer.ts';
 import { type ClusterCondition, evaluate, isClusterCondition } from '../../../model/cluster/conditions/conditions.ts';
-import { brokerNamed, type Snapshot } from '../../../model/cluster/snapshot.ts';
-import type { StepsFile } from '../runbook/steps-file.ts';
+import { groupOf } from '../../../model/cluster/groups.ts';
+import { type BrokerSnapshot, runsInControllerMode, type Snapshot } from '../../../model/cluster/snapshot.ts';
+import { isStopped } from '../../../model/cluster/unreachable.ts';
 import { changesServerState, type StoredStep } from './expected-state.ts';
 
 /** A condition, with the step whose servers and groups it applies to. */
@@ -18,10 +19,7 @@ export interface RequirementResult extends StepRequirement {
 export interface StepObservation {
   readonly now: Snapshot;
   readonly previous: Snapshot;
-  /**
-   * `begun` is the snapshot in which the step became the next one; `executed` is the one that first showed it as run.
-   */
-  readonly begun: Snapshot;
+  /** The snapshot in which the conditions were first checked. */
   readonly executed: Snapshot;
   /** Whether enough polls have passed since `executed` to conclude that producers are idle. */
   readonly isSettled: boolean;
@@ -37,47 +35,46 @@ function rowFor(condition: StepRequirement['condition']): ClusterCondition | nul
   return isClusterCondition(condition) ? condition : null;
 }
 
-/** Whether read-only requests can decide a condition. */
-const isObservable = (condition: Condition): boolean => rowFor(condition) !== null;
-
 /**
- * Whether a poll can show that a step is done. A `check` step cannot: it involves manual work, and its condition also
- * holds before that work.
+ * Whether only the operator can tell that a step is done. That includes every `check` step: it involves manual work,
+ * and its condition also holds before that work.
  */
-export function hasVisibleEffect(step: StoredStep): boolean {
-  return changesServerState(step) || (step.verb === 'wait' && step.condition !== null && isObservable(step.condition));
-}
-
-/**
- * Returns the steps in `passed` that only the operator can confirm. An edit is excluded if its servers have been
- * started since, because the checks after a restart cover it.
- */
-export function stepsNeedingConfirmation(passed: readonly StoredStep[]): StoredStep[] {
-  const isStarted = (name: string, { number }: StoredStep) =>
-    passed.some((later) => later.number > number && later.verb === 'start' && later.servers.includes(name));
-  const isApplied = (step: StoredStep) =>
-    step.condition === null && step.servers.every((name) => isStarted(name, step));
-  return passed.filter((step) => !hasVisibleEffect(step) && !isApplied(step));
+export function isManualStep(step: StoredStep): boolean {
+  return !changesServerState(step) && !(step.verb === 'wait' && rowFor(step.condition!) !== null);
 }
 
 export function checkRequirement(requirement: StepRequirement, observation: StepObservation): RequirementResult {
   return { ...requirement, answer: answerTo(requirement, observation) };
 }
 
+const needingMaster: ReadonlySet<ClusterCondition> = new Set(['elected', 'master elected', 'written']);
+
 function answerTo({ condition, step }: StepRequirement, observation: StepObservation): ConditionAnswer {
-  const { now, previous, begun, executed, isSettled, quietMs } = observation;
+  const { now, previous, executed, isSettled, quietMs } = observation;
+  const { servers, groups } = step;
   const row = rowFor(condition);
   if (row === null) return { value: 'unknown', reasons: [], isFinal: true };
-  const servers = row === 'stopped' ? step.servers.filter((name) => !hasRestarted(name, begun, now)) : step.servers;
-  if (servers.length === 0 && step.servers.length > 0) return yes;
-  const earlier = row === 'written' ? executed : previous;
-  const answer = evaluate(row, now, { servers, groups: step.groups, earlier, quietMs });
-  return row === 'written' && answer.value === 'unknown' && isSettled ? final(answer) : answer;
+  const answer = evaluate(row, now, { servers, groups, earlier: row === 'written' ? executed : previous, quietMs });
+  if (row === 'written' && answer.value === 'unknown' && isSettled) return final(answer);
+  const lacksMaster = answer.value === 'no' && needingMaster.has(row);
+  return lacksMaster && groups.some((group) => cannotElect(now, group)) ? final(answer) : answer;
 }
 
-function hasRestarted(name: string, before: Snapshot, now: Snapshot): boolean {
-  const [then, bootMs] = [brokerNamed(before, name)?.bootMs ?? null, brokerNamed(now, name)?.bootMs ?? null];
-  return then !== null && bootMs !== null && bootMs > then;
+function cannotElect(now: Snapshot, group: string): boolean {
+  const isElected = groupOf(now, group).replicas.some(runsInControllerMode);
+  const hasNoController = now.controllers.length > 0 && now.controllers.every(isStopped);
+  return (isElected && hasNoController) || stoppedCandidates(now, group).length > 0;
+}
+
+/** The members of a group's SyncStateSet if all of them have stopped. The controllers elect no other replica. */
+export function stoppedCandidates(now: Snapshot, group: string): BrokerSnapshot[] {
+  const { record, replicas } = groupOf(now, group);
+  if (record === undefined) return [];
+  const members = record.inSyncReplicas.map(({ brokerAddress }) =>
+    replicas.find(({ address }) => address === brokerAddress),
+  );
+  const stopped = members.filter((member) => member !== undefined && isStopped(member)) as BrokerSnapshot[];
+  return stopped.length === members.length ? stopped : [];
 }
 
 /** Whether `follow` can never decide the condition, so that the operator must verify it. */
@@ -85,38 +82,12 @@ export const isManual = ({ answer }: RequirementResult): boolean => answer.value
 
 export const blocks = (result: RequirementResult): boolean => result.answer.value !== 'yes' && !isManual(result);
 
+/** Whether waiting cannot make the condition true. */
+export const isHopeless = ({ answer }: RequirementResult): boolean => answer.value === 'no' && answer.isFinal;
+
 export const reasonsText = (results: readonly RequirementResult[]): string =>
   [...new Set(results.flatMap(({ answer }) => answer.reasons))].join('; ');
 
 export function meaningOf({ condition }: StepRequirement): string {
   return condition === 'has successor' ? 'another replica can become master' : conditionMeanings[condition];
-}
-
-export function preconditions(runbook: StepsFile, step: StoredStep): StepRequirement[] {
-  const checked = step.verb === 'check' && step.condition !== null ? [step.condition] : [];
-  const own = [...step.before, ...checked].map((condition) => ({ condition, step }));
-  return step.verb === 'stop' ? [...own, { condition: 'has successor', step }, ...standingWaits(runbook, step)] : own;
-}
-
-export function postconditions(step: StoredStep): StepRequirement[] {
-  const implied: Condition[] = step.verb === 'stop' ? ['stopped'] : step.verb === 'start' ? ['serves'] : [];
-  return Array.from(new Set([...implied, ...step.after]), (condition) => ({ condition, step }));
-}
-
-/**
- * Returns the earlier waits that must still hold when a stop is run, because one late message invalidates them. The
- * logs must stay aligned through all consecutive stops; the quiet period matters only up to the first.
- */
-function standingWaits({ steps }: StepsFile, stop: StoredStep): StepRequirement[] {
-  const earlier = steps.slice(0, stop.number - 1);
-  const recent = earlier.slice(earlier.findLastIndex((step) => changesServerState(step) && step.verb !== 'stop') + 1);
-  const standing: readonly Condition[] = recent.some(({ verb }) => verb === 'stop')
-    ? ['aligned']
-    : ['not written', 'aligned'];
-  return recent.flatMap((step) => {
-    const { condition, groups } = step;
-    const applies =
-      condition !== null && standing.includes(condition) && groups.some((one) => stop.groups.includes(one));
-    return applies ? [{ condition, step }] : [];
-  });
 }

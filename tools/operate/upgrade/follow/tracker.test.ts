@@ -34,7 +34,7 @@ test('an upgrade that goes as planned has no deviations, and every step is recor
   );
 });
 
-test('when a broker restarts with the old release, the skipped step is reported', () => {
+test('when a broker restarts with the old release, the skipped step is reported, and its stop is repeated', () => {
   const { tracker, cluster, poll, typeUpTo } = simulateUpgrade(runbook);
   const install = stepNumberOf(runbook, 'upgrade', 'broker-a-1');
   typeUpTo(install - 1);
@@ -44,7 +44,7 @@ test('when a broker restarts with the old release, the skipped step is reported'
     new RegExp(`^broker-a-1 runs 5\\.2\\.0, not 5\\.3\\.3: step ${install} was skipped`, 'm'),
   );
   poll();
-  assert.equal(tracker.progress.done, install - 1);
+  assert.equal(tracker.progress.done, install - 2);
   cluster.stop('broker-a-1');
   poll();
   cluster.runStep(runbook.steps[install - 1]!);
@@ -52,6 +52,25 @@ test('when a broker restarts with the old release, the skipped step is reported'
   poll();
   poll();
   assert.equal(tracker.progress.done, install + 1);
+});
+
+test('a broker that starts with an edit for its next restart blocks the upgrade', () => {
+  const start = stepNumberOf(runbook, 'start', 'broker-a-1');
+  const [stop, install, restart] = runbook.steps.slice(start - 3, start);
+  const settings = [{ server: 'broker-a-1', key: 'asyncLearner', value: 'true' }];
+  const edit = { ...install!, verb: 'set', release: null, settings };
+  const other = { ...edit, settings: [{ ...settings[0]!, key: 'syncFromLastFile' }] };
+  const again = [stop!, edit, other, restart!].map((step, i) =>
+    Object.assign({}, step, { number: runbook.steps.length + i + 1 }),
+  );
+  const { tracker, cluster, poll, typeUpTo } = simulateUpgrade({ ...runbook, steps: [...runbook.steps, ...again] });
+  typeUpTo(start - 3);
+  for (const step of [stop!, install!, edit, restart!]) cluster.runStep(step);
+  assert.match(
+    poll().join('\n'),
+    new RegExp(`runs with the change of step ${again[1]!.number}, which belongs to a later`),
+  );
+  assert.ok(tracker.done < start);
 });
 
 test('a master that dies is reported with restart instructions, and blocks the next step', () => {
@@ -76,7 +95,7 @@ test('a server that times out is not assumed to have stopped', () => {
   first.typeUpTo(stepNumberOf(runbook, 'stop', 'broker-a-1') - 1);
   const { tracker, cluster, poll } = simulateUpgrade(runbook, first.tracker.progress, first.cluster);
   cluster.unreachable.set('broker-a-1', { kind: 'timeout' });
-  assert.match(poll().join('\n'), /^Cannot tell yet whether step 16 is done: broker-a-1 accepts connections/);
+  assert.match(poll().join('\n'), /^Cannot tell yet whether step 16 is done: broker-a-1 accepts connections/m);
   cluster.unreachable.clear();
   assert.match(poll().join('\n'), /^Step 16 of /);
   assert.deepEqual(tracker.progress.events, []);
@@ -92,7 +111,7 @@ test('the operator is told not to stop a master while no replica could take over
     new RegExp(`^Do not run step ${stop} yet: no other replica of broker-a is in the SyncStateSet`),
   );
   cluster.behind.clear();
-  assert.match(poll().join('\n'), new RegExp(`^Step ${stop} of `));
+  assert.match(poll().join('\n'), new RegExp(`^Downtime begins: .* pause .*\nStep ${stop} of `));
 });
 
 test('a restarted slave blocks the next step until it is back in the SyncStateSet', () => {

@@ -1,366 +1,293 @@
-import { responds, serverNamed, type Snapshot, takesWrites } from '../../../model/cluster/snapshot.ts';
+import { groupOf, lagOf } from '../../../model/cluster/groups.ts';
+import { allServers, brokerNamed, responds, type Snapshot } from '../../../model/cluster/snapshot.ts';
+import { isStopped } from '../../../model/cluster/unreachable.ts';
 import type { StepsFile } from '../runbook/steps-file.ts';
-import { checkRestartedServers, type UpgradePosition, stepsRunOutOfOrder, unexpectedStops } from './deviations.ts';
-import {
-  groupLedBy,
-  changesServerState,
-  acceptsWritesAfterVerb,
-  inferReachedStep,
-  type StoredStep,
-} from './expected-state.ts';
-import { deviationMessage, type OperatorMessage } from './operator-message.ts';
+import { type Action, needsAnswer, type Wait } from './action.ts';
+import { currentSection } from './current-section.ts';
+import type { Completion, Decision, Situation } from './decision.ts';
+import { changesServerState, starts } from './expected-state.ts';
 import { uncomparedBrokerMessages, withBaseline } from './live-guarantees.ts';
 import { RestartedLogs } from './lost-store.ts';
-import type { UpgradeProgress } from './progress.ts';
+import { Narrator } from './narrator.ts';
+import { nextAction } from './next-action.ts';
+import type { OperatorMessage } from './operator-message.ts';
+import { Outline } from './outline.ts';
+import { Position } from './position.ts';
+import type { Baseline, UpgradeProgress } from './progress.ts';
 import { Reachability } from './reachability.ts';
-import { remediesFor } from './remedies.ts';
-import {
-  blocks,
-  checkRequirement,
-  hasVisibleEffect,
-  isManual,
-  type StepObservation,
-  postconditions,
-  preconditions,
-  reasonsText,
-  type StepRequirement,
-  type RequirementResult,
-  stepsNeedingConfirmation,
-} from './step-conditions.ts';
-import {
-  stepDoneMessage,
-  confirmationPrompt,
-  offerSteps,
-  possiblySkippedStepMessage,
-  verificationLines,
-  warningLines,
-} from './step-lines.ts';
-
-/** A run of steps that no poll can observe, such as file edits, together with the next observable step. */
-export interface StepBatch {
-  readonly steps: readonly StoredStep[];
-  readonly last: StoredStep;
-}
-
-/**
- * The state of the current batch. It is `blocked` or `ready` depending on its preconditions, becomes `verifying` when a
- * poll shows that the batch was run, and ends when its postconditions hold.
- */
-type State = {
-  /** The snapshot in which the batch became the current one. */
-  readonly begun: Snapshot;
-  /** When the batch was first offered; null if it has not been. */
-  readonly offeredMs: number | null;
-  /** Since when a server that this batch stops has been unresponsive without being known to have stopped. */
-  readonly silentSinceMs?: number;
-} & (
-  | { readonly phase: 'blocked'; readonly unmet: readonly RequirementResult[]; readonly sinceMs: number }
-  | { readonly phase: 'ready' }
-  | { readonly phase: 'verifying'; readonly executed: Snapshot; readonly polls: number }
-);
+import { reconcile } from './reconcile.ts';
+import { adviceDelayMs } from './remedies.ts';
+import { isPassed } from './requirements.ts';
+import { withoutStaleRecords } from './stale-records.ts';
+import { restartProblems } from './restart-problems.ts';
+import { checkRequirement, isManualStep } from './step-conditions.ts';
+import { StepTimes } from './step-times.ts';
 
 /** The runbook asks for a minute without writes. Producers refresh their routes every 30 s. */
 export const defaultQuietMs = 60_000;
 /** The number of polls after a step during which a commit log may still start to grow. */
 const settlingPolls = 2;
-/** The interval at which a message is repeated when only its numbers change. */
-const repeatMs = 20_000;
 
-/** Tracks an upgrade through successive snapshots and decides what the operator should do next. It does no I/O. */
+/** The result of one poll. `messages` say the same in words, without repeating what was printed before. */
+export interface Guidance {
+  /** What the operator should do, in order. With a terminal, there is exactly one action. */
+  readonly actions: readonly Action[];
+  /** Unreachable servers that count as stopped. The operator has to verify that before acting. */
+  readonly assumedStopped: readonly string[];
+  readonly messages: readonly OperatorMessage[];
+}
+
+/** The snapshot in which a set of conditions was first checked, and the number of polls since. */
+interface Checked {
+  readonly since: Snapshot;
+  readonly polls: number;
+}
+
+/**
+ * Guides an upgrade. For each snapshot it corrects the position (`reconcile.ts`), and derives the next action from it
+ * (`next-action.ts`). It does no I/O.
+ */
 export class UpgradeTracker {
-  readonly #runbook: StepsFile;
-  readonly #quietMs: number;
-  #progress: UpgradeProgress;
-  /** Null between two batches. */
-  #state: State | null = null;
-  #previous: Snapshot | null = null;
-  /** The messages that applied to the previous snapshot, by topic, as they were last printed. */
-  #printed = new Map<string, { readonly text: string; readonly atMs: number }>();
-  /** For each broker, the group that it was master of when it last responded. */
-  readonly #led = new Map<string, string | null>();
-  readonly #reachability: Reachability;
-  readonly #restartedLogs = new RestartedLogs();
-  /** If true, the operator can confirm steps that no poll can observe, so these are offered one at a time. */
+  /** If true, the operator can answer, so manual steps are offered one at a time. */
   isInteractive = false;
-  /** The numbers of the last confirmed step and of the step that awaits confirmation. */
-  #confirmed = 0;
-  #unconfirmed: number | null = null;
-  /** Confirmation times by step number. They are taken from the poll that immediately follows each confirmation. */
-  readonly #confirmedMs = new Map<number, number>();
-  /** Unconfirmed manual steps that the cluster is already past. They are shown before any other step. */
-  #passed: StoredStep[] = [];
+  readonly #position: Position;
+  readonly #quietMs: number;
+  readonly #reachability: Reachability;
+  readonly #narrator: Narrator;
+  readonly #times: StepTimes;
+  readonly #restartedLogs = new RestartedLogs();
+  readonly #watched = new Set<string>();
+  #baseline: Baseline;
+  #events: UpgradeProgress['events'];
+  #previous: Snapshot | null = null;
+  #actions: readonly Action[] = [];
+  #isAnswered = false;
+  /** By step and phase. An entry lasts while every poll checks its conditions. */
+  #checked = new Map<string, Checked>();
+  #checkedBefore = new Map<string, Checked>();
+  #waitingSinceMs = 0;
 
   constructor(runbook: StepsFile, progress: UpgradeProgress, quietMs = defaultQuietMs) {
-    [this.#runbook, this.#progress, this.#quietMs] = [runbook, progress, quietMs];
+    this.#position = new Position(new Outline(runbook), progress);
     this.#reachability = new Reachability(runbook);
+    this.#narrator = new Narrator(this.#position);
+    this.#times = new StepTimes(progress.times);
+    [this.#baseline, this.#events, this.#quietMs] = [progress.baseline ?? [], progress.events, quietMs];
+  }
+
+  /** The number of the last step up to which all are complete. */
+  get done(): number {
+    return this.#position.done;
   }
 
   get progress(): UpgradeProgress {
-    return this.#progress;
+    const { done, stored: position } = this.#position;
+    return { version: 1, done, position, times: this.#times.all, baseline: this.#baseline, events: this.#events };
   }
 
   get isOver(): boolean {
-    return this.#progress.done === this.#runbook.steps.length && this.#passed.length === 0;
+    return this.#actions.at(-1)?.kind === 'finish' && this.done === this.#position.outline.runbook.steps.length;
   }
 
-  /** Whether only unobservable steps remain, all have been shown, and there is no terminal on which to confirm them. */
+  /** Whether only manual steps remain, all have been shown, and there is no terminal on which to confirm them. */
   get isLeftToOperator(): boolean {
-    const left = this.#runbook.steps.slice(this.#progress.done);
-    return !this.isInteractive && this.#state?.phase === 'ready' && !left.some(hasVisibleEffect);
-  }
-
-  /** Records that the operator has done the offered step. Returns false if no step was awaiting confirmation. */
-  confirm(): boolean {
-    if (this.#unconfirmed === null) return false;
-    if (this.#passed.shift() === undefined) this.#confirmed = this.#unconfirmed;
-    this.#unconfirmed = null;
-    return true;
-  }
-
-  update(polled: Snapshot): OperatorMessage[] {
-    const { now, notices } = this.#reachability.apply(polled, this.#progress.done);
-    if (this.#confirmed > 0 && !this.#confirmedMs.has(this.#confirmed))
-      this.#confirmedMs.set(this.#confirmed, now.atMs);
-    const lines = [
-      ...(this.#previous === null ? warningLines(this.#runbook) : []),
-      ...notices,
-      ...this.#resynchronize(now),
-    ];
-    const isFirst = this.#previous === null && this.#progress.done === 0;
-    this.#progress = withBaseline(this.#runbook, this.#progress, now, isFirst);
-    this.#restartedLogs.update(now);
-    this.#unconfirmed = null;
-    for (const broker of now.brokers) if (responds(broker)) this.#led.set(broker.name, groupLedBy(broker.name, now));
-    while (!this.isOver) {
-      lines.push(...this.#catchUp(now));
-      if (this.#passed.length > 0 || this.isOver) break;
-      lines.push(...this.#transition(batchAfter(this.#runbook, this.#progress.done), now));
-      if (this.#state !== null) break;
-    }
-    if (this.isOver) lines.push(...verificationLines(this.#runbook));
-    this.#previous = now;
-    const fresh = this.#unprinted(lines, now.atMs);
-    const events = fresh.flatMap(({ kind, text }) => (kind === 'event' ? [{ atMs: now.atMs, text }] : []));
-    if (events.length > 0) this.#progress = { ...this.#progress, events: [...this.#progress.events, ...events] };
-    return fresh;
-  }
-
-  /** Shows the manual steps that the cluster is already past; one at a time in interactive mode. */
-  #catchUp(now: Snapshot): OperatorMessage[] {
-    const lines = (step: StoredStep) => [
-      possiblySkippedStepMessage(step),
-      ...offerSteps(this.#runbook, [step], () => [], now),
-    ];
-    if (!this.isInteractive) return this.#passed.splice(0).flatMap(lines);
-    const [first] = this.#passed;
-    if (first === undefined) return [];
-    this.#unconfirmed = first.number;
-    return [...lines(first), confirmationPrompt(first)];
-  }
-
-  #transition(batch: StepBatch, now: Snapshot): OperatorMessage[] {
-    const state = (this.#state ??= { phase: 'blocked', begun: now, offeredMs: null, unmet: [], sinceMs: now.atMs });
-    if (state.phase === 'verifying') return this.#verify(batch, { ...state, polls: state.polls + 1 }, now);
-    if (!this.#wasExecuted(batch, now)) return this.#awaitStop(batch, state, now) ?? this.#prepare(batch, state, now);
-    const unmet = state.phase === 'blocked' && changesServerState(batch.last) ? state.unmet : [];
-    const warning = `Step ${batch.last.number} was run too early: ${reasonsText(unmet)}. follow --back prints its rollback.`;
-    const { begun, offeredMs } = state;
-    const verifying = { phase: 'verifying', begun, offeredMs, executed: now, polls: 0 } as const;
-    return [...(unmet.length === 0 ? [] : [deviationMessage(warning)]), ...this.#verify(batch, verifying, now)];
+    return !this.isOver && this.#actions.at(-1)?.kind === 'finish';
   }
 
   /**
-   * Handles a server that is due to stop and does not respond: it may be shutting down or cut off. The preconditions
-   * cannot be evaluated in either case, so the phase is kept. Returns null if there is no such server.
+   * Records the operator's answer to the last action. Returns false if no such answer was expected.
+   * @param isDone false denies that a step was run
    */
-  #awaitStop(batch: StepBatch, state: State, now: Snapshot): OperatorMessage[] | null {
-    const { last } = batch;
-    const servers = last.servers.filter((name) => !responds(serverNamed(now, name)));
-    if (last.verb !== 'stop' || servers.length === 0) return null;
-    const { silentSinceMs = now.atMs } = state;
-    this.#state = { ...state, silentSinceMs };
-    const unmet = this.#check([{ condition: 'stopped', step: { ...last, servers } }], now);
-    return [
-      ...unexpectedStops(this.#position(batch, now, [])),
-      ...waiting(`Cannot tell yet whether step ${last.number} is done`, unmet, now.atMs - silentSinceMs),
-    ];
+  answer(isDone = true): boolean {
+    const [action] = this.#actions;
+    if (action === undefined || this.#isAnswered || !needsAnswer(action) || (!isDone && action.kind !== 'ask'))
+      return false;
+    applyAnswer(this.#position, action, isDone);
+    return (this.#isAnswered = true);
   }
 
-  /** Offers the batch if its preconditions hold, and otherwise says what is missing. */
-  #prepare(batch: StepBatch, state: State, now: Snapshot): OperatorMessage[] {
-    const { begun } = state;
-    const before = this.#check(
-      batch.steps.flatMap((step) => preconditions(this.#runbook, step)),
-      now,
+  update(polled: Snapshot): Guidance {
+    const position = this.#position;
+    const { now: reached, notices, assumedStopped } = this.#reachability.apply(polled, this.#dueToBeDown());
+    const now = withoutStaleRecords(reached);
+    const changes = reconcile(position, now, this.#watched);
+    for (const server of allServers(now)) if (responds(server)) this.#watched.add(server.name);
+    const stopped = position.outline.tracks.flatMap(({ name, steps }) =>
+      steps.some((step) => step.verb === 'stop' && position.hasRun(step, name)) ? name : [],
     );
-    const [unmet, awaited] = [before.filter(blocks), this.#check(waitOf(batch.last), now).filter(blocks)];
-    const position = this.#position(batch, now, [...unmet, ...awaited]);
-    const deviations = [...unexpectedStops(position), ...stepsRunOutOfOrder(position)];
-    if (unmet.length + deviations.length > 0) {
-      const sinceMs = state.phase === 'blocked' ? state.sinceMs : now.atMs;
-      this.#state = { phase: 'blocked', begun, offeredMs: state.offeredMs, unmet, sinceMs };
-      return [...deviations, ...waiting(`Do not run step ${batch.steps[0]!.number} yet`, unmet, now.atMs - sinceMs)];
-    }
-    const offeredMs = state.offeredMs ?? now.atMs;
-    this.#state = { phase: 'ready', begun, offeredMs };
-    const [next, ...later] = this.#remaining(batch);
-    const manual = (step: StoredStep) => this.#check(preconditions(this.#runbook, step), now).filter(isManual);
-    if (this.#needsConfirmation(batch)) {
-      this.#unconfirmed = next!.number;
-      return [...offerSteps(this.#runbook, [next!], manual, now), confirmationPrompt(next!)];
-    }
-    const rest = `follow cannot observe the remaining work. When it is done, run this command again with --done ${batch.last.number}.`;
-    return [
-      ...offerSteps(this.#runbook, [next!, ...later], manual, now),
-      ...(hasVisibleEffect(batch.last) ? [] : [{ kind: 'next', text: rest } as const]),
-      ...waiting(`Waiting for step ${batch.last.number}`, awaited, now.atMs - offeredMs),
-    ];
+    const isUntouched = !position.outline.sections.some((section) => position.hasBegun(section));
+    const isRenewed = this.#previous === null && isUntouched;
+    this.#baseline = withBaseline(position.outline.runbook, this.#baseline, new Set(stopped), now, isRenewed);
+    this.#restartedLogs.update(now);
+    [this.#checkedBefore, this.#checked] = [this.#checked, new Map()];
+
+    const lines = [...this.#narrator.opening(isUntouched), ...notices];
+    if (!isUntouched) position.isPrepared = true;
+    const [before, settled, unasked] = [this.#actions, [] as OperatorMessage[], [] as Action[]];
+    const first = this.#decide(position, now, (passed) => {
+      if (passed.kind === 'complete') settled.push(...this.#completed(passed, now));
+      else unasked.push(passed);
+    });
+    const actions = this.isInteractive ? [first] : [...unasked, ...this.#withFollowing(first, now)];
+    lines.push(...this.#narrator.changes(changes, before, first, now), ...settled);
+    lines.push(...this.#narrator.actions(actions, this.isInteractive, now));
+    this.#times.update(position, actions, now.atMs);
+    for (const action of actions) this.#noteShown(action);
+    [this.#previous, this.#actions, this.#isAnswered] = [now, actions, false];
+
+    const messages = this.#narrator.unprinted(lines, now.atMs);
+    const events = messages.flatMap(({ kind, text }) => (kind === 'event' ? [{ atMs: now.atMs, text }] : []));
+    if (events.length > 0) this.#events = [...this.#events, ...events];
+    return { actions, assumedStopped, messages };
   }
 
-  #remaining({ steps }: StepBatch): StoredStep[] {
-    return steps.filter(({ number }) => number > this.#confirmed);
-  }
-
-  #needsConfirmation(batch: StepBatch): boolean {
-    return this.isInteractive && !this.#remaining(batch).every(hasVisibleEffect);
-  }
-
-  #verify(batch: StepBatch, state: State & { phase: 'verifying' }, now: Snapshot): OperatorMessage[] {
-    this.#state = state;
-    const { number } = batch.last;
-    const after = this.#check(postconditions(batch.last), now);
-    const unmet = after.filter(blocks);
-    const position = this.#position(batch, now, []);
-    const deviations = [...unexpectedStops(position), ...checkRestartedServers(position)];
-    if (unmet.length + deviations.length === 0) return this.#complete(batch, state, after, now);
-    if (changesServerState(batch.last) && this.#progress.executed !== number)
-      this.#progress = { ...this.#progress, executed: number };
-    // A deviation has its own remedy, which the general advice after a long wait would contradict.
-    const waitedMs = deviations.length > 0 ? 0 : now.atMs - state.executed.atMs;
-    return [...deviations, ...waiting(`Step ${number} was run. Do not run the next step yet`, unmet, waitedMs)];
-  }
-
-  #complete(
-    batch: StepBatch,
-    state: State & { phase: 'verifying' },
-    after: readonly RequirementResult[],
+  /**
+   * Returns the next action, after passing the steps that need none.
+   * @param onPassed is called for each completed step, and for each manual step that counts as done without an answer
+   */
+  #decide(
+    position: Position,
     now: Snapshot,
-  ): OperatorMessage[] {
-    const { steps, last } = batch;
-    const { offeredMs, executed, begun } = state;
-    const { executed: _, ...kept } = this.#progress;
-    const typedMs = (changesServerState(last) ? executed : begun).atMs;
-    const own = steps.map(({ number }) => {
-      const [sinceMs, confirmedMs] = [this.#confirmedMs.get(number - 1) ?? offeredMs, this.#confirmedMs.get(number)];
-      return {
-        number,
-        ...(sinceMs !== null && { offeredMs: sinceMs }),
-        typedMs: confirmedMs ?? Math.max(typedMs, this.#confirmedMs.get(number - 1) ?? 0),
-        heldMs: confirmedMs ?? now.atMs,
-      };
-    });
-    const shownMs = own.at(-1)!.offeredMs;
-    const manual = [...this.#check(steps.flatMap(waitOf), now), ...after].filter(isManual);
-    this.#progress = { ...kept, done: kept.done + steps.length, times: [...kept.times, ...own] };
-    this.#state = null;
-    // Without a terminal, an offer of the batch has shown all of its steps.
-    if (this.isInteractive || offeredMs === null)
-      this.#passed.push(...stepsNeedingConfirmation(this.#remaining(batch)));
+    onPassed?: (passed: Completion | (Action & { kind: 'ask' })) => void,
+  ): Action {
+    const { preparation = [] } = position.outline.runbook;
+    if (!position.isPrepared && preparation.length > 0) return { kind: 'prepare' };
+    const situation = this.#situation(position, now);
+    for (;;) {
+      position.current = currentSection(position, now);
+      const decision = nextAction(situation, position.current);
+      if (decision.kind === 'complete') {
+        position.complete(decision.step);
+        onPassed?.(decision);
+        continue;
+      }
+      if (decision.kind !== 'ask' || this.isInteractive) return this.#timed(decision, now);
+      // Without a terminal, a restart is repeated, and any other step counts as done once a later one shows.
+      const isManual = isManualStep(decision.step);
+      if (isManual && !isPassed(position, decision.step)) return decision;
+      applyAnswer(position, decision, decision.step.verb !== 'stop');
+      if (isManual) onPassed?.(decision);
+    }
+  }
+
+  /** Without a terminal, manual steps are offered together with the first action whose effect shows. */
+  #withFollowing(first: Action, now: Snapshot): Action[] {
+    if (!needsAnswer(first)) return [first];
+    const [actions, assumed] = [[first], this.#position.copy()];
+    while (needsAnswer(actions.at(-1)!)) {
+      const last = actions.at(-1)!;
+      applyAnswer(assumed, last, true);
+      const next = this.#decide(assumed, now);
+      if (last.kind !== 'undo' && last.kind !== 'prepare' && 'cause' in next) break;
+      actions.push(next);
+    }
+    return actions;
+  }
+
+  #noteShown(action: Action): void {
+    const position = this.#position;
+    if (action.kind === 'run' || action.kind === 'ask') position.markShown(action.step, action.kind === 'run');
+    // A replica that is copied again on this advice has not lost its store.
+    if ('resync' in action && action.resync.length > 0)
+      this.#baseline = this.#baseline.map((one) =>
+        action.resync.includes(one.name) ? Object.assign({}, one, { logEnd: null }) : one,
+      );
+    if (action.kind !== 'start' && action.kind !== 'run') return;
+    // A start that undoes a stop must not be taken for the planned start.
+    for (const name of action.servers)
+      for (const { stop, start } of position.outline.track(name).restarts)
+        if (action.kind === 'start' && stop === action.step) position.markMissed(start, name);
+        else if (action.kind === 'run' && start === action.step) position.forget(start, name);
+  }
+
+  #completed(passed: Completion, now: Snapshot): OperatorMessage[] {
+    const position = this.#position;
     return [
-      ...uncomparedBrokerMessages(this.#runbook, last, kept.baseline ?? [], now),
-      stepDoneMessage(this.#runbook, last, shownMs === undefined ? null : now.atMs - shownMs, manual, now),
+      ...uncomparedBrokerMessages(position.outline.runbook, passed.step, this.#baseline, now),
+      ...this.#narrator.completion(passed, this.#times.complete(passed.step, now.atMs), now),
     ];
   }
 
-  /** Jumps to another step if the cluster shows that the upgrade is there, for example after an interruption. */
-  #resynchronize(now: Snapshot): OperatorMessage[] {
-    const { done } = this.#progress;
-    if (done === this.#runbook.steps.length || this.#state?.phase === 'verifying') return [];
-    const batch = batchAfter(this.#runbook, done);
-    // A step that is run during a wait is a deviation, not progress.
-    if (changesServerState(batch.last) ? this.#wasExecuted(batch, now) : this.#previous !== null) return [];
-    const shown = inferReachedStep(this.#runbook, done, now);
-    if (shown === null) return [];
-    const unmet = this.#state?.phase === 'blocked' && shown > done ? this.#state.unmet : [];
-    const skipped = stepsNeedingConfirmation(this.#runbook.steps.slice(Math.max(done, this.#confirmed), shown));
-    this.#passed = [...this.#passed.filter(({ number }) => number <= shown), ...skipped];
-    this.#state = null;
-    this.#confirmed = 0;
-    this.#confirmedMs.clear();
-    // When jumping forward, the postconditions of the step reached have yet to be verified.
-    this.#progress = { ...this.#progress, done: shown > done ? shown - 1 : shown, executed: undefined };
-    const what = shown > done ? `step ${shown} was run` : `steps ${shown + 1} to ${done} were rolled back`;
-    const warning = unmet.length === 0 ? '' : ` That was too early: ${reasonsText(unmet)}.`;
-    return [deviationMessage(`The cluster shows that ${what}. Continuing from there.${warning}`)];
-  }
-
-  #wasExecuted(batch: StepBatch, now: Snapshot): boolean {
-    const { steps, last } = batch;
-    const { verb, servers } = last;
-    const hasStopped = (name: string) =>
-      this.#check([{ condition: 'stopped', step: { ...last, servers: [name] } }], now)[0]!.answer.value === 'yes';
-    if (verb === 'stop') return servers.some(hasStopped);
-    if (verb === 'start') return servers.some((name) => responds(serverNamed(now, name)));
-    if (verb in acceptsWritesAfterVerb)
-      return servers.some((name) => takesWrites(serverNamed(now, name)) === acceptsWritesAfterVerb[verb]);
-    if (!hasVisibleEffect(last)) return this.#remaining(batch).length === 0;
-    if (this.#needsConfirmation(batch)) return false;
-    // The other steps of the batch must have been offered before its wait can end.
-    const isOffered = steps.length === 1 || this.#state?.phase === 'ready';
-    return isOffered && !this.#check(waitOf(last), now).some(blocks);
-  }
-
-  #check(requirements: readonly StepRequirement[], now: Snapshot): RequirementResult[] {
-    const verifying = this.#state?.phase === 'verifying' ? this.#state : null;
-    const observation: StepObservation = {
-      now,
-      previous: this.#previous ?? now,
-      begun: this.#state?.begun ?? now,
-      executed: verifying?.executed ?? this.#state?.begun ?? now,
-      isSettled: verifying === null ? this.#state?.phase === 'ready' : verifying.polls >= settlingPolls,
-      quietMs: this.#quietMs,
-    };
-    return requirements.map((requirement) => checkRequirement(requirement, observation));
-  }
-
-  #position({ last: step }: StepBatch, now: Snapshot, unmet: readonly RequirementResult[]): UpgradePosition {
+  #situation(position: Position, now: Snapshot): Situation {
+    const [previous, quietMs] = [this.#previous ?? now, this.#quietMs];
     return {
-      runbook: this.#runbook,
-      done: this.#progress.done,
-      step,
-      previous: this.#previous,
+      position,
       now,
-      led: this.#led,
-      unmet,
-      baseline: this.#progress.baseline ?? [],
-      restartedLogs: this.#restartedLogs,
+      check: (step, phase, requirements) => {
+        const key = `${step.number} ${phase}`;
+        const earlier = this.#checkedBefore.get(key);
+        const { since, polls } = earlier ? { ...earlier, polls: earlier.polls + 1 } : { since: now, polls: 0 };
+        this.#checked.set(key, { since, polls });
+        return requirements.map((requirement) => {
+          const own = requirement.condition === 'aligned' ? withKnownLogEnds(position, now) : now;
+          const observation = { now: own, previous, executed: since, isSettled: polls >= settlingPolls, quietMs };
+          return checkRequirement(requirement, observation);
+        });
+      },
+      problemsAfter: (step) =>
+        starts(step) && !position.isUncertain(step)
+          ? restartProblems(position, { step, now, baseline: this.#baseline, restartedLogs: this.#restartedLogs })
+          : [],
     };
   }
 
-  #unprinted(lines: readonly OperatorMessage[], atMs: number): OperatorMessage[] {
-    const before = this.#printed;
-    this.#printed = new Map();
-    return lines.filter(({ text, topic = text, isOnce = false }) => {
-      const last = before.get(topic);
-      const isDue = last === undefined || (!isOnce && last.text !== text && atMs - last.atMs >= repeatMs);
-      this.#printed.set(topic, isDue ? { text, atMs } : last);
-      return isDue;
-    });
+  #timed(decision: Exclude<Decision, Completion>, now: Snapshot): Action {
+    if (decision.kind !== 'wait') return decision;
+    const last = this.#actions.at(-1);
+    if (last?.kind !== 'wait' || last.step !== decision.step || last.phase !== decision.phase)
+      this.#waitingSinceMs = now.atMs;
+    const waitedMs = now.atMs - this.#waitingSinceMs;
+    return { ...decision, waitedMs, resync: waitedMs < adviceDelayMs ? [] : stalledReplicas(decision, now) };
+  }
+
+  /** The servers that earlier steps have left stopped, and those that the operator stops next. */
+  #dueToBeDown(): Set<string> {
+    const position = this.#position;
+    const { tracks, runbook } = position.outline;
+    const next = [...(position.current ?? []), ...runbook.steps].find(
+      (step) => changesServerState(step) && position.pending(step).length > 0,
+    );
+    return new Set([
+      ...tracks.flatMap((track) => (position.runs(track) ? [] : track.name)),
+      ...(next?.verb === 'stop' ? next.servers : []),
+      ...this.#actions.flatMap((action) => (action.kind === 'stop' ? action.servers : [])),
+    ]);
   }
 }
 
-export function batchAfter({ steps }: StepsFile, done: number): StepBatch {
-  const left = steps.slice(done);
-  const end = left.findIndex(hasVisibleEffect);
-  const own = end === -1 ? left : left.slice(0, end + 1);
-  return { steps: own, last: own.at(-1)! };
+function applyAnswer(position: Position, action: Action, isDone: boolean): void {
+  if (action.kind === 'prepare') position.isPrepared = true;
+  if (!('servers' in action)) return;
+  const { kind, step, servers } = action;
+  for (const name of servers) {
+    if (kind === 'undo') position.undo(step, name);
+    else if (isDone) position.markRun(step, name);
+    else position.markMissed(step, name);
+    // A question about a stop concerns a server that is running, so it was started again too.
+    const restart = position.outline.track(name).restarts.find(({ stop }) => stop === step);
+    if (isDone && restart !== undefined) position.markRun(restart.start, name);
+  }
 }
 
-const waitOf = (step: StoredStep): StepRequirement[] =>
-  step.verb === 'wait' && step.condition !== null ? [{ condition: step.condition, step }] : [];
+/** Gives stopped brokers the log ends that an earlier run has seen, and removes those that a step has changed since. */
+function withKnownLogEnds(position: Position, now: Snapshot): Snapshot {
+  const brokers = now.brokers.map((broker) => {
+    const track = position.outline.tracks.find(({ name }) => name === broker.name);
+    if (track === undefined || !isStopped(broker)) return broker;
+    const offset = position.logEndOf(track);
+    return { ...broker, logEnd: offset === undefined ? null : { offset, sinceMs: 0, atMs: 0 } };
+  });
+  return { ...now, brokers };
+}
 
-function waiting(prefix: string, unmet: readonly RequirementResult[], waitedMs: number): OperatorMessage[] {
-  if (unmet.length === 0) return [];
-  const topic = `${prefix} ${unmet.map(({ condition }) => condition).join()}`;
-  return [{ kind: 'waits', text: `${prefix}: ${reasonsText(unmet)}.`, topic }, ...remediesFor(unmet, waitedMs)];
+/** The replicas that a step waits for in the SyncStateSet, and whose logs have stayed behind without growing. */
+function stalledReplicas({ unmet }: Pick<Wait, 'unmet'>, now: Snapshot): string[] {
+  const awaited = unmet.filter(({ condition, answer }) => condition === 'in the SyncStateSet' && answer.value === 'no');
+  return awaited
+    .flatMap(({ step }) => step.servers)
+    .filter((name) => {
+      const broker = brokerNamed(now, name);
+      const lag = broker && lagOf(now, groupOf(now, broker.brokerName), broker);
+      return Number(lag) > 0 && now.atMs - broker!.logEnd!.sinceMs >= adviceDelayMs / 2;
+    });
 }

@@ -35,7 +35,7 @@ test('the step that stops a master is not offered while the controllers are down
     assert.doesNotMatch(printed, /^Step \d+ of/m);
     cluster.unreachable.clear();
     for (const name of controllerNames) cluster.start(name);
-    assert.match(poll().join('\n'), new RegExp(`^Step ${stop} of`));
+    assert.match(poll().join('\n'), new RegExp(`^Step ${stop} of`, 'm'));
   }
 });
 
@@ -48,7 +48,7 @@ for (const failure of failures)
       times(30, poll);
       assert.equal(tracker.progress.done, 7);
       cluster.unreachable.clear();
-      assert.match(poll().join('\n'), /^Step 8 of/);
+      assert.match(poll().join('\n'), /^Step 8 of/m);
     }
   });
 
@@ -56,9 +56,9 @@ test('an unreachable broker does not make follow skip to the step that stops it'
   const { cluster, poll } = simulateUpgrade(kubernetes);
   for (const step of kubernetes.steps.slice(0, 3)) cluster.runStep(step);
   cluster.unreachable.set('broker-a-slave-0', noRoute);
-  assert.doesNotMatch(times(5, poll), /step 4 was run/);
+  assert.doesNotMatch(times(5, poll), /step 4 was run|^Step 4/m);
   cluster.unreachable.clear();
-  assert.match(times(5, poll), /^The cluster shows that step 3 was run/m);
+  assert.match(times(5, poll), /^Step 4 of/m);
 });
 
 test('one failed poll of a NameServer does not complete the step that stops it', () => {
@@ -111,9 +111,12 @@ test('a NameServer outside the runbook is ignored, with a notice, only if it has
       const now = cluster.poll();
       const facts = isReachable ? { groups: now.namesrvs[0]!.groups } : { groups: null, unreachable: noRoute };
       const lines = tracker.update({ ...now, namesrvs: [...now.namesrvs, namesrvWith([], facts)] });
-      return lines.map(({ text }) => text).join('\n');
+      return lines.messages.map(({ text }) => text).join('\n');
     };
     if (hasResponded) poll(true);
-    assert.match(poll(false), hasResponded ? /^Do not run step 1 yet/ : /^Not checked: 10\.0\.0\.9:9876 .*\nStep 1 of/);
+    assert.match(
+      poll(false),
+      hasResponded ? /^Do not run step 1 yet/m : /^Not checked: 10\.0\.0\.9:9876 .*\nStep 1 of/m,
+    );
   }
 });

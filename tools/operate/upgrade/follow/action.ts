@@ -1,0 +1,65 @@
+import type { StoredStep } from './expected-state.ts';
+import type { OperatorMessage } from './operator-message.ts';
+import { isManualStep, type RequirementResult } from './step-conditions.ts';
+
+/** Why the operator has to leave the order of the runbook. */
+export type Cause =
+  /** The server should be running at this point. */
+  | { readonly kind: 'stopped' }
+  /** The step was run before its turn. */
+  | { readonly kind: 'early' }
+  /** These conditions cannot come true before the step is undone. */
+  | { readonly kind: 'unmet'; readonly unmet: readonly RequirementResult[] }
+  /** The server was started without these steps, or they need a state that a later step has ended. */
+  | { readonly kind: 'missed'; readonly steps: readonly StoredStep[] }
+  /** The runbook needs another replica as master. */
+  | { readonly kind: 'roles'; readonly master: string };
+
+interface OnStep {
+  readonly step: StoredStep;
+  readonly servers: readonly string[];
+}
+
+/** What the operator should do next. */
+export type Action =
+  /** Do the runbook's preparation, and confirm it. */
+  | { readonly kind: 'prepare' }
+  | Run
+  /** Say whether a step was run, which the cluster does not show. */
+  | (OnStep & { readonly kind: 'ask' })
+  /** Run the rollback of an edit, a store operation or a change of permission. */
+  | (OnStep & { readonly kind: 'undo'; readonly cause: Cause })
+  /** Start or stop servers, and change nothing else. `step` is the one whose effect this ends or restores. */
+  | (OnStep & { readonly kind: 'start' | 'stop'; readonly cause: Cause })
+  | Wait
+  | { readonly kind: 'finish' };
+
+export interface Run extends OnStep {
+  readonly kind: 'run';
+  /** The preconditions that the operator has to check, and those that are given up because there is no way back. */
+  readonly verify: readonly RequirementResult[];
+  /** The servers that have messages which their new master lacks. The procedure resync-replica saves these first. */
+  readonly resync: readonly string[];
+}
+
+export interface Wait {
+  readonly kind: 'wait';
+  readonly step: StoredStep;
+  /**
+   * `before` or `after` the step; `during` a wait step; `unclear` if its server neither responds nor has stopped;
+   * `undoing` while a server starts again after a stop.
+   */
+  readonly phase: 'before' | 'during' | 'after' | 'unclear' | 'undoing';
+  readonly unmet: readonly RequirementResult[];
+  /** What is wrong with the servers that the step has started, each with its remedy. */
+  readonly problems: readonly OperatorMessage[];
+  readonly waitedMs: number;
+  /** The replicas that have stopped copying, and need the procedure resync-replica. */
+  readonly resync: readonly string[];
+}
+
+/** Whether only the operator can tell when an action is done. */
+export function needsAnswer(action: Action): boolean {
+  if (action.kind === 'run' || action.kind === 'undo') return isManualStep(action.step);
+  return action.kind === 'prepare' || action.kind === 'ask';
+}

@@ -1,0 +1,61 @@
+// The input and the result of deciding what to do next.
+import type { Snapshot } from '../../../model/cluster/snapshot.ts';
+import type { Action, Cause, Wait } from './action.ts';
+import { changesServerState, starts, type StoredStep } from './expected-state.ts';
+import type { OperatorMessage } from './operator-message.ts';
+import type { Section } from './outline.ts';
+import type { Position } from './position.ts';
+import type { RequirementResult, StepRequirement } from './step-conditions.ts';
+
+export interface Situation {
+  readonly position: Position;
+  readonly now: Snapshot;
+  check(step: StoredStep, phase: Wait['phase'], requirements: readonly StepRequirement[]): RequirementResult[];
+  /** What is wrong with the servers that a step has started. */
+  problemsAfter(step: StoredStep): OperatorMessage[];
+}
+
+/** A step that needs nothing more. `results` are the conditions that do not hold, or that only the operator can verify. */
+export interface Completion {
+  readonly kind: 'complete';
+  readonly step: StoredStep;
+  readonly results: readonly RequirementResult[];
+}
+
+export type Decision = Exclude<Action, Wait> | Omit<Wait, 'waitedMs' | 'resync'> | Completion;
+
+export function wait(
+  step: StoredStep,
+  phase: Wait['phase'],
+  unmet: readonly RequirementResult[],
+): Omit<Wait, 'waitedMs' | 'resync'> {
+  return { kind: 'wait', step, phase, unmet, problems: [] };
+}
+
+/** Waits for servers that are known not to meet a condition. */
+export function waitFor(
+  situation: Situation,
+  step: StoredStep,
+  phase: Wait['phase'],
+  condition: 'serves' | 'stopped',
+  servers: string[],
+): Decision {
+  return wait(step, phase, situation.check(step, phase, [{ condition, step: { ...step, servers } }]));
+}
+
+/** Undoes the last step of a section that is in effect, or that the operator may have run. */
+export function undoLast(position: Position, section: Section, cause: Cause): Decision | undefined {
+  const step = section.findLast((one) =>
+    changesServerState(one)
+      ? position.hasRun(one)
+      : one.condition === null &&
+        one.back !== null &&
+        (position.hasRun(one) || position.isShown(one) || position.isUncertain(one)),
+  );
+  if (step === undefined) return undefined;
+  const isStopped = (name: string) => !position.runs(position.outline.track(name));
+  const mayHaveRun = !changesServerState(step) && (position.isShown(step) || position.isUncertain(step));
+  const ran = step.servers.filter((name) => position.hasRun(step, name) || (mayHaveRun && isStopped(name)));
+  const kind = step.verb === 'stop' ? 'start' : starts(step) ? 'stop' : 'undo';
+  return { kind, step, servers: ran.length > 0 ? ran : step.servers, cause };
+}

@@ -1,0 +1,53 @@
+import { type BrokerGroup, groupOf } from '../../../model/cluster/groups.ts';
+import {
+  isEnabled,
+  responds,
+  runsInControllerMode,
+  type Snapshot,
+  takesWrites,
+} from '../../../model/cluster/snapshot.ts';
+import { replicasNeeded } from '../../../lab/upgrade/synchronous-replication.ts';
+import type { StepsFile } from '../runbook/steps-file.ts';
+import type { StoredStep } from './expected-state.ts';
+
+/**
+ * Says what a step is about to interrupt. The running brokers decide that, because roles and settings can differ from
+ * those of the rehearsal.
+ * @param servers those on which the step still has to be run
+ */
+export function downtimeNotices(
+  runbook: StepsFile,
+  step: StoredStep,
+  servers: readonly string[],
+  now: Snapshot,
+): string[] {
+  if (step.verb !== 'stop' && step.verb !== 'forbid writes') return [];
+  const groups = new Set(runbook.servers.flatMap(({ name, group }) => (servers.includes(name) ? (group ?? []) : [])));
+  return [...groups].flatMap((name) => {
+    const group = groupOf(now, name);
+    const left = group.replicas.filter((replica) => responds(replica) && !servers.includes(replica.name)).length;
+    const writes = writesAfter(step, group, servers, left);
+    const notices = [
+      writes === 'stop' && `Downtime begins: writes to ${name} stop with step ${step.number}.`,
+      writes === 'pause' &&
+        `Downtime begins: writes to ${name} pause with step ${step.number}, until another replica has taken over.`,
+      step.verb === 'stop' && left === 0 && `Reads from ${name} stop with step ${step.number}.`,
+    ];
+    return notices.filter((notice) => notice !== false);
+  });
+}
+
+/** @param left the number of replicas that keep running */
+function writesAfter(
+  { verb }: StoredStep,
+  { master, replicas }: BrokerGroup,
+  servers: readonly string[],
+  left: number,
+): 'stop' | 'pause' | 'unchanged' {
+  if (master === undefined || !responds(master) || takesWrites(master) === false) return 'unchanged';
+  if (verb === 'forbid writes') return 'stop';
+  const release = master.release?.startsWith('4.') ? 'old' : 'new';
+  if (left < replicasNeeded(Object.fromEntries(master.settings ?? []), { release }, replicas.length)) return 'stop';
+  if (!servers.includes(master.name)) return 'unchanged';
+  return runsInControllerMode(master) || isEnabled(master, 'enableDLegerCommitLog') ? 'pause' : 'stop';
+}

@@ -1,0 +1,77 @@
+// What the release and the settings of a running server prove about the steps before its start.
+import type { ServerSnapshot } from '../../../model/cluster/snapshot.ts';
+import type { StoredStep } from './expected-state.ts';
+import type { Restart, Track } from './outline.ts';
+import type { Position } from './position.ts';
+
+/**
+ * How a running server relates to a planned start.
+ * - `before`: it runs as it did before the stop.
+ * - `after`: it runs with the planned changes.
+ * - `mixed`: it runs with only some of them.
+ * - `unknown`: the changes do not show, as in a restart on the same release.
+ */
+export type Verdict = 'before' | 'after' | 'mixed' | 'unknown';
+
+export function verdictOn(track: Track, restart: Restart, server: ServerSnapshot, position: Position): Verdict {
+  const { work, stop, start } = restart;
+  const isFinal = (step: StoredStep) => position.hasRun(step, track.name) && position.isIrreversible(step);
+  const before = stop === null || [stop, ...work].some(isFinal) ? 'mixed' : 'before';
+  const earlier = releasesOf(track).slice(0, track.restarts.indexOf(restart) + 1);
+  if (server.release !== null && server.release !== restart.release && earlier.includes(server.release))
+    return work.some((step) => hasLostSetting(step, server)) ? 'mixed' : before;
+  if (work.some((step) => evidenceOf(step, track, server) === null && position.isMissed(step, track.name)))
+    return work.some((step) => position.hasRun(step, track.name)) ? 'mixed' : before;
+  const evidence = new Set(work.map((step) => evidenceOf(step, track, server)));
+  if (!evidence.has(false) || start.number <= position.accepted) return evidence.has(true) ? 'after' : 'unknown';
+  return evidence.has(true) || !(server.release === null || earlier.includes(server.release)) ? 'mixed' : before;
+}
+
+/** Whether a running server shows that a step is in effect; null if it cannot show that. */
+export function evidenceOf(step: StoredStep, track: Track, { release, settings }: ServerSnapshot): boolean | null {
+  if (!canShow(step, track)) return null;
+  if (step.verb === 'upgrade') {
+    const since = track.restarts.filter(({ start }) => start.number > step.number);
+    return release === null ? null : since.some((restart) => restart.release === release);
+  }
+  if (settings === null) return null;
+  // A server reports a key that its release does not know only if the file has it.
+  const reported = step.settings!.filter(({ server, key }) => server === track.name && settings.has(key));
+  return reported.length > 0 && reported.every(({ key, value }) => isSame(settings.get(key), value));
+}
+
+/** The first edit that a running server shows, although it belongs to a later start than `start`. */
+export function earlyEdit(track: Track, start: StoredStep, server: ServerSnapshot): StoredStep | undefined {
+  return track.restarts
+    .flatMap((restart) => (restart.start.number > start.number ? restart.work : []))
+    .find((step) => (step.verb === 'set' && evidenceOf(step, track, server) === true) || hasLostSetting(step, server));
+}
+
+/** Whether a restart may not show at all. Apache's controllers report no release, and only brokers are asked for settings. */
+export function leavesNoTrace(track: Track, { work }: Restart): boolean {
+  const shows = (step: StoredStep) =>
+    canShow(step, track) && (track.role === 'broker' || (track.role === 'namesrv' && step.verb === 'upgrade'));
+  return !work.some(shows);
+}
+
+/**
+ * Whether a step can leave a trace in what a server reports. The removal of a key cannot: a broker reports a default,
+ * or the role that the controllers have assigned.
+ */
+function canShow({ verb, number, release, settings = [] }: StoredStep, track: Track): boolean {
+  if (verb === 'set') return settings.some(({ server }) => server === track.name);
+  const earlier = track.restarts.filter(({ start }) => start.number < number).length;
+  return verb === 'upgrade' && release !== null && release !== releasesOf(track)[earlier];
+}
+
+const releasesOf = ({ release, restarts }: Track) => [release, ...restarts.map((restart) => restart.release)];
+
+const isSame = (reported: string | undefined, value: string) => reported?.trim().toLowerCase() === value.toLowerCase();
+
+/** Whether a server on its old release lacks a setting that the step removes. A slave without its role is a second master. */
+function hasLostSetting({ verb, settings: removed = [] }: StoredStep, { name, settings }: ServerSnapshot): boolean {
+  return (
+    verb === 'unset' &&
+    removed.some(({ server, key, value }) => server === name && settings?.has(key) && !isSame(settings.get(key), value))
+  );
+}

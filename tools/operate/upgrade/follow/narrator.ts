@@ -1,0 +1,155 @@
+import { durationText } from '../../../base/text/units.ts';
+import { responds, serverNamed, type Snapshot } from '../../../model/cluster/snapshot.ts';
+import { pluralRoleNames } from '../plan/fit.ts';
+import { actionMessages, preparationText } from './action-text.ts';
+import type { Action } from './action.ts';
+import { groupLedBy } from './current-section.ts';
+import type { Completion } from './decision.ts';
+import { acceptsWritesAfterVerb, changesServerState, starts, type StoredStep } from './expected-state.ts';
+import { deviationMessage, type OperatorMessage } from './operator-message.ts';
+import type { Position } from './position.ts';
+import type { Change } from './reconcile.ts';
+import { blocks, isManual, isManualStep, meaningOf, reasonsText } from './step-conditions.ts';
+
+/** The interval at which a message is repeated when only its numbers change. */
+const repeatMs = 20_000;
+
+const notice = (text: string): OperatorMessage => ({ kind: 'waits', text });
+
+/** Turns what the tracker has found and decided into messages. Nothing here affects a decision. */
+export class Narrator {
+  readonly #position: Position;
+  /** The messages that applied to the previous snapshot, by topic, as they were last printed. Null before the first. */
+  #printed: Map<string, { readonly text: string; readonly atMs: number }> | null = null;
+  /** For each broker, the group that it was master of when it last responded. */
+  readonly #led = new Map<string, string | null>();
+
+  constructor(position: Position) {
+    this.#position = position;
+  }
+
+  /** What the operator must know before any step. Every run of `follow` begins with it. */
+  opening(isUntouched: boolean): OperatorMessage[] {
+    if (this.#printed !== null) return [];
+    const { runbook } = this.#position.outline;
+    const { steps, warnings = [], decisions = [], fixFirst = [], preparation = [] } = runbook;
+    const rehearsed = steps.findLastIndex(({ ms }) => ms !== null) + 1;
+    const limit = rehearsed === 0 ? 'No step of this runbook' : `No step after step ${rehearsed}`;
+    const isLate = !isUntouched && !this.#position.isPrepared && preparation.length > 0;
+    return [
+      ...(rehearsed === steps.length
+        ? []
+        : [`${limit} has been rehearsed: it is from a dry run, or the rehearsal ended early.`]),
+      ...warnings.map((warning) => `The runbook warns: ${warning}`),
+      ...decisions.map((decision) => `Open decision: ${decision}`),
+      ...fixFirst.map((error) => `Fix first: ${error}`),
+      ...(runbook.decisions === undefined
+        ? ['Read "Open decisions" in runbook.html: this steps.json does not have them.']
+        : []),
+      ...(isLate ? [`The upgrade has begun. Check that all of this was done. ${preparationText(runbook)}`] : []),
+    ].map(notice);
+  }
+
+  /**
+   * Reports the changes that the operator was not told to make, and then where each group stands.
+   * @param before the actions of the previous poll
+   */
+  changes(changes: readonly Change[], before: readonly Action[], next: Action, now: Snapshot): OperatorMessage[] {
+    for (const broker of now.brokers) if (responds(broker)) this.#led.set(broker.name, groupLedBy(broker.name, now));
+    const isRepaired = (server: string) => (action: Action) =>
+      action.kind === 'wait'
+        ? action.phase === 'undoing' && action.step.servers.includes(server)
+        : 'cause' in action && action.servers.includes(server);
+    const unasked = changes.filter(({ server }) => ![...before, next].some(isRepaired(server)));
+    const isResync = ({ server }: Change) => before.some((one) => one.kind === 'wait' && one.resync.includes(server));
+    const undone = unasked.filter((change) => change.kind === 'undone' && !isResync(change));
+    const run = unasked
+      .flatMap(({ kind, step }) => (kind === 'run' ? step : []))
+      .toSorted((a, b) => b.number - a.number);
+    const lines = [...undone.map((change) => this.#undoneText(change, now)), ...this.#runText(run[0], before.at(-1))];
+    const isResumed = this.#printed === null && this.#position.done > 0;
+    return [...lines.map(deviationMessage), ...(undone.length > 0 || isResumed ? [notice(this.#positionText())] : [])];
+  }
+
+  actions(actions: readonly Action[], isInteractive: boolean, now: Snapshot): OperatorMessage[] {
+    const context = { position: this.#position, now, led: this.#led, isInteractive };
+    return actions.flatMap((action, i) => actionMessages(action, actions[i - 1], context));
+  }
+
+  /** @param tookMs time since the step was shown; null if it was not */
+  completion({ step, results }: Completion, tookMs: number | null, now: Snapshot): OperatorMessage[] {
+    const { outline } = this.#position;
+    const releases = (starts(step) ? outline.serversOf(step) : []).flatMap((name) => {
+      const { release } = outline.track(name).restarts.find(({ start }) => start === step)!;
+      const server = serverNamed(now, name);
+      const isHidden = responds(server) && server!.release === null && release !== null;
+      return isHidden ? `${name} runs ${release} (it does not report its release)` : [];
+    });
+    const checks = [...results.filter(isManual).map(meaningOf), ...releases].map((what) => ` Verify that ${what}.`);
+    const unmet = results.filter(blocks);
+    const took = tookMs === null ? '' : `, ${durationText(tookMs)} after it was shown`;
+    const done: OperatorMessage = { kind: 'done', text: `Step ${step.number} is done${took}.${checks.join('')}` };
+    if (unmet.length > 0)
+      return [deviationMessage(`There is no way back, so the upgrade continues although ${reasonsText(unmet)}.`), done];
+    return isManualStep(step) && checks.length === 0 ? [] : [done];
+  }
+
+  /** Drops the messages that have applied since they were last printed. */
+  unprinted(lines: readonly OperatorMessage[], atMs: number): OperatorMessage[] {
+    const [before, printed] = [this.#printed, new Map<string, { readonly text: string; readonly atMs: number }>()];
+    this.#printed = printed;
+    return lines.filter(({ text, topic = text, isOnce = false }) => {
+      const last = before?.get(topic);
+      const isDue = last === undefined || (!isOnce && last.text !== text && atMs - last.atMs >= repeatMs);
+      printed.set(topic, isDue ? { text, atMs } : last);
+      return isDue;
+    });
+  }
+
+  #undoneText({ step, server }: Change, now: Snapshot): string {
+    const { number, verb } = step;
+    if (starts(step)) return `${server} has stopped again, so step ${number} counts as undone.`;
+    if (verb !== 'stop')
+      return `${server} ${acceptsWritesAfterVerb[verb] ? 'refuses' : 'accepts'} writes again, so step ${number} counts as undone.`;
+    const release = serverNamed(now, server)?.release ?? null;
+    const restart = this.#position.outline.track(server).restarts.find(({ stop }) => stop === step);
+    const install = restart?.work.find((one) => one.verb === 'upgrade');
+    const state =
+      install === undefined || release === null
+        ? 'runs as before'
+        : `runs ${release}, not ${install.release}: step ${install.number} was skipped or rolled back`;
+    return `${server} ${state}. Its steps from ${number} on count as undone.`;
+  }
+
+  #runText(step: StoredStep | undefined, before: Action | undefined): string[] {
+    // A broker that cannot save its configuration accepts writes again after any restart.
+    if (step === undefined || step.verb === 'allow writes') return [];
+    const position = this.#position;
+    const isWaiting = before?.kind === 'wait' && before.phase !== 'unclear' && before.step.number <= step.number;
+    const unmet = isWaiting ? before.unmet.filter(({ answer }) => answer.value === 'no') : [];
+    const earlier = position.outline
+      .sectionOf(step)
+      .filter((one) => one.number < step.number && changesServerState(one));
+    // Kubernetes starts a deleted pod at once.
+    const isRecreated = isWaiting && starts(step) && before.step.verb === 'stop' && before.phase === 'after';
+    if (unmet.length > 0 && !isRecreated)
+      return [`Step ${step.number} was run too early: ${reasonsText(unmet)}. follow --back prints its rollback.`];
+    const isNext =
+      starts(step) && earlier.length > 0 && earlier.every((one) => position.hasRun(one) && position.isShown(one));
+    return position.isShown(step) || isNext
+      ? []
+      : [`The cluster shows that step ${step.number} was run. Continuing from there.`];
+  }
+
+  #positionText(): string {
+    const position = this.#position;
+    const parts = Map.groupBy(position.outline.tracks, ({ group, role }) => group ?? pluralRoleNames[role]);
+    const states = Array.from(parts, ([name, tracks]) => {
+      const next = position.outline.runbook.steps.find(
+        (step) => !position.isComplete(step) && tracks.some((track) => step.servers.includes(track.name)),
+      );
+      return `\n  ${name}: ${next === undefined ? 'done' : `at step ${next.number}`}`;
+    });
+    return `Position:${states.join('')}`;
+  }
+}

@@ -1,0 +1,110 @@
+// The structure of a runbook, derived from its steps alone: what happens to each server, and which steps belong together.
+import type { StepsFile } from '../runbook/steps-file.ts';
+import { changesServerState, isEdit, starts, type StoredStep, usesStore } from './expected-state.ts';
+
+/** One planned start of a server, with the steps that lead up to it. */
+export interface Restart {
+  /** Null for the first start of a server that the upgrade adds. */
+  readonly stop: StoredStep | null;
+  /** The edits and store operations of its section that take effect with this start. */
+  readonly work: readonly StoredStep[];
+  readonly start: StoredStep;
+  /** The release that the server runs afterwards; null if unknown. */
+  readonly release: string | null;
+}
+
+/** A server, with the steps that act on it, in order. */
+type Server = StepsFile['servers'][number] & { readonly steps: readonly StoredStep[] };
+
+export type Track = Server & { readonly restarts: readonly Restart[] };
+
+/**
+ * Consecutive steps that take the cluster from one state with full service to the next, such as the restart of one
+ * server or the move of one group. Only one section may be under way at a time.
+ */
+export type Section = readonly StoredStep[];
+
+export class Outline {
+  readonly runbook: StepsFile;
+  readonly tracks: readonly Track[];
+  readonly sections: readonly Section[];
+  readonly #byName: ReadonlyMap<string, Track>;
+  readonly #byStep: readonly Section[];
+
+  constructor(runbook: StepsFile) {
+    this.runbook = runbook;
+    const servers = runbook.servers.map((server) => ({ ...server, steps: stepsOn(server, runbook.steps) }));
+    this.sections = sectionsOf(runbook.steps, servers);
+    this.#byStep = this.sections.flatMap((section) => section.map(() => section));
+    this.tracks = servers.map((server) => Object.assign(server, { restarts: this.#restartsOf(server) }));
+    this.#byName = new Map(this.tracks.map((track) => [track.name, track]));
+  }
+
+  track(name: string): Track {
+    return this.#byName.get(name)!;
+  }
+
+  sectionOf({ number }: StoredStep): Section {
+    return this.#byStep[number - 1]!;
+  }
+
+  /** The servers on which a step has something to do. A start does nothing on a server that an earlier step has started. */
+  serversOf(step: StoredStep): readonly string[] {
+    return starts(step) ? step.servers.filter((name) => this.track(name).steps.includes(step)) : step.servers;
+  }
+
+  /** Whether a section stops every replica of a group that has several, so that none is meant to take over. */
+  stopsWholeGroup(section: Section, group: string | null): boolean {
+    const replicas = this.tracks.filter((track) => group !== null && track.group === group);
+    const isStopped = ({ name }: Track) =>
+      section.some(({ verb, servers }) => verb === 'stop' && servers.includes(name));
+    return replicas.length > 1 && replicas.every(isStopped);
+  }
+
+  #restartsOf({ steps, release }: Server): Restart[] {
+    return steps.filter(starts).map((start, i, all) => {
+      const earlier = steps.filter(({ number }) => number < start.number);
+      const since = earlier.filter(({ number }) => number > (all[i - 1]?.number ?? 0));
+      return {
+        stop: since.find(({ verb }) => verb === 'stop') ?? null,
+        work: since.filter((step) => (isEdit(step) || usesStore(step)) && this.sectionOf(start).includes(step)),
+        start,
+        release: earlier.findLast(({ verb }) => verb === 'upgrade')?.release ?? release,
+      };
+    });
+  }
+}
+
+function stepsOn({ name, runs }: StepsFile['servers'][number], all: readonly StoredStep[]): StoredStep[] {
+  let isRunning = runs;
+  return all.filter((step) => {
+    if (!step.servers.includes(name) || step.condition !== null || (starts(step) && isRunning)) return false;
+    if (step.verb === 'stop' || starts(step)) isRunning = starts(step);
+    return true;
+  });
+}
+
+/** A section ends with its stage, or where the stage begins again for the next server. */
+function sectionsOf(steps: readonly StoredStep[], servers: readonly Server[]): Section[] {
+  const sections: StoredStep[][] = [];
+  const roleOf = (step: StoredStep) => servers.find(({ name }) => name === step.servers[0])!.role;
+  for (const step of steps) {
+    const first = sections.at(-1)?.[0];
+    const isNew =
+      first === undefined ||
+      ((step.title !== first.title || (step.verb === first.verb && roleOf(step) === roleOf(first))) &&
+        !servers.some((server) => isInterruptedAt(server, step)));
+    if (isNew) sections.push([step]);
+    else sections.at(-1)!.push(step);
+  }
+  return sections;
+}
+
+/** Whether a server is stopped or closed for writes just before `step`, and a later step ends that. */
+function isInterruptedAt({ steps }: Server, step: StoredStep): boolean {
+  const changes = steps.filter(changesServerState);
+  const isBetween = (begins: string, ends: string) =>
+    changes.findLast(({ verb, number }) => number < step.number && (verb === begins || verb === ends))?.verb ===
+      begins && changes.some(({ verb, number }) => number >= step.number && verb === ends);
+  return isBetween('stop', 'start') || isBetween('forbid writes', 'allow writes');
+}

@@ -1,0 +1,270 @@
+import {
+  brokerNamed,
+  responds,
+  serverNamed,
+  type ServerSnapshot,
+  type Snapshot,
+  takesWrites,
+} from '../../../model/cluster/snapshot.ts';
+import { isStopped } from '../../../model/cluster/unreachable.ts';
+import { evidenceOf, leavesNoTrace, verdictOn } from './evidence.ts';
+import {
+  acceptsWritesAfterVerb,
+  changesServerState,
+  isEdit,
+  replacesLog,
+  starts,
+  type StoredStep,
+} from './expected-state.ts';
+import type { Restart, Track } from './outline.ts';
+import type { Position } from './position.ts';
+
+/** A step that has taken effect on a server since the last poll, or the earliest step that has ceased to. */
+export interface Change {
+  readonly kind: 'run' | 'undone';
+  readonly step: StoredStep;
+  readonly server: string;
+}
+
+/**
+ * Corrects the position from a snapshot, server by server. It depends on the present state, not on having seen each
+ * transition. A server that neither responds nor has stopped changes nothing.
+ * @param watched the servers that have responded since `follow` was started
+ */
+export function reconcile(position: Position, now: Snapshot, watched: ReadonlySet<string>): Change[] {
+  const { tracks } = position.outline;
+  const changes: Change[] = [];
+  // A NameServer's position says whether it answers for a controller, and running servers say why a broker has stopped.
+  const rank = (track: Track) => (track.role === 'controller' ? 1 : isDown(position, track, now) ? 2 : 0);
+  for (const track of tracks.toSorted((a, b) => rank(a) - rank(b))) {
+    const server = serverNamed(now, track.name);
+    if (isDown(position, track, now)) changes.push(...whenStopped(position, track, now, watched.has(track.name)));
+    else if (responds(server))
+      changes.push(...whenRunning(position, track, server!, now), ...permissionOf(position, track, server!));
+  }
+  for (const { kind, step, server } of changes)
+    if (kind === 'run' && !watched.has(server) && !isAnnounced(position, step)) markGap(position, step);
+  return [...changes, ...undoLastStarts(position, now)];
+}
+
+/** Whether a step is the start of a server that `follow` has known to be stopped, with nothing left to do before it. */
+const isAnnounced = (position: Position, step: StoredStep) => starts(step) && position.isShown(step);
+
+/** A step was run unseen, so any earlier one may have been, and after a stop, so may the work up to the start. */
+function markGap(position: Position, found: StoredStep): void {
+  const { runbook, tracks } = position.outline;
+  const work = tracks.flatMap(({ restarts }) => restarts.flatMap((one) => (one.stop === found ? one.work : [])));
+  const isAllStopped = (step: StoredStep) => stoppedAmong(position, step).length === step.servers.length;
+  for (const step of [...runbook.steps.slice(0, found.number - 1), ...work.filter(isAllStopped)])
+    if (position.pending(step).length > 0) position.markUncertain(step);
+}
+
+/** Whether a server is known not to run. */
+export function isDown(position: Position, track: Track, now: Snapshot): boolean {
+  const server = serverNamed(now, track.name);
+  return server !== undefined && (isStopped(server) || isEmbedded(position, track));
+}
+
+/** Whether a controller that moves into or out of a NameServer is inside it, so that the NameServer answers at its address. */
+function isEmbedded(position: Position, { role, steps }: Track): boolean {
+  if (role !== 'controller' || steps.length !== 1) return false;
+  const { outline } = position;
+  const start = outline
+    .sectionOf(steps[0]!)
+    .find((step) => starts(step) && outline.track(step.servers[0]!).role === 'namesrv');
+  if (start === undefined) return false;
+  return starts(steps[0]!) ? !position.hasRun(start) : position.hasRun(start);
+}
+
+function whenStopped(position: Position, track: Track, now: Snapshot, isWatched: boolean): Change[] {
+  const { name } = track;
+  position.processes.set(name, 'stopped');
+  const logEnd = brokerNamed(now, name)?.logEnd;
+  if (logEnd != null) position.logEnds.set(name, logEnd.offset);
+  if (!position.runs(track)) return [];
+  const passed = isWatched ? undefined : skipPassedRestarts(position, track);
+  const restart = position.restartOf(track);
+  if (restart !== undefined && lacksWork(position, restart, name)) {
+    const changes = undoFrom(position, track, restart.start);
+    undoStaleStores(position, restart.start);
+    return changes;
+  }
+  if (restart !== undefined && restart !== passed && !position.isComplete(restart.start))
+    return undoFrom(position, track, restart.start);
+  const stop = track.steps.find((step) => step.verb === 'stop' && step.number > (restart?.start.number ?? 0));
+  if (stop === undefined) return [];
+  position.markRun(stop, name);
+  return [{ kind: 'run', step: stop, server: name }];
+}
+
+/**
+ * A server that was found stopped shows no release. If it is restarted more than once, assumes that it has been through
+ * the restarts that the other servers are past, and returns the last of these.
+ */
+function skipPassedRestarts(position: Position, { name, restarts }: Track): Restart | undefined {
+  const { outline } = position;
+  const reached = outline.runbook.steps.findLast((step) => starts(step) && position.hasRun(step))?.number ?? 0;
+  const passed = restarts
+    .slice(0, -1)
+    .filter(({ start }) => !position.hasRun(start, name) && outline.sectionOf(start).at(-1)!.number < reached);
+  for (const { stop, start } of passed) for (const step of [stop ?? start, start]) position.markRun(step, name);
+  return passed.at(-1);
+}
+
+export const lacksWork = (position: Position, { work }: Restart, name: string): boolean =>
+  work.some((step) => position.isMissed(step, name));
+
+/**
+ * A server that has stopped after its last planned start has either failed or is being rolled back. If no later step is
+ * in effect, both mean that the start has to be run again.
+ */
+function undoLastStarts(position: Position, now: Snapshot): Change[] {
+  const { outline } = position;
+  const changes: Change[] = [];
+  for (const step of outline.runbook.steps.toReversed()) {
+    if (!changesServerState(step) || !position.hasRun(step)) continue;
+    if (!starts(step) || step.number <= position.accepted) break;
+    const tracks = outline.serversOf(step).map((name) => outline.track(name));
+    for (const track of tracks)
+      if (position.hasRun(step, track.name) && isDown(position, track, now))
+        changes.push(...undoFrom(position, track, step));
+    if (position.hasRun(step)) break;
+  }
+  return changes;
+}
+
+function whenRunning(position: Position, track: Track, server: ServerSnapshot, now: Snapshot): Change[] {
+  const { name, restarts } = track;
+  const [known, bootMs] = [position.processes.get(name), brokerNamed(now, name)?.bootMs ?? null];
+  const wasStopped = !position.runs(track);
+  const hasRestarted = wasStopped || known === 'stopped' || (known !== undefined && bootMs !== null && bootMs > known);
+  if (bootMs === null) position.processes.delete(name);
+  else position.processes.set(name, bootMs);
+
+  const verdicts = restarts.map((restart) => verdictOn(track, restart, server, position));
+  const current = restarts.findLastIndex(({ start }) => position.hasRun(start, name));
+  const reached = restarts.findLastIndex((restart, i) => {
+    if (i <= current || verdicts[i] === 'before') return false;
+    const isUpgraded = restart.work.some((step) => step.verb === 'upgrade' && evidenceOf(step, track, server));
+    if (verdicts[i] === 'after' || isUpgraded) return true;
+    if (i > current + 1 || !(hasRestarted || restart.stop === null)) return false;
+    return verdicts[i] === 'mixed' || isInTurn(position, restart, name);
+  });
+  if (reached !== -1) return advance(position, track, restarts[reached]!, server);
+
+  const reverted = restarts.findIndex((_, i) => i <= current && verdicts[i] === 'before');
+  if (reverted !== -1) return rollBack(position, track, restarts[reverted]!);
+  const restart = restarts[current];
+  if (restart === undefined || position.isComplete(restart.start)) position.logEnds.delete(name);
+  if (restart !== undefined && verdicts[current] === 'mixed') markEvidence(position, track, restart, server);
+  // Nothing shows whether this process still has the changes, so the operator is asked again.
+  if (restart !== undefined && verdicts[current] === 'unknown' && hasRestarted && position.isComplete(restart.start))
+    for (const step of restart.work) position.forget(step, name);
+  if (!wasStopped) return [];
+  const stop = track.steps.findLast((step) => step.verb === 'stop' && position.hasRun(step, name))!;
+  const work = restarts.find((one) => one.stop === stop)?.work ?? [];
+  const attempted = work.filter(
+    (step) => position.hasRun(step) || position.isShown(step) || position.isUncertain(step),
+  );
+  undoStaleStores(position, stop);
+  const changes = undoFrom(position, track, stop);
+  // An edit that has had no effect on this server may or may not be in effect on those that are still stopped.
+  for (const step of attempted.filter(isEdit))
+    for (const other of stoppedAmong(position, step)) {
+      position.markMissed(step, other);
+      position.markUncertain(step);
+    }
+  return changes;
+}
+
+const stoppedAmong = (position: Position, { servers }: StoredStep) =>
+  servers.filter((name) => !position.runs(position.outline.track(name)));
+
+/**
+ * A server has run in the middle of a section, and may have stored more. Copies of a store, and the emptying of a
+ * controller's, then have to be repeated.
+ */
+function undoStaleStores(position: Position, within: StoredStep): void {
+  const { outline } = position;
+  const section = outline.sectionOf(within);
+  if (section.some((step) => starts(step) && position.hasRun(step))) return;
+  const isStale = (name: string) =>
+    outline.track(name).role === 'controller' ||
+    section.some(({ verb, servers }) => verb === 'copy' && servers.includes(name));
+  for (const step of section.filter(replacesLog))
+    for (const name of step.servers.filter(isStale)) position.undo(step, name);
+}
+
+/** Whether a restart that leaves no trace is the planned one, and not the recovery from a failure or an early stop. */
+function isInTurn(position: Position, { stop, start }: Restart, name: string): boolean {
+  if (stop === null) return true;
+  if (position.isMissed(start, name)) return false;
+  const section = position.outline.sectionOf(start);
+  const earlier = section.filter((step) => step.number <= stop.number && changesServerState(step));
+  // The stop itself can fall between two polls.
+  const isRun = (step: StoredStep) => position.pending(step).every((one) => step === stop && one === name);
+  return section === position.current && earlier.every(isRun);
+}
+
+function advance(position: Position, track: Track, reached: Restart, server: ServerSnapshot): Change[] {
+  const { name, steps, restarts } = track;
+  for (const step of steps) {
+    if (step.number > reached.start.number) break;
+    if (changesServerState(step)) position.markRun(step, name);
+    else if (!position.hasRun(step, name)) {
+      position.forget(step, name);
+      position.markUncertain(step);
+    }
+  }
+  for (const restart of restarts.slice(0, restarts.indexOf(reached) + 1))
+    markEvidence(position, track, restart, server);
+  return [{ kind: 'run', step: reached.start, server: name }];
+}
+
+function markEvidence(position: Position, track: Track, { work }: Restart, server: ServerSnapshot): void {
+  for (const step of work) {
+    const evidence = evidenceOf(step, track, server);
+    if (evidence === true) position.markRun(step, track.name);
+    if (evidence !== false) continue;
+    // A step that was left out on one server has probably been left out on those that have not started yet.
+    for (const name of [track.name, ...stoppedAmong(position, step)]) position.markMissed(step, name);
+  }
+}
+
+/**
+ * Handles a server that runs as it did before a planned restart. A rollback goes through the steps in reverse order, so
+ * later restarts of other servers may be undone too. The operator is asked again about those that leave no trace.
+ */
+function rollBack(position: Position, track: Track, { stop, work }: Restart): Change[] {
+  for (const other of position.outline.tracks)
+    for (const later of other.restarts)
+      if (later.start.number > stop!.number && leavesNoTrace(other, later))
+        for (const step of later.work) position.forget(step, other.name);
+  for (const step of work) position.undo(step, track.name);
+  return undoFrom(position, track, stop!);
+}
+
+function undoFrom(position: Position, { name, steps }: Track, first: StoredStep): Change[] {
+  for (const step of steps) if (step.number >= first.number) position.undo(step, name);
+  return [{ kind: 'undone', step: first, server: name }];
+}
+
+/** Compares `brokerPermission` with the steps that change it while this process runs. */
+function permissionOf(position: Position, track: Track, server: ServerSnapshot): Change[] {
+  const { name, steps } = track;
+  const since = steps.filter(({ number }) => number > (position.restartOf(track)?.start.number ?? 0));
+  const stop = since.findIndex(({ verb }) => verb === 'stop');
+  const own = since.slice(0, stop === -1 ? undefined : stop).filter(({ verb }) => verb in acceptsWritesAfterVerb);
+  const isWritable = takesWrites(server);
+  if (own.length === 0 || isWritable === null) return [];
+  const last = own.findLast((step) => position.hasRun(step, name));
+  const next = own.find((step) => !position.hasRun(step, name));
+  const isDue = (step: StoredStep) => last === undefined || position.done >= step.number - 1;
+  if (next !== undefined && acceptsWritesAfterVerb[next.verb] === isWritable && isDue(next)) {
+    position.markRun(next, name);
+    return [{ kind: 'run', step: next, server: name }];
+  }
+  if (last === undefined || acceptsWritesAfterVerb[last.verb] === isWritable) return [];
+  position.undo(last, name);
+  return [{ kind: 'undone', step: last, server: name }];
+}

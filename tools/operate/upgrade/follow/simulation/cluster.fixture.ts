@@ -1,0 +1,238 @@
+// A model of Apache RocketMQ in virtual time. It uses none of the code of `follow`, and never sees `steps.json`.
+import { lt } from 'semver';
+import type { PlanAction } from '../../../../lab/upgrade/action.ts';
+import { copyOf, emptyStore, ModelServer } from './server.fixture.ts';
+import type { SimulatedSite } from './sites.fixture.ts';
+
+export const tickMs = 10_000;
+
+/** What the controllers know about a group. It outlasts the brokers' time in controller mode. */
+export interface GroupRecord {
+  master: ModelServer | null;
+  inSync: Set<ModelServer>;
+  readonly known: Set<ModelServer>;
+}
+
+const copyOfRecords = (records: ReadonlyMap<string, GroupRecord>) =>
+  new Map(
+    Array.from(records, ([group, one]) => [group, { ...one, inSync: new Set(one.inSync), known: new Set(one.known) }]),
+  );
+
+export class ModelCluster {
+  readonly servers: readonly ModelServer[];
+  readonly groups: ReadonlyMap<string, readonly ModelServer[]>;
+  /** The acknowledged messages, with their groups. */
+  readonly acknowledged = new Map<number, string>();
+  readonly consumed = new Set<number>();
+  records = new Map<string, GroupRecord>();
+  leader: ModelServer | null = null;
+  /** The controllers run, but cannot reach each other. */
+  isLeaderless = false;
+  hasTraffic = true;
+  tick = 0;
+  readonly #site: SimulatedSite;
+  #keptRecords = new Map<string, GroupRecord>();
+  #isRecordDeleted = false;
+  #lastId = 0;
+
+  constructor(site: SimulatedSite) {
+    const { members, plan, from, to } = site;
+    this.#site = site;
+    this.servers = members.map(
+      (one) => new ModelServer(one, plan.start[one.role] === 'from' && !one.joins ? from : to),
+    );
+    this.groups = Map.groupBy(
+      this.servers.filter(({ group }) => group !== null),
+      ({ group }) => group!,
+    );
+    for (const [i, server] of this.servers.entries()) if (!members[i]!.joins) server.start(0);
+    this.advance(8);
+  }
+
+  server(name: string): ModelServer {
+    return this.servers.find((server) => server.name === name)!;
+  }
+
+  /** Whether a server has finished starting. */
+  isUp({ process }: ModelServer): boolean {
+    return process !== null && this.tick > process.bootTick + 1;
+  }
+
+  /** Whether the controllers receive a broker's heartbeats. */
+  isAlive(broker: ModelServer): boolean {
+    return this.isUp(broker) && broker.process!.isRegistered;
+  }
+
+  mastersOf(group: string): ModelServer[] {
+    return this.groups.get(group)!.filter((broker) => this.isUp(broker) && broker.process!.role === 'master');
+  }
+
+  /** Whether more than half of the controllers are among these servers. */
+  hasQuorum(among: readonly ModelServer[]): boolean {
+    const hosts = among.filter((server) => server.process !== null && server.hostsController);
+    const all = new Set(this.servers.flatMap(({ controllerAddress }) => controllerAddress ?? [])).size;
+    const peersOf = ({ process }: ModelServer) => process!.settings.get('controllerDLegerPeers') ?? '{peers}';
+    return hosts.some(
+      (host) => hosts.length * 2 > (peersOf(host) === '{peers}' ? all : peersOf(host).split(';').length),
+    );
+  }
+
+  /** Does on one server what a step of a plan, or its rollback, says. */
+  apply({ verb, of }: PlanAction, server: ModelServer): void {
+    switch (verb) {
+      case 'start':
+        return this.start(server);
+      case 'stop':
+        server.process = null;
+        return;
+      case 'upgrade':
+        server.installed = this.#site[of];
+        return;
+      case 'set':
+        for (const [key, value] of Object.entries(of)) server.file.set(key, String(value));
+        return;
+      case 'unset':
+      case 'restore':
+        for (const key of of)
+          if (verb === 'restore' && server.givenFile.has(key)) server.file.set(key, server.givenFile.get(key)!);
+          else server.file.delete(key);
+        return;
+      case 'forbid writes':
+      case 'allow writes':
+        return server.setPermission(verb === 'allow writes' ? '6' : '4', this.tick);
+      case 'wait':
+      case 'check':
+        return;
+      default:
+        return this.#applyToStore({ verb, of } as PlanAction, server);
+    }
+  }
+
+  start(server: ModelServer): void {
+    const isHost = server.role === 'controller' || server.file.get('enableControllerInNamesrv') === 'true';
+    const hasItsPort = (other: ModelServer) =>
+      other.process !== null && other.hostsController && other.controllerAddress === server.controllerAddress;
+    if (!isHost || !this.servers.some(hasItsPort)) server.start(this.tick);
+  }
+
+  /** Appends a message that no producer has sent, as a delayed message that falls due. */
+  appendOwnMessage(group: string): void {
+    for (const master of this.mastersOf(group)) master.store.log.push(++this.#lastId);
+  }
+
+  advance(ticks = 1): void {
+    for (let i = 0; i < ticks; i++) {
+      this.tick++;
+      this.#electController();
+      for (const [group, replicas] of this.groups) {
+        this.#electInDledger(replicas);
+        if (this.leader !== null) this.#runController(group, replicas);
+        for (const master of this.mastersOf(group)) this.#serve(master, replicas);
+      }
+    }
+  }
+
+  #applyToStore({ verb, of }: PlanAction, server: ModelServer): void {
+    const { store } = server;
+    if (server.role !== 'broker') {
+      if (verb === 'keep') this.#keptRecords = copyOfRecords(this.records);
+      if (verb === 'copy') this.records = copyOfRecords(this.#keptRecords);
+      if (verb !== 'keep') this.#isRecordDeleted = verb === 'clear';
+    } else if (verb === 'keep') server.backup = copyOf(store);
+    else if (verb === 'clear') server.store = { ...emptyStore(), isDledger: server.process?.mode === 'dledger' };
+    else if (verb === 'delete') store.epochStart = of.includes('epochFileCheckpoint') ? null : store.epochStart;
+    else if (verb === 'convert' || verb === 'unconvert') this.#convert(server, verb === 'unconvert');
+    else if (verb !== 'copy') throw new Error(`The model does not know the verb "${verb}".`);
+    else if (of.from === 'kept') server.store = copyOf(server.backup ?? store);
+    else if (of.only?.some((part) => part.startsWith('commitlog')) ?? true)
+      server.store = copyOf(this.groups.get(server.group!)![0]!.store);
+  }
+
+  /** The converter refuses a store that is in use, and gives every member the longest log of its group. */
+  #convert(server: ModelServer, isDledger: boolean): void {
+    if (server.process !== null || server.store.isDledger === isDledger) return;
+    const logs = this.groups.get(server.group!)!.map(({ store }) => store.log);
+    server.store = { log: [...logs.reduce((a, b) => (b.length > a.length ? b : a))], isDledger, epochStart: null };
+  }
+
+  #electController(): void {
+    const hosts = this.servers.filter((server) => this.isUp(server) && server.hostsController);
+    // Running controllers have their records in memory.
+    if (this.#isRecordDeleted && hosts.length === 0) [this.records, this.#isRecordDeleted] = [new Map(), false];
+    if (this.isLeaderless || !this.hasQuorum(hosts)) this.leader = null;
+    // The loss of a leader is noticed in one tick, and the next one is elected in another.
+    else if (this.leader === null) this.leader = hosts.at(-1)!;
+    else if (!hosts.includes(this.leader)) this.leader = null;
+  }
+
+  #electInDledger(replicas: readonly ModelServer[]): void {
+    const members = replicas.filter((one) => this.isUp(one) && one.process!.mode === 'dledger');
+    const longest = members.reduce((a, b) => (b.store.log.length > a.store.log.length ? b : a), members[0]!);
+    const leader = members.find(({ process }) => process!.role === 'master') ?? longest;
+    for (const member of members)
+      member.process!.role = member === leader && members.length * 2 > replicas.length ? 'master' : 'slave';
+  }
+
+  /** ReplicasInfoManager and DefaultElectPolicy, without unclean elections. */
+  #runController(group: string, replicas: readonly ModelServer[]): void {
+    const usesOldProtocol = ({ process }: ModelServer) => lt(process!.release, '5.1.1');
+    for (const broker of replicas) {
+      const { process } = broker;
+      if (process?.mode !== 'elected' || process.isRegistered || !this.isUp(broker)) continue;
+      if (usesOldProtocol(broker) !== usesOldProtocol(this.leader!)) continue;
+      if (!this.records.has(group))
+        this.records.set(group, { master: null, inSync: new Set([broker]), known: new Set() });
+      this.records.get(group)!.known.add(broker);
+      process.isRegistered = true;
+    }
+    const record = this.records.get(group);
+    if (record === undefined) return;
+    if (record.master !== null && !this.isAlive(record.master)) record.master = null;
+    else if (record.master === null) {
+      record.master = [...record.inSync].find((member) => this.isAlive(member)) ?? null;
+      if (record.master !== null) record.inSync = new Set([record.master]);
+    } else {
+      const { process, store } = record.master;
+      const isInSync = (one: ModelServer) =>
+        one.process?.source === process && one.store.log.length === store.log.length;
+      record.inSync = new Set([record.master, ...replicas.filter(isInSync)]);
+    }
+    if (record.master === null) return;
+    record.master.store.epochStart ??= record.master.store.log.length;
+    for (const broker of record.known)
+      if (this.isAlive(broker)) broker.process!.role = broker === record.master ? 'master' : 'slave';
+  }
+
+  #serve(master: ModelServer, replicas: readonly ModelServer[]): void {
+    const { process, store, group } = master;
+    for (const id of store.log.slice(-3)) this.consumed.add(id);
+    const slaves = replicas.filter((one) => one !== master && this.#connect(one, master));
+    const inSync = process!.mode === 'elected' ? [...(this.records.get(group!)?.inSync ?? [])] : [];
+    const hasEnough = inSync.length === 0 || inSync.length >= Number(process!.settings.get('minInSyncReplicas') ?? 1);
+    if (this.hasTraffic && hasEnough && (master.isWritable || this.tick <= process!.writtenUntilTick)) {
+      store.log.push(++this.#lastId);
+      // With allAckInSyncStateSet, a send fails while a member of the SyncStateSet is down.
+      if (inSync.every((one) => one === master || slaves.includes(one))) this.acknowledged.set(this.#lastId, group!);
+    }
+    for (const { store: own } of slaves) own.log.push(...store.log.slice(own.log.length));
+  }
+
+  /** The handshake of replication. Returns whether the slave copies from the master. */
+  #connect(slave: ModelServer, master: ModelServer): boolean {
+    const { process, store } = slave;
+    if (process?.role !== 'slave' || process.mode !== master.process!.mode || this.tick <= process.bootTick + 3)
+      return false;
+    if (process.source === master.process) return true;
+    const { log, epochStart } = master.store;
+    if (process.mode === 'dledger' || (process.mode === 'elected' && store.epochStart !== null)) {
+      const differs = store.log.findIndex((id, i) => id !== log[i]);
+      if (differs !== -1) store.log.length = differs;
+    }
+    // AutoSwitchHAConnection finds no epoch for an offset before its first one.
+    const isBeforeEpochs = process.mode === 'elected' && store.epochStart === null && store.log.length < epochStart!;
+    if ((isBeforeEpochs && store.log.length > 0) || store.log.length > log.length) return false;
+    if (process.mode === 'elected') store.epochStart = epochStart;
+    process.source = master.process;
+    return true;
+  }
+}

@@ -1,0 +1,99 @@
+import { lt } from 'semver';
+import type { SiteMember } from '../../../../lab/upgrade/site.ts';
+import type { Unreachable } from '../../../../model/cluster/unreachable.ts';
+import { nameOf } from './sites.fixture.ts';
+
+export interface Store {
+  /** The ids of the messages in the commit log. */
+  log: number[];
+  isDledger: boolean;
+  /** Where the first epoch begins; null without an epoch file. */
+  epochStart: number | null;
+}
+
+export const emptyStore = (): Store => ({ log: [], isDledger: false, epochStart: null });
+export const copyOf = (store: Store): Store => ({ ...store, log: [...store.log] });
+
+export interface Process {
+  readonly release: string;
+  readonly settings: Map<string, string>;
+  readonly mode: 'fixed' | 'elected' | 'dledger';
+  readonly bootTick: number;
+  /** Null until the controllers or DLedger have given the broker a role. */
+  role: 'master' | 'slave' | null;
+  isRegistered: boolean;
+  /** The master process that it replicates from. */
+  source: Process | null;
+  /** Producers keep sending until they have refreshed their routes. */
+  writtenUntilTick: number;
+}
+
+/** One server of the model: its files, which an operator changes, and its process, which has read them at its start. */
+export class ModelServer {
+  readonly name: string;
+  readonly role: SiteMember['role'];
+  readonly group: string | null;
+  readonly address: string;
+  readonly controllerAddress: string | null;
+  readonly givenFile: ReadonlyMap<string, string>;
+  readonly file: Map<string, string>;
+  installed: string;
+  process: Process | null = null;
+  store = emptyStore();
+  backup: Store | null = null;
+  /** How requests from the operator's machine fail. Other servers still reach it. */
+  cutOff: Unreachable | null = null;
+
+  constructor(member: SiteMember, release: string) {
+    [this.name, this.role, this.group, this.installed] = [nameOf(member), member.role, member.group, release];
+    this.address = member.labels.address ?? member.address;
+    this.controllerAddress = member.controllerAddress;
+    const given = Object.entries(member.settings ?? member.prepared.config);
+    this.givenFile = new Map(given.map(([key, value]) => [key, String(value)]));
+    this.file = new Map(this.givenFile);
+  }
+
+  get hostsController(): boolean {
+    return this.role === 'controller' || this.process?.settings.get('enableControllerInNamesrv') === 'true';
+  }
+
+  get isWritable(): boolean {
+    return this.process?.settings.get('brokerPermission') !== '4';
+  }
+
+  start(tick: number): void {
+    if (this.process !== null) return;
+    const isOld = lt(this.installed, '5.0.0');
+    // A broker reports its defaults and every key of its file, even one that its release does not know.
+    const defaults = {
+      brokerPermission: '6',
+      brokerId: '0',
+      brokerRole: 'ASYNC_MASTER',
+      slaveReadEnable: 'false',
+      enableDLegerCommitLog: 'false',
+    };
+    const newer = isOld ? {} : { enableControllerMode: 'false', allAckInSyncStateSet: 'false', inSyncReplicas: '1' };
+    const settings = new Map([
+      ...Object.entries(this.role === 'broker' ? { ...defaults, ...newer } : {}),
+      ...this.file,
+    ]);
+    const isOn = (key: string) => settings.get(key) === 'true';
+    const mode =
+      !isOld && isOn('enableControllerMode') ? 'elected' : isOn('enableDLegerCommitLog') ? 'dledger' : 'fixed';
+    // A broker exits if its store is in the other format, or if both modes are configured.
+    const isForeign = this.store.log.length > 0 && this.store.isDledger !== (mode === 'dledger');
+    if (isForeign || (mode === 'elected' && isOn('enableDLegerCommitLog'))) return;
+    this.store.isDledger = mode === 'dledger';
+    const role = mode !== 'fixed' ? null : settings.get('brokerRole') === 'SLAVE' ? 'slave' : 'master';
+    const state = { role, isRegistered: false, source: null, writtenUntilTick: -1 } as const;
+    this.process = { release: this.installed, settings, mode, bootTick: tick, ...state };
+  }
+
+  /** `updateBrokerConfig`, which also writes the value to the file. */
+  setPermission(value: '4' | '6', tick: number): void {
+    if (this.process === null) return;
+    if (this.isWritable) this.process.writtenUntilTick = tick + 2;
+    this.process.settings.set('brokerPermission', value);
+    this.file.set('brokerPermission', value);
+  }
+}
