@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import path from 'node:path';
 import { test } from 'node:test';
+import { casesFolder } from '../testing/cases.fixture.ts';
 import { sampleServers } from '../testing/samples.fixture.ts';
 import type { Action } from './action.ts';
 import { wrapMessage } from './operator-message.ts';
@@ -10,7 +10,7 @@ import { referenceOf, settlingTicks } from './simulation/hazards.fixture.ts';
 import { SimulatedRun } from './simulation/run.fixture.ts';
 import { type SimulatedSite, siteFor, siteOf } from './simulation/sites.fixture.ts';
 
-const servers = sampleServers(['.'], { base: path.join(import.meta.dirname, 'simulation/fixture/order-cluster') });
+const servers = sampleServers(['two-hosts-with-accounts', 'new-controllers'], { base: casesFolder });
 const orders = await siteOf(servers, 'cluster-to-controller-mode', ['4.9.7', '5.3.1']);
 const [master, slave] = ['broker-a', 'broker-a-s'];
 
