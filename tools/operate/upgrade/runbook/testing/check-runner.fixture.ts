@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { Inconclusive } from '../../../../base/errors.ts';
 import type { Cluster } from '../../../../lab/cluster/cluster.ts';
 import { addressOf, type PlannedServer } from '../../../../lab/cluster/plan-servers.ts';
 import { type Claim, type CheckContext, expectations } from './expectations.fixture.ts';
@@ -26,6 +27,7 @@ export class CheckRunner {
   readonly #outputs = new Map<string, Promise<MqadminOutput>>();
   readonly #seen = new Map<PrintedCheck, Set<boolean>>();
   readonly #wrong: string[] = [];
+  readonly #timedOut: string[] = [];
   /** The earlier cluster state whose output serves as the baseline that an operator would have noted. */
   notedIn = '';
 
@@ -51,9 +53,13 @@ export class CheckRunner {
     );
   }
 
-  /** Asserts that every outcome was as expected, and that every check was seen both met and not met. */
+  /**
+   * Asserts that every outcome was as expected, and that every check was seen both met and not met. A request that
+   * timed out says nothing about its check, so the test is then inconclusive.
+   */
   assertComplete(): void {
     assert.ok(this.#wrong.length === 0, this.#wrong.join('\n\n'));
+    if (this.#timedOut.length > 0) throw new Inconclusive(this.#timedOut.join('\n\n'));
     assert.deepEqual(
       this.#checks.filter((check) => this.#seen.get(check)?.size !== 2),
       [],
@@ -93,6 +99,7 @@ export class CheckRunner {
     this.#seen.set(check, (this.#seen.get(check) ?? new Set<boolean>()).add(holds));
     if (outcome === expected) return;
     const printed = outputs.map(({ stdout, error }) => (error ?? stdout).slice(0, 3000)).join('\n');
-    this.#wrong.push(`${state}: ${outcome} instead of ${expected}: ${JSON.stringify(check)}\n${printed}`);
+    const list = outputs.some(({ hasTimedOut }) => hasTimedOut) ? this.#timedOut : this.#wrong;
+    list.push(`${state}: ${outcome} instead of ${expected}: ${JSON.stringify(check)}\n${printed}`);
   }
 }

@@ -14,6 +14,8 @@ export interface MqadminOutput {
   readonly stdout: string;
   /** The exception that ended the command; null if none did. The exit code is 0 either way. */
   readonly error: string | null;
+  /** Every attempt ran into mqadmin's request timeout. */
+  readonly hasTimedOut?: boolean;
 }
 
 export interface StockMqadmin extends AsyncDisposable {
@@ -58,8 +60,11 @@ export async function stockMqadmin(version: string, cluster: Cluster, scratch: s
   const withRetries = async (args: readonly string[]): Promise<MqadminOutput> => {
     for (let attempt = 1; ; attempt++) {
       const [stdout = '', stderr = ''] = await once(args);
-      if (!stderr.includes('RemotingTimeoutException') || attempt === attemptsMax)
-        return { stdout, error: stderr.includes('SubCommandException') ? stderr : null };
+      // Without -n, the output begins with a long stack trace that has nothing to do with the command.
+      const start = stderr.search(/\S*SubCommandException/);
+      const error = start === -1 ? null : stderr.slice(start);
+      if (!stderr.includes('RemotingTimeoutException')) return { stdout, error };
+      if (attempt === attemptsMax) return { stdout, error, hasTimedOut: true };
     }
   };
   let last: Promise<unknown> = Promise.resolve();
