@@ -11,7 +11,7 @@ import type { SendAttempt, Delivery } from '../check/ledger.ts';
 import { noAcknowledgedLoss } from '../check/messages.ts';
 import type { PlannedServer } from '../cluster/plan-servers.ts';
 import type { Trial } from '../trial/trial.ts';
-import { logStartsMayDiffer } from './stored-queues.ts';
+import { logStartsMayDiffer } from '../assertions/replication/log-files.ts';
 
 type Found = Pick<LedgerResult, 'violations' | 'overload'>;
 

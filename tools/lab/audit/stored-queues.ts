@@ -1,3 +1,4 @@
+import { logStartsMayDiffer } from '../assertions/replication/log-files.ts';
 import { type Violation, violationsOf } from '../check/ledger.ts';
 import type { Trial } from '../trial/trial.ts';
 
@@ -8,17 +9,6 @@ interface Span {
 
 /** Keyed by `topic/queueId`. */
 export type QueueSpans = ReadonlyMap<string, Span>;
-
-/**
- * Whether the replicas' logs may start at different offsets, because each deletes old files independently or copies
- * only the last file.
- */
-export function logStartsMayDiffer({ cluster, replicas }: Trial): boolean {
-  return replicas.some((server) => {
-    const { fileReservedTime, syncFromLastFile } = cluster.configOf(server);
-    return String(fileReservedTime) === '0' || String(syncFromLastFile) === 'true';
-  });
-}
 
 /**
  * Returns every queue of the master, including system queues. Returns none if the replicas' logs may start at different

@@ -9,6 +9,17 @@ interface LogEnds {
   readonly maxOffset: number;
 }
 
+/**
+ * Whether the replicas' logs may start at different offsets, because each deletes old files independently or copies
+ * only the last file.
+ */
+export function logStartsMayDiffer({ cluster, replicas }: Trial): boolean {
+  return replicas.some((server) => {
+    const { fileReservedTime, syncFromLastFile } = cluster.configOf(server);
+    return String(fileReservedTime) === '0' || String(syncFromLastFile) === 'true';
+  });
+}
+
 /** Asserts that a new replica's log starts at the master's first file, or at a file that was the master's last. */
 export async function assertLogBeginsAt(trial: Trial, server: PlannedServer, file: 'first' | 'last'): Promise<void> {
   const hasLog = ({ maxOffset }: LogEnds) => maxOffset > 0;

@@ -9,6 +9,7 @@ import { segmentsUpTo, wholeRecordsEnd } from '../../traffic/commit-log.ts';
 import { drainBroker } from '../../traffic/drain.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { ControllerRecord } from '../controllers/controller-record.ts';
+import { logStartsMayDiffer } from './log-files.ts';
 import { brokerIntervalMs } from '../intervals.ts';
 import { describeEnds, describeHistories, describePlaces, epochsText } from './replica-descriptions.ts';
 
@@ -71,10 +72,9 @@ export async function assertLogsConverge(
   );
   const [{ server: first, maxOffset, epochList }, ...others] = histories as [ReplicaHistory, ...ReplicaHistory[]];
   trial.observe('history', maxOffset, `logs of ${maxOffset} bytes, epochs ${JSON.stringify(epochList)}`);
-  // Each replica deletes its expired files by itself, so their logs may then begin at different offsets.
-  const expires = running.some((server) => String(trial.cluster.configOf(server).fileReservedTime) === '0');
+  const fromCommonStart = logStartsMayDiffer(trial);
   for (const { server } of others) {
-    const poll = () => firstDifference(logFolder(trial, first), logFolder(trial, server), maxOffset, expires);
+    const poll = () => firstDifference(logFolder(trial, first), logFolder(trial, server), maxOffset, fromCommonStart);
     // Check again after a pause, because a broker advances its log end just before it writes the file.
     const at = poll() === null ? null : await delay(writtenMs).then(poll);
     if (at !== null)
