@@ -117,6 +117,8 @@ test('follow detects a skipped installation step, and prints plain lines to a pi
   });
   let seen = '';
   run.stdout.on('data', (text) => {
+    // Only once: a second signal could arrive while the process exits, and would replace its exit code.
+    if (seen.includes('Step 1 of')) return;
     seen += String(text);
     if (seen.includes('Step 1 of')) run.kill('SIGINT');
   });
