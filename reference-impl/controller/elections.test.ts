@@ -215,3 +215,12 @@ test('a new leader does not immediately replace a master that it has never seen 
   await back.clock.pass(4900);
   assert.equal(back.master, 1);
 });
+
+test('a freshly started controller does not elect a slave that asks before the heartbeat of the master arrives', async () => {
+  const bench = new Bench();
+  bench.heard(2);
+  await bench.elections.elect({ brokerName: 'broker-a', brokerId: 2, designateElect: false });
+  assert.equal(bench.master, 1);
+  await bench.clock.pass(5001);
+  assert.equal(bench.master, 2, 'the scan of inactive masters');
+});

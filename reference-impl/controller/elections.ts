@@ -6,6 +6,7 @@ import type { Connection, ResponseInit } from '../remoting/types.ts';
 import type { DecisionQueue } from './decision-queue.ts';
 import type { ControllerMetrics } from './metrics/metrics.ts';
 import type { RoleNotifier } from './role-notifier.ts';
+import { errorDecision } from './requests/decision.ts';
 import { controllerInitiatedBrokerId, electMasterOf, type ElectMasterRequest } from './requests/elect-master.ts';
 import { maxLiveBrokers, type BrokerHeartbeat, type LiveBroker, type LiveBrokers } from './state/liveness.ts';
 import type { ReplicasInfo } from './state/replicas.ts';
@@ -39,6 +40,7 @@ export class Elections {
   readonly #goneBefore = new Set<string>();
   #nextExpiry: { readonly timer: Timer; readonly atMs: number } | null = null;
   #serving = false;
+  #hasScanned = false;
   #stopped = false;
 
   constructor(options: ElectionsOptions) {
@@ -109,13 +111,28 @@ export class Elections {
 
   /** Handles CONTROLLER_ELECT_MASTER (1002) from a broker or an admin tool. */
   async elect(request: ElectMasterRequest): Promise<ResponseInit> {
-    const response = await this.#options.queue.submit((context) => electMasterOf(context, request));
+    const response = await this.#options.queue.submit((context) =>
+      this.#isTooEarly(request)
+        ? errorDecision(ResponseCode.CONTROLLER_ELECT_MASTER_FAILED, 'Waiting for a heartbeat of the master', {})
+        : electMasterOf(context, request),
+    );
     const { brokerName } = request;
     if (brokerName === null) return response;
     const clusterName = this.#options.replicas.set(brokerName)?.clusterName ?? '';
     this.#options.metrics?.elected(clusterName, brokerName, response.code);
     if (response.code === ResponseCode.SUCCESS) this.#tell(brokerName);
     return response;
+  }
+
+  /**
+   * Until its first scan, a freshly started controller may lack the heartbeat of a live master. Electing the broker that
+   * asks would then lose messages if that broker has lost its log.
+   */
+  #isTooEarly({ brokerName, brokerId, designateElect }: ElectMasterRequest): boolean {
+    if (this.#hasScanned || brokerName === null || designateElect === true) return false;
+    if (brokerId === null || brokerId === controllerInitiatedBrokerId) return false;
+    const master = this.#options.replicas.set(brokerName)?.masterBrokerId ?? null;
+    return master !== null && master !== brokerId && this.#living(brokerName, master) === undefined;
   }
 
   #expire(): void {
@@ -156,6 +173,7 @@ export class Elections {
    */
   #scanInactiveMasters(): void {
     const { replicas, isServing } = this.#options;
+    this.#hasScanned = true;
     if (!isServing()) return;
     for (const brokerName of replicas.brokerNames) {
       const set = replicas.set(brokerName);
