@@ -5,10 +5,11 @@ import type { Site } from '../site.ts';
 import { readerGroup } from '../../traffic/traffic.ts';
 
 export const topic = 'SwitchlabUpgrade';
+export const delayedTopic = 'SwitchlabUpgradeDelayed';
 const topicQueues = 4;
 
 /**
- * Creates the load's topic and consumer group in one broker group, since auto-creation may be disabled. Resolves when
+ * Creates the load's topics and consumer group in one broker group, since auto-creation may be disabled. Resolves when
  * every NameServer has the route.
  */
 export async function createLoadTopic(site: Site, group: string, profile: Profile): Promise<void> {
@@ -17,6 +18,7 @@ export async function createLoadTopic(site: Site, group: string, profile: Profil
   // Retry, because a newly elected master is listed before it accepts topics, and may be replaced again.
   const create = async () => {
     const { address } = await site.servingMaster(group);
+    await site.operator.createTopic(address, { ...config, topicName: delayedTopic });
     await site.operator.createTopic(address, config);
     await site.operator.createSubscriptionGroup(address, { ...subscriptionGroupDefaults, groupName: readerGroup });
   };

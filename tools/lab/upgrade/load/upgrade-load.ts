@@ -16,6 +16,9 @@ import { readerGroup, Traffic } from '../../traffic/traffic.ts';
 import { type Deadline, until } from '../../../base/waiting/until.ts';
 import type { Load, LoadConsumer, LoadCounts } from './load.ts';
 import { isRunning, roleModeOf, type Site, type SiteMember } from '../site.ts';
+import type { UpgradePlan } from '../plan-file.ts';
+import { DelayedLoad, whyNoDelayedMessages } from './delayed-load.ts';
+import { delayedTopic } from './load-topic.ts';
 import type { InSyncLogs } from './second-loss.ts';
 import { slaveLogs } from './slave-logs.ts';
 
@@ -27,6 +30,8 @@ export interface UpgradeLoadOptions {
   readonly evidenceFolder: string;
   /** Messages per second of each producer. */
   readonly rate: number;
+  /** With a plan that keeps them, the load includes delayed messages. */
+  readonly plan?: UpgradePlan;
   readonly deadline: Deadline;
 }
 
@@ -36,6 +41,8 @@ export interface MessageCheck extends LedgerCheck {
   /** The number of redeliveries of a message from the same offset. */
   readonly repeated: number;
   readonly figures: MessageCounts;
+  /** The number of acknowledged delayed messages, or why none were sent. */
+  readonly delayed?: number | string;
   readonly text: string;
 }
 
@@ -51,6 +58,8 @@ export class UpgradeLoad implements Load, AsyncDisposable {
   readonly consumers: readonly LoadConsumer[];
   readonly #options: UpgradeLoadOptions;
   readonly #traffic: Traffic;
+  /** A string says why there is none. */
+  readonly #delayed: DelayedLoad | string | undefined;
   /** When each group's store was discarded, in ms since the epoch. */
   readonly #givenUp = new Map<string, number>();
   /** The groups that, at the start of the load, delivered only messages that no failover can truncate. */
@@ -59,6 +68,8 @@ export class UpgradeLoad implements Load, AsyncDisposable {
   private constructor(options: UpgradeLoadOptions, traffic: Traffic) {
     this.#options = options;
     this.#traffic = traffic;
+    const { plan, site, seed, evidenceFolder } = options;
+    this.#delayed = plan && (whyNoDelayedMessages(plan, site) ?? new DelayedLoad(site, seed, evidenceFolder));
     this.topics = [options.topic];
     this.#safeBefore = new Set(this.#safeNow);
     this.consumers = [{ topic: options.topic, consumerGroup: readerGroup }];
@@ -89,10 +100,11 @@ export class UpgradeLoad implements Load, AsyncDisposable {
 
   async on(): Promise<void> {
     await this.#traffic.startProducing();
+    if (this.#delayed instanceof DelayedLoad) this.#delayed.on();
   }
 
   async off(): Promise<void> {
-    await this.#traffic.stopProducing();
+    await Promise.all([this.#traffic.stopProducing(), this.#delayed instanceof DelayedLoad && this.#delayed.off()]);
   }
 
   giveUp(group: string): void {
@@ -155,10 +167,13 @@ export class UpgradeLoad implements Load, AsyncDisposable {
     const figures = { ...this.figures, unknownStored, readable: log.length };
     const inSync = { confirmed: acknowledgedOf(this.#ledger.attempts, log), owed, replicas };
     const early = await this.#givenTooEarly(deliveries, whole, new Set(lost.map(({ key }) => key)));
-    return { lost, violations: [...violations, ...early, ...skippers], skipped, repeated, figures, text, ...inSync };
+    const { delayed, overdue } = await this.#checkDelayed();
+    const found = [...violations, ...early, ...skippers, ...overdue];
+    return { lost, violations: found, skipped, repeated, figures, delayed, text, ...inSync };
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
+    await this.off();
     await this.#traffic[Symbol.asyncDispose]();
   }
 
@@ -166,20 +181,34 @@ export class UpgradeLoad implements Load, AsyncDisposable {
     return this.#traffic.ledger;
   }
 
+  async #checkDelayed(): Promise<{ delayed: MessageCheck['delayed']; overdue: Violation[] }> {
+    if (!(this.#delayed instanceof DelayedLoad)) return { delayed: this.#delayed, overdue: [] };
+    const read = async () => {
+      const logs = await Promise.all(this.#runningGroups.map((group) => this.#messagesOf(group, delayedTopic)));
+      return new Set(logs.flat().map(({ key }) => key));
+    };
+    const { acknowledged, violations } = await this.#delayed.check(read, this.#options.deadline);
+    return { delayed: acknowledged, overdue: violations };
+  }
+
   /** Every message of the topic on the masters of running groups, once all are visible. */
   async #readable(): Promise<Delivery[]> {
-    const { site, topic } = this.#options;
+    const { site, topic, deadline } = this.#options;
     const logs = this.#runningGroups.map(async (group) => {
-      const { deadline } = this.#options;
       await this.#dispatched((await nextMaster(site, group, deadline)).address, group);
-      // A DLedger leader can step down while it is still listed, and then rejects reads.
-      const read = async () => {
-        const { address } = await site.servingMaster(group);
-        return await drainBroker(site.operator, { topic, brokerName: group, address, consumer: 'verdict' });
-      };
-      return await until(`the master of ${group} returns its messages`, read, () => true, deadline);
+      return await this.#messagesOf(group, topic);
     });
     return (await Promise.all(logs)).flat();
+  }
+
+  async #messagesOf(group: string, topic: string): Promise<Delivery[]> {
+    const { site, deadline } = this.#options;
+    // A DLedger leader can step down while it is still listed, and then rejects reads.
+    const read = async () => {
+      const { address } = await site.servingMaster(group);
+      return await drainBroker(site.operator, { topic, brokerName: group, address, consumer: 'verdict' });
+    };
+    return await until(`the master of ${group} returns its messages`, read, () => true, deadline);
   }
 
   /** Waits until a master's queues hold as many messages as its group acknowledged, or have stopped growing. */

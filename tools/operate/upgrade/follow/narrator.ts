@@ -85,7 +85,9 @@ export class Narrator {
       const isHidden = responds(server) && server!.release === null && release !== null;
       return isHidden ? `${name} runs ${release} (it does not report its release)` : [];
     });
-    const checks = [...results.filter(isManual).map(meaningOf), ...releases].map((what) => ` Verify that ${what}.`);
+    // The shutdown of a master is verified before the next step.
+    const manual = results.filter((result) => isManual(result) && result.stoppedMaster === undefined);
+    const checks = [...manual.map(meaningOf), ...releases].map((what) => ` Verify that ${what}.`);
     const unmet = results.filter(blocks);
     const took = tookMs === null ? '' : `, ${durationText(tookMs)} after it was shown`;
     const done: OperatorMessage = { kind: 'done', text: `Step ${step.number} is done${took}.${checks.join('')}` };

@@ -37,23 +37,38 @@ function finish(run: SimulatedRun): void {
   run.assertComplete();
 }
 
+test('a master that is killed instead of stopped is started again, so that its slave gets the end of the log', () => {
+  const { run, printed } = after(stopMaster.number - 1);
+  run.cluster.stop(run.cluster.server(master), false);
+  finish(run);
+  assert.match(printed(), /verify that broker-a has shut down cleanly .* Otherwise start the stopped brokers/);
+  assert.match(
+    printed(),
+    new RegExp(`start the group again[^]*run ${stopMaster.number} \\(stop\\) on ${master}$`, 'm'),
+  );
+  assert.doesNotMatch(printed(), /resync/);
+});
+
 test('brokers that stopped with different logs are started on the old release, and then stopped again in order', () => {
-  const { run, printed } = after(stopSlave.number);
-  run.cluster.appendOwnMessage('broker-a');
-  run.poll();
+  const { run, printed } = after(stopMaster.number - 1);
+  run.type(stopSlave);
+  run.idle(2, true);
   run.type(stopMaster);
   run.idle(1);
-  assert.deepEqual(run.poll().actions.map(summary), [`start ${master}`]);
+  assert.deepEqual(run.poll().actions.map(summary), [`start ${slave}`]);
   finish(run);
   assert.match(printed(), /Waiting will not help: the commit logs of broker-a differ.* never gets in sync/);
-  const typed = printed().match(/(?<=^\d+ )(start .*|run \d+ \((stop|upgrade)\).*)/gm)!;
-  assert.deepEqual([...new Set(typed)].slice(0, 4), [
-    `run ${stopMaster.number} (stop) on ${master}`,
-    `start ${master}`,
-    `start ${slave}`,
-    `run ${stopSlave.number} (stop) on ${slave}`,
-  ]);
-  assert.doesNotMatch(printed(), /skipped|out of order|resync/);
+  assert.doesNotMatch(printed(), /skipped|resync/);
+});
+
+test('delayed messages that fall due all the time do not prolong the outage', () => {
+  const { run } = after(forbid.number);
+  const [{ log }, sinceTick] = [run.cluster.server(master).store, run.cluster.tick];
+  const length = log.length;
+  run.obeyUntil(() => run.tracker.done >= stopSlave.number);
+  assert.ok(log.length > length, 'the master has kept appending');
+  assert.deepEqual(run.cluster.server(slave).store.log, log);
+  assert.ok(run.cluster.tick - sinceTick <= 4);
 });
 
 test('after a rollback, follow returns to the first step of the group, although the controllers keep their record', () => {
@@ -82,8 +97,9 @@ test('a second attempt starts the slave too if the controllers can elect only th
   finish(run);
 });
 
-test('a log that grows although writes are forbidden is not blamed on a client', () => {
-  const { run, printed } = after(forbid.number);
+test('a log that grows although writes are forbidden is not blamed on a client', async () => {
+  const site = await siteFor('dledger-emptied', { groups: 1, replicas: 3 });
+  const { run, printed } = after(site.script.find(({ action }) => action.verb === 'forbid writes')!.number, site);
   for (let i = 0; i < 15; i++) {
     run.cluster.appendOwnMessage('broker-a');
     run.idle(1, true);
@@ -105,7 +121,7 @@ test('the dry run, the open decisions, the preparation and the start of downtime
     new RegExp(
       `Downtime begins: writes to broker-a stop with step ${forbid.number}\\.\\n\\d+ > Step ${forbid.number} of`,
     ),
-    new RegExp(`Reads from broker-a stop with step ${stopMaster.number}\\.`),
+    new RegExp(`Reads from broker-a stop with step ${stopSlave.number}\\.`),
   ].map((pattern) => printed.search(pattern));
   assert.deepEqual(
     places,

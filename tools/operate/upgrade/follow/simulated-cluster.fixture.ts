@@ -60,11 +60,13 @@ export class SimulatedCluster {
     this.#processes = new Map(
       runbook.servers.map(({ name, runs, release }) => [name, { runs, release, installed: release, ...begin }]),
     );
-    // A group's initial master is the last that a step stops.
+    // A group's initial master is the one whose writes are forbidden, or else the last that a step stops.
     for (const { name, group } of runbook.servers) if (group !== null) this.#masters.set(group, name);
     for (const { verb, groups, servers } of runbook.steps)
       if (verb === 'stop' && this.#replicas(groups[0]!).includes(servers[0]!))
         this.#masters.set(groups[0]!, servers[0]!);
+    for (const { verb, groups, servers } of runbook.steps)
+      if (verb === 'forbid writes') this.#masters.set(groups[0]!, servers[0]!);
     if (this.#running('controller').length === 0) this.#fixed = new Set(this.#masters.keys());
   }
 

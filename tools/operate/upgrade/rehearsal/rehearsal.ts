@@ -185,6 +185,7 @@ export class Rehearsal implements AsyncDisposable {
     const deadline = { deadlineMs: deadlines.online };
     await using load = await UpgradeLoad.start({
       site,
+      plan,
       topic,
       seed,
       evidenceFolder,

@@ -113,7 +113,7 @@ function wayBackText({ ms, failure, messageCheck }: RollbackResult, steps: numbe
   return `Rollback: all ${steps} steps were undone in ${secondsText(ms)}, and ${kept}.`;
 }
 
-function figuresOf({ figures, repeated }: MessageCheck, onPurpose: number): string[] {
+function figuresOf({ figures, repeated, delayed }: MessageCheck, onPurpose: number): string[] {
   const { sent, acknowledged, refused, unknown, unknownStored, readable, delivered } = figures;
   const half = sent - acknowledged - refused - unknown;
   const others = [
@@ -135,6 +135,12 @@ function figuresOf({ figures, repeated }: MessageCheck, onPurpose: number): stri
     `Of ${sent} messages sent, ${acknowledged} were acknowledged.${rest}`,
     ...reasons,
     `The brokers stored ${readable} of the ${sent} messages${stored}. Consumers received ${delivered}, ${duplicates}.`,
+    ...(typeof delayed === 'number'
+      ? [
+          `${counted(delayed, 'delayed message was', 'delayed messages were')} acknowledged as well, and checked when due.`,
+        ]
+      : []),
+    ...(typeof delayed === 'string' ? [`No delayed messages were sent, because ${delayed}.`] : []),
   ];
 }
 

@@ -12,7 +12,8 @@ const seconds: Readonly<Partial<Record<PlanVerb, readonly [least: number, most: 
   upgrade: [15, 60],
   set: [15, 60],
   unset: [15, 60],
-  'forbid writes': [5, 15],
+  // Producers need 30 s to refresh their routes.
+  'forbid writes': [35, 45],
   'allow writes': [5, 15],
   wait: [5, 30],
   check: [5, 15],

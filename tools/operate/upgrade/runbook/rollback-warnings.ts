@@ -41,7 +41,9 @@ function oldMasters({ members, script }: PlannedFiles): RollbackWarning[] {
         `The rollback makes ${labels.name} the master of ${group} again. Messages that it has not copied from a later master are lost. If a failover has happened, stop the writes just before you roll this group back:`,
       ),
       wipe,
-      textPart('Continue when commitLogMaxOffset has been equal on its replicas, and unchanged, for a minute.'),
+      textPart(
+        `Wait 30 s. Continue when commitLogMaxOffset of ${labels.name} reaches the value that the current master showed a moment earlier.`,
+      ),
     ];
     return { instruction: { host: wipe.host, parts }, steps: own.slice(start).map(({ number }) => number) };
   });

@@ -152,7 +152,7 @@ function incidents(step: ScriptStep, site: SimulatedSite): SimulatedCase[] {
   /** Servers outside the runbook are somebody else's to restart. */
   const kill = (run: SimulatedRun, servers: readonly ModelServer[]) => {
     for (const server of servers.filter(({ process }) => process !== null)) {
-      server.process = null;
+      run.cluster.stop(server, false);
       if (!runbook.servers.some(({ name }) => name === server.name))
         run.after(outageTicks, () => run.cluster.start(server));
     }

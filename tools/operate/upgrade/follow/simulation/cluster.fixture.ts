@@ -1,6 +1,7 @@
 // A model of Apache RocketMQ in virtual time. It uses none of the code of `follow`, and never sees `steps.json`.
 import { lt } from 'semver';
 import type { PlanAction } from '../../../../lab/upgrade/action.ts';
+import { keepsPendingMessages } from '../../../../lab/upgrade/plan-file.ts';
 import { copyOf, emptyStore, ModelServer } from './server.fixture.ts';
 import type { SimulatedSite } from './sites.fixture.ts';
 
@@ -83,8 +84,7 @@ export class ModelCluster {
       case 'start':
         return this.start(server);
       case 'stop':
-        server.process = null;
-        return;
+        return this.stop(server, true);
       case 'upgrade':
         server.installed = this.#site[of];
         return;
@@ -113,6 +113,23 @@ export class ModelCluster {
     const hasItsPort = (other: ModelServer) =>
       other.process !== null && other.hostsController && other.controllerAddress === server.controllerAddress;
     if (!isHost || !this.servers.some(hasItsPort)) server.start(this.tick);
+  }
+
+  /**
+   * A last delayed message falls due after `follow` has read the master's offset. In a clean shutdown, the connected
+   * slaves still receive it.
+   */
+  stop(server: ModelServer, isClean: boolean): void {
+    const { process, group, store } = server;
+    if (group !== null && process?.role === 'master' && this.isUp(server)) {
+      const slaves = this.groups.get(group)!.filter((one) => one !== server);
+      const connected = isClean ? slaves.filter((slave) => slave.process?.source === process) : [];
+      if (this.#hasDelayedMessages) store.log.push(++this.#lastId);
+      for (const { store: own } of connected) own.log.push(...store.log.slice(own.log.length));
+      server.hasHandedOver = connected.length === slaves.length;
+      server.hasRunAlone ||= connected.length === 0 && process.mode === 'fixed' && process.release === this.#site.to;
+    }
+    server.process = null;
   }
 
   /** Appends a message that no producer has sent, as a delayed message that falls due. */
@@ -214,7 +231,13 @@ export class ModelCluster {
       // With allAckInSyncStateSet, a send fails while a member of the SyncStateSet is down.
       if (inSync.every((one) => one === master || slaves.includes(one))) this.acknowledged.set(this.#lastId, group!);
     }
+    if (this.#hasDelayedMessages && hasEnough && !master.isWritable) store.log.push(++this.#lastId);
     for (const { store: own } of slaves) own.log.push(...store.log.slice(own.log.length));
+  }
+
+  /** Delayed messages fall due all the time, unless the plan discards the store and so cannot be used with them. */
+  get #hasDelayedMessages(): boolean {
+    return this.hasTraffic && keepsPendingMessages(this.#site.plan);
   }
 
   /** The handshake of replication. Returns whether the slave copies from the master. */

@@ -164,6 +164,7 @@ export class SimulatedRun {
       }
       if (action.kind === 'run' && !action.verify.every(({ condition }) => this.#holds(condition, action.step.groups)))
         return false;
+      if (action.kind === 'run' && this.#restartsUnaligned(action)) return false;
       const isIdle = action.kind === 'wait' ? action.resync.length === 0 : !('servers' in action);
       const before = isIdle ? [] : hazardsOf(this.cluster);
       const answer = this.#obey(action);
@@ -177,10 +178,14 @@ export class SimulatedRun {
     return true;
   }
 
-  /** A slave that has stopped for good cannot catch up before the switch. The final state must still have it in sync. */
+  /**
+   * A slave cannot catch up before the switch if it has stopped for good, or if a mistake has run its master on the new
+   * release with a fixed role, where delayed messages fell due. The final state must still have it in sync.
+   */
   #isUnavoidable(hazard: string): boolean {
     const isFinal = (step: ScriptStep) => step.action.verb === 'stop' && step.noReturn !== null;
-    return hazard.endsWith(shorterLog) && this.site.script.some(isFinal);
+    const hasRunAlone = this.cluster.servers.some((server) => server.hasRunAlone);
+    return hazard.endsWith(shorterLog) && (hasRunAlone || this.site.script.some(isFinal));
   }
 
   /** Returns the operator's answer. */
@@ -209,6 +214,16 @@ export class SimulatedRun {
         true,
         servers.filter((name) => !needsAnswer(action) || this.#done.has(`${step.number} ${name}`)),
       );
+    return true;
+  }
+
+  /** Follows the advice for logs whose alignment `follow` cannot see. Returns whether brokers were started again. */
+  #restartsUnaligned({ step, verify }: Extract<Action, { kind: 'run' }>): boolean {
+    if (!verify.some(({ stoppedMaster }) => stoppedMaster?.canRestart)) return false;
+    const replicas = this.cluster.groups.get(step.groups[0]!)!;
+    if (replicas.some(({ hasHandedOver }) => hasHandedOver)) return false;
+    this.#note('start the group again');
+    for (const replica of replicas) this.cluster.start(replica);
     return true;
   }
 

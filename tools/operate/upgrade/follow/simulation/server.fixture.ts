@@ -41,6 +41,10 @@ export class ModelServer {
   process: Process | null = null;
   store = emptyStore();
   backup: Store | null = null;
+  /** Its last stop as master was clean, and all its slaves were connected. An operator can tell that. */
+  hasHandedOver = false;
+  /** It has been a fixed-role master on the new release without its slaves. */
+  hasRunAlone = false;
   /** How requests from the operator's machine fail. Other servers still reach it. */
   cutOff: Unreachable | null = null;
 
@@ -63,6 +67,7 @@ export class ModelServer {
 
   start(tick: number): void {
     if (this.process !== null) return;
+    this.hasHandedOver = false;
     const isOld = lt(this.installed, '5.0.0');
     // A broker reports its defaults and every key of its file, even one that its release does not know.
     const defaults = {

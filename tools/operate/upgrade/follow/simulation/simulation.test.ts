@@ -29,7 +29,8 @@ test('a move to controller mode survives a mistake at any step', async () => {
 test('in the model, a slave that enters controller mode with a shorter log never gets in sync', async () => {
   const site = await siteFor('master-slave-aligned', size);
   const run = new SimulatedRun(site, referenceOf(site), true);
-  for (const step of site.script.filter(({ action }) => action.verb !== 'forbid writes')) {
+  const [master, slaves] = site.script.filter(({ action }) => action.verb === 'stop');
+  for (const step of site.script.map((one) => (one === master ? slaves! : one === slaves ? master! : one))) {
     run.type(step);
     run.idle(settlingTicks);
   }
