@@ -93,6 +93,8 @@ Feature: Controller configuration
       And brokers with the settings
         | syncBrokerMetadataPeriod | 600000 |
       And a group under one controller, with traffic
+      # A broker's first poll is 3 s after its start, whatever the period.
+      And the SyncStateSet stays the same for 3000 ms
       When the master is killed
       Then the controllers elect a running replica from the former SyncStateSet
       And no other replica becomes master
