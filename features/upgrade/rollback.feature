@@ -17,7 +17,7 @@ Feature: Rollback of upgrades
 
       Examples:
         | step | state                           | id |
-        | 3    | the master is stopped           | 3  |
+        | 3    | the master is frozen            | 3  |
         | 5    | both replicas are stopped       | 5  |
         | 8    | the files are changed           | 8  |
         | 10   | the master serves alone         | 10 |

@@ -80,37 +80,36 @@ stages:
           do: allow writes
           after: [acknowledged]
           hand: [{ use: allow writes }]
-      - do: { wait: caught up }
-        on: slaves
+      - do: { wait: not written }
+        on: master
         requirement: CTL-UPG-03
         hand:
-          - 'Wait until commitLogMaxOffset of {name} reaches the value that the master of {group} showed a moment earlier:'
+          - >-
+            Wait until commitLogMaxOffset has not changed for a minute. Sends that are already in flight are still acknowledged,
+            and delayed messages are appended when they fall due, so the wait can last as long as your longest delay:
+          - { read: [mqadmin, brokerStatus, -b, '{address}'] }
+      - do: { wait: aligned }
+        on: replicas
+        requirement: CTL-UPG-03
+        hand:
+          - 'Wait until commitLogMaxOffset of {name} equals that of the other replicas of {group}:'
           - { read: [mqadmin, brokerStatus, -b, '{address}'] }
         rollback:
-          do: { wait: caught up }
+          do: { wait: aligned }
           hand:
-            - 'Wait until commitLogMaxOffset of {name} reaches the value that the master of {group} showed a moment earlier:'
+            - 'Wait until commitLogMaxOffset of {name} equals that of the other replicas of {group}:'
             - { read: [mqadmin, brokerStatus, -b, '{address}'] }
+      - do: stop
+        on: slaves
+        requirement: CTL-UPG-11
+        before: [online, aligned]
+        after: [stopped]
+        hand: ['Stop {name}:', { use: stop }]
+        noReturn: Controllers on the new release do not recognize a broker that restarts on the old release.
       - do: stop
         on: master
         requirement: CTL-UPG-11
-        before: [online, caught up]
-        after: [stopped]
-        hand:
-          - >-
-            Wait until writes have been forbidden for 30 s. Then stop {name}, and leave its slaves running. It keeps appending
-            delayed messages that fall due, but in a clean shutdown it stops doing so a second before it disconnects its slaves:
-          - { use: stop }
-        noReturn: Controllers on the new release do not recognize a broker that restarts on the old release.
-      - do: { wait: aligned }
-        on: slaves
-        requirement: CTL-UPG-03
-        hand:
-          - 'Check that {name} has received the end of the log:'
-          - { read: [mqadmin, brokerStatus, -b, '{address}'] }
-      - do: stop
-        on: slaves
-        requirement: CTL-UPG-11
+        before: [online]
         after: [stopped]
         hand: ['Stop {name}:', { use: stop }]
         noReturn: Controllers on the new release do not recognize a broker that restarts on the old release.

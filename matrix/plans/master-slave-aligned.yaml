@@ -1,7 +1,7 @@
 title: Move master/slave groups to controller mode, with slaves fully caught up
 about: >-
-  Each group refuses writes, and its master stops before its slaves, which leaves all replicas with the same log. Then they
-  start again in controller mode with their existing data. The other groups take the traffic meanwhile.
+  Each group refuses writes until all replicas have the same log. Then its brokers stop, and start again in controller mode
+  with their existing data. The other groups take the traffic meanwhile.
 goal: controller-mode
 rank: 3
 takeIf: NameServers and controllers already run the new release
@@ -36,11 +36,21 @@ stages:
           do: allow writes
           after: [acknowledged]
           hand: [{ use: allow writes }]
-      - do: { wait: caught up }
-        on: slaves
+      - do: freeze
+        on: master
+        onlyOn: 4.x
         requirement: CTL-UPG-03
         hand:
-          - 'Wait until commitLogMaxOffset of {name} reaches the value that the master of {group} showed a moment earlier:'
+          - >-
+            Wait until writes have been forbidden for 30 s. {name} still appends delayed messages and retries when they fall due.
+            With the role SLAVE, it keeps them for later, and still replicates its log.
+          - { use: freeze }
+        rollback: { do: unfreeze, hand: [{ use: unfreeze }] }
+      - do: { wait: aligned }
+        on: replicas
+        requirement: CTL-UPG-03
+        hand:
+          - 'Wait until commitLogMaxOffset of {name} equals that of the other replicas of {group}:'
           - { read: [mqadmin, brokerStatus, -b, '{address}'] }
         rollback:
           do: { wait: caught up }
@@ -48,37 +58,29 @@ stages:
             - 'Wait until commitLogMaxOffset of {name} reaches the value that the master of {group} showed a moment earlier:'
             - { read: [mqadmin, brokerStatus, -b, '{address}'] }
       - do: stop
-        on: master
+        on: slaves
         requirement: CTL-UPG-03
-        before: [online, caught up]
         after: [stopped]
-        hand:
-          - >-
-            Wait until writes have been forbidden for 30 s. Then stop {name}, and leave its slaves running. It keeps appending
-            delayed messages that fall due, but in a clean shutdown it stops doing so a second before it disconnects its slaves:
-          - { use: stop }
+        hand: ['Stop {name}:', { use: stop }]
         rollback:
           do: start
           after: [serves, online]
+          hand: ['Start {name}:', { use: start }]
+      - do: stop
+        on: master
+        requirement: CTL-UPG-03
+        after: [stopped]
+        hand: ['Stop {name}:', { use: stop }]
+        rollback:
+          do: start
+          after: [serves]
           hand:
             - { use: restore conf }
             - { use: keep writes forbidden }
             - >-
               Skip neither change: the old release cannot start with a file that the new one has rewritten, and the master
-              must refuse writes until its slaves have caught up. Start {name}:
+              must refuse writes until its slaves are back. Start {name}:
             - { use: start }
-      - do: { wait: aligned }
-        on: slaves
-        requirement: CTL-UPG-03
-        hand:
-          - 'Check that {name} has received the end of the log:'
-          - { read: [mqadmin, brokerStatus, -b, '{address}'] }
-      - do: stop
-        on: slaves
-        requirement: CTL-UPG-03
-        after: [stopped]
-        hand: ['Stop {name}:', { use: stop }]
-        rollback: { do: start, after: [serves], hand: ['Start {name}:', { use: start }] }
       - do: { upgrade: to }
         on: replicas
         requirement: CTL-UPG-03

@@ -51,11 +51,31 @@ stages:
           do: allow writes
           after: [acknowledged]
           hand: [{ use: allow writes }]
-      - do: { wait: caught up }
-        on: slaves
+      - do: freeze
+        on: master
+        onlyOn: 4.x
         requirement: CTL-UPG-03
         hand:
-          - 'Wait until commitLogMaxOffset of {name} reaches the value that the master of {group} showed a moment earlier:'
+          - >-
+            Wait until writes have been forbidden for 30 s. {name} still appends delayed messages and retries when they fall due.
+            With the role SLAVE, it keeps them for later, and still replicates its log.
+          - { use: freeze }
+        rollback: { do: unfreeze, hand: [{ use: unfreeze }] }
+      # A frozen 5.x master would drop the timer messages that fall due.
+      - do: { wait: not written }
+        on: master
+        onlyOn: 5.x
+        requirement: CTL-UPG-03
+        hand:
+          - >-
+            Wait until commitLogMaxOffset has not changed for a minute. Sends that are already in flight are still acknowledged,
+            and delayed messages are appended when they fall due, so the wait can last as long as your longest delay:
+          - { read: [mqadmin, brokerStatus, -b, '{address}'] }
+      - do: { wait: aligned }
+        on: replicas
+        requirement: CTL-UPG-03
+        hand:
+          - 'Wait until commitLogMaxOffset of {name} equals that of the other replicas of {group}:'
           - { read: [mqadmin, brokerStatus, -b, '{address}'] }
         rollback:
           do: { wait: caught up }
@@ -63,37 +83,29 @@ stages:
             - 'Wait until commitLogMaxOffset of {name} reaches the value that the master of {group} showed a moment earlier:'
             - { read: [mqadmin, brokerStatus, -b, '{address}'] }
       - do: stop
-        on: master
+        on: slaves
         requirement: CTL-UPG-03
-        before: [online, caught up]
         after: [stopped]
-        hand:
-          - >-
-            Wait until writes have been forbidden for 30 s. Then stop {name}, and leave its slaves running. It keeps appending
-            delayed messages that fall due, but in a clean shutdown it stops doing so a second before it disconnects its slaves:
-          - { use: stop }
+        hand: ['Stop {name}:', { use: stop }]
         rollback:
           do: start
           after: [serves, online]
+          hand: ['Start {name}:', { use: start }]
+      - do: stop
+        on: master
+        requirement: CTL-UPG-03
+        after: [stopped]
+        hand: ['Stop {name}:', { use: stop }]
+        rollback:
+          do: start
+          after: [serves]
           hand:
             - { use: restore conf }
             - { use: keep writes forbidden }
             - >-
               Skip neither change: the old release cannot start with a file that the new one has rewritten, and the master
-              must refuse writes until its slaves have caught up. Start {name}:
+              must refuse writes until its slaves are back. Start {name}:
             - { use: start }
-      - do: { wait: aligned }
-        on: slaves
-        requirement: CTL-UPG-03
-        hand:
-          - 'Check that {name} has received the end of the log:'
-          - { read: [mqadmin, brokerStatus, -b, '{address}'] }
-      - do: stop
-        on: slaves
-        requirement: CTL-UPG-03
-        after: [stopped]
-        hand: ['Stop {name}:', { use: stop }]
-        rollback: { do: start, after: [serves], hand: ['Start {name}:', { use: start }] }
       - do: { upgrade: to }
         on: replicas
         requirement: CTL-UPG-03

@@ -15,8 +15,6 @@ import { restoreTopicsFromLog } from './topics/restore-topics.ts';
 /** Interval of the check for timed-out sends. The shortest documented timeout is 3 s. */
 const acknowledgementSweepMs = 100;
 const firstOffsetFlushMs = 10_000;
-/** `DefaultMessageStore#shutdown` in 4.9.7 rejects appends for this long before it disconnects the slaves. */
-const shutdownReplicationMs = 1_000;
 
 /** A broker's handlers and services, without its network ports, which the caller opens. */
 export class RunningBroker {
@@ -107,24 +105,11 @@ export class RunningBroker {
     this.#sendPath.acknowledgements.abandon();
     this.#pullPath.held.wakeAll();
     await closePorts();
-    await this.#replicateRest();
     await role.stop();
     await remotingClient.close();
     const { topics, groups, offsets, filters, schedule, timer } = this.#broker;
     for (const table of [topics, groups, offsets, filters, schedule, timer, ...this.#services]) table.persist();
     await store.close();
-  }
-
-  /** Lets connected slaves receive the end of the log. Upgrade plans rely on this to leave equal logs behind. */
-  async #replicateRest(): Promise<void> {
-    const { role, store, clock } = this.#broker;
-    const isDone = () => role.replicas.every(({ ackOffset }) => ackOffset >= store.maxPhyOffset);
-    if (role.ha === null || isDone()) return;
-    const { promise, resolve } = Promise.withResolvers<void>();
-    const limit = clock.after(shutdownReplicationMs, resolve);
-    role.onProgress(() => isDone() && resolve());
-    await promise;
-    limit.cancel();
   }
 
   get #parts() {

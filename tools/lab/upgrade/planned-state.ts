@@ -50,6 +50,11 @@ export class PlannedState {
     return this.#current.get(member)!.isSwitched;
   }
 
+  /** The release series that a member is set up to run at this point. */
+  seriesOf(member: SiteMember): '4.x' | '5.x' {
+    return this.#current.get(member)!.target.release === 'old' ? '4.x' : '5.x';
+  }
+
   /**
    * The settings that a broker lacks for its group to stay synchronous on the new release. Existing values are kept.
    */

@@ -18,6 +18,7 @@ import {
   type StoreLocation,
 } from './stores/store-files.ts';
 import { unconvertStore } from './stores/store-conversion.ts';
+import { roleOf } from './synchronous-replication.ts';
 import type { Masters } from './script.ts';
 import { fillSettings, placeholderValuesOf } from './instructions/placeholders.ts';
 
@@ -76,6 +77,10 @@ export async function runAction(action: PlanAction, member: SiteMember, context:
       return await permit(member, permission.forbid, context);
     case 'allow writes':
       return await permit(member, permission.allow, context);
+    case 'freeze':
+      return await changeRole(member, 'SLAVE', context);
+    case 'unfreeze':
+      return await changeRole(member, roleOf(prepared.config), context);
     case 'copy':
       return `${name}: ${await copy(action.of, member, context)} files copied`;
     case 'keep':
@@ -112,6 +117,15 @@ async function permit(member: SiteMember, brokerPermission: number, { site }: Ac
     await site.operator.updateConfig('broker', address, 'brokerPermission', String(brokerPermission));
   prepared.reconfigure({ config: { ...prepared.config, brokerPermission } });
   return `${name}: brokerPermission=${brokerPermission}`;
+}
+
+/** Changes the role of the running process only. A broker with id 0 and the role SLAVE in its file does not start. */
+async function changeRole(member: SiteMember, role: string, { site }: ActionContext): Promise<string> {
+  const { prepared, address, name } = member;
+  if (!isRunning(member)) return `${name} is not running`;
+  await site.operator.updateConfig('broker', address, 'brokerRole', role);
+  prepared.reconfigure({ config: prepared.config });
+  return `${name}: brokerRole=${role}`;
 }
 
 async function copy(

@@ -103,7 +103,7 @@ function electable(replicas: readonly Settings[]): Settings[] {
   return replicas.filter(({ asyncLearner }) => !isOn(asyncLearner));
 }
 
-function roleOf({ brokerRole = 'ASYNC_MASTER' }: Settings): string {
+export function roleOf({ brokerRole = 'ASYNC_MASTER' }: Settings): string {
   return String(brokerRole).trim();
 }
 

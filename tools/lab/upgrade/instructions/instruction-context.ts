@@ -15,4 +15,6 @@ export interface InstructionContext {
   readonly changes: readonly KeyChange[];
   /** `brokerPermission` in the user's file; null if it is not set. */
   readonly givenPermission: string | null;
+  /** `brokerRole` in the user's file, or its default. */
+  readonly givenRole: string;
 }

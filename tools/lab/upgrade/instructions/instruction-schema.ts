@@ -14,6 +14,8 @@ const operation = z.enum([
   'forbid writes',
   'allow writes',
   'keep writes forbidden',
+  'freeze',
+  'unfreeze',
 ]);
 const argv = z.array(z.coerce.string()).min(1);
 const text = z.string().trim().min(1);

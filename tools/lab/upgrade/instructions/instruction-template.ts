@@ -13,7 +13,7 @@ import type { InstructionContext } from './instruction-context.ts';
 import { fillCommandLine, parseLegacyTemplate } from './legacy-sentences.ts';
 import { switchlabArguments } from '../../../base/text/own-command.ts';
 import { reversedChanges } from './reversed-changes.ts';
-import { confCopy, permissionEdit, permissionUpdate } from './write-permission.ts';
+import { confCopy, liveUpdate, permissionEdit, permissionUpdate } from './write-permission.ts';
 import type { InstructionTemplate, TemplatePart, OperationName } from './instruction-schema.ts';
 
 export function instructionOf(written: InstructionTemplate, context: InstructionContext): Instruction {
@@ -128,6 +128,10 @@ function operationParts(name: OperationName, context: InstructionContext): Instr
       return permissionUpdate('6', context);
     case 'keep writes forbidden':
       return permissionEdit('4', context);
+    case 'freeze':
+      return liveUpdate(`Freeze the log of ${values.name}:`, 'brokerRole', 'SLAVE', context);
+    case 'unfreeze':
+      return liveUpdate(`Let ${values.name} append again:`, 'brokerRole', context.givenRole, context);
     default:
       return confCopy(name === 'restore conf' ? 'restore' : 'back up', 'before-upgrade', context);
   }

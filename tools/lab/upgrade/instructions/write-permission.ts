@@ -8,17 +8,21 @@ import type { InstructionContext } from './instruction-context.ts';
 
 type Permission = '4' | '6';
 
-/** Sets the permission of a running broker, and of its next start. */
-export function permissionUpdate(permission: Permission, context: InstructionContext): InstructionPart[] {
+/** Changes a setting of a running broker, and leaves its file as it was. */
+export function liveUpdate(text: string, key: string, value: string, context: InstructionContext): InstructionPart[] {
   const { operations, values, isUpgraded } = context;
-  const args = ['updateBrokerConfig', '-b', values.address!, '-k', 'brokerPermission', '-v', permission];
   return [
     ...confCopy('back up', 'saved', context),
-    textPart(`${permission === '4' ? 'Forbid' : 'Allow'} writes to ${values.name}:`),
-    operations.mqadmin(args, isUpgraded),
+    textPart(text),
+    operations.mqadmin(['updateBrokerConfig', '-b', values.address!, '-k', key, '-v', value], isUpgraded),
     ...confCopy('restore', 'saved', context),
-    ...permissionEdit(permission, context),
   ];
+}
+
+/** Sets the permission of a running broker, and of its next start. */
+export function permissionUpdate(permission: Permission, context: InstructionContext): InstructionPart[] {
+  const text = `${permission === '4' ? 'Forbid' : 'Allow'} writes to ${context.values.name}:`;
+  return [...liveUpdate(text, 'brokerPermission', permission, context), ...permissionEdit(permission, context)];
 }
 
 /**

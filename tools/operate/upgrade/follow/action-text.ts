@@ -10,7 +10,7 @@ import { instructionBlock, instructionsFor, startCommands, startInstructionBlock
 import { deviationMessage, type OperatorMessage } from './operator-message.ts';
 import type { Position } from './position.ts';
 import { aheadOfMasterText, remediesFor, whyToGoBack } from './remedies.ts';
-import { blocks, isManual, meaningOf, reasonsText, type RequirementResult } from './step-conditions.ts';
+import { blocks, isManual, meaningOf, reasonsText } from './step-conditions.ts';
 
 interface Context {
   readonly position: Position;
@@ -99,15 +99,6 @@ function verificationLines({ verification = [] }: StepsFile): OperatorMessage[] 
   return titles === '' ? [] : [next(`Continue with "Verification" in the runbook:${titles}`)];
 }
 
-function verificationText(result: RequirementResult): string {
-  if (result.stoppedMaster === undefined) return `${meaningOf(result)}.`;
-  const { name, canRestart } = result.stoppedMaster;
-  const otherwise = canRestart
-    ? 'Otherwise start the stopped brokers of the group again, unchanged.'
-    : 'Otherwise a slave may not get in sync after its start, and follow then says what to do.';
-  return `${name} has shut down cleanly while its slaves were running, so that they have the end of its log. Its store then has no file named abort. ${otherwise}`;
-}
-
 function offerLines(action: Of<'run'>, previous: StoredStep | undefined, context: Context): OperatorMessage[] {
   const { position, now } = context;
   const { step, servers, verify, resync } = action;
@@ -133,9 +124,7 @@ function offerLines(action: Of<'run'>, previous: StoredStep | undefined, context
             `${open.servers[0]} is now the master, unlike in the rehearsal. ${servers[0]} is restarted first, so that the group fails over only once.`,
           ]
         : []),
-      ...new Set(
-        verify.filter(isManual).map((result) => `Before step ${number}, verify that ${verificationText(result)}`),
-      ),
+      ...new Set(verify.filter(isManual).map((result) => `Before step ${number}, verify that ${meaningOf(result)}.`)),
       ...(noReturn === null ? [] : [`NO ROLLBACK AFTER STEP ${number}: ${noReturn}`]),
       ...(harm === undefined ? [] : [`DATA LOSS WITH STEP ${number}: ${harm}`]),
       ...downtimeNotices(position.outline.runbook, step, servers, now),

@@ -1,6 +1,6 @@
 // What the release and the settings of a running server prove about the steps before its start.
 import type { ServerSnapshot } from '../../../model/cluster/snapshot.ts';
-import type { StoredStep } from './expected-state.ts';
+import { isFrozen, type StoredStep } from './expected-state.ts';
 import type { Restart, Track } from './outline.ts';
 import type { Position } from './position.ts';
 
@@ -72,6 +72,7 @@ const isSame = (reported: string | undefined, value: string) => reported?.trim()
 function hasLostSetting({ verb, settings: removed = [] }: StoredStep, { name, settings }: ServerSnapshot): boolean {
   return (
     verb === 'unset' &&
+    !isFrozen({ settings }) &&
     removed.some(({ server, key, value }) => server === name && settings?.has(key) && !isSame(settings.get(key), value))
   );
 }

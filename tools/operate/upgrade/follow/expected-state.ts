@@ -1,19 +1,32 @@
+import { type ServerSnapshot, takesWrites } from '../../../model/cluster/snapshot.ts';
 import type { StepsFile } from '../runbook/steps-file.ts';
 
 export type StoredStep = StepsFile['steps'][number];
 
-/** Whether a broker accepts writes after a step, for each verb that changes `brokerPermission`. */
-export const acceptsWritesAfterVerb: Readonly<Record<string, boolean>> = {
-  'forbid writes': false,
-  'allow writes': true,
-};
+/** A property of a running broker that steps switch without a restart. */
+export interface LiveSwitch {
+  /** Null if the broker does not show it. */
+  readonly isOn: (server: ServerSnapshot) => boolean | null;
+  /** Its state after each verb that changes it. */
+  readonly after: Readonly<Record<string, boolean>>;
+}
+
+export const liveSwitches: readonly LiveSwitch[] = [
+  { isOn: takesWrites, after: { 'forbid writes': false, 'allow writes': true } },
+  { isOn: isFrozen, after: { freeze: true, unfreeze: false } },
+];
+
+/** Whether a master has been given the role SLAVE, which stops it from appending. */
+export function isFrozen({ settings }: Pick<ServerSnapshot, 'settings'>): boolean | null {
+  return settings && settings.get('brokerRole') === 'SLAVE' && settings.get('brokerId') === '0';
+}
 
 /** Whether a step leaves its servers running. A plan can also start a server to show that it refuses its store. */
 export const starts = ({ verb, after }: StoredStep): boolean => verb === 'start' && !after.includes('does not serve');
 
 /** Whether the effect of a step shows in a cluster snapshot. */
 export function changesServerState(step: StoredStep): boolean {
-  return step.verb === 'stop' || starts(step) || step.verb in acceptsWritesAfterVerb;
+  return step.verb === 'stop' || starts(step) || liveSwitches.some(({ after }) => step.verb in after);
 }
 
 /** Whether a step changes what a server reads at its next start: its release or its configuration. */

@@ -88,7 +88,7 @@ test('follow tracks an upgrade from 4.9.7 to controller mode without false warni
 });
 
 test('follow warns about a crashed master, an out-of-order step and skipped steps before the next step', async () => {
-  const [forbid, stopMaster, stopSlave, install, startMaster, allow, startSlave] = [3, 5, 7, 8, 12, 13, 14];
+  const [forbid, stopSlave, stopMaster, install, startMaster, allow, startSlave] = [3, 6, 7, 8, 12, 13, 14];
   const { events } = await followedUpgrade('master-slave-beside-old-nameservers', async (follower, { standIn }) => {
     await follower.typeInTurn(1, forbid - 1);
     await follower.following.says(/^Step 3 of /m);
@@ -96,9 +96,9 @@ test('follow warns about a crashed master, an out-of-order step and skipped step
     await follower.applyRemedy(/^broker-a-0 is not running.* It was master of broker-a\. /m);
 
     await follower.type(stopSlave);
-    await follower.applyRemedy(/^broker-a-1 is not running.* It should not be stopped until step 7\. /m);
+    await follower.applyRemedy(/^broker-a-1 is not running.* It should not be stopped until step 6\. /m);
 
-    await follower.typeInTurn(forbid, stopSlave);
+    await follower.typeInTurn(forbid, stopMaster);
     await follower.following.says(/^Step 8 of /m);
     for (let number = install + 1; number <= startMaster; number++) await follower.typeBlindly(number);
     await follower.following.says(/^broker-a-0 runs 4\.9\.7, not 5\.3\.3: step 8 was skipped/m);

@@ -52,7 +52,7 @@ test('stopping a slave while its master still accepts writes is reported as out 
   cluster.stop('broker-a-1');
   assert.match(
     poll().join('\n'),
-    /^broker-a-1 .* It should not be stopped until step 13\. Before you continue: start it again/,
+    /^broker-a-1 .* It should not be stopped until step 12\. Before you continue: start it again/,
   );
 });
 
@@ -64,7 +64,7 @@ test('stopping a slave before it has all messages is reported as out of order', 
   poll();
   poll();
   cluster.stop('broker-a-1');
-  assert.match(poll().join('\n'), /^broker-a-1 .* It should not be stopped until step 13\. /m);
+  assert.match(poll().join('\n'), /^broker-a-1 .* It should not be stopped until step 12\. /);
 });
 
 test('forbidding writes in the wrong group is reported as out of order', () => {
@@ -76,12 +76,12 @@ test('forbidding writes in the wrong group is reported as out of order', () => {
   );
 });
 
-test('if a master is started on the old release while its slave is stopped, the edits are undone before the slave starts', () => {
+test('if a slave is started on the old release while its master is stopped, the edits are undone before the master starts', () => {
   const { cluster, poll } = beginBefore('upgrade', 'broker-a-0');
-  cluster.start('broker-a-0');
+  cluster.start('broker-a-1');
   assert.match(
     poll().join('\n'),
-    /^broker-a-0 runs 4\.9\.7[^]*^Undo step 14, if you have run it:\n {2}On mq-a-1[^]*^broker-a-1 is not running/m,
+    /^broker-a-1 runs 4\.9\.7[^]*^Undo step 14, if you have run it:\n {2}On mq-a-0[^]*^broker-a-0 is not running/m,
   );
 });
 
@@ -105,7 +105,7 @@ test('when a slave starts with the old release, the skipped step is reported', (
       cluster.runStep(step);
       return poll().concat(poll());
     });
-  assert.match(lines.join('\n'), /^broker-a-1 runs 4\.9\.7, not 5\.3\.3: step 14 was skipped[^]*^Step 13 of /m);
+  assert.match(lines.join('\n'), /^broker-a-1 runs 4\.9\.7, not 5\.3\.3: step 14 was skipped[^]*^Step 12 of /m);
 });
 
 test('without saved progress, the current step is inferred from the cluster', () => {
@@ -114,7 +114,8 @@ test('without saved progress, the current step is inferred from the cluster', ()
   for (const step of runbook.steps) {
     cluster.runStep(step);
     const again = simulateUpgrade(runbook, initialProgress, cluster);
-    for (const one of [poll, again.poll]) for (let i = 0; i < 4; i++) one();
+    // Each tracker must poll for a minute to observe the quiet period.
+    for (const one of [poll, again.poll]) for (let i = 0; i < 14; i++) one();
     assert.equal(again.tracker.progress.done, tracker.progress.done, `after step ${step.number}`);
   }
 });
@@ -126,7 +127,7 @@ test("the controllers' record of an earlier attempt does not make a slave with a
   const { done } = tracker;
   cluster.runStep(runbook.steps[done]!);
   const lines = [1, 2].flatMap(() => tracker.update({ ...cluster.poll(), records }).messages);
-  assert.match(lines.at(-1)!.text, new RegExp(`^Step ${done + 3} of .*\\n.* stop broker-a-0,`));
+  assert.match(lines.at(-1)!.text, new RegExp(`^Step ${done + 2} of .*Freeze the log of broker-a-0:`, 's'));
 });
 
 function masterStarted() {

@@ -5,7 +5,7 @@ import { actionMessages, preparationText } from './action-text.ts';
 import type { Action } from './action.ts';
 import { groupLedBy } from './current-section.ts';
 import type { Completion } from './decision.ts';
-import { acceptsWritesAfterVerb, changesServerState, starts, type StoredStep } from './expected-state.ts';
+import { changesServerState, starts, type StoredStep } from './expected-state.ts';
 import { deviationMessage, type OperatorMessage } from './operator-message.ts';
 import type { Position } from './position.ts';
 import type { Change } from './reconcile.ts';
@@ -13,6 +13,14 @@ import { blocks, isManual, isManualStep, meaningOf, reasonsText } from './step-c
 
 /** The interval at which a message is repeated when only its numbers change. */
 const repeatMs = 20_000;
+
+/** What a broker does once a step with this verb is no longer in effect. */
+const undoneSwitches: Readonly<Record<string, string>> = {
+  'forbid writes': 'accepts writes',
+  'allow writes': 'refuses writes',
+  freeze: 'can append',
+  unfreeze: 'is frozen',
+};
 
 const notice = (text: string): OperatorMessage => ({ kind: 'waits', text });
 
@@ -85,9 +93,7 @@ export class Narrator {
       const isHidden = responds(server) && server!.release === null && release !== null;
       return isHidden ? `${name} runs ${release} (it does not report its release)` : [];
     });
-    // The shutdown of a master is verified before the next step.
-    const manual = results.filter((result) => isManual(result) && result.stoppedMaster === undefined);
-    const checks = [...manual.map(meaningOf), ...releases].map((what) => ` Verify that ${what}.`);
+    const checks = [...results.filter(isManual).map(meaningOf), ...releases].map((what) => ` Verify that ${what}.`);
     const unmet = results.filter(blocks);
     const took = tookMs === null ? '' : `, ${durationText(tookMs)} after it was shown`;
     const done: OperatorMessage = { kind: 'done', text: `Step ${step.number} is done${took}.${checks.join('')}` };
@@ -111,8 +117,7 @@ export class Narrator {
   #undoneText({ step, server }: Change, now: Snapshot): string {
     const { number, verb } = step;
     if (starts(step)) return `${server} has stopped again, so step ${number} counts as undone.`;
-    if (verb !== 'stop')
-      return `${server} ${acceptsWritesAfterVerb[verb] ? 'refuses' : 'accepts'} writes again, so step ${number} counts as undone.`;
+    if (verb !== 'stop') return `${server} ${undoneSwitches[verb]} again, so step ${number} counts as undone.`;
     const release = serverNamed(now, server)?.release ?? null;
     const restart = this.#position.outline.track(server).restarts.find(({ stop }) => stop === step);
     const install = restart?.work.find((one) => one.verb === 'upgrade');

@@ -75,10 +75,6 @@ export class Outline {
   }
 }
 
-/** The master that a section closes for writes, if any. */
-export const closedMasterOf = (section: Section): string | undefined =>
-  section.find(({ verb }) => verb === 'forbid writes')?.servers[0];
-
 function stepsOn({ name, runs }: StepsFile['servers'][number], all: readonly StoredStep[]): StoredStep[] {
   let isRunning = runs;
   return all.filter((step) => {

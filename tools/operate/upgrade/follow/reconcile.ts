@@ -4,14 +4,14 @@ import {
   serverNamed,
   type ServerSnapshot,
   type Snapshot,
-  takesWrites,
 } from '../../../model/cluster/snapshot.ts';
 import { isStopped } from '../../../model/cluster/unreachable.ts';
 import { evidenceOf, leavesNoTrace, verdictOn } from './evidence.ts';
 import {
-  acceptsWritesAfterVerb,
   changesServerState,
   isEdit,
+  type LiveSwitch,
+  liveSwitches,
   replacesLog,
   starts,
   type StoredStep,
@@ -40,7 +40,10 @@ export function reconcile(position: Position, now: Snapshot, watched: ReadonlySe
     const server = serverNamed(now, track.name);
     if (isDown(position, track, now)) changes.push(...whenStopped(position, track, now, watched.has(track.name)));
     else if (responds(server))
-      changes.push(...whenRunning(position, track, server!, now), ...permissionOf(position, track, server!));
+      changes.push(
+        ...whenRunning(position, track, server!, now),
+        ...liveSwitches.flatMap((one) => switchChanges(one, position, track, server!)),
+      );
   }
   for (const { kind, step, server } of changes)
     if (kind === 'run' && !watched.has(server) && !isAnnounced(position, step)) markGap(position, step);
@@ -249,22 +252,27 @@ function undoFrom(position: Position, { name, steps }: Track, first: StoredStep)
   return [{ kind: 'undone', step: first, server: name }];
 }
 
-/** Compares `brokerPermission` with the steps that change it while this process runs. */
-function permissionOf(position: Position, track: Track, server: ServerSnapshot): Change[] {
+/** Compares a switch with the steps that change it while this process runs. */
+function switchChanges(
+  { isOn, after }: LiveSwitch,
+  position: Position,
+  track: Track,
+  server: ServerSnapshot,
+): Change[] {
   const { name, steps } = track;
   const since = steps.filter(({ number }) => number > (position.restartOf(track)?.start.number ?? 0));
   const stop = since.findIndex(({ verb }) => verb === 'stop');
-  const own = since.slice(0, stop === -1 ? undefined : stop).filter(({ verb }) => verb in acceptsWritesAfterVerb);
-  const isWritable = takesWrites(server);
-  if (own.length === 0 || isWritable === null) return [];
+  const own = since.slice(0, stop === -1 ? undefined : stop).filter(({ verb }) => verb in after);
+  const state = isOn(server);
+  if (own.length === 0 || state === null) return [];
   const last = own.findLast((step) => position.hasRun(step, name));
   const next = own.find((step) => !position.hasRun(step, name));
   const isDue = (step: StoredStep) => last === undefined || position.done >= step.number - 1;
-  if (next !== undefined && acceptsWritesAfterVerb[next.verb] === isWritable && isDue(next)) {
+  if (next !== undefined && after[next.verb] === state && isDue(next)) {
     position.markRun(next, name);
     return [{ kind: 'run', step: next, server: name }];
   }
-  if (last === undefined || acceptsWritesAfterVerb[last.verb] === isWritable) return [];
+  if (last === undefined || after[last.verb] === state) return [];
   position.undo(last, name);
   return [{ kind: 'undone', step: last, server: name }];
 }

@@ -12,6 +12,8 @@ import { type SimulatedSite, siteFor, siteOf } from './simulation/sites.fixture.
 
 const servers = sampleServers(['two-hosts-with-accounts', 'new-controllers'], { base: casesFolder });
 const orders = await siteOf(servers, 'cluster-to-controller-mode', ['4.9.7', '5.3.1']);
+/** Its brokers run 5.x when they enter controller mode, so the master is not frozen. */
+const staged = await siteOf(servers, 'accounts-to-controller-mode', ['4.9.7', '5.3.3']);
 const [master, slave] = ['broker-a', 'broker-a-s'];
 
 const stepOf = (verb: string, name: string, { runbook, script } = orders) =>
@@ -37,38 +39,24 @@ function finish(run: SimulatedRun): void {
   run.assertComplete();
 }
 
-test('a master that is killed instead of stopped is started again, so that its slave gets the end of the log', () => {
-  const { run, printed } = after(stopMaster.number - 1);
-  run.cluster.stop(run.cluster.server(master), false);
-  finish(run);
-  assert.match(printed(), /verify that broker-a has shut down cleanly .* Otherwise start the stopped brokers/);
-  assert.match(
-    printed(),
-    new RegExp(`start the group again[^]*run ${stopMaster.number} \\(stop\\) on ${master}$`, 'm'),
-  );
-  assert.doesNotMatch(printed(), /resync/);
-});
-
 test('brokers that stopped with different logs are started on the old release, and then stopped again in order', () => {
-  const { run, printed } = after(stopMaster.number - 1);
-  run.type(stopSlave);
-  run.idle(2, true);
-  run.type(stopMaster);
+  const [first, second] = staged.script.filter(({ action }) => action.verb === 'stop').slice(-2);
+  const { run, printed } = after(first!.number, staged);
+  run.cluster.appendOwnMessage('broker-a');
+  run.poll();
+  run.type(second!);
   run.idle(1);
-  assert.deepEqual(run.poll().actions.map(summary), [`start ${slave}`]);
+  assert.deepEqual(run.poll().actions.map(summary), [`start ${master}`]);
   finish(run);
   assert.match(printed(), /Waiting will not help: the commit logs of broker-a differ.* never gets in sync/);
-  assert.doesNotMatch(printed(), /skipped|resync/);
-});
-
-test('delayed messages that fall due all the time do not prolong the outage', () => {
-  const { run } = after(forbid.number);
-  const [{ log }, sinceTick] = [run.cluster.server(master).store, run.cluster.tick];
-  const length = log.length;
-  run.obeyUntil(() => run.tracker.done >= stopSlave.number);
-  assert.ok(log.length > length, 'the master has kept appending');
-  assert.deepEqual(run.cluster.server(slave).store.log, log);
-  assert.ok(run.cluster.tick - sinceTick <= 4);
+  const typed = printed().match(/(?<=^\d+ )(start .*|run \d+ \((stop|upgrade)\).*)/gm)!;
+  assert.deepEqual([...new Set(typed)].slice(0, 4), [
+    `run ${second!.number} (stop) on ${master}`,
+    `start ${master}`,
+    `start ${slave}`,
+    `run ${first!.number} (stop) on ${slave}`,
+  ]);
+  assert.doesNotMatch(printed(), /skipped|out of order|resync/);
 });
 
 test('after a rollback, follow returns to the first step of the group, although the controllers keep their record', () => {
@@ -97,15 +85,29 @@ test('a second attempt starts the slave too if the controllers can elect only th
   finish(run);
 });
 
-test('a log that grows although writes are forbidden is not blamed on a client', async () => {
-  const site = await siteFor('dledger-emptied', { groups: 1, replicas: 3 });
-  const { run, printed } = after(site.script.find(({ action }) => action.verb === 'forbid writes')!.number, site);
+test('a log that grows although writes are forbidden is not blamed on a client', () => {
+  const { run, printed } = after(stepOf('forbid writes', master, staged).number, staged);
   for (let i = 0; i < 15; i++) {
     run.cluster.appendOwnMessage('broker-a');
     run.idle(1, true);
   }
   assert.match(printed(), /still not met .* The broker itself appends delayed messages .* follow cannot tell which/);
   finish(run);
+});
+
+test('a master that restarts after its freeze is frozen again before its slave stops', () => {
+  const freeze = stepOf('freeze', master);
+  const { run, printed } = after(freeze.number);
+  run.cluster.apply({ verb: 'stop', of: null }, run.cluster.server(master));
+  run.cluster.start(run.cluster.server(master));
+  finish(run);
+  assert.match(printed(), new RegExp(`can append again, so step ${freeze.number} counts as undone`));
+  assert.deepEqual(
+    printed()
+      .match(/(?<=^\d+ run \d+ \()(freeze|stop)/gm)!
+      .slice(0, 2),
+    ['freeze', 'stop'],
+  );
 });
 
 test('the dry run, the open decisions, the preparation and the start of downtime are shown before their steps', () => {
@@ -121,7 +123,7 @@ test('the dry run, the open decisions, the preparation and the start of downtime
     new RegExp(
       `Downtime begins: writes to broker-a stop with step ${forbid.number}\\.\\n\\d+ > Step ${forbid.number} of`,
     ),
-    new RegExp(`Reads from broker-a stop with step ${stopSlave.number}\\.`),
+    new RegExp(`Reads from broker-a stop with step ${stopMaster.number}\\.`),
   ].map((pattern) => printed.search(pattern));
   assert.deepEqual(
     places,

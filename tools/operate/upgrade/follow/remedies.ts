@@ -54,7 +54,7 @@ export function remediesFor(
 /** Explains why conditions that cannot come true require a stopped server to run again. */
 export function whyToGoBack(hopeless: readonly RequirementResult[]): string {
   return hopeless.some(({ condition }) => condition === 'aligned')
-    ? 'A slave that enters controller mode with a shorter log never gets in sync, so the brokers have to run on the old release again.'
+    ? 'A slave that enters controller mode with a shorter log never gets in sync, so the brokers have to run as before again.'
     : 'No running replica can become master.';
 }
 

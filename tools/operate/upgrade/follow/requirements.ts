@@ -1,7 +1,7 @@
 // The conditions that apply to a step at the present position. The runbook gives them for steps that are run in order.
 import type { Condition } from '../../../lab/upgrade/conditions/condition.ts';
 import { changesServerState, replacesLog, starts, type StoredStep } from './expected-state.ts';
-import { closedMasterOf, type Section } from './outline.ts';
+import type { Section } from './outline.ts';
 import type { Position } from './position.ts';
 import type { StepRequirement } from './step-conditions.ts';
 
@@ -87,11 +87,7 @@ export function awaited(position: Position, step: StoredStep): StepRequirement[]
     .some((one) => one.number > step.number && starts(one) && position.hasRun(one));
   // Plans wait for a lag only so that a rehearsal has one. An idle group never gets it.
   if (isStarted || step.condition === 'not aligned') return [];
-  // Slaves cannot catch up with a master that has stopped.
-  const master = step.condition === 'caught up' ? closedMasterOf(outline.sectionOf(step)) : undefined;
-  const hasStopped = [...step.servers, ...(master === undefined ? [] : [master])].some(
-    (name) => !position.runs(outline.track(name)),
-  );
+  const hasStopped = step.servers.some((name) => !position.runs(outline.track(name)));
   const isOver = isOvertaken(position, step) || (hasStopped && position.isUncertain(step));
   return isOver && step.condition !== 'aligned' ? [] : on(step, [step.condition!]);
 }

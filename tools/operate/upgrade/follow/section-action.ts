@@ -5,7 +5,7 @@ import { groupLedBy } from './current-section.ts';
 import { type Decision, type Situation, undoLast, wait, waitFor } from './decision.ts';
 import { leavesNoTrace } from './evidence.ts';
 import { changesServerState, isEdit, starts, type StoredStep, usesStore } from './expected-state.ts';
-import { closedMasterOf, type Section, type Track } from './outline.ts';
+import type { Section, Track } from './outline.ts';
 import type { Position } from './position.ts';
 import { awaited, commitOf, isOvertaken, isPassed, postconditions, preconditions } from './requirements.ts';
 import { blocks, isHopeless, isManualStep, type RequirementResult, stoppedCandidates } from './step-conditions.ts';
@@ -87,8 +87,7 @@ function restoreRoles(situation: Situation, current: Section): Decision | undefi
   if (outline.sections.some((section) => position.hasBegun(section))) return undefined;
   for (const section of outline.sections.slice(outline.sections.indexOf(current))) {
     const [first, ...others] = section.filter(({ verb }) => verb === 'stop');
-    const closed = closedMasterOf(section);
-    const planned = closed === undefined ? others.at(-1)?.servers : [closed];
+    const planned = others.at(-1)?.servers;
     const group = first && outline.track(first.servers[0]!).group;
     if (planned?.length !== 1 || group == null || !outline.stopsWholeGroup(section, group)) continue;
     const { master, record } = groupOf(now, group);

@@ -22,6 +22,7 @@ interface Process {
   installed: string | null;
   bootMs: number;
   takesWrites: boolean;
+  isFrozen: boolean;
   logEnd: number;
   /** The keys that steps have set in its file, and those that the running process has read. */
   file: Readonly<Record<string, string>>;
@@ -56,17 +57,15 @@ export class SimulatedCluster {
 
   constructor(runbook: StepsFile) {
     this.#runbook = runbook;
-    const begin = { bootMs: 0, takesWrites: true, logEnd: 0, file: {}, read: {} };
+    const begin = { bootMs: 0, takesWrites: true, isFrozen: false, logEnd: 0, file: {}, read: {} };
     this.#processes = new Map(
       runbook.servers.map(({ name, runs, release }) => [name, { runs, release, installed: release, ...begin }]),
     );
-    // A group's initial master is the one whose writes are forbidden, or else the last that a step stops.
+    // A group's initial master is the last that a step stops.
     for (const { name, group } of runbook.servers) if (group !== null) this.#masters.set(group, name);
     for (const { verb, groups, servers } of runbook.steps)
       if (verb === 'stop' && this.#replicas(groups[0]!).includes(servers[0]!))
         this.#masters.set(groups[0]!, servers[0]!);
-    for (const { verb, groups, servers } of runbook.steps)
-      if (verb === 'forbid writes') this.#masters.set(groups[0]!, servers[0]!);
     if (this.#running('controller').length === 0) this.#fixed = new Set(this.#masters.keys());
   }
 
@@ -82,6 +81,7 @@ export class SimulatedCluster {
       else if (verb === 'start') this.start(name);
       else if (verb === 'upgrade') this.#processes.get(name)!.installed = release;
       else if (verb === 'forbid writes') this.#processes.get(name)!.takesWrites = false;
+      else if (verb === 'freeze') this.#processes.get(name)!.isFrozen = true;
       else if (verb === 'allow writes') this.#processes.get(name)!.takesWrites = true;
   }
 
@@ -96,7 +96,13 @@ export class SimulatedCluster {
 
   start(name: string): void {
     const process = this.#processes.get(name)!;
-    Object.assign(process, { runs: true, release: process.installed, read: process.file, bootMs: this.#atMs });
+    Object.assign(process, {
+      runs: true,
+      isFrozen: false,
+      release: process.installed,
+      read: process.file,
+      bootMs: this.#atMs,
+    });
     for (const [group, master] of this.#masters)
       if (!this.#runs(master) && this.#replicas(group).includes(name) && !this.#fixed.has(group))
         this.#masters.set(group, name);
@@ -111,7 +117,8 @@ export class SimulatedCluster {
     const atMs = (this.#atMs += 5000);
     for (const [group, name] of this.#masters) {
       const master = this.#processes.get(name)!;
-      if (master.runs && (master.takesWrites || this.lateWrites.delete(group))) master.logEnd += 5000;
+      if (master.runs && !master.isFrozen && (master.takesWrites || this.lateWrites.delete(group)))
+        master.logEnd += 5000;
       for (const one of this.#inSync(group)) if (master.runs) this.#processes.get(one)!.logEnd = master.logEnd;
     }
     const { servers } = this.#runbook;
@@ -138,6 +145,7 @@ export class SimulatedCluster {
         ['slaveReadEnable', String(!this.refusingReads.has(server.name))],
         ['brokerId', isMaster ? '0' : '1'],
         ...Object.entries({ ...this.settings.get(server.name), ...process.read }),
+        ...(process.isFrozen ? [['brokerRole', 'SLAVE'] as const] : []),
       ]);
       const own = common(server);
       const logEnd = nextLogEnd(this.#reported.get(server.name) ?? null, responds(own) ? process.logEnd : null, atMs);

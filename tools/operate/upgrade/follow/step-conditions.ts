@@ -14,8 +14,6 @@ export interface StepRequirement {
 
 export interface RequirementResult extends StepRequirement {
   readonly answer: ConditionAnswer;
-  /** Set if `aligned` depends on how this master has shut down, which only the operator can verify. */
-  readonly stoppedMaster?: { readonly name: string; readonly canRestart: boolean };
 }
 
 export interface StepObservation {

@@ -1,12 +1,12 @@
 import { groupOf, lagOf } from '../../../model/cluster/groups.ts';
 import { allServers, brokerNamed, responds, type Snapshot } from '../../../model/cluster/snapshot.ts';
+import { isStopped } from '../../../model/cluster/unreachable.ts';
 import type { StepsFile } from '../runbook/steps-file.ts';
 import { type Action, needsAnswer, type Wait } from './action.ts';
 import { currentSection } from './current-section.ts';
 import type { Completion, Decision, Situation } from './decision.ts';
 import { changesServerState, starts } from './expected-state.ts';
 import { uncomparedBrokerMessages, withBaseline } from './live-guarantees.ts';
-import { checkAlignment } from './log-alignment.ts';
 import { RestartedLogs } from './lost-store.ts';
 import { Narrator } from './narrator.ts';
 import { nextAction } from './next-action.ts';
@@ -23,7 +23,7 @@ import { restartProblems } from './restart-problems.ts';
 import { checkRequirement, isManualStep } from './step-conditions.ts';
 import { StepTimes } from './step-times.ts';
 
-/** A plan that discards a store waits for a minute without writes. Producers refresh their routes every 30 s. */
+/** The runbook asks for a minute without writes. Producers refresh their routes every 30 s. */
 export const defaultQuietMs = 60_000;
 /** The number of polls after a step during which a commit log may still start to grow. */
 const settlingPolls = 2;
@@ -218,12 +218,11 @@ export class UpgradeTracker {
         const earlier = this.#checkedBefore.get(key);
         const { since, polls } = earlier ? { ...earlier, polls: earlier.polls + 1 } : { since: now, polls: 0 };
         this.#checked.set(key, { since, polls });
-        const observation = { now, previous, executed: since, isSettled: polls >= settlingPolls, quietMs };
-        return requirements.map((requirement) =>
-          requirement.condition === 'aligned'
-            ? checkAlignment(position, requirement, observation)
-            : checkRequirement(requirement, observation),
-        );
+        return requirements.map((requirement) => {
+          const own = requirement.condition === 'aligned' ? withKnownLogEnds(position, now) : now;
+          const observation = { now: own, previous, executed: since, isSettled: polls >= settlingPolls, quietMs };
+          return checkRequirement(requirement, observation);
+        });
       },
       problemsAfter: (step) =>
         starts(step) && !position.isUncertain(step)
@@ -268,6 +267,17 @@ function applyAnswer(position: Position, action: Action, isDone: boolean): void 
     const restart = position.outline.track(name).restarts.find(({ stop }) => stop === step);
     if (isDone && restart !== undefined) position.markRun(restart.start, name);
   }
+}
+
+/** Gives stopped brokers the log ends that an earlier run has seen, and removes those that a step has changed since. */
+function withKnownLogEnds(position: Position, now: Snapshot): Snapshot {
+  const brokers = now.brokers.map((broker) => {
+    const track = position.outline.tracks.find(({ name }) => name === broker.name);
+    if (track === undefined || !isStopped(broker)) return broker;
+    const offset = position.logEndOf(track);
+    return { ...broker, logEnd: offset === undefined ? null : { offset, sinceMs: 0, atMs: 0 } };
+  });
+  return { ...now, brokers };
 }
 
 /** The replicas that a step waits for in the SyncStateSet, and whose logs have stayed behind without growing. */

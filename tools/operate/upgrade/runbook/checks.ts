@@ -38,8 +38,6 @@ interface Subject {
   readonly release: 'old' | 'new' | null;
   /** How to tell that a broker has shut down cleanly; null for other servers. */
   readonly cleanStop: string | null;
-  /** The master, if it has stopped while its slaves were running. */
-  readonly masterStoppedFirst: string | null;
   readonly stopLimit: Platform['stopLimit'];
   /** The general remedy, with the log folders of the servers. */
   readonly readLog: string;
@@ -109,17 +107,13 @@ const rows: Readonly<Partial<Record<Condition, (subject: Subject) => Row>>> = {
     consumerOffsets(),
     'Keep waiting while the backlog shrinks. Otherwise start the consumers that are missing.',
   ],
-  aligned: (subject) => {
-    const { groups, masterStoppedFirst: master, statusOfReplicas } = subject;
-    if (master !== null) return alignedByShutdown(master, subject);
-    return [
-      statusOfReplicas().length === 0
-        ? `All replicas of ${groups} had the same commitLogMaxOffset when they were stopped, and nothing was sent after you checked that.`
-        : `All replicas of ${groups} have the same commitLogMaxOffset.`,
-      statusOfReplicas(),
-      replication,
-    ];
-  },
+  aligned: ({ groups, statusOfReplicas }) => [
+    statusOfReplicas().length === 0
+      ? `All replicas of ${groups} had the same commitLogMaxOffset when they were stopped, and nothing was sent after you checked that.`
+      : `All replicas of ${groups} have the same commitLogMaxOffset.`,
+    statusOfReplicas(),
+    replication,
+  ],
   'caught up': ({ named, statusOfReplicas }) => [
     `In ${named}, each running slave reaches the commitLogMaxOffset that the master showed a moment earlier.`,
     statusOfReplicas(),
@@ -169,17 +163,6 @@ const rows: Readonly<Partial<Record<Condition, (subject: Subject) => Row>>> = {
   ],
 };
 
-/** A stopped master reports no offset, but in a clean shutdown it sends its slaves the rest of its log. */
-function alignedByShutdown(master: string, { statusOfReplicas }: Subject): Row {
-  const clean = `${master} has shut down cleanly while its slaves were running: its store has no file named abort.`;
-  const offsets = `The slaves have the same commitLogMaxOffset, which is at least the last one that ${master} showed.`;
-  return [
-    statusOfReplicas().length === 0 ? clean : `${clean} ${offsets}`,
-    statusOfReplicas(),
-    `Do not continue: a slave with a shorter log never gets in sync. If a rollback is possible, start the stopped brokers of the group again, unchanged, and repeat the steps from the stop of ${master}.`,
-  ];
-}
-
 const withKnownCause: ReadonlySet<Condition> = new Set(['stopped', 'not written', 'drained']);
 
 export const hasCheck = (condition: Condition) => condition in rows;
@@ -219,12 +202,6 @@ export function stepCheckBuilderFor({
     const isStopped = (member: SiteMember) =>
       lastSteps(step)(member)?.action.verb === 'stop' && step.action.verb !== 'start';
     const replicas = groups.flatMap((group) => byGroup.get(group) ?? []);
-    const master = replicas.find((member) =>
-      stepsOn(script, member).some(({ action }) => action.verb === 'forbid writes'),
-    );
-    const stoppedAt = (member: SiteMember) => (isStopped(member) ? lastSteps(step)(member)!.number : Infinity);
-    const isFirst =
-      master !== undefined && replicas.every((one) => one === master || stoppedAt(one) > stoppedAt(master));
     const status = (member: SiteMember) => ask('brokerStatus', '-b', addressOf(member));
     const metadata = (address: string) => ask('getControllerMetaData', '-a', address);
     const probe = (member: SiteMember) => {
@@ -244,7 +221,6 @@ export function stepCheckBuilderFor({
         step.groups.length > groupsMax ? 'each group' : `group${groups.length === 1 ? '' : 's'} ${listText(groups)}`,
       release: isBroker && isUpgraded(script, first) ? releaseAt(step, first) : null,
       cleanStop: isBroker ? cleanStopOf(step.members.map((member) => serverOf?.(member) ?? null)) : null,
-      masterStoppedFirst: isFirst ? (master.labels.name ?? master.name) : null,
       stopLimit: platformIn(first)?.stopLimit,
       readLog: `Read the server's log in ${[...logs].join(' or ')}.`,
       clusterList: () => [

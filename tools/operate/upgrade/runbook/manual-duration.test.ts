@@ -16,8 +16,8 @@ test('the estimate for running steps by hand adds time for each step and for pre
     step('start', null, ['a']),
   ];
   const byHand = manualOutageSeconds(script, 'a', ({ action }) => action.verb === 'forbid writes');
-  assert.deepEqual(byHand, [125, 225]);
-  assert.equal(durationRangeText(byHand), '2 to 4 minutes');
+  assert.deepEqual(byHand, [95, 195]);
+  assert.equal(durationRangeText(byHand), '2 to 3 minutes');
   assert.equal(durationRangeText([20, 90]), '20 to 90 seconds');
   assert.deepEqual(
     manualOutageSeconds(script, 'c', () => true),

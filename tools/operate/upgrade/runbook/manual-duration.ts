@@ -12,9 +12,10 @@ const seconds: Readonly<Partial<Record<PlanVerb, readonly [least: number, most: 
   upgrade: [15, 60],
   set: [15, 60],
   unset: [15, 60],
-  // Producers need 30 s to refresh their routes.
-  'forbid writes': [35, 45],
+  'forbid writes': [5, 15],
   'allow writes': [5, 15],
+  // The operator first waits 30 s for the producers to refresh their routes.
+  freeze: [35, 60],
   wait: [5, 30],
   check: [5, 15],
   keep: [30, 300],

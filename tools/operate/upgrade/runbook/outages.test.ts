@@ -35,8 +35,8 @@ test('a rollback announces its downtime, which lasts until the slave is back', a
     'Stop broker-a-s',
     'Forbid writes to broker-a: begins',
     'Stop broker-a',
-    'Start broker-a-s',
     'Start broker-a',
+    'Start broker-a-s',
     'Allow writes to broker-a: ends',
   ]);
   assert.match(

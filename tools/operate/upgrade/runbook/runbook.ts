@@ -115,6 +115,8 @@ const verbTitles: Readonly<Partial<Record<PlanVerb, string>>> = {
   restore: 'Revert the configuration of',
   'forbid writes': 'Forbid writes to',
   'allow writes': 'Allow writes to',
+  freeze: 'Freeze the log of',
+  unfreeze: 'Unfreeze the log of',
   wait: 'Wait for',
   keep: 'Back up',
   copy: 'Copy data to',

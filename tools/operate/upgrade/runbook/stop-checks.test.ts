@@ -1,9 +1,5 @@
 import assert from 'node:assert/strict';
-import { readFileSync, writeFileSync } from 'node:fs';
-import path from 'node:path';
 import { test } from 'node:test';
-import { parse, stringify } from 'yaml';
-import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { readPlan } from '../../../lab/upgrade/plan-file.ts';
 import { generalRunbookNotes } from '../rehearsal/notes.ts';
 import { casesFolder, commandsAmong, runbookFor } from '../testing/cases.fixture.ts';
@@ -38,27 +34,10 @@ test('a rolling upgrade assumes no particular master, before its steps or after 
   );
 });
 
-const site = { paths: ['two-hosts-with-accounts', 'new-controllers'], to: '5.3.1' };
-
-test('after the master has stopped, the operator checks its shutdown and the offsets of the slaves', async () => {
-  const { runbook } = await runbookFor({ ...site, plan: 'cluster-to-controller-mode' });
-  const stop = runbook.steps.indexOf(stepOf(runbook, 'Stop broker-a'));
-  const [check] = runbook.steps[stop + 1]!.after;
-  assert.match(check!.expected, /^broker-a has shut down cleanly .* at least the last one that broker-a showed/);
-});
-
-test('in a plan that stops the master last, its offset is compared just before that', async () => {
-  await using folder = await temporaryFolder();
-  const written = parse(
-    readFileSync(new URL('../../../../matrix/plans/master-slave-aligned.yaml', import.meta.url), 'utf8'),
-  );
-  const { steps } = written.stages[0];
-  const [master, aligned, slaves] = steps.splice(2, 3);
-  steps.splice(2, 0, aligned, slaves, master);
-  const plan = path.join(folder.path, 'master-last.yaml');
-  writeFileSync(plan, stringify(written));
-  const { runbook } = await runbookFor({ ...site, plan });
-  const check = stepOf(runbook, 'Stop broker-a').before.at(-1);
+test("the master's offset is compared before it stops, since the next step needs equal logs", async () => {
+  const paths = ['two-hosts-with-accounts', 'new-controllers'];
+  const { runbook } = await runbookFor({ paths, plan: 'cluster-to-controller-mode', to: '5.3.1' });
+  const [check] = stepOf(runbook, 'Stop broker-a').before;
   assert.match(check!.expected, /^commitLogMaxOffset of broker-a is still the value/);
   assert.match(commandsAmong(check!.commands).join(), /^[^,]* brokerStatus -b 127\.0\.77\.1:29911$/);
 });

@@ -11,7 +11,7 @@ export function checksBeforeStop(
   build: StepCheckBuilder,
 ): OperatorCheck[] {
   if (step.action.verb !== 'stop' || step.members[0]!.role !== 'broker') return [];
-  return [...notMaster(step, script, masters, build), ...lastComparison(step, script, masters, build)];
+  return [...notMaster(step, script, masters, build), ...lastComparison(step, script, build)];
 }
 
 /** A rolling upgrade restarts the master last, and an election may have chosen another one than the rehearsal. */
@@ -25,9 +25,8 @@ function notMaster(step: ScriptStep, script: readonly ScriptStep[], masters: Mas
   return [{ ...build(step, ['online'])[0]!, expected }];
 }
 
-/** Stopped brokers report no offsets, so a master that stops last has to be compared just before its stop. */
-function lastComparison(step: ScriptStep, script: readonly ScriptStep[], masters: Masters, build: StepCheckBuilder) {
-  if (!step.members.some((member) => masters.get(member.group!) === member)) return [];
+/** Stopped brokers report no offsets, so the stop before a step that needs equal logs is the last chance to compare. */
+function lastComparison(step: ScriptStep, script: readonly ScriptStep[], build: StepCheckBuilder) {
   const next = script[step.number];
   if (next === undefined || next.action.verb === 'stop' || !next.before.includes('aligned')) return [];
   const expected = `commitLogMaxOffset of ${step.members.map(({ name }) => name).join(', ')} is still the value that the other replicas had when they stopped. If it has grown, start them again, and wait until the offsets are equal.`;

@@ -143,7 +143,7 @@ test('the runbook names the steps of the outage, and the checks that follow it',
   const titleOf = (number: number | null) => runbook.steps[number! - 1]!.title;
   assert.deepEqual(
     runbook.outages.map(({ stops, readsStop, resumes }) => [stops, readsStop, resumes].map(titleOf)),
-    [['Forbid writes to broker-a', 'Stop broker-a-s', 'Allow writes to broker-a']],
+    [['Forbid writes to broker-a', 'Stop broker-a', 'Allow writes to broker-a']],
   );
   const [doctor, failover] = runbook.verification.map(({ hand }) => instructionText(hand[0]!));
   assert.match(doctor!, / --live 127\.0\.77\.1:29876$/);
@@ -156,10 +156,10 @@ test('servers at different loopback addresses share a machine, so none is stoppe
   assert.match(commandsAmong(rollbackOf('start', 'controller-1')).join(), /^sh -c 'kill .* sport = :29871 [^,]*$/);
 });
 
-test('for stopped replicas, the precondition refers to the clean shutdown of the master', async () => {
+test('for stopped replicas, the precondition refers to the earlier comparison of their logs', async () => {
   const { runbook } = await runbookFor(controllerMode);
   const { before } = runbook.steps.find(({ title }) => title.startsWith('Switch the release'))!;
-  assert.match(before.at(-1)!.expected, /^broker-a has shut down cleanly while its slaves were running/);
+  assert.match(before.at(-1)!.expected, /had the same commitLogMaxOffset when they were stopped/);
 });
 
 test('an ExecStop that runs mqshutdown through a script is removed too, and the doctor reports each one', async () => {

@@ -16,7 +16,7 @@ export interface SimulatedCase {
   inject(run: SimulatedRun): void;
 }
 
-const changesProcess = ({ action }: ScriptStep) => /^(start|stop|forbid writes|allow writes)$/.test(action.verb);
+const changesProcess = ({ action }: ScriptStep) => /^(start|stop|forbid writes|allow writes|freeze)$/.test(action.verb);
 const usesStore = ({ action }: ScriptStep) => /^(keep|clear|copy|delete|convert)$/.test(action.verb);
 
 const until = (run: SimulatedRun, done: number) => run.obeyUntil(() => run.tracker.done >= done);
@@ -152,7 +152,7 @@ function incidents(step: ScriptStep, site: SimulatedSite): SimulatedCase[] {
   /** Servers outside the runbook are somebody else's to restart. */
   const kill = (run: SimulatedRun, servers: readonly ModelServer[]) => {
     for (const server of servers.filter(({ process }) => process !== null)) {
-      run.cluster.stop(server, false);
+      server.process = null;
       if (!runbook.servers.some(({ name }) => name === server.name))
         run.after(outageTicks, () => run.cluster.start(server));
     }

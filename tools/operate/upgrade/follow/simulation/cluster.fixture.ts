@@ -1,7 +1,6 @@
 // A model of Apache RocketMQ in virtual time. It uses none of the code of `follow`, and never sees `steps.json`.
 import { lt } from 'semver';
 import type { PlanAction } from '../../../../lab/upgrade/action.ts';
-import { keepsPendingMessages } from '../../../../lab/upgrade/plan-file.ts';
 import { copyOf, emptyStore, ModelServer } from './server.fixture.ts';
 import type { SimulatedSite } from './sites.fixture.ts';
 
@@ -84,7 +83,10 @@ export class ModelCluster {
       case 'start':
         return this.start(server);
       case 'stop':
-        return this.stop(server, true);
+        // A last delayed message falls due after `follow` has read the offset, and no slave receives it.
+        if (this.#hasDelayedMessages && this.isUp(server)) this.#deliverDelayed(server);
+        server.process = null;
+        return;
       case 'upgrade':
         server.installed = this.#site[of];
         return;
@@ -100,6 +102,10 @@ export class ModelCluster {
       case 'forbid writes':
       case 'allow writes':
         return server.setPermission(verb === 'allow writes' ? '6' : '4', this.tick);
+      case 'freeze':
+        return server.setRole('SLAVE');
+      case 'unfreeze':
+        return server.setRole(server.givenFile.get('brokerRole') ?? 'ASYNC_MASTER');
       case 'wait':
       case 'check':
         return;
@@ -115,26 +121,9 @@ export class ModelCluster {
     if (!isHost || !this.servers.some(hasItsPort)) server.start(this.tick);
   }
 
-  /**
-   * A last delayed message falls due after `follow` has read the master's offset. In a clean shutdown, the connected
-   * slaves still receive it.
-   */
-  stop(server: ModelServer, isClean: boolean): void {
-    const { process, group, store } = server;
-    if (group !== null && process?.role === 'master' && this.isUp(server)) {
-      const slaves = this.groups.get(group)!.filter((one) => one !== server);
-      const connected = isClean ? slaves.filter((slave) => slave.process?.source === process) : [];
-      if (this.#hasDelayedMessages) store.log.push(++this.#lastId);
-      for (const { store: own } of connected) own.log.push(...store.log.slice(own.log.length));
-      server.hasHandedOver = connected.length === slaves.length;
-      server.hasRunAlone ||= connected.length === 0 && process.mode === 'fixed' && process.release === this.#site.to;
-    }
-    server.process = null;
-  }
-
   /** Appends a message that no producer has sent, as a delayed message that falls due. */
   appendOwnMessage(group: string): void {
-    for (const master of this.mastersOf(group)) master.store.log.push(++this.#lastId);
+    for (const master of this.mastersOf(group)) this.#deliverDelayed(master);
   }
 
   advance(ticks = 1): void {
@@ -147,6 +136,19 @@ export class ModelCluster {
         for (const master of this.mastersOf(group)) this.#serve(master, replicas);
       }
     }
+  }
+
+  /** Delayed messages fall due all the time in plans that claim to cope with them. */
+  get #hasDelayedMessages(): boolean {
+    return this.hasTraffic && this.#site.script.some(({ action }) => action.verb === 'freeze');
+  }
+
+  #deliverDelayed(server: ModelServer): void {
+    const { process, store } = server;
+    if (process?.role !== 'master' || server.isFrozen) return;
+    store.log.push(++this.#lastId);
+    server.hasRunUnswitched ||=
+      this.#hasDelayedMessages && process.mode === 'fixed' && process.release === this.#site.to;
   }
 
   #applyToStore({ verb, of }: PlanAction, server: ModelServer): void {
@@ -226,18 +228,18 @@ export class ModelCluster {
     const slaves = replicas.filter((one) => one !== master && this.#connect(one, master));
     const inSync = process!.mode === 'elected' ? [...(this.records.get(group!)?.inSync ?? [])] : [];
     const hasEnough = inSync.length === 0 || inSync.length >= Number(process!.settings.get('minInSyncReplicas') ?? 1);
-    if (this.hasTraffic && hasEnough && (master.isWritable || this.tick <= process!.writtenUntilTick)) {
+    if (
+      this.hasTraffic &&
+      hasEnough &&
+      !master.isFrozen &&
+      (master.isWritable || this.tick <= process!.writtenUntilTick)
+    ) {
       store.log.push(++this.#lastId);
       // With allAckInSyncStateSet, a send fails while a member of the SyncStateSet is down.
       if (inSync.every((one) => one === master || slaves.includes(one))) this.acknowledged.set(this.#lastId, group!);
     }
-    if (this.#hasDelayedMessages && hasEnough && !master.isWritable) store.log.push(++this.#lastId);
+    if (this.#hasDelayedMessages && !master.isWritable) this.#deliverDelayed(master);
     for (const { store: own } of slaves) own.log.push(...store.log.slice(own.log.length));
-  }
-
-  /** Delayed messages fall due all the time, unless the plan discards the store and so cannot be used with them. */
-  get #hasDelayedMessages(): boolean {
-    return this.hasTraffic && keepsPendingMessages(this.#site.plan);
   }
 
   /** The handshake of replication. Returns whether the slave copies from the master. */

@@ -164,7 +164,6 @@ export class SimulatedRun {
       }
       if (action.kind === 'run' && !action.verify.every(({ condition }) => this.#holds(condition, action.step.groups)))
         return false;
-      if (action.kind === 'run' && this.#restartsUnaligned(action)) return false;
       const isIdle = action.kind === 'wait' ? action.resync.length === 0 : !('servers' in action);
       const before = isIdle ? [] : hazardsOf(this.cluster);
       const answer = this.#obey(action);
@@ -179,13 +178,13 @@ export class SimulatedRun {
   }
 
   /**
-   * A slave cannot catch up before the switch if it has stopped for good, or if a mistake has run its master on the new
-   * release with a fixed role, where delayed messages fell due. The final state must still have it in sync.
+   * A slave cannot catch up before the switch if it has stopped for good, or if a mistake has started its master on the
+   * new release with a fixed role. The final state must still have it in sync.
    */
   #isUnavoidable(hazard: string): boolean {
     const isFinal = (step: ScriptStep) => step.action.verb === 'stop' && step.noReturn !== null;
-    const hasRunAlone = this.cluster.servers.some((server) => server.hasRunAlone);
-    return hazard.endsWith(shorterLog) && (hasRunAlone || this.site.script.some(isFinal));
+    const hasRunUnswitched = this.cluster.servers.some((server) => server.hasRunUnswitched);
+    return hazard.endsWith(shorterLog) && (hasRunUnswitched || this.site.script.some(isFinal));
   }
 
   /** Returns the operator's answer. */
@@ -214,16 +213,6 @@ export class SimulatedRun {
         true,
         servers.filter((name) => !needsAnswer(action) || this.#done.has(`${step.number} ${name}`)),
       );
-    return true;
-  }
-
-  /** Follows the advice for logs whose alignment `follow` cannot see. Returns whether brokers were started again. */
-  #restartsUnaligned({ step, verify }: Extract<Action, { kind: 'run' }>): boolean {
-    if (!verify.some(({ stoppedMaster }) => stoppedMaster?.canRestart)) return false;
-    const replicas = this.cluster.groups.get(step.groups[0]!)!;
-    if (replicas.some(({ hasHandedOver }) => hasHandedOver)) return false;
-    this.#note('start the group again');
-    for (const replica of replicas) this.cluster.start(replica);
     return true;
   }
 

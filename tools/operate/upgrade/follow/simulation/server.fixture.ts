@@ -41,10 +41,8 @@ export class ModelServer {
   process: Process | null = null;
   store = emptyStore();
   backup: Store | null = null;
-  /** Its last stop as master was clean, and all its slaves were connected. An operator can tell that. */
-  hasHandedOver = false;
-  /** It has been a fixed-role master on the new release without its slaves. */
-  hasRunAlone = false;
+  /** It has appended delayed messages as a fixed-role master on the new release. */
+  hasRunUnswitched = false;
   /** How requests from the operator's machine fail. Other servers still reach it. */
   cutOff: Unreachable | null = null;
 
@@ -65,9 +63,17 @@ export class ModelServer {
     return this.process?.settings.get('brokerPermission') !== '4';
   }
 
+  get isFrozen(): boolean {
+    return this.process?.settings.get('brokerRole') === 'SLAVE' && this.process.role === 'master';
+  }
+
+  /** `updateBrokerConfig`, after which the operator restores the file. */
+  setRole(role: string): void {
+    this.process?.settings.set('brokerRole', role);
+  }
+
   start(tick: number): void {
     if (this.process !== null) return;
-    this.hasHandedOver = false;
     const isOld = lt(this.installed, '5.0.0');
     // A broker reports its defaults and every key of its file, even one that its release does not know.
     const defaults = {

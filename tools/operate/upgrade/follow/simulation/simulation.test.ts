@@ -26,11 +26,10 @@ test('a move to controller mode survives a mistake at any step', async () => {
   assertNoFailure(simulate(await siteFor('master-slave-aligned', size), isMistake));
 });
 
-test('in the model, a slave that enters controller mode with a shorter log never gets in sync', async () => {
+test('in the model, a master that is not frozen leaves its slave a shorter log, which never gets in sync', async () => {
   const site = await siteFor('master-slave-aligned', size);
   const run = new SimulatedRun(site, referenceOf(site), true);
-  const [master, slaves] = site.script.filter(({ action }) => action.verb === 'stop');
-  for (const step of site.script.map((one) => (one === master ? slaves! : one === slaves ? master! : one))) {
+  for (const step of site.script.filter(({ action }) => action.verb !== 'freeze')) {
     run.type(step);
     run.idle(settlingTicks);
   }
