@@ -6,7 +6,7 @@ hits:
   settings:
     allAckInSyncStateSet: true
 affected: '>=5.0.0 <=5.5.1'
-seen: [5.1.1, 5.3.3, 5.5.0]
+seen: [5.1.1, 5.3.3, 5.5.0, 5.5.1]
 fixed: null
 source:
   - org.apache.rocketmq.store.CommitLog#getConfirmOffset (5.1.1 to 5.5.1 consider only the local set)
@@ -18,10 +18,10 @@ cause: >-
   can already be eligible for election while consumers read messages that it does not have.
 references: [https://github.com/apache/rocketmq/pull/6618]
 shows:
-  - scenarios: [killed-before-set-grows]
+  - scenarios: [killed-before-set-grows, set-growth-response-lost]
     steps: [no acknowledged message is lost]
     failure:
-      - { kind: violation, check: [given-out-stays] }
+      - { kind: violation, check: [given-out-stays, one-value-per-place] }
     sometimes: true
   - log: 'Error happen when change SyncStateSet.*oldSyncStateSet:\[\d+\], newSyncStateSet:\[\d+, '
     failure:

@@ -26,7 +26,7 @@ shows:
   - scenarios: [timers-failover]
     steps: [every timer message is delivered once]
     failure:
-      - { kind: violation, check: [timer-once] }
+      - { kind: violation, check: [timer-once, recalled-never] }
     sometimes: true
   - scenarios: [pending-master-hangs]
     steps: [every timer message is delivered once]
