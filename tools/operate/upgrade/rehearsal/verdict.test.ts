@@ -66,6 +66,15 @@ test('the rollback is reported with its duration and losses, or its failure', ()
   expect({ wayBack: { ...back, failure, messageCheck: null } }, 0, 'No', /^The rollback failed: b0 does not serve\.$/m);
 });
 
+test('a message that is lost or overdue after the rollback fails the rehearsal', () => {
+  const after = (check: Partial<MessageCheck>) => ({
+    wayBack: { ms: 1, failure: null, messageCheck: { ...messageCheck, ...check } },
+  });
+  expect(after({ lost: [{}] as unknown as MessageCheck['lost'] }), 1, 'The rollback lost 1 acknowledged message.');
+  const violations = [{ check: 'timer-on-time', rows: [], text: 'late' }] as unknown as MessageCheck['violations'];
+  expect(after({ violations }), 1, '1 check failed', /^Failed check timer-on-time, after the rollback: late$/m);
+});
+
 test('sends refused during planned downtime are counted separately', () => {
   expect(
     { run: { ...executed, refusedOnPurpose: 1 } },

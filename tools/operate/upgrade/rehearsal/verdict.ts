@@ -21,7 +21,11 @@ export function rehearsalVerdictOf(result: RehearsalResult): RehearsalVerdict {
   const { script, run, messageCheck, ownLogs, pending, failover, wayBack } = result;
   const emptied = emptiedIn(run);
   const cut = ownLogs.filter(({ kept, bytes, of }) => kept < bytes && !emptied.has(of));
-  const broken = messageCheck?.violations ?? [];
+  const afterRollback = wayBack?.messageCheck ?? null;
+  const broken = [
+    ...(messageCheck?.violations ?? []),
+    ...(afterRollback?.violations ?? []).map(({ check, text }) => ({ check: `${check}, after the rollback`, text })),
+  ];
   const startsEmpty = new Set(ownLogs.flatMap(({ of, group }) => (emptied.has(of) ? [group] : [])));
   const missing = pending.filter(({ overdue, lost, group }) => overdue + lost > 0 && !startsEmpty.has(group));
   const losses = [
@@ -31,6 +35,9 @@ export function rehearsalVerdictOf(result: RehearsalResult): RehearsalVerdict {
     ...(messageCheck === null || messageCheck.skipped === 0
       ? []
       : [`Consumers did not receive ${counted(messageCheck.skipped, 'stored message')}.`]),
+    ...(afterRollback === null || afterRollback.lost.length === 0
+      ? []
+      : [`The rollback lost ${counted(afterRollback.lost.length, 'acknowledged message')}.`]),
     ...(cut.length === 0 ? [] : [`Messages from your stores were lost: ${cut.map(({ of }) => of).join(', ')}.`]),
     ...(missing.length === 0
       ? []
