@@ -1,0 +1,40 @@
+// Servers that read one configuration get a setting with the first of them, and must keep it until that one is rolled
+// back. Otherwise a server that is still on the new release would restart without it.
+
+import type { StepContexts } from './delivered-settings.ts';
+import { type Instruction, textPart } from './instruction.ts';
+import type { InstructionContext } from './instruction-context.ts';
+
+/** A new release needs these keys to keep the guarantees of the old one, which loses no message with them. */
+const safeOnOldRelease = new Set([
+  'inSyncReplicas',
+  'totalReplicas',
+  'minInSyncReplicas',
+  'allAckInSyncStateSet',
+  'slaveReadEnable',
+]);
+
+interface Step {
+  readonly rollback: { readonly hand: readonly Instruction[] } | null;
+}
+
+/**
+ * Leaves the undoing of a shared setting to the rollback of the first step that has made it.
+ * @param contexts one entry per step
+ */
+export function withSharedSettingsKept<S extends Step>(script: readonly S[], contexts: readonly StepContexts[]): S[] {
+  const changes = contexts.map((own) => [...own.values()].map(sharedChangeOf));
+  return script.map((step, index) => {
+    const firsts = changes[index]!.map((own) => (own === null ? index : changes.findIndex((all) => all.includes(own))));
+    if (step.rollback === null || firsts.includes(index)) return step;
+    const text = `Leave the settings as they are: servers that still run the new release read the same configuration. The rollback of step ${firsts[0]! + 1} undoes them. A server that starts before that has them until its next restart.`;
+    const hand = [{ host: step.rollback.hand[0]?.host ?? null, parts: [textPart(text)] }];
+    return { ...step, rollback: { ...step.rollback, hand } };
+  });
+}
+
+/** Identifies a change that has to be kept; null for any other. */
+function sharedChangeOf({ verb, changes, operations, state }: InstructionContext): string | null {
+  const isKept = verb === 'set' && operations.sharesConf && changes.every(({ key }) => safeOnOldRelease.has(key));
+  return isKept && changes.length > 0 ? JSON.stringify([operations.conf(state.isSwitched), changes]) : null;
+}
