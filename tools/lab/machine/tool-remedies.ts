@@ -1,6 +1,7 @@
 import { missingTools } from './tools-present.ts';
 
 const jdk = 'a JDK, 11 or later (Debian: default-jdk-headless)';
+const controlPlane = 'a Kubernetes control plane (conda-forge: etcd, kubernetes-server, kubernetes-client)';
 
 const packages = {
   java: jdk,
@@ -11,6 +12,10 @@ const packages = {
   unshare: 'unshare (Debian: util-linux)',
   patch: 'patch (Debian: patch)',
   'systemd-analyze': 'systemd-analyze (Debian: systemd)',
+  etcd: controlPlane,
+  'kube-apiserver': controlPlane,
+  'kube-controller-manager': controlPlane,
+  kubectl: controlPlane,
   tar: 'tar (Debian: tar)',
   zip: 'zip (Debian: zip)',
 } as const;

@@ -103,14 +103,28 @@ export function podsOneByOne(
   container: string | undefined,
   { isUpgraded }: PlatformContext,
 ) {
+  // A NameServer needs no shutdown command, so its `kubectl delete` can wait until the pod is gone.
+  const isAwaited = server.role === 'namesrv';
+  // A terminating pod can be Ready, and its replacement has the same name. The label tells the two apart.
+  const label = (pod: string) => `switchlab-old-pod=${pod}`;
   const ready = (pod: string) => [
+    ...(isAwaited
+      ? []
+      : [
+          textPart(`Wait until the old ${pod} is gone:`),
+          kubectl(server, 'wait', '--for=delete', readyTimeout, 'pod', '-l', label(pod)),
+        ]),
     textPart(`Wait until Kubernetes has recreated ${pod}. If it is not found yet, repeat the command:`),
     kubectl(server, 'wait', '--for=condition=Ready', readyTimeout, `pod/${pod}`),
   ];
-  const remove = (pod: string, state: ServerState) => [
-    kubectl(server, 'delete', 'pod', pod, ...(server.role === 'namesrv' ? [] : ['--wait=false'])),
-    ...shutdownPod(server, pod, container, state),
-  ];
+  const remove = (pod: string, state: ServerState) =>
+    isAwaited
+      ? [kubectl(server, 'delete', 'pod', pod)]
+      : [
+          kubectl(server, 'label', '--overwrite', 'pod', pod, label(pod)),
+          kubectl(server, 'delete', 'pod', pod, '--wait=false'),
+          ...shutdownPod(server, pod, container, state),
+        ];
   return {
     stop: (state: ServerState) =>
       pods.flatMap((pod, i) => [...(i === 0 ? [] : ready(pods[i - 1]!)), ...remove(pod, state)]),

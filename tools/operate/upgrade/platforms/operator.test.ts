@@ -1,12 +1,9 @@
 import assert from 'node:assert/strict';
-import path from 'node:path';
 import { test } from 'node:test';
-import { projectRoot } from '../../../base/paths/project-root.ts';
 import { sampleServers } from '../testing/samples.fixture.ts';
-import { commandsAmong, editsAmong, runbookFor } from '../testing/cases.fixture.ts';
+import { casesFolder, commandsAmong, editsAmong, runbookFor } from '../testing/cases.fixture.ts';
 
-const standIns = path.join(projectRoot, 'tools/operate/upgrade/testing/stand-ins');
-const servers = sampleServers(['operator'], { base: standIns });
+const servers = sampleServers(['operator'], { base: casesFolder });
 
 test('operator-managed pods are named after their resource, and their NameServers are found automatically', () => {
   assert.deepEqual(
@@ -21,7 +18,7 @@ test('operator-managed pods are named after their resource, and their NameServer
 
 test('each operator-managed broker is upgraded by changing the size, image and NAMESRV_ADDR of its StatefulSet', async () => {
   const images = { 'apacherocketmq/rocketmq-broker:4.9.7-alpine-operator-0.4.0': 'example.com/broker:5.3.3' };
-  const { partsOf, runbook } = await runbookFor({ paths: ['operator'], base: standIns, images });
+  const { partsOf, runbook } = await runbookFor({ paths: ['operator'], images });
   assert.deepEqual(commandsAmong(partsOf('stop', 'orders-1-1')), [
     'kubectl -n mq scale statefulset/orders-1-replica-1 --replicas=0',
     'kubectl -n mq exec orders-1-replica-1-0 -c broker -- sh mqshutdown broker',
@@ -37,7 +34,7 @@ test('each operator-managed broker is upgraded by changing the size, image and N
 });
 
 test('the preparation keeps the operator and Kubernetes from restarting several pods at once', async () => {
-  const { preparation } = await runbookFor({ paths: ['operator'], base: standIns });
+  const { preparation } = await runbookFor({ paths: ['operator'] });
   assert.deepEqual(editsAmong(preparation), ['operator/cluster.yaml:36 allowRestart: false']);
   assert.ok(
     commandsAmong(preparation).includes(
@@ -49,7 +46,6 @@ test('the preparation keeps the operator and Kubernetes from restarting several 
 test('operator-managed controllers are pods of one StatefulSet, each with its own address', async () => {
   const { files, partsOf } = await runbookFor({
     paths: ['operator-controllers'],
-    base: standIns,
     plan: 'elected-roles',
     from: '5.1.4',
   });

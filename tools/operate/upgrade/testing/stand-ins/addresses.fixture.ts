@@ -18,6 +18,12 @@ export class SimulatedAddresses {
     } else for (const port of ports) this.#add(`${host}:${port}`, await free.reserve());
   }
 
+  /** Makes the published ports of a host reachable under another name. */
+  alias(name: string, host: string): void {
+    for (const [there, here] of [...this.#here])
+      if (there.startsWith(`${host}:`)) this.#here.set(name + there.slice(host.length), here);
+  }
+
   #add(there: string, port: number): void {
     if (this.#here.has(there)) throw new Error(`Two processes have ${there}.`);
     this.#here.set(there, `127.0.0.1:${port}`);
@@ -39,7 +45,7 @@ export class SimulatedAddresses {
   }
 
   toUser(text: string): string {
-    const back = new Map([...this.#here].map(([there, here]) => [here, there]));
+    const back = new Map([...this.#here].map(([there, here]) => [here, there] as const).toReversed());
     return text.replaceAll(onThisMachine, (here) => back.get(here) ?? here);
   }
 }

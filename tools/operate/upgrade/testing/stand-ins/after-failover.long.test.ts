@@ -33,7 +33,7 @@ test("the runbook's rollback works after a failover, without message loss", asyn
       await standIn.run(command('mq1', wipe.replaceAll("'", '').split(' ')));
       for (const condition of ['writes forbidden', 'not written', 'aligned'] as const)
         await awaitCondition(condition, site, [group], profile);
-      await operator.rollBack(steps);
+      await operator.rollBack();
     },
   });
   assert.deepEqual({ lost, violations, skipped }, { lost: [], violations: [], skipped: 0 }, text);

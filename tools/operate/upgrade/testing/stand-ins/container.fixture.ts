@@ -3,6 +3,7 @@ import path from 'node:path';
 import { propertiesText } from '../../../../base/text/properties-text.ts';
 import type { SimulatedService } from './compose-file.fixture.ts';
 import { defaultStoreSettings, placeInContainer, placeOnMachine, serverStartedBy } from './image.fixture.ts';
+import type { Restart } from './stand-in.fixture.ts';
 import {
   defaultPorts,
   type StandInProgram,
@@ -38,9 +39,22 @@ export class SimulatedContainer {
     return this.#service.image;
   }
 
-  /** The user's configuration file that the process reads; null if there is none. */
-  get conf(): string | null {
-    return serverStartedBy(this.#service).file;
+  /**
+   * Returns how the server would come back in this container, if it runs, and in a new one.
+   * @param service the current definition of the container
+   */
+  restarts(service: SimulatedService, releaseSource?: string): Restart[] {
+    const { process } = this;
+    const recreated = this.#program(service, `${this.#layer}-recreated`);
+    return [
+      ...(process.isRunning ? [{ process, cause: 'a crash', program: this.#program() }] : []),
+      {
+        process,
+        cause: 'the recreation of its container',
+        program: recreated,
+        ...(releaseSource && { releaseSource }),
+      },
+    ];
   }
 
   /**
@@ -87,20 +101,20 @@ export class SimulatedContainer {
     return path.join(this.#around.scratch, 'containers', this.#options.name);
   }
 
-  #program(): StandInProgram {
-    const service = this.#service;
-    const { role, version, pairs } = serverStartedBy(service);
+  #program(service = this.#service, layer = this.#layer): StandInProgram {
+    const { role, version, file, pairs } = serverStartedBy(service);
     const { NAMESRV_ADDR: namesrvAddr = '' } = service.environment;
     const { host, ownPort, isReachedItself } = this.#options;
     const port = Number(pairs.listenPort ?? defaultPorts[role]);
-    const published = service.ports.find(({ target }) => target === port)?.published;
+    const published = isReachedItself ? port : service.ports.find(({ target }) => target === port)?.published;
     return {
       role,
       version,
+      conf: file,
       pairs: { ...defaultStoreSettings[role], ...(role === 'broker' ? { namesrvAddr } : {}), ...pairs },
       listens:
         published === undefined ? `127.0.0.1:${ownPort}` : this.#around.addresses.toLocal(`${host}:${published}`),
-      place: (inside) => placeOnMachine(inside, service, this.#layer),
+      place: (inside) => placeOnMachine(inside, service, layer),
       isReached: (announced) => (announced === undefined ? isReachedItself : announced === host),
     };
   }

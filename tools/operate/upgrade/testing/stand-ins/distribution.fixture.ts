@@ -4,7 +4,7 @@ import { propertiesText } from '../../../../base/text/properties-text.ts';
 import type { Role } from '../../../../lab/settings/role.ts';
 import { type HostStart, programOnHost, publishPorts } from './host-program.fixture.ts';
 import { pairsIn } from './image.fixture.ts';
-import type { StandInFactory, StandIn, UsersFiles } from './stand-in.fixture.ts';
+import type { Restart, StandInFactory, StandIn, UsersFiles } from './stand-in.fixture.ts';
 import { StandInServerProcess } from './user-process.fixture.ts';
 import type { CommandPart, ManualWork } from '../../../../lab/upgrade/instructions/instruction.ts';
 
@@ -81,6 +81,15 @@ class Distributions implements StandIn {
 
   get processes(): StandInServerProcess[] {
     return [...this.#machines.values()].flatMap(({ processes }) => Array.from(processes.values()));
+  }
+
+  restarts(): Restart[] {
+    return [...this.#machines.values()].flatMap(({ host, processes, version }) =>
+      Array.from(processes, ([file, process]) => {
+        const program = programOnHost(startOf(file, host, version), this.#files);
+        return { process, cause: 'the usual start command', program, releaseSource: host };
+      }),
+    );
   }
 
   async run({ argv: [shell, script, ...args], host }: CommandPart): Promise<string> {

@@ -2,7 +2,7 @@ import path from 'node:path';
 import { servicesIn } from './compose-file.fixture.ts';
 import { SimulatedContainer } from './container.fixture.ts';
 import { versionOf } from './image.fixture.ts';
-import type { StandInFactory, StandIn, UsersFiles } from './stand-in.fixture.ts';
+import type { Restart, StandInFactory, StandIn, UsersFiles } from './stand-in.fixture.ts';
 import type { StandInServerProcess } from './user-process.fixture.ts';
 import type { CommandPart } from '../../../../lab/upgrade/instructions/instruction.ts';
 
@@ -47,6 +47,13 @@ class Docker implements StandIn {
 
   get processes(): StandInServerProcess[] {
     return [...this.#containers.values()].map(({ process }) => process);
+  }
+
+  restarts(): Restart[] {
+    return [...this.#containers].flatMap(([key, container]) => {
+      const services = servicesIn(path.join(this.#files.folder, path.dirname(key)));
+      return container.restarts(services.find(({ name }) => name === path.basename(key))!);
+    });
   }
 
   async run({ argv: [program, ...args], host, beside }: CommandPart): Promise<string> {

@@ -8,9 +8,8 @@ import { readProfile } from '../../../../lab/settings/profile.ts';
 import { createLoadTopic, topic } from '../../../../lab/upgrade/load/load-topic.ts';
 import { type MessageCheck, UpgradeLoad } from '../../../../lab/upgrade/load/upgrade-load.ts';
 import { type Machines, createMachines, startAll } from './machines.fixture.ts';
-import { RunbookExecutor } from './operator.fixture.ts';
+import { type Misprint, RunbookExecutor } from './operator.fixture.ts';
 import type { StandInFactory } from './stand-in.fixture.ts';
-import type { InstructionPart } from '../../../../lab/upgrade/instructions/instruction.ts';
 import { stepsFileSchema, stepsFileName } from '../../runbook/steps-file.ts';
 
 const profile = readProfile('compressed');
@@ -25,8 +24,9 @@ export interface UpgradeToExecute {
   readonly asked: readonly string[];
   /** The releases before and after the upgrade. Default: those of Switchlab's own server. */
   readonly releases?: readonly [from: string, to: string];
-  /** Alters parts of the instructions before they are executed, to simulate a faulty runbook. */
-  readonly misprint?: (part: InstructionPart) => InstructionPart[];
+  readonly misprint?: Misprint;
+  /** A change of the preparation that stays in the files after the rollback. */
+  readonly lastingEdit?: readonly [before: string, after: string];
   /** The test body, which runs while messages are sent and consumed. `printed` is the folder that `rehearse` wrote. */
   readonly work: (operator: RunbookExecutor, machines: Machines, printed: string) => Promise<void>;
 }
@@ -41,11 +41,7 @@ export async function executeUpgrade(upgrade: UpgradeToExecute): Promise<Message
   const [folder, scratch] = [path.join(temporary.path, 'user'), path.join(temporary.path, 'lab')];
   cpSync(files, folder, { recursive: true });
   const printed = await printRunbook(folder, scratch, upgrade);
-  const misprinted = (key: string, value: unknown) =>
-    key === 'parts' ? (value as InstructionPart[]).flatMap(misprint) : value;
-  const runbook = stepsFileSchema.parse(
-    JSON.parse(readFileSync(path.join(printed, stepsFileName), 'utf8'), misprinted),
-  );
+  const runbook = stepsFileSchema.parse(JSON.parse(readFileSync(path.join(printed, stepsFileName), 'utf8')));
   await using machines = await createMachines({ folder, setUp, profile, scratch });
   const { site } = machines;
   await startAll(machines, profile);
@@ -53,7 +49,7 @@ export async function executeUpgrade(upgrade: UpgradeToExecute): Promise<Message
   for (const group of groups) await createLoadTopic(site, group, profile);
   await using load = await UpgradeLoad.start({ site, topic, seed: 1, evidenceFolder: scratch, rate: 50, deadline });
   await load.awaitFlow(groups, messagesBefore);
-  await work(new RunbookExecutor(runbook, machines, load, deadline), machines, printed);
+  await work(new RunbookExecutor(runbook, { machines, load, deadline, misprint }), machines, printed);
   return await load.checkMessages();
 }
 
@@ -72,13 +68,13 @@ export async function executeAndRollBack(upgrade: Omit<UpgradeToExecute, 'work'>
   const { lost, violations, skipped, text } = await executeUpgrade({
     ...upgrade,
     async work(operator, machines) {
-      const [lines, versions] = [linesOf(machines.folder), versionsOf(machines)];
+      const [lines, versions] = [linesOf(machines.folder, upgrade.lastingEdit), versionsOf(machines)];
       const steps = operator.steps.slice(0, part?.steps);
       await operator.forward(steps);
       const reached = versionsOf(machines);
       for (const name of part?.processes ?? Object.keys(versions))
         assert.notEqual(reached[name], versions[name], `${name} still runs the old release`);
-      await operator.rollBack(steps);
+      await operator.rollBack();
       await operator.cleanUp();
       assert.deepEqual([linesOf(machines.folder), versionsOf(machines)], [lines, versions]);
     },
@@ -102,8 +98,9 @@ function versionsOf({ standIn }: Machines): Record<string, string> {
   return Object.fromEntries(running.map(({ member, program }) => [member.name, program.version]));
 }
 
-function linesOf(folder: string): Record<string, string[]> {
+function linesOf(folder: string, [before, after]: readonly [string, string] = ['', '']): Record<string, string[]> {
   const files = globSync('**/*.{conf,yml,yaml,service}', { cwd: folder });
-  const lines = (file: string) => readFileSync(path.join(folder, file), 'utf8').split('\n').toSorted();
+  const lines = (file: string) =>
+    readFileSync(path.join(folder, file), 'utf8').replaceAll(before, after).split('\n').toSorted();
   return Object.fromEntries(files.map((file) => [file, lines(file)]));
 }

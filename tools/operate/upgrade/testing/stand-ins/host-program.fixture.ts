@@ -19,6 +19,7 @@ export function programOnHost({ host, role, version, conf }: HostStart, files: U
   return {
     role,
     version,
+    conf: conf === null ? null : path.join(files.folder, conf),
     pairs: { ...defaultStoreSettings[role], ...pairs },
     listens: files.addresses.toLocal(`${host}:${portIn(role, pairs)}`),
     place: (there) => path.join(files.scratch, 'machines', host, there),

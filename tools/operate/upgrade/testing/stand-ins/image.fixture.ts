@@ -28,7 +28,9 @@ interface Started {
 
 export function versionOf(image: string): string {
   const version =
-    /^(?:apache\/rocketmq|apacherocketmq\/rocketmq-\w+):(\d+\.\d+\.\d+)(?:-alpine-operator-[\d.]+)?$/.exec(image)?.[1];
+    /^(?:apache\/rocketmq|(?:apacherocketmq|example)\/rocketmq-\w+):(\d+\.\d+\.\d+)(?:-alpine-operator-[\d.]+)?$/.exec(
+      image,
+    )?.[1];
   if (version === undefined) throw new Error(`there is no image ${image}`);
   return version;
 }

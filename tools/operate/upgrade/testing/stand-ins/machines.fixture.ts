@@ -7,7 +7,7 @@ import { createTimeline } from '../../../../lab/run/timeline.ts';
 import type { Profile } from '../../../../lab/settings/profile.ts';
 import { referenceTarget } from '../../../../lab/targets/reference.ts';
 import { awaitCondition } from '../../../../lab/upgrade/conditions/await-condition.ts';
-import { isConfiguredMaster, Site, type SiteMember } from '../../../../lab/upgrade/site.ts';
+import { isConfiguredMaster, roleModeOf, Site, type SiteMember } from '../../../../lab/upgrade/site.ts';
 import { SimulatedAddresses } from './addresses.fixture.ts';
 import type { StandInFactory, StandIn } from './stand-in.fixture.ts';
 
@@ -35,6 +35,7 @@ export async function createMachines({ folder, setUp, profile, scratch }: Machin
   const mqadmin = (version: string, words: readonly string[]) => runMqadmin(version, words, addresses);
   const standIn = await setUp({ folder, scratch, addresses, ports, profile, note: timeline.note, mqadmin });
   for (const { member } of standIn.processes) resources.use(member.prepared.process);
+  resources.defer(() => standIn[Symbol.asyncDispose]?.());
   const members = standIn.processes.map(({ member }) => member);
   const site = resources.use(
     new Site({
@@ -50,16 +51,18 @@ export async function createMachines({ folder, setUp, profile, scratch }: Machin
 }
 
 /** Starts the pre-upgrade cluster: NameServers, controllers, the master of each group, and then the other brokers. */
-export async function startAll({ site }: Machines, profile: Profile): Promise<void> {
+export async function startAll({ site, standIn }: Machines, profile: Profile): Promise<void> {
   const { ready } = profile.deadlines;
   const start = async (members: readonly SiteMember[]) => {
-    const processes = members.map(({ prepared }) => prepared.process);
-    await Promise.all(processes.map((process) => process.start()));
-    await Promise.all(processes.map((process) => process.waitReady(ready)));
+    const own = standIn.processes.filter(({ member }) => members.includes(member));
+    await Promise.all(own.map((process) => standIn.start?.(process) ?? process.member.prepared.process.start()));
+    await Promise.all(members.map(({ prepared }) => prepared.process.waitReady(ready)));
   };
   const groups = site.groups(false);
-  const masters = groups.map((group) => {
+  const masters = groups.flatMap((group) => {
     const replicas = site.replicas(group);
+    // A DLedger group has no master until most of its members run.
+    if (roleModeOf(replicas[0]!.prepared.config) === 'dledger') return replicas;
     return replicas.find(({ prepared }) => isConfiguredMaster(prepared.config)) ?? replicas[0]!;
   });
   await start(site.namesrvs);

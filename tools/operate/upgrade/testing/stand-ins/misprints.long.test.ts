@@ -1,61 +1,38 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { withCompose, withDistributions, withKubernetes, withOperator, withSystemd } from './samples.fixture.ts';
 import { executeAndRollBack, executeUpgrade } from './execution.fixture.ts';
-import type { InstructionPart } from '../../../../lab/upgrade/instructions/instruction.ts';
+import { without, withoutLines } from './misprints.fixture.ts';
+import type { Misprint } from './operator.fixture.ts';
+import { withCompose, withDistributions, withSystemd } from './samples.fixture.ts';
 
-const without = (argument: string) => (part: InstructionPart) =>
-  part.kind === 'command' && part.argv.includes(argument) ? [] : [part];
-const withoutLines = (pattern: RegExp) => (part: InstructionPart) => [
-  part.kind === 'edit' ? { ...part, lines: part.lines.filter(({ after }) => !pattern.test(after)) } : part,
-];
-
-test('a rollback that omits the volume mounts is detected, because the broker loses its identity', async () => {
+test('a rollback that omits the volume mounts is detected before the broker starts without its identity', async () => {
   const executed = executeUpgrade({
     ...withCompose,
     misprint: withoutLines(/rocketmq-4\.9\.\d/),
     async work(operator) {
-      const ofLastMaster = operator.steps.slice(-3);
-      await operator.forward(ofLastMaster);
-      await operator.rollBack(ofLastMaster);
+      await operator.forward(operator.steps.slice(-3));
+      await operator.rollBack();
     },
   });
-  await assert.rejects(executed, /^Error: Rollback of step 22: .* lists no running master of broker-b/);
+  await assert.rejects(executed, /Rollback of step 23: mq2-broker would come back .* brokerName broker-a instead of/);
 });
 
-/**
- * Each row: a description, the sample deployment, the runbook mutation, and the first process that the runbook
- * upgrades.
- */
-const omissions = [
-  [
-    'the start command is not switched',
-    withDistributions,
-    (part: InstructionPart) => (part.kind === 'manual' && part.task === 'use new release' ? [] : [part]),
-    'namesrv-1',
-  ],
-  ['systemd does not reload its unit', withSystemd, without('daemon-reload'), '10.0.0.11-rocketmq-namesrv'],
-  ['the manifest keeps its image', withKubernetes, withoutLines(/image:/), 'namesrv-0'],
-] as const;
+const withoutSwitch: Misprint = (part) => (part.kind === 'manual' && part.task === 'use new release' ? [] : [part]);
 
-for (const [what, sample, misprint, name] of omissions)
+for (const [what, sample, misprint] of [
+  ['the start command is not switched', withDistributions, withoutSwitch],
+  ['systemd does not reload its unit', withSystemd, without('daemon-reload')],
+] as const)
   test(`a server that restarts on the old release is detected when ${what}`, async () => {
-    const executed = executeAndRollBack({ ...sample, misprint }, { steps: 3, processes: [name] });
-    await assert.rejects(executed, new RegExp(`${name} still runs the old release`));
+    const executed = executeAndRollBack({ ...sample, misprint }, { steps: 3, processes: [] });
+    await assert.rejects(executed, /Step 3: \S+ runs on 4\.9\.7 instead of 5\.3\.3\./);
   });
 
-test('a kubectl command that omits the namespace is detected', async () => {
-  const misprint = (part: InstructionPart) => [
-    part.kind === 'command' && part.argv.includes('delete') ? { ...part, argv: part.argv.toSpliced(1, 2) } : part,
+test('a setting that moves the store is detected in the step that makes it, before any start', async () => {
+  const moved = { key: 'storePathRootDir', from: null, to: '/elsewhere' };
+  const misprint: Misprint = (part) => [
+    part.kind === 'settings' ? { ...part, changes: [...part.changes, moved] } : part,
   ];
-  const executed = executeAndRollBack({ ...withKubernetes, misprint }, { steps: 1, processes: [] });
-  await assert.rejects(executed, /^Error: Step 1: Error from server \(NotFound\): pods "namesrv-0" not found/);
-});
-
-test("a runbook that leaves the operator's allowRestart enabled is detected", async () => {
-  const executed = executeAndRollBack(
-    { ...withOperator, misprint: withoutLines(/allowRestart/) },
-    { steps: 1, processes: [] },
-  );
-  await assert.rejects(executed, /^Error: Step 1: The operator restarts every broker/);
+  const executed = executeAndRollBack({ ...withSystemd, misprint });
+  await assert.rejects(executed, /Step 9: \S+-broker would come back after a crash without its store\./);
 });

@@ -1,6 +1,7 @@
 import { execa } from 'execa';
 import path from 'node:path';
-import type { Deadline } from '../../../../base/waiting/until.ts';
+import { errorText } from '../../../../../reference-impl/base/errors.ts';
+import { type Deadline, until } from '../../../../base/waiting/until.ts';
 import type { Condition } from '../../../../lab/upgrade/conditions/condition.ts';
 import { checkCondition } from '../../../../lab/upgrade/conditions/conditions.ts';
 import type { SiteMember } from '../../../../lab/upgrade/site.ts';
@@ -8,10 +9,36 @@ import { untilHolds } from '../../../../lab/upgrade/conditions/until-holds.ts';
 import type { UpgradeLoad } from '../../../../lab/upgrade/load/upgrade-load.ts';
 import { Editor } from './edits.fixture.ts';
 import type { Machines } from './machines.fixture.ts';
-import type { CommandPart, Instruction } from '../../../../lab/upgrade/instructions/instruction.ts';
+import { StepCheck } from './step-check.fixture.ts';
+import type { StandInServerProcess } from './user-process.fixture.ts';
+import type { CommandPart, Instruction, InstructionPart } from '../../../../lab/upgrade/instructions/instruction.ts';
 import type { StepsFile } from '../../runbook/steps-file.ts';
 
 type Step = StepsFile['steps'][number];
+
+/** Alters a part of the instructions before it is executed, to simulate a faulty runbook. */
+export type Misprint = (part: InstructionPart) => InstructionPart[];
+
+interface ExecutorOptions {
+  readonly machines: Machines;
+  readonly load: UpgradeLoad;
+  readonly deadline: Deadline;
+  readonly misprint: Misprint;
+}
+
+/** What is typed at one go, and where that leaves the upgrade. */
+interface Turn {
+  readonly title: string;
+  readonly hand: readonly Instruction[];
+  /** Absent for work outside the numbered steps, which must stop no server. */
+  readonly step?: Step;
+  readonly before?: readonly Condition[];
+  readonly after?: readonly Condition[];
+  /** Whether it starts the servers of the step. */
+  readonly starts?: boolean;
+  /** The number of steps that are done afterwards. Default: as many as before. */
+  readonly done?: number;
+}
 
 /** Simulates the person who executes the instructions of `steps.json`, part by part. */
 export class RunbookExecutor {
@@ -21,39 +48,45 @@ export class RunbookExecutor {
   readonly #editor: Editor;
   readonly #load: UpgradeLoad;
   readonly #deadline: Deadline;
+  readonly #misprint: Misprint;
+  readonly #check: StepCheck;
+  /** The steps that the test runs. */
+  #chosen: readonly Step[];
+  #done = 0;
 
-  constructor(runbook: StepsFile, machines: Machines, load: UpgradeLoad, deadline: Deadline) {
-    [this.steps, this.#runbook] = [runbook.steps, runbook];
-    [this.#machines, this.#load, this.#deadline] = [machines, load, deadline];
+  constructor(runbook: StepsFile, { machines, load, deadline, misprint }: ExecutorOptions) {
+    [this.steps, this.#chosen, this.#runbook] = [runbook.steps, runbook.steps, runbook];
+    [this.#machines, this.#load, this.#deadline, this.#misprint] = [machines, load, deadline, misprint];
     this.#editor = new Editor(machines.folder);
+    this.#check = new StepCheck(runbook, machines);
   }
 
   async prepare(): Promise<void> {
-    await this.#inStep('Preparation', () => this.execute(this.#runbook.preparation ?? []));
+    await this.#take({ title: 'Preparation', hand: this.#runbook.preparation ?? [] });
   }
 
   async forward(steps = this.steps): Promise<void> {
+    this.#chosen = steps;
     await this.prepare();
-    for (const step of steps)
-      await this.#inStep(`Step ${step.number}`, async () => {
-        const members = this.#membersOf(step);
-        await this.#wait([...step.before, ...(step.condition === null ? [] : [step.condition])], members);
-        await this.execute(step.hand);
-        await this.#wait(step.after, members);
-      });
+    for (const [i, step] of steps.entries()) {
+      const { number, hand, after, condition, verb } = step;
+      const before = [...step.before, ...(condition === null ? [] : [condition])];
+      await this.#take({ title: `Step ${number}`, hand, step, before, after, starts: verb === 'start', done: i + 1 });
+    }
   }
 
-  async rollBack(steps = this.steps): Promise<void> {
-    await this.#inStep('Before the rollback', () => this.execute(this.#runbook.beforeRollback ?? []));
-    for (const step of steps.toReversed())
-      await this.#inStep(`Rollback of step ${step.number}`, async () => {
-        await this.execute(step.back?.hand ?? []);
-        await this.#wait(step.back?.after ?? [], this.#membersOf(step));
-      });
+  /** Rolls back the steps that `forward` has run. */
+  async rollBack(): Promise<void> {
+    await this.#take({ title: 'Before the rollback', hand: this.#runbook.beforeRollback ?? [] });
+    for (const [done, step] of [...this.#chosen.entries()].toReversed()) {
+      const { hand = [], after = [] } = step.back ?? {};
+      const title = `Rollback of step ${step.number}`;
+      await this.#take({ title, hand, step, after, starts: step.verb === 'stop', done });
+    }
   }
 
   async cleanUp(): Promise<void> {
-    await this.#inStep('Cleanup', () => this.execute(this.#runbook.cleanup ?? []));
+    await this.#take({ title: 'Cleanup', hand: this.#runbook.cleanup ?? [] });
   }
 
   async waitFor(number: number, conditions: readonly Condition[]): Promise<void> {
@@ -61,15 +94,43 @@ export class RunbookExecutor {
   }
 
   async execute(hand: readonly Instruction[]): Promise<void> {
-    await execute(hand, this.#machines, this.#editor);
+    const typed = hand.map(({ host, parts }) => ({ host, parts: parts.flatMap(this.#misprint) }));
+    await execute(typed, this.#machines, this.#editor);
   }
 
-  async #inStep(what: string, work: () => Promise<void>): Promise<void> {
+  async #take(turn: Turn): Promise<void> {
+    const { standIn } = this.#machines;
     try {
-      await work();
+      await this.#typeAndCheck(turn);
+      if (standIn.failure) throw standIn.failure;
     } catch (thrown) {
-      throw new Error(`${what}: ${thrown instanceof Error ? thrown.message : String(thrown)}`, { cause: thrown });
+      // A failure of the platform is the cause of whatever command or wait failed with it.
+      throw new Error(`${turn.title}: ${errorText(standIn.failure ?? thrown)}`, { cause: thrown });
     }
+  }
+
+  async #typeAndCheck({ hand, step, before = [], after = [], starts, done = this.#done }: Turn): Promise<void> {
+    const { processes } = this.#machines.standIn;
+    const members = step === undefined ? [] : this.#membersOf(step);
+    await this.#wait(before, members);
+    const running = new Map(processes.filter(({ isRunning }) => isRunning).map((one) => [one.member, one.pid]));
+    const hasEnded = ({ member, pid, isRunning }: StandInServerProcess) =>
+      running.has(member) && (!isRunning || running.get(member) !== pid);
+    const own = processes.filter(({ member }) => members.includes(member));
+    await this.execute(hand);
+    // A pod of a StatefulSet may be running again before any poll has seen it stopped.
+    if (after.includes('stopped')) {
+      const left = () => own.filter((one) => one.isRunning && !hasEnded(one)).map(({ member }) => member.name);
+      await until('the servers have stopped', left, (names) => names.length === 0, this.#deadline);
+    }
+    await this.#wait(
+      after.filter((condition) => condition !== 'stopped'),
+      members,
+    );
+    const bystander = processes.find((process) => !own.includes(process) && hasEnded(process));
+    if (bystander !== undefined) throw new Error(`${bystander.member.name} was stopped, but is not part of the step.`);
+    this.#done = done;
+    await this.#check.assertAfter(this.#chosen, done, starts ? own : []);
   }
 
   async #wait(conditions: readonly Condition[], members: readonly SiteMember[]): Promise<void> {

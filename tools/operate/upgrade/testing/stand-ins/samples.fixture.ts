@@ -3,11 +3,10 @@ import path from 'node:path';
 import { projectRoot } from '../../../../base/paths/project-root.ts';
 import { distributionHosts, type Releases } from './distribution.fixture.ts';
 import { dockerHosts } from './docker.fixture.ts';
-import { kubernetes } from './kubernetes.fixture.ts';
 import { systemd } from './systemd.fixture.ts';
 import type { UpgradeToExecute } from './execution.fixture.ts';
 
-type Sample = Pick<UpgradeToExecute, 'files' | 'setUp' | 'asked' | 'releases'>;
+export type Sample = Pick<UpgradeToExecute, 'files' | 'setUp' | 'asked' | 'releases' | 'lastingEdit'>;
 
 const own = (folder: string) => path.join(import.meta.dirname, folder);
 const composeHosts = { mq1: '10.0.0.11', mq2: '10.0.0.12', mq3: '10.0.0.13' };
@@ -46,34 +45,6 @@ export const withSystemd: Sample = {
   setUp: systemd({ mq1: '10.0.0.11', mq2: '10.0.0.12' }),
   asked: ['mq1', 'mq2', '--plan', 'fixed-roles'],
 };
-
-/** Three brokers in StatefulSets, with their configurations in a ConfigMap. */
-export const withKubernetes: Sample = {
-  files: own('kubernetes'),
-  setUp: kubernetes('rocketmq.yaml'),
-  asked: ['.', '--plan', 'fixed-roles'],
-};
-
-/** Two groups managed by the RocketMQ operator. */
-export const withOperator: Sample = {
-  files: own('operator'),
-  setUp: kubernetes('cluster.yaml'),
-  asked: ['.', '--plan', 'fixed-roles', ...operatorImages('4.9.7', 'nameserver', 'broker')],
-};
-
-/** One group in controller mode, managed by the RocketMQ operator. */
-export const operatorInControllerMode: Sample = {
-  files: own('operator-controllers'),
-  setUp: kubernetes('cluster.yaml'),
-  asked: ['.', '--plan', 'elected-roles', ...operatorImages('5.1.4', 'nameserver', 'controller', 'broker')],
-  releases: ['5.1.4', '5.3.3'],
-};
-
-function operatorImages(from: string, ...programs: readonly string[]): string[] {
-  const image = (program: string, release: string) =>
-    `apacherocketmq/rocketmq-${program}:${release}-alpine-operator-0.4.0`;
-  return ['--image', ...programs.map((program) => `${image(program, from)}=${image(program, '5.3.3')}`)];
-}
 
 function shipped(name: string, releases: Releases): Pick<Sample, 'files' | 'setUp'> {
   return onDistributions(path.join(projectRoot, 'configs/samples', name), releases);

@@ -2,8 +2,8 @@ import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Role } from '../../../../lab/settings/role.ts';
 import { type HostStart, programOnHost, publishPorts } from './host-program.fixture.ts';
-import type { StandInFactory, StandIn, UsersFiles } from './stand-in.fixture.ts';
-import { StandInServerProcess } from './user-process.fixture.ts';
+import type { Restart, StandInFactory, StandIn, UsersFiles } from './stand-in.fixture.ts';
+import { type StandInProgram, StandInServerProcess } from './user-process.fixture.ts';
 import type { CommandPart, ManualWork } from '../../../../lab/upgrade/instructions/instruction.ts';
 
 /** @param hosts the host address for each folder of units */
@@ -76,6 +76,17 @@ class Systemd implements StandIn {
     return this.#units.map(({ process }) => process);
   }
 
+  restarts(): Restart[] {
+    return this.#units.flatMap((unit) => [
+      { process: unit.process, cause: 'a crash', program: this.#programOf(unit) },
+      {
+        process: unit.process,
+        cause: 'a reboot',
+        program: this.#programOf(new Unit(unit.file, unit.host, this.#files)),
+      },
+    ]);
+  }
+
   async run({ argv, host }: CommandPart): Promise<string> {
     const [program, verb = '', ...words] = argv;
     const home = /^(.*)\/bin\/mqadmin$/.exec(verb)?.[1];
@@ -87,7 +98,7 @@ class Systemd implements StandIn {
       const unit = this.#on(host).find(({ name }) => name === words.at(-1));
       if (unit === undefined) throw new Error(`Unit ${words.at(-1)}.service not found on ${host}.`);
       if (verb === 'stop') await unit.process.stop();
-      else if (verb === 'start') await this.#start(unit);
+      else if (verb === 'start') await unit.process.start(this.#programOf(unit));
       else if (verb !== 'cat' && verb !== 'status') throw new Error(`systemctl: nobody knows ${verb} here.`);
     }
     return '';
@@ -97,10 +108,10 @@ class Systemd implements StandIn {
     if (task === 'install') this.#installed.add(`${host}${folder}`);
   }
 
-  async #start(unit: Unit): Promise<void> {
+  #programOf(unit: Unit): StandInProgram {
     if (!this.#installed.has(unit.host + unit.release))
       throw new Error(`${unit.name}.service: Failed at step EXEC: there is no ${unit.release} on ${unit.host}.`);
-    await unit.process.start(programOnHost(unit.start, this.#files));
+    return programOnHost(unit.start, this.#files);
   }
 
   #on(host: string | null): Unit[] {

@@ -17,6 +17,8 @@ export interface StandInProgram {
   readonly role: Role;
   /** The RocketMQ release, such as `4.9.4`. */
   readonly version: string;
+  /** The local path of its configuration file; null if it has none of the user's. */
+  readonly conf: string | null;
   /** The settings from its file plus defaults, with the user's addresses and paths. */
   readonly pairs: Readonly<Record<string, string>>;
   /** The local address on which it listens. */
@@ -87,6 +89,10 @@ export class StandInServerProcess {
 
   get isRunning(): boolean {
     return this.member.prepared.process.state === 'running';
+  }
+
+  get pid(): number | undefined {
+    return this.member.prepared.process.pid;
   }
 
   /** The settings that the broker has written to its file since it started, translated to the user's addresses. */

@@ -1,0 +1,96 @@
+// What a runbook intends for each server after each step, and which starts agree with that.
+
+import type { StepsFile } from '../../runbook/steps-file.ts';
+
+export type Step = Pick<StepsFile['steps'][number], 'verb' | 'servers' | 'release' | 'settings' | 'hand'>;
+
+/** The release and the settings with which a server starts. */
+export interface Start {
+  readonly version: string;
+  readonly pairs: Readonly<Record<string, string | undefined>>;
+}
+
+interface State extends Start {
+  readonly runs: boolean;
+}
+
+export class PlannedServer {
+  /** Indexed by the number of steps that are done. */
+  readonly #states: State[];
+
+  /** @param from the name that the steps use for the release of `first` */
+  constructor(name: string, first: State, steps: readonly Step[], from: string | null) {
+    this.#states = [first];
+    for (const [i, step] of steps.entries()) {
+      const state = this.#states[i]!;
+      if (!step.servers.includes(name)) this.#states.push(state);
+      else {
+        const { verb, release } = step;
+        this.#states.push({
+          version: release === from ? first.version : (release ?? state.version),
+          pairs: { ...state.pairs, ...changesOf(step, name) },
+          runs: verb === 'start' || (verb !== 'stop' && state.runs),
+        });
+      }
+    }
+  }
+
+  at(done: number): State {
+    return this.#states[done]!;
+  }
+
+  /** Whether the server has been started by then. */
+  hasRun(done: number): boolean {
+    return this.#states.slice(0, done + 1).some(({ runs }) => runs);
+  }
+
+  /**
+   * The states that a start may have when `done` steps are done, oldest first. A platform may deliver a change at any
+   * time before the planned start that needs it, but not before the stop that precedes the change.
+   */
+  window(done: number): State[] {
+    const states = this.#states;
+    const isStart = (i: number) => i > 0 && states[i]!.runs && !states[i - 1]!.runs;
+    const next = states.findIndex((_, i) => i > done && isStart(i));
+    if (next === -1) return [this.at(done)];
+    const since = states.findLastIndex(({ runs }, i) => i <= done && runs !== states[done]!.runs) + 1;
+    return states.slice(since, (this.at(done).runs ? done : next) + 1);
+  }
+
+  /**
+   * Returns how a start differs from the plan; null if it does not.
+   * @param own the states that it may have
+   * @param sameRelease the states of other servers whose release is named in the same place
+   * @param sameConf the states of other servers that read the same configuration
+   */
+  deviationOf(start: Start, own: readonly State[], sameRelease: readonly Start[], sameConf: readonly Start[]) {
+    // A release that arrives with the step of another server still needs the settings that are planned for it.
+    const isShared = sameRelease.some(({ version }) => version === start.version);
+    const states = [...own, ...(isShared ? this.#states.filter(({ runs }) => runs) : [])];
+    const candidates = states.filter(({ version }) => version === start.version);
+    if (candidates.length === 0) return `${start.version} instead of ${own.at(-1)!.version}`;
+    const wrong = candidates.map((state) => {
+      const later = [state, ...own.filter((one) => this.#states.indexOf(one) > this.#states.indexOf(state))];
+      const isChangedForOther = (key: string) =>
+        start.pairs[key] !== this.at(0).pairs[key] && sameConf.some(({ pairs }) => pairs[key] === start.pairs[key]);
+      return Object.keys({ ...state.pairs, ...start.pairs })
+        .filter((key) => !later.some(({ pairs }) => pairs[key] === start.pairs[key]) && !isChangedForOther(key))
+        .map((key) => `${key} ${start.pairs[key] ?? 'unset'} instead of ${state.pairs[key] ?? 'unset'}`);
+    });
+    return wrong.some((keys) => keys.length === 0) ? null : `${start.version} with ${wrong[0]!.join(', ')}`;
+  }
+}
+
+/**
+ * The plan's own `settings` are known only for plain values. The others are read from the step's edits, where the
+ * instruction of a server has the same index as the server, unless all servers share one.
+ */
+function changesOf({ verb, servers, settings = [], hand }: Step, name: string): Start['pairs'] {
+  const { parts = [] } = hand[hand.length === servers.length ? servers.indexOf(name) : 0] ?? {};
+  const edited = parts.flatMap((part) => (part.kind === 'settings' ? part.changes : []));
+  const planned = settings.filter(({ server }) => server === name);
+  return Object.fromEntries([
+    ...edited.map(({ key, to }) => [key, to ?? undefined]),
+    ...planned.map(({ key, value }) => [key, verb === 'set' ? value : undefined]),
+  ]) as Start['pairs'];
+}
