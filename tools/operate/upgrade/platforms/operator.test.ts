@@ -54,6 +54,7 @@ test('operator-managed controllers are pods of one StatefulSet, each with its ow
     [0, 1, 2].map((i) => `controller-${i}.controller-svc-headless:9878`),
   );
   assert.deepEqual(commandsAmong(partsOf('stop', 'controller-1')), [
+    'kubectl -n mq label --overwrite pod controller-1 switchlab-old-pod=controller-1',
     'kubectl -n mq delete pod controller-1 --wait=false',
     'kubectl -n mq exec controller-1 -c controller -- sh mqshutdown controller',
   ]);

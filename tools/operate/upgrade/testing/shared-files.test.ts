@@ -21,12 +21,12 @@ const actionsIn = (parts: readonly InstructionPart[]) =>
     return part.kind === 'command' ? [commandLine(part).split(' ').slice(0, 2).join(' ')] : [];
   });
 
-test('new settings are applied before a pod is deleted and recreated, in the rollback too', async () => {
+const restart = ['kubectl apply', 'kubectl label', 'kubectl delete', 'kubectl exec'];
+
+test('new settings are applied before a pod is deleted and recreated', async () => {
   const { partsOf, rollbackOf } = await runbookForFiles(oneSet, upgrade);
-  const restart = ['kubectl apply', 'kubectl delete', 'kubectl exec'];
   for (const pod of ['broker-a-0', 'broker-a-1', 'broker-a-2']) {
     assert.deepEqual(actionsIn(partsOf('stop', pod)), ['minInSyncReplicas=2', ...restart]);
-    assert.deepEqual(actionsIn(rollbackOf('start', pod)), ['minInSyncReplicas=null', ...restart]);
     assert.deepEqual(actionsIn([...partsOf('set', pod), ...rollbackOf('set', pod)]), []);
     assert.match(JSON.stringify(rollbackOf('stop', pod)), /roll back step \d+ first/);
     assert.match(
@@ -34,6 +34,27 @@ test('new settings are applied before a pod is deleted and recreated, in the rol
       /also applies to broker-a-\d, broker-a-\d, from their next start/,
     );
   }
+});
+
+test('a shared setting stays until the last server that needs it is rolled back', async () => {
+  const { rollbackOf } = await runbookForFiles(oneSet, upgrade);
+  assert.deepEqual(
+    ['broker-a-0', 'broker-a-2', 'broker-a-1'].map((pod) => actionsIn(rollbackOf('start', pod))),
+    [restart, restart, ['minInSyncReplicas=null', ...restart]],
+  );
+});
+
+test('the wait for a recreated pod cannot accept the terminating one', async () => {
+  const { partsOf } = await runbookForFiles(oneSet, upgrade);
+  const commands = commandsAmong([...partsOf('stop', 'broker-a-1'), ...partsOf('start', 'broker-a-1')]);
+  assert.deepEqual(
+    commands.filter((line) => /^kubectl (label|wait) /.test(line)),
+    [
+      'kubectl label --overwrite pod broker-a-1 switchlab-old-pod=broker-a-1',
+      'kubectl wait --for=delete --timeout=10m pod -l switchlab-old-pod=broker-a-1',
+      'kubectl wait --for=condition=Ready --timeout=10m pod/broker-a-1',
+    ],
+  );
 });
 
 test('a ConfigMap edit is applied even if no restart follows', async () => {
