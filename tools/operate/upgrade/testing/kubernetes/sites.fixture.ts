@@ -1,6 +1,7 @@
 import path from 'node:path';
 import { skipWithout } from '../../../../lab/machine/needs.fixture.ts';
 import { casesFolder } from '../cases.fixture.ts';
+import { printedFolder } from '../stand-ins/execution.fixture.ts';
 import type { Sample } from '../stand-ins/samples.fixture.ts';
 import { kubernetes } from './cluster.fixture.ts';
 import { controlPlaneTools } from './control-plane.fixture.ts';
@@ -57,6 +58,18 @@ export const deletingClaims: Sample = {
   setUp: kubernetes('mq.yaml'),
   asked: ['.', '--plan', 'fixed-roles'],
   lastingEdit: ['whenScaled: Delete', 'whenScaled: Retain'],
+};
+
+const controllers = ['c0', 'c1', 'c2'];
+
+/** The same, migrating to controller mode with the manifests that `rehearse` writes for the new controllers. */
+export const intoControllerMode: Sample = {
+  ...deletingClaims,
+  setUp: kubernetes(
+    'mq.yaml',
+    ...controllers.map((name) => `${printedFolder}/new-controllers/${name}/controller.yaml`),
+  ),
+  asked: ['.', '--goal', 'controller-mode', '--controllers', controllers.join(',')],
 };
 
 /** A DLedger group in one StatefulSet, with an image of the user's own. */

@@ -16,6 +16,9 @@ const profile = readProfile('compressed');
 const deadline = { deadlineMs: profile.deadlines.online };
 const messagesBefore = 20;
 
+/** The folder that `rehearse` writes, relative to the user's files. */
+export const printedFolder = '../lab/executed';
+
 export interface UpgradeToExecute {
   /** The folder with the user's files. The test works on a copy. */
   readonly files: string;
@@ -40,7 +43,7 @@ export async function executeUpgrade(upgrade: UpgradeToExecute): Promise<Message
   await using temporary = await temporaryFolder();
   const [folder, scratch] = [path.join(temporary.path, 'user'), path.join(temporary.path, 'lab')];
   cpSync(files, folder, { recursive: true });
-  const printed = await printRunbook(folder, scratch, upgrade);
+  const printed = await printRunbook(folder, upgrade);
   const runbook = stepsFileSchema.parse(JSON.parse(readFileSync(path.join(printed, stepsFileName), 'utf8')));
   await using machines = await createMachines({ folder, setUp, profile, scratch });
   const { site } = machines;
@@ -55,14 +58,14 @@ export async function executeUpgrade(upgrade: UpgradeToExecute): Promise<Message
 
 /** The number of steps to run, and the processes that those steps upgrade. */
 interface Extent {
-  readonly steps: number;
+  readonly steps?: number;
   readonly processes: readonly string[];
 }
 
 /**
  * Runs a runbook and then its whole rollback. Asserts that files and releases are back to their original state and that
  * no message was lost.
- * @param part run only the first steps. Default: all
+ * @param part Default: all steps, which upgrade all processes
  */
 export async function executeAndRollBack(upgrade: Omit<UpgradeToExecute, 'work'>, part?: Extent): Promise<void> {
   const { lost, violations, skipped, text } = await executeUpgrade({
@@ -82,15 +85,16 @@ export async function executeAndRollBack(upgrade: Omit<UpgradeToExecute, 'work'>
   assert.deepEqual({ lost, violations, skipped }, { lost: [], violations: [], skipped: 0 }, text);
 }
 
-async function printRunbook(folder: string, output: string, { asked, releases }: UpgradeToExecute): Promise<string> {
+async function printRunbook(folder: string, { asked, releases }: UpgradeToExecute): Promise<string> {
+  const printed = path.join(folder, printedFolder);
   const [from, to] = releases ?? ['reference:old', 'reference:new'];
-  const options = ['--from', from, '--to', to, '--dry-run', '--name', 'executed'];
+  const options = ['--from', from, '--to', to, '--dry-run', '--name', path.basename(printed)];
   const args = ['--disable-warning=ExperimentalWarning', 'tools/cli/rehearse.ts', ...asked, ...options];
   await execa(process.execPath, args, {
     cwd: projectRoot,
-    env: { INIT_CWD: folder, SWITCHLAB_OUTPUT: output },
+    env: { INIT_CWD: folder, SWITCHLAB_OUTPUT: path.dirname(printed) },
   });
-  return path.join(output, 'executed');
+  return printed;
 }
 
 function versionsOf({ standIn }: Machines): Record<string, string> {

@@ -28,11 +28,16 @@ for (const [what, sample, misprint] of [
     await assert.rejects(executed, /Step 3: \S+ runs on 4\.9\.7 instead of 5\.3\.3\./);
   });
 
-test('a setting that moves the store is detected in the step that makes it, before any start', async () => {
-  const moved = { key: 'storePathRootDir', from: null, to: '/elsewhere' };
-  const misprint: Misprint = (part) => [
-    part.kind === 'settings' ? { ...part, changes: [...part.changes, moved] } : part,
-  ];
-  const executed = executeAndRollBack({ ...withSystemd, misprint });
-  await assert.rejects(executed, /Step 9: \S+-broker would come back after a crash without its store\./);
-});
+const moved = { key: 'storePathRootDir', from: null, to: '/elsewhere' };
+const movingStore: Misprint = (part) => [
+  part.kind === 'settings' ? { ...part, changes: [...part.changes, moved] } : part,
+];
+
+for (const [cause, sample] of [
+  ['the usual start command', withDistributions],
+  ['a crash', withSystemd],
+] as const)
+  test(`a setting that moves the store is detected before ${cause} would apply it`, async () => {
+    const executed = executeAndRollBack({ ...sample, misprint: movingStore });
+    await assert.rejects(executed, new RegExp(`Step \\d+: \\S+ would come back after ${cause} without its store`));
+  });

@@ -79,9 +79,9 @@ export class RunbookExecutor {
   async rollBack(): Promise<void> {
     await this.#take({ title: 'Before the rollback', hand: this.#runbook.beforeRollback ?? [] });
     for (const [done, step] of [...this.#chosen.entries()].toReversed()) {
-      const { hand = [], after = [] } = step.back ?? {};
+      const { hand = [], before = [], after = [] } = step.back ?? {};
       const title = `Rollback of step ${step.number}`;
-      await this.#take({ title, hand, step, after, starts: step.verb === 'stop', done });
+      await this.#take({ title, hand, step, before, after, starts: step.verb === 'stop', done });
     }
   }
 
