@@ -25,6 +25,15 @@ jobs:
         with: { distribution: temurin, java-version: 17 }
       - uses: actions/setup-go@v7
         with: { go-version: stable, cache: false }
+      - if: ${{ matrix.command == 'npm run test:all' }}
+        id: kubernetes
+        uses: mamba-org/setup-micromamba@v2
+        with:
+          environment-name: kubernetes
+          create-args: -c conda-forge etcd=3.4.16 kubernetes-server=1.34.3 kubernetes-client=1.34.3
+          init-shell: none
+      - if: ${{ steps.kubernetes.outcome == 'success' }}
+        run: echo '${{ steps.kubernetes.outputs.environment-path }}/bin' >> "$GITHUB_PATH"
       - run: ${{ matrix.command }}
       - if: ${{ failure() }}
         uses: actions/upload-artifact@v7
