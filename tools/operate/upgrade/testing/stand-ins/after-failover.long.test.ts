@@ -31,7 +31,7 @@ test("the runbook's rollback works after a failover, without message loss", asyn
         steps.at(-1)!.backWarnings!.join('\n'),
       )![0];
       await standIn.run(command('mq1', wipe.replaceAll("'", '').split(' ')));
-      for (const condition of ['writes forbidden', 'not written', 'aligned'] as const)
+      for (const condition of ['writes forbidden', 'caught up'] as const)
         await awaitCondition(condition, site, [group], profile);
       await operator.rollBack();
     },
