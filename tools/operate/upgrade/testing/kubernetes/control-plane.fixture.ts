@@ -54,6 +54,7 @@ export class ControlPlane implements AsyncDisposable {
     const env = { PATH: process.env.PATH, HOME: this.#folder, KUBECONFIG: this.#file('kubeconfig') };
     const limits = { timeout: commandMs, cancelSignal, reject: false };
     const run = await execa('kubectl', args, { cwd, env, extendEnv: false, stdin: 'ignore', all: true, ...limits });
+    cancelSignal.throwIfAborted();
     if (run.failed) throw new Error(run.all.trim() || run.shortMessage);
     return run.all;
   }
@@ -68,9 +69,15 @@ export class ControlPlane implements AsyncDisposable {
   }
 
   /** Yields every existing object of a resource, and then every change. */
-  async *watch<T>(resource: string, signal: AbortSignal): AsyncGenerator<{ type: string; object: T }> {
-    const input = await this.#open('GET', `${resource}?watch=true`);
-    for await (const line of createInterface({ input, signal })) yield JSON.parse(line) as { type: string; object: T };
+  async *watch<T>(resource: string, signal: AbortSignal): AsyncGenerator<T> {
+    // Without a version, the watch fails unless the resource changes within 3 s: etcd 3.4.16 cannot tell the API server
+    // that its cache is current.
+    const input = await this.#open('GET', `${resource}?watch=true&resourceVersion=0`);
+    for await (const line of createInterface({ input, signal })) {
+      const { type, object } = JSON.parse(line) as { type: string; object: T };
+      if (type === 'ERROR') throw new Error(`The watch of ${resource} has failed: ${line}`);
+      yield object;
+    }
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

@@ -56,7 +56,7 @@ export class Kubelet implements AsyncDisposable {
   }
 
   async #watch(plane: ControlPlane): Promise<void> {
-    for await (const { object: pod } of plane.watch<Pod>('/api/v1/pods', this.signal)) {
+    for await (const pod of plane.watch<Pod>('/api/v1/pods', this.signal)) {
       const known = this.#workers.get(pod.metadata.uid!);
       if (known !== undefined) known.pod = pod;
       else {
@@ -71,7 +71,7 @@ export class Kubelet implements AsyncDisposable {
   #spawn(task: Promise<void>): void {
     const fail = (thrown: Error) => {
       if (!this.signal.aborted) this.#failure = thrown;
-      this.#ending.abort();
+      this.#ending.abort(thrown);
     };
     this.#tasks.push(task.catch(fail));
   }
