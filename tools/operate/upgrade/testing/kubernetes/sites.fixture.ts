@@ -70,6 +70,7 @@ export const intoControllerMode: Sample = {
     ...controllers.map((name) => `${printedFolder}/new-controllers/${name}/controller.yaml`),
   ),
   asked: ['.', '--goal', 'controller-mode', '--controllers', controllers.join(',')],
+  sendsDelayed: true,
 };
 
 /** A DLedger group in one StatefulSet, with an image of the user's own. */

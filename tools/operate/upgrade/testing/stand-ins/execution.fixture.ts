@@ -7,10 +7,11 @@ import { projectRoot } from '../../../../base/paths/project-root.ts';
 import { readProfile } from '../../../../lab/settings/profile.ts';
 import { createLoadTopic, topic } from '../../../../lab/upgrade/load/load-topic.ts';
 import { type MessageCheck, UpgradeLoad } from '../../../../lab/upgrade/load/upgrade-load.ts';
+import { planNames, readPlan, type UpgradePlan } from '../../../../lab/upgrade/plan-file.ts';
 import { type Machines, createMachines, startAll } from './machines.fixture.ts';
 import { type Misprint, RunbookExecutor } from './operator.fixture.ts';
 import type { StandInFactory } from './stand-in.fixture.ts';
-import { stepsFileSchema, stepsFileName } from '../../runbook/steps-file.ts';
+import { type StepsFile, stepsFileSchema, stepsFileName } from '../../runbook/steps-file.ts';
 
 const profile = readProfile('compressed');
 const deadline = { deadlineMs: profile.deadlines.online };
@@ -27,6 +28,8 @@ export interface UpgradeToExecute {
   readonly asked: readonly string[];
   /** The releases before and after the upgrade. Default: those of Switchlab's own server. */
   readonly releases?: readonly [from: string, to: string];
+  /** Whether masters keep appending after writes are forbidden, because the load includes delayed messages. */
+  readonly sendsDelayed?: boolean;
   readonly misprint?: Misprint;
   /** A change of the preparation that stays in the files after the rollback. */
   readonly lastingEdit?: readonly [before: string, after: string];
@@ -50,7 +53,8 @@ export async function executeUpgrade(upgrade: UpgradeToExecute): Promise<Message
   await startAll(machines, profile);
   const groups = site.groups(false);
   for (const group of groups) await createLoadTopic(site, group, profile);
-  await using load = await UpgradeLoad.start({ site, topic, seed: 1, evidenceFolder: scratch, rate: 50, deadline });
+  const traffic = { topic, seed: 1, rate: 50, ...(upgrade.sendsDelayed && { plan: planOf(runbook) }) };
+  await using load = await UpgradeLoad.start({ site, evidenceFolder: scratch, deadline, ...traffic });
   await load.awaitFlow(groups, messagesBefore);
   await work(new RunbookExecutor(runbook, { machines, load, deadline, misprint }), machines, printed);
   return await load.checkMessages();
@@ -95,6 +99,14 @@ async function printRunbook(folder: string, { asked, releases }: UpgradeToExecut
     env: { INIT_CWD: folder, SWITCHLAB_OUTPUT: path.dirname(printed) },
   });
   return printed;
+}
+
+function planOf({ title }: StepsFile): UpgradePlan {
+  const plan = planNames()
+    .map(readPlan)
+    .find((one) => one.title === title);
+  assert.ok(plan, `no plan has the title "${title}"`);
+  return plan;
 }
 
 function versionsOf({ standIn }: Machines): Record<string, string> {

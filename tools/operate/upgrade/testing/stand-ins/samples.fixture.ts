@@ -6,7 +6,7 @@ import { dockerHosts } from './docker.fixture.ts';
 import { systemd } from './systemd.fixture.ts';
 import type { UpgradeToExecute } from './execution.fixture.ts';
 
-export type Sample = Pick<UpgradeToExecute, 'files' | 'setUp' | 'asked' | 'releases' | 'lastingEdit'>;
+export type Sample = Omit<UpgradeToExecute, 'misprint' | 'work'>;
 
 const own = (folder: string) => path.join(import.meta.dirname, folder);
 const composeHosts = { mq1: '10.0.0.11', mq2: '10.0.0.12', mq3: '10.0.0.13' };
@@ -24,6 +24,7 @@ export const composeToControllerMode: Sample = {
   files: own('three-hosts'),
   setUp: dockerHosts({ ...composeHosts, ...controllers }),
   asked: ['mq1', 'mq2', 'mq3', '--add', 'controllers', '--goal', 'controller-mode'],
+  sendsDelayed: true,
 };
 
 /** Three groups with fixed roles, each process on a machine with an unpacked distribution. */
