@@ -20,8 +20,8 @@ export class SimulatedAddresses {
 
   /** Makes the published ports of a host reachable under another name. */
   alias(name: string, host: string): void {
-    for (const [there, here] of [...this.#here])
-      if (there.startsWith(`${host}:`)) this.#here.set(name + there.slice(host.length), here);
+    const own = [...this.#here].filter(([there]) => there.startsWith(`${host}:`));
+    for (const [there, here] of own) this.#here.set(name + there.slice(host.length), here);
   }
 
   #add(there: string, port: number): void {

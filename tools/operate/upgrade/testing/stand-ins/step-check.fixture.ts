@@ -7,7 +7,7 @@ import { PlannedServer, type Start } from './planned-servers.fixture.ts';
 import type { Restart } from './stand-in.fixture.ts';
 import type { StandInProgram, StandInServerProcess } from './user-process.fixture.ts';
 
-type Steps = StepsFile['steps'];
+type Steps = Readonly<StepsFile['steps']>;
 
 export class StepCheck {
   readonly #runbook: StepsFile;
