@@ -13,11 +13,12 @@ import { type LogLineSignature, signatures } from './diagnosis/signatures.ts';
 import type { LogEvidence, Occurrences } from './input/evidence.ts';
 import { findLogs } from './input/log-files.ts';
 import { readFiles } from './input/read-files.ts';
+import { unreadLines } from './output/layout.ts';
 import { type LogTimeline, timelineOf } from './timeline/timeline.ts';
 
 export interface Incident
   extends LogTimeline,
-    Pick<LogEvidence, 'problems' | 'unrecognized' | 'formats' | 'recognizedFiles'> {
+    Pick<LogEvidence, 'problems' | 'skipped' | 'unrecognized' | 'formats' | 'recognizedFiles'> {
   /** The causes, most likely first. */
   readonly causes: readonly Diagnosis[];
   readonly notices: readonly RootCause[];
@@ -37,8 +38,9 @@ export async function explain(paths: readonly string[], version: string | null =
   const files = findLogs(paths);
   const evidence = await readFiles(files, new Matcher(signatures().filter((one) => appliesTo(one, version))));
   // An empty log is valid input: servers create most of their logs empty.
-  if (evidence.recognizedFiles + evidence.emptyFiles === 0) throw nothingRecognized(evidence);
-  const { problems, unrecognized, formats, unexplained, recognizedFiles } = evidence;
+  const isEmpty = evidence.emptyFiles > 0 && evidence.problems.length === 0;
+  if (evidence.recognizedFiles === 0 && !isEmpty) throw nothingRecognized(evidence);
+  const { problems, skipped, unrecognized, formats, unexplained, recognizedFiles } = evidence;
   const timeline = timelineOf(evidence);
   const ranking = rankCauses(evidence, timeline);
   const configuration = await checkConfiguration(files, version, problems);
@@ -58,6 +60,7 @@ export async function explain(paths: readonly string[], version: string | null =
     errors: byCount(unexplained.ERROR),
     warnings: byCount(unexplained.WARN),
     problems,
+    skipped,
     unrecognized,
     formats,
     recognizedFiles,
@@ -69,10 +72,13 @@ function appliesTo(signature: LogLineSignature, version: string | null): boolean
   return version === null ? signature.onlyAfterLoss !== true : satisfies(version, issueOf(signature)!.affected);
 }
 
-function nothingRecognized({ unrecognized, problems }: LogEvidence): SetupError {
-  if (unrecognized.length > 0)
-    return new SetupError(`No RocketMQ log lines were found in ${oneLine(listText(unrecognized))}. ${whereLogsAre}`);
-  return new SetupError(
-    problems.length > 0 ? `${oneLine(problems[0]!)}.` : `The input has no log lines. ${whereLogsAre}`,
-  );
+function nothingRecognized(evidence: LogEvidence): SetupError {
+  const { unrecognized } = evidence;
+  const unread = unreadLines(evidence).map((line) => line.replace(/\.?$/, '.'));
+  if (unrecognized.length === 0 && unread.length > 0) return new SetupError(unread.join('\n'));
+  const what =
+    unrecognized.length === 0
+      ? 'The input has no log lines'
+      : `No RocketMQ log lines were found in ${oneLine(listText(unrecognized))}`;
+  return new SetupError([`${what}. ${whereLogsAre}`, ...unread].join('\n'));
 }

@@ -52,6 +52,8 @@ export class LogEvidence {
   readonly formats = new Set<'release' | 'other'>();
   /** Messages about input that could not be read. */
   readonly problems: string[] = [];
+  /** Members of archives whose names are not those of logs. */
+  readonly skipped: string[] = [];
   /** Files without a single log entry, exception or signature. */
   readonly unrecognized: string[] = [];
   recognizedFiles = 0;

@@ -23,8 +23,9 @@ export interface FoundFiles {
 }
 
 export const archiveName = /\.(tar|tgz|zip)\b[^/]*$/i;
-const unsupportedArchive = /\.(7z|rar|zst|xz|bz2)$/i;
-export const configurationName = /\.(conf|properties|ya?ml)$/i;
+export const unsupportedArchive = /\.(7z|rar|zst|t?xz|t?bz2|z\d\d)$/i;
+export const unsupportedReason = 'unpack it first (only gzip, tar and zip archives in one piece are read directly)';
+export const configurationName = /(\.(conf|properties|ya?ml)|proxy[^/]*\.json)$/i;
 
 /** Whether to read a file found in a folder or archive. Skips the `._` attribute files that macOS adds. */
 export function isLogName(name: string): boolean {
@@ -46,8 +47,7 @@ export function findLogs(asked: readonly string[]): FoundFiles {
   );
   for (const [file, origin] of origins) {
     if (configurationName.test(file)) configuration.add(origin);
-    else if (unsupportedArchive.test(file))
-      skip(file, 'unpack it first (only gzip, tar and zip archives are read directly)');
+    else if (unsupportedArchive.test(file)) skip(file, unsupportedReason);
     else logs.push({ path: file, name: path.relative(base, file) });
   }
   if (logs.length > 0) return { base, logs, configuration: [...configuration], unread };

@@ -4,51 +4,87 @@ import path from 'node:path';
 import { TextDecoder } from 'node:util';
 import { encodingOf } from '../../../base/input/decoded.ts';
 import type { Matcher } from '../diagnosis/matcher.ts';
-import { archiveFormat, type Bytes, chunkBytes, decompressed, tarMembers, zipMembers } from './archives.ts';
+import { type ArchiveMember, tarMembers, zipMembers } from './archives.ts';
+import { ByteReader, type Bytes, chunkBytes, decompressed, formatOf } from './byte-reader.ts';
 import { LogEvidence } from './evidence.ts';
-import { archiveName, configurationName, type FoundFiles, isLogName, standardInput } from './log-files.ts';
+import {
+  archiveName,
+  configurationName,
+  type FoundFiles,
+  isLogName,
+  standardInput,
+  unsupportedArchive,
+  unsupportedReason,
+} from './log-files.ts';
 import { LogReader } from './read-log.ts';
 
 /** Maximum depth of nested archives. A limit is needed because an archive can contain itself. */
 const nestingMax = 3;
+const zipName = /\.zip$/i;
+
+interface Input {
+  readonly name: string;
+  readonly open: () => Bytes;
+  /** Null for a pipe and for a member of an archive. */
+  readonly file: string | null;
+  readonly modified: Date;
+  readonly depth: number;
+}
 
 /** Reads all logs as streams. A file that cannot be read is recorded as a problem, and the others are still read. */
 export async function readFiles({ base, logs, unread }: FoundFiles, matcher: Matcher): Promise<LogEvidence> {
   const evidence = new LogEvidence();
   evidence.problems.push(...unread);
 
-  /** @param file null for standard input and for members of archives */
-  async function read(name: string, open: () => Bytes, file: string | null, modified: Date, depth: number) {
+  async function read(input: Input): Promise<void> {
+    const { name, open, file, modified, depth } = input;
     const log = new LogReader({ name, top: path.basename(base), modified }, matcher, evidence);
-    let format: 'tar' | 'zip' | null = null;
+    let isArchive = false;
     try {
-      await using bytes = await decompressed(open());
-      format = await archiveFormat(bytes);
-      if (format === null) {
-        const decode = decoderOf(encodingOf(await bytes.peek(2)));
-        for await (const chunk of bytes.upTo()) log.take(decode(chunk));
-      } else if (depth === nestingMax || (format === 'zip' && file === null)) throw new Error('unpack it first');
-      else
-        for await (const member of format === 'zip' ? zipMembers(file!) : tarMembers(bytes)) {
-          const inner = path.join(name, path.join('/', member.name));
-          if (isLogName(member.name)) await read(inner, member.bytes, null, modified, depth + 1);
-          else if (configurationName.test(inner))
-            evidence.problems.push(`${inner} was not checked: configuration files are read only when unpacked`);
-        }
+      await using stored = new ByteReader(open());
+      await using bytes = await decompressed(stored);
+      const found = await formatOf(bytes);
+      // The last part of a split zip archive has the name of one, but begins in the middle of a member.
+      const format = found === 'text' && zipName.test(name) ? 'zip' : found;
+      if (format === 'text') {
+        const start = await bytes.peek(2);
+        if (start.length === 0 && archiveName.test(name)) throw new Error('it is empty');
+        if (start.length === 0) evidence.emptyFiles++;
+        const decode = decoderOf(encodingOf(start));
+        for await (const chunk of bytes.rest()) log.take(decode(chunk));
+        return;
+      }
+      if (format === 'unsupported') throw new Error(unsupportedReason);
+      if (depth === nestingMax || (format === 'zip' && (file === null || bytes !== stored)))
+        throw new Error('unpack it first');
+      isArchive = true;
+      await readMembers(input, format === 'zip' ? zipMembers(file!) : tarMembers(bytes.rest()));
     } catch (error) {
-      const extent = format === null ? `can be read only up to line ${log.line}` : 'was not read completely';
-      evidence.problems.push(`${name} ${extent}: ${(error as Error).message}`);
+      const extent = log.line > 0 ? `can be read only up to line ${log.line}` : 'was not read';
+      evidence.problems.push(`${name} ${extent}${isArchive ? ' completely' : ''}: ${(error as Error).message}`);
+    } finally {
+      log.end();
     }
-    log.end();
-    if (log.line === 0 && format === null && !archiveName.test(name)) evidence.emptyFiles++;
+  }
+
+  async function readMembers({ name, modified, depth }: Input, members: AsyncIterable<ArchiveMember>): Promise<void> {
+    for await (const member of members) {
+      const inner = path.join(name, path.join('/', member.name));
+      if (isLogName(member.name) || unsupportedArchive.test(inner))
+        await read({ name: inner, open: member.bytes, file: null, modified, depth: depth + 1 });
+      else if (configurationName.test(inner))
+        evidence.problems.push(`${inner} was not checked: configuration files are read only when unpacked`);
+      else evidence.skipped.push(inner);
+    }
   }
 
   for (const { path: file, name } of logs) {
-    if (file === standardInput) await read(name, () => process.stdin, null, new Date(), 0);
+    if (file === standardInput)
+      await read({ name, open: () => process.stdin, file: null, modified: new Date(), depth: 0 });
     else {
       const stats = statSync(file);
       const open = () => createReadStream(file, { highWaterMark: chunkBytes });
-      await read(name, open, stats.isFile() ? file : null, stats.mtime, 0);
+      await read({ name, open, file: stats.isFile() ? file : null, modified: stats.mtime, depth: 0 });
     }
   }
   return evidence;

@@ -47,7 +47,7 @@ export function incidentJson(incident: Incident) {
     }),
     clocks: clocks.map(({ source, aheadMs }) => ({ logs: source, aheadMs })),
     missingLogs: incident.missingLogs,
-    notRead: [...incident.problems, ...incident.unrecognized],
+    notRead: [...incident.problems, ...incident.unrecognized, ...incident.skipped],
     unknownErrors: incident.errors.map(occurrences),
     unknownWarnings: incident.warnings.map(occurrences),
   };

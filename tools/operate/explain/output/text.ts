@@ -11,7 +11,7 @@ import type { Incident } from '../explain.ts';
 import type { Occurrences, QuotedLine } from '../input/evidence.ts';
 import { clockTimeText, dateText } from '../timeline/cluster-logs.ts';
 import { hasOutage } from '../timeline/timeline.ts';
-import { quoteLogLines, quoteIndent, section } from './layout.ts';
+import { quoteLogLines, quoteIndent, section, unreadLines } from './layout.ts';
 import { groupSummary, timelineSections } from './timeline-text.ts';
 
 const width = 110;
@@ -109,10 +109,11 @@ function zoneLines({ formats }: Incident): string[] {
   return [`Times are as logged: UTC+8 with Apache's log configuration, regardless of the host's time zone.${others}`];
 }
 
-function notUnderstood({ problems, unrecognized, errors, warnings, causes }: Incident): string[] {
+function notUnderstood(incident: Incident): string[] {
+  const { unrecognized, errors, warnings, causes } = incident;
   const hasCause = causes.some(({ signature }) => signature.vague !== true && signature.impact !== 'notice');
   return [
-    ...problems.map(oneLine),
+    ...unreadLines(incident),
     ...(unrecognized.length === 0 ? [] : [`no RocketMQ log lines in ${oneLine(unrecognized.join(', '))}`]),
     ...unexplained(errors, 'error'),
     ...(hasCause ? [] : unexplained(warnings, 'warning')),

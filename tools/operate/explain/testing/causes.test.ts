@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { explain } from '../explain.ts';
-import { chunkBytes } from '../input/archives.ts';
+import { chunkBytes } from '../input/byte-reader.ts';
 import { incidentJson } from '../output/json.ts';
 import { incidentText } from '../output/text.ts';
 import { causeIds, explainFiles, explainText } from './text.fixture.ts';
