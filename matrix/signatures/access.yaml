@@ -27,10 +27,16 @@
   impact: outage
   fragments:
     - { text: 'Check signature failed for accessKey', class: [PlainPermissionManager], releases: '>=4.9.3 <=5.1.4' }
-  cause: >-
-    The signature of a request is wrong. The secretKey differs from the broker's, or the client and broker releases sign different fields.
-  remedy: Use the same secretKey on both sides. If it is the same, use a client of the broker's release.
-  confirm: Try the same account with the broker's own mqadmin.
+  cause: The signature of a request is wrong.
+  candidates:
+    - id: other-secret
+      cause: The client's secretKey differs from the broker's.
+      check: The broker's own mqadmin fails with the same account too.
+      remedy: Use the same secretKey on both sides.
+    - id: other-fields
+      cause: The releases of the client and the broker sign different fields.
+      check: The broker's own mqadmin works with the same account.
+      remedy: Use a client of the broker's release.
   rules: [D92/unknown, D84/unknown, D68/differs]
 
 - id: acl-needs-admin
@@ -108,6 +114,7 @@
 
 - id: acl-signing-unavailable
   impact: outage
+  ambiguous: true
   fragments:
     - { text: 'CAL_SIGNATURE_FAILED', class: [AclSigner], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'Algorithm HmacSHA1 not available', origin: java }
@@ -235,6 +242,7 @@
 
 - id: tls-handshake
   impact: outage
+  ambiguous: true
   fragments:
     - { text: 'SSLHandshakeException', origin: java }
     - { text: 'PKIX path building failed', origin: java }

@@ -9,13 +9,16 @@
     - { text: 'sendSelectImpl call timeout', class: [DefaultMQProducerImpl], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'sendMessage call timeout', class: [MQClientAPIImpl], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'DEFAULT ASYNC send call timeout', class: [DefaultMQProducerImpl], releases: '>=4.9.3 <=5.5.0' }
-  cause: >-
-    No broker responded within the producer's sendMsgTimeout (3 s). If every send fails, the producer cannot reach the address that the
-    broker announces; if only some do, the broker or the client is slow.
-  remedy: >-
-    Set brokerIP1 to an address that the producer can reach, and open the broker's ports. For occasional failures, raise sendMsgTimeout and
-    check the broker's load.
-  confirm: '`mqadmin clusterList` shows the announced address. Connect to it from the producer''s host.'
+  cause: No broker responded within the producer's sendMsgTimeout (3 s by default).
+  candidates:
+    - id: unreachable
+      cause: The producer cannot reach the address that the broker announces.
+      check: Every send fails, and so does a connection from the producer's host to the address in `mqadmin clusterList`.
+      remedy: Set brokerIP1 to an address that the producer can reach, and open the broker's ports.
+    - id: slow
+      cause: The broker or the client is slow at times.
+      check: Only some sends fail. Read the broker's store.log and both GC logs at these times.
+      remedy: Remove the cause of the pauses, or raise sendMsgTimeout.
   rules: [D30, D45, D12]
   follows: [broker-unreachable, vip-port-unreachable, namesrv-unreachable, slow-store, connect-failed]
   see: [rocketmq_client.log]
@@ -101,15 +104,42 @@
     - { text: 'sending message is forbidden', class: [AbstractSendMessageProcessor], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'Sending message to topic[', class: [Validators], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'sending transaction message is forbidden', class: [SendMessageProcessor], releases: '>=4.9.3 <=5.5.0' }
-  cause: >-
-    The broker or the topic does not allow these writes: it has no write permission, the topic is internal, or the broker has
-    rejectTransactionMessage.
-  remedy: Set brokerPermission and the topic's perm to 6, unless the broker is being drained.
-  confirm: '`mqadmin getBrokerConfig` and `mqadmin topicRoute` show both.'
+  cause: The broker or the topic does not allow these writes.
+  candidates:
+    - id: broker
+      cause: The broker has no write permission.
+      check: '`mqadmin getBrokerConfig` shows a brokerPermission other than 6.'
+      remedy: Set brokerPermission to 6, unless the broker is being drained.
+      ruledOutBy:
+        - settings: { broker.brokerPermission: '[67]' }
+          because: brokerPermission allows writes
+        - entry: 'topic\[|transaction message'
+          because: the message gives another reason
+      shownBy:
+        - entry: 'the broker\[[^\]]*\] sending message is forbidden'
+    - id: topic
+      cause: The topic is read-only, or internal.
+      check: '`mqadmin topicRoute` shows a perm other than 6, or the name is that of a system topic.'
+      remedy: Set the topic's perm to 6, or use a topic of your own.
+      ruledOutBy:
+        - entry: 'the broker\['
+          because: the message names the broker
+      shownBy:
+        - entry: 'topic\['
+    - id: transactions
+      cause: The broker has rejectTransactionMessage = true.
+      check: '`mqadmin getBrokerConfig` shows the setting.'
+      remedy: Set rejectTransactionMessage to false.
+      ruledOutBy:
+        - settings: { broker.rejectTransactionMessage: 'false' }
+          because: rejectTransactionMessage is false
+      shownBy:
+        - entry: 'sending transaction message is forbidden'
   rules: [D77/permission]
 
 - id: read-forbidden
   impact: outage
+  ambiguous: true
   fragments:
     - { text: 'pulling message is forbidden', class: [PullMessageProcessor], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'subscription group no permission', class: [PullMessageProcessor], releases: '>=4.9.3 <=5.5.0' }
@@ -124,6 +154,7 @@
 
 - id: queue-id-invalid
   impact: outage
+  ambiguous: true
   fragments:
     - text: '] is illegal, '
       class: [AbstractSendMessageProcessor]
@@ -143,11 +174,26 @@
     - { text: 'timer message is under flow control', class: [SendMessageProcessor], releases: '>=5.1.4 <=5.5.0' }
     - { text: 'because timerWheelEnable is false', class: [PopMessageProcessor], releases: '>=5.1.4 <=5.5.0' }
     - { text: 'the max delay time of message is too large', class: [SendMessageActivity], releases: '5.3.3' }
-  cause: >-
-    The broker refused a timer message: its delivery time is further away than timerMaxDelaySec, too many are due at once, or
-    timerWheelEnable is off.
-  remedy: Choose an earlier delivery time, spread the delivery times out, or change the setting that the error mentions.
-  confirm: '`mqadmin getBrokerConfig` shows the timer settings.'
+  cause: The broker refused a request that needs its timer.
+  candidates:
+    - id: too-far
+      cause: The delivery time is further away than the limit.
+      check: Compare it with timerMaxDelaySec, or with maxDelayTimeMills of the proxy.
+      remedy: Choose an earlier delivery time, or raise the limit.
+      shownBy:
+        - entry: 'timer message illegal|max delay time'
+    - id: too-many
+      cause: Too many messages are due at the same time.
+      check: The message mentions flow control.
+      remedy: Spread the delivery times out, or raise timerCongestNumEachSlot.
+      shownBy:
+        - entry: 'under flow control'
+    - id: timer-off
+      cause: timerWheelEnable is false.
+      check: '`mqadmin getBrokerConfig` shows the setting.'
+      remedy: Set timerWheelEnable to true on all replicas, and restart them.
+      shownBy:
+        - entry: 'timer message is not enabled|timerWheelEnable is false'
   rules: [D67/no-timer, D81]
 
 - id: client-group-twice
@@ -182,6 +228,7 @@
 
 - id: subscriptions-differ
   impact: degraded
+  transient: true
   fragments:
     - { text: 'the consumer''s subscription not exist', class: [PullMessageProcessor], releases: '>=4.9.3 <=5.5.0' }
     - text: 'subscription changed, group:'
@@ -207,6 +254,7 @@
 
 - id: group-offline
   impact: degraded
+  transient: true
   fragments:
     - { text: 'no consumer for this group', class: [ConsumerManageProcessor], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'Not found the consumer group connection', class: [DefaultMQAdminExtImpl], releases: '>=4.9.3 <=5.5.0' }
@@ -218,14 +266,32 @@
     - { text: 'get consumer id list failed', class: [RebalanceImpl], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'getConsumerIdListByGroup exception', class: [MQClientInstance], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'getConsumerGroupInfo failed', class: [ConsumerManageProcessor], releases: '>=4.9.3 <=5.5.0' }
-  cause: >-
-    No consumer of this group is connected to the broker. Either none is running, its heartbeats do not arrive, or it has not consumed yet.
-  remedy: Start a consumer, and check the group name, its namespace, and that the consumer reaches the broker.
-  confirm: Run `mqadmin consumerConnection -g <group>`.
+  cause: The broker knows no connected consumer of this group, or no progress.
+  candidates:
+    - id: not-running
+      cause: No consumer of the group is running, or it has not consumed yet.
+      check: '`mqadmin consumerConnection -g <group>` lists none, and no process uses exactly this name and namespace.'
+      remedy: Start a consumer, or correct the group name.
+    - id: heartbeats-lost
+      cause: A consumer is running, but its heartbeats do not reach this broker or are refused.
+      check: Its rocketmq_client.log has "send heart beat to broker" with an exception.
+      remedy: Fix the error in that exception.
   follows: [group-not-created, broker-unreachable, acl-no-key, acl-no-permission, connect-failed, request-timeout]
+
+- id: broadcast-group-has-no-progress
+  impact: notice
+  fragments:
+    - text: 'Not found the consumer group consume stats'
+      class: [DefaultMQAdminExtImpl]
+      releases: '>=4.9.3 <=5.5.0'
+      pattern: 'under the broadcast mode'
+  cause: The consumers of this group are connected and broadcast. They keep their offsets themselves, so the broker has no progress to show.
+  remedy: No action is needed.
+  confirm: '`mqadmin consumerConnection -g <group>` lists the consumers, and MessageModel BROADCASTING.'
 
 - id: producer-group-offline
   impact: degraded
+  transient: true
   fragments:
     - text: 'the producer group['
       class: [AdminBrokerProcessor]
@@ -266,6 +332,7 @@
 
 - id: consumer-offset-moved
   impact: degraded
+  ambiguous: true
   fragments:
     - { text: 'the pull request offset illegal', class: [DefaultMQPushConsumerImpl], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'The pull request offset illegal', class: [DefaultLitePullConsumerImpl], releases: '>=4.9.3 <=5.5.0' }
@@ -344,6 +411,7 @@
 
 - id: reply-lost
   impact: degraded
+  transient: true
   fragments:
     - { text: 'push reply message fail', class: [ReplyMessageProcessor], releases: '>=4.9.3 <=5.5.0' }
   issue: replies-lost-after-reconnect
@@ -361,6 +429,7 @@
 
 - id: message-not-found
   impact: degraded
+  ambiguous: true
   fragments:
     - { text: 'finished, but no message', class: [MQAdminImpl], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'look message by offset failed', class: [AbstractSendMessageProcessor, SendMessageProcessor], releases: '>=4.9.3 <=5.5.0' }
@@ -402,11 +471,38 @@
   fragments:
     - { text: 'create system broadcast topic', class: [AbstractSystemMessageSyncer], releases: '5.3.3' }
     - { text: 'system topic cluster cannot be empty', class: [AbstractSystemMessageSyncer], releases: '5.3.3' }
-  cause: The proxy cannot create its internal topic, because it finds no broker of its cluster, or the brokers refuse it.
-  remedy: >-
-    Start the brokers before the proxy, and set rocketMQClusterName to their brokerClusterName. With access control, give the proxy an
-    account.
-  confirm: '`mqadmin clusterList` from the proxy''s host lists brokers under that cluster name.'
+  cause: The proxy could not create its internal topic on the brokers, so it exits.
+  candidates:
+    - id: address-server-too-late
+      cause: Before 5.1.4, a proxy with namesrvDomain first asks the address server 10 s after its start, and exits before that.
+      check: The proxy has namesrvDomain, and is older than 5.1.4.
+      remedy: Set namesrvAddr instead of namesrvDomain, or upgrade the proxy to 5.1.4 or later.
+      ruledOutBy:
+        - release: '>=5.1.4'
+          because: this release asks at once
+        - settings: { proxy.namesrvDomain: '' }
+          because: the proxy has no namesrvDomain
+      shownBy:
+        - release: '<5.1.4'
+          settings: { proxy.namesrvDomain: '.+' }
+    - id: no-broker
+      cause: No master is registered at the NameServers of the proxy, or the proxy cannot reach it.
+      check: '`mqadmin clusterList` from the proxy''s host lists no broker with BID 0 and a release.'
+      remedy: Start the brokers before the proxy, with the same NameServers and a brokerIP1 that the proxy can reach.
+    - id: other-cluster
+      cause: The brokers belong to a cluster with another name.
+      check: Compare the cluster in the line with the first column of `mqadmin clusterList`.
+      remedy: Set rocketMQClusterName to the brokerClusterName of the brokers.
+      ruledOutBy:
+        - same: [proxy.rocketMQClusterName, broker.brokerClusterName]
+          because: the proxy and the brokers name the same cluster
+    - id: denied
+      cause: The brokers have access control enabled, and refuse the proxy.
+      check: proxy.log has an exception about an account or a permission before this line.
+      remedy: Give the proxy an account that may create topics.
+      ruledOutBy:
+        - settings: { broker.aclEnable: 'false', broker.authenticationEnabled: 'false' }
+          because: the brokers have no access control
   rules: [D67/cluster, D67/namesrvs, D67/no-route, D84, D87]
   follows: [namesrv-not-set, namesrv-unreachable, broker-unreachable, auth-no-user, acl-no-key]
 
@@ -471,6 +567,7 @@
 - id: consumer-not-in-group
   impact: degraded
   transient: true
+  ambiguous: true
   fragments:
     - { text: 'not in cidAll', class: [AbstractAllocateMessageQueueStrategy, AllocateMachineRoomNearby], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'but clientId is not the same one', class: [ConsumerGroupInfo], releases: '>=5.1.4 <=5.5.0' }
@@ -492,6 +589,7 @@
 
 - id: transaction-offset-invalid
   impact: degraded
+  ambiguous: true
   fragments:
     - { text: 'illegal offset read', class: [TransactionalMessageServiceImpl], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'Find prepared transaction message failed', class: [TransactionalMessageServiceImpl], releases: '>=4.9.3 <=5.5.0' }
@@ -514,10 +612,17 @@
       class: [MQBrokerException]
       releases: '>=4.9.3 <=5.5.0'
       pattern: 'The stats <.*> not exist'
-    - { text: 'Not found the topic stats info', class: [DefaultMQAdminExtImpl], releases: '>=4.9.3 <=5.5.0' }
   cause: The broker has no statistics for this topic or group, because it has had no traffic since the broker started.
   remedy: No action is needed. Dashboards and exporters log this for idle topics.
   confirm: The line stops once messages flow.
+
+- id: topic-has-no-queues
+  impact: degraded
+  fragments:
+    - { text: 'Not found the topic stats info', class: [DefaultMQAdminExtImpl], releases: '>=4.9.3 <=5.5.0' }
+  cause: The topic has a route, but none of its brokers returned a queue for it.
+  remedy: Give the topic at least one write queue with `mqadmin updateTopic`, on brokers that are running.
+  confirm: '`mqadmin topicRoute -t <topic>` shows writeQueueNums and the addresses of each broker group.'
 
 - id: admin-command-failed
   impact: outage
@@ -537,6 +642,8 @@
     - no-route-for-system-topic
     - cluster-name-unknown
     - group-offline
+    - broadcast-group-has-no-progress
+    - topic-has-no-queues
     - producer-group-offline
     - message-not-found
     - admin-on-slave

@@ -54,6 +54,8 @@
 
 - id: controller-address-empty
   impact: outage
+  until: [controller-leader-known]
+  ambiguous: true
   fragments:
     - { text: 'addresses of controller is null', class: [ReplicasManager], releases: '>=5.1.4 <=5.5.0' }
     - text: 'maybe the controllers in '
@@ -70,18 +72,42 @@
 - id: controllers-unreachable
   impact: outage
   transient: true
+  until: [controller-leader-known]
   fragments:
     - { text: 'maybe the controllers in ', class: [ReplicasManager], releases: '>=5.1.4 <=5.5.0' }
-    - { text: 'Failed to update controller metadata', class: [ReplicasManager], releases: '>=5.1.4 <=5.5.0' }
-    - { text: 'scanAvailableControllerAddresses remove unconnected address', class: [ReplicasManager], releases: '>=5.1.4 <=5.5.0' }
-    - { text: 'Error happen when send heartbeat to controller', class: [BrokerOuterAPI], releases: '>=5.1.4 <=5.5.0' }
-  cause: >-
-    The broker cannot reach the controller leader. The controllers are down or have no majority, or controllerAddr has the wrong ports, such
-    as those of the NameServers.
-  remedy: Start a majority of the controllers, and set controllerAddr to the addresses in their peer list.
-  confirm: '`mqadmin getControllerMetaData -a <address>` from the broker''s host shows a leader.'
+  cause: The broker found no controller leader when it started. Until it finds one, it has no role.
+  candidates:
+    - id: down
+      cause: The controllers are down, or have no majority.
+      check: '`mqadmin getControllerMetaData -a <address>` shows no leader, or does not connect from any host.'
+      remedy: Start a majority of the controllers.
+    - id: wrong-address
+      cause: controllerAddr has wrong addresses, such as the ports of the NameServers, or the network blocks them.
+      check: >-
+        `mqadmin getControllerMetaData -a <address>` works with the addresses of the peer list, but not with those of controllerAddr from
+        the broker's host.
+      remedy: Set controllerAddr to the addresses in the controllers' peer list, and open these ports.
   rules: [D4, D5, D29, D1, D53/no-leader, D19/no-controller]
   follows: [controller-address-empty, request-not-supported, dledger-no-majority]
+  see: [controller.log]
+
+- id: controller-unreachable
+  impact: degraded
+  transient: true
+  fragments:
+    - text: 'scanAvailableControllerAddresses remove unconnected address'
+      class: [ReplicasManager]
+      releases: '>=5.1.4 <=5.5.0'
+      pattern: 'unconnected address (?<address>\S+)'
+    - { text: 'Failed to update controller metadata', class: [ReplicasManager], releases: '>=5.1.4 <=5.5.0' }
+    - { text: 'Error happen when send heartbeat to controller', class: [BrokerOuterAPI], releases: '>=5.1.4 <=5.5.0' }
+  cause: >-
+    The broker lost contact with one controller ({address|see the line}), which may be a follower. Traffic is not affected, and neither are
+    failovers while a majority of the controllers runs.
+  remedy: No action is needed if that controller was restarted. Otherwise start it, or open its port.
+  confirm: '`mqadmin getControllerMetaData -a <address>` against the other controllers shows a leader.'
+  rules: [D4, D5, D29, D1, D19/no-controller]
+  follows: [controllers-unreachable, controller-address-empty, request-not-supported, dledger-no-majority]
   see: [controller.log]
 
 - id: controller-lookup-failed
@@ -111,6 +137,7 @@
 - id: controller-cannot-commit
   impact: outage
   transient: true
+  ambiguous: true
   fragments:
     - { text: 'Failed to append entry to DLedger', class: [DLedgerController], releases: '>=5.1.4 <=5.5.0' }
     - { text: 'Failed to append event to DLedger', class: [DLedgerController], releases: '>=5.1.4 <=5.5.0' }
@@ -149,6 +176,7 @@
 
 - id: broker-unknown-to-controller
   impact: outage
+  ambiguous: true
   fragments:
     - text: 'hasn''t been registered in'
       class: [ReplicasInfoManager]
@@ -175,7 +203,7 @@
     their data.
   remedy: Check the brokerName, and that the brokers run in controller mode with these controllers.
   confirm: Run `mqadmin getSyncStateSet -a <controller> -b <group>`.
-  follows: [broker-unknown-to-controller, controllers-unreachable]
+  follows: [broker-unknown-to-controller, controllers-unreachable, controller-unreachable]
 
 - id: no-electable-master
   impact: outage
@@ -201,6 +229,7 @@
 - id: broker-heartbeat-expired
   impact: degraded
   transient: true
+  ambiguous: true
   fragments:
     - text: 'The broker channel '
       class: [RouteInfoManager]
@@ -263,13 +292,21 @@
   cause: The master could not change its SyncStateSet at the controllers.
   remedy: Check that the controllers have a leader, and that the master reaches it.
   confirm: '`mqadmin getSyncStateSet` shows the set that is in effect.'
-  follows: [set-change-refused, set-unchanged, controllers-unreachable, controller-not-leader, connect-failed, request-timeout]
+  follows:
+    - set-change-refused
+    - set-unchanged
+    - controllers-unreachable
+    - controller-unreachable
+    - controller-not-leader
+    - connect-failed
+    - request-timeout
   see: [controller.log]
 
 - id: broker-has-no-role
   impact: outage
   transient: true
   vague: true
+  until: [became-master, became-slave]
   fragments:
     - { text: 'Failed to start replicasManager', class: [ReplicasManager], releases: '>=5.1.4 <=5.5.0' }
     - { text: 'Register to broker failed 5 times', class: [ReplicasManager], releases: '>=5.1.4 <=5.5.0' }
@@ -277,7 +314,6 @@
     - { text: 'fail to get next broker id from controller', class: [ReplicasManager], releases: '>=5.1.4 <=5.5.0' }
     - { text: 'fail to send registerBrokerToController request', class: [ReplicasManager], releases: '>=5.1.4 <=5.5.0' }
     - { text: 'Failed to try elect', class: [ReplicasManager], releases: '>=5.1.4 <=5.5.0' }
-    - { text: 'Error happen when get broker', class: [ReplicasManager], releases: '>=5.1.4 <=5.5.0' }
   cause: The broker could not register with the controllers or get its role from them. Until it has a role, it serves no clients.
   remedy: >-
     Check that the controllers are running, have a leader, and run a release that is compatible with the broker's. The protocol changed in
@@ -290,10 +326,29 @@
     - broker-unknown-to-controller
     - controller-address-empty
     - controllers-unreachable
+    - controller-unreachable
     - controller-not-leader
     - no-electable-master
     - broker-id-refused
     - request-not-supported
+    - group-unknown-to-controller
+    - connect-failed
+  see: [controller.log]
+
+- id: role-poll-failed
+  impact: degraded
+  transient: true
+  vague: true
+  fragments:
+    - { text: 'Error happen when get broker', class: [ReplicasManager], releases: '>=5.1.4 <=5.5.0' }
+  cause: The broker could not ask the controller leader for the state of its group. It keeps its role, and asks again.
+  remedy: Fix the error in the exception below the line. Usually the controllers are electing a leader.
+  confirm: '`mqadmin getControllerMetaData -a <address>` from the broker''s host shows a leader.'
+  follows:
+    - broker-unknown-to-controller
+    - controllers-unreachable
+    - controller-not-leader
+    - controller-unreachable
     - group-unknown-to-controller
     - connect-failed
   see: [controller.log]

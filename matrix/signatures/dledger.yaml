@@ -54,6 +54,7 @@
 - id: dledger-no-majority
   impact: outage
   transient: true
+  until: [dledger-has-leader]
   fragments:
     - text: '[PARSE_VOTE_RESULT]'
       class: [DLedgerLeaderElector]
@@ -66,6 +67,54 @@
   confirm: Connect from each member to every address of the peer list.
   rules: [D24, D2, D1]
   follows: [dledger-groups-differ]
+
+- id: dledger-stays-candidate
+  impact: outage
+  transient: true
+  until: [dledger-has-leader]
+  fragments:
+    - text: 'ledgerBegin='
+      class: [DLedgerEntryPusher]
+      releases: '>=4.9.3 <=5.5.0'
+      pattern: '\[(?<member>[^\]]+)\]\[CANDIDATE\] term=(?<term>\d+)'
+  cause: The DLedger member {member|that logs this} is a candidate, and copies nothing while it stays one.
+  candidates:
+    - id: term-above-leader
+      cause: >-
+        Its term ({term|see the line}) is above that of the others ({voterTerm|see their votes}), so it rejects their leader, and its log is
+        too short to get their votes. The group has one replica fewer.
+      check: >-
+        The votes in its broker_default.log are REJECT_SMALL_LEDGER_END_INDEX or REJECT_EXPIRED_LEDGER_TERM, with a lower term than its own.
+      remedy: >-
+        Restart the leader, so that an election raises the term of the others. With three members, sends fail until it is back or a new
+        leader is elected.
+      shownBy:
+        - seen: dledger-vote-refused-for-log
+          greater: [term, voterTerm]
+    - id: no-majority
+      cause: It reaches too few of the other members.
+      check: Its PARSE_VOTE_RESULT lines have an acceptedNum of 0 or 1, and biggerLedgerNum=0.
+      remedy: Start more than half of the members, and open the ports of the peer list between them, in both directions.
+      ruledOutBy:
+        - seen: dledger-vote-refused-for-log
+          because: other members answer its requests for votes
+  follows: [dledger-groups-differ, dledger-no-majority]
+
+- id: dledger-member-without-role
+  impact: degraded
+  transient: true
+  vague: true
+  fragments:
+    - text: '#Cluster Name'
+      origin: script
+      pattern: '\n *(?<row>\S+ +(?<group>\S+) +-1 +(?<member>\S+:\d+))'
+  cause: >-
+    The DLedger member {member|with BID -1} of {group|its group} has no role (BID -1): it is neither leader nor follower, and is no spare
+    replica.
+  remedy: If it stays so, pass its broker_default.log. The lines with PARSE_VOTE_RESULT show why it gets no votes.
+  confirm: Run `mqadmin clusterList` again after a minute.
+  follows: [dledger-stays-candidate, dledger-no-majority, dledger-role-not-applied, dledger-groups-differ]
+  see: [broker_default.log]
 
 - id: dledger-peer-unreachable
   impact: degraded
@@ -92,6 +141,8 @@
 - id: dledger-heartbeat-timeout
   impact: degraded
   transient: true
+  until: [dledger-has-leader]
+  ambiguous: true
   fragments:
     - text: '[HeartBeatTimeOut]'
       class: [DLedgerLeaderElector]
@@ -151,6 +202,7 @@
 - id: dledger-no-quorum
   impact: outage
   transient: true
+  ambiguous: true
   fragments:
     - { text: 'WAIT_QUORUM_ACK_TIMEOUT', class: [DLedgerResponseCode], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'LEADER_PENDING_FULL', class: [DLedgerResponseCode], releases: '>=4.9.3 <=5.5.0' }
@@ -249,6 +301,7 @@
 - id: dledger-follower-empty
   impact: degraded
   transient: true
+  ambiguous: true
   fragments:
     - text: 'ledgerBegin='
       class: [DLedgerEntryPusher]

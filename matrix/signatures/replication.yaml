@@ -45,6 +45,8 @@
 
 - id: slave-offset-mismatch
   impact: outage
+  transient: true
+  ambiguous: true
   fragments:
     - text: 'master pushed offset not equal the max phy offset in slave'
       class: [AutoSwitchHAClient, HAService]
@@ -77,23 +79,48 @@
 - id: master-unreachable
   impact: outage
   transient: true
+  until: [connected-to-master, became-master]
   fragments:
     - text: 'HAClient connect to master'
       class: [AutoSwitchHAClient]
       releases: '>=5.1.4 <=5.5.0'
-      pattern: 'connect to master (?<master>\S+) failed'
-  cause: >-
-    The slave cannot connect to the HA port of its master ({master|address unknown}), so it replicates nothing. An address of null means
-    that no NameServer has given it one.
-  remedy: >-
-    Start the master, or open its HA port (listenPort + 1). Set brokerIP2 on the master to an address that slaves can reach, because
-    brokerIP1 is not used for replication.
-  confirm: Connect to that address from the slave's host.
+      pattern: 'connect to master (?!null)(?<master>\S+) failed'
+  cause: The slave cannot connect to the HA port of its master ({master|address unknown}), so it replicates nothing.
+  candidates:
+    - id: down
+      cause: The master is stopped.
+      check: '`ss -ltn` on the master''s host does not list the port.'
+      remedy: Start the master.
+    - id: wrong-address
+      cause: The master announces an address that the slave cannot reach, or its HA port is blocked.
+      check: The port is open on the master's host, but a connection from the slave's host to the address in the line fails.
+      remedy: >-
+        Set brokerIP2 on the master to an address that slaves can reach, because brokerIP1 is not used for replication. Open the HA port
+        (listenPort + 1).
   rules: [D12, D30/ha-port, D30/ha-address, D60]
+
+- id: master-address-unknown
+  impact: outage
+  transient: true
+  tolerated: 3
+  until: [connected-to-master, became-master]
+  fragments:
+    - text: 'HAClient connect to master'
+      class: [AutoSwitchHAClient]
+      releases: '>=5.1.4 <=5.5.0'
+      pattern: 'connect to master null failed'
+  cause: >-
+    The slave has not been told the address of a master, so it replicates nothing. No master with its brokerName is registered at its
+    NameServers, or none is elected.
+  remedy: Start the master, with the same brokerName and NameServers as the slave.
+  confirm: '`mqadmin clusterList` shows no BID 0 for its brokerName.'
+  rules: [D60, D12/ha-master]
+  follows: [no-electable-master, namesrv-unreachable, registration-failed]
 
 - id: ha-connection-silent
   impact: degraded
   transient: true
+  ambiguous: true
   fragments:
     - { text: 'housekeeping, found this connection[', class: [AutoSwitchHAClient, HAConnection], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'master not response some time', class: [AutoSwitchHAClient, HAService], releases: '>=4.9.3 <=5.5.0' }
@@ -129,6 +156,7 @@
 - id: slave-ack-timeout
   impact: degraded
   transient: true
+  ambiguous: true
   fragments:
     - { text: 'FLUSH_SLAVE_TIMEOUT', class: [SendStatus], releases: '>=4.9.3 <=5.5.0' }
     - { text: ' to slave timeout, ', class: [GroupTransferService], releases: '>=5.1.4 <=5.5.0' }
@@ -136,7 +164,7 @@
   remedy: Check the slave's disk and the network, and that inSyncReplicas is not above the number of running replicas.
   confirm: '`mqadmin haStatus` (5.x), or "fall behind master" in the master''s broker.log, shows the lag.'
   rules: [D17/acks-above, D17/acks-all]
-  follows: [master-unreachable, slave-offset-mismatch, ha-connection-silent, no-common-epoch, ha-flow-control]
+  follows: [master-unreachable, master-address-unknown, slave-offset-mismatch, ha-connection-silent, no-common-epoch, ha-flow-control]
   see: [store.log]
 
 - id: slave-not-available
@@ -150,7 +178,7 @@
     ASYNC_MASTER.
   confirm: '`mqadmin clusterList` lists the slave, and its store.log shows whether it connects.'
   rules: [D18/waits-in-vain, D12/ha-unset, D12/ha-master, D60, D30/ha-port, D30/ha-address]
-  follows: [master-unreachable, slave-offset-mismatch, slave-ahead-of-master]
+  follows: [master-unreachable, master-address-unknown, slave-offset-mismatch, slave-ahead-of-master]
 
 - id: too-few-in-sync
   impact: outage
@@ -162,7 +190,7 @@
   remedy: Bring the missing replica back, or lower the setting if you accept fewer copies.
   confirm: Run `mqadmin getSyncStateSet` in controller mode, otherwise `mqadmin haStatus`.
   rules: [D17, D18/waits-in-vain]
-  follows: [master-unreachable, no-common-epoch, slave-offset-mismatch, slave-before-first-epoch]
+  follows: [master-unreachable, master-address-unknown, no-common-epoch, slave-offset-mismatch, slave-before-first-epoch]
 
 - id: ha-flow-control
   impact: degraded
@@ -199,6 +227,7 @@
 
 - id: no-common-epoch
   impact: outage
+  ambiguous: true
   fragments:
     - { text: 'Failed to find a consistent point between masterEpoch', class: [AutoSwitchHAClient], releases: '>=5.1.4 <=5.5.0' }
   cause: >-
@@ -229,6 +258,7 @@
 
 - id: epoch-went-back
   impact: outage
+  ambiguous: true
   fragments:
     - text: '< lastEpoch '
       class: [AutoSwitchHAService]
@@ -293,6 +323,7 @@
 - id: ha-protocol-mismatch
   impact: outage
   transient: true
+  ambiguous: true
   fragments:
     - { text: 'State not matched, masterState', class: [AutoSwitchHAClient], releases: '>=5.1.4 <=5.5.0' }
     - { text: 'Current state illegal', class: [AutoSwitchHAConnection], releases: '>=5.1.4 <=5.5.0' }
@@ -313,6 +344,47 @@
   issue: consumer-offsets-not-copied
   confirm: consumerOffset.json of a slave does not change while consumers work.
 
+- id: timer-off-on-master
+  impact: degraded
+  fragments:
+    # 5.0.0 and 5.1.0 log the failed request for the checkpoint with the text of another task.
+    - text: 'SyncSubscriptionGroup Exception'
+      class: [SlaveSynchronize]
+      releases: '>=4.9.3 <=5.5.0'
+      pattern: 'The checkpoint is null'
+    - text: 'syncTimerCheckPoint Exception'
+      class: [SlaveSynchronize]
+      releases: '>=5.1.4 <=5.5.0'
+      pattern: 'The checkpoint is null'
+    - text: 'SyncTimerMetrics Exception'
+      class: [SlaveSynchronize]
+      releases: '>=5.1.4 <=5.5.0'
+      pattern: 'The timer message store is null'
+    - { text: 'checkpoint is null', class: [AdminBrokerProcessor], releases: '>=5.1.4 <=5.5.0' }
+    - { text: 'The timer message store is null', class: [AdminBrokerProcessor], releases: '>=5.1.4 <=5.5.0' }
+  cause: >-
+    The master has timerWheelEnable = false, and a slave keeps asking for the state of its timer. Topics, groups and offsets are still
+    copied.
+  candidates:
+    - id: asks-in-any-case
+      cause: Before 5.1.1, a slave asks whatever its own setting is.
+      check: The slave runs 5.0.0 or 5.1.0.
+      remedy: Give all replicas the same timerWheelEnable. The lines are then harmless, and stop with 5.1.1.
+      ruledOutBy:
+        - release: '>=5.1.1'
+          because: this release asks only if its own timer is enabled
+      shownBy:
+        - release: '<5.1.1'
+    - id: settings-differ
+      cause: The slave has timerWheelEnable = true, which is the default.
+      check: '`mqadmin getBrokerConfig` shows different values on the two replicas.'
+      remedy: Give all replicas the same timerWheelEnable, and restart those that you changed.
+      ruledOutBy:
+        - release: '<5.1.1'
+          because: this release asks in any case
+      shownBy:
+        - release: '>=5.1.1'
+
 - id: metadata-sync-failed
   impact: degraded
   transient: true
@@ -325,9 +397,35 @@
     - { text: 'SyncMessageRequestMode Exception', class: [SlaveSynchronize], releases: '>=5.1.4 <=5.5.0' }
     - { text: 'syncTimerCheckPoint Exception', class: [SlaveSynchronize], releases: '>=5.1.4 <=5.5.0' }
     - { text: 'SyncTimerMetrics Exception', class: [SlaveSynchronize], releases: '>=5.1.4 <=5.5.0' }
-  cause: The slave could not copy topics, groups or offsets from its master. After a failover they would be out of date.
-  remedy: Let the slave reach brokerIP1 and listenPort of the master, and give it an account if the master has access control enabled.
-  confirm: The exception below the line shows whether the connection or the request was refused.
+  cause: A request with which the slave copies its master's metadata failed. After a failover, that table would be out of date.
+  candidates:
+    - id: unreachable
+      cause: The slave cannot reach the master, or gets no answer in time.
+      check: Connect to the address in the line from the slave's host, and to the port 2 below it.
+      remedy: Start the master, and let the slave reach its brokerIP1 and listenPort.
+      ruledOutBy:
+        - entry: 'CODE: \d+ +DESC'
+          because: the master answered the request
+      shownBy:
+        - entry: 'Remoting(?:Connect|Timeout|SendRequest)Exception'
+    - id: denied
+      cause: The master has access control enabled, and refuses the slave.
+      check: The exception below the line mentions an account or a permission.
+      remedy: Give the slave an account, or put it on the master's allow list.
+      ruledOutBy:
+        - entry: 'Remoting(?:Connect|Timeout|SendRequest)Exception'
+          because: the master did not answer
+        - entry: 'CODE: (?!16\b)\d+ +DESC: (?!.*(?:[Aa]cl|[Aa]uth|[Pp]ermission|accessKey))'
+          because: the master's answer is not about access
+        - settings: { broker.aclEnable: 'false', broker.authenticationEnabled: 'false' }
+          because: the brokers have no access control
+    - id: failed
+      cause: The master received the request, and could not serve it.
+      check: The exception below the line has a CODE and a DESC. Read the master's broker.log at that time.
+      remedy: Fix what DESC reports, and give all replicas the same release and settings.
+      ruledOutBy:
+        - entry: 'Remoting(?:Connect|Timeout|SendRequest)Exception'
+          because: the master did not answer
   rules: [D63, D56]
   follows:
     - acl-no-key
@@ -359,15 +457,30 @@
       class: [BrokerController]
       releases: '>=4.9.3 <=5.5.0'
       pattern: '[Ss]lave fall behind master:? (?<bytes>[1-9]\d{8,14}) ?bytes'
-  cause: >-
-    The slave is {bytes|very many} bytes behind its master. If the number equals the size of the master's log, no slave is connected at
-    all.
-  remedy: >-
-    If it shrinks, wait. Otherwise check that a slave runs and reaches brokerIP2 of the master on the HA port (listenPort + 1). A master
-    without slaves logs this too.
-  confirm: "`mqadmin brokerStatus` shows commitLogMaxOffset of each replica, and the slave's store.log shows whether it connects."
+  cause: The master reports that its slave is {bytes|very many} bytes behind.
+  candidates:
+    - id: no-slave
+      cause: The master has no slave, and reports the size of its own log.
+      check: '`mqadmin clusterList` lists no slave for its brokerName.'
+      remedy: No action is needed if it is meant to run alone.
+      harmless: true
+    - id: not-connected
+      cause: A slave runs, but cannot connect to the master's HA port.
+      check: The number equals commitLogMaxOffset in `mqadmin brokerStatus`, and the slave's store.log shows no connection.
+      remedy: Let the slave reach brokerIP2 of the master on the HA port (listenPort + 1).
+    - id: catching-up
+      cause: The slave is catching up, or is too slow.
+      check: The slave's commitLogMaxOffset in `mqadmin brokerStatus` grows.
+      remedy: If the number shrinks, wait. Otherwise check the slave's disk and the network.
   rules: [D12/ha-unset, D12/ha-master, D30/ha-port, D30/ha-address, D60]
-  follows: [master-unreachable, slave-offset-mismatch, no-common-epoch, slave-before-first-epoch, slave-on-former-master, ha-flow-control]
+  follows:
+    - master-unreachable
+    - master-address-unknown
+    - slave-offset-mismatch
+    - no-common-epoch
+    - slave-before-first-epoch
+    - slave-on-former-master
+    - ha-flow-control
   see: [store.log]
 
 - id: pre-online-failed
@@ -383,7 +496,7 @@
   remedy: Let the replicas reach each other's HA port and brokerIP2, in both directions.
   confirm: '`mqadmin clusterList` does not list the broker, and `mqadmin haStatus` shows no connection.'
   rules: [D12/ha-unset, D85]
-  follows: [master-unreachable]
+  follows: [master-unreachable, master-address-unknown]
 
 - id: escape-failed
   impact: degraded

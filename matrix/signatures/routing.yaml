@@ -33,15 +33,49 @@
       releases: '>=4.9.3 <=5.5.0'
       pattern: 'connect to (?:<?null>?|\[\]) failed'
     - { text: 'The configuration item NamesrvAddr is not configured', class: [MQClientAPIFactory], releases: '>=5.1.4 <=5.5.0' }
+  cause: The client or tool has no NameServer address that works.
+  candidates:
+    - id: not-set
+      cause: No address was set.
+      check: The process has no -n, NAMESRV_ADDR, -Drocketmq.namesrv.addr or call of setNamesrvAddr.
+      remedy: Pass the address in one of these ways, as host:9876.
+      shownBy:
+        - entry: 'No name server address|NamesrvAddr is not configured|connect to \[\]'
+    - id: none-connects
+      cause: Addresses were set, but none accepted a connection. Older clients report that as "connect to null".
+      check: '`mqadmin clusterList -n <host:9876>` fails from the same host.'
+      remedy: Start the NameServer, and use an address that this host can reach.
+  rules: [D87, D32/none, D89]
+
+- id: address-server-unreachable
+  impact: degraded
+  vague: true
+  fragments:
     - { text: 'fetch name server address exception', class: [DefaultTopAddressing, TopAddressing], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'fetch nameserver address failed', class: [DefaultTopAddressing, TopAddressing], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'jmenv.tbsite.net', origin: java }
-  cause: >-
-    The client or tool has no NameServer address that works. "connect to null" means that none was set, or that none of them accepted a
-    connection.
-  remedy: Pass the address with -n, NAMESRV_ADDR or setNamesrvAddr, as host:9876, and check that the NameServer is running.
-  confirm: Run `mqadmin clusterList -n <host:9876>` from the same host.
+  cause: A client had no NameServer address of its own, and could not get one from an address server.
+  candidates:
+    - id: tool-without-address
+      cause: It was one call of mqadmin without -n. Commands that are given the address of a broker or controller work without it.
+      check: The line is in tools_default.log or tools.log.
+      remedy: No action is needed if the command worked.
+      harmless: true
+      shownBy:
+        - log: tools
+    - id: not-set
+      cause: No address was set, so the client tried the default address server.
+      check: The process has no -n, NAMESRV_ADDR, -Drocketmq.namesrv.addr or call of setNamesrvAddr.
+      remedy: Pass the address in one of these ways, as host:9876.
+    - id: server-down
+      cause: Your own address server is down or unreachable.
+      check: Request http://<rocketmq.namesrv.domain>:8080/rocketmq/nsaddr from the same host.
+      remedy: Start the address server, or correct rocketmq.namesrv.domain.
+      ruledOutBy:
+        - entry: 'jmenv\.tbsite\.net'
+          because: the client asked the default address server
   rules: [D87, D32/none, D89]
+  follows: [namesrv-not-set]
 
 - id: broker-without-namesrv
   impact: outage
@@ -50,16 +84,34 @@
       class: [BrokerStartup]
       releases: '>=4.9.3 <=5.5.0'
       pattern: 'The broker\[.*serializeType=\w+ *(?:\n|$)'
-  cause: >-
-    The broker started without a NameServer address (the line does not end with "and name server is"). Unless it fetches one from an address
-    server, it does not register anywhere, so clients cannot find it.
-  remedy: Start it with -n <host:9876>, or with -c and a file that has namesrvAddr.
-  confirm: '`mqadmin clusterList` does not list the broker.'
+  cause: 'The broker started without a NameServer address: the line does not end with "and name server is".'
+  candidates:
+    - id: not-set
+      cause: None was set, so the broker does not register anywhere, and clients cannot find it.
+      check: '`mqadmin clusterList` does not list the broker.'
+      remedy: Start it with -n <host:9876>, or with -c and a file that has namesrvAddr.
+      ruledOutBy:
+        - seen: registered
+          because: it has registered with a NameServer
+      shownBy:
+        - settings: { broker.fetchNamesrvAddrByAddressServer: 'false' }
+    - id: address-server
+      cause: It gets the addresses from an address server.
+      check: The broker has fetchNamesrvAddrByAddressServer = true, and `mqadmin clusterList` lists it.
+      remedy: No action is needed.
+      harmless: true
+      ruledOutBy:
+        - settings: { broker.fetchNamesrvAddrByAddressServer: 'false' }
+          because: fetchNamesrvAddrByAddressServer is false
+      shownBy:
+        - settings: { broker.fetchNamesrvAddrByAddressServer: 'true' }
+        - seen: registered
   rules: [D32/none, D23/put-out, D31/no-option]
 
 - id: namesrv-unreachable
   impact: outage
   transient: true
+  until: [registered]
   fragments:
     - text: 'RemotingConnectException'
       class: [RemotingConnectException]
@@ -70,11 +122,23 @@
       releases: '>=4.9.3 <=5.1.4'
       pattern: 'host\[(?<address>\S*:9876)\] (?:failed|timeout)'
     - { text: 'scanAvailableNameSrv remove unconnected address', class: [NettyRemotingClient], releases: '>=5.1.4 <=5.5.0' }
-  cause: >-
-    The NameServer {address|in the list} does not accept connections: it is not running, the address is wrong, or a firewall blocks the
-    connection. In a container, 127.0.0.1 is the container itself.
-  remedy: Start the NameServer, and use an address that this host can reach. Separate several addresses with semicolons.
-  confirm: Connect to the address from the same host or container.
+  cause: A connection to the NameServer {address|in the list} failed.
+  candidates:
+    - id: down
+      cause: The NameServer is not running.
+      check: '`ss -ltn` on its host does not list the port.'
+      remedy: Start the NameServer.
+    - id: own-container
+      cause: The client runs in a container or on another host, where a loopback address does not lead to the NameServer.
+      check: The address is 127.0.0.1 or localhost.
+      remedy: Use the NameServer's service name, or an address of its host.
+      ruledOutBy:
+        - entry: '(?:connect to [<\[]?|host\[|unconnected address )(?![<\[]|/?127\.|localhost)'
+          because: the address is not a loopback address
+    - id: blocked
+      cause: The address is wrong, or a firewall blocks the port.
+      check: The port is open on the NameServer's host, but not from the client's host or container.
+      remedy: Correct the address, or open or publish the port. Separate several addresses with semicolons.
   rules: [D23, D28, D32, D89, D46]
   follows: [name-not-resolved]
 
@@ -103,12 +167,20 @@
       class: [NettyRemotingClient]
       releases: '>=4.9.3 <=5.1.4'
       pattern: 'host\[(?<address>\S*:\d\d9[1-4]1)\] (?:failed|timeout)'
-  cause: >-
-    The broker at {address|its announced address} does not accept connections. Clients use the address that the broker announces, which by
-    default can be that of a container or an internal network.
-  remedy: >-
-    If the broker is running, set brokerIP1 to an address that clients can reach, start it with -c, and open or publish its port unchanged.
-  confirm: '`mqadmin clusterList` shows the announced address. Connect to it from the client''s host.'
+  cause: A connection to the broker at {address|its announced address} failed.
+  candidates:
+    - id: down
+      cause: The broker is stopped or restarting.
+      check: '`ss -ltn` on its host does not list the port.'
+      remedy: Start the broker. If it does not stay up, pass its broker.log and store.log.
+    - id: announced-address
+      cause: The broker announces an address that the client cannot reach. By default it can be that of a container or an internal network.
+      check: '`mqadmin clusterList` shows an address other than the one by which the client''s host reaches the broker''s.'
+      remedy: Set brokerIP1 to an address that clients can reach, and start the broker with -c.
+    - id: blocked
+      cause: A firewall blocks the port, or a container does not publish it under the same number.
+      check: The address is right and the port is open on the broker's host, but not from the client's.
+      remedy: Open or publish the port unchanged.
   rules: [D30, D45, D12, D75, D31/no-option]
   follows: [name-not-resolved]
 
@@ -140,6 +212,7 @@
     - broker-unreachable
     - vip-port-unreachable
     - controllers-unreachable
+    - controller-unreachable
     - dledger-peer-unreachable
     - master-unreachable
 
@@ -160,12 +233,16 @@
   impact: outage
   transient: true
   vague: true
+  until: [registered]
   fragments:
     - text: 'registerBroker Exception'
       class: [BrokerOuterAPI]
       releases: '>=4.9.3 <=5.5.0'
-      pattern: '(?<!un)registerBroker Exception'
-    - { text: 'Failed to register current broker to name server', class: [BrokerOuterAPI], releases: '>=5.1.4 <=5.5.0' }
+      pattern: '(?<!un)registerBroker Exception(?:, (?<address>\S+))?'
+    - text: 'Failed to register current broker to name server'
+      class: [BrokerOuterAPI]
+      releases: '>=5.1.4 <=5.5.0'
+      pattern: 'to name server(?:\. TargetHost=(?<address>\S+))?'
     - { text: 'Registration to one or more name servers does NOT complete', class: [BrokerOuterAPI], releases: '>=5.1.4 <=5.5.0' }
     - { text: 'syncBrokerMemberGroup from namesrv failed', class: [BrokerController], releases: '>=5.1.4 <=5.5.0' }
   cause: The broker could not register with a NameServer, so clients of that NameServer do not find it.
@@ -195,6 +272,7 @@
 - id: registration-conflict
   impact: outage
   transient: true
+  ambiguous: true
   fragments:
     - { text: 'Registering Broker conflicts with the existed one', class: [RouteInfoManager], releases: '>=5.3.3 <=5.5.0' }
   cause: >-
@@ -231,6 +309,7 @@
 
 - id: no-route
   impact: outage
+  transient: true
   fragments:
     - text: 'No route info of this topic'
       class: [DefaultMQProducerImpl]
@@ -245,17 +324,34 @@
     - { text: 'Can not find Message Queue for this topic', class: [MQAdminImpl], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'route info not found', origin: client }
     - { text: 'topic not exist', origin: client }
-  cause: >-
-    The client has no route for the topic {topic|that it uses}. The topic does not exist, no broker with it is registered at this
-    NameServer, or the client cannot reach the NameServer.
-  remedy: >-
-    If `mqadmin clusterList` shows no broker, start the broker with -n <NameServer>. Otherwise create the topic with `mqadmin
-    updateTopic`. For automatic creation, the broker needs autoCreateTopicEnable = true and a client of a matching release.
-  confirm: Run `mqadmin topicRoute -n <the client's NameServer> -t {topic|<topic>}` from the client's host.
+  cause: The client has no route for the topic {topic|that it uses}.
+  candidates:
+    - id: no-topic
+      cause: The topic does not exist.
+      check: >-
+        `mqadmin clusterList -n <the client's NameServer>` lists a master, and `mqadmin topicRoute -t {topic|<topic>}` finds nothing.
+      remedy: >-
+        Create it with `mqadmin updateTopic`. For automatic creation, the broker needs autoCreateTopicEnable = true and a client of a
+        matching release.
+    - id: no-broker
+      cause: No master is registered at this NameServer.
+      check: '`mqadmin clusterList -n <the client''s NameServer>` lists no broker with BID 0.'
+      remedy: Start the broker with -n <NameServer>.
+      ruledOutBy:
+        - anywhere: master-listed
+          because: '`mqadmin clusterList` lists a master'
+    - id: no-namesrv
+      cause: The client cannot reach the NameServer.
+      check: '`mqadmin clusterList -n <the client''s NameServer>` fails from the client''s host.'
+      remedy: Correct the client's NameServer address, or open the port.
+      ruledOutBy:
+        - entry: 'No topic route info in name server'
+          because: the NameServer answered
   rules: [D55, D28, D32, D23, D34/setting]
   follows:
     - broker-without-namesrv
     - namesrv-not-set
+    - address-server-unreachable
     - namesrv-unreachable
     - topic-not-created
     - registration-failed
@@ -280,6 +376,8 @@
 
 - id: topic-missing-on-broker
   impact: outage
+  transient: true
+  ambiguous: true
   fragments:
     - { text: 'not exist, apply first please', class: [AbstractSendMessageProcessor], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'not exist, producer:', class: [AbstractSendMessageProcessor], releases: '>=4.9.3 <=5.5.0' }
@@ -299,6 +397,7 @@
 - id: no-master-in-route
   impact: outage
   transient: true
+  ambiguous: true
   fragments:
     - text: 'MQClientException'
       class: [MQClientException]
@@ -425,15 +524,21 @@
       class: [AdminBrokerProcessor]
       releases: '>=4.9.3 <=5.5.0'
       pattern: 'request type (?<code>\d+) not supported'
-  cause: >-
-    The server does not know request {code|of this type}. It is older than the client or tool, or it has another role: a NameServer, broker,
-    controller and proxy each serve different requests.
-  remedy: Check that the address is that of the right kind of server, and use a client or mqadmin of the server's release.
-  confirm: '`mqadmin clusterList` shows the releases of the brokers.'
+  cause: The server does not know request {code|of this type}.
+  candidates:
+    - id: other-role
+      cause: The address is that of another kind of server. A NameServer, a broker, a controller and a proxy each serve different requests.
+      check: '`ss -ltnp` on that host shows which server has the port.'
+      remedy: Use the address of the right kind of server.
+    - id: older
+      cause: The server is older than the client or tool.
+      check: '`mqadmin clusterList` shows the releases of the brokers.'
+      remedy: Use a client or mqadmin of the server's release.
   rules: [D4/namesrv, D19/old-namesrv, D67/old-broker]
 
 - id: route-undecodable
   impact: outage
+  ambiguous: true
   fragments:
     - text: 'JSONException'
       origin: library
@@ -521,6 +626,17 @@
   remedy: Identify the sender by the address in the line. Point it at the right port, or use a client of the server's release.
   confirm: The exception below the line shows the frame length or the field.
   follows: [foreign-protocol, frame-too-long, tls-disabled]
+
+- id: tables-requested-whole
+  impact: notice
+  fragments:
+    - text: 'the custom field <'
+      class: [RemotingCommand]
+      releases: '>=4.9.3 <=5.5.0'
+      pattern: '<(?:topicSeq|groupSeq)> is null'
+  cause: An older tool or slave requested all topics or groups without the field for paging. The broker logs this, and returns the whole table.
+  remedy: No action is needed.
+  confirm: The tool or slave gets its answer.
 
 - id: server-going-away
   impact: notice

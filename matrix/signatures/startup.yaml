@@ -85,6 +85,7 @@
 
 - id: main-class-missing
   impact: start
+  ambiguous: true
   fragments:
     - { text: 'Could not find or load main class', origin: java }
     - { text: '错误: 找不到或无法加载主类', origin: java }
@@ -131,6 +132,7 @@
 
 - id: class-path-conflict
   impact: start
+  ambiguous: true
   fragments:
     - { text: 'NoSuchMethodError', origin: java }
     - { text: 'NoSuchFieldError', origin: java }
@@ -145,6 +147,7 @@
 
 - id: native-library
   impact: start
+  ambiguous: true
   fragments:
     - { text: 'UnsatisfiedLinkError', origin: java }
   cause: >-
@@ -156,6 +159,7 @@
 
 - id: jvm-crash
   impact: outage
+  ambiguous: true
   fragments:
     - { text: 'A fatal error has been detected by the Java Runtime', origin: java }
     - text: 'a fault occurred in a'

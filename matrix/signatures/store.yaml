@@ -155,16 +155,32 @@
       class: [BrokerController]
       releases: '>=4.9.3 <=5.5.0'
       pattern: 'NullPointerException[^]*BrokerStartup\.(?:createBrokerController|main)'
-  cause: >-
-    The broker failed to initialize, and then failed again while it shut down. The NullPointerException hides the reason, such as a store
-    that it cannot write or load.
-  remedy: >-
-    Read store.log and broker.log. If there are none, make the store and log folders writable for the user of the broker (3000 in Apache's
-    images).
-  confirm: Start it once without mounted folders, or with an empty storePathRootDir.
+    # The top of that stack trace. Java 14 and later add the message.
+    - { text: 'getMessageStore()" is null', origin: java }
+    - text: 'ScheduleMessageService.configFilePath'
+      class: [ScheduleMessageService]
+      releases: '>=4.9.3 <=5.5.0'
+      pattern: 'NullPointerException'
+  cause: The broker failed to start, and then failed again while it shut down. This NullPointerException hides the reason.
+  candidates:
+    - id: table-damaged
+      cause: A table in store/config is damaged, so the broker stopped before it had a store.
+      check: Look for "load … failed" in broker.log, or run `doctor --store`.
+      remedy: Follow what `doctor --store` says about that table.
+    - id: unwritable
+      cause: The broker cannot write its store folder.
+      check: broker.log is missing or has "Permission denied", and the broker starts without mounted folders.
+      remedy: Make the store and log folders writable for the user of the broker (3000 in Apache's images).
+    - id: store-not-loaded
+      cause: The broker could not load the files of its store.
+      check: store.log has a warning or an error just before this time.
+      remedy: Fix the problem that store.log reports.
+      ruledOutBy:
+        - entry: 'getMessageStore\(\)" is null|configFilePath'
+          because: the broker stopped before it had a store
   rules: [D33/unwritable]
-  follows: [permission-denied, store-not-loaded, queue-file-size, store-file-size, delay-levels]
-  see: [store.log]
+  follows: [permission-denied, store-table-damaged, store-not-loaded, queue-file-size, store-file-size, delay-levels]
+  see: [broker.log, store.log]
 
 - id: disk-has-no-space
   impact: outage
@@ -203,24 +219,58 @@
 - id: store-not-writable
   impact: outage
   vague: true
+  transient: true
   fragments:
     - { text: 'service not available now', class: [SendMessageProcessor], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'message store is not writeable', class: [HookUtils], releases: '>=5.1.4 <=5.5.0' }
     - { text: 'the message store is not writable', class: [DefaultMessageStore], releases: '>=4.9.3 <=4.9.7' }
-  cause: >-
-    The broker refuses messages: its disk is more than 90% full, it is a slave, it is shutting down, or a write to a queue or index file
-    failed. In DLedger mode, it is not the leader.
-  remedy: >-
-    Free disk space if CL, CQ or INDEX in the message is 0.90 or more. Otherwise check that this broker is a master, and read its
-    store.log.
-  confirm: Run `df -h` for the store, and `mqadmin clusterList` for the role (BID 0 is the master).
+  cause: The broker refuses messages.
+  candidates:
+    - id: disk-full
+      cause: Its disk is more than 90% full.
+      check: CL, CQ or INDEX in the message is 0.90 or more, or `df -h` shows that for the store.
+      remedy: Free space outside the store, or enlarge the disk.
+      ruledOutBy:
+        - entry: 'CL: +(?:0\.[0-7]|-1)\S* +CQ: +(?:0\.[0-7]|-1)\S* +INDEX: +(?:0\.[0-7]|-1)'
+          because: the message shows that the disk has room
+    - id: not-master
+      cause: It is a slave, or a DLedger member that is not the leader.
+      check: '`mqadmin clusterList` shows a BID other than 0 for its address.'
+      remedy: Let clients refresh their routes. If the group has no master, start one.
+      ruledOutBy:
+        - entry: 'is not writ(?:e)?able'
+          because: a slave logs another line
+    - id: stopping
+      cause: It is starting or shutting down.
+      check: Its broker.log has "boot success" or "Shutdown hook was invoked" at that time.
+      remedy: Let producers retry.
+    - id: write-failed
+      cause: A write to a queue or index file failed, and the broker has blocked its store.
+      check: Its store.log has an error about that file before the first refusal.
+      remedy: Fix that error, and restart the broker.
   rules: [D57/full]
   follows: [disk-marked-full, disk-has-no-space, write-to-slave, map-failed, dledger-disk-full, dledger-no-quorum]
   see: [store.log]
 
+- id: store-fenced
+  impact: outage
+  transient: true
+  until: [became-master, became-slave]
+  fragments:
+    - text: 'message store is not writeable'
+      class: [HookUtils]
+      releases: '>=5.1.4 <=5.5.0'
+      pattern: 'is forbidden 32\b'
+  cause: The broker is in controller mode and has not been given a role since it started, so it refuses messages.
+  remedy: Check that the controllers have a leader, and that the broker reaches them.
+  confirm: '`mqadmin getSyncStateSet` shows whether its group has a master.'
+  follows: [controllers-unreachable, controller-address-empty, no-electable-master, broker-has-no-role]
+  see: [controller.log]
+
 - id: write-to-slave
   impact: outage
   transient: true
+  ambiguous: true
   fragments:
     - { text: 'message store is in slave mode, so putMessage is forbidden', class: [HookUtils], releases: '>=5.1.4 <=5.5.0' }
     - { text: 'broke role is slave, so putMessage is forbidden', class: [DefaultMessageStore], releases: '>=4.9.3 <=4.9.7' }
@@ -238,10 +288,16 @@
     - { text: 'OutOfMemoryError: Map failed', origin: java }
     - { text: 'IOException: Map failed', origin: java }
     - { text: 'Failed to map file', class: [DefaultMappedFile, MappedFile], releases: '>=4.9.3 <=5.5.0' }
-  cause: >-
-    A store file could not be mapped into memory: the process has reached vm.max_map_count or its virtual memory limit, or Java is 32-bit.
-  remedy: Raise vm.max_map_count (655360 is usual), remove `ulimit -v`, and use a 64-bit JDK.
-  confirm: Compare `wc -l /proc/<pid>/maps` with `sysctl vm.max_map_count`.
+  cause: A store file could not be mapped into memory.
+  candidates:
+    - id: map-count
+      cause: The process has reached vm.max_map_count.
+      check: Compare `wc -l /proc/<pid>/maps` with `sysctl vm.max_map_count`.
+      remedy: Raise vm.max_map_count; 655360 is usual.
+    - id: address-space
+      cause: The process has too little virtual memory.
+      check: /proc/<pid>/limits has a "Max address space", or `java -version` does not say 64-Bit.
+      remedy: Remove `ulimit -v`, and use a 64-bit JDK.
 
 - id: store-file-not-created
   impact: outage
@@ -316,18 +372,40 @@
 
 - id: page-cache-busy
   impact: degraded
+  transient: true
   fragments:
     - { text: '[PCBUSY_CLEAN_QUEUE]', class: [BrokerFastFailure], releases: '>=4.9.3 <=5.5.0' }
     - { text: '[PC_SYNCHRONIZED]', class: [SendMessageProcessor], releases: '>=4.9.3 <=5.5.0' }
     - { text: '[REJECTREQUEST]', class: [NettyRemotingAbstract], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'OS page cache busy', class: [EndTransactionProcessor], releases: '>=4.9.3 <=5.5.0' }
-  cause: >-
-    The broker rejects sends because one write has held the commit log for more than a second, or its buffer pool is empty. A slave of 5.x
-    rejects sends with the same message.
-  remedy: >-
-    Reduce the load on the disk and memory, or add brokers, and let producers retry. If it persists for hours on an idle broker, restart it:
-    see the known issue one-failure-refuses-sends-for-hours.
-  confirm: store.log has "putMessage in lock cost time" at these times, and `iostat -x 1` shows a busy disk.
+  cause: The broker rejects sends as busy.
+  candidates:
+    - id: slow-write
+      cause: One write has held the commit log for more than a second.
+      check: store.log has "putMessage in lock cost time" at these times, and `iostat -x 1` shows a busy disk.
+      remedy: >-
+        Reduce the load on the disk and memory, or add brokers, and let producers retry. If it persists for hours on an idle broker, restart
+        it: see the known issue one-failure-refuses-sends-for-hours.
+      shownBy:
+        - entry: 'PCBUSY_CLEAN_QUEUE|PC_SYNCHRONIZED|OS page cache busy'
+    - id: pool-empty
+      cause: The buffers of transientStorePoolEnable are exhausted.
+      check: store.log has "TransientStorePool only remain".
+      remedy: Raise transientStorePoolSize if there is memory for it, or disable the pool.
+      ruledOutBy:
+        - entry: 'PCBUSY_CLEAN_QUEUE|PC_SYNCHRONIZED|OS page cache busy'
+          because: that is reported as REJECTREQUEST
+        - settings: { broker.transientStorePoolEnable: 'false' }
+          because: transientStorePoolEnable is false
+    - id: slave
+      cause: The broker is a slave. Since 5.0.0, slaves reject sends with this message.
+      check: '`mqadmin clusterList` shows a BID other than 0 for its address.'
+      remedy: Let clients refresh their routes. If the group has no master, start one.
+      ruledOutBy:
+        - entry: 'PCBUSY_CLEAN_QUEUE|PC_SYNCHRONIZED|OS page cache busy'
+          because: that is reported as REJECTREQUEST
+        - release: '<5.0.0'
+          because: slaves of this release give another answer
   follows: [store-pool-empty, slow-store]
   see: [store.log]
 
@@ -375,13 +453,18 @@
       releases: '>=4.9.3 <=5.5.0'
       pattern: 'code 0x(?!0\b)'
     - { text: '[BUG]read total count not equals msg total size', class: [CommitLog], releases: '>=4.9.3 <=5.5.0' }
-  cause: >-
-    A record in the commit log is damaged. Recovery truncates the log there, so later messages on this broker are dropped. Directly after a
-    crash, it is usually the last, unfinished write.
-  remedy: Compare the end of the log with a replica.
-  procedures:
-    resync-replica: If that replica has more data
-  confirm: '`mqadmin brokerStatus` shows commitLogMaxOffset of each replica.'
+  cause: A record in the commit log is damaged. Recovery truncates the log there, so later messages on this broker are dropped.
+  candidates:
+    - id: unfinished-write
+      cause: The broker was killed or lost power during its last write.
+      check: store.log has "last shutdown abnormally" just before the line, and the log ends where that of a replica does.
+      remedy: No action is needed if a replica has the message, or if it was never acknowledged.
+    - id: damaged-file
+      cause: The disk or a copy damaged the file.
+      check: '`mqadmin brokerStatus` shows a higher commitLogMaxOffset on a replica.'
+      remedy: Check the disk.
+      procedures:
+        resync-replica: If that replica has more data
 
 - id: queue-out-of-step
   impact: data
@@ -413,6 +496,7 @@
 
 - id: offset-outside-files
   impact: degraded
+  ambiguous: true
   fragments:
     - { text: 'Offset not matched. Request offset', class: [MappedFileQueue], releases: '>=4.9.3 <=5.5.0' }
   cause: >-
@@ -491,6 +575,7 @@
 
 - id: dispatch-behind
   impact: degraded
+  ambiguous: true
   fragments:
     - text: 'fall behind commit log'
       class: [BrokerController]
@@ -527,6 +612,7 @@
 
 - id: delay-offset-invalid
   impact: degraded
+  ambiguous: true
   fragments:
     - { text: 'schedule CQ offset invalid', class: [ScheduleMessageService], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'correct delay offset [', class: [ScheduleMessageService], releases: '>=4.9.3 <=5.5.0' }

@@ -79,7 +79,12 @@ export const mayImport: Readonly<Record<string, readonly string[]>> = {
     ...model('cluster deployment known-issues procedures'),
     ...lab('access'),
   ],
-  'tools/operate/explain': [...base, ...model('deployment known-issues procedures'), ...operate('doctor')],
+  'tools/operate/explain': [
+    ...base,
+    ...server('config'),
+    ...model('cluster deployment known-issues procedures'),
+    ...operate('doctor'),
+  ],
   'tools/operate/watch': [...base, ...clients, ...model('cluster deployment'), ...lab('machine')],
   'tools/operate/upgrade': [...wholeLab, ...server('access'), ...model('deployment procedures'), ...operate('doctor')],
 
@@ -90,6 +95,7 @@ export const mayImport: Readonly<Record<string, readonly string[]>> = {
     ...operate('convert doctor explain watch upgrade'),
   ],
   'tools/dev/ci': [...base, ...lab('machine'), ...suite('report')],
+  'tools/dev/golden-logs': [...base, ...lab('run targets'), ...suite('report conformance')],
   'tools/dev/keys': [...base, ...server('config'), ...lab('machine targets'), ...operate('doctor')],
   'tools/dev/lint': [],
   'tools/dev/package': [...base, ...lab('machine targets')],

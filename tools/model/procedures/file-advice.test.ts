@@ -39,10 +39,14 @@ const textOf = (file: string) => readFileSync(path.join(projectRoot, file), 'utf
 
 type Prose = readonly [place: string, text: string];
 
+type Advice = { id: string; remedy?: string; confirm?: string; check?: string };
+
 function signatureProse(): Prose[] {
   return filesOf('matrix/signatures/*.yaml').flatMap((file) => {
-    const all = parse(textOf(file)) as { id: string; remedy?: string; confirm: string }[];
-    return all.map(({ id, remedy = '', confirm }): Prose => [id, `${remedy} ${confirm}`]);
+    const all = parse(textOf(file)) as (Advice & { candidates?: Advice[] })[];
+    return all
+      .flatMap((signature) => [signature, signature.candidates ?? []].flat())
+      .map(({ id, remedy = '', confirm = '', check = '' }): Prose => [id, `${remedy} ${confirm}${check}`]);
   });
 }
 

@@ -1,19 +1,21 @@
-// `explain` reads logs once (`input`), rebuilds the elections (`timeline`), ranks the signatures of `matrix/signatures` that it
-// found (`diagnosis`), and prints both (`output`).
+// `explain` reads logs once (`input`), rebuilds the elections (`timeline`), has the doctor judge settings and tables (`state`),
+// weighs the signatures of `matrix/signatures` against all of that (`diagnosis`), and prints the result (`output`).
 import { satisfies } from 'semver';
 import { SetupError } from '../../base/errors.ts';
 import { listText } from '../../base/text/list.ts';
 import { oneLine } from '../../base/text/one-line.ts';
 import type { Finding } from '../doctor/diagnose.ts';
-import { checkConfiguration, type Diagnosis, issueOf, withAdvice } from './diagnosis/advice.ts';
+import { type Diagnosis, issueOf, withAdvice } from './diagnosis/advice.ts';
 import { rankCauses, type RootCause } from './diagnosis/causes.ts';
 import { Matcher } from './diagnosis/matcher.ts';
 import { missingLogs, whereLogsAre } from './diagnosis/missing-logs.ts';
-import { type LogLineSignature, signatures } from './diagnosis/signatures.ts';
-import type { LogEvidence, Occurrences } from './input/evidence.ts';
+import { type LogLineSignature, marks, signatures } from './diagnosis/signatures.ts';
+import type { LogEvidence } from './input/evidence.ts';
+import type { Occurrences } from './input/quote.ts';
 import { findLogs } from './input/log-files.ts';
 import { readFiles } from './input/read-files.ts';
 import { unreadLines } from './output/layout.ts';
+import { clusterState } from './state/cluster-state.ts';
 import { type LogTimeline, timelineOf } from './timeline/timeline.ts';
 
 export interface Incident
@@ -22,8 +24,10 @@ export interface Incident
   /** The causes, most likely first. */
   readonly causes: readonly Diagnosis[];
   readonly notices: readonly RootCause[];
-  /** Errors in the configuration files that belong to none of the causes. */
+  /** Errors in the configuration files and logged settings that belong to none of the causes. */
   readonly otherFindings: readonly Finding[];
+  /** Warnings about the settings that belong to none of the causes. */
+  readonly otherWarnings: readonly Finding[];
   readonly missingLogs: readonly string[];
   /** Entries that no signature explains, the most frequent first. */
   readonly errors: readonly Occurrences[];
@@ -36,26 +40,25 @@ export interface Incident
  */
 export async function explain(paths: readonly string[], version: string | null = null): Promise<Incident> {
   const files = findLogs(paths);
-  const evidence = await readFiles(files, new Matcher(signatures().filter((one) => appliesTo(one, version))));
+  const applicable = signatures().filter((one) => appliesTo(one, version));
+  const evidence = await readFiles(files, new Matcher([...applicable, ...marks()]));
   // An empty log is valid input: servers create most of their logs empty.
   const isEmpty = evidence.emptyFiles > 0 && evidence.problems.length === 0;
   if (evidence.recognizedFiles === 0 && !isEmpty) throw nothingRecognized(evidence);
   const { problems, skipped, unrecognized, formats, unexplained, recognizedFiles } = evidence;
   const timeline = timelineOf(evidence);
-  const ranking = rankCauses(evidence, timeline);
-  const configuration = await checkConfiguration(files, version, problems);
-  const { findings } = configuration;
-  const advised = await Promise.all(ranking.causes.map((cause) => withAdvice(cause, configuration)));
-  // A cause that the configuration confirms is more likely than any other.
-  const isConfirmed = (cause: Diagnosis) => cause.findings.some(({ severity }) => severity === 'error');
-  const causes = advised.sort((a, b) => Number(isConfirmed(b)) - Number(isConfirmed(a)));
+  const state = await clusterState(files, evidence, version);
+  const ranking = rankCauses(evidence, timeline, state);
+  const causes = await Promise.all(ranking.causes.map((cause) => withAdvice(cause, state.scope)));
   const used = new Set(causes.flatMap((cause) => cause.findings));
+  const unused = state.findings.filter((one) => one.follows === null && !used.has(one));
   const byCount = (kinds: ReadonlyMap<string, Occurrences>) => [...kinds.values()].sort((a, b) => b.count - a.count);
   return {
     ...timeline,
     causes,
     notices: ranking.notices,
-    otherFindings: findings.filter((one) => one.severity === 'error' && one.follows === null && !used.has(one)),
+    otherFindings: unused.filter(({ severity }) => severity === 'error'),
+    otherWarnings: unused.filter(({ severity }) => severity === 'warning'),
     missingLogs: missingLogs(causes, timeline, evidence),
     errors: byCount(unexplained.ERROR),
     warnings: byCount(unexplained.WARN),

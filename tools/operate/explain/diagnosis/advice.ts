@@ -1,49 +1,67 @@
-// Adds a remedy to a cause, taken from the doctor's rules or the known issues. The doctor is imported lazily, because
+// Adds a remedy to a cause, taken from its candidates, the doctor's rules or the known issues. The doctor is imported lazily, because
 // loading its rules takes longer than reading a small log.
-import path from 'node:path';
-import { SetupError } from '../../../base/errors.ts';
 import { type KnownIssue, knownIssues } from '../../../model/known-issues/known-issue.ts';
 import type { RepairScope } from '../../../model/procedures/instructions.ts';
 import { type Remedy, withProcedures } from '../../../model/procedures/references.ts';
-import type { Finding } from '../../doctor/diagnose.ts';
-import type { FoundFiles } from '../input/log-files.ts';
-import type { RootCause, Symptom } from './causes.ts';
+import type { RootCause } from './causes.ts';
 import type { LogLineSignature } from './signatures.ts';
+import type { Symptom } from './symptom.ts';
 
 export interface Diagnosis extends RootCause, Remedy {
-  /** Mistakes in the configuration files that produce this signature. */
-  readonly findings: readonly Finding[];
+  readonly confirm: string;
+  /** The causes among which the reader has to decide; empty if the input decides. `remedy` and `confirm` then join theirs. */
+  readonly options: readonly CauseOption[];
+}
+
+export interface CauseOption extends Remedy {
+  readonly id: string;
+  readonly text: string;
+  readonly check: string;
 }
 
 export function issueOf({ issue }: LogLineSignature): KnownIssue | undefined {
   return issue === undefined ? undefined : knownIssues().find(({ id }) => id === issue);
 }
 
-export function causeText({ signature, match }: Symptom): string {
-  return filledIn(signature.cause ?? issueOf(signature)!.title, match.values);
+export function causeText({ signature, verdict }: Symptom): string {
+  const symptom = signature.cause ?? issueOf(signature)!.title;
+  return filledIn(verdict.shown === null ? symptom : `${symptom} ${verdict.shown.cause}`, verdict.values);
 }
 
 export function filledIn(template: string, values: Readonly<Record<string, string>>): string {
   return template.replaceAll(/\{(\w+)\|([^}]*)\}/g, (_, name: string, absent: string) => values[name] ?? absent);
 }
 
-interface Configuration {
-  readonly findings: readonly Finding[];
-  readonly scope: RepairScope;
-}
+const noneLeft = {
+  remedy: 'The input rules out the causes that Switchlab knows. Read the exception, and the lines before it.',
+  confirm: 'Look for errors at the same time in the logs of the other servers.',
+};
 
-export async function withAdvice(cause: RootCause, { findings: all, scope }: Configuration): Promise<Diagnosis> {
-  const { signature, match } = cause;
-  const findings = all
-    .filter(({ severity }) => severity !== 'note')
-    .filter(({ rule, caseName }) => signature.rules.some((id) => id === rule.id || id === `${rule.id}/${caseName}`))
-    .map((finding) => finding.follows ?? finding);
-  const [first] = findings;
-  const advice =
-    first === undefined
-      ? await remedyOf(signature, match.values, { ...scope, mode: signature.mode ?? scope.mode })
-      : { remedy: first.about.remedy, procedures: first.procedures };
-  return { ...cause, ...advice, findings: [...new Set(findings)] };
+export async function withAdvice(cause: RootCause, { mode, release }: RepairScope): Promise<Diagnosis> {
+  const { signature, verdict, findings, certainty } = cause;
+  const { values } = verdict;
+  const scope = { mode: signature.mode ?? mode, release };
+  const options = verdict.candidates.map(({ id, cause: text, check, remedy, procedures }) =>
+    Object.assign(withProcedures(filledIn(remedy, values), procedures, scope), {
+      id,
+      text: filledIn(text, values),
+      check: filledIn(check, values),
+    }),
+  );
+  const hasCandidates = signature.candidates.length > 0;
+  const isSetting = certainty === 'likely' && findings.some(({ severity }) => severity === 'error');
+  const checks = isSetting
+    ? 'The line stops once the setting is corrected.'
+    : options.map(({ check }) => check).join(' ');
+  const confirm = filledIn(signature.confirm ?? (checks || noneLeft.confirm), values);
+  const first = findings.find(({ severity }) => !hasCandidates || (isSetting && severity === 'error'));
+  if (first !== undefined)
+    return { ...cause, remedy: first.about.remedy, procedures: first.procedures, confirm, options: [] };
+  if (!hasCandidates) return { ...cause, ...(await remedyOf(signature, values, scope)), confirm, options: [] };
+  const isDecided = verdict.shown !== null;
+  const remedy = options.map((one) => (isDecided ? one.remedy : `Possibly: ${one.text} ${one.remedy}`)).join(' ');
+  const procedures = options.flatMap((one) => one.procedures);
+  return { ...cause, remedy: remedy || noneLeft.remedy, procedures, confirm, options: isDecided ? [] : options };
 }
 
 async function remedyOf(
@@ -64,29 +82,4 @@ async function remedyOf(
   const { rules } = await import('../../doctor/rules/index.ts');
   const { remedy, procedures } = rules.find((rule) => rule.id === id)!.cases[name!]!;
   return withProcedures(remedy, procedures, scope);
-}
-
-/** Runs the doctor on the configuration files found with the logs. A setup error is added to `problems`. */
-export async function checkConfiguration(
-  { base, configuration }: FoundFiles,
-  version: string | null,
-  problems: string[],
-): Promise<Configuration> {
-  const unknown = { findings: [], scope: { mode: null, release: version } };
-  if (configuration.length === 0) return unknown;
-  const [{ diagnose }, { scopeOf }, { readDeployment }] = await Promise.all([
-    import('../../doctor/diagnose.ts'),
-    import('../../doctor/procedure-scope.ts'),
-    import('../../../model/deployment/read/read-deployment.ts'),
-  ]);
-  const paths = configuration.map((one) => path.relative(base, one) || '.');
-  try {
-    const { clusters } = readDeployment({ base, paths, versions: version === null ? [] : [version] });
-    const { mode, release } = scopeOf(clusters.flatMap(({ brokers }) => brokers));
-    return { findings: diagnose(...clusters), scope: { mode, release: version ?? release } };
-  } catch (error) {
-    if (!(error instanceof SetupError)) throw error;
-    problems.push(`the configuration files were not checked: ${error.message}`);
-    return unknown;
-  }
 }

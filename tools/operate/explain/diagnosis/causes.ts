@@ -1,104 +1,149 @@
-import type { LogEvidence, SignatureMatch } from '../input/evidence.ts';
-import { firstIndex } from '../timeline/time-search.ts';
+import type { Finding } from '../../doctor/diagnose.ts';
+import type { LogEvidence } from '../input/evidence.ts';
+import type { ClusterState } from '../state/cluster-state.ts';
+import { settlingMs } from '../timeline/disturbances.ts';
 import type { LogTimeline } from '../timeline/timeline.ts';
-import { impacts, type LogLineSignature } from './signatures.ts';
+import { verdictOn } from './candidates.ts';
+import { Courses } from './course.ts';
+import { impacts } from './signatures.ts';
+import { type Symptom, tableSymptom } from './symptom.ts';
 
-export interface Symptom {
-  readonly signature: LogLineSignature;
-  readonly match: SignatureMatch;
-}
+/**
+ * - `likely`: the input supports one cause.
+ * - `possible`: it allows several, does not show the reason, or could come from a healthy cluster.
+ * - `ended`: a later line shows that the fault is over.
+ */
+export type Certainty = 'likely' | 'possible' | 'ended' | 'harmless';
 
 /** A symptom that no other explains, with those that it explains. */
 export interface RootCause extends Symptom {
+  readonly certainty: Certainty;
   readonly consequences: readonly Symptom[];
+  /** The doctor's findings that produce this symptom. */
+  readonly findings: readonly Finding[];
 }
 
 export interface Ranking {
   /** The causes, most likely first. */
   readonly causes: readonly RootCause[];
-  /** Harmless lines, and the side effects of failovers. */
+  /** Harmless lines, and the side effects of restarts and failovers. */
   readonly notices: readonly RootCause[];
 }
 
-const minuteMs = 60_000;
 /** A symptom that ended more than this long before another began is not its consequence. */
-const relatedMs = 60 * minuteMs;
-/** Connection failures are normal within this time of a start or an election. */
-const settlingMs = 2 * minuteMs;
-/** Clients and slaves ask the NameServers for new addresses at this interval. */
-const routeRefreshMs = 30_000;
-/** A symptom has stopped if the logs continue this long without it. */
-const quietMs = 5 * minuteMs;
+const relatedMs = 60 * 60_000;
 
-export function rankCauses({ matches, unexplained, formats }: LogEvidence, timeline: LogTimeline): Ranking {
-  const hasLoss = timeline.otherLosses.length > 0 || timeline.groups.some(({ losses }) => losses.length > 0);
-  const hasMore =
-    formats.size > 0 || unexplained.ERROR.size > 0 || [...matches.keys()].some(({ lastResort }) => !lastResort);
-  const symptoms = [...matches]
-    .map(([signature, match]) => ({ signature, match }))
-    .filter(({ signature }) => hasLoss || signature.onlyAfterLoss !== true)
-    .filter(({ signature }) => !hasMore || signature.lastResort !== true);
-  const isSideEffect = sideEffectTest(timeline);
-  const isHarmless = ({ signature, match }: Symptom) =>
-    signature.impact === 'notice' || (signature.transient === true && isSideEffect(match));
-  const roots = withConsequences(symptoms).sort(byLikelihood);
-  const isNotice = (root: RootCause) => isHarmless(root) && root.consequences.every(isHarmless);
+export function rankCauses(evidence: LogEvidence, timeline: LogTimeline, state: ClusterState): Ranking {
+  const symptoms = symptomsOf(evidence, timeline, state);
+  const bySide = Map.groupBy(symptoms, ({ match }) => match.course === 'side effect');
+  const logged = [...bySide.values()].flatMap((own) => withConsequences(own, state.findings));
+  const hasMasters = timeline.groups.some(({ terms, fixed }) => terms.length > 0 || fixed !== null);
+  const isMinor = (one: Symptom) =>
+    isHarmless(one) || (hasMasters && one.match.course === 'settling' && one.signature.impact === 'degraded');
+  const isNotice = (root: RootCause) => isMinor(root) && root.consequences.every(isMinor);
+  const printed = state.inTables.map(
+    (found): RootCause => ({ ...tableSymptom(found), certainty: 'possible', consequences: [], findings: [] }),
+  );
+  const roots = [...logged, ...printed].sort(byLikelihood);
   const causes = roots.filter((root) => !isNotice(root));
   const notices = roots.filter(isNotice);
   // Report harmless lines as causes only if the logs show nothing else.
-  const hasMasters = timeline.groups.some(({ terms, fixed }) => terms.length > 0 || fixed !== null);
-  const hasNothingElse = causes.length === 0 && !hasMasters && unexplained.ERROR.size === 0;
+  const hasNothingElse = causes.length === 0 && !hasMasters && evidence.unexplained.ERROR.size === 0;
   return hasNothingElse ? { causes: notices, notices: [] } : { causes, notices };
 }
 
-function withConsequences(symptoms: readonly Symptom[]): RootCause[] {
+function symptomsOf(evidence: LogEvidence, timeline: LogTimeline, { servers, scope }: ClusterState): Symptom[] {
+  const { matches, marks, unexplained, formats } = evidence;
+  const hasLoss = timeline.otherLosses.length > 0 || timeline.groups.some(({ losses }) => losses.length > 0);
+  const hasMore =
+    formats.size > 0 || unexplained.ERROR.size > 0 || [...matches.keys()].some(({ lastResort }) => !lastResort);
+  const courses = new Courses(evidence);
+  return [...matches]
+    .filter(([signature]) => hasLoss || signature.onlyAfterLoss !== true)
+    .filter(([signature]) => !hasMore || signature.lastResort !== true)
+    .map(([signature, { all }]) => {
+      const match = courses.matchOf(signature, all);
+      return { signature, match, verdict: verdictOn(signature, match, { marks, servers, scope }) };
+    });
+}
+
+function isHarmless({ signature, match, verdict }: Symptom): boolean {
+  return signature.impact === 'notice' || match.course === 'side effect' || verdict.shown?.harmless === true;
+}
+
+function withConsequences(symptoms: readonly Symptom[], all: readonly Finding[]): RootCause[] {
   const byId = new Map(symptoms.map((symptom) => [symptom.signature.id, symptom]));
-  // `follows` has no cycles: a test checks the catalogue.
-  const rootOf = (symptom: Symptom): Symptom => {
-    const causes = symptom.signature.follows.flatMap((id) => byId.get(id) ?? []);
-    const cause = causes.find(({ match }) => canCause(match, symptom.match));
-    return cause === undefined ? symptom : rootOf(cause);
+  const rootOf = (symptom: Symptom, chain: readonly Symptom[] = [symptom]): Symptom => {
+    const cause = possibleCausesOf(symptom, byId).find((one) => !chain.includes(one) && canCause(one, symptom));
+    return cause === undefined ? symptom : rootOf(cause, [...chain, cause]);
   };
-  return [...Map.groupBy(symptoms, rootOf)].map(([root, all]) => {
-    return { signature: root.signature, match: root.match, consequences: all.filter((symptom) => symptom !== root) };
-  });
-}
-
-/** A wrong setting is logged once at startup but has lasting effects, so only the cause's start time is checked. */
-function canCause(cause: SignatureMatch, consequence: SignatureMatch): boolean {
-  return cause.atMs === null || consequence.lastMs === null || consequence.lastMs >= cause.atMs - relatedMs;
-}
-
-/** Specific before vague, then by the worst impact, the number of consequences, recency and frequency. */
-function byLikelihood(a: RootCause, b: RootCause): number {
-  const worst = (root: RootCause) =>
-    Math.min(...[root, ...root.consequences].map(({ signature }) => impacts.indexOf(signature.impact)));
-  return (
-    Number(a.signature.vague ?? false) - Number(b.signature.vague ?? false) ||
-    worst(a) - worst(b) ||
-    b.consequences.length - a.consequences.length ||
-    (b.match.lastMs ?? 0) - (a.match.lastMs ?? 0) ||
-    b.match.count - a.match.count
+  return Array.from(
+    Map.groupBy(symptoms, (symptom) => rootOf(symptom)),
+    ([root, own]) => {
+      const findings = isHarmless(root) && root.signature.impact !== 'notice' ? [] : findingsOf(root, all);
+      const consequences = own.filter((symptom) => symptom !== root);
+      return { ...root, certainty: certaintyOf(root, findings), consequences, findings };
+    },
   );
 }
 
-/** Whether a symptom occurred only around starts and failovers, and has stopped. */
-function sideEffectTest({ groups, starts, endMs }: LogTimeline): (match: SignatureMatch) => boolean {
-  const moment = ({ atMs }: { readonly atMs: number }) => ({ fromMs: atMs, toMs: atMs });
-  const recoveries = [
-    ...groups.flatMap(({ terms }) => terms.slice(1).map(moment)),
-    ...groups.flatMap(({ setChanges }) => setChanges.map(moment)),
-    ...groups
-      .flatMap(({ fixed }) => fixed?.absences ?? [])
-      .map(({ atMs, backMs }) => ({ fromMs: atMs, toMs: backMs ?? Infinity })),
+/** The exception below a line gives its reason, whatever else the logs contain. */
+function possibleCausesOf({ signature, match }: Symptom, byId: ReadonlyMap<string, Symptom>): Symptom[] {
+  const known = (ids: readonly string[]) => ids.flatMap((id) => byId.get(id) ?? []);
+  const usual = known(signature.follows);
+  // A failed start is followed by exceptions of its own, which hide the reason.
+  if (signature.vague !== true || signature.impact === 'start') return usual;
+  if (match.episodes.every(({ hasUnknownReason }) => hasUnknownReason)) return [];
+  const nested = known([...new Set(match.episodes.flatMap(({ beside }) => [...beside]))]);
+  const precise = nested.filter((one) => one.signature.vague !== true && !isHarmless(one));
+  return [...usual.filter((one) => precise.includes(one)), ...precise, ...usual];
+}
+
+/** A wrong setting is logged once at startup but has lasting effects, so a cause has no end unless a line shows one. */
+function canCause({ match: cause }: Symptom, { match: consequence }: Symptom): boolean {
+  if (cause.atMs === null || consequence.lastMs === null) return true;
+  const isOver = cause.course === 'ended' && consequence.lastMs > cause.lastMs! + settlingMs;
+  return !isOver && consequence.lastMs >= cause.atMs - relatedMs;
+}
+
+/** Many mistakes could make some connection fail, so a finding explains a vague line about an address only if it has that address. */
+function findingsOf({ signature: { rules, vague }, match }: Symptom, all: readonly Finding[]): Finding[] {
+  const address = vague === true ? match.values.address : undefined;
+  const own = all
+    .filter(({ text }) => address === undefined || text.includes(address.replace(/:\d+$/, '')))
+    .filter(({ severity }) => severity !== 'note')
+    .filter(({ rule, caseName }) => rules.some((id) => id === rule.id || id === `${rule.id}/${caseName}`));
+  return [...new Set(own.map((finding) => finding.follows ?? finding))];
+}
+
+/** Whether the settings have a mistake that produces the symptom. A vague line of a running process is too weak a link. */
+function isConfirmed({ signature: { vague, impact }, match }: Symptom, findings: readonly Finding[]): boolean {
+  const isLinked = vague !== true || impact === 'start' || match.values.address !== undefined;
+  return isLinked && findings.some(({ severity }) => severity === 'error');
+}
+
+function certaintyOf(symptom: Symptom, findings: readonly Finding[]): Certainty {
+  const { signature, match, verdict } = symptom;
+  if (isHarmless(symptom)) return 'harmless';
+  if (match.course === 'ended') return 'ended';
+  if (isConfirmed(symptom, findings) && match.course !== 'settling') return 'likely';
+  const hasOneReason =
+    signature.candidates.length > 0 ? verdict.shown !== null : !signature.vague && !signature.ambiguous;
+  return hasOneReason && match.course === 'open' ? 'likely' : 'possible';
+}
+
+/** Current before ended, confirmed before others, specific before vague; then by impact, consequences, recency and frequency. */
+function byLikelihood(a: RootCause, b: RootCause): number {
+  const keysOf = (root: RootCause) => [
+    Number(root.certainty === 'ended'),
+    Number(root.match.course === 'settling'),
+    Number(!isConfirmed(root, root.findings)),
+    Number(root.signature.vague === true && root.verdict.shown === null),
+    Math.min(...[root, ...root.consequences].map(({ signature }) => impacts.indexOf(signature.impact))),
+    -root.consequences.length,
+    -(root.match.lastMs ?? 0),
+    -root.match.count,
   ];
-  const stoppedMs = recoveries.reduce((max, { toMs }) => Math.max(max, toMs + routeRefreshMs), endMs - quietMs);
-  const spans = [...recoveries, ...starts.map(moment)].sort((a, b) => a.fromMs - b.fromMs);
-  for (let i = 1; i < spans.length; i++) spans[i]!.toMs = Math.max(spans[i]!.toMs, spans[i - 1]!.toMs);
-  const isNear = (atMs: number) => {
-    const last = spans[firstIndex(spans, ({ fromMs }) => fromMs > atMs + settlingMs) - 1];
-    return last !== undefined && atMs <= last.toMs + settlingMs;
-  };
-  return ({ minutes, lastMs }) =>
-    minutes !== null && lastMs! <= stoppedMs && [...minutes].every((minute) => isNear(minute * minuteMs));
+  const others = keysOf(b);
+  return keysOf(a).reduce((order, key, i) => order || key - others[i]!, 0);
 }

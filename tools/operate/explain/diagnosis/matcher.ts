@@ -1,9 +1,16 @@
-import { fragmentMin, type LogLineSignature } from './signatures.ts';
+import { fragmentMin, isSignature, type LogLineSignature, type LogMark } from './signatures.ts';
 
 export interface FragmentHit {
   readonly text: string;
   /** The signatures with this fragment, in the order in which they are tried. The first whose pattern matches wins. */
-  readonly candidates: readonly { readonly signature: LogLineSignature; readonly pattern: RegExp | undefined }[];
+  readonly signatures: readonly Owner<LogLineSignature>[];
+  /** The marks with this fragment. Each is tried. */
+  readonly marks: readonly Owner<LogMark>[];
+}
+
+interface Owner<T> {
+  readonly owner: T;
+  readonly pattern: RegExp | undefined;
 }
 
 export interface FragmentOccurrence {
@@ -37,14 +44,14 @@ export class Matcher {
   readonly #filter = new Uint8Array(2 ** hashBits / 8);
   readonly #samples: ReadonlyMap<number, readonly { readonly hit: FragmentHit; readonly offset: number }[]>;
 
-  constructor(signatures: readonly LogLineSignature[]) {
-    const all = signatures.flatMap((signature) =>
-      signature.fragments.map(({ text, pattern }) => {
-        return { text, signature, pattern: pattern === undefined ? undefined : new RegExp(pattern) };
+  constructor(catalogue: readonly (LogLineSignature | LogMark)[]) {
+    const all = catalogue.flatMap((owner) =>
+      owner.fragments.map(({ text, pattern }) => {
+        return { text, owner, pattern: pattern === undefined ? undefined : new RegExp(pattern) };
       }),
     );
     // The most specific first: known issues, patterns of precise faults, other patterns, the bare fragment.
-    const order = ({ signature, pattern }: (typeof all)[number]) =>
+    const order = ({ owner: signature, pattern }: Owner<LogLineSignature>) =>
       signature.issue !== undefined
         ? 0
         : pattern === undefined
@@ -53,7 +60,9 @@ export class Matcher {
             ? 2
             : 1;
     const samples = [...Map.groupBy(all, ({ text }) => text)].flatMap(([text, same]) => {
-      const hit = { text, candidates: same.sort((a, b) => order(a) - order(b)) };
+      const signatures = same.flatMap(({ owner, pattern }) => (isSignature(owner) ? [{ owner, pattern }] : []));
+      const marks = same.filter(({ owner }) => !isSignature(owner));
+      const hit = { text, signatures: signatures.sort((a, b) => order(a) - order(b)), marks };
       return Array.from({ length: stride }, (_, offset) => ({ hit, offset, hash: hashAt(bytesOf(text), offset) }));
     });
     this.#samples = Map.groupBy(samples, ({ hash }) => hash);

@@ -20,11 +20,7 @@ export function missingLogs(causes: readonly Diagnosis[], { groups }: LogTimelin
     if (unknown !== undefined && isAbsent(file))
       missing.push(`${file}: it records the reasons for the elections in ${name}`);
   }
-  if (
-    missing.length === 0 &&
-    causes.every(({ signature }) => signature.impact === 'notice') &&
-    evidence.formats.size === 0
-  )
+  if (missing.length === 0 && causes.every(({ certainty }) => certainty === 'harmless') && evidence.formats.size === 0)
     missing.push('broker.log and store.log of the brokers, namesrv.log and controller.log');
   return missing;
 }

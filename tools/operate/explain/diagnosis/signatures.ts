@@ -1,5 +1,6 @@
 // matrix/signatures/<area>.yaml: the log lines, exceptions and response remarks that show a fault.
 // testing/signatures*.test.ts check their references, and each fragment against the cached jars of 4.9.3, 4.9.7, 5.1.4, 5.3.3 and 5.5.0.
+// evidence/marks.yaml has lines that show no fault, but end one or tell its causes apart.
 // A line that is an event of the timeline belongs in timeline/event-lines.ts instead.
 import { globSync } from 'node:fs';
 import path from 'node:path';
@@ -8,6 +9,7 @@ import { z } from 'zod';
 import { text } from '../../../base/input/settings-file.ts';
 import { readYaml } from '../../../base/input/yaml-file.ts';
 import { projectRoot } from '../../../base/paths/project-root.ts';
+import { roles } from '../../../model/deployment/role.ts';
 import { brokerModes, procedureReferences } from '../../../model/procedures/procedure.ts';
 
 /** The impact of a fault, worst first. A `notice` needs no action. */
@@ -16,33 +18,82 @@ export const impacts = ['start', 'data', 'outage', 'degraded', 'notice'] as cons
 /** The shortest fragment determines how densely the matcher must sample all text. */
 export const fragmentMin = 12;
 
+const id = z.string().regex(/^[a-z\d-]+$/);
+const releases = text.refine((range) => validRange(range) !== null);
+
 const fragment = z.strictObject({
   /** Part of a string constant, or `Class.method` for a frame of a stack trace. */
   text: z.string().min(fragmentMin),
   /** The simple names of the Java classes that contain the text. */
   class: z.array(text).optional(),
   /** The releases in which the text was verified. Matching does not depend on the release. */
-  releases: text.refine((range) => validRange(range) !== null).optional(),
+  releases: releases.optional(),
   /** Instead of a class and releases, for text that is not in RocketMQ's jars. */
   origin: z.enum(['java', 'library', 'script', 'client']).optional(),
-  /** Regular expression that the entry, with its stack trace, must match too. Its named groups are values for `cause`. */
+  /**
+   * Regular expression that the entry, with its stack trace, must match too. Its named groups are values for `cause`. Occurrences
+   * with different values of `address` are judged separately. If there is a group `row`, the line on which the match ends is quoted.
+   */
   pattern: text.optional(),
 });
 
+/** A key of all servers of a role, such as `broker.brokerRole`. */
+const setting = z.string().regex(new RegExp(String.raw`^(${roles.join('|')})\.\w+$`));
+
+/** A condition holds if the input proves all of its parts. A part about which the input says nothing does not hold. */
+const condition = z.strictObject({
+  /** Regular expression that every matching entry, with its stack trace, matches. */
+  entry: text.optional(),
+  /** The kind of log that has all of the entries, such as `tools`. */
+  log: text.optional(),
+  release: releases.optional(),
+  /** For each key, a regular expression that its whole value matches on every server of the input. */
+  settings: z.record(setting, z.string()).optional(),
+  /** Two keys that have one and the same value on all servers. */
+  same: z.tuple([setting, setting]).optional(),
+  /** The id of a mark that the same process logged. The values of a mark can be used in texts. */
+  seen: id.optional(),
+  /** The id of a mark anywhere in the input. */
+  anywhere: id.optional(),
+  /** The names of two values, of which the first is the greater number. */
+  greater: z.tuple([text, text]).optional(),
+});
+
+/** One of several causes that produce the same line. */
+const candidate = z.strictObject({
+  id,
+  cause: text,
+  /** How to tell this cause from the others. */
+  check: text,
+  remedy: text,
+  procedures: procedureReferences.optional(),
+  harmless: z.literal(true).optional(),
+  /** Any one of these conditions refutes the cause. `because` is printed. */
+  ruledOutBy: z.array(condition.extend({ because: text })).default([]),
+  /** Any one of these conditions establishes the cause, unless it is ruled out. */
+  shownBy: z.array(condition).default([]),
+});
+
+const mark = z.strictObject({ id, fragments: z.array(fragment).min(1) });
+
 const signature = z.strictObject({
-  id: z.string().regex(/^[a-z\d-]+$/),
+  id,
   impact: z.enum(impacts),
   /** Any one of these fragments identifies the signature. */
   fragments: z.array(fragment).min(1),
   /** `{name|default}` inserts a named group of the pattern. Default: the title of `issue`. */
   cause: text.optional(),
+  /** If the line has several causes, `cause` only states the symptom, and these replace `remedy` and `confirm`. */
+  candidates: z.array(candidate).default([]),
+  /** True if `cause` names several reasons that nothing in the input tells apart. It is then never called likely. */
+  ambiguous: z.literal(true).optional(),
   /** Default: the remedy of `issue`, or of the first of `rules`. */
   remedy: text.optional(),
   /** Repairs from matrix/procedures.yaml. Changes to a store's files must be given here, not in `remedy`. */
   procedures: procedureReferences.optional(),
   /** The only broker mode in which the line is logged. */
   mode: z.enum(brokerModes).optional(),
-  confirm: text,
+  confirm: text.optional(),
   /** The doctor's cases, such as `D65/other-size`, or whole rules that cause this symptom. */
   rules: z.array(z.string().regex(/^D\d+(\/[a-z-]+)?$/)).default([]),
   /** The id of the known issue that the signature indicates. Releases without that issue are not matched. */
@@ -53,22 +104,43 @@ const signature = z.strictObject({
   lastResort: z.literal(true).optional(),
   /** The log files that contain the cause, if no signature in `follows` matches. */
   see: z.array(text).default([]),
-  /** True if healthy clusters log the line around a start or a failover. */
+  /** True if healthy clusters log the line around a start, a stop or an election. It is likely only if it lasts. */
   transient: z.literal(true).optional(),
-  /** True if the line shows that something failed but not why. It ranks below other causes. */
+  /** How often every healthy server logs a transient line while it starts. */
+  tolerated: z.number().int().positive().optional(),
+  /** The ids of the marks with which the same process shows that the fault is over. Default for `start`: a later start that succeeds. */
+  until: z.array(id).optional(),
+  /** True if the line shows that something failed but not why. It ranks below other causes, and is never likely. */
   vague: z.literal(true).optional(),
   /** For a line that unaffected releases log too: it counts only if the release is known and a log was truncated. */
   onlyAfterLoss: z.literal(true).optional(),
 });
 
 export type LogLineSignature = Readonly<z.output<typeof signature>>;
+export type LogMark = Readonly<z.output<typeof mark>>;
+export type CauseCandidate = Readonly<z.output<typeof candidate>>;
+export type EvidenceCondition = Readonly<z.output<typeof condition>>;
+
+export const isSignature = (one: LogLineSignature | LogMark): one is LogLineSignature => 'impact' in one;
 
 const folder = path.join(projectRoot, 'matrix/signatures');
 let read: readonly LogLineSignature[] | undefined;
+let readMarks: readonly LogMark[] | undefined;
 
 export function signatures(): readonly LogLineSignature[] {
   read ??= globSync('*.yaml', { cwd: folder })
     .sort()
     .flatMap((file) => readYaml(path.join(folder, file), z.array(signature)));
   return read;
+}
+
+export function marks(): readonly LogMark[] {
+  readMarks ??= readYaml(path.join(folder, 'evidence/marks.yaml'), z.array(mark));
+  return readMarks;
+}
+
+/** The `entry` expressions in the conditions of a signature's candidates. */
+export function entryPatternsOf({ candidates }: LogLineSignature): string[] {
+  const conditions = candidates.flatMap(({ ruledOutBy, shownBy }) => [...ruledOutBy, ...shownBy]);
+  return [...new Set(conditions.flatMap(({ entry }) => entry ?? []))];
 }

@@ -1,30 +1,21 @@
-import { quotableLine } from '../../../base/secrets.ts';
 import type { FragmentHit, FragmentOccurrence } from '../diagnosis/matcher.ts';
-import type { LogLineSignature } from '../diagnosis/signatures.ts';
-import type { LogEvidence, Occurrences, QuotedLine } from './evidence.ts';
+import type { LogLineSignature, LogMark } from '../diagnosis/signatures.ts';
+import { Episodes } from './episodes.ts';
+import type { LogEvidence, MarkLine } from './evidence.ts';
 import { exceptionLine, type Level } from './line-format.ts';
+import { detachedCopy, placeOf, type Occurrences, type QuotedLine } from './quote.ts';
 
 /** The most lines in one entry. Further lines start a new entry. */
 const linesMax = 300;
 /** Patterns are matched against this many characters of a line. */
 const matchedMax = 4000;
-const quotedMax = 600;
-/** The most kinds of unexplained entries that are tracked per log level. */
+/** The most kinds of unexplained entries that are tracked per log level, and the most lines kept of one mark. */
 const kindsMax = 500;
-const minutesMax = 240;
-
-/** Copies a string. In V8 a substring keeps its whole parent in memory, here a chunk of the log. */
-export function detachedCopy(part: string): string {
-  return Buffer.from(part).toString();
-}
-
-export function placeOf(file: string, line: number, text: string): QuotedLine {
-  return { file, line, text: detachedCopy(quotableLine(text.slice(0, quotedMax)).trim()) };
-}
 
 /** The current log entry: a line and its stack trace. One instance is reused for all entries of a stream. */
 export class LogEntry {
   readonly #file: string;
+  readonly #process: string;
   readonly #evidence: LogEvidence;
   /** Only the first `#length` items belong to the current entry. */
   readonly #lines: string[] = [];
@@ -36,8 +27,9 @@ export class LogEntry {
   #atMs: number | null = null;
   #headerLength = 0;
 
-  constructor(file: string, evidence: LogEvidence) {
+  constructor(file: string, process: string, evidence: LogEvidence) {
     this.#file = file;
+    this.#process = process;
     this.#evidence = evidence;
   }
 
@@ -69,42 +61,49 @@ export class LogEntry {
     this.#length = 0;
   }
 
-  /** Records the matching signatures, and returns whether one explains the entry. */
+  /** Records the matching signatures and marks, and returns whether a signature explains the entry. */
   #recordMatches(): boolean {
     const text = this.#length === 1 ? this.#lines[0]! : this.#lines.slice(0, this.#length).join('\n');
-    const matched: LogLineSignature[] = [];
+    const matched = new Map<LogLineSignature, { index: number; found: RegExpExecArray | undefined }>();
     let isExplained = false;
     for (const { hit, index } of this.#hits) {
-      for (const { signature, pattern } of hit.candidates) {
+      for (const { owner, pattern } of hit.marks) {
+        const found = pattern?.exec(text);
+        if (found !== null) this.#recordMark(owner, index, found);
+      }
+      for (const { owner: signature, pattern } of hit.signatures) {
         const found = pattern?.exec(text);
         if (found === null) continue;
-        if (!matched.includes(signature)) this.#recordMatch(signature, index, found?.groups);
-        matched.push(signature);
+        if (!matched.has(signature)) matched.set(signature, { index, found });
         // A vague exception deep in a stack trace does not explain an unknown message above it.
         isExplained ||= index === 0 || signature.vague !== true;
-        // A conditional signature may be dropped later, so the next candidate must count the entry too.
+        // A conditional signature may be dropped later, so the next one must count the entry too.
         if (signature.onlyAfterLoss !== true) break;
       }
     }
     this.#hits = [];
+    for (const [signature, { index, found }] of matched) {
+      const episodes = this.#evidence.matches.get(signature) ?? new Episodes(signature);
+      this.#evidence.matches.set(signature, episodes);
+      const episode = episodes.at(this.#process, found?.groups?.address, this.#atMs);
+      const row = found?.groups?.row === undefined ? index : lineIndexAt(text, found.index + found[0].length);
+      if (this.#count(episode, row)) episode.values = valuesOf(found);
+      for (const other of matched.keys()) if (other !== signature) episode.beside.add(other.id);
+      episode.hasUnknownReason &&= matched.size === 1 && this.#innermostException() > index;
+      for (const [source, pattern] of episode.inEveryEntry)
+        if (!pattern.test(text)) episode.inEveryEntry.delete(source);
+    }
     return isExplained;
   }
 
-  #recordMatch(signature: LogLineSignature, index: number, groups: Record<string, string | undefined> = {}): void {
-    const { matches } = this.#evidence;
-    let match = matches.get(signature);
-    if (match === undefined) {
-      match = { count: 0, atMs: null, lastMs: null, places: [], values: {}, minutes: new Set() };
-      matches.set(signature, match);
-    }
-    if (this.#count(match, index)) {
-      const values = Object.entries(groups).flatMap(([name, value]) =>
-        value === undefined ? [] : [[name, placeOf('', 0, value).text] as const],
-      );
-      match.values = Object.fromEntries(values);
-    }
-    if (this.#atMs === null || match.minutes?.size === minutesMax) match.minutes = null;
-    else match.minutes?.add(Math.floor(this.#atMs / 60_000));
+  #recordMark({ id }: LogMark, index: number, found: RegExpExecArray | undefined): void {
+    const lines = this.#evidence.marks.get(id) ?? new Map<string, MarkLine>();
+    this.#evidence.marks.set(id, lines);
+    const key = `${this.#process}\n${found?.groups?.address ?? ''}`;
+    const known = lines.get(key);
+    if (known === undefined ? lines.size === kindsMax : (known.atMs ?? -Infinity) > (this.#atMs ?? -Infinity)) return;
+    const line = { process: this.#process, atMs: this.#atMs, values: valuesOf(found), place: this.#placeOf(index) };
+    lines.set(detachedCopy(key), line);
   }
 
   #recordUnexplained(level: 'WARN' | 'ERROR'): void {
@@ -134,10 +133,28 @@ export class LogEntry {
 
   /** The line that matched, and the innermost exception of the entry. */
   #quote(index: number): QuotedLine[] {
-    const exception = this.#lines.slice(0, this.#length).findLastIndex((line) => exceptionLine.test(line));
-    const indexes = [...new Set([index, exception])].filter((i) => i >= 0).sort((a, b) => a - b);
-    return indexes.map((i) =>
-      placeOf(this.#file, this.#numbers[i]!, this.#lines[i]!.slice(i === 0 ? this.#headerLength : 0)),
-    );
+    const indexes = [...new Set([index, this.#innermostException()])].filter((i) => i >= 0).sort((a, b) => a - b);
+    return indexes.map((i) => this.#placeOf(i));
   }
+
+  #innermostException(): number {
+    return this.#lines
+      .slice(0, this.#length)
+      .findLastIndex((line) => !line.startsWith('\t') && exceptionLine.test(line));
+  }
+
+  #placeOf(index: number): QuotedLine {
+    return placeOf(this.#file, this.#numbers[index]!, this.#lines[index]!.slice(index === 0 ? this.#headerLength : 0));
+  }
+}
+
+function lineIndexAt(text: string, at: number): number {
+  return text.slice(0, at).split('\n').length - 1;
+}
+
+function valuesOf(found: RegExpExecArray | undefined): Record<string, string> {
+  const values = Object.entries<string | undefined>(found?.groups ?? {}).flatMap(([name, value]) =>
+    value === undefined ? [] : [[name, placeOf('', 0, value).text] as const],
+  );
+  return Object.fromEntries(values);
 }

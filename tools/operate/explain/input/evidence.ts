@@ -1,13 +1,10 @@
 import type { LogLineSignature } from '../diagnosis/signatures.ts';
 import type { LogActivity } from '../timeline/activity.ts';
 import type { EventName } from '../timeline/event-lines.ts';
-
-export interface QuotedLine {
-  readonly file: string;
-  readonly line: number;
-  /** The message, without timestamp, thread name and secrets. */
-  readonly text: string;
-}
+import { AdminTables } from './admin-tables.ts';
+import type { Episodes } from './episodes.ts';
+import type { LoggedSettings } from './logged-settings.ts';
+import type { Occurrences, QuotedLine } from './quote.ts';
 
 export interface LogEvent {
   readonly what: EventName;
@@ -21,21 +18,12 @@ export interface LogEvent {
   readonly place: QuotedLine;
 }
 
-/** Log entries of one kind. Only the earliest is kept, so that memory does not grow with the log. */
-export interface Occurrences {
-  count: number;
-  /** The time of the earliest entry; null if it has no timestamp. */
-  atMs: number | null;
-  lastMs: number | null;
-  /** Lines of the earliest entry. */
-  places: readonly QuotedLine[];
-}
-
-export interface SignatureMatch extends Occurrences {
-  /** Named groups of the signature's pattern, in the earliest entry. */
-  values: Readonly<Record<string, string>>;
-  /** The minutes since the epoch in which the signature occurred; null if there are too many, or one is unknown. */
-  minutes: Set<number> | null;
+/** The latest line of a mark that one process wrote about one address. */
+export interface MarkLine {
+  readonly process: string;
+  readonly atMs: number | null;
+  readonly values: Readonly<Record<string, string>>;
+  readonly place: QuotedLine;
 }
 
 /** Everything retained from the logs, accumulated file by file. */
@@ -43,7 +31,12 @@ export class LogEvidence {
   readonly facts: LogEvent[] = [];
   /** The periods in which each process wrote log lines. */
   readonly activity = new Map<string, LogActivity>();
-  readonly matches = new Map<LogLineSignature, SignatureMatch>();
+  readonly matches = new Map<LogLineSignature, Episodes>();
+  /** By the id of the mark, and then by process and address. */
+  readonly marks = new Map<string, Map<string, MarkLine>>();
+  /** By process, the settings that it logged at its latest start; by address, those that `mqadmin` printed. */
+  readonly settings = new Map<string, LoggedSettings>();
+  readonly tables = new AdminTables();
   /** Entries that match no signature, keyed by their text with numbers masked. */
   readonly unexplained = { ERROR: new Map<string, Occurrences>(), WARN: new Map<string, Occurrences>() };
   /** By standard log name, such as `store`, the sources whose log of that name was read. */

@@ -1,9 +1,12 @@
 import type { FragmentOccurrence, Matcher } from '../diagnosis/matcher.ts';
 import { LogActivity } from '../timeline/activity.ts';
 import { type EventLine, eventLines, type EventName } from '../timeline/event-lines.ts';
-import { LogEntry, detachedCopy, placeOf } from './entry.ts';
+import { TableReader } from './admin-tables.ts';
+import { LogEntry } from './entry.ts';
 import type { LogEvidence } from './evidence.ts';
 import { anyHeader, exceptionLine, type Header, releaseHeader, unwrapped, withoutColors } from './line-format.ts';
+import { SettingsReader } from './logged-settings.ts';
+import { detachedCopy, placeOf } from './quote.ts';
 import { processWriter, type LogWriter, writerOf } from './writers.ts';
 
 /**
@@ -17,6 +20,8 @@ export const lineMax = 256 * 1024;
  */
 const streamsMax = 2000;
 const none: readonly FragmentOccurrence[] = [];
+/** Matches a stack frame or a class name in a message, but not a main class or provider in a script or configuration. */
+const traceOfRocketMq = /(?:\bat |")org\.apache\.rocketmq\.[\w.$<>]+\(/;
 const dayMs = 24 * 60 * 60 * 1000;
 
 const eventsByInitial = Map.groupBy(Object.entries(eventLines) as [EventName, EventLine][], ([, { begins }]) =>
@@ -35,6 +40,8 @@ interface Stream extends LogWriter {
   readonly id: string;
   readonly activity: LogActivity;
   readonly entry: LogEntry;
+  readonly settings: SettingsReader;
+  readonly tables: TableReader;
   /** Messages of repeating events that have already been recorded, so that each is recorded once. */
   readonly recorded: Set<string>;
   /** Cache of the last timestamp, as text and parsed: most lines have the same timestamp as the previous line. */
@@ -109,13 +116,19 @@ export class LogReader {
       const atMs = this.#timeOf(header, stream);
       const isEvent = atMs !== null && this.#recordEvent(text, header.length, atMs, stream);
       if (whole.length > lineMax) this.#noteTruncated(text.slice(header.length));
+      stream.settings.takeLogged(text, header.length, this.line, atMs);
       entry.open(isEvent ? 'INFO' : header.level, atMs, header.length);
       this.#isRecognized = true;
     } else if (!text.startsWith('\t') && exceptionLine.test(text) && !entry.takesException(text)) {
       entry.open('ERROR', null, 0);
       this.#isRecognized = true;
+    } else if (!text.startsWith('\t')) {
+      const part = stream.tables.take(text.trim(), this.line);
+      if (part === 'heading') entry.open('INFO', null, 0);
+      if (part !== null || stream.settings.takePrinted(text.trim(), this.line)) this.#isRecognized = true;
     }
-    if (hits.length > 0) this.#isRecognized = true;
+    // People paste any part of a stack trace.
+    this.#isRecognized ||= hits.length > 0 || traceOfRocketMq.test(text);
     entry.add(text, this.line, hits);
   }
 
@@ -134,9 +147,21 @@ export class LogReader {
     activities.set(writer.process, activity);
     if (writer.log !== null)
       sourcesByLog.set(writer.log, (sourcesByLog.get(writer.log) ?? new Set()).add(writer.source));
-    const entry = new LogEntry(this.#log.name, this.#evidence);
+    const entry = new LogEntry(this.#log.name, writer.process, this.#evidence);
+    const settings = new SettingsReader(this.#log.name, writer.process, this.#evidence.settings);
+    const tables = new TableReader(this.#log.name, this.#evidence.tables);
     const id = `${this.#log.name}\n${prefix}`;
-    const stream = { ...writer, id, activity, entry, recorded: new Set<string>(), time: '', timeMs: 0 };
+    const stream = {
+      ...writer,
+      id,
+      activity,
+      entry,
+      settings,
+      tables,
+      recorded: new Set<string>(),
+      time: '',
+      timeMs: 0,
+    };
     this.#streams.set(prefix, stream);
     return stream;
   }

@@ -51,3 +51,8 @@ export function writerOf(name: string, top: string): LogWriter {
 export function processWriter(name: string): LogWriter {
   return { source: name, process: name, log: null };
 }
+
+/** @param kind one of the logs that brokers do not write, such as `tools` */
+export function isProcessOf(process: string, kind: string): boolean {
+  return process.endsWith(` ${kind}`);
+}

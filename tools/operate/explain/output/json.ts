@@ -1,8 +1,8 @@
 import { causeText, filledIn, issueOf } from '../diagnosis/advice.ts';
-import type { Symptom } from '../diagnosis/causes.ts';
+import type { Symptom } from '../diagnosis/symptom.ts';
 import type { Finding } from '../../doctor/diagnose.ts';
 import type { Incident } from '../explain.ts';
-import type { Occurrences } from '../input/evidence.ts';
+import type { Occurrences } from '../input/quote.ts';
 import { clockTimeText, dateText, type LoggedEvent } from '../timeline/cluster-logs.ts';
 
 /** Builds the output of `--json`. Like the times in the logs, its times have no time zone. */
@@ -13,9 +13,15 @@ export function incidentJson(incident: Incident) {
   return {
     causes: causes.map((cause) =>
       Object.assign(symptom(cause), {
+        certainty: cause.certainty,
         remedy: cause.remedy,
         procedures: cause.procedures,
-        confirm: filledIn(cause.signature.confirm, cause.match.values),
+        confirm: cause.confirm,
+        candidates: cause.options.map(({ id, text, check, remedy }) => ({ id, text, check, remedy })),
+        ruledOut: cause.verdict.ruledOut.map(({ candidate, because }) => {
+          return { id: candidate.id, text: filledIn(candidate.cause, cause.verdict.values), because };
+        }),
+        endedBy: cause.match.endedBy?.place ?? null,
         rules: cause.signature.rules,
         knownIssue: cause.signature.issue ?? null,
         configuration: cause.findings.map(finding),
@@ -24,6 +30,7 @@ export function incidentJson(incident: Incident) {
     ),
     notices: notices.map(symptom),
     otherConfigurationErrors: incident.otherFindings.map(finding),
+    otherConfigurationWarnings: incident.otherWarnings.map(finding),
     timeZone: formats.has('release') && formats.size === 1 ? '+08:00' : null,
     groups: groups.map(({ name, terms, fixed, setChanges, losses }) => ({
       group: name,

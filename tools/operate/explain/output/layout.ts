@@ -1,6 +1,9 @@
 import { oneLine } from '../../../base/text/one-line.ts';
-import type { LogEvidence, QuotedLine } from '../input/evidence.ts';
+import type { LogEvidence } from '../input/evidence.ts';
+import type { Occurrences, QuotedLine } from '../input/quote.ts';
+import { clockTimeText, dateText } from '../timeline/cluster-logs.ts';
 
+export const width = 110;
 const shownMax = 200;
 const skippedMax = 10;
 export const quoteIndent = ' '.repeat(10);
@@ -11,6 +14,14 @@ export function quoteLogLines(places: readonly QuotedLine[]): string {
     return `\n${quoteIndent}${oneLine(file)}:${line}  ${shown.length > shownMax ? `${shown.slice(0, shownMax)} …` : shown}`;
   });
   return [...new Set(lines)].join('');
+}
+
+export function occurrencesText({ count, atMs, lastMs }: Occurrences): string {
+  const times = count === 1 ? 'once' : `${count} times`;
+  if (atMs === null || lastMs === null) return times;
+  const first = `${dateText(atMs)} ${clockTimeText(atMs)}`;
+  if (lastMs - atMs < 1000) return `${times}, at ${first}`;
+  return `${times}, from ${first} to ${dateText(lastMs) === dateText(atMs) ? '' : `${dateText(lastMs)} `}${clockTimeText(lastMs)}`;
 }
 
 export function section(title: string, entries: readonly string[]): string {

@@ -1,43 +1,41 @@
 import { counted } from '../../../base/text/units.ts';
 import { wrap } from '../../../base/text/wrap.ts';
 import { oneLine } from '../../../base/text/one-line.ts';
-import { harmLevels, rangeText } from '../../../model/known-issues/known-issue.ts';
 import { proceduresText } from '../../../model/procedures/instructions.ts';
-import type { Finding } from '../../doctor/diagnose.ts';
-import { causeText, type Diagnosis, filledIn, issueOf } from '../diagnosis/advice.ts';
-import type { Symptom } from '../diagnosis/causes.ts';
+import { causeText } from '../diagnosis/advice.ts';
+import type { Symptom } from '../diagnosis/symptom.ts';
 import { whereLogsAre } from '../diagnosis/missing-logs.ts';
 import type { Incident } from '../explain.ts';
-import type { Occurrences, QuotedLine } from '../input/evidence.ts';
-import { clockTimeText, dateText } from '../timeline/cluster-logs.ts';
+import type { Occurrences, QuotedLine } from '../input/quote.ts';
 import { hasOutage } from '../timeline/timeline.ts';
-import { quoteLogLines, quoteIndent, section, unreadLines } from './layout.ts';
+import { diagnosisText, findingText } from './diagnosis-text.ts';
+import { occurrencesText, quoteLogLines, section, unreadLines, width } from './layout.ts';
 import { groupSummary, timelineSections } from './timeline-text.ts';
 
-const width = 110;
 const detailedMax = 3;
 const frequentMax = 5;
 /** Maximum number of characters shown of a harmless log line: enough to recognize it. */
 const noticeMax = 90;
 
 export function incidentText(incident: Incident): string {
-  const { causes, groups, missingLogs, notices, otherFindings, otherLosses } = incident;
+  const { causes, groups, missingLogs, notices, otherLosses } = incident;
   const hasAnswer = causes.length + groups.length + otherLosses.length > 0;
   const isAnswered = causes.length > 0 || groups.some(hasOutage);
   const noAnswer = incident.recognizedFiles === 0 ? 'The input has no log lines.' : 'No line matches a known cause.';
   const detailed = causes.slice(0, detailedMax);
   const procedures = detailed.flatMap((cause) => cause.procedures);
+  const summary = [...groups.map(groupSummary), ...zoneLines(incident)].join('\n');
+  // A failover is a fact, and comes before guesses.
+  const isSummaryFirst = groups.some(hasOutage) && causes[0]?.certainty !== 'likely';
   const parts = [
     hasAnswer ? '' : noAnswer,
+    isSummaryFirst ? summary : '',
     ...detailed.map(diagnosisText),
     ...proceduresText(procedures, width),
     section('Less likely causes (--json includes their remedies)', causes.slice(detailedMax).map(symptomText)),
-    [...groups.map(groupSummary), ...zoneLines(incident)].join('\n'),
+    isSummaryFirst ? '' : summary,
+    settingsSection(incident),
     ...timelineSections(incident),
-    section(
-      'Other errors in the configuration files (run the doctor, with your release as --version)',
-      otherFindings.map(findingText),
-    ),
     section('Harmless, or side effects of restarts and failovers', notices.map(isAnswered ? noticeLine : symptomText)),
     section(
       'Missing logs',
@@ -48,39 +46,14 @@ export function incidentText(incident: Incident): string {
   return parts.filter((part) => part !== '').join('\n\n');
 }
 
-function diagnosisText(diagnosis: Diagnosis, rank: number): string {
-  const { signature, match, consequences, findings, remedy } = diagnosis;
-  const issue = issueOf(signature);
-  const title = signature.impact === 'notice' ? 'Harmless' : rank === 0 ? 'Likely cause' : 'Also found';
-  const rules = [...new Set(signature.rules.map((rule) => rule.split('/')[0]))];
-  const doctor = rules.length === 0 || findings.length > 0 ? '' : ` The doctor checks for it (${rules.join(', ')}).`;
-  const row = (label: string, text: string) => `  ${label.padEnd(8)}${wrap(oneLine(text), width, quoteIndent)}`;
-  return [
-    wrap(`${title}: ${oneLine(causeText(diagnosis))}`, width + quoteIndent.length, '  '),
-    row('seen', occurrencesText(match)) + quoteLogLines(match.places),
-    ...findings.map((finding) => row('config', findingText(finding))),
-    ...(issue === undefined
-      ? []
-      : [
-          row(
-            'bug',
-            `${issue.id}, in ${rangeText(issue.affected)}: ${harmLevels[issue.harm]}. ${issue.cause} ${issue.references[0]}`,
-          ),
-        ]),
-    ...consequences.map((symptom) => row('effect', causeText(symptom)) + quoteLogLines(newPlaces(symptom, diagnosis))),
-    row('fix', remedy),
-    row('confirm', filledIn(signature.confirm, match.values) + doctor),
-  ].join('\n');
-}
-
-function newPlaces({ match }: Symptom, cause: Symptom): QuotedLine[] {
-  return match.places.filter(
-    (one) => !cause.match.places.some(({ file, line }) => file === one.file && line === one.line),
+/** Some mistakes produce no log line, so warnings are shown too if nothing else gives an answer. */
+function settingsSection({ causes, groups, otherFindings, otherWarnings }: Incident): string {
+  const hasAnswer = causes.some(({ certainty }) => certainty === 'likely') || groups.some(hasOutage);
+  const warnings = hasAnswer ? [] : otherWarnings.slice(0, frequentMax);
+  const lines = [...otherFindings, ...warnings].map((one) =>
+    wrap(oneLine(`${one.severity}, ${findingText(one)}. ${one.about.remedy}`), width, '    '),
   );
-}
-
-function findingText({ file, line, text, rule }: Finding): string {
-  return `line ${line} of ${oneLine(file)}: ${text} (${rule.id})`;
+  return section('The doctor found in the settings (give your release as --version)', lines);
 }
 
 function symptomText(symptom: Symptom): string {
@@ -93,14 +66,6 @@ function noticeLine({ match: { count, places } }: Symptom): string {
   return oneLine(`${file}:${line}  ${text.slice(0, noticeMax)}${count === 1 ? '' : ` (${count} times)`}`);
 }
 
-function occurrencesText({ count, atMs, lastMs }: Occurrences): string {
-  const times = count === 1 ? 'once' : `${count} times`;
-  if (atMs === null || lastMs === null) return times;
-  const first = `${dateText(atMs)} ${clockTimeText(atMs)}`;
-  if (lastMs - atMs < 1000) return `${times}, at ${first}`;
-  return `${times}, from ${first} to ${dateText(lastMs) === dateText(atMs) ? '' : `${dateText(lastMs)} `}${clockTimeText(lastMs)}`;
-}
-
 /** Describes the time zone that the log format implies. Log lines do not state their zone. */
 function zoneLines({ formats }: Incident): string[] {
   if (formats.size === 0) return [];
@@ -111,7 +76,7 @@ function zoneLines({ formats }: Incident): string[] {
 
 function notUnderstood(incident: Incident): string[] {
   const { unrecognized, errors, warnings, causes } = incident;
-  const hasCause = causes.some(({ signature }) => signature.vague !== true && signature.impact !== 'notice');
+  const hasCause = causes.some(({ certainty }) => certainty === 'likely');
   return [
     ...unreadLines(incident),
     ...(unrecognized.length === 0 ? [] : [`no RocketMQ log lines in ${oneLine(unrecognized.join(', '))}`]),

@@ -8,13 +8,9 @@ import { explain } from '../explain.ts';
 import { chunkBytes } from '../input/byte-reader.ts';
 import { incidentJson } from '../output/json.ts';
 import { incidentText } from '../output/text.ts';
-import { causeIds, explainFiles, explainText } from './text.fixture.ts';
+import { caseText, causeIds, explainFiles, explainText } from './text.fixture.ts';
 
 const golden = path.join(projectRoot, 'golden/logs');
-
-async function caseText(name: string, version: string | null = null): Promise<string> {
-  return incidentText(await explain([path.join(import.meta.dirname, 'cases', name)], version)).replaceAll(/\s+/g, ' ');
-}
 
 test('a consume queue file of the wrong size is reported as the cause, and the failed start as its effect', async () => {
   assert.match(
@@ -26,7 +22,7 @@ test('a consume queue file of the wrong size is reported as the cause, and the f
 test('given only the broker.log of a failed start, the report asks for store.log', async () => {
   assert.match(
     await caseText('broker-does-not-start/mq-1/broker.log'),
-    /^Likely cause: .* could not load its store.* Missing logs store\.log: .*~\/logs\/rocketmqlogs/,
+    /^Symptom: .* could not load its store.* Missing logs store\.log: .*~\/logs\/rocketmqlogs/,
   );
 });
 
@@ -47,7 +43,7 @@ test('a handover to the preferred DLedger leader is reported as harmless', async
 test('a pasted log line is recognized without a timestamp', async () => {
   assert.match(
     await caseText('pasted-without-times/pasted.txt'),
-    /^Likely cause: .* ends at 7340032, but the master sent from 7372800/,
+    /^Symptom: .* ends at 7340032, but the master sent from 7372800/,
   );
 });
 
@@ -127,7 +123,7 @@ test('an error during broker startup is reported as a cause, unless the log cont
   const log = (end: string) =>
     [
       '10:00:00 INFO main - brokerRole=ASYNC_MASTER',
-      '10:00:01 WARN t - HAClient connect to master null failed',
+      '10:00:01 WARN t - HAClient connect to master 10.0.0.2:10912 failed',
       '10:00:02 INFO main - The broker[broker-a, 10.0.0.1:10911] boot success. serializeType=JSON and name server is ns:9876',
       `${end} INFO t - tick`,
     ].map((line) => `2026-01-05 ${line}\n`);

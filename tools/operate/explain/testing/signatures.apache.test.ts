@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { satisfies } from 'semver';
 import { installApache } from '../../../lab/targets/apache-installation.ts';
 import { jarsOfArtifact } from '../../../lab/targets/apache-library.ts';
-import { signatures } from '../diagnosis/signatures.ts';
+import { marks, signatures } from '../diagnosis/signatures.ts';
 import { zipMembers } from '../input/archives.ts';
 import { skipWithout } from '../../../lab/machine/needs.fixture.ts';
 
@@ -40,7 +40,7 @@ for (const version of verified) {
       jars.push(
         path.join(await jarsOfArtifact({ artifact: 'rocketmq-proxy', version }), `rocketmq-proxy-${version}.jar`),
       );
-    const fragments = signatures()
+    const fragments = [...signatures(), ...marks()]
       .flatMap((signature) => signature.fragments)
       .filter(({ releases }) => releases !== undefined && satisfies(version, releases));
     const files = await classFiles(jars, new Set(fragments.flatMap((fragment) => fragment.class!)));

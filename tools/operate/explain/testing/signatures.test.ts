@@ -1,9 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { keysOfRole } from '../../../model/deployment/conf-file.ts';
+import type { Role } from '../../../model/deployment/role.ts';
 import { rules } from '../../doctor/rules/index.ts';
 import { issueOf } from '../diagnosis/advice.ts';
 import { Matcher } from '../diagnosis/matcher.ts';
-import { signatures } from '../diagnosis/signatures.ts';
+import { entryPatternsOf, marks, signatures } from '../diagnosis/signatures.ts';
+import { undecidable } from '../state/examine.ts';
 
 const all = signatures();
 const byId = new Map(all.map((signature) => [signature.id, signature]));
@@ -22,16 +25,34 @@ test('signatures have unique ids, and refer to existing signatures, rules and kn
       .flat()
       .map((reference) => `${signature.id}: ${reference}`),
   );
-  assert.deepEqual(broken, []);
+  assert.deepEqual([...broken, ...undecidable.filter((id) => !cases.has(id))], []);
+});
+
+test('conditions refer to existing marks and settings, and every mark is used', () => {
+  const markIds = new Set(marks().map(({ id }) => id));
+  const conditions = all.flatMap(({ candidates }) => candidates.flatMap((one) => [one.ruledOutBy, one.shownBy].flat()));
+  const named = [
+    ...all.flatMap(({ until = [] }) => until),
+    ...conditions.flatMap(({ seen, anywhere }) => seen ?? anywhere ?? []),
+  ];
+  assert.deepEqual(new Set([...named, 'started']), markIds);
+  for (const name of conditions.flatMap(({ settings = {}, same = [] }) => Object.keys(settings).concat(same))) {
+    const [role, key] = name.split('.') as [Role, string];
+    assert.ok(key in keysOfRole[role], name);
+  }
+  for (const source of all.flatMap(entryPatternsOf)) assert.doesNotThrow(() => new RegExp(source));
 });
 
 test('every signature has a cause and a remedy, and a capture group for each placeholder in them', () => {
-  for (const { id, cause, remedy, confirm, issue, rules: own, fragments } of all) {
+  for (const { id, cause, remedy, confirm, issue, rules: own, fragments, candidates } of all) {
     assert.ok((cause ?? issue) !== undefined, `${id} has no cause`);
-    assert.ok((remedy ?? issue) !== undefined || own[0]?.includes('/'), `${id} has no remedy`);
-    for (const [, name] of [cause, remedy, confirm].join(' ').matchAll(/\{(\w+)\|/g))
+    const hasAdvice = confirm !== undefined && ((remedy ?? issue) !== undefined || own[0]?.includes('/') === true);
+    assert.ok(candidates.length === 0 ? hasAdvice : candidates.length > 1 && !(remedy ?? confirm), `${id}: advice`);
+    const texts = [cause, remedy, confirm, ...candidates.flatMap((one) => [one.cause, one.check, one.remedy])];
+    const sources = [...fragments, ...(candidates.length === 0 ? [] : marks().flatMap((mark) => mark.fragments))];
+    for (const [, name] of texts.join(' ').matchAll(/\{(\w+)\|/g))
       assert.ok(
-        fragments.some(({ pattern }) => pattern?.includes(`(?<${name}>`)),
+        sources.some(({ pattern }) => pattern?.includes(`(?<${name}>`)),
         `${id} has no value ${name}`,
       );
     for (const { text, class: classes, releases, origin } of fragments)

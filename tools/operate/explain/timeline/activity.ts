@@ -31,6 +31,11 @@ export class LogActivity {
     return this.#firstMs;
   }
 
+  /** The last second with a log line that is not later than `atMs`; null if the log begins later. */
+  lastUpTo(atMs: number): number | null {
+    return this.#nearest(atMs, -1);
+  }
+
   isIn(fromMs: number, toMs: number): boolean {
     const next = this.#nearest(Math.max(fromMs, this.#firstMs), 1);
     return next !== null && next <= toMs;

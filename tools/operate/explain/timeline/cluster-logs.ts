@@ -1,5 +1,6 @@
 import type { ClockSkew } from './clocks.ts';
-import type { LogEvent, LogEvidence, QuotedLine } from '../input/evidence.ts';
+import type { LogEvent, LogEvidence } from '../input/evidence.ts';
+import type { QuotedLine } from '../input/quote.ts';
 import type { LoggedBroker } from './servers.ts';
 import type { EventName } from './event-lines.ts';
 import { lastUpTo } from './time-search.ts';

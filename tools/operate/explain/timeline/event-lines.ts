@@ -65,6 +65,7 @@ export const eventLines = {
     seen: controllerMode,
   },
   leads: { begins: 'Controller ', has: /^Controller (?<controller>\S+) change role to leader/, seen: controllerMode },
+  follows: { begins: 'Controller ', has: /^Controller \S+ change role to Follower/, seen: [] },
 
   // Brokers
   becomesMaster: {
@@ -118,6 +119,9 @@ export const eventLines = {
     idle: true,
   },
   notElected: { begins: 'Failed to trigger elect-master', seen: ['5.5.0'], idle: true },
+
+  // NameServers and controllers
+  signalled: { begins: 'shutdown hook was invoked, 1', seen: [] },
 
   // NameServers
   routeChanged: {

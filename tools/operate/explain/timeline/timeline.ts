@@ -24,10 +24,6 @@ export interface LogTimeline {
   /** Possible data loss on brokers that the logs do not identify. */
   readonly otherLosses: readonly LoggedEvent[];
   readonly clocks: readonly ClockSkew[];
-  /** When brokers finished starting. */
-  readonly starts: readonly { readonly atMs: number }[];
-  /** The time of the latest line in any log. */
-  readonly endMs: number;
 }
 
 export function timelineOf(evidence: LogEvidence): LogTimeline {
@@ -53,8 +49,7 @@ export function timelineOf(evidence: LogEvidence): LogTimeline {
       withoutStoreLog: [...new Set(replaced.map(({ master }) => master))].filter((address) => !hasStoreLog(address)),
     };
   });
-  const endMs = [...evidence.activity.values()].reduce((max, { lastMs }) => Math.max(max, lastMs), -Infinity);
-  return { groups, otherLosses: unattributedLosses(logs, brokers), clocks, starts: logs.of('started'), endMs };
+  return { groups, otherLosses: unattributedLosses(logs, brokers), clocks };
 }
 
 export function masterChanges({ terms }: GroupTimeline): LoggedMasterTerm[] {

@@ -1,0 +1,65 @@
+// Weighs the possible causes of a symptom against the rest of the input.
+import { satisfies } from 'semver';
+import type { LogEvidence } from '../input/evidence.ts';
+import { isProcessOf } from '../input/writers.ts';
+import type { ClusterState } from '../state/cluster-state.ts';
+import type { SignatureMatch } from './course.ts';
+import type { CauseCandidate, EvidenceCondition, LogLineSignature } from './signatures.ts';
+
+export interface Verdict {
+  /** The candidates that remain: those that the input establishes or, if there is none, all that it does not refute. */
+  readonly candidates: readonly CauseCandidate[];
+  /** The only candidate that the input establishes. Being the last one left is not enough: the list may be incomplete. */
+  readonly shown: CauseCandidate | null;
+  readonly ruledOut: readonly { readonly candidate: CauseCandidate; readonly because: string }[];
+  /** The values of the match, and of the marks that the conditions name. */
+  readonly values: Readonly<Record<string, string>>;
+}
+
+type Known = Pick<LogEvidence, 'marks'> & Pick<ClusterState, 'servers' | 'scope'>;
+
+export function verdictOn({ candidates }: LogLineSignature, match: SignatureMatch, known: Known): Verdict {
+  const processes = new Set(match.episodes.map(({ process }) => process));
+  const marksOf = (id: string) => [...(known.marks.get(id)?.values() ?? [])];
+  const ownMark = (id: string) => marksOf(id).find(({ process }) => processes.has(process));
+  const named = candidates
+    .flatMap(({ ruledOutBy, shownBy }) => [...ruledOutBy, ...shownBy])
+    .flatMap(({ seen }) => seen ?? []);
+  const values = Object.assign({}, ...named.map((id) => ownMark(id)?.values), match.values) as Verdict['values'];
+  const holds = ({ entry, log, release, settings = {}, same, seen, anywhere, greater }: EvidenceCondition) =>
+    (entry === undefined || match.episodes.every(({ inEveryEntry }) => inEveryEntry.has(entry))) &&
+    (log === undefined || match.episodes.every(({ process }) => isProcessOf(process, log))) &&
+    (release === undefined || (known.scope.release !== null && satisfies(known.scope.release, release))) &&
+    Object.entries(settings).every(([key, pattern]) => allMatch(settingValues(key, known), pattern)) &&
+    (same === undefined || areSame(same.map((key) => settingValues(key, known)))) &&
+    (seen === undefined || ownMark(seen) !== undefined) &&
+    (anywhere === undefined || marksOf(anywhere).length > 0) &&
+    (greater === undefined || Number(values[greater[0]]) > Number(values[greater[1]]));
+
+  const ruledOut = candidates.flatMap((candidate) => {
+    const because = candidate.ruledOutBy.find(holds)?.because;
+    return because === undefined ? [] : [{ candidate, because }];
+  });
+  const left = candidates.filter((one) => !ruledOut.some(({ candidate }) => candidate === one));
+  const shown = left.filter(({ shownBy }) => shownBy.some(holds));
+  return {
+    candidates: shown.length > 0 ? shown : left,
+    shown: shown.length === 1 ? shown[0]! : null,
+    ruledOut,
+    values,
+  };
+}
+
+/** The values of a key such as `broker.brokerRole` on the servers for which the input shows it. */
+function settingValues(name: string, { servers }: Known): string[] {
+  const [wanted, key] = name.split('.');
+  return servers.flatMap(({ role, valueOf }) => (role === wanted ? (valueOf(key!) ?? []) : []));
+}
+
+function allMatch(values: readonly string[], pattern: string): boolean {
+  return values.length > 0 && values.every((value) => new RegExp(`^(?:${pattern})$`).test(value));
+}
+
+function areSame(lists: readonly (readonly string[])[]): boolean {
+  return lists.every((values) => values.length > 0) && new Set(lists.flat()).size === 1;
+}

@@ -1,0 +1,114 @@
+// What the time of a symptom and the lines after it say: whether it is a side effect, is over, or lasts.
+import type { Episode } from '../input/episodes.ts';
+import type { LogEvidence, MarkLine } from '../input/evidence.ts';
+import type { Occurrences } from '../input/quote.ts';
+import { Disturbances, settlingMs } from '../timeline/disturbances.ts';
+import type { LogLineSignature } from './signatures.ts';
+
+/**
+ * - `side effect`: it occurred only around starts, stops and elections, and stopped.
+ * - `ended`: a later line of the same process shows that the fault is over.
+ * - `settling`: it occurred only around starts, stops and elections, and the logs end too soon to tell whether it stops.
+ * - `brief`: healthy clusters log it too, and the input does not show that it lasts.
+ * - `open`: nothing speaks against it.
+ */
+export type Course = 'side effect' | 'ended' | 'settling' | 'brief' | 'open';
+
+/** The episodes of a signature that determine its course, taken together. */
+export interface SignatureMatch extends Occurrences {
+  readonly course: Course;
+  readonly episodes: readonly Episode[];
+  /** The values of the earliest entry. */
+  readonly values: Readonly<Record<string, string>>;
+  /** The line that shows that the fault is over; null unless `course` is `ended`. */
+  readonly endedBy: MarkLine | null;
+}
+
+/** Clients and slaves ask the NameServers for new addresses at this interval. */
+const routeRefreshMs = 30_000;
+/** A symptom has stopped if the logs continue this long without it. */
+const quietMs = 5 * 60_000;
+/** A symptom has not stopped if it is still being logged at the end, this often, and this long after the last recovery. */
+const recurringMin = 5;
+const recurringMs = 10_000;
+
+export class Courses {
+  readonly #evidence: LogEvidence;
+  readonly #disturbances: Disturbances;
+  readonly #endMs: number;
+  /** By process, when it last began to start. */
+  readonly #beganMs = new Map<string, number>();
+
+  constructor(evidence: LogEvidence) {
+    this.#evidence = evidence;
+    this.#disturbances = new Disturbances(evidence);
+    for (const { what, process, atMs } of evidence.facts)
+      if (what === 'begins') this.#beganMs.set(process, Math.max(atMs, this.#beganMs.get(process) ?? atMs));
+    this.#endMs = [...evidence.activity.values()].reduce((max, { lastMs }) => Math.max(max, lastMs), -Infinity);
+  }
+
+  /** Keeps only the episodes with the most serious course, so that a fault is not quoted by a line from an orderly restart. */
+  matchOf(signature: LogLineSignature, all: readonly Episode[]): SignatureMatch {
+    const byCourse = Map.groupBy(all, (episode) => this.#courseOf(signature, episode));
+    const found = (['open', 'settling', 'ended', 'side effect'] as const).find((one) => byCourse.has(one))!;
+    const episodes = byCourse.get(found)!.sort((a, b) => (a.atMs ?? Number.MAX_VALUE) - (b.atMs ?? Number.MAX_VALUE));
+    const [{ atMs, places, values }] = episodes as [Episode];
+    const last = episodes.reduce((a, b) => ((b.lastMs ?? -Infinity) > (a.lastMs ?? -Infinity) ? b : a));
+    const isBrief = found === 'open' && signature.transient === true && !lasts(signature, episodes);
+    return {
+      course: isBrief ? 'brief' : found,
+      episodes,
+      count: episodes.reduce((sum, { count }) => sum + count, 0),
+      atMs,
+      lastMs: last.lastMs,
+      places,
+      values,
+      endedBy: found === 'ended' ? this.#endOf(signature, last)! : null,
+    };
+  }
+
+  #courseOf(signature: LogLineSignature, episode: Episode): Exclude<Course, 'brief'> {
+    const { atMs, lastMs } = episode;
+    if (atMs === null || lastMs === null || signature.impact === 'notice') return 'open';
+    const isEnded = this.#endOf(signature, episode) !== undefined;
+    const isNear = mayBeSideEffect(signature) && this.#disturbances.covers(atMs, lastMs);
+    if (isEnded)
+      return isNear || (signature.transient === true && lastMs - atMs <= settlingMs) ? 'side effect' : 'ended';
+    if (!isNear) return 'open';
+    if (this.#hasStopped(signature, episode)) return 'side effect';
+    return signature.transient === true ? 'settling' : 'open';
+  }
+
+  #hasStopped({ until, tolerated = 0 }: LogLineSignature, { process, atMs, lastMs, count }: Episode): boolean {
+    const [lengthMs, sinceMs] = [lastMs! - atMs!, this.#endMs - lastMs!];
+    if (sinceMs >= quietMs || count <= tolerated) return true;
+    // Without the line that ends the fault, a restart of the same process may only have repeated it.
+    const lastRecoveryMs = this.#disturbances.lastRecoveryMs(until === undefined ? null : process);
+    const isRecurring = count >= recurringMin && lastMs! - Math.max(atMs!, lastRecoveryMs) >= recurringMs;
+    if (isRecurring && sinceMs <= (2 * lengthMs) / (count - 1) + 1000) return false;
+    return lastMs! <= lastRecoveryMs + routeRefreshMs;
+  }
+
+  #endOf({ impact, until }: LogLineSignature, { process, lastMs, values }: Episode): MarkLine | undefined {
+    if (lastMs === null) return undefined;
+    // A server that completes the same start in spite of the fault still has it.
+    const isStartedAgain = impact === 'start' && (this.#beganMs.get(process) ?? -Infinity) > lastMs;
+    return (until ?? (isStartedAgain ? ['started'] : []))
+      .flatMap((id) => Array.from(this.#evidence.marks.get(id)?.values() ?? []))
+      .filter(({ values: { address } }) => address === undefined || (values.address ?? address).includes(address))
+      .find((mark) => mark.process === process && mark.atMs !== null && mark.atMs >= lastMs);
+  }
+}
+
+/** A precise fault that stops a server or harms data counts whenever it occurs: it may be the reason for the restart. */
+function mayBeSideEffect({ impact, transient, vague }: LogLineSignature): boolean {
+  return transient === true || impact === 'degraded' || (impact === 'outage' && vague === true);
+}
+
+/** With `until`, the fault is known to have lasted through the pauses between the episodes of a process. */
+function lasts({ until }: LogLineSignature, episodes: readonly Episode[]): boolean {
+  const timed = episodes.filter(({ atMs }) => atMs !== null);
+  const stretches =
+    until === undefined ? timed.map((one) => [one]) : [...Map.groupBy(timed, ({ process }) => process).values()];
+  return stretches.some((own) => own.at(-1)!.lastMs! - own[0]!.atMs! > settlingMs);
+}

@@ -1,0 +1,148 @@
+// The output of mqadmin. Pasting turns tabs into spaces, so any white space separates columns.
+//
+// clusterList             #Cluster Name  #Broker Name  #BID  #Addr  #Version  …  #SPACE  [#ACTIVATED], and a row per broker
+// getSyncStateSet         #brokerName, #MasterBrokerId, #MasterAddr, #MasterEpoch, #SyncStateSetEpoch, and a line per replica
+// getControllerMetaData   #ControllerGroup, #ControllerLeaderId, #ControllerLeaderAddress, and a line per peer
+// brokerStatus            [address] key : value
+import { detachedCopy, placeOf, type QuotedLine } from './quote.ts';
+
+export interface ListedBroker {
+  readonly cluster: string;
+  readonly brokerName: string;
+  readonly brokerId: number;
+  readonly address: string;
+  readonly release: string | null;
+  /** True if the column of the release is empty, because the broker did not return its status. */
+  readonly isSilent: boolean;
+  /** The used fraction of the commit log's disk. */
+  readonly space: string | null;
+  readonly place: QuotedLine;
+}
+
+export interface PrintedReplica {
+  readonly brokerId: number;
+  readonly address: string;
+  readonly isInSync: boolean;
+  readonly isAlive: boolean;
+  readonly place: QuotedLine;
+}
+
+/** Output that consists of named values. */
+export interface PrintedRecord {
+  readonly values: Map<string, string>;
+  readonly place: QuotedLine;
+}
+
+/** If the input has a table twice, the one that is read last is kept. */
+export class AdminTables {
+  clusterList: { readonly brokers: ListedBroker[]; readonly place: QuotedLine } | null = null;
+  /** By `brokerName`. */
+  readonly syncStateSets = new Map<string, PrintedRecord & { readonly replicas: PrintedReplica[] }>();
+  controllers: (PrintedRecord & { readonly peers: string[] }) | null = null;
+  /** By address or, if the lines have none, by file. */
+  readonly statuses = new Map<string, PrintedRecord>();
+
+  get isEmpty(): boolean {
+    return (this.clusterList ?? this.controllers) === null && this.syncStateSets.size + this.statuses.size === 0;
+  }
+}
+
+const rowsMax = 10_000;
+const lineMax = 1000;
+const listHeading = /^#Cluster Name\s+#Broker Name\s+#BID\s/;
+const listRow = /^(\S+)\s+(\S+)\s+(-?\d+)\s+(\S+:\d+)(.*)$/;
+const namedValue = /^#(\w+):?\s+(\S+)$/;
+const replica = /^(Not)?InSyncReplica:\s.*brokerId=(\d+), brokerAddress='([^']+)'(?:, alive=(\w+))?/;
+/** Only the values that the doctor's rules read. */
+const status = /^(?:(\S+:\d+)\s+)?(brokerVersionDesc|commitLogDiskRatio|consumeQueueDiskRatio)\s*: (\S+)$/;
+
+/** The release of a name such as `V5_3_3`; null for any other text. */
+export function releaseNamed(name: string | undefined): string | null {
+  return (
+    /^V(\d{1,3})_(\d{1,3})_(\d{1,3})/
+      .exec(name ?? '')
+      ?.slice(1)
+      .map(Number)
+      .join('.') ?? null
+  );
+}
+
+/** Collects the tables in the lines of one writer. */
+export class TableReader {
+  readonly #file: string;
+  readonly #tables: AdminTables;
+  #list: ListedBroker[] | null = null;
+  #record: (PrintedRecord & { readonly replicas?: PrintedReplica[]; readonly peers?: string[] }) | null = null;
+
+  constructor(file: string, tables: AdminTables) {
+    this.#file = file;
+    this.#tables = tables;
+  }
+
+  /** Takes a trimmed line without a log header. Returns null unless it is part of a table. */
+  take(text: string, line: number): 'heading' | 'row' | null {
+    const isOpen = this.#list !== null || this.#record !== null;
+    if (text.length > lineMax || !(isOpen || text.startsWith('#') || status.test(text))) return null;
+    const own = detachedCopy(text);
+    const place = () => placeOf(this.#file, line, own.replaceAll(/\s+/g, ' '));
+    if (this.#begins(own, place)) return 'heading';
+    return this.#addBroker(own, place) || this.#addToRecord(own, place) || this.#addStatus(own, place) ? 'row' : null;
+  }
+
+  #begins(text: string, place: () => QuotedLine): boolean {
+    const tables = this.#tables;
+    const [, name, value] = namedValue.exec(text) ?? [];
+    if (listHeading.test(text)) {
+      tables.clusterList = { brokers: [], place: place() };
+      this.#list = tables.clusterList.brokers;
+    } else if (name === 'ControllerGroup') {
+      this.#record = tables.controllers = { values: new Map([[name, value!]]), peers: [], place: place() };
+    } else if (name === 'brokerName') {
+      this.#record = { values: new Map([[name, value!]]), replicas: [], place: place() };
+    } else return false;
+    return true;
+  }
+
+  #addBroker(text: string, place: () => QuotedLine): boolean {
+    const [, cluster, brokerName, id, address, rest] = (this.#list && listRow.exec(text)) ?? [];
+    if (rest === undefined) return false;
+    const release = releaseNamed(rest.trim());
+    const space = /\s(\d\.\d{4})(?:\s+(?:true|false))?$/.exec(rest)?.[1] ?? null;
+    const isSilent = /^\s+0\.00\(/.test(rest);
+    const broker = { cluster: cluster!, brokerName: brokerName!, brokerId: Number(id), address: address! };
+    if (this.#list!.length < rowsMax) this.#list!.push({ ...broker, release, space, isSilent, place: place() });
+    return true;
+  }
+
+  #addToRecord(text: string, place: () => QuotedLine): boolean {
+    if (this.#record === null) return false;
+    const { values, replicas, peers, place: heading } = this.#record;
+    const [, not, id, address, alive] = replica.exec(text) ?? [];
+    if (address !== undefined && replicas !== undefined && replicas.length < rowsMax) {
+      const isAlive = alive !== 'false';
+      replicas.push({ brokerId: Number(id), address, isInSync: not === undefined, isAlive, place: place() });
+      return true;
+    }
+    const [, name, value] = namedValue.exec(text) ?? [];
+    if (name === undefined || values.size + (peers?.length ?? 0) > rowsMax) return false;
+    if (name === 'Peer') peers?.push(value!);
+    else if (!values.has(name)) values.set(name, value!);
+    // getBrokerEpoch prints #brokerName too, but not this value.
+    if (name === 'MasterBrokerId' && replicas !== undefined && this.#tables.syncStateSets.size < rowsMax)
+      this.#tables.syncStateSets.set(values.get('brokerName')!, { values, replicas, place: heading });
+    return true;
+  }
+
+  #addStatus(text: string, place: () => QuotedLine): boolean {
+    const { statuses } = this.#tables;
+    const [, server = this.#file, key, value] = status.exec(text) ?? [];
+    if (key === undefined || statuses.size === rowsMax) return false;
+    const known = statuses.get(server);
+    const values = (known?.values ?? new Map<string, string>()).set(key, value!);
+    statuses.set(server, {
+      values,
+      place: known === undefined || key === 'commitLogDiskRatio' ? place() : known.place,
+    });
+    return true;
+  }
+}

@@ -1,0 +1,54 @@
+import { entryPatternsOf, type LogLineSignature } from '../diagnosis/signatures.ts';
+import { detachedCopy, type Occurrences } from './quote.ts';
+
+/** Occurrences of a signature that one process logged about one address, without a long pause. */
+export interface Episode extends Occurrences {
+  readonly process: string;
+  /** Named groups of the signature's pattern, in the earliest entry. */
+  values: Readonly<Record<string, string>>;
+  /** The ids of other signatures in the same entries, such as that of a nested exception. */
+  readonly beside: Set<string>;
+  /** True if every entry has an exception below the matching line, and no signature knows it. */
+  hasUnknownReason: boolean;
+  /** Those of the candidates' `entry` expressions that all entries match. */
+  readonly inEveryEntry: Map<string, RegExp>;
+}
+
+/** The slowest of the servers' periodic checks runs once a minute. */
+const pauseMs = 90_000;
+/** Further occurrences extend the episodes that exist, so that memory does not grow with the log. */
+const episodesMax = 2000;
+
+/** All occurrences of one signature. */
+export class Episodes {
+  readonly all: Episode[] = [];
+  readonly #latest = new Map<string, Episode>();
+  readonly #patterns: ReadonlyMap<string, RegExp>;
+
+  constructor(signature: LogLineSignature) {
+    this.#patterns = new Map(entryPatternsOf(signature).map((source) => [source, new RegExp(source)]));
+  }
+
+  /** Returns the episode to which an entry belongs. Entries without a time have episodes of their own. */
+  at(process: string, address: string | undefined, atMs: number | null): Episode {
+    const key = `${process}\n${address ?? ''}\n${atMs === null}`;
+    const latest = this.#latest.get(key);
+    if (latest !== undefined && (atMs === null || (atMs >= latest.atMs! - pauseMs && atMs <= latest.lastMs! + pauseMs)))
+      return latest;
+    if (this.all.length === episodesMax) return latest ?? this.all.at(-1)!;
+    const episode = {
+      count: 0,
+      atMs: null,
+      lastMs: null,
+      places: [],
+      process,
+      values: {},
+      beside: new Set<string>(),
+      hasUnknownReason: true,
+      inEveryEntry: new Map(this.#patterns),
+    };
+    this.all.push(episode);
+    this.#latest.set(detachedCopy(key), episode);
+    return episode;
+  }
+}

@@ -1,0 +1,92 @@
+// The settings that a server lists when it starts (`INFO main - brokerRole=SLAVE`), and those that `mqadmin getBrokerConfig` prints.
+import { everyKeyOf } from '../../../../reference-impl/config/keys-at.ts';
+import { type Role, roles } from '../../../model/deployment/role.ts';
+import { detachedCopy } from './quote.ts';
+
+export interface LoggedSettings {
+  readonly file: string;
+  readonly atMs: number | null;
+  /** By the name of the Java field. Logs can lack any of them. */
+  readonly fields: Map<string, { readonly value: string; readonly line: number }>;
+}
+
+const logged = /([a-zA-Z]\w*)=(.*)/y;
+const banner = /^={6,}(?:.*: )?([^\s=]+:\d+)={6,}$/;
+const printed = /^(\w+) *= *(.*)$/;
+/** A server lists all of its settings within this time. */
+const listingMs = 10_000;
+const valueMax = 4000;
+const serversMax = 2000;
+
+const keysByRole = new Map(roles.map((role) => [role, new Set(Object.keys(everyKeyOf(role)))]));
+const allKeys = new Set([...keysByRole.values()].flatMap((keys) => Array.from(keys)));
+
+/** RocketMQ reports `enableBatchPush` as `isEnableBatchPush`, for example. */
+export function keyOfField(field: string): string {
+  return allKeys.has(field) ? field : field.replace(/^is([A-Z])/, (_, first: string) => first.toLowerCase());
+}
+
+/** The role that knows the most of the keys; null if they fit several. NameServers know a controller's keys, and proxies some of a broker's. */
+export function roleOf({ fields }: LoggedSettings): Role | null {
+  const known = (role: Role) =>
+    [...fields.keys()].filter((field) => keysByRole.get(role)!.has(keyOfField(field))).length;
+  const most = Math.max(...roles.map(known));
+  const best = roles.filter((role) => known(role) === most);
+  if (best.length === 2 && best.includes('namesrv') && best.includes('controller')) return 'controller';
+  if (best.length === 2 && best.includes('broker') && best.includes('proxy')) return 'broker';
+  return best.length === 1 ? best[0]! : null;
+}
+
+/** Collects the settings in the lines of one writer. Of several starts, the latest is kept. */
+export class SettingsReader {
+  readonly #file: string;
+  readonly #process: string;
+  readonly #all: Map<string, LoggedSettings>;
+  #ofStart: LoggedSettings | undefined;
+  #ofTool: LoggedSettings | undefined;
+
+  constructor(file: string, process: string, all: Map<string, LoggedSettings>) {
+    this.#file = file;
+    this.#process = process;
+    this.#all = all;
+  }
+
+  /** Takes a log line whose message begins at `start`. */
+  takeLogged(text: string, start: number, line: number, atMs: number | null): void {
+    logged.lastIndex = start;
+    const [, field, value] = logged.exec(text) ?? [];
+    if (field === undefined || !allKeys.has(keyOfField(field))) return;
+    const current = this.#ofStart;
+    const isNew =
+      current === undefined ||
+      current.fields.keys().next().value === field ||
+      Math.abs((atMs ?? 0) - (current.atMs ?? 0)) > listingMs;
+    if (isNew) this.#ofStart = this.#begin(this.#process, atMs);
+    add(this.#ofStart!, field, value!, line);
+  }
+
+  /** Takes a line without a log header, and returns whether it belongs to the output of `getBrokerConfig`. */
+  takePrinted(text: string, line: number): boolean {
+    const address = banner.exec(text)?.[1];
+    if (address !== undefined) {
+      this.#ofTool = this.#begin(detachedCopy(address), null);
+      return true;
+    }
+    const [, field, value] = (this.#ofTool && printed.exec(text)) ?? [];
+    if (field !== undefined && allKeys.has(keyOfField(field))) add(this.#ofTool!, field, value!, line);
+    return field !== undefined;
+  }
+
+  /** Rotated files are not read in time order, so an earlier start may be read after a later one. */
+  #begin(server: string, atMs: number | null): LoggedSettings {
+    const settings = { file: this.#file, atMs, fields: new Map() };
+    const known = this.#all.get(server);
+    if (known === undefined ? this.#all.size < serversMax : (known.atMs ?? 0) <= (atMs ?? 0))
+      this.#all.set(server, settings);
+    return settings;
+  }
+}
+
+function add({ fields }: LoggedSettings, field: string, value: string, line: number): void {
+  fields.set(detachedCopy(field), { value: detachedCopy(value.slice(0, valueMax)), line });
+}

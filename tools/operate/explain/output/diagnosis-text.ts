@@ -1,0 +1,80 @@
+import { oneLine } from '../../../base/text/one-line.ts';
+import { wrap } from '../../../base/text/wrap.ts';
+import { harmLevels, rangeText } from '../../../model/known-issues/known-issue.ts';
+import type { Finding } from '../../doctor/diagnose.ts';
+import { causeText, type Diagnosis, filledIn, issueOf } from '../diagnosis/advice.ts';
+import type { Symptom } from '../diagnosis/symptom.ts';
+import type { Course } from '../diagnosis/course.ts';
+import type { QuotedLine } from '../input/quote.ts';
+import { occurrencesText, quoteIndent, quoteLogLines, width } from './layout.ts';
+
+const courseNotes: Partial<Record<Course, string>> = {
+  'side effect': 'It occurred only around a start, a stop or an election, and then stopped.',
+  settling:
+    'Healthy clusters log this around a start, a stop or an election, and the logs end too soon to show whether it stops.',
+  brief: 'Healthy clusters log this for up to two minutes around a restart or an election. It matters if it continues.',
+};
+
+const row = (label: string, text: string) => `  ${label.padEnd(8)}${wrap(oneLine(text), width, quoteIndent)}`;
+
+export function diagnosisText(diagnosis: Diagnosis, rank: number): string {
+  const { signature, match, consequences, findings, certainty } = diagnosis;
+  const issue = issueOf(signature);
+  const note = certainty === 'likely' ? undefined : courseNotes[match.course];
+  return [
+    wrap(`${titleOf(diagnosis, rank)}: ${oneLine(causeText(diagnosis))}`, width + quoteIndent.length, '  '),
+    row('seen', occurrencesText(match)) + quoteLogLines(match.places),
+    ...(note === undefined ? [] : [row('note', note)]),
+    ...(match.endedBy === null ? [] : [row('over', 'as a later line shows') + quoteLogLines([match.endedBy.place])]),
+    ...findings.map((finding) => row('config', findingText(finding))),
+    ...(issue === undefined
+      ? []
+      : [
+          row(
+            'bug',
+            `${issue.id}, in ${rangeText(issue.affected)}: ${harmLevels[issue.harm]}. ${issue.cause} ${issue.references[0]}`,
+          ),
+        ]),
+    ...consequences.map((symptom) => row('effect', causeText(symptom)) + quoteLogLines(newPlaces(symptom, diagnosis))),
+    ...adviceRows(diagnosis),
+  ].join('\n');
+}
+
+function titleOf({ certainty, options, signature, verdict }: Diagnosis, rank: number): string {
+  if (certainty === 'harmless') return 'Harmless';
+  if (certainty === 'ended') return 'Earlier problem';
+  if (certainty === 'likely') return rank === 0 ? 'Likely cause' : 'Also found';
+  const isUndecided = options.length > 0 || (signature.vague === true && verdict.shown === null);
+  return isUndecided || signature.ambiguous === true ? 'Symptom' : 'Possible cause';
+}
+
+function adviceRows({ signature, verdict, findings, options, remedy, confirm, certainty }: Diagnosis): string[] {
+  const rules = [...new Set(signature.rules.map((rule) => rule.split('/')[0]))].join(', ');
+  const isFromDoctor = findings.length > 0 || signature.fragments.length === 0;
+  const doctor = rules === '' || isFromDoctor || verdict.shown !== null ? '' : `The doctor checks for it (${rules}).`;
+  const ruledOut = (verdict.shown === null && certainty !== 'likely' ? verdict.ruledOut : []).map(
+    ({ candidate, because }) =>
+      row('not', `${filledIn(candidate.cause, verdict.values)} Ruled out, because ${because}.`),
+  );
+  if (options.length === 0) return [...ruledOut, row('fix', remedy), row('confirm', `${confirm} ${doctor}`.trim())];
+  const open = options.flatMap(({ text, check, remedy: fix }) => [
+    row('maybe', text),
+    row('  check', check),
+    row('  fix', fix),
+  ]);
+  return [
+    ...open,
+    ...ruledOut,
+    ...(doctor === '' ? [] : [row('doctor', `Run it on your configuration files (${rules}).`)]),
+  ];
+}
+
+function newPlaces({ match }: Symptom, cause: Symptom): QuotedLine[] {
+  return match.places.filter(
+    (one) => !cause.match.places.some(({ file, line }) => file === one.file && line === one.line),
+  );
+}
+
+export function findingText({ file, line, text, rule }: Finding): string {
+  return `line ${line} of ${oneLine(file)}: ${text} (${rule.id})`;
+}

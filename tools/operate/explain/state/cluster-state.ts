@@ -1,0 +1,38 @@
+import type { Role } from '../../../model/deployment/role.ts';
+import type { RepairScope } from '../../../model/procedures/instructions.ts';
+import type { Finding } from '../../doctor/diagnose.ts';
+import type { LogEvidence } from '../input/evidence.ts';
+import type { QuotedLine } from '../input/quote.ts';
+import type { FoundFiles } from '../input/log-files.ts';
+
+/** What the input shows about the cluster, apart from its log lines. */
+export interface ClusterState {
+  /** The doctor's findings in the configuration files and in the logged settings. */
+  readonly findings: readonly Finding[];
+  readonly inTables: readonly TableFinding[];
+  readonly servers: readonly ServerSettings[];
+  readonly scope: RepairScope;
+}
+
+export interface TableFinding {
+  readonly finding: Finding;
+  readonly places: readonly QuotedLine[];
+}
+
+export interface ServerSettings {
+  readonly role: Role;
+  /** Undefined if the input does not show the value. */
+  readonly valueOf: (key: string) => string | undefined;
+}
+
+/** The doctor is imported only if there is something to judge, because loading its rules takes longer than reading a small log. */
+export async function clusterState(
+  found: FoundFiles,
+  evidence: LogEvidence,
+  version: string | null,
+): Promise<ClusterState> {
+  if (found.configuration.length === 0 && evidence.settings.size === 0 && evidence.tables.isEmpty)
+    return { findings: [], inTables: [], servers: [], scope: { mode: null, release: version } };
+  const { examine } = await import('./examine.ts');
+  return examine(found, evidence, version);
+}

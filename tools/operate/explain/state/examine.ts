@@ -1,0 +1,112 @@
+// Runs the doctor on everything in the input that describes the cluster: configuration files, logged settings, and tables of mqadmin.
+import path from 'node:path';
+import { SetupError } from '../../../base/errors.ts';
+import type { ConfFile } from '../../../model/deployment/conf-file.ts';
+import { Deployment } from '../../../model/deployment/deployment.ts';
+import { readDeployment } from '../../../model/deployment/read/read-deployment.ts';
+import { diagnose, type Finding } from '../../doctor/diagnose.ts';
+import { scopeOf } from '../../doctor/procedure-scope.ts';
+import type { LogEvidence } from '../input/evidence.ts';
+import type { FoundFiles } from '../input/log-files.ts';
+import { keyOfField, type LoggedSettings, roleOf } from '../input/logged-settings.ts';
+import type { ClusterState, ServerSettings, TableFinding } from './cluster-state.ts';
+import { loggedFiles } from './logged-files.ts';
+import { type PrintedState, stateOf } from './snapshots.ts';
+
+/** A setup error in the configuration files is added to the problems of `evidence`. */
+export function examine(found: FoundFiles, evidence: LogEvidence, version: string | null): ClusterState {
+  const printed = stateOf(evidence.tables);
+  const release = version ?? sharedRelease(printed);
+  const clusters = configuredClusters(found, release, evidence.problems);
+  const logged = loggedFiles(evidence, release);
+  const files = clusters.flatMap((cluster) => cluster.files);
+  const configured = clusters.flatMap(({ brokers }) => brokers);
+  const scope = scopeOf(configured.length > 0 ? configured : logged.filter(({ role }) => role === 'broker'));
+  const ofFiles = diagnose(...clusters);
+  const kinds = new Set(ofFiles.map(kindOf));
+  return {
+    findings: [...ofFiles, ...loggedFindings(logged, evidence.settings).filter((one) => !kinds.has(kindOf(one)))],
+    inTables: tableFindings(printed),
+    servers: [...files.map(settingsOfFile), ...[...evidence.settings.values()].flatMap(settingsOfLog)],
+    scope: { mode: scope.mode, release: release ?? scope.release },
+  };
+}
+
+const kindOf = ({ rule, caseName }: Finding) => `${rule.id}/${caseName}`;
+
+function sharedRelease({ snapshots }: PrintedState): string | null {
+  const releases = new Set(snapshots.flatMap(({ brokers }) => brokers.flatMap(({ release }) => release ?? [])));
+  return releases.size === 1 ? [...releases][0]! : null;
+}
+
+function configuredClusters(
+  { base, configuration }: FoundFiles,
+  release: string | null,
+  problems: string[],
+): readonly Deployment[] {
+  if (configuration.length === 0) return [];
+  const paths = configuration.map((one) => path.relative(base, one) || '.');
+  try {
+    return readDeployment({ base, paths, versions: release === null ? [] : [release] }).clusters;
+  } catch (error) {
+    if (!(error instanceof SetupError)) throw error;
+    problems.push(`the configuration files were not checked: ${error.message}`);
+    return [];
+  }
+}
+
+/**
+ * Rules and cases that logged settings cannot decide. Most report a server or file as absent, and nobody passes the logs of every
+ * server. D6 is about keys that a release does not know, which a server never lists.
+ */
+export const undecidable = [
+  'D6',
+  'D17',
+  'D18/waits-in-vain',
+  'D19/no-controller',
+  'D19/old-namesrv',
+  'D22/only',
+  'D28',
+  'D63/no-accounts',
+];
+
+/** Only the findings that hold whatever the logs omit. */
+function loggedFindings(files: readonly ConfFile[], settings: LogEvidence['settings']): Finding[] {
+  if (files.length === 0) return [];
+  const inLog = (server: string, line: number) => {
+    const { file, fields } = settings.get(server)!;
+    return { path: file, line: Math.max(line, fields.values().next().value!.line) };
+  };
+  const placed = (finding: Finding): Finding => {
+    const { path: file, line } = inLog(finding.file, finding.line);
+    return { ...finding, file, line, places: [] };
+  };
+  const isUndecidable = (one: Finding) => undecidable.includes(one.rule.id) || undecidable.includes(kindOf(one));
+  const certain = diagnose(new Deployment(files)).filter(
+    ({ assumption, follows, about }) => assumption === null && follows === null && about.harm !== 'release',
+  );
+  return certain.filter((one) => settings.has(one.file) && !isUndecidable(one)).map(placed);
+}
+
+function tableFindings({ snapshots, places }: PrintedState): TableFinding[] {
+  return snapshots
+    .flatMap((snapshot) => diagnose(new Deployment([], [], [], [], snapshot)))
+    .flatMap((finding) => {
+      const place = places.get(finding.file);
+      if (place === undefined || finding.about.harm !== 'now' || finding.follows !== null) return [];
+      const others = finding.places.flatMap(({ path: server }) => places.get(server) ?? []);
+      return [{ finding: { ...finding, file: place.file, line: place.line, places: [] }, places: [place, ...others] }];
+    });
+}
+
+function settingsOfFile(file: ConfFile): ServerSettings {
+  const valueOf = (key: string) =>
+    file.readerOf(key) === undefined || file.isUnresolved(key) ? undefined : file.text(key).trim();
+  return { role: file.role, valueOf };
+}
+
+function settingsOfLog(logged: LoggedSettings): ServerSettings[] {
+  const role = roleOf(logged);
+  const values = new Map(Array.from(logged.fields, ([field, { value }]) => [keyOfField(field), value.trim()]));
+  return role === null ? [] : [{ role, valueOf: (key) => values.get(key) }];
+}

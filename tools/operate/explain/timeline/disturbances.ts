@@ -1,0 +1,64 @@
+// The periods in which a healthy cluster logs errors: around starts, stops and elections, and while a server restarts.
+import type { LogEvidence } from '../input/evidence.ts';
+import type { EventName } from './event-lines.ts';
+import { firstIndex } from './time-search.ts';
+
+/** Connections fail and routes are out of date for up to this long before and after a start, a stop or an election. */
+export const settlingMs = 2 * 60_000;
+/** A starting server writes a few lines before the one that identifies the start. They lie within this time. */
+const startingMs = 5000;
+
+/** Events after which the cluster has settled in new roles. */
+const recoveries: ReadonlySet<EventName> = new Set(['elected', 'setStored', 'hasRole', 'leadsDledger', 'routeChanged']);
+const changes: ReadonlySet<EventName> = new Set([
+  ...recoveries,
+  ...(['begins', 'started', 'stopped', 'signalled', 'killed'] as const),
+  ...(['leads', 'follows', 'becomesMaster', 'becomesSlave', 'closed', 'routeLost', 'unregistered'] as const),
+]);
+
+interface Span {
+  readonly fromMs: number;
+  toMs: number;
+}
+
+/** Times are as logged. The margin of `settlingMs` covers ordinary clock skew. */
+export class Disturbances {
+  /** Sorted and disjoint. */
+  readonly #spans: Span[] = [];
+  /** By process, the latest recovery that it logged. */
+  readonly #recoveredMs = new Map<string, number>();
+
+  constructor({ facts, activity }: Pick<LogEvidence, 'facts' | 'activity'>) {
+    const events = facts.filter(({ what }) => changes.has(what));
+    const spans = events.map(({ what, atMs, process }) => {
+      // A server was down from its last line until its next start.
+      const downMs = what === 'begins' ? activity.get(process)?.lastUpTo(atMs - startingMs) : null;
+      return { fromMs: (downMs ?? atMs) - settlingMs, toMs: atMs + settlingMs };
+    });
+    for (const span of spans.sort((a, b) => a.fromMs - b.fromMs)) {
+      const last = this.#spans.at(-1);
+      if (last !== undefined && span.fromMs <= last.toMs) last.toMs = Math.max(last.toMs, span.toMs);
+      else this.#spans.push(span);
+    }
+    const starts = Map.groupBy(
+      events.filter(({ what }) => what === 'started'),
+      ({ process }) => process,
+    );
+    for (const { what, process, atMs } of events)
+      if (recoveries.has(what) || (what === 'started' && starts.get(process)!.length > 1))
+        this.#recoveredMs.set(process, Math.max(atMs, this.#recoveredMs.get(process) ?? atMs));
+  }
+
+  /** The latest election, change of a SyncStateSet or end of a broker's restart, in any log but that of `except`. */
+  lastRecoveryMs(except: string | null): number {
+    return [...this.#recoveredMs].reduce(
+      (max, [process, atMs]) => (process === except ? max : Math.max(max, atMs)),
+      -Infinity,
+    );
+  }
+
+  covers(fromMs: number, toMs: number): boolean {
+    const span = this.#spans[firstIndex(this.#spans, (one) => one.toMs >= fromMs)];
+    return span !== undefined && span.fromMs <= fromMs && toMs <= span.toMs;
+  }
+}
