@@ -141,7 +141,6 @@
 - id: dledger-heartbeat-timeout
   impact: degraded
   transient: true
-  until: [dledger-has-leader]
   ambiguous: true
   fragments:
     - text: '[HeartBeatTimeOut]'
@@ -239,6 +238,7 @@
 - id: dledger-logs-diverge
   impact: degraded
   transient: true
+  tolerated: 3
   fragments:
     - { text: 'INCONSISTENT_STATE', class: [DLedgerResponseCode], releases: '>=4.9.3 <=5.5.0' }
     - { text: '[HandleDoCompare]', class: [DLedgerEntryPusher], releases: '>=4.9.3 <=5.5.0' }
