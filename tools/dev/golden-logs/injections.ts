@@ -1,0 +1,37 @@
+import type { Timed } from '../../lab/run/timeline.ts';
+
+/** An entry of golden/scenarios/injected.json. */
+export interface GoldenScenario {
+  readonly id: string;
+  /** The name of the archive. */
+  readonly logs: string;
+  /** Deliberate mistakes in the configuration appear only here. */
+  readonly steps: readonly string[];
+  readonly injected: readonly Injection[];
+}
+
+export interface Injection {
+  /** In the time zone of the logs: `2026-12-27 20:17:23`. */
+  readonly at: string;
+  /** For a link, both of its ends; for an operator's request, the group. */
+  readonly servers: readonly string[];
+  /** A name from the table of faults, a signal, the state of a link, or `request`. */
+  readonly what: string;
+}
+
+/** Omits the end of the timeline, where the lab kills all servers. */
+export function injectionsIn(timeline: readonly Timed[]): Injection[] {
+  const end = timeline.findLastIndex((event) => event.kind !== 'process' || !event.what.includes('SIGKILL'));
+  return timeline.slice(0, end + 1).flatMap((event): Injection[] => {
+    const at = localTimeText(event.atMs);
+    if (event.kind === 'fault' && event.what === 'begins') return [{ at, servers: [event.server], what: event.fault }];
+    if (event.kind === 'process' && /^SIG(KILL|TERM|STOP)$/.test(event.what))
+      return [{ at, servers: [event.process], what: event.what }];
+    if (event.kind === 'link' && event.what !== 'healed') return [{ at, servers: event.link, what: event.what }];
+    return event.kind === 'request' ? [{ at, servers: [event.group], what: 'request' }] : [];
+  });
+}
+
+export function localTimeText(atMs: number): string {
+  return new Date(atMs).toLocaleString('sv');
+}
