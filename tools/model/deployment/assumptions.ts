@@ -5,6 +5,7 @@ import { type Deployment, isHostInferred } from './deployment.ts';
 import { javaOptions } from './platforms/docker/container-program.ts';
 import { isApacheImage, releaseOfImage } from './platforms/image.ts';
 import type { Mount, Workload } from './platforms/workload.ts';
+import { standInsFor } from './stand-ins.ts';
 
 export interface Assumption {
   /** A clause that follows "assuming that". */
@@ -26,8 +27,50 @@ export function originsOf(deployment: Deployment, file: ConfFile): { version: Fa
 /** The assumptions about images, clients, processes, hosts and releases. A running cluster reports these facts itself. */
 export function assumptionsOf(deployment: Deployment): Assumption[] {
   if (deployment.running !== null) return [];
-  const finders = [imageLayout, folderOwners, remoteClients, noCopy, noContainer, sharedHost, defaultRelease];
+  const finders = [
+    unchangedText,
+    imageLayout,
+    folderOwners,
+    remoteClients,
+    noCopy,
+    noContainer,
+    sharedHost,
+    defaultRelease,
+    noOtherServers,
+  ];
   return finders.flatMap((find) => find(deployment) ?? []);
+}
+
+/** Assumes that the programs through which a file passes change nothing that matters. */
+function unchangedText(deployment: Deployment): Assumption | null {
+  const [at, ...others] = deployment.files.flatMap(({ facts }) => facts.rewrittenAt ?? []);
+  if (at === undefined) return null;
+  const isOne = others.every(({ path: file, line }) => file === at.path && line === at.line);
+  return {
+    text: `${isOne ? `${at.path}:${at.line} does` : `commands such as ${at.path}:${at.line} do`} not change the settings involved`,
+    check: 'read the file that the running process uses',
+    alternatives: [deployment.with(deployment.files.filter(({ facts }) => facts.rewrittenAt === undefined))],
+  };
+}
+
+/** Assumes that unresolved start commands start nothing that the other files lack, and read none of those files. */
+function noOtherServers(deployment: Deployment): Assumption | null {
+  const [first, ...others] = deployment.unresolvedStarts;
+  if (first === undefined) return null;
+  const inOpenNetwork = withWorkloads(deployment, ({ docker, pods, ...workload }) => ({
+    ...workload,
+    ...(docker && { docker: { ...docker, neighbours: null } }),
+    ...(pods && { pods: { ...pods, idleServices: [] } }),
+  }));
+  const allRead = changed(inOpenNetwork, ({ facts: { start } }) =>
+    start?.ignored === undefined ? null : { start: { ...start, ignored: undefined } },
+  );
+  const place = `${first.path}:${first.line}`;
+  return {
+    text: `${others.length === 0 ? `${place} starts` : `${place} and the other unresolved places start`} no further server`,
+    check: 'find out which servers run, for example with --live',
+    alternatives: [allRead.with([...allRead.files, ...standInsFor(deployment)])],
+  };
 }
 
 const imageOf = ({ docker, pods }: Workload) => docker?.image ?? pods?.image ?? '';

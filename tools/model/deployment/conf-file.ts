@@ -46,6 +46,10 @@ export interface ConfFacts {
   readonly begins?: number;
   /** True if a script adds unknown settings, so that a missing key proves nothing. */
   readonly isPartial?: boolean;
+  /** A command that may change the text before the process reads it. No value of such a file is certain. */
+  readonly rewrittenAt?: FileLocation;
+  /** True if the command that reads the file is unresolved. It may supply what the file lacks. */
+  readonly isCompletable?: boolean;
   /** Values of a running server that are not in `pairs`: its file may set them, or they may be defaults. */
   readonly possibleDefaults?: ReadonlyMap<string, string>;
   /** The container that reads the file, if known. */
@@ -138,7 +142,9 @@ export class ConfFile {
   }
 
   origin(key: string): FactOrigin {
-    if (this.keys.has(key) && this.isUnresolved(key)) return 'assumed';
+    const { rewrittenAt, isCompletable = false } = this.facts;
+    const isOpen = rewrittenAt !== undefined || this.isUnresolved(key) || (isCompletable && !this.#last.has(key));
+    if (isOpen && this.keys.has(key)) return 'assumed';
     return Object.hasOwn(this.#applied.values, key) ? 'read' : 'default';
   }
 

@@ -3,7 +3,7 @@ import type { Snapshot } from '../cluster/snapshot.ts';
 import { controllerGroups, ownAddress } from './controllers.ts';
 import type { ConfFile } from './conf-file.ts';
 import type { AuxiliaryFile } from './auxiliary-files/auxiliary-file.ts';
-import type { Workload } from './platforms/workload.ts';
+import type { FileLocation, Workload } from './platforms/workload.ts';
 import { announcedHost, parseEndpoint, isLoopback, isWildcard, normalizedHost } from './host.ts';
 import { isPlaceholder } from './text/placeholder.ts';
 import { membersOf, ownMember } from './raft-members.ts';
@@ -39,6 +39,8 @@ export class Deployment {
   readonly running: Snapshot | null;
   /** The user's files for a running cluster, to be compared with its live settings. */
   readonly kept: readonly ConfFile[];
+  /** The places that may start servers other than these, or start them with other files. */
+  readonly unresolvedStarts: readonly FileLocation[];
 
   constructor(
     files: readonly ConfFile[],
@@ -47,7 +49,9 @@ export class Deployment {
     auxiliaryFiles: readonly AuxiliaryFile[] = [],
     running: Snapshot | null = null,
     kept: readonly ConfFile[] = [],
+    unresolvedStarts: readonly FileLocation[] = [],
   ) {
+    this.unresolvedStarts = unresolvedStarts;
     this.running = running;
     this.kept = kept;
     this.workloads = workloads;
@@ -62,7 +66,15 @@ export class Deployment {
   }
 
   with(files: readonly ConfFile[], workloads = this.workloads): Deployment {
-    return new Deployment(files, this.probes, workloads, this.auxiliaryFiles, this.running, this.kept);
+    return new Deployment(
+      files,
+      this.probes,
+      workloads,
+      this.auxiliaryFiles,
+      this.running,
+      this.kept,
+      this.unresolvedStarts,
+    );
   }
 
   get controllerModeBrokers(): ConfFile[] {

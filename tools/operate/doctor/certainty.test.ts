@@ -78,12 +78,13 @@ test('files that pods may read are not assumed to share a host', async () => {
 
 const chart = sample('94-completed-at-the-start/rendered.yaml');
 
-test('a key that a script may add is not missing, and a wrong line is still an error', async () => {
+test('a key that a script may add is not missing, and a wrong line in its input is a warning', async () => {
   const { errors, read } = await check({ 'mq.yaml': chart.replace(/ +controllerAddr.*\n/, '') });
   assert.deepEqual(errors, []);
-  assert.match(read.leftOut[0]!.why, /^cannot be determined from these files: .*brokerName/);
+  assert.match(read.leftOut.at(-1)!.why, /^cannot be determined from these files: .*brokerName/);
   const wrong = await check({ 'mq.yaml': chart.replace('SyncStateSet = true', 'SyncStateSet = yes') });
-  assert.deepEqual(wrong.errors, ['D6/value']);
+  assert.deepEqual(wrong.errors, []);
+  assert.match(wrong.of('D6').text, /yes.*assuming that commands such as mq\.yaml:\d+ do not change/);
 });
 
 test('the configuration of a role that no pod runs is not treated as a server', async () => {

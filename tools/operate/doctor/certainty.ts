@@ -21,13 +21,18 @@ export function assumptionFinder(
     return byKey.get(key) ?? [];
   };
   const isIncomplete = deployment.files.some(
-    ({ facts }) => facts.isPartial || facts.pairs.some(({ isUnresolved }) => isUnresolved),
+    ({ facts }) => facts.isPartial || facts.isCompletable || facts.pairs.some(({ isUnresolved }) => isUnresolved),
   );
-  const byRule = new Map<Rule, Assumption[]>();
-  const ofKeys = (rule: Rule) => {
-    if (!byRule.has(rule))
-      byRule.set(rule, assumedKeysUsedBy(deployment, (observed) => rule.check(observed)).flatMap(ofKey));
-    return byRule.get(rule)!;
+  const byRule = new Map<Rule, { key: string; isSwitch: boolean }[]>();
+  const ofKeys = (rule: Rule, { lacks }: Diagnostic) => {
+    if (!byRule.has(rule)) {
+      const keys = assumedKeysUsedBy(deployment, (observed) => rule.check(observed));
+      byRule.set(
+        rule,
+        keys.map((key) => ({ key, isSwitch: isUntouchedSwitch(deployment, key) })),
+      );
+    }
+    return byRule.get(rule)!.flatMap(({ key, isSwitch }) => (isSwitch && lacks?.[0] !== key ? [] : ofKey(key)));
   };
   const trials = new Map<Deployment, Map<Rule, ReadonlyMap<string, number>>>();
   const trial = (alternative: Deployment, rule: Rule) => {
@@ -38,10 +43,25 @@ export function assumptionFinder(
   return (rule, diagnostic) => {
     // This diagnostic concerns a release that the user named, and does not depend on the files.
     if (rule.cases[diagnostic.case]?.harm === 'release') return undefined;
-    const remains = (alternative: Deployment) =>
-      placesOf(diagnostic).some((place) => (trial(alternative, rule).get(place) ?? Infinity) <= rank(rule, diagnostic));
-    return [...general, ...(isIncomplete ? ofKeys(rule) : [])].find(({ alternatives }) => !alternatives.every(remains));
+    const remains = (names: readonly string[]) => (alternative: Deployment) =>
+      names.some((name) => (trial(alternative, rule).get(name) ?? Infinity) <= rank(rule, diagnostic));
+    const dependsOn = (names: readonly string[]) => (assumption: Assumption) =>
+      !assumption.alternatives.every(remains(names));
+    // An invented value for a key may be wrong in its own way, so there only the same case confirms the diagnostic.
+    return (
+      general.find(dependsOn(placesOf(diagnostic))) ??
+      (isIncomplete ? ofKeys(rule, diagnostic) : []).find(dependsOn(casesOf(diagnostic)))
+    );
   };
+}
+
+/**
+ * Whether `key` is a switch that no script is known to set. Nearly every finding would vanish in some other mode, so
+ * such a switch counts only for a finding about its own absence.
+ */
+function isUntouchedSwitch({ files }: Deployment, key: string): boolean {
+  const own = files.filter((file) => file.keys.has(key));
+  return own.every((file) => file.keys.get(key)!.spec.kind === 'boolean' && !file.isUnresolved(key));
 }
 
 /**
@@ -60,13 +80,17 @@ export function qualifiedByAssumption(
 function worstByPlace(rule: Rule, deployment: Deployment): ReadonlyMap<string, number> {
   const worst = new Map<string, number>();
   for (const diagnostic of rule.check(deployment))
-    for (const place of placesOf(diagnostic))
+    for (const place of [...placesOf(diagnostic), ...casesOf(diagnostic)])
       worst.set(place, Math.min(worst.get(place) ?? Infinity, rank(rule, diagnostic)));
   return worst;
 }
 
 function rank({ cases }: Rule, diagnostic: Diagnostic): number {
   return severities.indexOf(cases[diagnostic.case]!.severity);
+}
+
+function casesOf(diagnostic: Diagnostic): string[] {
+  return placesOf(diagnostic).map((place) => `${diagnostic.case} ${place}`);
 }
 
 function placesOf({ file, line, places = [] }: Diagnostic): string[] {

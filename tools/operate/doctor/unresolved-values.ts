@@ -33,11 +33,23 @@ export function independentOfUnresolved({ files }: Deployment): (diagnostic: Dia
 /** Adds what could not be resolved to the list of what was not checked: one entry for each file. */
 export function withUnresolved(read: DeploymentReading): DeploymentReading {
   const entries = read.deployment.files.flatMap((file) => {
-    const { pairs, isPartial, begins = 1 } = file.facts;
+    const { pairs, isPartial, rewrittenAt, begins = 1 } = file.facts;
     const values = pairs
       .filter(({ key, isUnresolved }) => isUnresolved === true && file.origin(key) === 'assumed')
       .map(({ path = file.path, line, key }) => ({ path, line, what: key }));
-    return isPartial ? [...values, { path: file.path, line: begins, what: 'settings that a script adds' }] : values;
+    return isPartial
+      ? [
+          ...values,
+          {
+            path: file.path,
+            line: begins,
+            what:
+              rewrittenAt === undefined
+                ? 'settings that a script adds'
+                : `what ${rewrittenAt.path}:${rewrittenAt.line} changes`,
+          },
+        ]
+      : values;
   });
   const unresolved = [...Map.groupBy(entries, ({ path }) => path)].map(([path, own]): LeftOut => {
     const names = abridged([...new Set(own.map(({ what }) => what))], 6);

@@ -3,11 +3,13 @@ import type { Role } from '../role.ts';
 /** Images that have RocketMQ in their name but are not servers. */
 const others = /dashboard|console|exporter|operator|client|producer|consumer|connect|schema/i;
 
-/** Matches, with any tag, images such as `apache/rocketmq` and `registry.example.com/mq/rocketmq-broker`. */
+/** Matches images such as `apache/rocketmq`, `registry.example.com/mq/rocketmq-broker` and `tools:rocketmq4.9`. */
 export function isRocketMqImage(image: string): boolean {
   const name = image.replace(/@.*$/, '').replace(/:[^/:]*$/, '');
-  return /rocket-?mq|\brmq/i.test(name) && !others.test(name);
+  return [name, image].some((text) => /rocket-?mq|\brmq/i.test(text) && !others.test(text));
 }
+
+export const isToolImage = (image: string) => others.test(image);
 
 /** Matches Apache's images in any registry. They have no default command, and use the distribution's folder layout. */
 export function isApacheImage(image: string): boolean {

@@ -11,9 +11,16 @@ export function localFilesForPath(asked: string, reader: string, around: FileAcc
   const parts = unix.split('/').filter((part) => !/^(|\.\.?|[A-Za-z]:|\$\w+|\$\{\w+\}|~)$/.test(part));
   if (parts.length === 0) return [];
   const patterns = parts.map(patternOf).toReversed();
-  const found = [
-    ...new Set([...around.given, ...besides(parts, unix, reader, around)].map((file) => path.normalize(file))),
-  ].map((file) => {
+  const isVariable = parts.at(-1)!.includes('$');
+  const candidates = isVariable
+    ? [...around.given, ...foldersBeside(parts, unix, reader).flatMap((folder) => filesIn(folder, around))]
+    : [
+        ...(givenByName(around).get(parts.at(-1)!) ?? []),
+        ...foldersBeside(parts, unix, reader).flatMap((folder) =>
+          around.names(folder).includes(parts.at(-1)!) ? path.join(folder, parts.at(-1)!) : [],
+        ),
+      ];
+  const found = [...new Set(candidates.map((file) => path.normalize(file)))].map((file) => {
     const own = path.resolve(file).split(path.sep).toReversed();
     const other = patterns.findIndex((pattern, i) => !pattern.test(own[i] ?? ''));
     return {
@@ -27,7 +34,7 @@ export function localFilesForPath(asked: string, reader: string, around: FileAcc
   const best = named.filter(({ alike }) => alike === most);
   const near = best.some(({ isNear }) => isNear) ? best.filter(({ isNear }) => isNear) : best;
   const files = near.map(({ file }) => file).filter((file) => around.pairs(file) !== null);
-  if (files.length === 1 || parts.at(-1)!.includes('$')) return files;
+  if (files.length === 1 || isVariable) return files;
   // Use the absolute path only as a last resort: this machine may have a different file there.
   return unix.startsWith('/') && around.pairs(unix) !== null ? [unix] : [];
 }
@@ -40,12 +47,25 @@ function patternOf(part: string): RegExp {
   return new RegExp(`^${pieces.join('.+')}$`);
 }
 
-/** The files in the folders near `reader` that match a suffix of the path. */
-function besides(parts: readonly string[], asked: string, reader: string, around: FileAccess): string[] {
+const indexes = new WeakMap<FileAccess, ReadonlyMap<string, readonly string[]>>();
+
+function givenByName(around: FileAccess): ReadonlyMap<string, readonly string[]> {
+  if (!indexes.has(around))
+    indexes.set(
+      around,
+      Map.groupBy([...around.given, ...(around.others ?? [])], (file) => path.basename(file)),
+    );
+  return indexes.get(around)!;
+}
+
+const filesIn = (folder: string, around: FileAccess) => around.names(folder).map((name) => path.join(folder, name));
+
+/** The folders near `reader` that match a suffix of the path. */
+function foldersBeside(parts: readonly string[], asked: string, reader: string): string[] {
   const folder = path.dirname(reader);
   const isBelow = asked.startsWith('..') || path.basename(path.resolve(folder)) === 'bin';
   const folders = (isBelow ? [folder, path.join(folder, '..')] : [folder]).flatMap((base) =>
     parts.map((_, i) => path.join(base, ...parts.slice(i, -1))),
   );
-  return [...new Set(folders)].flatMap((place) => around.names(place).map((name) => path.join(place, name)));
+  return [...new Set(folders)];
 }

@@ -39,6 +39,11 @@ export function programOf(words: readonly string[]): Program | null {
   return known === undefined ? null : withOptions(roleOf.get(known)!, words.slice(1));
 }
 
+/** Whether an argument is known only at run time, so that it may be `-c` with a file. */
+export function hasUnresolvedArguments({ others }: Program): boolean {
+  return others.some((word) => /^[$`]/.test(word));
+}
+
 /**
  * Finds a misspelled program name, such as `mqnameserver` or `mqborker`, and the intended one; null if there is none.
  */

@@ -5,6 +5,8 @@ import type { FolderOwner, ReaderResult, SourceText } from './workload.ts';
 export interface FileAccess {
   /** The configuration files that the user gave, directly or in a folder. */
   readonly given: readonly string[];
+  /** The other files that the user gave. A command may name any of them as its configuration. */
+  readonly others?: readonly string[];
   /** A file's text; null if it does not exist. */
   text(path: string): string | null;
   names(folder: string): readonly string[];

@@ -1,5 +1,6 @@
 import type { PropertyLine } from '../../../../reference-impl/config/properties.ts';
 import type { Role } from '../role.ts';
+import type { ShellCommand } from './shell/shell-text.ts';
 import type { AuxiliaryFile } from '../auxiliary-files/auxiliary-file.ts';
 
 export interface FileLocation {
@@ -29,6 +30,8 @@ export interface FoundConf {
   readonly pairs: readonly PlacedLine[];
   /** True if a script adds unknown settings, so that a missing key proves nothing. */
   readonly isPartial?: boolean;
+  /** The command that turns this text into the file that the process reads, if the reader knows of one. */
+  readonly rewrittenAt?: FileLocation;
   /** The release according to the image; null if unknown. */
   readonly version: string | null;
   /** The container that reads the configuration; null if unknown. */
@@ -259,9 +262,20 @@ export interface ReaderResult {
   readonly confs: readonly FoundConf[];
   readonly workloads: readonly Workload[];
   readonly starts?: readonly StartCommand[];
+  readonly scripts?: readonly Script[];
   readonly leftOut: readonly LeftOut[];
+}
+
+/** Commands that may change configurations: those of a script, or of a container. */
+export interface Script {
+  readonly path: string;
+  readonly commands: readonly ShellCommand[];
+  /** The server whose container or pod runs the commands. They then change no other server's configuration. */
+  readonly workload?: Workload;
 }
 
 export interface LeftOut extends FileLocation {
   readonly why: string;
+  /** True if the item may start servers, so that the files do not show which ones run, or what they read. */
+  readonly isUnresolved?: true;
 }

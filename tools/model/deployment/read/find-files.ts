@@ -7,10 +7,10 @@ import type { InputFiles } from './input-files.ts';
 import { isSourceName } from './read-sources.ts';
 import type { Role } from '../role.ts';
 
-const isConf = (name: string) => /\.(conf|properties)$/i.test(name) || /^rmq-proxy.*\.json$/.test(name);
+export const isConfName = (name: string) => /\.(conf|properties)$/i.test(name) || /^rmq-proxy.*\.json$/.test(name);
 export const isTemplateName = (name: string) => /\.(conf|properties)\.(j2|jinja2?|tmpl|tpl|template|erb)$/i.test(name);
 
-const isOfInterest = (name: string) => isConf(name) || isTemplateName(name) || isSourceName(name);
+const isOfInterest = (name: string) => isConfName(name) || isTemplateName(name) || isSourceName(name);
 
 /** Folders of development tools, and the `..data` folders behind the links of a mounted ConfigMap. */
 const toolFolder = /^(\.(git|github|svn|hg|idea|vscode|mvn|gradle|cache)|\.\..*|node_modules)$/;
@@ -42,7 +42,7 @@ export function filesOf(
   return names.flatMap((name): RequestedFile[] => {
     if (!statOfNamed(request, name).isDirectory()) return [{ file: name, role, inFolder: false, asked: name }];
     const found = new FolderSearch(request.base, name, input).filesIn(name, 0);
-    if (found.filter((file) => isConf(path.basename(file))).length > inputLimits.configurations)
+    if (found.filter((file) => isConfName(path.basename(file))).length > inputLimits.configurations)
       throw new SetupError(
         `${name} holds more than ${inputLimits.configurations} configuration files. Specify a smaller folder.`,
       );
@@ -89,14 +89,21 @@ class FolderSearch {
     let real: string;
     try {
       target = entry.isSymbolicLink() ? statSync(place) : entry;
-      if (target.isDirectory() ? toolFolder.test(entry.name) : !isOfInterest(entry.name)) return [];
+      if (target.isDirectory() && toolFolder.test(entry.name)) return this.#ignore(name, 'it belongs to a tool');
+      if (!target.isDirectory() && !isOfInterest(entry.name)) {
+        if (!target.isFile()) return this.#ignore(name, 'it is not a regular file');
+        this.#input.others.push(name);
+        return [];
+      }
       real = realpathSync.native(place);
     } catch (thrown) {
       // Keep an unreadable configuration, so that it is reported as a finding.
-      if (isConf(entry.name)) return [name];
-      return isOfInterest(entry.name) ? this.#skip(name, readErrorText(thrown)) : [];
+      if (isConfName(entry.name)) return [name];
+      return isOfInterest(entry.name)
+        ? this.#skip(name, readErrorText(thrown))
+        : this.#ignore(name, readErrorText(thrown));
     }
-    if (this.#visited.has(real)) return [];
+    if (this.#visited.has(real)) return this.#ignore(name, 'it was found under another name too');
     this.#visited.add(real);
     if (target.isFile()) return [name];
     if (!target.isDirectory()) return this.#skip(name, 'it is not a regular file');
@@ -122,6 +129,11 @@ class FolderSearch {
         `${this.#root} holds more than ${inputLimits.folderEntries} files. Specify a smaller folder.`,
       );
     return entries.sort((a, b) => (a.name < b.name ? -1 : 1));
+  }
+
+  #ignore(name: string, why: string): [] {
+    this.#input.ignored.push({ path: name, why });
+    return [];
   }
 
   #skip(name: string, why: string): [] {

@@ -4,6 +4,7 @@ import { parseAllProperties, type PropertyLine } from '../../../../reference-imp
 import { decodeText } from '../../../base/input/decoded.ts';
 import { readErrorText, readInput, type UnreadableInput } from '../../../base/input/input-file.ts';
 import { inputLimits } from '../../../base/input/input-limits.ts';
+import type { Ignored } from './accounting.ts';
 import { proxyLines } from './proxy-file.ts';
 import type { FolderOwner, LeftOut } from '../platforms/workload.ts';
 
@@ -12,6 +13,11 @@ export class InputFiles {
   readonly #base: string;
   readonly #contents = new Map<string, Buffer | UnreadableInput>();
   readonly #skipped = new Map<string, LeftOut>();
+  readonly #names = new Map<string, readonly string[]>();
+  /** The entries of the given folders that were not searched or opened, because they cannot matter. */
+  readonly ignored: Ignored[] = [];
+  /** The files in the given folders whose names suggest neither a configuration nor a deployment. */
+  readonly others: string[] = [];
 
   constructor(base: string) {
     this.#base = base;
@@ -22,12 +28,12 @@ export class InputFiles {
   }
 
   skip(file: string, why: string): void {
-    this.#skipped.set(this.#place(file), { path: file, line: 1, why });
+    this.#skipped.set(this.place(file), { path: file, line: 1, why });
   }
 
   /** Why `file` was skipped; undefined if it was read, or never requested. */
   whySkipped(file: string): string | undefined {
-    return this.#skipped.get(this.#place(file))?.why;
+    return this.#skipped.get(this.place(file))?.why;
   }
 
   /** Text of a manifest, script or similar file. Null when there is no such file, or when it was skipped. */
@@ -53,6 +59,14 @@ export class InputFiles {
     return isJson ? proxyLines(content.toString('utf8')) : parseAllProperties(content.toString('latin1'));
   }
 
+  /** The text of a file that may be anything, or why it has none. Unlike `text`, it neither caches nor records. */
+  preview(file: string): string | UnreadableInput {
+    const place = this.place(file);
+    const content =
+      this.#contents.get(`${inputLimits.deploymentBytes} ${place}`) ?? readInput(place, inputLimits.settingsBytes);
+    return Buffer.isBuffer(content) ? decodeText(content) : content;
+  }
+
   isFile(file: string): boolean {
     return this.#stat(file)?.isFile() === true;
   }
@@ -60,7 +74,7 @@ export class InputFiles {
   owner(folder: string): FolderOwner {
     if (process.platform !== 'linux') return 'unknown';
     try {
-      const stat = statSync(this.#place(folder), { throwIfNoEntry: false });
+      const stat = statSync(this.place(folder), { throwIfNoEntry: false });
       return stat === undefined ? 'absent' : { user: stat.uid, group: stat.gid, mode: stat.mode };
     } catch {
       return 'unknown';
@@ -68,9 +82,10 @@ export class InputFiles {
   }
 
   /** Lists a folder. Failures are not recorded, because readers probe folders speculatively. */
-  names(folder: string): string[] {
+  names(folder: string): readonly string[] {
     try {
-      return readdirSync(this.#place(folder));
+      if (!this.#names.has(folder)) this.#names.set(folder, readdirSync(this.place(folder)));
+      return this.#names.get(folder)!;
     } catch {
       return [];
     }
@@ -78,7 +93,7 @@ export class InputFiles {
 
   #stat(file: string): Stats | undefined {
     try {
-      return statSync(this.#place(file));
+      return statSync(this.place(file));
     } catch (thrown) {
       // Any other error means that the path, which another file referenced, does not exist on this machine.
       if (/^(EACCES|ELOOP|EIO)$/.test((thrown as NodeJS.ErrnoException).code ?? ''))
@@ -88,13 +103,14 @@ export class InputFiles {
   }
 
   #content(file: string, bytesMax: number): Buffer | UnreadableInput {
-    const key = `${bytesMax} ${this.#place(file)}`;
-    const content = this.#contents.get(key) ?? readInput(this.#place(file), bytesMax);
+    const key = `${bytesMax} ${this.place(file)}`;
+    const content = this.#contents.get(key) ?? readInput(this.place(file), bytesMax);
     this.#contents.set(key, content);
     return content;
   }
 
-  #place(file: string): string {
+  /** The absolute path, which identifies a file however it was named. */
+  place(file: string): string {
     return path.resolve(this.#base, file);
   }
 }

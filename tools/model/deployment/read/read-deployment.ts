@@ -1,38 +1,28 @@
-import { statSync } from 'node:fs';
 import path from 'node:path';
-import { valid } from 'semver';
-import { errorText } from '../../../../reference-impl/base/errors.ts';
 import { SetupError } from '../../../base/errors.ts';
 import { inputLimits } from '../../../base/input/input-limits.ts';
-import { type Assignment, Assignments } from './assignments.ts';
+import { type Ignored, remainderOf } from './accounting.ts';
 import { clustersOf } from '../clusters.ts';
-import { ConfFile, type ConfFacts } from '../conf-file.ts';
-import { containedFiles } from './contained.ts';
 import { refuseAllDamaged } from './damaged-files.ts';
 import { type Role, roles } from '../role.ts';
-import { Deployment, hasEmbeddedController } from '../deployment.ts';
+import { Deployment } from '../deployment.ts';
 import { type RequestedFile, filesOf, isTemplateName } from './find-files.ts';
 import { isSourceName, readSources } from './read-sources.ts';
 import type { FoundConf, LeftOut, Workload } from '../platforms/workload.ts';
 import { InputFiles } from './input-files.ts';
+import { type FileOptions, type NamedFile, withFacts } from './named-file.ts';
+import { withRewrites } from './rewritten.ts';
 import { inferRole } from './roles.ts';
 import { oneLine } from '../../../base/text/one-line.ts';
-import { readBrokerStore, readControllerStore } from '../store/store-facts.ts';
 import { confIgnoredBy, ConfConsumers } from './unread.ts';
 
+export { defaultVersion } from './named-file.ts';
+
 /** The command-line arguments that describe a deployment. Relative paths start at `base`. */
-export interface DeploymentRequest {
-  readonly base: string;
+export interface DeploymentRequest extends FileOptions {
   /** Files and folders whose roles are inferred from their names and keys. */
   readonly paths: readonly string[];
   readonly byRole: Readonly<Partial<Record<Role, readonly string[]>>>;
-  readonly stores: readonly string[];
-  readonly controllerStores: readonly string[];
-  readonly versions: readonly string[];
-  /** The current releases, if `versions` are the targets of an upgrade. */
-  readonly from?: readonly string[];
-  readonly hosts: readonly string[];
-  readonly hostsByFolder: boolean;
   readonly probes: readonly string[];
   /** An example command on sample files, suggested when a path does not exist. */
   readonly sample?: string;
@@ -44,12 +34,14 @@ export interface DeploymentReading {
   /** The same files, split into one deployment per cluster. */
   readonly clusters: readonly Deployment[];
   readonly leftOut: readonly LeftOut[];
+  /** The scripts, manifests and other files that were read besides the configurations. Absent for a running cluster. */
+  readonly sources?: readonly string[];
+  /** The remaining input files. Absent for a running cluster. */
+  readonly ignored?: readonly Ignored[];
 }
 
 /** The files may describe a deployment, but none of them could be read as one. */
 export class NothingReadable extends SetupError {}
-
-export const defaultVersion = '5.3.3';
 
 const defaults: Omit<DeploymentRequest, 'base'> = {
   paths: [],
@@ -81,23 +73,26 @@ export function readDeployment(
     .filter((one) => isNamed(one) || !byName.has(path.resolve(request.base, one.file)))
     .filter(({ file }) => !sources.taken.has(path.resolve(request.base, file)))
     .flatMap((file) => readAlone(input, file, leftOut));
-  leftOut.push(...input.skipped);
+  leftOut.push(...input.skipped.map((one) => (isSourceName(one.path) ? { ...one, isUnresolved: true as const } : one)));
   const known = new Set<string>();
   for (const { path: file } of alone) {
     if (known.has(file)) throw new SetupError(`${file} was given twice.`);
     known.add(file);
   }
-  const readers = new ConfConsumers(sources);
+  const declared = sources.confs.flatMap(confFacts);
+  const all = [...alone, ...declared];
+  const rest = remainderOf([...named.map(({ file }) => file), ...input.others], all, sources, leftOut, input);
+  leftOut.push(...rest.leftOut);
+  const readers = new ConfConsumers(sources, leftOut);
   const folders = new Map(named.map(({ file, asked }) => [file, asked]));
   const isRead = (file: NamedFile) => {
     const why = readers.whyUnread(file, folders.get(file.path)!);
     if (why !== null) leftOut.push({ path: file.path, line: file.begins ?? 1, why });
     return why === null;
   };
-  const declared = sources.confs.flatMap(confFacts);
   const files = [
     ...alone.filter((file) => byName.has(path.resolve(request.base, file.path)) || isRead(file)),
-    ...declared.map((file) => withIgnored(file, [...alone, ...declared])),
+    ...declared.map((file) => withIgnored(file, all)),
   ].filter(({ path: file, begins = 1, pairs }) => {
     if (pairs.length <= inputLimits.settings) return true;
     leftOut.push({ path: file, line: begins, why: `it has more than the limit of ${inputLimits.settings} settings` });
@@ -112,25 +107,41 @@ export function readDeployment(
     throw new SetupError(`${answer} --help has examples.`);
   }
   if (sources.workloads.length === 0) refuseAllDamaged(files);
+  const unresolved = leftOut.filter(({ isUnresolved }) => isUnresolved);
+  const marked = withCompletable(withRewrites(files, [...sources.scripts, ...rest.scripts]), unresolved);
+  const { workloads, auxiliaryFiles } = sources;
   const deployment = new Deployment(
-    withFacts(request, files),
+    withFacts(request, marked),
     request.probes,
-    sources.workloads,
-    sources.auxiliaryFiles,
+    workloads,
+    auxiliaryFiles,
+    null,
+    [],
+    unresolved,
   );
-  return { deployment, clusters: clustersIn(deployment), leftOut };
+  return { deployment, clusters: clustersIn(deployment), leftOut, sources: rest.sources, ignored: rest.ignored };
 }
 
-function clustersIn({ files, probes, workloads, auxiliaryFiles }: Deployment): Deployment[] {
-  const clusters = clustersOf(files);
-  if (clusters.length < 2) return [new Deployment(files, probes, workloads, auxiliaryFiles)];
+/** Marks the files whose own start command is unresolved, or that any unresolved command may read. */
+function withCompletable(files: readonly NamedFile[], unresolved: readonly LeftOut[]): readonly NamedFile[] {
+  if (unresolved.length === 0) return files;
+  const places = new Set(unresolved.map(({ path: file, line }) => `${file}:${line}`));
+  return files.map((file) => {
+    const reader = file.start ?? file.workload;
+    return reader == null || places.has(`${reader.path}:${reader.line}`) ? { ...file, isCompletable: true } : file;
+  });
+}
+
+function clustersIn(deployment: Deployment): Deployment[] {
+  const clusters = clustersOf(deployment.files);
+  if (clusters.length < 2) return [deployment];
   const clusterOf = new Map(
     clusters.flatMap((own, i) =>
       own.flatMap(({ facts }) => (facts.workload ? [[networkOf(facts.workload), i] as const] : [])),
     ),
   );
-  const containers = Map.groupBy(workloads, (workload) => clusterOf.get(networkOf(workload)) ?? 0);
-  return clusters.map((own, i) => new Deployment(own, probes, containers.get(i) ?? [], auxiliaryFiles));
+  const containers = Map.groupBy(deployment.workloads, (workload) => clusterOf.get(networkOf(workload)) ?? 0);
+  return clusters.map((own, i) => deployment.with(own, containers.get(i) ?? []));
 }
 
 const networkOf = ({ network, path: file }: Workload) => network ?? file;
@@ -149,13 +160,13 @@ function readAlone(input: InputFiles, { file, role, inFolder }: RequestedFile, l
   if (role === null && keys.some((key) => /^\[(Unit\]|Service\]|Install\]|program$)/.test(key))) {
     const why = 'it belongs to systemd or a supervisor, and contains no RocketMQ configuration';
     if (!inFolder) throw new SetupError(`${file}: ${why}.`);
-    leftOut.push({ path: file, line: 1, why });
+    leftOut.push({ path: file, line: 1, why, isUnresolved: true });
     return [];
   }
   const declared = role ?? inferRole(file, keys);
   if (inFolder && isTemplateName(file)) {
     const why = 'it is a template: pass the files that it generates';
-    if (declared !== null) leftOut.push({ path: file, line: 1, why });
+    if (declared !== null) leftOut.push({ path: file, line: 1, why, isUnresolved: true });
     return [];
   }
   if (declared !== null) return [{ path: file, role: declared, pairs }];
@@ -187,103 +198,4 @@ function withIgnored(file: NamedFile, all: readonly NamedFile[]): NamedFile {
   if (start?.reads !== 'nothing') return file;
   const ignored = confIgnoredBy(start, all);
   return ignored === undefined ? file : { ...file, start: { ...start, ignored } };
-}
-
-type NamedFile = Pick<
-  ConfFacts,
-  'path' | 'role' | 'pairs' | 'within' | 'begins' | 'isPartial' | 'workload' | 'start'
-> & {
-  /** The release according to the container's image. */
-  readonly release?: string | null;
-  readonly host?: string;
-};
-
-function withFacts(request: DeploymentRequest, named: readonly NamedFile[]): ConfFile[] {
-  const versions = new Assignments('--version', request.versions, named, { roles: true, all: true });
-  const before = new Assignments('--from', request.from ?? [], named, { roles: true, all: true });
-  const hosts = new Assignments('--host', request.hosts, named);
-  const stores = new Assignments('--store', request.stores, named);
-  const controllerStores = new Assignments('--controller-store', request.controllerStores, named);
-  const workloads = named.flatMap(({ workload }) => workload ?? []);
-  const filesWith = Map.groupBy(workloads, ({ name }) => name);
-  const isInSeveral = new Set(
-    [...filesWith].flatMap(([name, own]) => (own.some(({ path: file }) => file !== own[0]!.path) ? [name] : [])),
-  );
-  const contained = containedFiles(named);
-  return named.map((file) => {
-    const { release = null, ...facts } = file;
-    const host =
-      hostOf(request, hosts.of(file), file) ?? file.host ?? containerHost(file.workload ?? null, isInSeveral);
-    const bare = new ConfFile({
-      ...facts,
-      ...versionFacts(versions.of(file), release),
-      ...fromFacts(before.of(file)),
-      host,
-      isContained: contained.has(file),
-    });
-    return new ConfFile({
-      ...bare.facts,
-      ...storeFacts(request.base, bare, stores.of(file), controllerStores.of(file)),
-    });
-  });
-}
-
-function versionFacts(given: Assignment | null, release: string | null) {
-  const version = valid(given?.value ?? release ?? defaultVersion);
-  if (version === null) throw new SetupError(`--version ${given!.text}: expected a release such as 5.3.3.`);
-  return { version, versionGiven: given !== null || release !== null };
-}
-
-/** The facts from `--from`. Asking about an upgrade makes findings about the target release relevant. */
-function fromFacts(given: Assignment | null): Partial<Pick<ConfFacts, 'from' | 'versionGiven'>> {
-  if (given === null) return {};
-  const from = valid(given.value);
-  if (from === null) throw new SetupError(`--from ${given.text}: expected your current release, such as 4.9.7.`);
-  return { from, versionGiven: true };
-}
-
-/** A container counts as a host of its own, named after the container, unless it uses the host's network. */
-function containerHost(workload: Workload | null, isInSeveral: ReadonlySet<string>): string | null {
-  if (workload === null || workload.onHostNetwork) return null;
-  return isInSeveral.has(workload.name) ? `${workload.name} of ${workload.path}` : workload.name;
-}
-
-function hostOf({ hostsByFolder, base }: DeploymentRequest, given: Assignment | null, file: NamedFile): string | null {
-  if (given !== null) return given.value;
-  return hostsByFolder ? path.basename(path.dirname(path.resolve(base, file.path))) : null;
-}
-
-function storeFacts(base: string, file: ConfFile, store: Assignment | null, controllerStore: Assignment | null) {
-  const facts: Partial<Pick<ConfFacts, 'store' | 'controllerStore'>>[] = [];
-  if (store !== null) {
-    if (file.role !== 'broker') throw new SetupError(`--store ${store.text}: ${file.path} configures a ${file.role}.`);
-    const folder = path.resolve(base, store.value);
-    if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory()) {
-      throw new SetupError(`--store ${store.text}: ${folder} is not a folder.`);
-    }
-    const places = {
-      root: file.text('storePathRootDir'),
-      identity: file.text('storePathBrokerIdentity'),
-      epochs: file.text('storePathEpochFile'),
-      log: file.text('storePathCommitLog'),
-    };
-    facts.push({ store: { ...readable('--store', store, () => readBrokerStore(folder, places)), path: store.value } });
-  }
-  if (controllerStore !== null) {
-    if (file.role !== 'controller' && !hasEmbeddedController(file)) {
-      throw new SetupError(`--controller-store ${controllerStore.text}: ${file.path} runs no controller.`);
-    }
-    const folder = path.resolve(base, controllerStore.value);
-    const read = readable('--controller-store', controllerStore, () => readControllerStore(folder));
-    facts.push({ controllerStore: { ...read, path: controllerStore.value } });
-  }
-  return Object.assign({}, ...facts) as Partial<ConfFacts>;
-}
-
-function readable<T>(option: string, { text }: Assignment, read: () => T): T {
-  try {
-    return read();
-  } catch (thrown) {
-    throw new SetupError(`${option} ${text} cannot be read: ${errorText(thrown)}`, { cause: thrown });
-  }
 }

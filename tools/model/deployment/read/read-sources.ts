@@ -4,8 +4,9 @@ import { readers } from '../platforms/index.ts';
 import { isJinjaName } from '../platforms/ansible/ansible.ts';
 import { isStartFile, readJavaOptions } from '../auxiliary-files/java-options.ts';
 import type { JavaOptions } from '../auxiliary-files/auxiliary-file.ts';
+import { isScriptName } from '../platforms/shell/script-text.ts';
 import type { FileAccess } from '../platforms/reader.ts';
-import type { ReaderResult, FoundConf, SourceText } from '../platforms/workload.ts';
+import type { ReaderResult, FoundConf, Script, SourceText } from '../platforms/workload.ts';
 
 /**
  * The combined results of all source readers, and the files that they account for, so that each is checked only once.
@@ -13,6 +14,9 @@ import type { ReaderResult, FoundConf, SourceText } from '../platforms/workload.
 export interface Sources extends ReaderResult {
   /** The absolute paths of files that a reader accepted or that a container mounts. */
   readonly taken: ReadonlySet<string>;
+  /** The files from which a reader took values on behalf of another, such as `.env` or an inventory. */
+  readonly consulted: ReadonlySet<string>;
+  readonly scripts: readonly Script[];
 }
 
 /** Whether a file with this name may describe a deployment. Its content decides. */
@@ -31,9 +35,15 @@ export function readSources(
   files: readonly { readonly file: string; readonly inFolder: boolean }[],
   input: InputFiles,
 ): Sources {
+  const consulted = new Set<string>();
   const around: FileAccess = {
     given: files.flatMap(({ file }) => (isSourceName(path.basename(file)) ? [] : [file])),
-    text: (file) => input.text(file),
+    others: [...input.others, ...files.flatMap(({ file }) => (isSourceName(path.basename(file)) ? [file] : []))],
+    text(file) {
+      // Readers search all nearby scripts for a command, so reading one does not mean that it was understood.
+      if (!isScriptName(path.basename(file))) consulted.add(file);
+      return input.text(file);
+    },
     owner: (folder) => input.owner(folder),
     names: (folder) => input.names(folder),
     pairs: (file) => (input.isFile(file) ? input.settings(file) : null),
@@ -41,7 +51,7 @@ export function readSources(
   const byReader = new Map(readers.map((reader) => [reader, [] as SourceText[]]));
   const startOptions: JavaOptions[] = [];
   for (const { file, inFolder } of files.filter((one) => isSourceName(path.basename(one.file)))) {
-    const text = around.text(file);
+    const text = input.text(file);
     const options = text === null || !isStartFile(file) ? null : readJavaOptions({ path: file, text });
     if (options !== null) startOptions.push(options);
     const reader = text === null ? undefined : readers.find((one) => one.accepts(path.basename(file), text));
@@ -63,6 +73,8 @@ export function readSources(
     workloads,
     starts: found.flatMap(({ starts = [] }) => starts),
     auxiliaryFiles: [...found.flatMap(({ auxiliaryFiles = [] }) => auxiliaryFiles), ...startOptions],
+    scripts: found.flatMap(({ scripts = [] }) => scripts),
+    consulted,
     leftOut: found.flatMap(({ leftOut }) => leftOut),
     taken: new Set([...read.map((file) => file.path), ...mounted].map((file) => path.resolve(base, file))),
   };
@@ -73,13 +85,18 @@ export function readSources(
  */
 function eachOnce(base: string, confs: readonly FoundConf[]): FoundConf[] {
   const known = new Set(
-    confs.flatMap(({ path: file, start }) => (start === undefined ? [path.resolve(base, file)] : [])),
+    confs.flatMap(({ path: file, role, start }) =>
+      start === undefined ? [`${role} ${path.resolve(base, file)}`] : [],
+    ),
   );
   return confs.filter(({ path: file, within, role, start, pairs }) => {
     if (start === undefined) return true;
     const place = path.resolve(base, file);
     const namesrvs = pairs.find(({ key }) => key === 'namesrvAddr')?.value ?? '';
-    const id = within === null ? place : `${path.dirname(place)} ${role} ${start.reads === 'file' ? within : namesrvs}`;
+    const id =
+      within === null
+        ? `${role} ${place}`
+        : `${path.dirname(place)} ${role} ${start.reads === 'file' ? within : namesrvs}`;
     if (known.has(id)) return false;
     known.add(id);
     return true;

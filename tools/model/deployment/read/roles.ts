@@ -26,7 +26,7 @@ export function inferRole(file: string, keys: readonly string[]): Role | null {
   const [own = '', ...folders] = path.resolve(file).split(path.sep).reverse();
   return (
     byName(own) ??
-    byKeys(keys) ??
+    roleByKeys(keys) ??
     folders
       .slice(0, 3)
       .map(byName)
@@ -41,7 +41,7 @@ function byName(name: string): Role | null {
 }
 
 /** NameServer keys take precedence, because a NameServer's file may also configure an embedded controller. */
-function byKeys(keys: readonly string[]): Role | null {
+export function roleByKeys(keys: readonly string[]): Role | null {
   const owners = keys.flatMap((key) => {
     const known = (Object.keys(tables) as (keyof typeof tables)[]).filter((role) => Object.hasOwn(tables[role], key));
     return known.length === 1 ? known : [];

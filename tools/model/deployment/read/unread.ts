@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { containedFiles } from './contained.ts';
 import type { Role } from '../role.ts';
-import type { ReaderResult, FoundConf, FileLocation, StartCommand, Workload } from '../platforms/workload.ts';
+import type { ReaderResult, FoundConf, FileLocation, LeftOut, StartCommand, Workload } from '../platforms/workload.ts';
 
 const nouns = { namesrv: 'NameServer', controller: 'controller', broker: 'broker', proxy: 'proxy' };
 
@@ -17,17 +17,27 @@ interface Reader extends FileLocation {
 export class ConfConsumers {
   readonly #readers: readonly Reader[];
   readonly #confs: readonly FoundConf[];
+  /** The starts that are unresolved, and that belong to no known process. */
+  readonly #unknown: readonly FileLocation[];
 
-  constructor({ confs, workloads, starts = [] }: Pick<ReaderResult, 'confs' | 'workloads' | 'starts'>) {
+  constructor(
+    { confs, workloads, starts = [] }: Pick<ReaderResult, 'confs' | 'workloads' | 'starts'>,
+    leftOut: readonly LeftOut[],
+  ) {
     this.#confs = confs;
+    const confOf = new Map(confs.toReversed().map((conf) => [conf.start ?? conf.workload, conf]));
+    const known = new Set([...workloads, ...starts].map(({ path: file, line }) => `${file}:${line}`));
+    this.#unknown = leftOut.filter(
+      ({ path: file, line, isUnresolved }) => isUnresolved && !known.has(`${file}:${line}`),
+    );
     const containers = workloads.flatMap((workload) => {
-      const conf = confs.find((one) => one.workload === workload);
+      const conf = confOf.get(workload);
       // A pod configured from its manifest says nothing about standalone files, which belong to other hosts.
       if (workload.docker === undefined && conf?.within !== null) return [];
       return [{ ...workload, folder: folderOf(workload, conf), mayReadAny: mayReadAny(workload) }];
     });
     const processes = starts.map((start) => {
-      const conf = confs.find((one) => one.start === start);
+      const conf = confOf.get(start);
       return { ...start, folder: folderOf(start, conf), mayReadAny: start.reads === 'absent' };
     });
     this.#readers = [...containers, ...processes];
@@ -42,6 +52,7 @@ export class ConfConsumers {
     const own = here.filter(({ role, folder }) => role === file.role && isBelow(file.path, folder));
     const [first] = own;
     if (first === undefined || own.some((reader) => reader.mayReadAny)) return null;
+    if (this.#unknown.some((start) => isBelow(file.path, folderOf(start, undefined)))) return null;
     if (containedFiles([file, ...this.#confs]).has(file)) return null;
     return `it is unused: ${first.path}:${first.line} starts a ${nouns[file.role]} without it. Pass it with --${file.role} to check it anyway`;
   }

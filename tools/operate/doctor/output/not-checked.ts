@@ -1,4 +1,8 @@
 import { oneLine } from '../../../base/text/one-line.ts';
+import { switchlabCommand } from '../../../base/text/own-command.ts';
+import type { Ignored } from '../../../model/deployment/read/accounting.ts';
+import type { DeploymentReading } from '../../../model/deployment/read/read-deployment.ts';
+import { unsavedFolder } from '../releases/better-release.ts';
 import type { LeftOut } from '../../../model/deployment/platforms/workload.ts';
 
 export function notCheckedText(item: LeftOut): string {
@@ -24,6 +28,30 @@ function lineOf(items: readonly LeftOut[]): string {
 
 export function abridged(names: readonly string[], shown: number): string {
   return `${names.slice(0, shown).join(', ')}${names.length > shown ? ` and ${names.length - shown} more` : ''}`;
+}
+
+/** One line for the files that have no bearing on the servers. Those that might deploy something come first. */
+export function ignoredLines(ignored: readonly Ignored[]): string[] {
+  if (ignored.length === 0) return [];
+  const rank = ({ path }: Ignored) => Number(!/\.(ya?ml|sh|cmd|bat|service)$/i.test(path));
+  const paths = ignored.toSorted((a, b) => rank(a) - rank(b)).map(({ path }) => path);
+  return [oneLine(`Ignored: ${abridged(paths, placesShown)} (no RocketMQ server there; --json has the reasons).`)];
+}
+
+export function liveCommand(): string {
+  return switchlabCommand('doctor', `--live HOST:9876 --save ${unsavedFolder}`);
+}
+
+export function liveOfferText(): string {
+  return `The doctor cannot follow these files to the end. To check the settings that the running servers really have: ${liveCommand()}`;
+}
+
+/** The offer of `--live`, if a start command is unresolved or a program decides a value; otherwise null. */
+export function liveOffer({ clusters, leftOut }: Pick<DeploymentReading, 'clusters' | 'leftOut'>): string | null {
+  const isOpen = clusters.some(({ files }) =>
+    files.some(({ facts }) => facts.isPartial || facts.pairs.some(({ isUnresolved }) => isUnresolved)),
+  );
+  return isOpen || leftOut.some(({ isUnresolved }) => isUnresolved) ? liveOfferText() : null;
 }
 
 export function incompleteText(count: number): string {

@@ -2,14 +2,14 @@ import { printable } from '../../../base/text/printable.ts';
 import { originsOf } from '../../../model/deployment/assumptions.ts';
 import type { ConfFile, FactOrigin } from '../../../model/deployment/conf-file.ts';
 import { type Finding, placesOf, remedyOf } from '../diagnose.ts';
-import { notCheckedText } from './not-checked.ts';
+import { liveOffer, notCheckedText } from './not-checked.ts';
 import { isServerAddress } from '../place-text.ts';
 import type { DeploymentReading } from '../../../model/deployment/read/read-deployment.ts';
 import { basisOf, type References } from '../references.ts';
 import { severities } from '../rule.ts';
 
 export function renderJson(
-  { clusters, leftOut }: Pick<DeploymentReading, 'clusters' | 'leftOut'>,
+  { clusters, leftOut, sources = [], ignored = [] }: Omit<DeploymentReading, 'deployment'>,
   findings: readonly Finding[],
   references: References,
 ): string {
@@ -26,9 +26,12 @@ export function renderJson(
         origins: { ...originsOf(cluster, file), ...settingOrigins(file) },
       })),
     ),
+    sources,
     complete: leftOut.length === 0,
     passedOver: leftOut.map(({ path }) => path),
     leftOut,
+    ignored,
+    advice: liveOffer({ clusters, leftOut }) ?? undefined,
     findings: findings.map((finding) => {
       const { rule, caseName, severity, file, line, text, about, follows } = finding;
       const { requirement, text: reason, url } = basisOf(about, references);
@@ -63,7 +66,7 @@ export function renderJson(
 
 function settingOrigins(file: ConfFile) {
   const keys = file.facts.pairs.map(({ key }) => key).filter((key) => file.keys.has(key));
-  const otherSettings: FactOrigin = file.facts.isPartial ? 'assumed' : 'default';
+  const otherSettings: FactOrigin = file.facts.isPartial || file.facts.isCompletable ? 'assumed' : 'default';
   return { settings: Object.fromEntries(keys.map((key) => [key, file.origin(key)])), otherSettings };
 }
 

@@ -5,7 +5,7 @@ import { coverageText } from './coverage.ts';
 import type { Deployment } from '../../../model/deployment/deployment.ts';
 import { type Finding, placesOf } from '../diagnose.ts';
 import { issueCount } from '../releases/known-issues.ts';
-import { abridged, incompleteText, notCheckedLines } from './not-checked.ts';
+import { abridged, ignoredLines, incompleteText, liveOffer, notCheckedLines } from './not-checked.ts';
 import { settingsIgnoredByOwnServer } from '../releases/own-server.ts';
 import { isServerAddress, placeText } from '../place-text.ts';
 import type { DeploymentReading } from '../../../model/deployment/read/read-deployment.ts';
@@ -28,7 +28,7 @@ export interface TextStyle {
  * Renders findings for the terminal: root causes by severity, each with its consequences. Each kind is explained once.
  */
 export function renderText(
-  { clusters, leftOut }: Pick<DeploymentReading, 'clusters' | 'leftOut'>,
+  { clusters, leftOut, ignored = [] }: Pick<DeploymentReading, 'clusters' | 'leftOut' | 'ignored'>,
   findings: readonly Finding[],
   references: References,
   style: TextStyle,
@@ -52,6 +52,8 @@ export function renderText(
     ...unread,
     summary(clusters, findings, leftOut.length),
     coverageText(clusters),
+    ...ignoredLines(ignored),
+    ...[liveOffer({ clusters, leftOut }) ?? []].flat(),
     ...known,
     ...notRehearsed,
   ].join('\n');

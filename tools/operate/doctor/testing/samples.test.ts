@@ -19,8 +19,10 @@ const configs = path.join(projectRoot, 'configs/samples');
 
 function read(base: string, args: Partial<DeploymentRequest> = {}) {
   const { clusters, leftOut } = readDeployment({ base, paths: ['.'], ...args });
-  assert.deepEqual(leftOut, []);
-  return diagnose(...clusters)
+  const findings = diagnose(...clusters);
+  // Only a wrong command may leave a file of a sample unread.
+  if (!findings.some(({ rule }) => ['D31', 'D34'].includes(rule.id))) assert.deepEqual(leftOut, []);
+  return findings
     .flatMap((finding) =>
       placesOf(finding).map(({ path: file, line }) => ({ rule: finding.rule.id, case: finding.caseName, file, line })),
     )

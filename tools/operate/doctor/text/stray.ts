@@ -17,6 +17,8 @@ interface Kind {
 const fullWidth = (character: string) => String.fromCharCode(character.charCodeAt(0) - 0xfee0);
 
 const kinds: readonly Kind[] = [
+  // oxlint-disable-next-line no-control-regex -- `grep --color` and terminals put these sequences around words
+  { characters: /\u001b\[[\d;]*[mK]/, name: 'a colour code', means: '' },
   { characters: /[\u00a0\u2007\u202f]/, name: 'a no-break space', means: ' ' },
   { characters: /[\u200b\u2060\ufeff]/, name: 'an invisible zero-width space', means: '' },
   { characters: /[\u00ad\u200c-\u200f\u202a-\u202e\u2066-\u2069]/, name: 'an invisible character', means: '' },

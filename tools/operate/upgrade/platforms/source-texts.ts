@@ -27,7 +27,7 @@ export function readSourceTexts({ files, workloads }: Deployment, base: string):
   return new Map(
     [...new Set([...ofContainers, ...scripts, ...units, ...environments])].flatMap((file) => {
       const text = input.text(file);
-      return text === null ? [] : [[file, text.replaceAll('\r\n', '\n')] as const];
+      return text === null ? [] : [[file, text.replaceAll(/\r\n?/g, '\n')] as const];
     }),
   );
 }

@@ -31,7 +31,10 @@ export function leftOutNotes({ deployment, leftOut }: Pick<DeploymentReading, 'd
       : [
           `Proxies are not included in a rehearsal: ${proxies.join(', ')}. The proxy of a broker with --enable-proxy restarts with it, and reads conf/rmq-proxy.json of the release that runs, unless -pc names a file.`,
         ]),
-    ...leftOut.map(({ path, line, why }) => `${path}:${line} was left out: ${why}.`),
+    ...leftOut.map(
+      ({ path, line, why, isUnresolved }) =>
+        `${path}:${line} was ${isUnresolved ? 'not followed' : 'left out'}: ${why}.`,
+    ),
   ];
 }
 

@@ -1,17 +1,15 @@
 import path from 'node:path';
 import type { DeploymentReading } from '../../../model/deployment/read/read-deployment.ts';
 import { SetupError } from '../../../base/errors.ts';
-import { switchlabCommand } from '../../../base/text/own-command.ts';
-import { unsavedFolder } from '../../doctor/releases/better-release.ts';
+import { liveCommand } from '../../doctor/output/not-checked.ts';
 import type { DeployedServer } from './server.ts';
 
 const namedMost = 3;
 
 /** Adds the way that needs no guessing to an error about files that do not describe their servers. */
 export function withLiveAlternative(refusal: SetupError): SetupError {
-  const save = switchlabCommand('doctor', `--live HOST:9876 --save ${unsavedFolder}`);
   return new SetupError(
-    `${refusal.message}\nOr let the running servers report their settings, and rehearse with the folder that this writes. The runbook then does not know how they are started:\n  ${save}`,
+    `${refusal.message}\nOr let the running servers report their settings, and rehearse with the folder that this writes. The runbook then does not know how they are started:\n  ${liveCommand()}`,
     { cause: refusal },
   );
 }

@@ -7,10 +7,15 @@ import type { DeployedServer } from './server.ts';
 import { isGeneratedFromTemplate } from './shared-conf.ts';
 
 /**
- * Throws `SetupError` for a container of a broker or controller whose configuration was not found. A runbook would
- * leave it out, or treat it as a host without checking its volumes.
+ * Throws `SetupError` for a container of a broker or controller whose configuration or name is not known. A runbook
+ * would leave it out, or treat it as a host without checking its volumes.
  */
 export function assertContainersRead({ files, workloads }: Deployment): void {
+  const variable = workloads.find(({ name }) => /[$`]/.test(name));
+  if (variable !== undefined)
+    throw new SetupError(
+      `${variable.path}:${variable.line}: which containers does "${variable.name}" stand for? That is decided when the script runs, so the steps cannot be written. Write one command for each container.`,
+    );
   const read = new Set(files.map(({ facts }) => facts.workload));
   const unread = workloads.find(
     (one) =>

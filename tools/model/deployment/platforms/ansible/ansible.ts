@@ -41,6 +41,7 @@ export const ansibleReader: SourceReader = {
           path: template.path,
           line: 1,
           why: `it is a template, and ${why}: pass the files that it generates`,
+          isUnresolved: true,
         });
     }
     return { confs, workloads: [], leftOut };

@@ -3,7 +3,7 @@ import type { ComposeCall, FileLocation } from '../workload.ts';
 import type { ShellCommand } from '../shell/shell-text.ts';
 import type { ShellPiece } from '../shell/shell-piece.ts';
 import type { FileAccess } from '../reader.ts';
-import { commandsIn, isSystemdUnit } from '../shell/script-text.ts';
+import { commandsIn, isScriptName, isSystemdUnit } from '../shell/script-text.ts';
 
 /** A Compose command in a script that starts containers, with its project options. */
 export interface ScriptCall extends ComposeCall {
@@ -15,7 +15,6 @@ export interface ScriptCall extends ComposeCall {
   readonly project: string | null;
 }
 
-const scriptName = /\.(sh|bash|cmd|bat|service|mk)$|^(makefile|justfile)$/i;
 const ownFolder = /^(\$\{?PWD\}?|\$\(pwd\)|\$\{CD\})\//;
 const assignment = /^([A-Za-z_]\w*)=(.*)$/s;
 
@@ -25,7 +24,7 @@ const assignment = /^([A-Za-z_]\w*)=(.*)$/s;
 export function composeCallsIn(folder: string, project: string, around: FileAccess): ScriptCall[] {
   return around
     .names(folder)
-    .filter((name) => scriptName.test(name))
+    .filter(isScriptName)
     .flatMap((name) => {
       const script = path.join(folder, name);
       const text = around.text(script) ?? '';

@@ -62,7 +62,7 @@ function parse({ path: file, text, isNamed }: SourceText): ComposeLayer | LeftOu
   if ('why' in trees) {
     const isTemplate = /\{\{|\{%/.test(text.split('\n')[trees.line - 1] ?? '');
     const why = isTemplate ? 'it is a template: pass the file that it generates' : `invalid YAML: ${trees.why}`;
-    return { path: file, line: trees.line, why };
+    return { path: file, line: trees.line, why, isUnresolved: true };
   }
   const [tree] = trees;
   if (tree === undefined) return { path: file, line: 1, why: 'an empty file' };
@@ -72,7 +72,12 @@ function parse({ path: file, text, isNamed }: SourceText): ComposeLayer | LeftOu
 function parseNamed(file: string, around: FileAccess): ComposeLayer | LeftOut {
   const text = around.text(file);
   if (text !== null) return parse({ path: file, text });
-  return { path: file, line: 1, why: 'a Compose project needs it, but it is missing or cannot be read' };
+  return {
+    path: file,
+    line: 1,
+    why: 'a Compose project needs it, but it is missing or cannot be read',
+    isUnresolved: true,
+  };
 }
 
 /** Adds the default override file to a lone main file, as Compose does unless it is called with `-f`. */

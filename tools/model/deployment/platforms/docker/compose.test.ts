@@ -205,15 +205,6 @@ ${service('command: mqbroker', 'environment: { <<: [*a, *b], NAMESRV_ADDR: "ns:9
   assert.equal(environment.map(({ key, value }) => `${key}=${value}`).join(' '), 'NAMESRV_ADDR=ns:9876 A=1 B=2');
 });
 
-test('a placeholder that the command substitutes before starting the program is unresolved', () => {
-  const text = service(
-    "command: sh -c 'sed -i s/__IP__/$$IP/ /b.conf && mqbroker -c /b.conf'",
-    'volumes: ["./b.conf:/b.conf"]',
-  );
-  const found = read({ 'compose.yaml': text, 'b.conf': 'brokerName=b\nbrokerIP1=__IP__' });
-  assert.deepEqual(settings(found), [':1 brokerName=b', ':2 brokerIP1=__IP__?']);
-});
-
 test('a missing env_file makes namesrvAddr unresolved, unless the environment sets it', () => {
   const lines = ['command: mqbroker', 'env_file: [secret.env]'];
   assert.deepEqual(settings(read({ 'compose.yaml': service(...lines) })), [

@@ -37,6 +37,7 @@ export function mergeFound(found: readonly ReaderResult[], leftOut: ReaderResult
     confs: found.flatMap(({ confs }) => confs),
     workloads: found.flatMap(({ workloads }) => workloads),
     starts: found.flatMap(({ starts = [] }) => starts),
+    scripts: found.flatMap(({ scripts = [] }) => scripts),
     leftOut: [...leftOut, ...found.flatMap((one) => one.leftOut)],
   };
 }

@@ -1,12 +1,13 @@
 import path from 'node:path';
 import type { Container, ContainerMount } from './container.ts';
 import type { ContainerProgram } from './container-program.ts';
-import { filesOfCommand } from './container-script.ts';
+import { commandsOfContainer, filesOfCommand } from './container-script.ts';
 import { isApacheImageOrMirror, releaseOfImage } from '../image.ts';
 import { localFilesForPath } from '../meant-files.ts';
 import type { Program } from '../program.ts';
 import type { FileAccess } from '../reader.ts';
-import { hasUnresolvedSettings, markUnresolved, settingsIn } from '../shell/shell-files.ts';
+import { hasUnresolvedSettings, settingsIn } from '../shell/shell-files.ts';
+import { mayName, rewritesIn } from '../shell/rewrites.ts';
 import type { ConfReading, Mount, PlacedLine } from '../workload.ts';
 
 export interface ContainerConf {
@@ -54,13 +55,17 @@ export function confOf(container: Container, program: ContainerProgram, around: 
     line,
     isUnresolved,
   }));
-  const hasEdits = isEdited(container);
-  const read = before.pairs !== null && hasEdits ? markUnresolved(before.pairs) : before.pairs;
-  return { ...before, pairs: read && [...read, ...added], isPartial: isPartial || before.isPartial || hasEdits };
+  if (mayWrite(container, before.reading)) return { ...own, reading: { from: 'unknown', path: asked }, pairs: null };
+  return { ...before, pairs: before.pairs && [...before.pairs, ...added], isPartial: isPartial || before.isPartial };
 }
 
-function isEdited({ command }: Container): boolean {
-  return command?.words.some((word) => /\b(sed|envsubst)\b/.test(word)) === true;
+/** Whether the container's command may create the file that its image lacks, or replace the sample with a mounted one. */
+function mayWrite(container: Container, { from, path: asked }: ConfReading): boolean {
+  if (from !== 'missing' && (from !== 'image' || !container.mounts.some(({ kind }) => kind === 'file'))) return false;
+  return rewritesIn(commandsOfContainer(container)).some(
+    ({ isOpaque, isLiteral, names }) =>
+      isOpaque || (!isLiteral && names.some((name) => mayName(name, path.posix.basename(asked!)))),
+  );
 }
 
 /**
@@ -79,8 +84,7 @@ function mountedConf(
   asked: string | null,
   around: FileAccess,
 ): ContainerConf | null {
-  const mounted =
-    asked === null ? guessed(container.mounts, program) : mountSourceOf(mountsFor(container, asked), asked);
+  const mounted = asked === null ? guessed(container, program) : mountSourceOf(mountsFor(container, asked), asked);
   if (mounted === null) return null;
   const { mount, source } = mounted;
   const reading = { from: 'file', path: asked ?? mount.target } as const;
@@ -110,7 +114,7 @@ function besides(container: Container, source: string, around: FileAccess): stri
   const below = path.isAbsolute(source) ? parts.map((_, i) => parts.slice(i).join('/')) : [];
   const renamed = around
     .names(folder)
-    .filter((other) => /[-_.]$/.test(other.slice(0, -name.length)) && other.endsWith(name));
+    .filter((other) => other.endsWith(name) && /[-_.]$/.test(other.slice(0, -name.length)));
   return [...below, name, ...(renamed.length === 1 ? renamed : [])].map((file) => path.join(folder, file));
 }
 
@@ -144,8 +148,12 @@ function withoutMount(
   };
 }
 
-/** Guesses the configuration mount by its file name, for an image with a built-in command. */
-function guessed(mounts: readonly ContainerMount[], { role }: ContainerProgram) {
+/** For an unknown command, guesses the configuration: a mounted file that a variable names, or else by its name. */
+function guessed({ mounts, environment }: Container, { role }: ContainerProgram) {
+  const named = environment
+    .filter(({ value }) => role !== 'proxy' && /^\/\S*\.(conf|properties)$/.test(value))
+    .flatMap(({ value }) => mountSourceOf(mounts, value) ?? []);
+  if (named.length === 1) return named[0]!;
   const pattern = {
     broker: /broker.*\.(conf|properties)$/,
     namesrv: /name-?srv.*\.(conf|properties)$/,

@@ -1,11 +1,13 @@
 import type { Container } from './container.ts';
 import { confOf } from './container-conf.ts';
 import { type ContainerProgram, homeOf, programIn } from './container-program.ts';
+import { commandsOfContainer } from './container-script.ts';
+import { guessedStart, unknownProgramIn } from '../unknown-program.ts';
 import { releaseIn } from '../image.ts';
 import { withNamesrvAddr } from '../process-pairs.ts';
 import type { Program } from '../program.ts';
 import type { FileAccess } from '../reader.ts';
-import type { ClientContainer, ReaderResult, FoundConf, Mount, PlacedLine, Workload } from '../workload.ts';
+import type { ClientContainer, ReaderResult, FoundConf, LeftOut, Mount, PlacedLine, Workload } from '../workload.ts';
 
 export function readContainers(containers: readonly Container[], around: FileAccess): ReaderResult {
   const programs = containers.flatMap((container) => {
@@ -14,11 +16,28 @@ export function readContainers(containers: readonly Container[], around: FileAcc
   });
   const clients = clientsOf(containers, programs);
   const found = programs.map(({ container, program }) => findIn(container, program, clients, around));
+  const servers = new Map(programs.map(({ container }, i) => [container, found[i]!.workload]));
   return {
     confs: found.flatMap(({ conf }) => conf ?? []),
     workloads: found.map(({ workload }) => workload),
-    leftOut: leftOutOf(found.map(({ workload }) => workload)),
+    scripts: containers.map((container) => ({
+      path: container.command?.path ?? container.path,
+      commands: commandsOfContainer(container),
+      workload: servers.get(container),
+    })),
+    leftOut: [
+      ...leftOutOf(found.map(({ workload }) => workload)),
+      ...found.flatMap(({ workload, conf }, i) =>
+        conf === undefined || programs[i]!.program.isKnown ? [] : guessedStart(workload),
+      ),
+      ...containers.flatMap((container) => (servers.has(container) ? [] : unknownProgram(container))),
+    ],
   };
+}
+
+function unknownProgram(container: Container): LeftOut[] {
+  const paths = container.mounts.flatMap(({ source, target }) => [source, target]);
+  return unknownProgramIn({ ...container, words: container.command?.words ?? [], paths });
 }
 
 function leftOutOf(workloads: readonly Workload[]): ReaderResult['leftOut'] {
@@ -26,13 +45,14 @@ function leftOutOf(workloads: readonly Workload[]): ReaderResult['leftOut'] {
   const [first] = unknown;
   const why = `the image decides what ${unknown.map(({ name }) => name).join(', ')} ${unknown.length === 1 ? 'reads' : 'read'}`;
   return [
-    ...(first === undefined ? [] : [{ path: first.path, line: first.line, why }]),
+    ...(first === undefined ? [] : [{ path: first.path, line: first.line, why, isUnresolved: true as const }]),
     ...workloads
       .filter(({ docker }) => docker!.reads.from === 'absent')
       .map(({ path, line, name, docker }) => ({
         path,
         line,
         why: `${name} reads ${docker!.reads.path}, which is not among these files`,
+        isUnresolved: true as const,
       })),
   ];
 }
@@ -44,8 +64,8 @@ interface Started {
 
 /** Finds the clients: proxies and other containers that refer to a server. Skips those that share another's network. */
 function clientsOf(containers: readonly Container[], programs: readonly Started[]): ClientContainer[] {
-  const servers = programs.filter(({ program }) => program.role !== 'proxy').map(({ container }) => container);
-  const names = new Set(servers.flatMap((server) => server.names));
+  const servers = new Set(programs.filter(({ program }) => program.role !== 'proxy').map(({ container }) => container));
+  const names = new Set([...servers].flatMap((server) => server.names));
   const isClient = (container: Container) => {
     const { environment, command, uses } = container;
     const allWords = [...environment.map(({ value }) => value), ...(command?.words ?? [])].join(' ');
@@ -53,7 +73,7 @@ function clientsOf(containers: readonly Container[], programs: readonly Started[
     return isKnown || allWords.split(/[\s=:;,/@"']+/).some((word) => names.has(word));
   };
   return containers
-    .filter((container) => !servers.includes(container) && !container.sharesNetwork && isClient(container))
+    .filter((container) => !servers.has(container) && !container.sharesNetwork && isClient(container))
     .map((container) => ({
       path: container.path,
       line: container.line,

@@ -1,10 +1,10 @@
 import path from 'node:path';
 import type { Container } from './container.ts';
 import { isApacheImage, isApacheImageOrMirror, isRocketMqImage, roleByName } from '../image.ts';
-import { type Program, programOf, typoIn } from '../program.ts';
+import { hasUnresolvedArguments, type Program, programOf, typoIn } from '../program.ts';
 
 export interface ContainerProgram extends Program {
-  /** False if the command is built into the image, and so unknown. */
+  /** False if the command is built into the image, or its arguments are known only at run time. */
   readonly isKnown: boolean;
   /** True if neither the container nor its image has a command. */
   readonly isIdle?: boolean;
@@ -14,7 +14,7 @@ export function programIn(container: Container): ContainerProgram | null {
   const { command, image, name, names, environment } = container;
   const words = command?.words ?? [];
   const program = programOf(words) ?? programOf([environment.find(({ key }) => key === 'NODE_ROLE')?.value ?? '']);
-  if (program !== null) return { ...program, isKnown: true };
+  if (program !== null) return { ...program, isKnown: program.conf !== null || !hasUnresolvedArguments(program) };
   const typo = isApacheImage(image) ? typoIn(words) : null;
   if (typo !== null)
     return { ...programOf(words.map((word) => word.replace(typo.written, typo.meant)))!, isKnown: true };

@@ -2,8 +2,13 @@ import { interpolate } from './compose-variables.ts';
 import type { Container } from './container.ts';
 import { writtenFiles, type WrittenFile } from '../shell/shell-files.ts';
 import type { ShellLine } from '../shell/shell-piece.ts';
-import { readShell } from '../shell/shell-text.ts';
+import { commandsOfWords } from '../shell/commands.ts';
+import { readShell, type ShellCommand } from '../shell/shell-text.ts';
 import type { PlacedLine } from '../workload.ts';
+
+export function commandsOfContainer({ command }: Container): ShellCommand[] {
+  return command === null ? [] : commandsOfWords(command.words, command.line);
+}
 
 /** Files that the command of a container writes before it starts its program: `sh -c "cat > broker.conf <<EOF …"`. */
 export function filesOfCommand({ command, environment }: Container): WrittenFile[] {

@@ -8,7 +8,7 @@ import {
   type Variable,
   variablesOf,
 } from './kubernetes-pods.ts';
-import { addedByScripts, type GeneratedConf, generatedConfOf } from './kubernetes-scripts.ts';
+import { addedByScripts, commandWordsOf, type GeneratedConf, generatedConfOf, wordsOf } from './kubernetes-scripts.ts';
 import { type MountedText, mountedTexts } from './kubernetes-volumes.ts';
 import { roleOfText } from './manifest-configuration.ts';
 import { type Program, programOf, typoIn } from '../program.ts';
@@ -53,7 +53,7 @@ export function podProcessesOf(pods: PodTemplate, maps: ConfigMaps): PodProcess[
 function runOf(container: YamlTree, pods: PodTemplate, podName: string | null, maps: ConfigMaps): PodProcess | null {
   const image = container.at('image').text ?? '';
   const variables = variablesOf(container, pods.resource, podName, maps);
-  const words = [...container.at('command').items, ...container.at('args').items];
+  const words = wordsOf(container);
   const texts = words.map(({ text }) => text ?? '');
   const nodeRole = variables.find(({ name }) => name === 'NODE_ROLE')?.value ?? '';
   const program = programOf(texts) ?? programOf([nodeRole, ...texts]);
@@ -91,7 +91,11 @@ function textsOf(role: Role, pods: PodTemplate, maps: ConfigMaps): MountedText[]
     pods.spec.at(kind).items.flatMap((container) => mountedTexts(container, pods, maps)),
   );
   const byId = new Map(all.map((text) => [text.id, text]));
-  return [...byId.values()].filter(({ name, entry }) => roleOfText(name, entry) === role);
+  const texts = [...byId.values()].filter(({ name, entry }) => roleOfText(name, entry) !== null);
+  const commands = commandWordsOf(pods).join(' ');
+  // The text that the pod's commands name is the template, whatever its name suggests.
+  const named = texts.filter(({ target }) => commands.includes(target));
+  return named.length === 1 ? named : texts.filter(({ name, entry }) => roleOfText(name, entry) === role);
 }
 
 /** The mounted file that `-c` names or, if the program is unknown, the only one that configures `role`. */

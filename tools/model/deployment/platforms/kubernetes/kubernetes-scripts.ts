@@ -1,11 +1,13 @@
 import path from 'node:path';
 import { keysOfRole } from '../../conf-file.ts';
 import type { Role } from '../../role.ts';
-import type { PodTemplate } from './kubernetes-pods.ts';
-import type { MountedText } from './kubernetes-volumes.ts';
+import type { ConfigMaps, PodTemplate } from './kubernetes-pods.ts';
+import { type MountedText, mountedTexts } from './kubernetes-volumes.ts';
 import { hasUnresolvedSettings, settingsIn, writtenFiles } from '../shell/shell-files.ts';
+import { commandsOfWords, flattened } from '../shell/commands.ts';
 import { readShell } from '../shell/shell-text.ts';
-import type { PlacedLine } from '../workload.ts';
+import type { YamlTree } from '../yaml-tree.ts';
+import type { PlacedLine, Script, Workload } from '../workload.ts';
 
 /** A configuration that a script in the pod generates, usually from a ConfigMap entry. */
 export interface GeneratedConf {
@@ -17,16 +19,46 @@ export interface GeneratedConf {
   readonly isPartial: boolean;
 }
 
+const containersOf = ({ spec }: PodTemplate) => ['initContainers', 'containers'].flatMap((kind) => spec.at(kind).items);
+
+export const wordsOf = (container: YamlTree) => [...container.at('command').items, ...container.at('args').items];
+
+export function commandWordsOf(pods: PodTemplate): string[] {
+  return containersOf(pods).flatMap((container) => wordsOf(container).map(({ text }) => text ?? ''));
+}
+
+/** The commands of a pod's containers, and of the mounted scripts that they name. */
+export function scriptsOf(pods: PodTemplate, workload: Workload, maps: ConfigMaps): Script[] {
+  return containersOf(pods).flatMap((container) => {
+    const words = wordsOf(container);
+    const texts = words.map(({ text }) => text ?? '');
+    const named = words.length === 0 ? [] : mountedScripts(container, pods, maps, texts);
+    return [
+      { path: pods.resource.path, commands: commandsOfWords(texts, words[0]?.line ?? container.line), workload },
+      ...named.map(({ map, entry }) => ({
+        path: map.path,
+        commands: flattened(readShell(entry.text ?? '', entry.textLine)),
+        workload,
+      })),
+    ];
+  });
+}
+
+function mountedScripts(container: YamlTree, pods: PodTemplate, maps: ConfigMaps, words: readonly string[]) {
+  const isScript = ({ name, entry }: MountedText) => name.endsWith('.sh') || entry.text?.startsWith('#!') === true;
+  return mountedTexts(container, pods, maps).filter(
+    (text) => isScript(text) && words.some((word) => word.includes(path.posix.basename(text.target))),
+  );
+}
+
 /** How the pod generates the file that `-c` names; null if unknown. */
 export function generatedConfOf(
   pods: PodTemplate,
   conf: string,
   templates: readonly MountedText[],
 ): GeneratedConf | null {
-  const { resource, spec } = pods;
-  const scripts = ['initContainers', 'containers'].flatMap((kind) =>
-    spec.at(kind).items.flatMap((container) => container.at('command').items.concat(container.at('args').items)),
-  );
+  const { resource } = pods;
+  const scripts = containersOf(pods).flatMap(wordsOf);
   const name = path.posix.basename(conf);
   const written = scripts
     .filter(({ text }) => text?.includes(name))

@@ -8,8 +8,8 @@ import { type ConfigMaps, expandPodVariables, type PodTemplate } from './kuberne
 import type { GeneratedConf } from './kubernetes-scripts.ts';
 import { type MountedText, mountedTexts, textId } from './kubernetes-volumes.ts';
 import { pairsOf, roleOfText } from './manifest-configuration.ts';
+import { hasUnresolvedArguments } from '../program.ts';
 import { withNamesrvAddr } from '../process-pairs.ts';
-import { markUnresolved } from '../shell/shell-files.ts';
 import type { FoundConf, PlacedLine, Workload } from '../workload.ts';
 
 /** The configuration of a container; null if its file is not among the given ones. */
@@ -21,12 +21,18 @@ export function confOf(run: PodProcess, pods: PodTemplate, workload: Workload, a
     if (run.scripted === null)
       return { ...about, ...written, pairs: complete(written.pairs, run, written.path, workload) };
     const own = new Set(written.pairs.map(({ key }) => key));
-    const pairs = [...markUnresolved(written.pairs), ...run.scripted.filter(({ key }) => !own.has(key))];
-    return { ...about, ...written, isPartial: true, pairs: complete(pairs, run, written.path, workload) };
+    const pairs = [...written.pairs, ...run.scripted.filter(({ key }) => !own.has(key))];
+    return {
+      ...about,
+      ...written,
+      rewrittenAt: workload.command ?? workload,
+      pairs: complete(pairs, run, written.path, workload),
+    };
   }
   if (made !== null) return madeConf(made, run, workload, around);
   if (program === null) return null;
   if (program.conf !== null) return besideManifest(program.conf, run, workload, around);
+  if (hasUnresolvedArguments(program)) return null;
   const place = { path: workload.path, within: pods.resource.name, line: workload.command?.line ?? workload.line };
   return { ...about, ...place, pairs: complete([], run, workload.path, workload) };
 }
@@ -41,8 +47,9 @@ function madeConf(made: GeneratedConf, run: PodProcess, workload: Workload, arou
   const written = sourceOfEntry(template, around);
   const ofScript = added.flatMap((pair) => [written.path === workload.path ? pair : { ...pair, path: workload.path }]);
   const replaced = new Set(added.map(({ key }) => key));
-  const own = markUnresolved(written.pairs).filter(({ key }) => !replaced.has(key));
-  return { ...about, ...written, pairs: complete([...own, ...ofScript], run, written.path, workload) };
+  const own = written.pairs.filter(({ key }) => !replaced.has(key));
+  const rewrittenAt = workload.command ?? workload;
+  return { ...about, ...written, rewrittenAt, pairs: complete([...own, ...ofScript], run, written.path, workload) };
 }
 
 /** Finds the configuration among the given files, for a hostPath or a ConfigMap created with `--from-file`. */
@@ -113,9 +120,8 @@ export function unreadConfigurations(
       const role = read.has(id) ? null : roleOfText(name, entry);
       if (role === null) return [];
       const written = sourceOfEntry({ map, name, entry }, around);
-      const isPartial = ofScripts.has(id);
-      const pairs = isPartial ? markUnresolved(written.pairs) : written.pairs;
-      return [{ ...written, pairs, role, version: null, workload: null, ...(isPartial && { isPartial }) }];
+      const ofScript = ofScripts.has(id) && { isPartial: true, rewrittenAt: { path: map.path, line: entry.line } };
+      return [{ ...written, role, version: null, workload: null, ...ofScript }];
     }),
   );
 }

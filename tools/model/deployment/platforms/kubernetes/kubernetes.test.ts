@@ -299,12 +299,12 @@ test("a configuration that a script generates has the template's settings and th
   const text = map('  broker.conf: |\n    brokerName=${NAME}\n    brokerClusterName=c\n');
   const { confs, leftOut } = read({ 'a.yaml': `${statefulSet(container)}---\n${text}` });
   assert.deepEqual([confs.length, leftOut], [1, []]);
-  const [{ workload, pairs, isPartial }] = confs as [FoundConf];
-  assert.deepEqual([workload?.name, isPartial], ['broker', true]);
+  const [{ workload, pairs, rewrittenAt }] = confs as [FoundConf];
+  assert.deepEqual([workload?.name, rewrittenAt?.line], ['broker', 12]);
   assert.deepEqual(
     pairs.map(({ key, line, isUnresolved }) => [key, line, isUnresolved === true]),
     [
-      ['brokerName', 26, true],
+      ['brokerName', 26, false],
       ['brokerClusterName', 27, false],
       ['brokerIP1', 12, true],
     ],

@@ -42,7 +42,8 @@ export function readManifests(files: readonly SourceText[]): {
   for (const file of files) {
     if (isHelmValuesFile(file)) {
       const why = `values of a Helm chart. Render it with them: helm template <chart> -f ${shellQuoted(file.path)} > rendered.yaml`;
-      if (!charts.has(shellQuoted(path.dirname(file.path)))) leftOut.push({ path: file.path, line: 1, why });
+      if (!charts.has(shellQuoted(path.dirname(file.path))))
+        leftOut.push({ path: file.path, line: 1, why, isUnresolved: true });
       continue;
     }
     const template = helm.exec(file.text);
@@ -55,13 +56,14 @@ export function readManifests(files: readonly SourceText[]): {
         path: file.path,
         line,
         why: `a Helm template. Render the chart first: helm template ${chart} > rendered.yaml`,
+        isUnresolved: true,
       });
       continue;
     }
     const trees = readYamlTrees(file.text);
     if ('why' in trees) {
       if (ofRocketMq.test(file.text))
-        leftOut.push({ path: file.path, line: trees.line, why: `invalid YAML: ${trees.why}` });
+        leftOut.push({ path: file.path, line: trees.line, why: `invalid YAML: ${trees.why}`, isUnresolved: true });
       continue;
     }
     const own = trees.flatMap((tree) => resourcesOf(tree, file.path));
@@ -78,7 +80,12 @@ function misspeltKind({ path: file, kind, tree }: KubernetesResource): ReaderRes
   const plain = kind.normalize('NFKC').replace(/\W+$/, '').toLowerCase();
   const meant = kinds.find((known) => known.toLowerCase() === plain);
   if (meant === undefined || meant === kind) return null;
-  return { path: file, line: tree.at('kind').line, why: `Kubernetes has no kind ${kind}: write ${meant}` };
+  return {
+    path: file,
+    line: tree.at('kind').line,
+    why: `Kubernetes has no kind ${kind}: write ${meant}`,
+    isUnresolved: true,
+  };
 }
 
 function resourcesOf(tree: YamlTree, file: string): KubernetesResource[] {

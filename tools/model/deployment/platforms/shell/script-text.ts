@@ -1,6 +1,7 @@
 import { readShell, type ShellCommand } from './shell-text.ts';
 
 export const isWindowsScript = (name: string) => /\.(cmd|bat)$/i.test(name);
+export const isScriptName = (name: string) => /\.(sh|bash|cmd|bat|service|mk)$|^(makefile|justfile)$/i.test(name);
 export const isSystemdUnit = (name: string) => /\.service$/i.test(name);
 
 /** Parses the commands of a shell script, a `.cmd` file or a systemd unit, keeping their line numbers. */

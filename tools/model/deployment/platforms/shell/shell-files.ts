@@ -47,15 +47,6 @@ export function hasUnresolvedSettings(lines: readonly ShellLine[]): boolean {
   return lines.some(({ text, isUnresolved }) => isUnresolved && /^\s*[$`]/.test(text));
 }
 
-export function markUnresolved(pairs: readonly PlacedLine[]): PlacedLine[] {
-  return pairs.flatMap((pair) => [isFilledIn(pair.value) ? { ...pair, isUnresolved: true } : pair]);
-}
-
-/** Matches placeholders: `${NAME}`, `$NAME`, `{{ name }}`, `__NAME__`, `@NAME@`, `<name>`. */
-function isFilledIn(value: string): boolean {
-  return /\$\{?\w|\{\{|__\w+__|@\w+@|<[\w-]+>/.test(value);
-}
-
 function printedBy({ words, line }: ShellCommand): ShellLine[] | null {
   const [program, ...rest] = words;
   if (program?.text !== 'echo' && program?.text !== 'printf') return null;

@@ -6,6 +6,8 @@ import { containersOf } from '../docker/docker-run.ts';
 import type { SourceReader, FileAccess } from '../reader.ts';
 import { hasUnresolvedSettings, settingsIn, type WrittenFile, writtenFiles } from './shell-files.ts';
 import { commandsIn } from './script-text.ts';
+import { flattened, isDistributionScript } from './commands.ts';
+import { unfollowedIn } from './unfollowed.ts';
 import { startsIn } from './starts.ts';
 import type { ReaderResult, FoundConf, SourceText } from '../workload.ts';
 
@@ -16,26 +18,39 @@ const ofRocketMq =
 export const shellReader: SourceReader = {
   accepts: (name, text) =>
     (/\.(sh|bash|cmd|bat|service)$/i.test(name) || /^#!.*sh\b/.test(text)) && ofRocketMq.test(text),
-  read: (files, around) => mergeFound(files.map((file) => readScript(file, around))),
+  read(files, around) {
+    const scripts = new Set(
+      [...files.map((file) => file.path), ...(around.others ?? [])].map((file) => path.basename(file)),
+    );
+    return mergeFound(
+      files.flatMap((file) => (isDistributionScript(file.path) ? [] : readScript(file, scripts, around))),
+    );
+  },
 };
 
-function readScript({ path: script, text }: SourceText, around: FileAccess): ReaderResult {
+function readScript(
+  { path: script, text }: SourceText,
+  scripts: ReadonlySet<string>,
+  around: FileAccess,
+): ReaderResult {
   const commands = commandsIn(script, text);
   const written = writtenFiles(commands);
-  const confs = written.filter((file) => /\.(conf|properties|cnf)$/.test(file.path));
   const taken = new Set<WrittenFile>();
-  const run = withWritten(containersOf(commands, script, around), '.', confs, taken);
+  const run = withWritten(containersOf(commands, script, around), '.', written, taken);
   const composed = written.flatMap((file) =>
     networksOf(composeFile(file, script), around).networks.map((containers) =>
-      withWritten(containers, path.dirname(file.path), confs, taken),
+      withWritten(containers, path.dirname(file.path), written, taken),
     ),
   );
-  const alone = confs.filter((file) => !taken.has(file)).map((file) => writtenConf(file, script));
-  const found = [run, ...composed].map((containers) => readContainers(containers, around));
+  const alone = written.filter((file) => !taken.has(file)).map((file) => writtenConf(file, script));
+  const inContainers = [run, ...composed].map((containers) => readContainers(containers, around));
   const started = startsIn(script, commands, alone, around);
   const read = new Set(started.confs.map(({ within }) => within));
-  const others = alone.filter(({ within }) => !read.has(within));
-  return mergeFound([{ confs: others, workloads: [], leftOut: [] }, { workloads: [], ...started }, ...found]);
+  const others = alone.filter(({ within }) => !read.has(within) && /\.(conf|properties|cnf)$/.test(within!));
+  const own = { confs: others, workloads: [], leftOut: [], scripts: [{ path: script, commands: flattened(commands) }] };
+  const found = mergeFound([own, { workloads: [], ...started }, ...inContainers]);
+  const containerLines = [run, ...composed].flat().map(({ line }) => line);
+  return mergeFound([found], unfollowedIn(script, commands, found, containerLines, scripts));
 }
 
 /** A Compose file from a here-document, padded so that its line numbers match the script's. */
@@ -50,14 +65,15 @@ function composeFile({ path: name, lines }: WrittenFile, script: string): Source
 function withWritten(
   containers: readonly Container[],
   folder: string,
-  confs: readonly WrittenFile[],
+  written: readonly WrittenFile[],
   taken: Set<WrittenFile>,
 ): Container[] {
   return containers.map((container) => {
     const here = path.dirname(container.path);
     const mounts = container.mounts.map((mount) => {
       const source = path.relative(here, mount.source);
-      const file = confs.findLast((one) => mount.kind === 'file' && path.relative(folder, one.path) === source);
+      const isSource = (one: WrittenFile) => one.path === mount.source || path.relative(folder, one.path) === source;
+      const file = mount.kind === 'file' ? written.findLast(isSource) : undefined;
       if (file === undefined) return mount;
       taken.add(file);
       return Object.assign(mount, { lines: file.lines });

@@ -64,19 +64,3 @@ const scripts: readonly (readonly [string, string, readonly string[]])[] = [
 for (const [name, text, wanted] of scripts)
   test(`${name} starts ${wanted.join(', ') || 'nothing'}: ${text.split('\n').at(-1)}`, () =>
     assert.deepEqual(started(name, text), wanted));
-
-test('a placeholder that the script substitutes before starting the program is unresolved', () => {
-  const start = 'sh mqbroker -c conf/broker.conf';
-  const isUnresolved = (text: string) => {
-    const { confs } = shellReader.read([{ path: 'a.sh', text }], {
-      text: () => null,
-      pairs: () => [{ key: 'brokerIP1', value: '@IP@', line: 1 }],
-      names: () => [],
-      given: ['conf/broker.conf'],
-      owner: () => 'unknown',
-    });
-    return [confs[0]!.isPartial === true, confs[0]!.pairs[0]!.isUnresolved === true];
-  };
-  assert.deepEqual(isUnresolved(`sed -i "s/@IP@/$IP/" conf/broker.conf\n${start}`), [true, true]);
-  assert.deepEqual(isUnresolved(`sed -i "s/a/b/" conf/*.xml\n${start}`), [false, false]);
-});

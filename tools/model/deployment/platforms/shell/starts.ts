@@ -1,24 +1,18 @@
 import path from 'node:path';
-import { inferRole } from '../../read/roles.ts';
+import type { Role } from '../../role.ts';
+import { inferRole, roleByKeys } from '../../read/roles.ts';
 import { confPathOf, mayBeSameFile } from '../docker/container-conf.ts';
 import { releaseOfFolder } from '../image.ts';
 import { localFilesForPath } from '../meant-files.ts';
 import { withNamesrvAddr } from '../process-pairs.ts';
-import { type Program, programOf } from '../program.ts';
+import { hasUnresolvedArguments, type Program, programOf } from '../program.ts';
 import type { FileAccess } from '../reader.ts';
-import { markUnresolved } from './shell-files.ts';
+import { launcher } from './commands.ts';
 import type { ShellLine } from './shell-piece.ts';
 import { commandsIn } from './script-text.ts';
 import { shutdownOf } from './shutdown.ts';
 import type { ShellCommand } from './shell-text.ts';
 import type { ReaderResult, FoundConf, FileLocation, PlacedLine, StartCommand } from '../workload.ts';
-
-/** Demo scripts of the RocketMQ distribution, which are not used to run real clusters. */
-const ofDistribution = /^(play|fast-try[\w-]*)\.(sh|cmd)$/;
-
-/** Commands that execute their arguments. After any other, such as `cp` or `grep`, a program's name is just data. */
-const launcher =
-  /^(nohup|(ba|da|a|z|k)?sh|exec|sudo|su|runuser|gosu|env|setsid|numactl|taskset|nice|ionice|time|daemon|ssh|start|call|cmd(\.exe)?|if|[A-Za-z_]\w*=.*)$/i;
 
 /**
  * The RocketMQ processes that a script starts outside containers, with the file that each one reads.
@@ -30,7 +24,7 @@ export function startsIn(
   written: readonly FoundConf[],
   around: FileAccess,
 ): Required<Pick<ReaderResult, 'confs' | 'starts' | 'leftOut'>> {
-  const own = ofDistribution.test(path.basename(script)) ? [] : commands.flatMap((command) => startOf(command));
+  const own = commands.flatMap((command) => startOf(command));
   const found = own.map(({ words, line }) => read(words, { path: script, line }, { commands, written, around }));
   return {
     starts: found.map(({ start }) => start),
@@ -42,6 +36,7 @@ export function startsIn(
               path: file,
               line,
               why: `the ${role} reads ${conf ?? 'the file in its command line'}, which is not among these files`,
+              isUnresolved: true,
             },
           ]
         : [],
@@ -81,11 +76,10 @@ function read(words: readonly string[], place: FileLocation, { commands, written
   const program = programOf(words)!;
   const { role } = program;
   const conf = confPathOf(program);
-  // A wrapper script forwards its own arguments, which may include `-c`.
-  const isUnresolved = program.others.some((word) => /^\$[@*]/.test(word));
+  const isUnresolved = hasUnresolvedArguments(program);
   const made = written.findLast(({ within }) => conf !== null && mayBeSameFile(within!, conf));
   const meant = conf === null || made !== undefined ? [] : localFilesForPath(conf, place.path, around);
-  const files = meant.filter((file) => [role, null].includes(inferRole(file, [])));
+  const files = ofRole(meant, role, around);
   const reads = made !== undefined || files.length > 0 ? 'file' : conf !== null || isUnresolved ? 'absent' : 'nothing';
   const [own] = words as [string];
   const home = assigned('ROCKETMQ_HOME', commands);
@@ -103,12 +97,9 @@ function read(words: readonly string[], place: FileLocation, { commands, written
   };
   const about = { role, version: releaseOf(own, commands), workload: null, start };
   const settings = (pairs: readonly PlacedLine[]) => complete(pairs, program, place, commands);
-  const confs: FoundConf[] = [];
-  for (const file of files) {
-    const [pairs, hasEdits] = [around.pairs(file)!, isEdited(file, commands)];
-    const own = { path: file, within: null, pairs: settings(hasEdits ? markUnresolved(pairs) : pairs) };
-    confs.push({ ...about, ...own, ...(hasEdits && { isPartial: true }) });
-  }
+  const confs = files.map(
+    (file): FoundConf => ({ ...about, path: file, within: null, pairs: settings(around.pairs(file)!) }),
+  );
   if (made !== undefined) confs.push({ ...made, ...about, pairs: settings(made.pairs) });
   if (reads === 'nothing')
     confs.push({
@@ -121,12 +112,16 @@ function read(words: readonly string[], place: FileLocation, { commands, written
   return { start, confs };
 }
 
-function isEdited(file: string, commands: readonly ShellCommand[]): boolean {
-  return commands.some(
-    ({ words }) =>
-      words.some(({ text }) => /^(sed|envsubst)$/.test(text)) &&
-      words.some(({ text }) => path.posix.basename(text) === path.basename(file)),
-  );
+/**
+ * The command decides the role of the file that it names. Only where a variable in the name matches several files do
+ * their keys, and then their names, tell which are meant.
+ */
+function ofRole(files: readonly string[], role: Role, around: FileAccess): readonly string[] {
+  const fitting = files.filter((file) => {
+    const keys = around.pairs(file)!.map(({ key }) => key);
+    return [role, null].includes(roleByKeys(keys) ?? inferRole(file, keys));
+  });
+  return fitting.length > 0 ? fitting : files;
 }
 
 function complete(

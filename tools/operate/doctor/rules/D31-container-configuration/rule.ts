@@ -1,6 +1,6 @@
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import { diagnosticAtPlace } from '../../analysis/docker.ts';
-import { roles } from '../../../../model/deployment/role.ts';
+import { type Role, roles } from '../../../../model/deployment/role.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
 import type { Mount, Workload } from '../../../../model/deployment/platforms/workload.ts';
 
@@ -27,11 +27,12 @@ function mountedFor({ mounts, role }: Workload): Mount[] {
       );
 }
 
-function readingOf(workload: Workload): Diagnostic[] {
+/** @param roleOfFile the role of each file that a command reads */
+function readingOf(workload: Workload, roleOfFile: ReadonlyMap<string, Role>): Diagnostic[] {
   const { command, docker, name } = workload;
   if (docker === undefined) return [];
   const { from, path } = docker.reads;
-  const [mount] = mountedFor(workload);
+  const mount = mountedFor(workload).find(({ source }) => (roleOfFile.get(source) ?? workload.role) === workload.role);
   const place = command ?? workload;
   if (from === 'nothing' && mount !== undefined) {
     const text = `container "${name}" is started without -c, so ${mount.target} is not read`;
@@ -123,5 +124,10 @@ export const rule: Rule = {
       proof,
     },
   },
-  check: (deployment) => [...deployment.workloads.flatMap(readingOf), ...ignoringOf(deployment)],
+  check(deployment) {
+    const roleOfFile = new Map(
+      deployment.files.flatMap(({ path, role, facts }) => (facts.workload && !facts.within ? [[path, role]] : [])),
+    );
+    return [...deployment.workloads.flatMap((workload) => readingOf(workload, roleOfFile)), ...ignoringOf(deployment)];
+  },
 };

@@ -14,7 +14,7 @@
   cause: '10911|10931'
   do: 'listenPort *= *10931'
   never: [one machine, same machine, single machine, the same store, D13]
-03-compose-other-file: { at: ['compose.yaml:4', 'compose.yaml:6'], cause: 'mqbroker|-c', do: '-c' }
+03-compose-other-file: { at: ['compose.yaml:4', 'compose.yaml:6'], cause: 'mqbroker|-c', do: '-c', unchecked: ['mounts it'] }
 04-k8s-configmap:
   at: ['broker.yaml:9']
   cause: 'commas in controllerAddr'
@@ -125,7 +125,7 @@
   cause: '"a" and "b" store their messages in the same folder'
   do: needs its own
   also: ['D84 ']
-74-service-without-command: { at: ['compose.yaml:3'], cause: '"broker" has no command', do: 'sh mqbroker -c /home' }
+74-service-without-command: { at: ['compose.yaml:3'], cause: '"broker" has no command', do: 'sh mqbroker -c /home', unchecked: ['mounts it'] }
 78-pod-without-nameserver: { at: ['mq.yaml:26'], cause: '"broker" has no NameServer address', do: 'NAMESRV_ADDR, value: "ns:9876"' }
 
 # The cause before its consequences.
@@ -276,3 +276,24 @@
   at: ['roles/broker/templates/broker.conf.j2:2']
   cause: 'SLAVE with brokerId 0'
   do: 'brokerId of 1 or higher'
+
+# Where the files cannot be followed to the end.
+105-controller-from-a-namesrv-file:
+  at: ['conf/namesrv-n0.conf:3']
+  cause: 'only one controller'
+  do: 'three controllers'
+  also: ['enableControllerInNamesrv = true is a key for a NameServer.* no effect']
+  never: ['^D19 ', '^D31 ']
+  checked: '1 NameServer, 1 controller, 1 broker'
+106-marker-replaced-by-sed: { checked: '2 brokers as release 4\.9\.7' }
+107-containers-from-a-loop:
+  at: ['up.sh:6']
+  cause: 'only one controller'
+  do: 'three controllers'
+  unchecked: ['up\.sh: the script decides at run time which servers']
+  checked: '1 NameServer, 1 controller, .* as release 5\.3\.2\.'
+108-compose-passed-over:
+  at: ['compose.yaml:11']
+  cause: '"broker-main" and "broker-copy" store their messages in the same folder'
+  do: 'needs its own'
+  unchecked: ['the image decides what nameserver reads', 'assumed to read', 'assumed to read']

@@ -1,0 +1,28 @@
+// Recognizes text that is about a RocketMQ server, in any language. It tells whether something that no reader follows
+// matters; nothing is ever derived from such text.
+import { isRocketMqImage, isToolImage } from './image.ts';
+
+const program = /\bmq(broker|brokercontainer|namesrv|controller|proxy)\b|\b(Broker|Namesrv|Controller|Proxy)Startup\b/;
+const deploys = /\b(image|FROM|chart|repository|helm|docker|podman|nerdctl|kubectl)\b/;
+const setting = /\b(broker(Name|ClusterName|IP1|Role)|(controllerDLeger|dLeger)(Peers|SelfId)|storePathRootDir)\b/;
+
+/** Whether a line, unless it is a comment, names the program of a server, or deploys an image or chart of RocketMQ. */
+export function namesServer(text: string): boolean {
+  return text.split(/[\r\n]+/).some((line) => {
+    if (/^\s*#/.test(line)) return false;
+    return program.test(line) || (deploys.test(line) && line.split(/[\s"'=,]+/).some(isRocketMqImage));
+  });
+}
+
+export const namesServerSetting = (text: string) => setting.test(text);
+
+/**
+ * Whether a container in which no program was recognized may still run a server.
+ * @param words its command, and the paths that it mounts
+ */
+export function suggestsServer(image: string, name: string, words: readonly string[]): boolean {
+  const isNamed = /name-?srv|(rocket-?mq|rmq).*(broker|server|controller)/i.test(name);
+  const hasConf = words.some((word) => /(broker|name-?srv)[\w.-]*\.(conf|properties)\b/.test(word));
+  if (isRocketMqImage(image) || words.some((word) => program.test(word))) return true;
+  return !isToolImage(image) && (isNamed || hasConf);
+}

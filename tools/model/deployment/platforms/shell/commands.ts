@@ -1,0 +1,87 @@
+// Classifies shell commands without interpreting them. The lists name the commands that are known to be harmless, so
+// a program that is missing from them makes the doctor less certain, never more.
+import path from 'node:path';
+import { namesServer } from '../mentions.ts';
+import { readShell, type ShellCommand } from './shell-text.ts';
+
+/** Commands that execute their arguments. After any other, such as `cp` or `grep`, a program's name is just data. */
+export const launcher =
+  /^(nohup|(ba|da|a|z|k)?sh|exec|sudo|su|runuser|gosu|env|setsid|numactl|taskset|nice|ionice|time|daemon|ssh|start|call|cmd(\.exe)?|if|[A-Za-z_]\w*=.*)$/is;
+
+/** Programs that start no server, and write to no file unless their output is redirected. */
+const inert =
+  /^(|\[\[?|test|echo|printf|cat|head|tail|e?grep|ls|diff|wc|ps|pgrep|pkill|kill|killall|chmod|chown|chgrp|cd|mkdir|touch|rm|export|local|readonly|declare|case|sleep|true|systemctl|mqadmin|mqshutdown)$/;
+
+/** Programs that copy or move a file without changing its content. */
+export const copier = /^(cp|mv|ln|scp|rsync|install|x?copy|add)$/i;
+
+const engine = /^(docker|podman|nerdctl)(-compose)?$/;
+
+/** The scripts in `bin` of the RocketMQ distribution and in Apache's images. */
+const ofDistribution =
+  /^((play|fast-try[\w-]*|run(broker|server)[\w-]*|tools|os|mq(admin|shutdown|broker|namesrv|controller|proxy))\.(sh|cmd)|mq(admin|shutdown|broker|brokercontainer|namesrv|controller|proxy)(\.numanode\d)?)$/;
+
+export const isDistributionScript = (file: string) => ofDistribution.test(path.posix.basename(file));
+
+/** The name of the program that a command runs, without launchers such as `nohup sh`; empty if it only assigns. */
+export function programName({ words }: Pick<ShellCommand, 'words'>): string {
+  const isPrefix = (text: string) =>
+    launcher.test(text) ||
+    launcher.test(path.posix.basename(text)) ||
+    /^(-|(elif|while|until|eval|source|\.)$)/.test(text);
+  return path.posix.basename(words.find(({ text }) => !isPrefix(text))?.text ?? '');
+}
+
+export const isInert = (command: ShellCommand) => inert.test(programName(command));
+
+export const isEngineCommand = (command: ShellCommand) => engine.test(programName(command));
+
+/** Replaces each command such as `sh -c "a; b"` or `ssh host "a; b"` with the commands in its arguments. */
+export function flattened(commands: readonly ShellCommand[]): ShellCommand[] {
+  return commands.flatMap((command) => {
+    const [first, ...rest] = command.words;
+    const isLaunched = first !== undefined && launcher.test(path.posix.basename(first.text));
+    const last = rest.at(-1);
+    const isScript = last !== undefined && /\s/.test(last.text);
+    const takesScript = first?.text === 'ssh' || /^-[a-z]*c$/.test(rest.at(-2)?.text ?? '');
+    if (!isLaunched || !isScript || !takesScript) return [command];
+    return flattened(readShell(last.text)).map((inner) => ({ ...inner, line: command.line }));
+  });
+}
+
+/** The commands that a container runs. */
+export function commandsOfWords(words: readonly string[], line: number): ShellCommand[] {
+  const own = words.map((text) => ({ text, line, isUnresolved: false }));
+  return flattened([{ line, words: own, outputs: [], input: null, isPiped: false }]);
+}
+
+/** Whether the program is a script, or is known only at run time. Such a command can do anything. */
+export function isOpaque(command: ShellCommand): boolean {
+  const name = programName(command);
+  // The reader splits `[[ $a && $b ]]` into two commands.
+  if (command.words.at(-1)?.text === ']]' || name === '$0') return false;
+  const isScript = /\.(sh|bash|py|pl|rb|cmd|bat|ps1)$/i.test(name);
+  return /[$`]/.test(name) || (isScript && !isDistributionScript(name) && name !== 'docker-entrypoint.sh');
+}
+
+/** Whether a command may start a server by means that no reader follows, as `screen`, `xargs` or `java` do. */
+export function mayStartServer(command: ShellCommand): boolean {
+  const { words, input } = command;
+  // A here-document may be a unit, a manifest or a script for another host.
+  if (input?.some(({ text }) => namesServer(text))) return true;
+  const text = words.map((word) => word.text).join(' ');
+  if (isEngineCommand(command)) return /\s(run|create|exec)\s/.test(text) && namesServer(text);
+  const name = programName(command);
+  return !isInert(command) && !copier.test(name) && !/^(sed|awk)$/.test(name) && namesServer(text);
+}
+
+/** The commands that are inside a loop, and so run an unknown number of times. */
+export function repeatedCommands(commands: readonly ShellCommand[]): ShellCommand[] {
+  let depth = 0;
+  return commands.filter(({ words }) => {
+    const first = words[0]?.text ?? '';
+    if (/^(for|while|until)$/.test(first)) depth++;
+    if (first === 'done') depth = Math.max(0, depth - 1);
+    return depth > 0;
+  });
+}

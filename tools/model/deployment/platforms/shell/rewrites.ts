@@ -1,0 +1,86 @@
+import path from 'node:path';
+import { copier, isEngineCommand, isInert, isOpaque, programName } from './commands.ts';
+import type { ShellCommand } from './shell-text.ts';
+import { programOf } from '../program.ts';
+
+/** A pipeline that may change files. */
+export interface Rewrite {
+  readonly line: number;
+  /** The base names of the files that it may read or write, possibly with variables and wildcards. */
+  readonly names: readonly string[];
+  /** The words in its other arguments, such as the markers that `sed` replaces. */
+  readonly words: readonly string[];
+  /** True if it only prints text that the script contains, which `writtenFiles` reads. */
+  readonly isLiteral: boolean;
+  /** True if it runs a script, which may change any file. */
+  readonly isOpaque: boolean;
+}
+
+/** The pipelines of a script, except those that are known to leave the content of all files unchanged. */
+export function rewritesIn(commands: readonly ShellCommand[]): Rewrite[] {
+  const pipelines: ShellCommand[][] = [];
+  for (const command of commands) {
+    if (command.isPiped && pipelines.length > 0) pipelines.at(-1)!.push(command);
+    else pipelines.push([command]);
+  }
+  return pipelines.flatMap((pipeline) => {
+    const names = pipeline.flatMap((command) => namesIn(command, pipeline));
+    const opaque = pipeline.some(isOpaque);
+    if (names.length === 0 && !opaque) return [];
+    const words = pipeline.flatMap((command) => (isInert(command) || isStart(command) ? [] : wordsIn(command)));
+    return [{ line: pipeline[0]!.line, names, words, isLiteral: pipeline.every(isPrinter), isOpaque: opaque }];
+  });
+}
+
+/** Whether a name from a command, with its variables and wildcards, can stand for the file `name`. */
+export function mayName(written: string, name: string): boolean {
+  if (written === name) return true;
+  const pieces = written.split(/\$\([^)]*\)|\$\{[^}]*\}|\$\w+|[*?]/);
+  // A bare variable is more often a number or a host than this file.
+  if (pieces.length === 1 || (written !== '*' && pieces.every((piece) => piece === ''))) return false;
+  let at = 0;
+  for (const piece of pieces) {
+    at = name.indexOf(piece, at);
+    if (at < 0) return false;
+    at += piece.length;
+  }
+  return name.startsWith(pieces[0]!) && name.endsWith(pieces.at(-1)!);
+}
+
+const textsOf = ({ words }: ShellCommand) => words.map(({ text }) => text);
+
+function isStart(command: ShellCommand): boolean {
+  const runsInside = textsOf(command).includes('exec');
+  return programOf(textsOf(command)) !== null || (isEngineCommand(command) && !runsInside);
+}
+
+function isPrinter(command: ShellCommand): boolean {
+  const name = programName(command);
+  return /^(echo|printf|tee)$/.test(name) || (name === 'cat' && (command.input !== null || command.isPiped));
+}
+
+function namesIn(command: ShellCommand, pipeline: readonly ShellCommand[]): string[] {
+  if (isStart(command)) return [];
+  const outputs = command.outputs.map((output) => path.posix.basename(output.path));
+  const name = programName(command);
+  const operands = textsOf(command).filter((text) => !text.startsWith('-') || text.includes('='));
+  if (copier.test(name)) {
+    const [source, target = ''] = operands.slice(-2).map((text) => path.posix.basename(text));
+    return source === target ? [] : [target];
+  }
+  // `cat template | sed … > copy` reads the template on behalf of the whole pipeline.
+  const feeds = name === 'cat' && (outputs.length > 0 || !pipeline.every(isInert));
+  if (isInert(command) && !feeds) return outputs;
+  const paths = operands.flatMap((text) => text.split(/[\s=:,"'[\]()]+/));
+  // A lone `*` is a pattern of `case`, or a field of a schedule.
+  return [...outputs, ...paths.filter((text) => text !== '*').map((text) => path.posix.basename(text))];
+}
+
+function wordsIn(command: ShellCommand): string[] {
+  const name = programName(command);
+  const isPath = (text: string) => /^(\/|[\w.${}/~*-]*\.[a-z]+$)/.test(text) && !/[\s=^]/.test(text);
+  return textsOf(command)
+    .filter((text) => text !== name && !isPath(text))
+    .flatMap((text) => text.replaceAll(/\$\{?\w+|\\/g, '').match(/\w[\w.-]+\w/g) ?? [])
+    .filter((word) => !/^(\d+|true|false)$/.test(word));
+}

@@ -1,0 +1,39 @@
+import type { LeftOut, ReaderResult } from '../workload.ts';
+import { flattened, isOpaque, mayStartServer, programName, repeatedCommands } from './commands.ts';
+import type { ShellCommand } from './shell-text.ts';
+
+/**
+ * The commands of a script that may start servers other than those that were found in it.
+ * @param scripts the names of the given scripts, which are read on their own
+ * @param containerLines the lines of all containers that were read, including those that run no server
+ */
+export function unfollowedIn(
+  script: string,
+  commands: readonly ShellCommand[],
+  { starts = [], workloads, confs }: ReaderResult,
+  containerLines: readonly number[],
+  scripts: ReadonlySet<string>,
+): LeftOut[] {
+  const unresolved = (line: number, why: string): LeftOut => ({ path: script, line, why, isUnresolved: true });
+  const followed = new Set([...starts.map(({ line }) => line), ...containerLines]);
+  const linesOf = ({ line, words, input }: ShellCommand) => [
+    line,
+    ...[...words, ...(input ?? [])].map((one) => one.line),
+  ];
+  const other = flattened(commands)
+    .filter((command) => !linesOf(command).some((line) => followed.has(line)))
+    .find((command) => mayStartServer(command) || (isOpaque(command) && !scripts.has(programName(command))));
+  // A start whose variable file name matches given files has one process for each of them.
+  const counted = new Set(
+    confs.flatMap(({ start, within }) => (within === null && start?.conf?.includes('$') ? [start] : [])),
+  );
+  const inLoops = new Set(repeatedCommands(commands).flatMap(linesOf));
+  const repeated = [
+    ...starts.filter((start) => start.reads !== 'absent' && !counted.has(start) && inLoops.has(start.line)),
+    ...workloads.filter(({ line, name }) => inLoops.has(line) || /[$`]/.test(name)),
+  ];
+  return [
+    ...repeated.map(({ line }) => unresolved(line, 'the script decides at run time which servers this command starts')),
+    ...(other === undefined ? [] : [unresolved(other.line, 'this command may start servers, and is not followed')]),
+  ];
+}

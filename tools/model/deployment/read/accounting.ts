@@ -1,0 +1,146 @@
+// Invariant: every input file is checked, or listed with the reason why not. The readers need not cooperate: this
+// module compares the files that were found with those that their results refer to, and lists the rest.
+import path from 'node:path';
+import { namesServer, namesServerSetting } from '../platforms/mentions.ts';
+import { flattened, isDistributionScript } from '../platforms/shell/commands.ts';
+import { commandsIn, isScriptName } from '../platforms/shell/script-text.ts';
+import type { FileLocation, LeftOut, Script, Workload } from '../platforms/workload.ts';
+import { isConfName } from './find-files.ts';
+import type { InputFiles } from './input-files.ts';
+import type { NamedFile } from './named-file.ts';
+import type { Sources } from './read-sources.ts';
+
+/** A file or folder that has no bearing on the servers. Unlike `LeftOut`, it does not make a check incomplete. */
+export interface Ignored {
+  readonly path: string;
+  readonly why: string;
+}
+
+export interface Remainder {
+  /** The files other than configurations from which something was read. */
+  readonly sources: readonly string[];
+  readonly leftOut: readonly LeftOut[];
+  readonly ignored: readonly Ignored[];
+  /** The remaining files that may change a configuration. Those in other languages are read as shell too. */
+  readonly scripts: readonly Script[];
+}
+
+/** Files that deploy nothing, whatever they mention. */
+const byExtension: readonly (readonly [RegExp, string])[] = [
+  [
+    /\.(md|markdown|rst|adoc|html?|pdf|docx?|png|jpe?g|gif|svg)$|^(readme|licen[cs]e|notice)(\.txt)?$/i,
+    'documentation',
+  ],
+  [/\.(java|scala|kt|c|cc|cpp|h|cs|css|vue|proto|sql|class|jar)$/i, 'part of a program'],
+  [/\.(log|out)(\.[\w-]+)*$/i, 'a log: the command explain reads those'],
+];
+
+/**
+ * Lists the files of `found` that are neither checked nor in `listed`.
+ * @param found all files that were given, directly or in a folder
+ */
+export function remainderOf(
+  found: readonly string[],
+  files: readonly NamedFile[],
+  sources: Sources,
+  listed: readonly LeftOut[],
+  input: InputFiles,
+): Remainder {
+  const placesOf = (all: Iterable<string>) => new Set([...all].map((file) => input.place(file)));
+  const referred = [...files.flatMap(({ pairs }) => pairs), ...placesIn(sources)].flatMap((one) => one?.path ?? []);
+  const used = placesOf([...new Set(referred), ...sources.consulted]);
+  const followed = placesOf(sources.scripts.map((script) => script.path));
+  const known = placesOf([...listed, ...files].map((one) => one.path));
+  const confNames = new Set(files.flatMap((file) => (file.within == null ? path.basename(file.path) : [])));
+
+  const verdictOn = (file: string): Verdict => {
+    const [name, place] = [path.basename(file), input.place(file)];
+    const isScript = isScriptName(name);
+    if (isDistributionScript(name))
+      return { as: 'ignored', why: "it is named like a script of RocketMQ's distribution" };
+    if (isScript ? followed.has(place) : used.has(place)) return { as: 'source' };
+    const kind = byExtension.find(([pattern]) => pattern.test(name))?.[1];
+    if (kind !== undefined) return { as: 'ignored', why: `it is ${kind}` };
+    if (isConfName(name) && sources.taken.has(place))
+      return { as: 'left out', why: 'a container mounts it, but no command is known to read it' };
+    const text = input.preview(file);
+    if (typeof text !== 'string') return { as: text.kind === 'failed' ? 'left out' : 'ignored', why: text.why };
+    // A script that only names a configuration starts no server, but may change the file.
+    if (!isAboutServers(name, text, isScript ? new Set() : confNames))
+      return isScript ? { as: 'source', text } : { as: 'ignored', why: 'it names no RocketMQ server or configuration' };
+    return {
+      as: 'unresolved',
+      why: 'it may start or configure a server, in a form that the doctor does not read',
+      text,
+    };
+  };
+
+  const rest = {
+    sources: [] as string[],
+    leftOut: [] as LeftOut[],
+    ignored: [...input.ignored],
+    scripts: [] as Script[],
+  };
+  for (const file of found) {
+    if (known.has(input.place(file))) continue;
+    known.add(input.place(file));
+    const verdict = verdictOn(file);
+    if (verdict.text !== undefined)
+      rest.scripts.push({ path: file, commands: flattened(commandsIn(file, verdict.text)) });
+    if (verdict.as === 'source') rest.sources.push(file);
+    else if (verdict.as === 'ignored') rest.ignored.push({ path: file, why: verdict.why });
+    else
+      rest.leftOut.push({
+        path: file,
+        line: 1,
+        why: verdict.why,
+        ...(verdict.as === 'unresolved' && { isUnresolved: true }),
+      });
+  }
+  return rest;
+}
+
+type Verdict = (
+  | { readonly as: 'source' }
+  | { readonly as: 'ignored' | 'left out' | 'unresolved'; readonly why: string }
+) & {
+  /** The file's text, if it may change a configuration. */
+  readonly text?: string;
+};
+
+function isAboutServers(name: string, text: string, confNames: ReadonlySet<string>): boolean {
+  if (namesServer(text)) return true;
+  // Reports and stores are JSON, and quote both settings and file names.
+  if (/\.json(\.bak)?$/.test(name)) return false;
+  const code = text.replaceAll(/^[^\S\n]*#.*/gm, '');
+  return namesServerSetting(code) || code.split(/[^\w.@-]+/).some((word) => confNames.has(word));
+}
+
+function placesIn({
+  workloads,
+  starts = [],
+  auxiliaryFiles = [],
+}: Sources): (Partial<FileLocation> | null | undefined)[] {
+  // The containers of a network share these lists.
+  const shared = new Set(workloads.map(({ docker, pods }) => docker?.clients ?? pods?.idleServices ?? []));
+  return [
+    ...auxiliaryFiles,
+    ...starts.flatMap((start) => [start, start.shutdown]),
+    ...workloads.flatMap(placesOfWorkload),
+    ...[...shared].flat(),
+  ];
+}
+
+function placesOfWorkload(workload: Workload): (Partial<FileLocation> | null | undefined)[] {
+  const { imageAt, command, ports, mounts, environment, docker, pods } = workload;
+  return [
+    workload,
+    imageAt,
+    command,
+    docker?.compose?.script,
+    ...ports,
+    ...mounts,
+    ...environment,
+    ...(pods?.services ?? []),
+  ];
+}

@@ -1,0 +1,125 @@
+import { statSync } from 'node:fs';
+import path from 'node:path';
+import { valid } from 'semver';
+import { errorText } from '../../../../reference-impl/base/errors.ts';
+import { SetupError } from '../../../base/errors.ts';
+import { type Assignment, Assignments } from './assignments.ts';
+import { ConfFile, type ConfFacts } from '../conf-file.ts';
+import { containedFiles } from './contained.ts';
+import { hasEmbeddedController } from '../deployment.ts';
+import type { Workload } from '../platforms/workload.ts';
+import { readBrokerStore, readControllerStore } from '../store/store-facts.ts';
+
+export const defaultVersion = '5.3.3';
+
+/** The command-line arguments that add facts to files. Relative paths start at `base`. */
+export interface FileOptions {
+  readonly base: string;
+  readonly stores: readonly string[];
+  readonly controllerStores: readonly string[];
+  readonly versions: readonly string[];
+  /** The current releases, if `versions` are the targets of an upgrade. */
+  readonly from?: readonly string[];
+  readonly hosts: readonly string[];
+  readonly hostsByFolder: boolean;
+}
+
+/** A configuration as it was found, before the options of the command line apply. */
+export type NamedFile = Pick<
+  ConfFacts,
+  'path' | 'role' | 'pairs' | 'within' | 'begins' | 'isPartial' | 'rewrittenAt' | 'isCompletable' | 'workload' | 'start'
+> & {
+  /** The release according to the container's image. */
+  readonly release?: string | null;
+  readonly host?: string;
+};
+
+export function withFacts(request: FileOptions, named: readonly NamedFile[]): ConfFile[] {
+  const versions = new Assignments('--version', request.versions, named, { roles: true, all: true });
+  const before = new Assignments('--from', request.from ?? [], named, { roles: true, all: true });
+  const hosts = new Assignments('--host', request.hosts, named);
+  const stores = new Assignments('--store', request.stores, named);
+  const controllerStores = new Assignments('--controller-store', request.controllerStores, named);
+  const workloads = named.flatMap(({ workload }) => workload ?? []);
+  const filesWith = Map.groupBy(workloads, ({ name }) => name);
+  const isInSeveral = new Set(
+    [...filesWith].flatMap(([name, own]) => (own.some(({ path: file }) => file !== own[0]!.path) ? [name] : [])),
+  );
+  const contained = containedFiles(named);
+  return named.map((file) => {
+    const { release = null, ...facts } = file;
+    const host =
+      hostOf(request, hosts.of(file), file) ?? file.host ?? containerHost(file.workload ?? null, isInSeveral);
+    const bare = new ConfFile({
+      ...facts,
+      ...versionFacts(versions.of(file), release),
+      ...fromFacts(before.of(file)),
+      host,
+      isContained: contained.has(file),
+    });
+    return new ConfFile({
+      ...bare.facts,
+      ...storeFacts(request.base, bare, stores.of(file), controllerStores.of(file)),
+    });
+  });
+}
+
+function versionFacts(given: Assignment | null, release: string | null) {
+  const version = valid(given?.value ?? release ?? defaultVersion);
+  if (version === null) throw new SetupError(`--version ${given!.text}: expected a release such as 5.3.3.`);
+  return { version, versionGiven: given !== null || release !== null };
+}
+
+/** The facts from `--from`. Asking about an upgrade makes findings about the target release relevant. */
+function fromFacts(given: Assignment | null): Partial<Pick<ConfFacts, 'from' | 'versionGiven'>> {
+  if (given === null) return {};
+  const from = valid(given.value);
+  if (from === null) throw new SetupError(`--from ${given.text}: expected your current release, such as 4.9.7.`);
+  return { from, versionGiven: true };
+}
+
+/** A container counts as a host of its own, named after the container, unless it uses the host's network. */
+function containerHost(workload: Workload | null, isInSeveral: ReadonlySet<string>): string | null {
+  if (workload === null || workload.onHostNetwork) return null;
+  return isInSeveral.has(workload.name) ? `${workload.name} of ${workload.path}` : workload.name;
+}
+
+function hostOf({ hostsByFolder, base }: FileOptions, given: Assignment | null, file: NamedFile): string | null {
+  if (given !== null) return given.value;
+  return hostsByFolder ? path.basename(path.dirname(path.resolve(base, file.path))) : null;
+}
+
+function storeFacts(base: string, file: ConfFile, store: Assignment | null, controllerStore: Assignment | null) {
+  const facts: Partial<Pick<ConfFacts, 'store' | 'controllerStore'>>[] = [];
+  if (store !== null) {
+    if (file.role !== 'broker') throw new SetupError(`--store ${store.text}: ${file.path} configures a ${file.role}.`);
+    const folder = path.resolve(base, store.value);
+    if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory()) {
+      throw new SetupError(`--store ${store.text}: ${folder} is not a folder.`);
+    }
+    const places = {
+      root: file.text('storePathRootDir'),
+      identity: file.text('storePathBrokerIdentity'),
+      epochs: file.text('storePathEpochFile'),
+      log: file.text('storePathCommitLog'),
+    };
+    facts.push({ store: { ...readable('--store', store, () => readBrokerStore(folder, places)), path: store.value } });
+  }
+  if (controllerStore !== null) {
+    if (file.role !== 'controller' && !hasEmbeddedController(file)) {
+      throw new SetupError(`--controller-store ${controllerStore.text}: ${file.path} runs no controller.`);
+    }
+    const folder = path.resolve(base, controllerStore.value);
+    const read = readable('--controller-store', controllerStore, () => readControllerStore(folder));
+    facts.push({ controllerStore: { ...read, path: controllerStore.value } });
+  }
+  return Object.assign({}, ...facts) as Partial<ConfFacts>;
+}
+
+function readable<T>(option: string, { text }: Assignment, read: () => T): T {
+  try {
+    return read();
+  } catch (thrown) {
+    throw new SetupError(`${option} ${text} cannot be read: ${errorText(thrown)}`, { cause: thrown });
+  }
+}

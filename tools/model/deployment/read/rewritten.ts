@@ -1,0 +1,92 @@
+// Invariant: a value that passes through a program is never certain, however it is spelled. This module marks every
+// configuration that a command may change, on any platform; `assumptions.ts` qualifies the findings that depend on one.
+import path from 'node:path';
+import { programOf } from '../platforms/program.ts';
+import { mayName, type Rewrite, rewritesIn } from '../platforms/shell/rewrites.ts';
+import type { FileLocation, PlacedLine, Script } from '../platforms/workload.ts';
+import type { NamedFile } from './named-file.ts';
+
+type PlacedRewrite = Rewrite & FileLocation;
+
+export function withRewrites(files: readonly NamedFile[], scripts: readonly Script[]): NamedFile[] {
+  const rewrites = new Map<NamedFile, PlacedRewrite[]>(files.map((file) => [file, []]));
+  const byWorkload = Map.groupBy(files, ({ workload }) => workload);
+  const nearest = nearestFiles(files);
+  for (const script of scripts)
+    for (const rewrite of rewritesIn(script.commands)) {
+      const changed =
+        script.workload === undefined
+          ? rewrite.names.flatMap((name) => nearest(name, script.path))
+          : (byWorkload.get(script.workload) ?? []).filter(
+              (file) => rewrite.isOpaque || rewrite.names.some((name) => isNamed(file, name)),
+            );
+      for (const file of new Set(changed))
+        if (!rewrite.isLiteral || !hasLiteralText(file, script))
+          rewrites.get(file)!.push({ ...rewrite, path: script.path });
+    }
+  return files.map((file) => rewritten(file, rewrites.get(file)!));
+}
+
+/** Whether the file's reader has already included the text that the script prints into it. */
+function hasLiteralText({ within, start }: NamedFile, script: Script): boolean {
+  return within != null || script.workload !== undefined || start?.path === script.path;
+}
+
+function rewritten(file: NamedFile, rewrites: readonly PlacedRewrite[]): NamedFile {
+  const at = rewrites[0] ?? file.rewrittenAt;
+  if (at === undefined) return file;
+  const words = [...new Set(rewrites.flatMap((rewrite) => rewrite.words))];
+  // These values are probably replaced, so even a qualified finding about them would be noise.
+  const isReplaced = ({ key, value }: PlacedLine) =>
+    marker.test(value) || words.some((word) => word === key || value.includes(word));
+  const pairs = file.pairs.map((pair) => (isReplaced(pair) ? { ...pair, isUnresolved: true } : pair));
+  return { ...file, pairs, isPartial: true, rewrittenAt: { path: at.path, line: at.line } };
+}
+
+/** `${NAME}`, `$NAME`, `{{ name }}`, `__NAME__`, `@NAME@`, `<name>`. */
+const marker = /\$\{?\w|\{\{|__\w+__|@\w+@|<[\w-]+>/;
+
+const names = new WeakMap<NamedFile, readonly string[]>();
+
+/** Whether `written` may be the file's name here, in its ConfigMap, or where its process reads it. */
+function isNamed(file: NamedFile, written: string): boolean {
+  if (!names.has(file)) {
+    const { within, start, workload } = file;
+    const asked = start?.conf ?? workload?.docker?.reads.path ?? programOf(workload?.command?.words ?? [])?.conf;
+    const readsNothing = start?.reads === 'nothing' || workload?.docker?.reads.from === 'nothing';
+    const own = readsNothing ? [] : [within ?? file.path, asked ?? []].flat();
+    names.set(
+      file,
+      own.map((name) => path.basename(name)),
+    );
+  }
+  return names.get(file)!.some((name) => mayName(written, name));
+}
+
+/** Returns a search for the files of a name in the closest folder around a script that has any. */
+function nearestFiles(files: readonly NamedFile[]): (name: string, script: string) => readonly NamedFile[] {
+  const below = Map.groupBy(
+    files.flatMap((file) => {
+      const places = [file.path, (file.start ?? file.workload ?? file).path];
+      return [...new Set(places.flatMap(foldersAround))].map((folder) => ({ folder, file }));
+    }),
+    ({ folder }) => folder,
+  );
+  const found = new Map<string, readonly NamedFile[]>();
+  const inFolder = (folder: string, name: string) => {
+    const key = `${folder}\0${name}`;
+    if (!found.has(key))
+      found.set(key, below.get(folder)?.flatMap(({ file }) => (isNamed(file, name) ? [file] : [])) ?? []);
+    return found.get(key)!;
+  };
+  return (name, script) => {
+    const folder = foldersAround(script).find((one) => inFolder(one, name).length > 0);
+    return folder === undefined ? [] : inFolder(folder, name);
+  };
+}
+
+/** The folders that contain a file, innermost first. */
+function foldersAround(file: string): string[] {
+  const parts = path.resolve(file).split(path.sep);
+  return parts.slice(1).map((_, i) => parts.slice(0, -1 - i).join(path.sep));
+}

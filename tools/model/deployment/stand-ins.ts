@@ -1,0 +1,72 @@
+// Invariant: nothing is an error for being absent while a start command is unresolved. The rules know nothing of it:
+// they run again on a deployment that has every server that its files call for, and what they no longer report there
+// was about an absence.
+import { splitAddresses } from '../../../reference-impl/base/address.ts';
+import { type ConfFacts, ConfFile } from './conf-file.ts';
+import { memberAddresses } from './controllers.ts';
+import { type ConfiguredGroup, type Deployment, inControllerMode } from './deployment.ts';
+import { isFixedMaster, isFixedSlave } from './fixed-roles.ts';
+import { normalizedAddress, parseEndpoint } from './host.ts';
+
+/** More than any setting can sensibly ask for. */
+const replicasMax = 8;
+
+/** The NameServers, controllers and replicas that the brokers refer to, or that would complete their groups. */
+export function standInsFor(deployment: Deployment): ConfFile[] {
+  const all = [...namesrvsFor(deployment), ...controllersFor(deployment), ...deployment.groups.flatMap(replicasFor)];
+  return all.map(({ like, role, settings, host }, i) => {
+    const { version, versionGiven } = like.facts;
+    const inherited = role === 'broker' ? like.facts.pairs.map(({ key, value }) => [key, value] as const) : [];
+    const pairs = [...inherited, ...Object.entries(settings)].map(([key, value], line) => ({ key, value, line }));
+    const name = `stand-in-${i}`;
+    return new ConfFile({ path: name, role, version, versionGiven, host: host ?? name, pairs });
+  });
+}
+
+interface StandIn extends Pick<ConfFacts, 'role'> {
+  /** The broker whose release it has. A replica also has its settings. */
+  readonly like: ConfFile;
+  readonly settings: Readonly<Record<string, string>>;
+  readonly host?: string;
+}
+
+function namesrvsFor({ brokers }: Deployment): StandIn[] {
+  const dialled = new Map(
+    brokers.flatMap((broker) => splitAddresses(broker.text('namesrvAddr')).map((address) => [address, broker])),
+  );
+  return [...dialled].flatMap(([address, like]) => {
+    const endpoint = parseEndpoint(address.trim());
+    if (endpoint === null) return [];
+    return [{ role: 'namesrv', like, host: endpoint.host, settings: { listenPort: String(endpoint.port) } }];
+  });
+}
+
+/** A controller group for each `controllerAddr` that names none of the known controllers. */
+function controllersFor({ controllerModeBrokers, controllers }: Deployment): StandIn[] {
+  const known = new Set(controllers.flatMap(memberAddresses).map(normalizedAddress));
+  const lists = new Map(controllerModeBrokers.map((broker) => [broker.text('controllerAddr'), broker]));
+  return [...lists].flatMap(([list, like], group) => {
+    const addresses = splitAddresses(list).map((address) => address.trim());
+    if (addresses.some((address) => known.has(normalizedAddress(address)))) return [];
+    const controllerDLegerPeers = addresses.map((address, i) => `n${i}-${address}`).join(';');
+    const common = { controllerDLegerGroup: `stand-in-${group}`, controllerDLegerPeers };
+    return Array.from({ length: Math.max(addresses.length, 1) }, (_, i) => ({
+      role: 'controller',
+      like,
+      settings: { ...common, controllerDLegerSelfId: `n${i}` },
+    }));
+  });
+}
+
+function replicasFor({ replicas }: ConfiguredGroup): StandIn[] {
+  const like = replicas[0]!;
+  const replica = (settings: StandIn['settings']): StandIn => ({ role: 'broker', like, settings });
+  const wanted = Math.max(
+    1,
+    ...replicas.flatMap((one) => [one.number('inSyncReplicas'), one.number('minInSyncReplicas')]),
+  );
+  const more = Array.from({ length: Math.min(wanted, replicasMax) }, (_, i) => String(1000 + i));
+  if (inControllerMode(like)) return more.map(() => replica({ asyncLearner: 'false' }));
+  if (replicas.some(isFixedMaster)) return more.map((brokerId) => replica({ brokerId, brokerRole: 'SLAVE' }));
+  return replicas.some(isFixedSlave) ? [replica({ brokerId: '0', brokerRole: 'ASYNC_MASTER' })] : [];
+}
