@@ -43,11 +43,9 @@ export function laterReleases(deployment: Deployment, from: string): ReleaseHits
 }
 
 function fewestReplicasOf({ groups, controllerModeBrokers }: Deployment): number {
-  const electable = controllerModeBrokers.filter((broker) => !broker.flag('asyncLearner'));
+  const electable = new Set(controllerModeBrokers.filter((broker) => !broker.flag('asyncLearner')));
   return Math.min(
-    ...groups
-      .map(({ replicas }) => replicas.filter((one) => electable.includes(one)).length)
-      .filter((size) => size > 0),
+    ...groups.map(({ replicas }) => replicas.filter((one) => electable.has(one)).length).filter((size) => size > 0),
   );
 }
 

@@ -18,9 +18,20 @@ export function issueHitsOf(deployment: Deployment): IssueHit[] {
   ranked ??= [...Map.groupBy(knownIssues(), ({ harm }) => harm).values()].flatMap((same) =>
     same.sort((a, b) => isOnlyRead(a) - isOnlyRead(b)),
   );
+  const modes = modesByFile(deployment);
+  const controllers = new Set(deployment.controllers);
   return ranked.flatMap((issue) => {
-    const files = deployment.files.filter((file) => isHit(issue, file, deployment));
-    return files.length === 0 ? [] : [{ issue, files }];
+    const { role, hits: when } = issue;
+    // The files describe only the current state, so a change of mode or a rollback cannot be predicted.
+    if (when.during === 'mode-change' || when.during === 'way-back') return [];
+    const isAffected = rangeTest(issue.affected);
+    const files = deployment.files.filter(
+      (file) =>
+        (role === 'controller' ? controllers.has(file) : role === file.role) &&
+        isHit(issue, file, isAffected, modes.get(file)!),
+    );
+    if (files.length === 0 || (when.beside !== undefined && !preconditions[when.beside](deployment))) return [];
+    return [{ issue, files }];
   });
 }
 
@@ -47,16 +58,25 @@ export function asRelease(
   return new Deployment(read, probes, workloads, auxiliaryFiles, running);
 }
 
-function isHit({ role, affected, hits, avoid }: KnownIssue, file: ConfFile, deployment: Deployment): boolean {
-  const isOfRole = role === 'controller' ? deployment.controllers.includes(file) : role === file.role;
-  if (!isOfRole || !satisfies(file.version, affected)) return false;
+/** Returns a test for a range of releases. It parses the range once for each release, of which a cluster has few. */
+function rangeTest(range: string): (version: string) => boolean {
+  const answers = new Map<string, boolean>();
+  return (version) => {
+    if (!answers.has(version)) answers.set(version, satisfies(version, range));
+    return answers.get(version)!;
+  };
+}
+
+function isHit(
+  { hits, avoid }: KnownIssue,
+  file: ConfFile,
+  isAffected: (version: string) => boolean,
+  modes: readonly Mode[],
+): boolean {
+  if (!isAffected(file.version) || !modes.some((mode) => hits.modes.includes(mode))) return false;
   const { from } = file.facts;
   // An upgrade issue applies only when coming from an unaffected release.
-  if (hits.during === 'upgrade' && (from === undefined || satisfies(from, affected))) return false;
-  // The files describe only the current state, so a change of mode or a rollback cannot be predicted.
-  if (hits.during === 'mode-change' || hits.during === 'way-back') return false;
-  if (!modesOf(file, deployment).some((mode) => hits.modes.includes(mode))) return false;
-  if (hits.beside !== undefined && !preconditions[hits.beside](deployment)) return false;
+  if (hits.during === 'upgrade' && (from === undefined || isAffected(from))) return false;
   const isAvoided = avoid?.settings !== undefined && holds(file, avoid.settings);
   return holds(file, hits.settings) && !isAvoided;
 }
@@ -74,17 +94,18 @@ const preconditions = {
     brokers.some((broker) => broker.flag('compressedRegister') && lt(broker.facts.from ?? broker.version, '5.0.0')),
 } as const;
 
-/** A broker's mode or, for another server, the modes of the deployment's brokers. */
-function modesOf(file: ConfFile, { brokers, groups, controllers }: Deployment): readonly Mode[] {
-  if (file.role === 'broker') {
-    if (inControllerMode(file)) return ['controller'];
-    if (file.flag('enableDLegerCommitLog')) return ['dledger'];
-    const isAlone = groups.some(({ replicas }) => replicas.length === 1 && replicas[0] === file);
-    return [isAlone && file.text('brokerRole') !== 'SLAVE' ? 'single' : 'fixed-roles'];
-  }
-  if (controllers.includes(file)) return ['controller'];
-  const around = brokers.flatMap((broker) => modesOf(broker, { brokers, groups, controllers } as Deployment));
-  return around.length === 0 ? ['fixed-roles'] : around;
+/** Each broker's mode and, for other servers, the modes of the deployment's brokers. */
+function modesByFile({ files, brokers, groups, controllers }: Deployment): Map<ConfFile, readonly Mode[]> {
+  const alone = new Set(groups.flatMap(({ replicas }) => (replicas.length === 1 ? replicas : [])));
+  const modeOf = (broker: ConfFile): Mode => {
+    if (inControllerMode(broker)) return 'controller';
+    if (broker.flag('enableDLegerCommitLog')) return 'dledger';
+    return alone.has(broker) && broker.text('brokerRole') !== 'SLAVE' ? 'single' : 'fixed-roles';
+  };
+  const around: Mode[] = brokers.length === 0 ? ['fixed-roles'] : [...new Set(brokers.map(modeOf))];
+  const modes = new Map(files.map((file) => [file, file.role === 'broker' ? [modeOf(file)] : around]));
+  for (const controller of controllers) modes.set(controller, ['controller']);
+  return modes;
 }
 
 /** Whether the file has all of these settings in effect. A number is a minimum. */

@@ -3,7 +3,7 @@ import type { DeployedServer } from '../site/server.ts';
 import type { SourceText, StartCommand } from '../../../model/deployment/platforms/workload.ts';
 import type { Target } from '../../../lab/targets/target.ts';
 import { commandsIn, isSystemdUnit } from '../../../model/deployment/platforms/shell/script-text.ts';
-import { environmentFiles } from './source-texts.ts';
+import { environmentFiles, unitsIn } from './source-texts.ts';
 import { resolveUserPath } from '../../../base/paths/user-folder.ts';
 import { escapeRegExp } from './file-edits.ts';
 import { programOf } from '../../../model/deployment/platforms/program.ts';
@@ -37,9 +37,7 @@ export function launchOf({ file, sources }: DeployedServer): HostLaunch | null {
   if (start === undefined || text === undefined) return null;
   const own = { path: start.path, text };
   const runsScript = new RegExp(String.raw`^\s*ExecStart\s*=.*/${escapeRegExp(path.basename(start.path))}(\s|$)`, 'm');
-  const beside = [...sources].find(
-    ([name, unit]) => isSystemdUnit(name) && path.dirname(name) === path.dirname(start.path) && runsScript.test(unit),
-  );
+  const beside = unitsIn(sources, path.dirname(start.path)).find(([, unit]) => runsScript.test(unit));
   const unit = isSystemdUnit(start.path) ? own : beside && { path: beside[0], text: beside[1] };
   if (unit === undefined) return { start, files: [own], unit: null, missing: [] };
   const named = environmentFiles(unit.path, unit.text).map(({ pathOnHost, candidates }) => ({

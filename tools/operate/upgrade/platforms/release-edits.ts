@@ -7,12 +7,13 @@ import {
 } from '../../../lab/upgrade/instructions/instruction.ts';
 import type { FileLocation, Workload } from '../../../model/deployment/platforms/workload.ts';
 import { hasAccessControl, type PlatformContext } from './platform.ts';
+import { sourceLines } from './source-texts.ts';
 import type { DeployedServer } from '../site/server.ts';
 import type { Target } from '../../../lab/targets/target.ts';
 import { maskSecrets } from '../../../base/secrets.ts';
 import { isApacheImage, isApacheImageOrMirror, releaseOfImage } from '../../../model/deployment/platforms/image.ts';
 import { imageIn, newImageOf } from './images.ts';
-import { editBetween, editPartsFor, escapeRegExp } from './file-edits.ts';
+import { editPartsFor, escapeRegExp } from './file-edits.ts';
 
 export interface ContainerRelease {
   /** Null if the new image is unknown. */
@@ -125,11 +126,12 @@ const anyVariable = String.raw`\$\{\w+(?::?[-?][^}]*)?\}|\$\w+`;
  * in its file. A release that a variable supplies is replaced with a literal, so that only this service changes.
  */
 function lineEdits({ sources }: DeployedServer, replacements: readonly Replacement[]): FileEdit[] | null {
-  const edited = new Map<string, string[]>();
+  const edited = new Map<string, Map<number, string>>();
   for (const [i, { path: file, line, from, to }] of replacements.entries()) {
-    const original = sources.get(file)?.split('\n') ?? [];
-    const lines = edited.get(file) ?? [...original];
-    edited.set(file, lines);
+    const original = sourceLines(sources, file);
+    const changed = edited.get(file) ?? new Map<number, string>();
+    edited.set(file, changed);
+    const textAt = (index: number) => changed.get(index) ?? original[index] ?? '';
     // Do not match the source of a mount, before the colon: it is a host path and does not change.
     const pattern = new RegExp(
       `${escapeRegExp(from).replaceAll(/\d+\\\.\d+\\\.\d+/g, (release) => `(?:${release}|${anyVariable})`)}(?=$|[\\s'",;&|?\\]}]|:(?:r[ow]|[zZ])\\b${i === 0 ? '' : '|:(?![/$])'})`,
@@ -137,12 +139,25 @@ function lineEdits({ sources }: DeployedServer, replacements: readonly Replaceme
     );
     const at = valueLines(original, line - 1).find((n) => original[n]!.search(pattern) !== -1);
     const variable = /(?<=\bimage:\s*["']?)[^\s"']*\$[^\s"']*/;
-    if (at !== undefined) lines[at] = lines[at]!.replaceAll(pattern, () => to);
-    else if (i === 0 && variable.test(lines[line - 1] ?? ''))
-      lines[line - 1] = lines[line - 1]!.replace(variable, () => to);
+    if (at !== undefined)
+      changed.set(
+        at,
+        textAt(at).replaceAll(pattern, () => to),
+      );
+    else if (i === 0 && variable.test(textAt(line - 1)))
+      changed.set(
+        line - 1,
+        textAt(line - 1).replace(variable, () => to),
+      );
     else return null;
   }
-  return [...edited].flatMap(([file, lines]) => editBetween(file, sources.get(file)!, lines.join('\n')));
+  return [...edited].flatMap(([file, changed]): FileEdit[] => {
+    const lines = [...changed]
+      .map(([index, after]) => ({ line: index + 1, before: sourceLines(sources, file)[index]!, after }))
+      .filter(({ before, after }) => before !== after)
+      .sort((a, b) => a.line - b.line);
+    return lines.length === 0 ? [] : [{ kind: 'edit', file, lines }];
+  });
 }
 
 /** Indexes of the lines that a value can span: continuation lines, further items of its list, and the `value` of a `name`. */

@@ -18,18 +18,41 @@ export function readSourceTexts({ files, workloads }: Deployment, base: string):
     ),
   );
   const scripts = new Set(files.flatMap(({ facts }) => facts.start?.path ?? []));
-  const units = [...new Set([...scripts].map((script) => path.dirname(script)))].flatMap((folder) =>
+  const unitFiles = [...new Set([...scripts].map((script) => path.dirname(script)))].flatMap((folder) =>
     input.names(folder).flatMap((name) => (isSystemdUnit(name) ? [path.join(folder, name)] : [])),
   );
-  const environments = units.flatMap((unit) =>
+  const environments = unitFiles.flatMap((unit) =>
     environmentFiles(unit, input.text(unit) ?? '').flatMap(({ candidates }) => candidates),
   );
   return new Map(
-    [...new Set([...ofContainers, ...scripts, ...units, ...environments])].flatMap((file) => {
+    [...new Set([...ofContainers, ...scripts, ...unitFiles, ...environments])].flatMap((file) => {
       const text = input.text(file);
       return text === null ? [] : [[file, text.replaceAll(/\r\n?/g, '\n')] as const];
     }),
   );
+}
+
+const lines = new WeakMap<SourceTexts, Map<string, readonly string[]>>();
+
+/** The lines of a file; none if it was not read. They are split only once, since one file may define all servers. */
+export function sourceLines(sources: SourceTexts, file: string): readonly string[] {
+  const known = lines.get(sources) ?? new Map<string, readonly string[]>();
+  if (!known.has(file)) lines.set(sources, known.set(file, sources.get(file)?.split('\n') ?? []));
+  return known.get(file)!;
+}
+
+const units = new WeakMap<SourceTexts, ReadonlyMap<string, readonly (readonly [string, string])[]>>();
+
+/** The paths and texts of the systemd units in a folder. */
+export function unitsIn(sources: SourceTexts, folder: string): readonly (readonly [string, string])[] {
+  if (!units.has(sources)) {
+    const all = [...sources].filter(([name]) => isSystemdUnit(name));
+    units.set(
+      sources,
+      Map.groupBy(all, ([name]) => path.dirname(name)),
+    );
+  }
+  return units.get(sources)!.get(folder) ?? [];
 }
 
 /**

@@ -6,6 +6,7 @@ import { isBelow, mountAbove } from '../../../model/deployment/place-on-machine.
 import type { Mount } from '../../../model/deployment/platforms/workload.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
 import { isUpgraded } from '../plan/steps-on.ts';
+import { sourceLines } from '../platforms/source-texts.ts';
 import { platformIn } from '../platforms/platform.ts';
 import { dataFolders, type StoreOwner, storeOwnersIn } from './store-owners.ts';
 
@@ -115,7 +116,7 @@ function lossOf(folder: string, mount: Mount | undefined, keeper: StoreOwner, is
 function isComputed({ path: file, line, source }: Mount, { server }: StoreOwner, isSwitched: boolean): boolean {
   if (/(\$\(|`)\s*(date|mktemp|uuidgen)|\$\{?(RANDOM|\$)/.test(source)) return true;
   const { imageAt } = server.container!.workload;
-  const lines = server.sources.get(file)?.split('\n') ?? [];
+  const lines = sourceLines(server.sources, file);
   const variable = /\S*rocketmq\S*:\$\{?(\w+)/.exec(lines[(imageAt?.line ?? 0) - 1] ?? '')?.[1];
   return (
     isSwitched &&

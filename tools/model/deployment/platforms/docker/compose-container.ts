@@ -264,8 +264,15 @@ function subnetsOf(fields: Fields): Subnet[] {
     }));
 }
 
-function neighboursOf(fields: Fields): string[] {
-  const all = fields.project.services.flatMap((service) => namesOf(new Fields(service, fields.project)));
+const namesByProject = new WeakMap<ComposeProject, readonly string[]>();
+
+function neighboursOf(fields: Fields): readonly string[] {
+  const { project } = fields;
+  if (!namesByProject.has(project)) {
+    const names = project.services.flatMap((service) => namesOf(new Fields(service, project)));
+    namesByProject.set(project, [...new Set([...names, 'host.docker.internal'])]);
+  }
+  const all = namesByProject.get(project)!;
   const links = fields
     .all('links')
     .flatMap(({ tree }) => tree.items.flatMap(({ text }) => text?.split(':').at(-1) ?? []));
@@ -274,7 +281,7 @@ function neighboursOf(fields: Fields): string[] {
     .flatMap(({ tree }) =>
       tree.entries.flatMap(([name, item]) => (tree.items.length > 0 ? (item.text?.split(/[:=]/)[0] ?? []) : name)),
     );
-  return [...new Set([...all, ...links, ...hosts, 'host.docker.internal'])];
+  return links.length + hosts.length === 0 ? all : [...new Set([...all, ...links, ...hosts])];
 }
 
 function usedBy(fields: Fields): string[] {

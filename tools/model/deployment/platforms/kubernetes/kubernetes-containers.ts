@@ -8,7 +8,14 @@ import {
   type Variable,
   variablesOf,
 } from './kubernetes-pods.ts';
-import { addedByScripts, commandWordsOf, type GeneratedConf, generatedConfOf, wordsOf } from './kubernetes-scripts.ts';
+import {
+  addedByScripts,
+  commandWordsOf,
+  containersOf,
+  type GeneratedConf,
+  generatedConfOf,
+  wordsOf,
+} from './kubernetes-scripts.ts';
 import { type MountedText, mountedTexts } from './kubernetes-volumes.ts';
 import { roleOfText } from './manifest-configuration.ts';
 import { type Program, programOf, typoIn } from '../program.ts';
@@ -87,9 +94,7 @@ function runOf(container: YamlTree, pods: PodTemplate, podName: string | null, m
 }
 
 function textsOf(role: Role, pods: PodTemplate, maps: ConfigMaps): MountedText[] {
-  const all = ['initContainers', 'containers'].flatMap((kind) =>
-    pods.spec.at(kind).items.flatMap((container) => mountedTexts(container, pods, maps)),
-  );
+  const all = containersOf(pods).flatMap((container) => mountedTexts(container, pods, maps));
   const byId = new Map(all.map((text) => [text.id, text]));
   const texts = [...byId.values()].filter(({ name, entry }) => roleOfText(name, entry) !== null);
   const commands = commandWordsOf(pods).join(' ');

@@ -19,7 +19,8 @@ export interface GeneratedConf {
   readonly isPartial: boolean;
 }
 
-const containersOf = ({ spec }: PodTemplate) => ['initContainers', 'containers'].flatMap((kind) => spec.at(kind).items);
+export const containersOf = ({ spec }: PodTemplate) =>
+  ['initContainers', 'containers'].flatMap((kind) => spec.at(kind).items);
 
 export const wordsOf = (container: YamlTree) => [...container.at('command').items, ...container.at('args').items];
 
@@ -44,11 +45,15 @@ export function scriptsOf(pods: PodTemplate, workload: Workload, maps: ConfigMap
   });
 }
 
+const scriptsAmong = new WeakMap<readonly MountedText[], readonly MountedText[]>();
+
 function mountedScripts(container: YamlTree, pods: PodTemplate, maps: ConfigMaps, words: readonly string[]) {
+  const texts = mountedTexts(container, pods, maps);
   const isScript = ({ name, entry }: MountedText) => name.endsWith('.sh') || entry.text?.startsWith('#!') === true;
-  return mountedTexts(container, pods, maps).filter(
-    (text) => isScript(text) && words.some((word) => word.includes(path.posix.basename(text.target))),
-  );
+  if (!scriptsAmong.has(texts)) scriptsAmong.set(texts, texts.filter(isScript));
+  return scriptsAmong
+    .get(texts)!
+    .filter(({ target }) => words.some((word) => word.includes(path.posix.basename(target))));
 }
 
 /** How the pod generates the file that `-c` names; null if unknown. */

@@ -5,7 +5,7 @@ import { localFilesForPath } from '../meant-files.ts';
 import type { FileAccess } from '../reader.ts';
 import type { PodProcess } from './kubernetes-containers.ts';
 import { type ConfigMaps, expandPodVariables, type PodTemplate } from './kubernetes-pods.ts';
-import type { GeneratedConf } from './kubernetes-scripts.ts';
+import { containersOf, type GeneratedConf } from './kubernetes-scripts.ts';
 import { type MountedText, mountedTexts, textId } from './kubernetes-volumes.ts';
 import { pairsOf, roleOfText } from './manifest-configuration.ts';
 import { hasUnresolvedArguments } from '../program.ts';
@@ -99,12 +99,8 @@ function complete(
 
 /** The ids of all ConfigMap entries that the pods mount, from which a script may generate a configuration. */
 export function scriptTexts(templates: readonly PodTemplate[], maps: ConfigMaps): ReadonlySet<string> {
-  const containers = templates.flatMap((pods) =>
-    ['initContainers', 'containers'].flatMap((kind) =>
-      pods.spec.at(kind).items.flatMap((container) => mountedTexts(container, pods, maps)),
-    ),
-  );
-  return new Set(containers.map(({ id }) => id));
+  const lists = templates.flatMap((pods) => containersOf(pods).map((container) => mountedTexts(container, pods, maps)));
+  return new Set([...new Set(lists)].flat().map(({ id }) => id));
 }
 
 /** The configurations in ConfigMaps that no process reads directly. */

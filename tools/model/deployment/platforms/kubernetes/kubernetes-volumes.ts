@@ -41,37 +41,47 @@ function isNamedAfterPod(mount: YamlTree, container: YamlTree, { podNames }: Pod
     .some((variable) => mount.at('subPathExpr').text?.includes(`$(${variable.at('name').text})`));
 }
 
-export function mountedTexts(container: YamlTree, pods: PodTemplate, maps: ConfigMaps): MountedText[] {
-  return container.at('volumeMounts').items.flatMap((item) => {
-    const volume = pods.spec.at('volumes').items.find((one) => one.at('name').text === item.at('name').text);
-    if (volume === undefined) return [];
-    const subPath = item.at('subPath').text ?? item.at('subPathExpr').text;
-    return textsOf(volume, pods.resource, maps).flatMap(({ file, ...text }) => {
-      if (subPath === null) return [{ ...text, target: path.posix.join(targetOf(item), file) }];
-      return path.posix.normalize(subPath) === file ? [{ ...text, target: targetOf(item) }] : [];
-    });
-  });
+/** A ConfigMap or Secret as one container mounts it. */
+interface MountedMap {
+  readonly map: KubernetesResource;
+  /** The selected keys with their paths; empty for all keys. */
+  readonly items: readonly (readonly (string | null)[])[];
+  readonly folder: string;
+  readonly subPath: string | null;
 }
 
-function textsOf(
-  volume: YamlTree,
-  user: KubernetesResource,
-  maps: ConfigMaps,
-): (Omit<MountedText, 'target'> & { file: string })[] {
-  const projected = volume.at('projected', 'sources').items;
-  return [volume, ...projected].flatMap((source) => {
+/** Hundreds of pods may mount one ConfigMap that has an entry for each of them, so equal mounts share one list. */
+const shared = new WeakMap<ConfigMaps, Map<string, readonly MountedText[]>>();
+
+export function mountedTexts(container: YamlTree, pods: PodTemplate, maps: ConfigMaps): readonly MountedText[] {
+  const mounted = container.at('volumeMounts').items.flatMap((item) => mountedMaps(item, pods, maps));
+  const key = JSON.stringify(mounted.map(({ map, ...mount }) => [map.path, map.line, map.kind, map.name, mount]));
+  const lists = shared.get(maps) ?? new Map<string, readonly MountedText[]>();
+  if (!lists.has(key)) shared.set(maps, lists.set(key, mounted.flatMap(textsOf)));
+  return lists.get(key)!;
+}
+
+function mountedMaps(mount: YamlTree, pods: PodTemplate, maps: ConfigMaps): MountedMap[] {
+  const volume = pods.spec.at('volumes').items.find((one) => one.at('name').text === mount.at('name').text);
+  if (volume === undefined) return [];
+  const subPath = mount.at('subPath').text ?? mount.at('subPathExpr').text;
+  return [volume, ...volume.at('projected', 'sources').items].flatMap((source) => {
     const [config, secret] = [source.at('configMap'), source.at('secret')];
     const used = config.exists ? config : secret;
     const name = used.at('name').text ?? used.at('secretName').text;
-    const map = maps.find(name, config.exists ? 'ConfigMap' : 'Secret', user);
-    if (map === null) return [];
+    const map = maps.find(name, config.exists ? 'ConfigMap' : 'Secret', pods.resource);
     const items = used.at('items').items.map((item) => [item.at('key').text, item.at('path').text]);
-    return entriesOf(map).flatMap(([key, entry]) => {
-      const file = items.length === 0 ? key : items.find(([from]) => from === key)?.[1];
-      return typeof file === 'string'
-        ? [{ map, name: key, id: textId(map, key), entry, file: path.posix.normalize(file) }]
-        : [];
-    });
+    return map === null ? [] : [{ map, items, folder: targetOf(mount), subPath }];
+  });
+}
+
+function textsOf({ map, items, folder, subPath }: MountedMap): MountedText[] {
+  return entriesOf(map).flatMap(([name, entry]) => {
+    const file = items.length === 0 ? name : items.find(([from]) => from === name)?.[1];
+    if (typeof file !== 'string') return [];
+    if (subPath !== null && path.posix.normalize(subPath) !== path.posix.normalize(file)) return [];
+    const target = subPath === null ? path.posix.join(folder, file) : folder;
+    return [{ map, name, id: textId(map, name), entry, target }];
   });
 }
 
