@@ -1,3 +1,4 @@
+import { tabledReleases } from '../../../reference-impl/config/keys/tabled-releases.ts';
 import { isOffline } from '../../base/offline.ts';
 import { resolveUserPath } from '../../base/paths/user-folder.ts';
 import { isArchive, unpackedDistribution } from './built-distribution.ts';
@@ -23,6 +24,13 @@ export async function resolveTargets(list: string): Promise<string> {
   const settled: string[] = [];
   for (const item of items) settled.push(await settle(item));
   return settled.join(',');
+}
+
+/** Resolves targets that are only named, never started. A release that Switchlab knows then needs neither Java nor Maven. */
+export async function resolveNamedTargets(list: string): Promise<string> {
+  const items = splitTargetList(list);
+  const known = new Set([...listedReleases(), ...tabledReleases].map((version) => `apache:${version}`));
+  return items.every((item) => known.has(item)) ? items.join(',') : await resolveTargets(list);
 }
 
 async function unpack(item: string): Promise<string> {

@@ -1,3 +1,4 @@
+import { stripVTControlCharacters } from 'node:util';
 import { convertValue } from '../../../../reference-impl/config/convert.ts';
 import { specOf } from '../../../../reference-impl/config/keys-at.ts';
 import type { PropertyLine } from '../../../../reference-impl/config/properties.ts';
@@ -75,7 +76,7 @@ const detects: readonly Detect[] = [
     if (stray === null || !isKey(file, name)) return null;
     const place = stray.at === 0 ? 'before' : 'after';
     const isSeparator = value === '' && text.length > name.length + 1;
-    const meant = isSeparator ? withoutStrays(text).replace(/^\s*\w+\s*[=:]?\s*/, '') : value;
+    const meant = isSeparator ? withoutStrays(text).replace(/^\s*\w+\s*[=:]?\s*/, '') : stripVTControlCharacters(value);
     const what = isSeparator ? `${stray.name} instead of = after ${name}` : `${stray.name} ${place} ${name}`;
     return { kind: 'stray', key: name, what, meant, isLost: true };
   },

@@ -111,8 +111,10 @@ function assertDistinct(file: ConfFile, { path, line, pods, replicas }: Workload
   if (inControllerMode(file) || isOwnGroup) return;
   const place = pods?.size ?? { path, line };
   const [group, id] = [file.text('brokerName'), file.text('brokerId')];
+  const isOpen = ['brokerName', 'brokerId'].some((key) => file.origin(key) === 'assumed');
+  const names = isOpen ? 'and a script decides their names and ids' : `so all of them are ${group} with brokerId ${id}`;
   throw new SetupError(
-    `${place.path}:${place.line} starts ${replicas} brokers with one configuration, so all of them are ${group} with brokerId ${id}. Pass the configuration that each broker actually runs with, or a copy of this file with a single replica.`,
+    `${place.path}:${place.line} starts ${replicas} brokers with one configuration, ${names}. Pass the configuration that each broker actually runs with, or a copy of this file with a single replica.`,
   );
 }
 

@@ -29,7 +29,7 @@ import { NothingReadable, readDeployment } from '../../../model/deployment/read/
 import { refuseDamaged } from '../../../model/deployment/read/damaged-files.ts';
 import { removeOwned } from '../../../lab/machine/ownership.ts';
 import { serversOf } from '../site/servers.ts';
-import { resolveTargets } from '../../../lab/targets/resolve-targets.ts';
+import { resolveNamedTargets, resolveTargets } from '../../../lab/targets/resolve-targets.ts';
 import { siteAccessOf } from '../site/access/site-access.ts';
 import { withNewImages } from '../platforms/images.ts';
 import { releaseQuestionsOf } from './release-questions.ts';
@@ -108,7 +108,8 @@ export async function resolveRequest(
       sample,
       versions,
     });
-  const targetOf = async (name: string) => parseOneTarget(await resolveTargets(name));
+  const resolve = options.dryRun ? resolveNamedTargets : resolveTargets;
+  const targetOf = async (name: string) => parseOneTarget(await resolve(name));
   const forThisRun = (target: Target) => (options.dryRun ? withoutLaunching(target) : target);
   const to = forThisRun(await targetOf(options.to));
   const inputs = namedInputs(given, options);

@@ -1,7 +1,9 @@
 import path from 'node:path';
 import type { DeploymentReading } from '../../../model/deployment/read/read-deployment.ts';
 import { SetupError } from '../../../base/errors.ts';
-import { liveCommand } from '../../doctor/output/not-checked.ts';
+import { oneLine } from '../../../base/text/one-line.ts';
+import { liveCommand, notCheckedText } from '../../doctor/output/not-checked.ts';
+import { diagnose } from '../../doctor/diagnose.ts';
 import type { DeployedServer } from './server.ts';
 
 const namedMost = 3;
@@ -14,22 +16,38 @@ export function withLiveAlternative(refusal: SetupError): SetupError {
   );
 }
 
-/** Calls `read`. If it fails and the files belong to several clusters, reports that as the cause instead. */
+/**
+ * Calls `read`. If it fails and the files belong to several clusters, reports that as the cause instead. Files that are
+ * not read as their author meant are named first, because the failure may only follow from them.
+ */
 export function readAsOneCluster(
-  { clusters }: Pick<DeploymentReading, 'clusters'>,
+  { clusters, leftOut }: Pick<DeploymentReading, 'clusters' | 'leftOut'>,
   read: () => DeployedServer[],
 ): DeployedServer[] {
   try {
     return read();
   } catch (thrown) {
     if (!(thrown instanceof SetupError)) throw thrown;
-    if (clusters.length < 2) throw withLiveAlternative(thrown);
+    if (clusters.length < 2) {
+      const unread = leftOut.filter(({ isUnresolved }) => isUnresolved).slice(0, namedMost);
+      const message = [...misreadLines(clusters), ...unread.map(notCheckedText), thrown.message].join('\n');
+      throw withLiveAlternative(new SetupError(message, { cause: thrown }));
+    }
     const lists = clusters.map(({ files }) => `  ${namesOf(files.map((file) => file.path))}`);
     throw new SetupError(
       `These files belong to ${clusters.length} clusters. Specify the files or the folder of just one.\n${lists.join('\n')}`,
       { cause: thrown },
     );
   }
+}
+
+function misreadLines(clusters: DeploymentReading['clusters']): string[] {
+  return diagnose(...clusters)
+    .filter(
+      ({ severity, follows, about }) => severity === 'error' && follows === null && about.invalidates !== undefined,
+    )
+    .slice(0, namedMost)
+    .map(({ file, line, text, about }) => `${oneLine(file)}:${line}: ${text}. ${about.consequence} ${about.remedy}`);
 }
 
 function namesOf(files: readonly string[]): string {
