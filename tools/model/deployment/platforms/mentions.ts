@@ -3,7 +3,7 @@
 import { isRocketMqImage, isToolImage } from './image.ts';
 
 const program = /\bmq(broker|brokercontainer|namesrv|controller|proxy)\b|\b(Broker|Namesrv|Controller|Proxy)Startup\b/;
-const deploys = /\b(image|FROM|chart|repository|helm|docker|podman|nerdctl|kubectl)\b/;
+const deploys = /(?<![\w-])(image|FROM|chart|repository|helm|docker|podman|nerdctl|kubectl)\b/;
 const setting = /\b(broker(Name|ClusterName|IP1|Role)|(controllerDLeger|dLeger)(Peers|SelfId)|storePathRootDir)\b/;
 
 /** Whether a line, unless it is a comment, names the program of a server, or deploys an image or chart of RocketMQ. */

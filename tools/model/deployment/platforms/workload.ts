@@ -30,7 +30,7 @@ export interface FoundConf {
   readonly pairs: readonly PlacedLine[];
   /** True if a script adds unknown settings, so that a missing key proves nothing. */
   readonly isPartial?: boolean;
-  /** The command that turns this text into the file that the process reads, if the reader knows of one. */
+  /** A script or an image's entry point through which this text passes before the process reads it. */
   readonly rewrittenAt?: FileLocation;
   /** The release according to the image; null if unknown. */
   readonly version: string | null;

@@ -56,8 +56,6 @@ export function remainderOf(
   const verdictOn = (file: string): Verdict => {
     const [name, place] = [path.basename(file), input.place(file)];
     const isScript = isScriptName(name);
-    if (isDistributionScript(name))
-      return { as: 'ignored', why: "it is named like a script of RocketMQ's distribution" };
     if (isScript ? followed.has(place) : used.has(place)) return { as: 'source' };
     const kind = byExtension.find(([pattern]) => pattern.test(name))?.[1];
     if (kind !== undefined) return { as: 'ignored', why: `it is ${kind}` };
@@ -65,6 +63,7 @@ export function remainderOf(
       return { as: 'left out', why: 'a container mounts it, but no command is known to read it' };
     const text = input.preview(file);
     if (typeof text !== 'string') return { as: text.kind === 'failed' ? 'left out' : 'ignored', why: text.why };
+    if (isDistributionScript(name, text)) return { as: 'ignored', why: "it is a script of RocketMQ's distribution" };
     // A script that only names a configuration starts no server, but may change the file.
     if (!isAboutServers(name, text, isScript ? new Set() : confNames))
       return isScript ? { as: 'source', text } : { as: 'ignored', why: 'it names no RocketMQ server or configuration' };

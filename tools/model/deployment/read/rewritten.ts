@@ -12,14 +12,17 @@ export function withRewrites(files: readonly NamedFile[], scripts: readonly Scri
   const rewrites = new Map<NamedFile, PlacedRewrite[]>(files.map((file) => [file, []]));
   const byWorkload = Map.groupBy(files, ({ workload }) => workload);
   const nearest = nearestFiles(files);
+  const nearestTemplates = nearestFiles(files.filter((file) => (file.start ?? file.workload) == null));
   for (const script of scripts)
     for (const rewrite of rewritesIn(script.commands)) {
-      const changed =
-        script.workload === undefined
-          ? rewrite.names.flatMap((name) => nearest(name, script.path))
-          : (byWorkload.get(script.workload) ?? []).filter(
-              (file) => rewrite.isOpaque || rewrite.names.some((name) => isNamed(file, name)),
-            );
+      const { workload } = script;
+      const search = workload === undefined ? nearest : nearestTemplates;
+      const own = workload === undefined ? [] : (byWorkload.get(workload) ?? []);
+      // A container changes its own configuration, or a template that no process reads as it is.
+      const changed = [
+        ...rewrite.names.flatMap((name) => search(name, script.path)),
+        ...own.filter((file) => rewrite.isOpaque || rewrite.names.some((name) => isNamed(file, name))),
+      ];
       for (const file of new Set(changed))
         if (!rewrite.isLiteral || !hasLiteralText(file, script))
           rewrites.get(file)!.push({ ...rewrite, path: script.path });
@@ -40,7 +43,8 @@ function rewritten(file: NamedFile, rewrites: readonly PlacedRewrite[]): NamedFi
   const isReplaced = ({ key, value }: PlacedLine) =>
     marker.test(value) || words.some((word) => word === key || value.includes(word));
   const pairs = file.pairs.map((pair) => (isReplaced(pair) ? { ...pair, isUnresolved: true } : pair));
-  return { ...file, pairs, isPartial: true, rewrittenAt: { path: at.path, line: at.line } };
+  const isPartial = file.isPartial === true || rewrites.length > 0;
+  return { ...file, pairs, isPartial, rewrittenAt: { path: at.path, line: at.line } };
 }
 
 /** `${NAME}`, `$NAME`, `{{ name }}`, `__NAME__`, `@NAME@`, `<name>`. */

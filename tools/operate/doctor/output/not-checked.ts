@@ -35,7 +35,7 @@ export function ignoredLines(ignored: readonly Ignored[]): string[] {
   if (ignored.length === 0) return [];
   const rank = ({ path }: Ignored) => Number(!/\.(ya?ml|sh|cmd|bat|service)$/i.test(path));
   const paths = ignored.toSorted((a, b) => rank(a) - rank(b)).map(({ path }) => path);
-  return [oneLine(`Ignored: ${abridged(paths, placesShown)} (no RocketMQ server there; --json has the reasons).`)];
+  return [oneLine(`Ignored: ${abridged(paths, placesShown)} (not part of a deployment; --json has the reasons).`)];
 }
 
 export function liveCommand(): string {

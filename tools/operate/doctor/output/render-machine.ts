@@ -66,7 +66,8 @@ export function renderJson(
 
 function settingOrigins(file: ConfFile) {
   const keys = file.facts.pairs.map(({ key }) => key).filter((key) => file.keys.has(key));
-  const otherSettings: FactOrigin = file.facts.isPartial || file.facts.isCompletable ? 'assumed' : 'default';
+  const otherSettings: FactOrigin =
+    file.facts.isPartial || file.facts.isCompletable || file.facts.rewrittenAt ? 'assumed' : 'default';
   return { settings: Object.fromEntries(keys.map((key) => [key, file.origin(key)])), otherSettings };
 }
 

@@ -114,6 +114,7 @@ test('a value that passes through a program is never certain, however it is spel
   const edit = fc.oneof(
     fc.constantFrom('sed -i s/MARKER/x/ FILE', 'perl -pi -e s/a/b/ FILE', 'cat FILE | tr a b | tee FILE'),
     fc.constantFrom('awk -f fill.awk FILE > /tmp/x; mv /tmp/x FILE', 'sed -i s/a/b/ FOLDER/*'),
+    fc.constantFrom('envsubst < FILE > /tmp/x', 'C=$BASE/FILE; fill $C', 'sed -i s/a/b/ $1'),
     word.map((program) => `${program} --in-place=FILE`),
   );
   await fc.assert(
@@ -130,6 +131,19 @@ test('a value that passes through a program is never certain, however it is spel
     }),
     { numRuns: 50 },
   );
+});
+
+test('the input of a program is uncertain even if no process reads it, and so is a file for an unknown entry point', async () => {
+  const conf = { 'conf/broker.conf': lines('brokerName=orders', 'namesrvAddr=SERVERS') };
+  const fill = 'tr a b < /in/broker.conf > /tmp/own.conf; sh mqbroker -c /tmp/own.conf';
+  const scripts = [
+    `docker run -v $PWD/conf:/in ${image} sh -c '${fill}'`,
+    'docker run -v $PWD/conf/broker.conf:/in/broker.conf example.com/rocketmq-broker:5.3.3',
+  ];
+  for (const script of scripts) {
+    const { errors, offers } = await check({ ...conf, 'up.sh': script });
+    assert.deepEqual({ errors, offers }, { errors: [], offers: 1 });
+  }
 });
 
 test('a command that leaves the content of a file unchanged does not make it uncertain', async () => {

@@ -54,6 +54,14 @@ export const platforms: Readonly<Record<string, (server: Server) => Files>> = {
     'mq.service': `[Service]\nExecStart=/opt/bin/mq${server.role} -c /opt/conf/${server.name}\n`,
     'bin/prepare.sh': prepare(server, `/opt/conf/${server.name}`),
   }),
+  'unit with a preparation': (server) => ({
+    [`conf/${server.name}`]: server.text,
+    'mq.service': `[Service]\nExecStartPre=/bin/sh -c '${prepare(server, `/opt/conf/${server.name}`)}'\nExecStart=/opt/bin/mq${server.role} -c /opt/conf/${server.name}\n`,
+  }),
+  'script named like the program': (server) => ({
+    [`conf/${server.name}`]: server.text,
+    [`mq${server.role}.sh`]: start(server, `conf/${server.name}`),
+  }),
   'docker run': (server) => ({
     [`conf/${server.name}`]: server.text,
     'up.sh': `docker run -v $PWD/conf:/etc/mq ${image} sh -c '${start(server, `/etc/mq/${server.name}`)}'`,

@@ -149,6 +149,7 @@ function findIn(
     role,
     pairs: settings,
     isPartial,
+    ...(!program.isKnown && { rewrittenAt: workload }),
     version: releaseIn(
       container.image,
       command?.words ?? [],

@@ -18,14 +18,13 @@ export function confOf(run: PodProcess, pods: PodTemplate, workload: Workload, a
   const about = { role, version, workload };
   if (text !== null) {
     const written = sourceOfEntry(text, around);
-    if (run.scripted === null)
-      return { ...about, ...written, pairs: complete(written.pairs, run, written.path, workload) };
     const own = new Set(written.pairs.map(({ key }) => key));
-    const pairs = [...written.pairs, ...run.scripted.filter(({ key }) => !own.has(key))];
+    const pairs = [...written.pairs, ...(run.scripted ?? []).filter(({ key }) => !own.has(key))];
     return {
       ...about,
       ...written,
-      rewrittenAt: workload.command ?? workload,
+      ...(run.scripted !== null && { isPartial: true }),
+      ...(program === null && { rewrittenAt: workload.command ?? workload }),
       pairs: complete(pairs, run, written.path, workload),
     };
   }

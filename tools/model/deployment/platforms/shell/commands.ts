@@ -17,11 +17,16 @@ export const copier = /^(cp|mv|ln|scp|rsync|install|x?copy|add)$/i;
 
 const engine = /^(docker|podman|nerdctl)(-compose)?$/;
 
-/** The scripts in `bin` of the RocketMQ distribution and in Apache's images. */
-const ofDistribution =
-  /^((play|fast-try[\w-]*|run(broker|server)[\w-]*|tools|os|mq(admin|shutdown|broker|namesrv|controller|proxy))\.(sh|cmd)|mq(admin|shutdown|broker|brokercontainer|namesrv|controller|proxy)(\.numanode\d)?)$/;
+/** Demo scripts of the RocketMQ distribution, which are not used to run real clusters. */
+const demoScript = /^(play|fast-try[\w-]*)\.(sh|cmd)$/;
+const programScript =
+  /^(run(broker|server)[\w-]*|tools|os|mq(admin|shutdown|broker|brokercontainer|namesrv|controller|proxy))(\.(sh|cmd|numanode\d))?$/;
 
-export const isDistributionScript = (file: string) => ofDistribution.test(path.posix.basename(file));
+/** Whether a file is from `bin` of the distribution. Users give their own scripts the same names, but not the licence. */
+export function isDistributionScript(file: string, text: string): boolean {
+  const name = path.basename(file);
+  return demoScript.test(name) || (programScript.test(name) && text.includes('Licensed to the Apache Software'));
+}
 
 /** The name of the program that a command runs, without launchers such as `nohup sh`; empty if it only assigns. */
 export function programName({ words }: Pick<ShellCommand, 'words'>): string {
@@ -61,7 +66,7 @@ export function isOpaque(command: ShellCommand): boolean {
   // The reader splits `[[ $a && $b ]]` into two commands.
   if (command.words.at(-1)?.text === ']]' || name === '$0') return false;
   const isScript = /\.(sh|bash|py|pl|rb|cmd|bat|ps1)$/i.test(name);
-  return /[$`]/.test(name) || (isScript && !isDistributionScript(name) && name !== 'docker-entrypoint.sh');
+  return /[$`]/.test(name) || (isScript && !programScript.test(name) && name !== 'docker-entrypoint.sh');
 }
 
 /** Whether a command may start a server by means that no reader follows, as `screen`, `xargs` or `java` do. */

@@ -23,8 +23,12 @@ export function rewritesIn(commands: readonly ShellCommand[]): Rewrite[] {
     if (command.isPiped && pipelines.length > 0) pipelines.at(-1)!.push(command);
     else pipelines.push([command]);
   }
+  const assigned = assignedNames(commands);
   return pipelines.flatMap((pipeline) => {
-    const names = pipeline.flatMap((command) => namesIn(command, pipeline));
+    const names = pipeline
+      .flatMap((command) => namesIn(command, pipeline))
+      .flatMap((name) => [name, ...(assigned.get(bareVariable.exec(name)?.[1] ?? '') ?? [])])
+      .concat(pipeline.some((command) => editsUnknownFile(command, assigned)) ? ['*'] : []);
     const opaque = pipeline.some(isOpaque);
     if (names.length === 0 && !opaque) return [];
     const words = pipeline.flatMap((command) => (isInert(command) || isStart(command) ? [] : wordsIn(command)));
@@ -45,6 +49,27 @@ export function mayName(written: string, name: string): boolean {
     at += piece.length;
   }
   return name.startsWith(pieces[0]!) && name.endsWith(pieces.at(-1)!);
+}
+
+const bareVariable = /^\$\{?(\w+)\}?$/;
+
+/** The base names of the values that each variable gets, as `broker.conf` in `CONF=$HOME/broker.conf`. */
+function assignedNames(commands: readonly ShellCommand[]): ReadonlyMap<string, readonly string[]> {
+  const names = new Map<string, string[]>();
+  for (const text of commands.flatMap(textsOf)) {
+    const [, variable, value] = /^(\w+)=(.*)$/s.exec(text) ?? [];
+    if (variable === undefined) continue;
+    if (!names.has(variable)) names.set(variable, []);
+    names.get(variable)!.push(path.posix.basename(value!));
+  }
+  return names;
+}
+
+/** Whether a text editor works on a file of which the script shows no part of the name, as in `sed -i … "$1"`. */
+function editsUnknownFile(command: ShellCommand, assigned: ReadonlyMap<string, readonly string[]>): boolean {
+  const variable = bareVariable.exec(command.inputFile ?? command.words.at(-1)?.text ?? '')?.[1];
+  if (variable === undefined || !/^(g?sed|perl|g?awk|envsubst)$/.test(programName(command))) return false;
+  return (assigned.get(variable) ?? []).every((name) => /^[$`]/.test(name));
 }
 
 const textsOf = ({ words }: ShellCommand) => words.map(({ text }) => text);
@@ -71,7 +96,7 @@ function namesIn(command: ShellCommand, pipeline: readonly ShellCommand[]): stri
   // `cat template | sed … > copy` reads the template on behalf of the whole pipeline.
   const feeds = name === 'cat' && (outputs.length > 0 || !pipeline.every(isInert));
   if (isInert(command) && !feeds) return outputs;
-  const paths = operands.flatMap((text) => text.split(/[\s=:,"'[\]()]+/));
+  const paths = [...operands, command.inputFile ?? ''].flatMap((text) => text.split(/[\s=:,"'[\]()]+/));
   // A lone `*` is a pattern of `case`, or a field of a schedule.
   return [...outputs, ...paths.filter((text) => text !== '*').map((text) => path.posix.basename(text))];
 }

@@ -33,13 +33,13 @@ function ofWindows(written: string): string {
 }
 
 /**
- * Translates a unit's ExecStart, Environment and WorkingDirectory to shell. Specifiers such as `%i` become variables.
+ * Translates a unit's start commands, Environment and WorkingDirectory to shell. Specifiers such as `%i` become variables.
  */
 function ofUnit(): (line: string) => string {
   let isContinued = false;
   return (written) => {
     const line = written.trim();
-    const [, key = '', value = ''] = /^(ExecStart|Environment|WorkingDirectory)\s*=\s*(.*)$/.exec(line) ?? [];
+    const [, key = '', value = ''] = /^(ExecStart(?:Pre)?|Environment|WorkingDirectory)\s*=\s*(.*)$/.exec(line) ?? [];
     const own = isContinued ? line : value.replace(/^[-@:+!]+/, '');
     if (!isContinued && key === '') return '';
     const verb = { Environment: 'export ', WorkingDirectory: 'cd ' }[key] ?? '';

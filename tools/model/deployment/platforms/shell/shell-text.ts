@@ -6,6 +6,8 @@ export interface ShellCommand {
   readonly words: readonly ShellLine[];
   /** The targets of `>` and `>>`. */
   readonly outputs: readonly { readonly path: string; readonly appends: boolean }[];
+  /** The source of `<`. */
+  readonly inputFile?: string;
   readonly input: readonly ShellLine[] | null;
   readonly isPiped: boolean;
 }
@@ -114,7 +116,9 @@ class ShellReader {
       if (/^<<-?$/.test(redirect.kind)) this.#waiting.push({ redirect, command: this.#commands.length });
     const outputs = this.#redirects.filter(({ kind }) => kind.startsWith('>'));
     const string = this.#redirects.find(({ kind }) => kind === '<<<');
+    const file = this.#redirects.find(({ kind }) => kind === '<');
     this.#commands.push({
+      ...(file !== undefined && { inputFile: file.word.text }),
       line: this.#commandLine,
       words: this.#words,
       outputs: outputs.map(({ kind, word }) => ({ path: word.text, appends: kind === '>>' })),

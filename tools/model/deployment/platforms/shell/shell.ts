@@ -23,7 +23,7 @@ export const shellReader: SourceReader = {
       [...files.map((file) => file.path), ...(around.others ?? [])].map((file) => path.basename(file)),
     );
     return mergeFound(
-      files.flatMap((file) => (isDistributionScript(file.path) ? [] : readScript(file, scripts, around))),
+      files.flatMap((file) => (isDistributionScript(file.path, file.text) ? [] : readScript(file, scripts, around))),
     );
   },
 };
