@@ -1,9 +1,9 @@
-// Writes golden/scenarios from a whole conformance run: node tools/dev/golden-logs/write-scenario-logs.ts test-results/<run>
-// Run it on the machine of the run, whose paths it removes and whose time zone the logs use.
+// Writes golden/scenarios from conformance runs: node tools/dev/golden-logs/write-scenario-logs.ts test-results/<run>...
+// Run it on the machine of the runs, whose paths it removes and whose time zone the logs use.
 import { existsSync, globSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { buffer } from 'node:stream/consumers';
-import { gzipSync } from 'node:zlib';
+import { brotliCompressSync, constants } from 'node:zlib';
 import { pack } from 'tar-stream';
 import { seededRandom } from '../../../reference-impl/base/random.ts';
 import { SetupError } from '../../base/errors.ts';
@@ -40,43 +40,59 @@ async function archiveOf(folder: string, startedMs: number): Promise<Buffer> {
       publishable(readFileSync(path.join(folder, name), 'utf8'), folder, startedMs),
     );
   archive.finalize();
-  return gzipSync(await buffer(archive as AsyncIterable<Buffer>), { level: 9 });
+  // Every start lists the same settings again, too far apart for the window of gzip.
+  const params = { [constants.BROTLI_PARAM_QUALITY]: 9 };
+  return brotliCompressSync(await buffer(archive as AsyncIterable<Buffer>), { params });
 }
 
-async function writeScenarioLogs(run: string): Promise<void> {
-  const { first, results } = readJournal(run);
-  const { target, guest, roles } = first.request;
+/** The first attempt of each scenario, with its evidence folder. Of several runs that have it, the last one counts. */
+function attemptsIn(runs: readonly string[], target: string): Map<string, { folder: string; startedMs: number }> {
+  return new Map(
+    runs.flatMap((run) => {
+      const { first, results } = readJournal(run);
+      if (first.request.target !== target) throw new SetupError(`${run} is not a run on ${target}. Leave it out.`);
+      return results
+        .filter(({ isRerun }) => !isRerun)
+        .map(({ result }) => [result.id!, { folder: path.join(run, evidenceFolder(result)), startedMs: result.startedMs }]);
+    }),
+  );
+}
+
+async function writeScenarioLogs(runs: readonly string[]): Promise<void> {
+  const { request } = readJournal(runs[0]!).first;
+  const { target, guest, roles } = request;
+  const attempts = attemptsIn(runs, target);
   const all = new Map((await selectScenarios(['features'], null)).map((scenario) => [scenario.id!, scenario]));
-  const tags = tagsOf(first.request, parseTargets(target, guest ?? undefined, roles));
+  const tags = tagsOf(request, parseTargets(target, guest ?? undefined, roles));
   const planned = new Set((await selectScenarios(['features'], tags)).map(({ id }) => id));
   const scenarios: GoldenScenario[] = [];
   const archives = new Map<string, Buffer>();
   const unfinished: string[] = [];
   for (const id of shuffled([...all.keys()]).filter((one) => planned.has(one))) {
     if (scenarios.length + unfinished.length === drawn) break;
-    const result = results.find((one) => one.result.id === id && !one.isRerun)?.result;
-    // It keeps its place, so that the draw does not depend on how far the run has come.
-    if (result === undefined) {
+    const attempt = attempts.get(id);
+    // It keeps its place, so that the draw does not depend on how far the runs have come.
+    if (attempt === undefined) {
       unfinished.push(id);
       continue;
     }
-    const folder = path.join(run, evidenceFolder(result));
+    const { folder, startedMs } = attempt;
     if (!existsSync(folder) || globSync('*.log', { cwd: folder }).length === 0) continue;
-    const logs = `${id.replaceAll('/', '--')}.tar.gz`;
-    archives.set(logs, await archiveOf(folder, result.startedMs));
+    const logs = `${id.replaceAll('/', '--')}.tar.br`;
+    archives.set(logs, await archiveOf(folder, startedMs));
     const timeline = readLines<object>(path.join(folder, 'timeline.ndjson')).map(parseStoredEvent);
     scenarios.push({ id, logs, steps: all.get(id)!.steps.map(({ text }) => text), injected: injectionsIn(timeline) });
   }
-  const index = `${JSON.stringify({ target, scenarios, unfinished }, null, 1)}\n`;
+  if (unfinished.length > 0) throw new SetupError(`These scenarios are drawn, but have not run: ${unfinished.join(', ')}`);
+  const index = `${JSON.stringify({ target, scenarios }, null, 1)}\n`;
   const bytes = [...archives.values()].reduce((sum, { length }) => sum + length, index.length);
   if (bytes > bytesMax) throw new SetupError(`The logs would take ${bytes} bytes. Trim more in trim.ts.`);
-  for (const old of globSync('*.tar.gz', { cwd: output })) rmSync(path.join(output, old));
+  for (const old of globSync('*.tar.br', { cwd: output })) rmSync(path.join(output, old));
   for (const [name, content] of archives) writeFileSync(path.join(output, name), content);
   writeFileSync(path.join(output, 'injected.json'), index);
   console.log(`Wrote ${scenarios.length} scenarios, ${bytes} bytes.`);
-  if (unfinished.length > 0) console.log(`Run this again when these have finished: ${unfinished.join(', ')}`);
 }
 
-const [run] = process.argv.slice(2);
-if (run === undefined) throw new SetupError('Specify the folder of a whole conformance run.');
-await writeScenarioLogs(path.resolve(run));
+const runs = process.argv.slice(2).map((run) => path.resolve(run));
+if (runs.length === 0) throw new SetupError('Specify the folders of the conformance runs.');
+await writeScenarioLogs(runs);
