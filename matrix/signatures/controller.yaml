@@ -101,11 +101,16 @@
       pattern: 'unconnected address (?<address>\S+)'
     - { text: 'Failed to update controller metadata', class: [ReplicasManager], releases: '>=5.1.4 <=5.5.0' }
     - { text: 'Error happen when send heartbeat to controller', class: [BrokerOuterAPI], releases: '>=5.1.4 <=5.5.0' }
-  cause: >-
-    The broker lost contact with one controller ({address|see the line}), which may be a follower. Traffic is not affected, and neither are
-    failovers while a majority of the controllers runs.
-  remedy: No action is needed if that controller was restarted. Otherwise start it, or open its port.
-  confirm: '`mqadmin getControllerMetaData -a <address>` against the other controllers shows a leader.'
+  cause: The broker lost contact with a controller ({address|see the line}), which may be a follower.
+  candidates:
+    - id: one-down
+      cause: Only that controller is down. Traffic is not affected, and neither are failovers while a majority of the controllers runs.
+      check: '`mqadmin getControllerMetaData -a <address>` from the broker''s host shows a leader at the other controllers.'
+      remedy: No action is needed if that controller was restarted. Otherwise start it, or open its port.
+    - id: cut-off
+      cause: The broker reaches no controller, so it learns of no election, and cannot change its SyncStateSet.
+      check: That command fails from the broker's host for every address in controllerAddr.
+      remedy: Start the controllers, or repair the network between the broker and them.
   rules: [D4, D5, D29, D1, D19/no-controller]
   follows: [controllers-unreachable, controller-address-empty, request-not-supported, dledger-no-majority]
   see: [controller.log]

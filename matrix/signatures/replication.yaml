@@ -227,17 +227,33 @@
 
 - id: no-common-epoch
   impact: outage
-  ambiguous: true
   fragments:
     - { text: 'Failed to find a consistent point between masterEpoch', class: [AutoSwitchHAClient], releases: '>=5.1.4 <=5.5.0' }
-  cause: >-
-    The slave and its master have no epoch in common, so the slave cannot tell where their logs diverge, and stays out of the SyncStateSet.
-    An epoch file was lost or copied, the controllers lost their data, or the slave was offline for longer than the master keeps its log.
-  remedy: Check that the master has all acknowledged messages.
-  procedures:
-    resync-replica: If it has
+  cause: The slave and its master have no epoch in common, so the slave cannot tell where their logs diverge, and stays out of the SyncStateSet.
+  candidates:
+    - id: resumed-epoch
+      cause: >-
+        The master restarted within its epoch, and moved the start of that epoch to the end of its log (known issue
+        resumed-epoch-loses-its-start).
+      check: '`mqadmin getBrokerEpoch` shows the same epoch on both, with different start offsets.'
+      remedy: Check that the master has all acknowledged messages.
+      procedures:
+        resync-replica: If it has
+      shownBy:
+        - entry: 'masterEpoch:\[EpochEntry\{epoch=(\d+), startOffset=([1-9]\d*),[^\]]*\] and slaveEpoch:\[EpochEntry\{epoch=\1, startOffset=(?!\2,)[^,]*,[^,]*\]'
+    - id: epochs-lost
+      cause: An epoch file was lost or copied, or the controllers lost their data.
+      check: '`mqadmin getBrokerEpoch` shows an empty list, or the slave has a higher epoch than the master.'
+      remedy: Check that the master has all acknowledged messages.
+      procedures:
+        resync-replica: If it has
+    - id: offline-too-long
+      cause: The slave was offline for longer than the master keeps its log.
+      check: '`mqadmin getBrokerEpoch` shows that the master''s first epoch is later than the slave''s last.'
+      remedy: Check that the master has all acknowledged messages.
+      procedures:
+        resync-replica: If it has
   mode: controller
-  confirm: '`mqadmin getBrokerEpoch` shows both lists. See also the known issue resumed-epoch-loses-its-start.'
   rules: [D11, D50/epochs-left]
   follows: [epoch-entry-missing, epoch-went-back]
 

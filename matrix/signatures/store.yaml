@@ -468,6 +468,7 @@
 
 - id: queue-out-of-step
   impact: data
+  ambiguous: true
   fragments:
     - { text: '[BUG]logic queue order maybe wrong', class: [ConsumeQueue], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'consume queue repeatedly, expectLogicOffset', class: [ConsumeQueue], releases: '>=4.9.3 <=5.5.0' }
@@ -480,7 +481,9 @@
   procedures:
     rebuild-queues: If consumers miss messages
     resync-replica: If this broker is a slave, or another replica can take over
-  confirm: Compare `mqadmin topicStatus` with a replica.
+  confirm: >-
+    Compare `mqadmin topicStatus` with a replica. If the broker was killed soon after it truncated its log, see the known issue
+    truncated-messages-come-back.
   follows: [record-damaged, disk-has-no-space, disk-marked-full]
 
 - id: store-files-have-gap

@@ -1,6 +1,6 @@
 // Makes a server's log small enough to keep. Entries are dropped only for repetition, never by what they say, so that
 // misleading lines remain.
-import { homedir, hostname, tmpdir } from 'node:os';
+import { homedir, hostname, networkInterfaces, tmpdir } from 'node:os';
 import { SetupError } from '../../base/errors.ts';
 import { maskSecrets } from '../../base/secrets.ts';
 import { localTimeText } from './injections.ts';
@@ -12,7 +12,7 @@ const dayMs = 24 * 60 * 60 * 1000;
 const header = /^(\d\d:\d\d:\d\d\.\d{3}) ([A-Z]+ \S+) /;
 
 /**
- * Returns the trimmed log without paths of this machine and secrets. The lab's headers have no date, so they are
+ * Returns the trimmed log without secrets, and without the paths, name and addresses of this machine. The lab's headers have no date, so they are
  * rewritten in Apache's default layout, with the logger in place of the thread.
  */
 export function publishable(log: string, folder: string, startedMs: number): string {
@@ -41,8 +41,13 @@ export function publishable(log: string, folder: string, startedMs: number): str
   return entries.flatMap((entry) => (kept.has(entry) ? entry.text : [])).join('');
 }
 
+const ownAddresses = new Set(
+  Object.values(networkInterfaces()).flatMap((all = []) => all.flatMap((one) => (one.internal ? [] : one.address))),
+);
+
 function anonymous(text: string, folder: string): string {
   const replaced = text
+    .replaceAll(/\b\d+\.\d+\.\d+\.\d+\b/g, (address) => (ownAddresses.has(address) ? '198.51.100.1' : address))
     .replaceAll(folder, '/etc/rocketmq')
     .replaceAll(new RegExp(String.raw`${tmpdir()}(?:/switchlab-[\w-]+)*(?![\w-])`, 'g'), '/srv/lab')
     .replaceAll(`${homedir()}/.cache/rocketmq-switchlab`, '/opt/rocketmq')

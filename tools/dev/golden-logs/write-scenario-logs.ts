@@ -53,7 +53,10 @@ function attemptsIn(runs: readonly string[], target: string): Map<string, { fold
       if (first.request.target !== target) throw new SetupError(`${run} is not a run on ${target}. Leave it out.`);
       return results
         .filter(({ isRerun }) => !isRerun)
-        .map(({ result }) => [result.id!, { folder: path.join(run, evidenceFolder(result)), startedMs: result.startedMs }]);
+        .map(({ result }) => [
+          result.id!,
+          { folder: path.join(run, evidenceFolder(result)), startedMs: result.startedMs },
+        ]);
     }),
   );
 }
@@ -83,7 +86,8 @@ async function writeScenarioLogs(runs: readonly string[]): Promise<void> {
     const timeline = readLines<object>(path.join(folder, 'timeline.ndjson')).map(parseStoredEvent);
     scenarios.push({ id, logs, steps: all.get(id)!.steps.map(({ text }) => text), injected: injectionsIn(timeline) });
   }
-  if (unfinished.length > 0) throw new SetupError(`These scenarios are drawn, but have not run: ${unfinished.join(', ')}`);
+  if (unfinished.length > 0)
+    throw new SetupError(`These scenarios are drawn, but have not run: ${unfinished.join(', ')}`);
   const index = `${JSON.stringify({ target, scenarios }, null, 1)}\n`;
   const bytes = [...archives.values()].reduce((sum, { length }) => sum + length, index.length);
   if (bytes > bytesMax) throw new SetupError(`The logs would take ${bytes} bytes. Trim more in trim.ts.`);

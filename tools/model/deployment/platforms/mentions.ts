@@ -14,6 +14,9 @@ export function namesServer(text: string): boolean {
   });
 }
 
+/** Whether the text names Apache's binary archive, as a Dockerfile or playbook that installs it does. */
+export const namesDistribution = (text: string) => /rocketmq-all-\S+-bin-release/.test(text);
+
 export const namesServerSetting = (text: string) => setting.test(text);
 
 /**

@@ -1,7 +1,7 @@
 // Invariant: every input file is checked, or listed with the reason why not. The readers need not cooperate: this
 // module compares the files that were found with those that their results refer to, and lists the rest.
 import path from 'node:path';
-import { namesServer, namesServerSetting } from '../platforms/mentions.ts';
+import { namesDistribution, namesServer, namesServerSetting } from '../platforms/mentions.ts';
 import { flattened, isDistributionScript } from '../platforms/shell/commands.ts';
 import { commandsIn, isScriptName } from '../platforms/shell/script-text.ts';
 import type { FileLocation, LeftOut, Script, Workload } from '../platforms/workload.ts';
@@ -112,6 +112,7 @@ function isAboutServers(name: string, text: string, confNames: ReadonlySet<strin
   // Reports and stores are JSON, and quote both settings and file names.
   if (/\.json(\.bak)?$/.test(name)) return false;
   const code = text.replaceAll(/^[^\S\n]*#.*/gm, '');
+  if (!isScriptName(name) && namesDistribution(code)) return true;
   return namesServerSetting(code) || code.split(/[^\w.@-]+/).some((word) => confNames.has(word));
 }
 

@@ -53,6 +53,12 @@ test('every input file is checked, or listed with a reason, and one that starts 
   );
 });
 
+test('a file that installs the distribution is listed as not checked', async () => {
+  const Dockerfile = 'FROM openjdk:8\nRUN unzip rocketmq-all-4.8.0-bin-release.zip\nCMD ["./own"]\n';
+  const { read } = await check({ 'broker.conf': single, Dockerfile });
+  assert.partialDeepStrictEqual(read.leftOut, [{ path: 'Dockerfile', isUnresolved: true }]);
+});
+
 const elected = ['brokerName=orders', 'enableControllerMode=true', 'allAckInSyncStateSet=true'];
 const known = ['brokerIP1=10.0.0.1', 'namesrvAddr=10.0.0.1:9876', 'controllerAddr=10.0.0.2:9878'];
 const startBroker = 'sh mqbroker -c a.conf &';

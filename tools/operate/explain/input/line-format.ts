@@ -79,14 +79,17 @@ export interface Unwrapped {
 
 /** A line as its process wrote it, without what Docker, Kubernetes, journalctl or grep added. */
 export function unwrapped(line: string): Unwrapped {
-  if (line.startsWith('{"log":')) return { text: dockerMessage(line) };
+  if (line.startsWith('{"')) return { text: jsonMessage(line) };
   const found = prefix.exec(line)!;
   return { text: line.slice(found[0].length), container: found[1] ?? found[2] ?? found[4], path: found[3] };
 }
 
-function dockerMessage(line: string): string {
+/** Docker and Fluent Bit keep the line in `log`, Filebeat and Vector in `message`, and journalctl in `MESSAGE`. */
+function jsonMessage(line: string): string {
   try {
-    return withoutColors(String((JSON.parse(line) as { log: unknown }).log)).trimEnd();
+    const { log, message, MESSAGE } = JSON.parse(line) as Record<string, unknown>;
+    const text = [log, message, MESSAGE].find((value) => typeof value === 'string');
+    return text === undefined ? line : withoutColors(text).trimEnd();
   } catch {
     // A truncated JSON line is still searched for signatures.
     return line;

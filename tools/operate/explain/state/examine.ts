@@ -55,20 +55,8 @@ function configuredClusters(
   }
 }
 
-/**
- * Rules and cases that logged settings cannot decide. Most report a server or file as absent, and nobody passes the logs of every
- * server. D6 is about keys that a release does not know, which a server never lists.
- */
-export const undecidable = [
-  'D6',
-  'D17',
-  'D18/waits-in-vain',
-  'D19/no-controller',
-  'D19/old-namesrv',
-  'D22/only',
-  'D28',
-  'D63/no-accounts',
-];
+/** D6 is about keys that a release does not know, which a server never lists. Logs do not show a file of accounts. */
+export const undecidable = ['D6', 'D63/no-accounts'];
 
 /** Only the findings that hold whatever the logs omit. */
 function loggedFindings(files: readonly ConfFile[], settings: LogEvidence['settings']): Finding[] {
@@ -82,7 +70,9 @@ function loggedFindings(files: readonly ConfFile[], settings: LogEvidence['setti
     return { ...finding, file, line, places: [] };
   };
   const isUndecidable = (one: Finding) => undecidable.includes(one.rule.id) || undecidable.includes(kindOf(one));
-  const certain = diagnose(new Deployment(files)).filter(
+  // Nobody passes the logs of every server, so others may run, as beside an unresolved start command.
+  const unresolvedStarts = [{ path: files[0]!.path, line: 1 }];
+  const certain = diagnose(new Deployment(files, [], [], [], null, [], unresolvedStarts)).filter(
     ({ assumption, follows, about }) => assumption === null && follows === null && about.harm !== 'release',
   );
   return certain.filter((one) => settings.has(one.file) && !isUndecidable(one)).map(placed);

@@ -19,7 +19,7 @@ const everyMinute = (hour: string, count: number) => Array.from({ length: count 
 test('one unreachable controller is not reported as an outage', async () => {
   assert.match(
     await caseText('one-controller-down'),
-    /^Possible cause: .* one controller \(10\.0\.0\.3:9878\).* Traffic is not affected/,
+    /^Symptom: .* a controller \(10\.0\.0\.3:9878\).* maybe Only that controller is down\. Traffic is not affected/,
   );
 });
 

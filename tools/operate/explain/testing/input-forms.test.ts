@@ -54,6 +54,8 @@ const forms: Readonly<Record<string, () => Record<string, string>>> = {
   journalctl: () => merged(({ host }) => `Dec 22 16:38:00 ${host} java[4711]: `),
   'grep -r': () => ({ 'all.txt': logs.map((log) => byLine(log, (line) => `${log.file}:${line}`)).join('') }),
   "Docker's JSON files": () => each((log) => byLine(log, (line) => JSON.stringify({ log: `${line}\n`, time: stamp }))),
+  'JSON lines that begin with other fields': () =>
+    each((log) => byLine(log, (line) => JSON.stringify({ time: stamp, log: { offset: 0 }, message: line }))),
   'grep --color': () => each(({ text }) => text.replaceAll('master', '\u001b[01;31m\u001b[K$&\u001b[m\u001b[K')),
   'lines that end with CR': () => each(({ text }) => text.replaceAll('\n', '\r')),
 };

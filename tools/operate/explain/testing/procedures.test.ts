@@ -12,7 +12,7 @@ const logs = path.join(import.meta.dirname, 'cases/queue-out-of-step');
 
 test('consume queues that do not match the commit log get a procedure to back up, remove the checkpoint and rebuild', async () => {
   const text = incidentText(await explain([logs], '5.3.3'));
-  assert.match(text, /^Likely cause: A consume queue does not match the commit log/);
+  assert.match(text, /^Symptom: A consume queue does not match the commit log/);
   assert.match(text, /Procedure rebuild-queues: [^.]+\. Tested only for fixed roles /);
   assert.match(text, /cp -aL .*\n.*\n +rm -rf "\$STORE\/consumequeue" "\$STORE\/checkpoint" &&/);
   assert.doesNotMatch(text, /commitLogRecoverMaxNum/);

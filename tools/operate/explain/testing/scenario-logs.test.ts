@@ -2,25 +2,55 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
+import { brotliDecompressSync } from 'node:zlib';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import type { GoldenScenario } from '../../../dev/golden-logs/injections.ts';
-import { explain } from '../explain.ts';
-import { wrongCauses } from './injected-causes.fixture.ts';
+import { signatures } from '../diagnosis/signatures.ts';
+import type { Incident } from '../explain.ts';
+import { scenarioCauses, wrongCauses } from './injected-causes.fixture.ts';
+import { explainFiles, verdicts } from './text.fixture.ts';
 
 const golden = path.join(projectRoot, 'golden/scenarios');
 const { scenarios } = JSON.parse(readFileSync(path.join(golden, 'injected.json'), 'utf8')) as {
   scenarios: GoldenScenario[];
 };
 
+const incidents = new Map<string, Incident>();
+for (const { id, logs } of scenarios)
+  incidents.set(id, await explainFiles({ 'logs.tar': brotliDecompressSync(readFileSync(path.join(golden, logs))) }));
+
 for (const scenario of scenarios)
-  test(`on the logs of ${scenario.id}, explain names what was injected or nothing`, async () => {
-    const incident = await explain([path.join(golden, scenario.logs)]);
+  test(`on the logs of ${scenario.id}, explain names what happened or nothing`, () => {
+    const incident = incidents.get(scenario.id)!;
     assert.deepEqual([incident.problems, incident.recognizedFiles > 0], [[], true]);
     assert.deepEqual(wrongCauses(incident, scenario), []);
   });
 
-test('a failover is judged wrong if nothing was injected before it', async () => {
-  const scenario = scenarios.find(({ steps }) => steps.includes('another replica becomes master and accepts writes'))!;
-  const incident = await explain([path.join(golden, scenario.logs)]);
-  assert.match(wrongCauses(incident, { ...scenario, injected: [] }).join('\n'), /^a failover is attributed to /m);
+test('every scenario has its causes written down, as existing signatures or candidates', () => {
+  assert.deepEqual(new Set(Object.keys(scenarioCauses)), new Set(incidents.keys()));
+  const ids = new Set(
+    signatures().flatMap(({ id, candidates }) => candidates.map((one) => `${id}/${one.id}`).concat(id)),
+  );
+  const unknown = Object.values(scenarioCauses).flatMap((one) => one.signatures.filter((id) => !ids.has(id)));
+  assert.deepEqual(unknown, []);
+});
+
+test('a cause and a failover are judged wrong for a scenario in which nothing was injected', () => {
+  const idle = scenarios.find(({ id }) => id === 'controller-default/controllerType')!;
+  const judged = (id: string) => wrongCauses(incidents.get(id)!, idle).join('\n');
+  assert.match(judged('no-role-refuses-sends'), /^the first cause is controller-address-empty/);
+  assert.match(judged('single-controller-failover'), /^a failover is attributed to /);
+});
+
+test('the same epoch with two start offsets shows that the master has resumed it', () => {
+  assert.equal(incidents.get('killed-slave-rejoins')!.causes[0]!.verdict.shown?.id, 'resumed-epoch');
+});
+
+test('a consume queue that is out of step after a crash is a symptom, and not the likely cause', () => {
+  assert.deepEqual(verdicts(incidents.get('killed-after-truncation')!), ['queue-out-of-step: possible']);
+});
+
+test('a broker whose log ends before it names its group does not leave its replica alone', () => {
+  const { otherFindings } = incidents.get('controller-default/controllerType')!;
+  assert.ok(!otherFindings.some(({ rule }) => rule.id === 'D93'));
 });
