@@ -18,7 +18,7 @@ export function unknownProgramIn({ path, line, name, image, words, paths }: Unkn
   const isOpen = commands.some((command) => isOpaque(command) || mayStartServer(command));
   // Another image's entry point may start a server, whatever the command is.
   const isOther = words.length > 0 && (isApacheImageOrMirror(image) || commands.every(isInert));
-  const mayRun = suggestsServer(image, name, [...words, ...paths]) || /^\$/.test(image);
+  const mayRun = suggestsServer(image, name, [...words, ...paths]) || image.startsWith('$');
   if (!mayRun || (isOther && !isOpen)) return [];
   return [{ path, line, why: `cannot determine which RocketMQ program ${name} runs`, isUnresolved: true }];
 }

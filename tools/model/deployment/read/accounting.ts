@@ -6,15 +6,9 @@ import { flattened, isDistributionScript } from '../platforms/shell/commands.ts'
 import { commandsIn, isScriptName } from '../platforms/shell/script-text.ts';
 import type { FileLocation, LeftOut, Script, Workload } from '../platforms/workload.ts';
 import { isConfName } from './find-files.ts';
-import type { InputFiles } from './input-files.ts';
+import type { Ignored, InputFiles } from './input-files.ts';
 import type { NamedFile } from './named-file.ts';
 import type { Sources } from './read-sources.ts';
-
-/** A file or folder that has no bearing on the servers. Unlike `LeftOut`, it does not make a check incomplete. */
-export interface Ignored {
-  readonly path: string;
-  readonly why: string;
-}
 
 export interface Remainder {
   /** The files other than configurations from which something was read. */

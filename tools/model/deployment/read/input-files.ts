@@ -4,9 +4,14 @@ import { parseAllProperties, type PropertyLine } from '../../../../reference-imp
 import { decodeText } from '../../../base/input/decoded.ts';
 import { readErrorText, readInput, type UnreadableInput } from '../../../base/input/input-file.ts';
 import { inputLimits } from '../../../base/input/input-limits.ts';
-import type { Ignored } from './accounting.ts';
 import { proxyLines } from './proxy-file.ts';
 import type { FolderOwner, LeftOut } from '../platforms/workload.ts';
+
+/** A file or folder that has no bearing on the servers. Unlike `LeftOut`, it does not make a check incomplete. */
+export interface Ignored {
+  readonly path: string;
+  readonly why: string;
+}
 
 /** Reads the user's files within the limits, each once, and keeps a list of those that exist but were not read. */
 export class InputFiles {

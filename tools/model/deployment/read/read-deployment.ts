@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { SetupError } from '../../../base/errors.ts';
 import { inputLimits } from '../../../base/input/input-limits.ts';
-import { type Ignored, remainderOf } from './accounting.ts';
+import { remainderOf } from './accounting.ts';
 import { clustersOf } from '../clusters.ts';
 import { refuseAllDamaged } from './damaged-files.ts';
 import { type Role, roles } from '../role.ts';
@@ -9,7 +9,7 @@ import { Deployment } from '../deployment.ts';
 import { type RequestedFile, filesOf, isTemplateName } from './find-files.ts';
 import { isSourceName, readSources } from './read-sources.ts';
 import type { FoundConf, LeftOut, Workload } from '../platforms/workload.ts';
-import { InputFiles } from './input-files.ts';
+import { type Ignored, InputFiles } from './input-files.ts';
 import { type FileOptions, type NamedFile, withFacts } from './named-file.ts';
 import { withRewrites } from './rewritten.ts';
 import { inferRole } from './roles.ts';

@@ -1,6 +1,6 @@
 import { oneLine } from '../../../base/text/one-line.ts';
 import { switchlabCommand } from '../../../base/text/own-command.ts';
-import type { Ignored } from '../../../model/deployment/read/accounting.ts';
+import type { Ignored } from '../../../model/deployment/read/input-files.ts';
 import type { DeploymentReading } from '../../../model/deployment/read/read-deployment.ts';
 import { unsavedFolder } from '../releases/better-release.ts';
 import type { LeftOut } from '../../../model/deployment/platforms/workload.ts';

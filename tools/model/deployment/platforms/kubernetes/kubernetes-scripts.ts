@@ -34,14 +34,17 @@ export function scriptsOf(pods: PodTemplate, workload: Workload, maps: ConfigMap
     const words = wordsOf(container);
     const texts = words.map(({ text }) => text ?? '');
     const named = words.length === 0 ? [] : mountedScripts(container, pods, maps, texts);
-    return [
-      { path: pods.resource.path, commands: commandsOfWords(texts, words[0]?.line ?? container.line), workload },
-      ...named.map(({ map, entry }) => ({
-        path: map.path,
-        commands: flattened(readShell(entry.text ?? '', entry.textLine)),
-        workload,
-      })),
-    ];
+    const own = {
+      path: pods.resource.path,
+      commands: commandsOfWords(texts, words[0]?.line ?? container.line),
+      workload,
+    };
+    const mounted = named.map(({ map, entry }) => ({
+      path: map.path,
+      commands: flattened(readShell(entry.text ?? '', entry.textLine)),
+      workload,
+    }));
+    return [own].concat(mounted);
   });
 }
 

@@ -50,7 +50,7 @@ export function flattened(commands: readonly ShellCommand[]): ShellCommand[] {
     const isScript = last !== undefined && /\s/.test(last.text);
     const takesScript = first?.text === 'ssh' || /^-[a-z]*c$/.test(rest.at(-2)?.text ?? '');
     if (!isLaunched || !isScript || !takesScript) return [command];
-    return flattened(readShell(last.text)).map((inner) => ({ ...inner, line: command.line }));
+    return Array.from(flattened(readShell(last.text)), (inner) => ({ ...inner, line: command.line }));
   });
 }
 

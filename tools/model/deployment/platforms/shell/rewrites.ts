@@ -27,7 +27,7 @@ export function rewritesIn(commands: readonly ShellCommand[]): Rewrite[] {
   return pipelines.flatMap((pipeline) => {
     const names = pipeline
       .flatMap((command) => namesIn(command, pipeline))
-      .flatMap((name) => [name, ...(assigned.get(bareVariable.exec(name)?.[1] ?? '') ?? [])])
+      .flatMap((name) => [name].concat(assigned.get(bareVariable.exec(name)?.[1] ?? '') ?? []))
       .concat(pipeline.some((command) => editsUnknownFile(command, assigned)) ? ['*'] : []);
     const opaque = pipeline.some(isOpaque);
     if (names.length === 0 && !opaque) return [];

@@ -97,7 +97,8 @@ function read(words: readonly string[], place: FileLocation, { commands, written
   };
   const about = { role, version: releaseOf(own, commands), workload: null, start };
   const settings = (pairs: readonly PlacedLine[]) => complete(pairs, program, place, commands);
-  const confs = files.map(
+  const confs = Array.from(
+    files,
     (file): FoundConf => ({ ...about, path: file, within: null, pairs: settings(around.pairs(file)!) }),
   );
   if (made !== undefined) confs.push({ ...made, ...about, pairs: settings(made.pairs) });
