@@ -1,7 +1,11 @@
 import { oneLine } from '../../../base/text/one-line.ts';
-import type { QuotedLine } from '../input/evidence.ts';
+import type { LogEvidence } from '../input/evidence.ts';
+import type { Occurrences, QuotedLine } from '../input/quote.ts';
+import { clockTimeText, dateText } from '../timeline/cluster-logs.ts';
 
+export const width = 110;
 const shownMax = 200;
+const skippedMax = 10;
 export const quoteIndent = ' '.repeat(10);
 
 export function quoteLogLines(places: readonly QuotedLine[]): string {
@@ -12,6 +16,21 @@ export function quoteLogLines(places: readonly QuotedLine[]): string {
   return [...new Set(lines)].join('');
 }
 
+export function occurrencesText({ count, atMs, lastMs }: Occurrences): string {
+  const times = count === 1 ? 'once' : `${count} times`;
+  if (atMs === null || lastMs === null) return times;
+  const first = `${dateText(atMs)} ${clockTimeText(atMs)}`;
+  if (lastMs - atMs < 1000) return `${times}, at ${first}`;
+  return `${times}, from ${first} to ${dateText(lastMs) === dateText(atMs) ? '' : `${dateText(lastMs)} `}${clockTimeText(lastMs)}`;
+}
+
 export function section(title: string, entries: readonly string[]): string {
   return entries.length === 0 ? '' : [title, ...entries.map((entry) => `  ${entry}`)].join('\n');
+}
+
+/** A line for each file or member that was not read. Members that are not logs share one, since there can be thousands. */
+export function unreadLines({ problems, skipped }: Pick<LogEvidence, 'problems' | 'skipped'>): string[] {
+  const more = skipped.length > skippedMax ? ` and ${skipped.length - skippedMax} more, which --json lists` : '';
+  const others = `not read, because the name has no .log, .out or .txt: ${skipped.slice(0, skippedMax).join(', ')}${more}`;
+  return [...problems, ...(skipped.length === 0 ? [] : [others])].map(oneLine);
 }

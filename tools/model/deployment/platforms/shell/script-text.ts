@@ -1,6 +1,7 @@
 import { readShell, type ShellCommand } from './shell-text.ts';
 
 export const isWindowsScript = (name: string) => /\.(cmd|bat)$/i.test(name);
+export const isScriptName = (name: string) => /\.(sh|bash|cmd|bat|service|mk)$|^(makefile|justfile)$/i.test(name);
 export const isSystemdUnit = (name: string) => /\.service$/i.test(name);
 
 /** Parses the commands of a shell script, a `.cmd` file or a systemd unit, keeping their line numbers. */
@@ -32,13 +33,13 @@ function ofWindows(written: string): string {
 }
 
 /**
- * Translates a unit's ExecStart, Environment and WorkingDirectory to shell. Specifiers such as `%i` become variables.
+ * Translates a unit's start commands, Environment and WorkingDirectory to shell. Specifiers such as `%i` become variables.
  */
 function ofUnit(): (line: string) => string {
   let isContinued = false;
   return (written) => {
     const line = written.trim();
-    const [, key = '', value = ''] = /^(ExecStart|Environment|WorkingDirectory)\s*=\s*(.*)$/.exec(line) ?? [];
+    const [, key = '', value = ''] = /^(ExecStart(?:Pre)?|Environment|WorkingDirectory)\s*=\s*(.*)$/.exec(line) ?? [];
     const own = isContinued ? line : value.replace(/^[-@:+!]+/, '');
     if (!isContinued && key === '') return '';
     const verb = { Environment: 'export ', WorkingDirectory: 'cd ' }[key] ?? '';
