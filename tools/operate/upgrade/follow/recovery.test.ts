@@ -18,11 +18,7 @@ const [master, slave] = ['broker-a', 'broker-a-s'];
 
 const stepOf = (verb: string, name: string, { runbook, script } = orders) =>
   script[runbook.steps.findIndex((step) => step.verb === verb && step.servers.includes(name))]!;
-const [forbid, stopSlave, stopMaster] = [
-  stepOf('forbid writes', master),
-  stepOf('stop', slave),
-  stepOf('stop', master),
-];
+const [forbid, stopMaster] = [stepOf('forbid writes', master), stepOf('stop', master)];
 
 /** Obeys `follow` up to a step. `printed` returns the transcript since then. */
 function after(done: number, site: SimulatedSite = orders) {
