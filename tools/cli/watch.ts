@@ -1,6 +1,7 @@
 import { interruptSignal } from '../lab/machine/interrupts.ts';
 import { accessOf } from '../model/cluster/access.ts';
 import { ReadOnlyClient } from '../model/cluster/read-only-client.ts';
+import { probeResultJson } from '../operate/watch/probe-result.ts';
 import { lineView, screenView } from '../operate/watch/view.ts';
 import { watch } from '../operate/watch/watch.ts';
 import { parseNamesrvAddresses } from './doctor/live.ts';
@@ -10,7 +11,7 @@ const program = createProgram('watch')
   .description('Shows what happens in a running cluster. It sends only read-only requests, unless --probe is given.')
   .argument('<namesrvAddr>', 'NameServer addresses, separated by semicolons')
   .option('--json', 'print one line of JSON per event')
-  .option('--probe <topic>', 'send and read one message per second on this topic, and report outages')
+  .option('--probe <topic>', 'send and read one message per second on this topic, and report outages and lost messages')
   .addHelpText('after', '\nCtrl-C stops it and prints a summary. Exit codes: 0, or 3 if it cannot start.');
 
 program.action((namesrvAddr: string, { json = false, probe = null }: { json?: boolean; probe?: string | null }) =>
@@ -26,16 +27,17 @@ program.action((namesrvAddr: string, { json = false, probe = null }: { json?: bo
     // Stop when the reader, such as `head`, closes the pipe.
     stdout.on('error', () => unread.abort());
     const signal = AbortSignal.any([interruptSignal(), unread.signal]);
-    const summary = await watch({
+    const { summary, probed } = await watch({
       client,
       access,
       namesrvAddrs,
       probeTopic: probe,
       signal,
-      // Once the full-screen view is up, extra lines would corrupt it.
-      say: (line) => (view === null || !isScreen ? console.error(line) : undefined),
+      // While the full-screen view is up, extra lines would corrupt it.
+      say: (line) => (view === null || !isScreen || signal.aborted ? console.error(line) : undefined),
       viewOf: () => (view = isScreen ? screenView(stdout) : lineView((line) => console.log(line), json)),
     });
+    if (json && probed !== null) console.log(probeResultJson(probed));
     for (const line of summary) (json ? console.error : console.log)(line);
     return 0;
   }),

@@ -134,6 +134,7 @@ describe('doctor --live and watch', { concurrency: true }, () => {
       seen,
       /\nWatched for .*\nbroker-a changed its master once: now .*\n[^]*broker-a: sending stopped for /,
     );
+    assert.match(seen, /^\d+ messages acknowledged: 0 lost, 0 duplicated\.$/m);
     assert.equal(ended, 0);
 
     await cluster.resume(master);

@@ -31,7 +31,7 @@ async function watched(t: TestContext, code: number, answer: ResponseInit) {
   answers.set(code, answer);
   const end = new AbortController();
   const shown = { screen: '', json: [] as Record<string, unknown>[] };
-  const summary = await watch({
+  const { summary } = await watch({
     client: clientFor(t),
     access: { account: null, tls: null },
     namesrvAddrs: [address],

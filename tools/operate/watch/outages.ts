@@ -1,5 +1,6 @@
 import { secondsText } from '../../base/text/units.ts';
 import type { ProbeAttempt } from './probe.ts';
+import type { ProbeFailure } from './probe-route.ts';
 import type { WatchEvent } from './events.ts';
 
 /** The outages of one kind in one group. Each lasts from the first failed attempt to the next successful one. */
@@ -16,12 +17,27 @@ export interface ProbeOutage {
   readonly isReadOnly: boolean;
 }
 
+export interface SingleOutage extends Pick<ProbeAttempt, 'group' | 'what' | 'beganMs'> {
+  readonly ms: number;
+  readonly isOpen: boolean;
+  /** The failure with which it began. */
+  readonly failure: ProbeFailure;
+}
+
+const keptOutages = 1000;
+
+function outageSince({ group, what, beganMs, failure }: ProbeAttempt, endMs: number, isOpen: boolean): SingleOutage {
+  return { group, what, beganMs, ms: endMs - beganMs, isOpen, failure: failure! };
+}
+
 /** Turns the probe's attempts into events, one for each change between success and failure. */
 export class OutageTracker {
   readonly #since = new Map<string, ProbeAttempt>();
   readonly #readOnly = new Set<string>();
   /** Finished outages are summed up by group and kind, because `watch` can run for weeks. */
   readonly #over = new Map<string, ProbeOutage>();
+  readonly #latest: SingleOutage[] = [];
+  #omitted = 0;
 
   add(attempt: ProbeAttempt): WatchEvent[] {
     const { group, what, endedMs, failure } = attempt;
@@ -43,10 +59,19 @@ export class OutageTracker {
     if (first === undefined) return [];
     this.#since.delete(key);
     const ms = endedMs - first.beganMs;
+    this.#latest.push(outageSince(first, endedMs, false));
+    this.#omitted += this.#latest.splice(0, this.#latest.length - keptOutages).length;
     const { times, ms: beforeMs, longestMs } = this.#over.get(key) ?? { times: 0, ms: 0, longestMs: 0 };
     const all = { times: times + 1, ms: beforeMs + ms, longestMs: Math.max(longestMs, ms) };
     this.#over.set(key, { group, what, ...all, isOpen: false, isReadOnly: false });
     return event(`${what} works again after ${secondsText(ms)}`, ms);
+  }
+
+  /** Returns the latest outages one by one, and the number of earlier ones. */
+  each(nowMs: number): { readonly outages: SingleOutage[]; readonly omittedOutages: number } {
+    const open = Array.from(this.#since.values(), (first) => outageSince(first, nowMs, true));
+    const outages = [...this.#latest, ...open].toSorted((a, b) => a.beganMs - b.beganMs);
+    return { outages, omittedOutages: this.#omitted };
   }
 
   /** Returns the finished outages, followed by the ongoing ones. */

@@ -78,6 +78,12 @@ export class ProbeRoute {
     return { cause: 'not-readable', text: 'the route has no readable queue in this group' };
   }
 
+  /** Returns the master of a group; null if the route has none. A slave can lack messages that are not lost. */
+  masterOf(group: string): string | null {
+    const route = this.#routeOf(group);
+    return route === null ? null : brokerAddress(route, group, 0);
+  }
+
   #routeOf(group: string): TopicRouteData | null {
     const queueDatas = this.#route?.queueDatas.filter(({ brokerName }) => brokerName === group) ?? [];
     return queueDatas.length === 0 || this.#dropped.has(group) ? null : { ...this.#route!, queueDatas };

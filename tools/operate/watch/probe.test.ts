@@ -3,6 +3,7 @@ import { test, type TestContext } from 'node:test';
 import { RequestCode, ResponseCode } from '../../../reference-impl/remoting/codes.ts';
 import { fakeServer, response } from '../../model/cluster/fake-server.fixture.ts';
 import { type ProbeAttempt, Probe } from './probe.ts';
+import type { ReadBack } from './read-back.ts';
 
 const { GET_ROUTEINFO_BY_TOPIC, SEND_MESSAGE_V2, PULL_MESSAGE, GET_ALL_SUBSCRIPTIONGROUP_CONFIG } = RequestCode;
 const noTopic = { code: ResponseCode.TOPIC_NOT_EXIST };
@@ -68,6 +69,16 @@ test('a probe message names no default topic from which a broker could create th
   assert.equal(defaultTopic, topic);
 });
 
+test('a message that no slave confirmed is a failed send, and is not counted as acknowledged', async (t) => {
+  const { answers, probe, round } = await probed(t);
+  answers.set(SEND_MESSAGE_V2, {
+    code: ResponseCode.FLUSH_SLAVE_TIMEOUT,
+    extFields: { msgId: '1', queueId: '0', queueOffset: '0' },
+  });
+  assert.equal((await round()).cause, 'error');
+  assert.equal((await probe.readBack(0))[0]!.acknowledged, 0);
+});
+
 test('a retry topic is rejected, because a send would create it', async (t) => {
   const { probe } = await probed(t, '%RETRY%billing');
   await assert.rejects(probe.findTopic(), /retry topic/);
@@ -87,9 +98,12 @@ test('sends continue while the NameServer lacks the route, and stop once the bro
 
 test('the probe does not pull from a broker on which that might create the consumer group', async (t) => {
   for (const answer of [response({ subscriptionGroupTable: {} }), { code: ResponseCode.NO_PERMISSION }]) {
-    const { answers, probe, round } = await probed(t);
+    const { answers, probe, reached, round } = await probed(t);
     answers.set(GET_ALL_SUBSCRIPTIONGROUP_CONFIG, answer);
     assert.deepEqual(await round(), { sends: 1, pulls: 0, cause: undefined });
     assert.match(probe.unchecked[0]!.reason, /TOOLS_CONSUMER/);
+    const [{ unchecked }] = (await probe.readBack(0)) as [ReadBack];
+    assert.match([...unchecked.keys()].join(), /TOOLS_CONSUMER/);
+    assert.ok(!reached.includes(PULL_MESSAGE));
   }
 });

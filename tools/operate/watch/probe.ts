@@ -5,6 +5,8 @@ import { createOperator, type Operator } from '../../../reference-impl/client/op
 import { TOOLS_CONSUMER } from '../../../reference-impl/client/pull.ts';
 import type { MessageQueue } from '../../../reference-impl/client/queues.ts';
 import type { ReadOnlyClientOptions } from '../../model/cluster/read-only-client.ts';
+import { probeTag, SendLedger } from './ledger.ts';
+import { type GroupAccess, type ReadBack, readBack } from './read-back.ts';
 import { errorFailure, type ProbeFailure, ProbeRoute } from './probe-route.ts';
 import { withDeadline } from '../../model/cluster/tls-deadline.ts';
 import { ToolsGroupCheck } from './tools-group.ts';
@@ -25,6 +27,9 @@ type Result = ProbeFailure | 'skipped' | null;
 /** How long a round waits for a new route. */
 const routeWaitMs = 1000;
 
+/** How long the final check waits for a master, or for the last messages to become readable. */
+const readBackPatienceMs = 10_000;
+
 interface Stored {
   readonly queue: MessageQueue;
   readonly queueOffset: number;
@@ -39,8 +44,7 @@ export class Probe implements AsyncDisposable {
   readonly #topic: string;
   readonly #busy = new Set<string>();
   readonly #last = new Map<string, Stored>();
-  /** The number of sends to each group so far, used to select the next queue. */
-  readonly #sends = new Map<string, number>();
+  readonly #ledgers = new Map<string, SendLedger>();
   /** Groups from which the probe does not read, with the reason. */
   readonly #unread = new Map<string, string>();
   readonly #route: ProbeRoute;
@@ -74,8 +78,7 @@ export class Probe implements AsyncDisposable {
    * the others.
    */
   async round(report: (attempt: ProbeAttempt) => void): Promise<void> {
-    // Like other clients, the probe keeps the last route while no NameServer responds.
-    await Promise.race([this.#route.refresh().catch(() => undefined), delay(routeWaitMs, undefined, { ref: false })]);
+    await this.#refreshRoute();
     await Promise.all(
       Array.from(this.#route.groups, async (group) => {
         await this.#attempt(group, 'sending', report, () => this.#send(group));
@@ -85,8 +88,37 @@ export class Probe implements AsyncDisposable {
     );
   }
 
+  /** Checks which of the acknowledged messages each group still has. */
+  async readBack(patienceMs = readBackPatienceMs): Promise<ReadBack[]> {
+    await this.#refreshRoute();
+    const refreshing = setInterval(() => void this.#refreshRoute(), routeWaitMs);
+    const checks = Array.from(this.#ledgers, ([group, ledger]) =>
+      readBack(group, ledger, this.#accessTo(group), patienceMs),
+    );
+    return await Promise.all(checks).finally(() => clearInterval(refreshing));
+  }
+
   async [Symbol.asyncDispose](): Promise<void> {
     await this.#operator.close();
+  }
+
+  /** Like other clients, the probe keeps the last route while no NameServer responds. */
+  async #refreshRoute(): Promise<void> {
+    await Promise.race([this.#route.refresh().catch(() => undefined), delay(routeWaitMs, undefined, { ref: false })]);
+  }
+
+  #accessTo(group: string): GroupAccess {
+    const request = { topic: this.#topic, consumerGroup: TOOLS_CONSUMER, subscription: probeTag, maxMsgNums: 32 };
+    return {
+      send: (queueId) => this.#send(group, queueId),
+      pull: async (queueId, queueOffset) => {
+        const address = this.#route.masterOf(group);
+        if (address === null) throw new Error('no master in the route');
+        const obstacle = await this.#toolsGroup.obstacleAt(address);
+        if (obstacle !== null) throw new Error(obstacle);
+        return await this.#operator.pull(address, { ...request, queueId, queueOffset, suspendTimeoutMillis: 0 });
+      },
+    };
   }
 
   async #attempt(
@@ -106,18 +138,25 @@ export class Probe implements AsyncDisposable {
     report({ group, what, beganMs, endedMs: Date.now(), failure });
   }
 
-  async #send(group: string): Promise<Result> {
+  /** Sends to the next queue in turn, or to `queueId` if that is writable. */
+  async #send(group: string, queueId?: number): Promise<Result> {
     const target = this.#route.forSending(group);
     if ('cause' in target) return target;
     const { address, queues } = target;
-    const count = this.#sends.get(group) ?? 0;
-    this.#sends.set(group, count + 1);
-    const queue = queues[count % queues.length]!;
+    const ledger = this.#ledgers.get(group) ?? new SendLedger();
+    this.#ledgers.set(group, ledger);
+    const queue =
+      queueId === undefined ? queues[ledger.sends % queues.length] : queues.find((one) => one.queueId === queueId);
+    if (queue === undefined) return 'skipped';
+    const { number, body } = ledger.nextMessage();
     // Use the topic as its own `defaultTopic`, so that a broker that lacks it has no template from which to create it.
-    const message = { body: Buffer.from('switchlab watch'), tags: 'switchlab-watch', defaultTopic: this.#topic };
+    const message = { body, tags: probeTag, defaultTopic: this.#topic };
     const { outcome } = await this.#operator.send(address, 'switchlab-watch', queue, message);
-    if (outcome.queueOffset === null) throw new Error(`${address} answered ${outcome.code}, ${outcome.remark}`);
-    this.#last.set(group, { queue, queueOffset: outcome.queueOffset });
+    const { kind, queueOffset } = outcome;
+    if (queueOffset === null) throw new Error(`${address} answered ${outcome.code}, ${outcome.remark}`);
+    if (kind !== 'SEND_OK') throw new Error(`${address} stored the message, but answered ${kind}`);
+    ledger.add({ number, queueId: queue.queueId, queueOffset, atMs: Date.now() });
+    this.#last.set(group, { queue, queueOffset });
     return null;
   }
 

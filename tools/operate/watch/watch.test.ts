@@ -16,6 +16,7 @@ import { type BrokerSnapshot, emptySnapshot, type Snapshot } from '../../model/c
 import type { ProbeAttempt } from './probe.ts';
 import { eventJson, eventsBetween, type WatchEvent } from './events.ts';
 import { OutageTracker } from './outages.ts';
+import { probeResultLines } from './probe-result.ts';
 import { wrapForScreen, renderSnapshot } from './render-snapshot.ts';
 import { watchSummary, EventTally } from './summary.ts';
 import { lineView as printed, screenView } from './view.ts';
@@ -139,6 +140,9 @@ test('an outage lasts from the first failed attempt to the next successful one',
     'broker-a: sending stopped for 2.1 s.',
     'broker-a: sending has been stopped for 5.0 s.',
   ]);
+  const [, ...each] = probeResultLines({ atMs: 9000, groups: [], ...outages.each(9000) });
+  assert.match(each[0]!, /^ {2}\d\d:\d\d:01 broker-a: no sending for 2\.1 s \(no master\)$/);
+  assert.match(each[1]!, /:04 broker-a: no sending for 5\.0 s so far/);
 });
 
 test('a group that returns read-only after a failure is reported as such, once', () => {
@@ -244,7 +248,7 @@ test('stopping watch does not wait for an unresponsive server', async (t) => {
   await until('it looks again', () => reached.length, isAgain, { deadlineMs: 60_000 });
   end.abort();
   // If `watch` had waited for the request to time out, the timeout would be an event.
-  assert.match((await over)[0]!, /: nothing changed\.$/);
+  assert.match((await over).summary[0]!, /: nothing changed\.$/);
 });
 
 test('a master that restarts is not counted as a change of master', () => {

@@ -11,6 +11,7 @@ import type { Unchecked } from '../../model/cluster/unchecked.ts';
 import { Probe } from './probe.ts';
 import { eventsBetween, type WatchEvent } from './events.ts';
 import { OutageTracker } from './outages.ts';
+import { type ProbeResult, probeResultLines } from './probe-result.ts';
 import { watchSummary, EventTally } from './summary.ts';
 import type { View } from './view.ts';
 
@@ -26,9 +27,15 @@ export interface WatchOptions {
   readonly signal: AbortSignal;
 }
 
+export interface WatchResult {
+  readonly summary: readonly string[];
+  /** Null without a probe. */
+  readonly probed: ProbeResult | null;
+}
+
 const everyMs = 1000;
 
-/** Polls a cluster until `signal` aborts, and resolves with the lines of the summary. */
+/** Polls a cluster until `signal` aborts. */
 export async function watch({
   client,
   access,
@@ -37,7 +44,7 @@ export async function watch({
   say,
   viewOf,
   signal,
-}: WatchOptions): Promise<string[]> {
+}: WatchOptions): Promise<WatchResult> {
   const reader = new ClusterReader({ client, namesrvAddrs, detail: 'status', announce: say });
   const outages = new OutageTracker();
   await using probe = probeTopic === null ? null : new Probe(probeTopic, namesrvAddrs, access);
@@ -56,15 +63,15 @@ export async function watch({
   });
   const beganMs = Date.now();
   const tally = new EventTally();
-  const probed: WatchEvent[] = [];
+  const probeEvents: WatchEvent[] = [];
   const view = viewOf();
-  const tryOnce = () => void probe?.round((attempt) => probed.push(...outages.add(attempt)));
+  const tryOnce = () => void probe?.round((attempt) => probeEvents.push(...outages.add(attempt)));
   // The probe has its own timer, because a frozen server delays the polls.
   const probing = setInterval(tryOnce, everyMs);
   tryOnce();
   try {
     for (;;) {
-      const events = [...probed.splice(0), ...eventsBetween(last, now)].toSorted((a, b) => a.atMs - b.atMs);
+      const events = [...probeEvents.splice(0), ...eventsBetween(last, now)].toSorted((a, b) => a.atMs - b.atMs);
       // The initial state is shown as events, but is not a change.
       if (last !== emptySnapshot) tally.add(events);
       tally.addUnchecked(now.unchecked);
@@ -83,7 +90,12 @@ export async function watch({
     view.end();
   }
   const endMs = Date.now();
-  return watchSummary(endMs - beganMs, now, tally, probe === null ? null : outages.all(endMs));
+  const summary = watchSummary(endMs - beganMs, now, tally, probe === null ? null : outages.all(endMs));
+  if (probe === null) return { summary, probed: null };
+  const each = outages.each(endMs);
+  say('Reading back the acknowledged messages …');
+  const probed = { atMs: endMs, ...each, groups: await probe.readBack() };
+  return { summary: [...summary, ...probeResultLines(probed)], probed };
 }
 
 function unknownSyncStates(snapshot: Snapshot): Unchecked[] {

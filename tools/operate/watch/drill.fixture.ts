@@ -1,0 +1,59 @@
+import assert from 'node:assert/strict';
+import { setTimeout as delay } from 'node:timers/promises';
+import { startCluster } from '../../api/index.ts';
+import { until } from '../../base/waiting/until.ts';
+import { ReadOnlyClient } from '../../model/cluster/read-only-client.ts';
+import type { WatchEvent } from './events.ts';
+import { watch } from './watch.ts';
+
+const deadlineMs = 120_000;
+
+/**
+ * Loses acknowledged messages on a real cluster while `watch --probe` runs: the master acknowledges while its slave is frozen, and
+ * both are killed. A consumer that knows nothing of the probe's ledger counts what is left.
+ */
+export async function assertDrillFindsLoss(target: string): Promise<void> {
+  const broker = { allAckInSyncStateSet: false, haMaxTimeSlaveNotCatchup: 600_000 };
+  await using cluster = await startCluster({ target, links: false, config: { broker } });
+  await cluster.createTopic('Orders', { queues: 1 });
+  const master = await cluster.master();
+  const slave = cluster.brokers.find(({ name }) => name !== master)!.name;
+  const access = { account: null, tls: null };
+  await using client = new ReadOnlyClient(access);
+  const [events, end] = [[] as WatchEvent[], new AbortController()];
+  const watching = watch({
+    client,
+    access,
+    namesrvAddrs: cluster.namesrvAddr.split(';'),
+    probeTopic: 'Orders',
+    say: () => undefined,
+    viewOf: () => ({ show: (_, latest) => void events.push(...latest), end: () => undefined }),
+    signal: end.signal,
+  });
+  try {
+    for await (const _ of cluster.consume('Orders', { group: 'first' })) break;
+    await cluster.freeze(slave);
+    // Nothing shows these sends: without the slave's confirmation they are not readable.
+    await delay(5000);
+    await cluster.kill(master);
+    await cluster.kill(slave);
+    const before = events.length;
+    await cluster.start(slave);
+    const hasResumed = (all: readonly WatchEvent[]) => all.some(({ facts }) => facts.what === 'sending' && facts.works);
+    await until('sending works again', () => events.slice(before), hasResumed, { deadlineMs });
+  } finally {
+    end.abort();
+  }
+  const { probed, summary } = await watching;
+  const { acknowledged, lost, duplicated, unchecked } = probed!.groups[0]!;
+  const stored = await Array.fromAsync(cluster.consume('Orders', { group: 'second', idleMs: 3000 }));
+  const shown = summary.join('\n');
+  assert.ok(lost.length > 0, shown);
+  assert.deepEqual([duplicated, unchecked.size], [0, 0], shown);
+  // A send that was in flight at the end is stored, but not counted as acknowledged.
+  assert.ok([0, 1].includes(stored.length - (acknowledged - lost.length)), `${stored.length} stored\n${shown}`);
+  assert.ok(
+    probed!.outages.some(({ what, isOpen }) => what === 'sending' && !isOpen),
+    shown,
+  );
+}
