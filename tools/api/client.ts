@@ -1,4 +1,5 @@
 import { directDial } from '../../reference-impl/base/address.ts';
+import { assertNodeVersion } from './node-version.ts';
 import { openClient } from './open-client.ts';
 import { assertValue, milliseconds, optionsOf, text } from './options.ts';
 import type { Account, Client, ClientOptions } from './types.ts';
@@ -11,6 +12,7 @@ const clientOptions = optionsOf<ClientOptions>({
 
 /** Creates a client for the cluster that these NameServers serve. It connects on first use. */
 export function createClient(options: ClientOptions): Client {
+  assertNodeVersion();
   assertValue('createClient', options, clientOptions);
   return openClient(options, directDial);
 }

@@ -1,6 +1,7 @@
 import path from 'node:path';
 import { addressBook } from '../../reference-impl/base/address.ts';
 import { ClusterProcess } from './cluster-process.ts';
+import { assertNodeVersion } from './node-version.ts';
 import { openClient } from './open-client.ts';
 import type { StartedCluster, StartRequest } from './operations.ts';
 import {
@@ -42,6 +43,7 @@ const startOptions = optionsOf<StartClusterOptions>({
  * when you call `stop`, at the end of the block that declares it with `await using`, or when this process exits for any reason.
  */
 export async function startCluster(options: StartClusterOptions = {}): Promise<Cluster> {
+  assertNodeVersion();
   assertValue('startCluster', options, startOptions);
   const { log, signal } = options;
   signal?.throwIfAborted();

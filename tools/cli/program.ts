@@ -1,4 +1,5 @@
 import { Command } from 'commander';
+import { wrap } from '../base/text/wrap.ts';
 import { ConditionFailure, Inconclusive, NotYet, ProcessExit, SetupError, Unsupported } from '../base/errors.ts';
 import { errorText } from '../../reference-impl/base/errors.ts';
 import { switchlabCommand } from '../base/text/own-command.ts';
@@ -26,15 +27,11 @@ export function createProgram(name: string): Command {
 /** The default width of a terminal. */
 export const helpColumns = 80;
 
-/** Commander does not wrap the text that follows the options. */
+/** Commander does not wrap the text that follows the options. A row of a table continues in its last column. */
 function folded(line: string): string {
-  const lines = [''];
-  for (const word of line.length > helpColumns ? line.split(' ') : [line]) {
-    const last = lines.at(-1)!;
-    if (last !== '' && last.length + 1 + word.length > helpColumns) lines.push(word);
-    else lines[lines.length - 1] = last === '' ? word : `${last} ${word}`;
-  }
-  return lines.join('\n');
+  if (line.length <= helpColumns) return line;
+  const [lead = ''] = /^.* {2}/.exec(line.slice(0, helpColumns / 2)) ?? [];
+  return lead + wrap(line.slice(lead.length), helpColumns - lead.length, ' '.repeat(lead.length));
 }
 
 function usageOf(command: Command): string {

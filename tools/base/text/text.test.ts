@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { markdownTable, tableLines } from './table.ts';
 import { bytesText, counted, durationText } from './units.ts';
-import { wrapLines } from './wrap.ts';
+import { wrapForTerminal, wrapLines } from './wrap.ts';
 
 test('a duration is shown in a suitable unit, and rounding carries over', () => {
   const shown = [250, 12_340, 119_700, 7_800_000].map(durationText);
@@ -30,4 +30,13 @@ test('a column keeps its minimum width, and colour codes do not count towards it
 
 test('wrapping keeps a long word whole', () => {
   assert.deepEqual(wrapLines('see /a/very/long/path for it', 10), ['see', '/a/very/long/path', 'for it']);
+});
+
+test('text for a terminal is broken between words, and text for a pipe is not', () => {
+  const text = 'FAILED  one two three\n    four five six seven';
+  assert.equal(
+    wrapForTerminal(text, { isTTY: true, columns: 18 }),
+    'FAILED  one two\n  three\n    four five six\n    seven',
+  );
+  assert.equal(wrapForTerminal(text, { isTTY: false, columns: 18 }), text);
 });

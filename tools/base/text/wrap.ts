@@ -12,3 +12,15 @@ export function wrapLines(text: string, width: number): string[] {
 export function wrap(text: string, width: number, indent: string): string {
   return wrapLines(text, width).join(`\n${indent}`);
 }
+
+/** Breaks each line between words, with a hanging indent. Text for a file or a pipe is unchanged. */
+export function wrapForTerminal(
+  text: string,
+  { isTTY, columns }: Pick<NodeJS.WriteStream, 'isTTY' | 'columns'>,
+): string {
+  if (!isTTY || !columns) return text;
+  return text.replaceAll(/^( *)(.*)$/gm, (line, indent: string, rest: string) => {
+    const hanging = indent || '  ';
+    return line.length <= columns ? line : indent + wrap(rest, columns - hanging.length, hanging);
+  });
+}

@@ -36,6 +36,10 @@ test('the log shows failures at once, a line for each finished feature, and peri
   ]);
 });
 
+test('the reason of a failure is left to the summary if the run is about to end', () => {
+  assert.doesNotMatch(logOf([scenario('a', 1, 'fail')], 1, false).join(), /No master/);
+});
+
 test('in verbose mode each scenario gets a line with its feature and rule', () => {
   assert.deepEqual(logOf([scenario('a', 1)], 1, true), ['pass   Feature a › A rule › scenario 1 (a:1), 1.5 s']);
 });

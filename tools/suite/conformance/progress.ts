@@ -1,4 +1,5 @@
 import type { ScenarioResult } from '../report/types.ts';
+import { featureFileText } from '../report/text/feature-file.ts';
 import { countVerdicts, reasonOf } from '../report/verdict.ts';
 import { counted, secondsText } from '../../base/text/units.ts';
 import type { ScenarioEvent } from './runner.ts';
@@ -68,7 +69,8 @@ export class RunProgress implements Disposable {
     const { screen, verbose } = this.#options;
     const isBad = verdict === 'fail' || verdict === 'inconclusive';
     if (verbose || isBad) screen.say(lineOf(result));
-    if (isBad) screen.say(`       ${reasonOf(result)}`);
+    // The summary has the reason too, so it is printed now only if the summary is far off.
+    if (isBad && this.secondsLeft() >= 60) screen.say(`       ${reasonOf(result)}`);
     const isThrough = [...this.#waiting.values(), ...this.#running.values()].every((other) => other.uri !== uri);
     if (isThrough && !verbose)
       screen.say(featureLine(this.#through.flatMap((one) => (one.uri === uri ? one.result : []))));
@@ -130,7 +132,7 @@ function wordOf(verdict: string): string {
 
 function lineOf(result: ScenarioResult): string {
   const { uri, line, verdict, durationMs } = result;
-  return `${wordOf(verdict)} ${labelOf(result)} (${uri}:${line}), ${secondsText(durationMs)}`;
+  return `${wordOf(verdict)} ${labelOf(result)} (${featureFileText(uri)}:${line}), ${secondsText(durationMs)}`;
 }
 
 function featureLine(results: readonly ScenarioResult[]): string {
@@ -138,5 +140,5 @@ function featureLine(results: readonly ScenarioResult[]): string {
   const isFailed = results.some(({ verdict }) => verdict === 'fail');
   const isPassed = results.every(({ verdict }) => verdict === 'pass');
   const count = isPassed ? counted(results.length, 'scenario') : countVerdicts(results);
-  return `${wordOf(isFailed ? 'fail' : isPassed ? 'pass' : 'done')} ${feature} (${uri}): ${count}`;
+  return `${wordOf(isFailed ? 'fail' : isPassed ? 'pass' : 'done')} ${feature} (${featureFileText(uri)}): ${count}`;
 }

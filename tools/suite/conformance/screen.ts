@@ -1,5 +1,6 @@
 import { clearScreenDown, moveCursor } from 'node:readline';
 import type { WriteStream } from 'node:tty';
+import { wrapForTerminal } from '../../base/text/wrap.ts';
 
 export interface Screen {
   /** Prints a permanent line. */
@@ -41,7 +42,7 @@ function terminal(stream: WriteStream): Screen {
     stream.write([stay, ...shown.map((line) => `${line}\n`)].join(''));
   };
   return {
-    say: (line) => replace(shown, `${line}\n`),
+    say: (line) => replace(shown, `${wrapForTerminal(line, stream)}\n`),
     status: (text, running) => replace([text, ...running.map((line) => `  ${line}`)]),
     end: () => replace([]),
   };

@@ -1,19 +1,23 @@
 import { switchlabCommand, shellQuoted } from '../../base/text/own-command.ts';
 import type { RunReport, ScenarioResult } from './types.ts';
+import { featureFileText } from './text/feature-file.ts';
 
 export function replayCommand(
   report: RunReport,
   { id, uri, line }: Pick<ScenarioResult, 'id' | 'uri' | 'line'>,
 ): string {
   const isBuiltIn = id !== undefined && uri.startsWith('features/');
-  return switchlabCommand('conformance', `${options(report)} ${shellQuoted(isBuiltIn ? id : `${uri}:${line}`)}`);
+  return switchlabCommand(
+    'conformance',
+    `${options(report)} ${shellQuoted(isBuiltIn ? id : `${featureFileText(uri)}:${line}`)}`,
+  );
 }
 
 export function replayRunCommand(report: RunReport): string {
   const { shard, selection } = report;
   const tags = selection.tags === null ? '' : ` --tags ${shellQuoted(selection.tags)}`;
   const part = shard === null ? '' : ` --shard ${shard.index}/${shard.of}`;
-  const features = selection.features.map(shellQuoted).join(' ');
+  const features = selection.features.map(featureFileText).map(shellQuoted).join(' ');
   return switchlabCommand('conformance', `${options(report)}${tags}${part} ${features}`);
 }
 

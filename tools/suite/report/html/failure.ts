@@ -6,6 +6,7 @@ import { type LogExcerpt, logExcerpt } from '../log-excerpt.ts';
 import { reasonFor } from '../text/reason.ts';
 import { readRequirements } from '../scenarios/requirements.ts';
 import type { ScenarioResult } from '../types.ts';
+import { wasOverloaded } from '../verdict-of-error.ts';
 import { reasonOf } from '../verdict.ts';
 import { fileLink } from './text.ts';
 import { escape } from '../../../base/text/html.ts';
@@ -31,11 +32,15 @@ export function renderSurroundings(
 export function renderCause(scenario: ScenarioResult, { step }: FailurePoint): string {
   const data = reasonFor(scenario)?.data ?? null;
   const at = step === null || step.text === '' ? '' : `<p>At the step: ${escape(`${step.keyword} ${step.text}`)}</p>`;
+  const load =
+    scenario.verdict === 'inconclusive' && wasOverloaded(scenario)
+      ? '<p>The machine was overloaded, so a missed deadline does not count as a failure. Run the scenario again under less load.</p>'
+      : '';
   const more =
     data === null
       ? ''
       : `<details><summary>Raw data</summary><pre tabindex="0">${escape(data.slice(0, dataMax))}</pre></details>`;
-  return `<section class="why"><h4>Why</h4><p><b>${escape(reasonOf(scenario))}</b></p>${at}${more}</section>`;
+  return `<section class="why"><h4>Why</h4><p><b>${escape(reasonOf(scenario))}</b></p>${load}${at}${more}</section>`;
 }
 
 /** Longer data is truncated. `report.json` has all of it. */

@@ -32,13 +32,14 @@ export function renderHtml(report: RunReport, others: readonly RunReport[], runF
   const recoveries = renderRecoveries(report.scenarios);
   const title = `${runSummary(report)} ${reportTitle(report)}, Switchlab`;
   const matrix = renderMatrix(report, others);
+  const requirements = renderRequirements(readRequirements(), report.scenarios);
   const attention = renderAttention(report);
   return `<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1"><meta http-equiv="Content-Security-Policy" content="${policy}"><title>${escape(title)}</title><style>${reportStyle}</style></head><body>
 <a class="skip" href="#scenarios">Skip to the scenarios</a>
-<nav aria-label="Parts of the report"><a href="#verdict">Result</a>${matrix === '' ? '' : '<a href="#compatibility">Compatibility</a>'}${recoveries === '' ? '' : '<a href="#recovery">Recovery</a>'}<a href="#requirements">Requirements</a><a href="#scenarios">Scenarios</a><button type="button" id="theme" hidden>Theme</button></nav>
+<nav aria-label="Parts of the report"><a href="#verdict">Result</a>${matrix === '' ? '' : '<a href="#compatibility">Compatibility</a>'}${recoveries === '' ? '' : '<a href="#recovery">Recovery</a>'}${requirements === '' ? '' : '<a href="#requirements">Requirements</a>'}<a href="#scenarios">Scenarios</a><button type="button" id="theme" hidden>Theme</button></nav>
 <main id="verdict">${renderVerdict(report)}${attention}
-${matrix}${recoveries}<section aria-labelledby="requirements"><h2 id="requirements">Requirements that were tested</h2>${renderRequirements(readRequirements(), report.scenarios)}</section>
+${matrix}${recoveries}${requirements === '' ? '' : `<section aria-labelledby="requirements"><h2 id="requirements">Requirements that were tested</h2>${requirements}</section>`}
 <section aria-labelledby="scenarios"><h2 id="scenarios">Scenarios</h2>${renderFind(report)}${timelineKey}${renderScenarios(report, runFolder)}</section></main>
 <script>${reportScript}</script></body></html>
 `;

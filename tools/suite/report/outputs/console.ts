@@ -1,13 +1,18 @@
 import { replayCommand } from '../replay.ts';
+import { featureFileText } from '../text/feature-file.ts';
 import { publishedComparison } from '../text/published-changes.ts';
 import { reportTitle } from '../text/report-name.ts';
 import type { RunReport, ScenarioResult, Verdict } from '../types.ts';
 import { countVerdicts, reasonOf, runRemarks, runSummary, verdictLabel } from '../verdict.ts';
 import { counted, secondsText } from '../../../base/text/units.ts';
+import { wrapForTerminal } from '../../../base/text/wrap.ts';
 import { renderCompatibilityTable } from './console-table.ts';
 
 /** The most scenarios listed per verdict. The HTML report has all of them. */
 const listedMax = 30;
+
+/** Commands are not wrapped, so that they can be copied. */
+const wrapped = (text: string): string => wrapForTerminal(text, process.stdout);
 
 /** @param table replaces the compatibility table, unless null */
 export function renderRun(report: RunReport, others: readonly RunReport[], table: string | null = null): string {
@@ -19,10 +24,12 @@ export function renderSummary(report: RunReport): string {
   const rest = runRemarks(report);
   return [
     ...changes(report),
-    `${runSummary(report)}${rest === '' ? '' : `\n${rest}`}`,
+    wrapped(`${runSummary(report)}${rest === '' ? '' : `\n${rest}`}`),
     ...listOf(report, 'fail', (scenario) => describe(report, scenario)),
     ...listOf(report, 'inconclusive', (scenario) => describe(report, scenario)),
-    ...listOf(report, 'deviates', (scenario) => `KNOWN ISSUE  ${reasonOf(scenario)}\n  scenario: ${titleOf(scenario)}`),
+    ...listOf(report, 'deviates', (scenario) =>
+      wrapped(`KNOWN ISSUE  ${reasonOf(scenario)}\n  scenario: ${titleOf(scenario)}`),
+    ),
     ...unsupported(report),
   ].join('\n\n');
 }
@@ -52,14 +59,14 @@ function listOf({ scenarios }: RunReport, verdict: Verdict, render: (scenario: S
 
 function describe(report: RunReport, scenario: ScenarioResult): string {
   return [
-    `${verdictLabel(scenario).toUpperCase()}  ${titleOf(scenario)}`,
-    `  ${reasonOf(scenario)}`,
+    wrapped(`${verdictLabel(scenario).toUpperCase()}  ${titleOf(scenario)}`),
+    wrapped(`  ${reasonOf(scenario)}`),
     `  run it again: ${replayCommand(report, scenario)}`,
   ].join('\n');
 }
 
 function titleOf({ name, requirements, uri, line }: ScenarioResult): string {
-  return `${name} (${[...requirements, `${uri}:${line}`].join(', ')})`;
+  return `${name} (${[...requirements, `${featureFileText(uri)}:${line}`].join(', ')})`;
 }
 
 /** Groups unsupported scenarios by reason, since many lack the same thing. */

@@ -4,9 +4,12 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { fixtureReport } from '../fixture/run.ts';
-import { renderSurroundings } from '../html/failure.ts';
+import { renderCause, renderSurroundings } from '../html/failure.ts';
 import { scenarioAnchor } from '../html/text.ts';
-import type { ScenarioResult } from '../types.ts';
+import { overloaded, type ScenarioResult } from '../types.ts';
+import { failurePointOf } from '../failure.ts';
+import { replayCommand } from '../replay.ts';
+import { projectRoot } from '../../../base/paths/project-root.ts';
 import { renderStepSummary } from './github.ts';
 import { renderJUnit } from './junit.ts';
 import { renderSarif } from './sarif.ts';
@@ -68,4 +71,18 @@ test("no logs are read once the page's excerpt budget is used up", () => {
   const failure = { step: null, violation: null, momentMs: 0, rows: [], offending: new Set<string>() };
   const evidence = { folder: '/nowhere', timeline: [], attempts: [], violations: [], logs: ['broker-a-0.log'] };
   assert.match(renderSurroundings(failed, failure, evidence, { left: -1 }), /too large for this page/);
+});
+
+test('the cause of an inconclusive result mentions an overloaded machine', () => {
+  const causeOf = (observations: ScenarioResult['observations']) => {
+    const scenario = { ...failed, verdict: 'inconclusive', observations } as const;
+    return renderCause(scenario, failurePointOf(scenario, null)!);
+  };
+  assert.match(causeOf([{ what: overloaded, value: 3, text: '', atMs: 0 }]), /machine was overloaded/);
+  assert.doesNotMatch(causeOf([]), /overloaded/);
+});
+
+test("a user's feature file is not printed relative to Switchlab's folder", () => {
+  const command = replayCommand(report, { uri: '../mine/stay.feature', line: 3 });
+  assert.ok(command.includes(`${path.resolve(projectRoot, '../mine/stay.feature')}:3`), command);
 });

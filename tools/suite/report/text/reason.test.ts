@@ -155,6 +155,18 @@ test("a run's summary names the most severe failure and the action that led to i
   assert.equal(reasonFor(lost)!.data, broken[0]!.text);
 });
 
+test('a loss is not blamed on the last of several actions', () => {
+  const lost = failing(
+    'no message is lost',
+    assertion('unused'),
+    violationsOf('no-acknowledged-loss', [{ key: 'a' }], 'are gone'),
+  );
+  const symptomAfter = (...actions: string[]) =>
+    reasonFor({ ...lost, steps: lost.steps.toSpliced(2, 0, ...actions.map((text) => step('Action', text))) })!.symptom!;
+  assert.match(symptomAfter('it comes back'), /lost when the master is killed, then it comes back$/);
+  assert.match(symptomAfter('a', 'b', 'c'), /lost when the master is killed, then a, followed by 2 more steps$/);
+});
+
 test("a failure in the final audit names the audit's phase", async () => {
   const inAudit = async (act: () => Promise<unknown>, broken?: readonly Violation[]) =>
     reasonOf(inStep('Hook', failing('', await failureOf(inAuditPhase('all servers restart', act)), broken)));

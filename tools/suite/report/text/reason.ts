@@ -59,7 +59,8 @@ function ofViolation(scenario: ScenarioResult, first: ScenarioResult['broken'][n
   const data = broken.map(({ text }) => text).join('\n');
   if (verdict !== 'fail') return { symptom: null, expected: null, seen, text: withFullStop(capitalized(seen)), data };
   const [expected, symptom] = checkDescriptions[first.check as Check] ?? [`the check “${first.check}” passes`, seen];
-  const when = whenOf(scenario);
+  // A check of the message history covers the whole scenario, so it does not show which action did the harm.
+  const when = whenOf(scenario, isSafetyViolation(first) ? 'all' : 'last');
   return { symptom: symptom + when, expected, seen, text: expectedBut(expected + when, seen + exampleOf(first)), data };
 }
 
@@ -84,15 +85,23 @@ function ofStep({ kind, text: step }: StepResult, failure: FailureDetails, when:
 }
 
 /**
- * The clause ` when …` for the last action or audit phase before the failure. `When` steps are in the present tense, so
- * they fit unchanged.
+ * The clause ` when …` for the audit phase of the failure, or else the actions before it. `When` steps are in the
+ * present tense, so they fit unchanged.
  */
-function whenOf(scenario: ScenarioResult): string {
+function whenOf(scenario: ScenarioResult, which: 'all' | 'last' = 'last'): string {
   const { steps } = scenario;
   const failed = failedStep(scenario);
   const before = failed === null ? steps : steps.slice(0, steps.indexOf(failed));
-  const moment = (failed && detailsOfStep(failed).phase) ?? before.findLast(({ kind }) => kind === 'Action')?.text;
-  return moment === undefined ? '' : ` when ${moment}`;
+  const actions = before.filter(({ kind }) => kind === 'Action').map(({ text }) => text);
+  const moment = (failed && detailsOfStep(failed).phase) ?? sequenceText(which === 'all' ? actions : actions.slice(-1));
+  return moment === '' ? '' : ` when ${moment}`;
+}
+
+const namedActionsMax = 3;
+
+function sequenceText(actions: readonly string[]): string {
+  if (actions.length <= namedActionsMax) return actions.join(', then ');
+  return `${actions.slice(0, namedActionsMax - 1).join(', then ')}, followed by ${actions.length - namedActionsMax + 1} more steps`;
 }
 
 /** The first row of a violation, if it is short enough for a sentence. */

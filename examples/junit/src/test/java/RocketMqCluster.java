@@ -1,9 +1,13 @@
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -26,7 +30,7 @@ public final class RocketMqCluster implements BeforeAllCallback, AfterAllCallbac
 
   /** @param options options for {@code cluster up}, such as {@code "--target", "apache:5.3.3"} */
   public RocketMqCluster(String... options) {
-    this.options = List.of(options);
+    this.options = Arrays.asList(options);
   }
 
   /** Returns the address to pass to {@code setNamesrvAddr} of producers and consumers. */
@@ -37,12 +41,12 @@ public final class RocketMqCluster implements BeforeAllCallback, AfterAllCallbac
 
   /** Kills the named server, or {@code master}, with SIGKILL. Returns its name, for use with {@link #start}. */
   public String kill(String server) throws IOException, InterruptedException {
-    return run("kill", List.of(server)).split(":")[0];
+    return run("kill", Arrays.asList(server)).split(":")[0];
   }
 
   /** Starts a killed server again, with its data. */
   public void start(String server) throws IOException, InterruptedException {
-    run("start", List.of(server));
+    run("start", Arrays.asList(server));
   }
 
   @Override
@@ -51,7 +55,7 @@ public final class RocketMqCluster implements BeforeAllCallback, AfterAllCallbac
     String place = System.getProperty("user.dir") + " " + context.getRequiredTestClass().getName();
     name = "junit-" + Integer.toHexString(place.hashCode());
     Runtime.getRuntime().addShutdownHook(new Thread(this::endAfterInterrupt));
-    run("down", List.of());
+    run("down", Arrays.asList());
     List<String> json = new ArrayList<>(options);
     json.add("--json");
     Matcher address = ADDRESS.matcher(run("up", json));
@@ -61,23 +65,26 @@ public final class RocketMqCluster implements BeforeAllCallback, AfterAllCallbac
 
   @Override
   public void afterAll(ExtensionContext context) throws Exception {
-    run("down", List.of());
+    run("down", Arrays.asList());
     name = null;
   }
 
   private void endAfterInterrupt() {
     try {
-      if (name != null) run("down", List.of());
+      if (name != null) run("down", Arrays.asList());
     } catch (IOException | InterruptedException e) {
       System.err.println(e.getMessage());
     }
   }
 
   private String run(String verb, List<String> args) throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>(List.of((SWITCHLAB + " cluster " + verb + " --name " + name).split(" ")));
+    List<String> command = new ArrayList<>(Arrays.asList((SWITCHLAB + " cluster " + verb + " --name " + name).split(" ")));
     command.addAll(args);
     Process process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    String output;
+    try (BufferedReader lines = new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8))) {
+      output = lines.lines().collect(Collectors.joining("\n"));
+    }
     if (process.waitFor() != 0) throw new IllegalStateException(String.join(" ", command) + " has failed, see above.");
     return output;
   }
