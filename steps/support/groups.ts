@@ -1,4 +1,5 @@
 import { awaitGroupOnline, awaitTraffic } from '../../tools/lab/assertions/roles/group.ts';
+import type { Topology } from '../../tools/lab/settings/topology.ts';
 import type { SwitchlabWorld } from './world.ts';
 
 const old = 'nameservers/old';
@@ -29,7 +30,11 @@ export const groups: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-export async function startGroup(world: SwitchlabWorld, parts: readonly string[], traffic = true): Promise<void> {
+export async function startGroup(
+  world: SwitchlabWorld,
+  parts: readonly string[] | Topology,
+  traffic = true,
+): Promise<void> {
   await world.startTrial(parts);
   await awaitGroupOnline(world.trial);
   if (traffic) await awaitTraffic(world.trial);

@@ -10,6 +10,7 @@ import { serverStates } from '../../tools/lab/assertions/states.ts';
 import { failpointFaultNames } from '../../tools/lab/faults/failpoint-faults.ts';
 import { type FaultName, faultNames, faults } from '../../tools/lab/faults/faults.ts';
 import { formerValues } from '../../tools/lab/settings/former-steps.ts';
+import { areaExamples, areaPattern } from '../../tools/lab/trial/areas.ts';
 import { pluralVerb } from '../../tools/lab/trial/plural.ts';
 import { countedWords, listedWords, serversByPosition, whoWords } from '../../tools/lab/trial/who.ts';
 import type { SiteShape } from '../../tools/lab/upgrade/cluster-site.ts';
@@ -45,10 +46,12 @@ function ofAnyNumber<T>(words: Readonly<Record<string, T>>): Record<string, T> {
 const counted = countedWords.map((kind) => String.raw`\d+ ${kind}s?`);
 defineParameterType({
   name: 'who',
-  regexp: new RegExp([...whoWords, ...counted].sort((a, b) => b.length - a.length).join('|')),
+  regexp: new RegExp([...whoWords, ...counted, areaPattern].sort((a, b) => b.length - a.length).join('|')),
   transformer: (text: string) => text,
 });
 parameterExamples.set('who', listedWords);
+defineParameterType({ name: 'area', regexp: new RegExp(areaPattern), transformer: (text: string) => text });
+parameterExamples.set('area', areaExamples);
 defineWords('place', serversByPosition);
 
 const wordsOf = (names: readonly FaultName[]) => Object.fromEntries(names.map((name) => [faults[name].what, name]));

@@ -12,7 +12,10 @@ const base = ['tools/base', ...server('base')];
 const clients = server('config remoting message client');
 const belowCluster = lab('check run settings machine network targets access faults');
 const belowTrial = [...base, ...clients, ...model('cluster known-issues'), ...belowCluster, ...lab('cluster traffic')];
-const wholeLab = [...belowTrial, ...lab('local-cluster trial assertions audit actions upgrade stock-clients')];
+const wholeLab = [
+  ...belowTrial,
+  ...lab('user-cluster local-cluster trial assertions audit actions upgrade stock-clients'),
+];
 
 export const mayImport: Readonly<Record<string, readonly string[]>> = {
   'reference-impl/base': [],
@@ -49,6 +52,7 @@ export const mayImport: Readonly<Record<string, readonly string[]>> = {
   'tools/lab/network': [...base, ...server('remoting'), ...lab('run machine')],
   'tools/lab/targets': [...base, ...server('config'), ...model('known-issues'), ...lab('settings machine')],
   'tools/lab/access': [...base, ...server('remoting tls'), ...model('deployment'), ...lab('settings targets')],
+  'tools/lab/user-cluster': [...base, ...model('deployment'), ...lab('settings')],
   'tools/lab/faults': [...base, ...lab('settings machine network targets')],
   'tools/lab/cluster': [...base, ...clients, ...model('cluster'), ...belowCluster],
   'tools/lab/local-cluster': [...base, ...clients, ...model('cluster'), ...belowCluster, ...lab('cluster')],
@@ -67,6 +71,7 @@ export const mayImport: Readonly<Record<string, readonly string[]>> = {
   'tools/suite/matrix': [...wholeLab, ...suite('report')],
   'tools/suite/published': [...wholeLab, ...model('procedures'), ...suite('report')],
   'tools/suite/conformance': [...wholeLab, ...suite('report matrix published')],
+  'tools/suite/failures': [...wholeLab, ...suite('report conformance')],
   'tools/suite/planted': [...wholeLab, ...suite('report conformance')],
   'tools/suite/track-record': [...wholeLab, ...suite('report conformance published')],
   'tools/suite/bisect': [...wholeLab, ...suite('report matrix conformance')],
@@ -91,7 +96,7 @@ export const mayImport: Readonly<Record<string, readonly string[]>> = {
   'tools/cli': [
     ...wholeLab,
     ...model('deployment'),
-    ...suite('report bench matrix planted published track-record conformance bisect campaign'),
+    ...suite('report bench matrix planted published track-record conformance failures bisect campaign'),
     ...operate('convert doctor explain watch upgrade'),
   ],
   'tools/dev/ci': [...base, ...lab('machine'), ...suite('report')],

@@ -12,6 +12,8 @@ type BrokerInterval =
   | 'flushConsumerOffsetInterval'
   | 'timerFlushIntervalMs'
   | 'transactionTimeOut'
+  | 'syncBrokerMetadataPeriod'
+  | 'syncControllerMetadataPeriod'
   | 'registerNameServerPeriod';
 
 /**

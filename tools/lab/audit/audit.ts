@@ -229,7 +229,7 @@ export class Audit {
   async #heal(): Promise<void> {
     const { cluster, faults, traffic } = this.#trial;
     for (const server of faults.open) await cluster.mend(server);
-    for (const link of cluster.links) if (link.fault !== 'none') await link.heal();
+    for (const link of cluster.network.allLinks) if (link.fault !== 'none') await link.heal();
     await awaitGroupOnline(this.#trial);
     await traffic.stop();
   }

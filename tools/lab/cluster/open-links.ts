@@ -4,12 +4,12 @@ import { createLink, type Link, type LinkedProxy } from '../network/link.ts';
 import { createProxy, type Proxy } from '../network/proxy.ts';
 import { openRelay } from '../network/relay.ts';
 import type { TimelineRecorder } from '../run/timeline.ts';
-import type { PlannedLink } from './plan-links.ts';
+import type { PlannedClientLink, PlannedLink } from './plan-links.ts';
 import { probeRequests } from './prepared-process.ts';
 
 /** Creates the proxies and relays of the planned links. They are removed when `resources` is disposed. */
 export async function openLinks(
-  planned: readonly PlannedLink[],
+  planned: readonly (PlannedLink | PlannedClientLink)[],
   toxiproxyUrl: string | null,
   resources: AsyncDisposableStack,
   note: TimelineRecorder,

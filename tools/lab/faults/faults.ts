@@ -42,6 +42,7 @@ const table = {
     what: 'is disconnected',
     how: 'all traffic between it and other servers is dropped; clients can still reach it',
     inject: (server) => cutLinks(server, ({ link }) => link.blackhole()),
+    isOfLinks: true,
     mend: heal,
   },
   'no-controllers': {
@@ -51,6 +52,7 @@ const table = {
       cutLinks(server, ({ link, isOutgoing, peer }) =>
         peer === 'controller' ? link.blackhole([isOutgoing ? 'upstream' : 'downstream']) : Promise.resolve(),
       ),
+    isOfLinks: true,
     mend: heal,
   },
   'no-answers': {
@@ -60,6 +62,7 @@ const table = {
       cutLinks(server, ({ link, isOutgoing, peer }) =>
         peer === 'controller' ? link.blackhole([isOutgoing ? 'downstream' : 'upstream']) : Promise.resolve(),
       ),
+    isOfLinks: true,
     mend: heal,
   },
   'no-brokers': {
@@ -69,24 +72,28 @@ const table = {
       cutLinks(server, ({ link, isOutgoing, peer }) =>
         isOutgoing && peer === 'broker' ? link.blackhole() : Promise.resolve(),
       ),
+    isOfLinks: true,
     mend: heal,
   },
   'slow-network': {
     what: 'has a slow network',
     how: `traffic to and from other servers is delayed by ${latencyMs} ms`,
     inject: (server) => cutLinks(server, ({ link }) => link.slow(latencyMs)),
+    isOfLinks: true,
     mend: heal,
   },
   jitter: {
     what: 'has network jitter',
     how: `traffic to and from other servers is delayed by ${jitterMs.least} to ${jitterMs.most} ms, varying by packet`,
     inject: (server) => cutLinks(server, ({ link }) => link.slow(jitterMs.least, jitterMs.most)),
+    isOfLinks: true,
     mend: heal,
   },
   'small-packets': {
     what: 'has a network that splits packets',
     how: 'traffic to and from other servers arrives in pieces of 1 to 30 bytes',
     inject: (server) => cutLinks(server, ({ link }) => link.slice()),
+    isOfLinks: true,
     mend: heal,
   },
   'slow-disk': {

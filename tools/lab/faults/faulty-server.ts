@@ -13,6 +13,8 @@ export interface Fault {
   /** The fault acts inside the server, and leaves no signal or link event in the timeline. */
   readonly isInternal?: true;
   readonly endsProcess?: boolean;
+  /** The fault acts on links. For a host or site, it spares those that stay inside. */
+  readonly isOfLinks?: true;
   /** For a failpoint fault: activates the order now, so that `inject` can wait for it after a later step. */
   arm?(server: FaultyServer): void;
   /** Throws `Unsupported` if the server does not support the fault, and `Inconclusive` if it did not take effect. */
@@ -46,8 +48,8 @@ export interface FaultyProcess {
 export interface FaultyLink {
   readonly link: Link;
   readonly isOutgoing: boolean;
-  /** Role of the server at the other end. */
-  readonly peer: Role;
+  /** What is at the other end. */
+  readonly peer: Role | 'clients';
 }
 
 export function faultyProcess(process: LabProcess, deadlines: Profile['deadlines']): FaultyProcess {

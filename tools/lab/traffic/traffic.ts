@@ -5,7 +5,7 @@ import { MASTER_ID } from '../../../reference-impl/remoting/bodies/broker-data.t
 import { sendsText } from '../check/checker.ts';
 import type { FilteredDeliveries } from '../check/filtered.ts';
 import { type Filter, sqlFilter, tagFilter } from '../check/filters.ts';
-import type { Delivery } from '../check/ledger.ts';
+import type { Delivery, SendAttempt } from '../check/ledger.ts';
 import { overwrittenKeys } from '../check/overwritten.ts';
 import { conclusiveStreak } from '../check/sends.ts';
 import { type Deadline, until } from '../../base/waiting/until.ts';
@@ -35,6 +35,8 @@ export interface TrafficOptions {
   readonly deadline: Deadline;
   /** One producer runs for each of these releases. Default: all releases. */
   readonly producers?: readonly Release[];
+  /** If there are any, one producer runs with each of these clients instead, under its name. */
+  readonly siteClients?: ReadonlyMap<string, BaseClientOptions>;
   readonly pace?: Partial<Pace>;
   /** How the consumer commits its offsets. See `BackgroundConsumerOptions`. */
   readonly offsets?: Pick<BackgroundConsumerOptions, 'followsBroker' | 'commitInterval'>;
@@ -83,6 +85,8 @@ export class Traffic implements AsyncDisposable {
   /** The acknowledgements of producers that have stopped. */
   #acknowledgedBefore = 0;
   #rounds = 0;
+  /** The name of the client that each producer in the ledger used. A producer gets a new name when it starts again. */
+  readonly #clientNames = new Map<string, string>();
   #consuming = true;
 
   private constructor(options: TrafficOptions, ledger: Ledger, consumer: BackgroundConsumer) {
@@ -149,16 +153,20 @@ export class Traffic implements AsyncDisposable {
 
   async startProducing(): Promise<void> {
     if (this.#producers.length > 0) return;
-    const { client, seed, producers = releases, isMixed } = this.#options;
+    const { client, seed, producers = releases, siteClients, isMixed } = this.#options;
+    const clients = siteClients?.size ? [...siteClients] : producers.map((one) => [one, client(one)] as const);
     const round = this.#rounds++;
-    const start = (release: Release, index: number) =>
-      this.startExtraProducer({
-        client: client(release),
-        name: round === 0 ? release : `${release}${round}`,
-        seed: seed + index + 100 * round,
-        isMixed,
-      });
-    this.#producers = await Promise.all(producers.map(start));
+    const start = ([name, own]: readonly [string, BaseClientOptions], index: number) => {
+      const producer = round === 0 ? name : `${name}${round}`;
+      this.#clientNames.set(producer, name);
+      return this.startExtraProducer({ client: own, name: producer, seed: seed + index + 100 * round, isMixed });
+    };
+    this.#producers = await Promise.all(clients.map(start));
+  }
+
+  /** The sends of the producers that use one of `siteClients`. */
+  attemptsOf(client: string): SendAttempt[] {
+    return this.ledger.attempts.filter(({ producer }) => this.#clientNames.get(producer) === client);
   }
 
   /** Starts an additional producer with the same topic and ledger. The caller must stop it. */

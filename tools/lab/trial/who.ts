@@ -2,6 +2,7 @@ import { addressOf, type PlannedServer } from '../cluster/plan-servers.ts';
 import { ScenarioError } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
 import { isOn } from '../../base/input/settings-file.ts';
+import { areaExamples, areaOf, isArea } from './areas.ts';
 import { nameAt } from './descriptions.ts';
 import type { Trial } from './trial.ts';
 
@@ -87,6 +88,7 @@ export const listedWords = [
   ...Object.keys(table).filter((_, i) => finds.indexOf(finds[i]!) === i),
   ...Object.keys(serversByPosition),
   ...countedWords.map((kind) => `2 ${kind}s`),
+  ...areaExamples,
 ];
 
 /** Whether a phrase means the current master, which may differ between two lookups. */
@@ -96,6 +98,7 @@ export function meansCurrentMaster(who: string): boolean {
 
 /** Resolves a phrase to one or more servers. Throws `ScenarioError` if the cluster has too few. */
 export async function serversOf(trial: Trial, who: string): Promise<Servers> {
+  if (isArea(who)) return areaOf(trial, who).servers;
   const [, count, kind] = /^(\d+) (\w+?)s?$/.exec(who) ?? [];
   const servers = await findServers(trial, who, Number(count), kind);
   if (servers.length === 0 || (count !== undefined && servers.length < Number(count)))
@@ -107,9 +110,10 @@ export async function serversOf(trial: Trial, who: string): Promise<Servers> {
 
 async function findServers(trial: Trial, who: string, count: number, kind?: string): Promise<Servers> {
   if (kind !== undefined) return await counted[kind]!(trial, count);
-  const place = trial.cluster.plan.servers.find(
-    ({ name }) => name === serversByPosition[who as keyof typeof serversByPosition],
-  );
+  const byPosition: string | undefined = serversByPosition[who as keyof typeof serversByPosition];
+  // In a user's cluster, the group under test has another name.
+  const wanted = byPosition?.replace(/^broker-a(?=-)/, trial.group);
+  const place = trial.cluster.plan.servers.find(({ name }) => name === wanted);
   return place === undefined ? ((await table[who]?.(trial)) ?? []) : [place];
 }
 

@@ -10,6 +10,7 @@ import {
   nearestReleaseWithKeyTable,
 } from '../../../reference-impl/config/keys-at.ts';
 import type { PropertyLine } from '../../../reference-impl/config/properties.ts';
+import type { Sites } from '../../base/sites.ts';
 import type { Role } from './role.ts';
 import type { FileLocation, PlacedLine, StartCommand, Workload } from './platforms/workload.ts';
 import type { BrokerStore, ControllerStore } from './store/store-facts.ts';
@@ -58,6 +59,8 @@ export interface ConfFacts {
   readonly start?: StartCommand;
   /** True if a BrokerContainer (`mqbrokercontainer`) lists the file. */
   readonly isContained?: boolean;
+  /** The hosts of each site, if the user gave them. */
+  readonly sites?: Sites;
   readonly store?: BrokerStore;
   readonly controllerStore?: ControllerStore;
   /** Called whenever an assumed setting is used. */

@@ -26,6 +26,8 @@ export interface ConformanceRequest {
   /** Run each failed scenario again, alone. */
   readonly confirm: boolean;
   readonly skipsEndings?: boolean;
+  /** The features were generated for this run, and are in its folder. */
+  readonly isGenerated?: true;
 }
 
 /** The target lists of the run, the guest and the roles. */

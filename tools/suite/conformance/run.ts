@@ -34,7 +34,7 @@ import { pathsOf } from '../report/scenarios/scenario-ids.ts';
 import { planScenarios, selectScenarios } from './select-scenarios.ts';
 import { renderUnmatchedStep } from './wrong-steps.ts';
 import type { AsyncDisposableStack } from '../../base/disposable-stack.ts';
-import { holdResults } from '../../lab/machine/held-folder.ts';
+import { type HeldFolder, holdResults } from '../../lab/machine/held-folder.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 
 interface Surroundings {
@@ -43,6 +43,8 @@ interface Surroundings {
   readonly verbose: boolean;
   /** Receives the lock on the run's folder, which the caller releases after writing the reports. */
   readonly held: AsyncDisposableStack;
+  /** The run's folder, if the caller holds it already. */
+  readonly folder?: HeldFolder;
   /** Continue the run that the request names, instead of replacing it. */
   readonly resumes?: boolean;
   /** Called now and then with the report of the run in progress. */
@@ -69,11 +71,13 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
   const scenarios = planScenarios(selection, shard, profile);
   const assess = assessorOf(targets);
   const compare = comparerOf(targets);
-  const run = request.name ?? ownName(startedMs, withTitles(target, targets.titles).join(','));
+  const run = runNameOf(request, targets, startedMs);
   const targetHash = hashOfTargets(request, targets);
   const inputs = inputsOf(request);
   // A new run starts with an empty folder, so that results of the previous run are not mistaken for its own.
-  const folder = held.use(await (resumes ? holdResults(runFolderOf(run), inputs) : holdRunFolder(run, inputs)));
+  const folder =
+    surroundings.folder ??
+    held.use(await (resumes ? holdResults(runFolderOf(run), inputs) : holdRunFolder(run, inputs)));
   const runFolder = folder.path;
   await reapOrphans();
   const earlier = resumes ? reopenRun(folder, targetHash, scenarios) : null;
@@ -207,15 +211,20 @@ function resumingText(kept: number, outdated: number): string {
   return `Resuming with ${counted(kept, 'result')}.${changed}`;
 }
 
-function inputsOf(request: ConformanceRequest): string[] {
+/** The absolute paths that a run reads, none of which may be in its folder. */
+export function inputsOf(request: ConformanceRequest): string[] {
+  const features = request.isGenerated ? [] : request.features;
   return [
-    ...request.features.map((one) => path.resolve(projectRoot, one.replace(/(:\d+)+$/, ''))),
+    ...features.map((one) => path.resolve(projectRoot, one.replace(/(:\d+)+$/, ''))),
     ...targetListsOf(request).flatMap(pathsOfTargets),
   ];
 }
 
-function ownName(startedMs: number, target: string): string {
-  return `${new Date(startedMs).toISOString().replaceAll(/[:.]/g, '-')}-${target.replaceAll(/[^\w.-]+/g, '_')}`;
+export function runNameOf({ name, target }: ConformanceRequest, { titles }: Targets, startedMs: number): string {
+  const title = withTitles(target, titles)
+    .join(',')
+    .replaceAll(/[^\w.-]+/g, '_');
+  return name ?? `${new Date(startedMs).toISOString().replaceAll(/[:.]/g, '-')}-${title}`;
 }
 
 /** How many scenarios run in parallel, and how many of those may be CPU-bound. */

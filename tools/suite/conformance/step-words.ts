@@ -1,6 +1,10 @@
 /** Maps common terms for faults and operations to the words that steps use. */
 const synonyms: Readonly<Record<string, readonly string[]>> = {
   partition: ['network', 'disconnected', 'cannot reach'],
+  datacenter: ['site'],
+  zone: ['site'],
+  machine: ['host'],
+  rto: ['within'],
   isolated: ['disconnected'],
   latency: ['slow network'],
   lag: ['slow', 'behind', 'writes'],

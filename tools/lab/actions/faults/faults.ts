@@ -5,6 +5,7 @@ import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import { type FaultName, faults } from '../../faults/faults.ts';
 import { ScenarioError } from '../../../base/errors.ts';
 import type { Trial } from '../../trial/trial.ts';
+import { areaOf, isArea } from '../../trial/areas.ts';
 import { meansCurrentMaster, serversOf } from '../../trial/who.ts';
 
 export async function injectFault(
@@ -28,20 +29,42 @@ export async function injectFaultIntoAll(
   fault: FaultName,
 ): Promise<readonly PlannedServer[]> {
   await trial.with(ControllerRecord).rememberBeforeFault();
+  const areas = faults[fault].isOfLinks ? words.filter(isArea) : [];
   const found = await Promise.all(
-    words.map(async (who) => {
-      const living = (await serversOf(trial, who)).filter((server) => isAlive(trial, server));
-      // Topics are not in the DLedger log, so a replica can take over only after it has copied them.
-      if (meansCurrentMaster(who) && trial.options.topology.brokers[0]!.roles === 'dledger')
-        await awaitTopicOnReplicas(trial);
-      return living.map((server) => ({ server, wasMaster: meansCurrentMaster(who) || undefined }));
+    words
+      .filter((who) => !areas.includes(who))
+      .map(async (who) => {
+        const living = (await serversOf(trial, who)).filter((server) => isAlive(trial, server));
+        // Topics are not in the DLedger log, so a replica can take over only after it has copied them.
+        if (meansCurrentMaster(who) && trial.options.topology.brokers[0]!.roles === 'dledger')
+          await awaitTopicOnReplicas(trial);
+        return living.map((server) => ({ server, wasMaster: meansCurrentMaster(who) || undefined }));
+      }),
+  );
+  const all = faults[fault].isOfLinks ? found.flat() : oncePerProcess(found.flat());
+  if (all.length === 0 && areas.length === 0)
+    throw new ScenarioError(`This step refers to ${words.join(' and ')}, but none of them is running.`);
+  const enclosed = areas.map((who) => areaOf(trial, who));
+  await Promise.all([
+    ...all.map(({ server, wasMaster }) => injectFault(trial, server, fault, wasMaster)),
+    ...enclosed.map((area) => trial.cluster.hitBorder(area, fault)),
+  ]);
+  for (const { name } of enclosed) trial.observe(fault, name, `${name} ${faults[fault].what}`);
+  return [...all.map(({ server }) => server), ...enclosed.flatMap(({ servers }) => servers)];
+}
+
+/** A NameServer and its embedded controller share one process, which gets a fault only once. */
+export function oncePerProcess<T extends { readonly server: PlannedServer }>(all: readonly T[]): T[] {
+  return [...Map.groupBy(all, ({ server }) => server.process).values()].map(([first]) => first!);
+}
+
+/** Clears the faults of these servers, one after the other within a process, and waits until they are ready. */
+export async function mendServers({ cluster }: Trial, servers: readonly PlannedServer[]): Promise<void> {
+  await Promise.all(
+    [...Map.groupBy(servers, ({ process }) => process).values()].map(async (own) => {
+      for (const server of own) await cluster.mend(server);
     }),
   );
-  const all = found.flat();
-  if (all.length === 0)
-    throw new ScenarioError(`This step refers to ${words.join(' and ')}, but none of them is running.`);
-  await Promise.all(all.map(({ server, wasMaster }) => injectFault(trial, server, fault, wasMaster)));
-  return all.map(({ server }) => server);
 }
 
 export async function injectFaultFor(
@@ -53,7 +76,7 @@ export async function injectFaultFor(
   const servers = await injectFaultIntoAll(trial, words, fault);
   // This sleep is the fault's duration, not a wait for its effect.
   await delay(durationMs);
-  await Promise.all(servers.map((server) => trial.cluster.mend(server)));
+  await mendServers(trial, servers);
 }
 
 export function isAlive({ cluster }: Trial, { name }: PlannedServer): boolean {

@@ -4,6 +4,7 @@ import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import type { Link } from '../../network/link.ts';
 import type { ProxyDirection } from '../../network/proxy.ts';
 import { ScenarioError } from '../../../base/errors.ts';
+import { siteArea } from '../../trial/areas.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { serversOf } from '../../trial/who.ts';
 
@@ -24,6 +25,7 @@ interface Cut {
 export class Partition {
   readonly #trial: Trial;
   readonly #cut = new Map<string, Cut>();
+  readonly #betweenSites = new Set<Link>();
 
   constructor(trial: Trial) {
     this.#trial = trial;
@@ -58,11 +60,31 @@ export class Partition {
     await assertEpochsStayUnique(this.#trial);
   }
 
+  /**
+   * Affects all traffic between two sites, that of their clients too.
+   * @param latencyMs the delay in each direction, or null to cut the link
+   */
+  async separate(one: string, other: string, latencyMs: number | null): Promise<void> {
+    const { cluster, observe } = this.#trial;
+    if (one === other) throw new ScenarioError(`This step needs two different sites, but names "${one}" twice.`);
+    const links = cluster.network.between(siteArea(this.#trial, one), siteArea(this.#trial, other));
+    await this.#trial.with(ControllerRecord).rememberBeforeFault();
+    await cluster.beforeFault?.();
+    for (const link of links) this.#betweenSites.add(link);
+    await Promise.all(links.map((link) => (latencyMs === null ? link.blackhole() : link.slow(latencyMs))));
+    const what = latencyMs === null ? 'cut' : 'slowed';
+    observe(what, links.length, `${links.length} links between ${one} and ${other} ${what}`);
+  }
+
   async heal(): Promise<void> {
-    if (this.#cut.size === 0) return;
-    await Promise.all([...this.#cut.values()].map(({ link }) => link.heal()));
-    this.#trial.observe('healed', this.#cut.size, `${this.#cut.size} links restored`);
+    const cut = [...this.#cut.values()].map(({ link }) => link);
+    // A server that comes back heals its own links.
+    const links = [...cut, ...[...this.#betweenSites].filter(({ fault }) => fault !== 'none')];
+    if (links.length === 0) return;
+    await Promise.all(links.map((link) => link.heal()));
+    this.#trial.observe('healed', links.length, `${links.length} links restored`);
     this.#cut.clear();
+    this.#betweenSites.clear();
   }
 
   /** Bytes travel upstream on the link that their sender opened, downstream on the one that their receiver opened. */

@@ -14,7 +14,8 @@ import { reserveBrokerPort } from '../../machine/ports.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { followingControllers, serversOf } from '../../trial/who.ts';
 import { addEmptyLogFile, addUnwrittenQueueFile, raiseTopicVersion } from './damaged-store.ts';
-import { injectFault, isAlive } from './faults.ts';
+import { injectFault, isAlive, mendServers, oncePerProcess } from './faults.ts';
+import { LostServers } from './lost-servers.ts';
 import { UnreplicatedWrites } from './unreplicated-writes.ts';
 import { removeOwnedAsync } from '../../machine/ownership.ts';
 
@@ -57,6 +58,7 @@ export const recoveryVariants: Readonly<Record<string, RecoveryVariant>> = {
 
 export async function recoverServers(trial: Trial, who: string, way: RecoveryVariant): Promise<void> {
   const servers = await serversOf(trial, who);
+  await trial.with(LostServers).end(servers);
   if (way.change !== undefined) await end(trial, servers);
   // Check first, because the restarted broker's registration would hide a stale entry.
   if (!trial.hurries && servers.some((server) => server.role === 'broker' && !isAlive(trial, server)))
@@ -76,9 +78,8 @@ export async function restartServers(trial: Trial, who: string, way: RecoveryVar
 
 async function end(trial: Trial, servers: readonly PlannedServer[]): Promise<void> {
   await trial.with(ControllerRecord).rememberBeforeFault();
-  await Promise.all(
-    servers.filter((server) => isAlive(trial, server)).map((server) => injectFault(trial, server, 'killed')),
-  );
+  const living = servers.filter((server) => isAlive(trial, server)).map((server) => ({ server }));
+  await Promise.all(oncePerProcess(living).map(({ server }) => injectFault(trial, server, 'killed')));
 }
 
 async function mendAll(
@@ -88,7 +89,7 @@ async function mendAll(
 ): Promise<void> {
   const sinceMs = Date.now();
   for (const server of servers) await change?.(trial, server, sinceMs);
-  await Promise.all(servers.map((server) => trial.cluster.mend(server)));
+  await mendServers(trial, servers);
   for (const server of servers) await outcome?.(trial, server, sinceMs);
 }
 

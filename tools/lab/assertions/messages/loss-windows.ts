@@ -46,6 +46,11 @@ export function lossWindowsUnderAnyTiming(trial: Trial): LossWindow[] {
   return lossWindows(trial.cluster.observer.history, { ...durabilityOf(trial), lagMs: Infinity });
 }
 
+/** Whether the settings let this master acknowledge a message that a possible successor lacks. */
+export function acknowledgesEarly(trial: Trial, master: string): boolean {
+  return !isReplicatedSafely(master, durabilityOf(trial));
+}
+
 export function lossWindows(history: readonly Timed[], durability: Durability): LossWindow[] {
   const terms = masterTerms(history, durability.group);
   const outages = outagesIn(history);

@@ -1,13 +1,14 @@
 import { ConfFile } from '../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../model/deployment/deployment.ts';
 import { parseEndpoint, parseAddress, normalizedHost } from '../../../model/deployment/host.ts';
-import { type SiteNamesrv, splitList } from './namesrvs.ts';
+import type { AddressedNamesrv } from '../../../model/deployment/namesrvs.ts';
+import { splitList } from './namesrvs.ts';
 
 /**
  * Creates default configurations for the controllers that brokers connect to when no controller file was given. Returns
  * none if the controllers may run inside NameServers that have no file either, because those are upgraded differently.
  */
-export function controllersWithoutFile(deployment: Deployment, namesrvs: readonly SiteNamesrv[]): ConfFile[] {
+export function controllersWithoutFile(deployment: Deployment, namesrvs: readonly AddressedNamesrv[]): ConfFile[] {
   const { controllers, controllerModeBrokers } = deployment;
   const listing = controllerModeBrokers.filter((broker) => !broker.flag('fetchControllerAddrByDnsLookup'));
   if (controllers.length > 0 || listing.length === 0) return [];

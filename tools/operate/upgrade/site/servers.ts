@@ -8,7 +8,7 @@ import { isJinjaName } from '../../../model/deployment/platforms/ansible/ansible
 import { SetupError } from '../../../base/errors.ts';
 import { type ServerContainer, splitIntoContainers, operatorManagedPods } from '../platforms/containers.ts';
 import { groupReplacedBy, noAddedServers } from './joining.ts';
-import { namesrvsOf } from './namesrvs.ts';
+import { namesrvsOf } from '../../../model/deployment/namesrvs.ts';
 import type { DeployedServer } from './server.ts';
 import { controllersWithoutFile } from './controllers-without-file.ts';
 import { readSourceTexts } from '../platforms/source-texts.ts';

@@ -1,0 +1,117 @@
+import path from 'node:path';
+import { type DataTable, Given, Then, When } from '@cucumber/cucumber';
+import { ScenarioError, SetupError } from '../tools/base/errors.ts';
+import { displayPath } from '../tools/base/paths/user-folder.ts';
+import { siteName, splitHosts } from '../tools/base/sites.ts';
+import { LostServers } from '../tools/lab/actions/faults/lost-servers.ts';
+import { Partition } from '../tools/lab/actions/faults/partition.ts';
+import { moveLeaderInto, moveMasterInto } from '../tools/lab/actions/leaders.ts';
+import { OutageMeter } from '../tools/lab/assertions/messages/outage-meter.ts';
+import {
+  assertFailoverWithin,
+  assertSiteCannotWrite,
+  awaitSiteWrites,
+} from '../tools/lab/assertions/messages/site-writes.ts';
+import { readTopology } from '../tools/lab/settings/topology.ts';
+import { withOwnTimeouts } from '../tools/lab/user-cluster/own-timeouts.ts';
+import { readUserCluster } from '../tools/lab/user-cluster/read-cluster.ts';
+import { after, afterLostMaster, afterTraffic, beforeCluster } from './support/after.ts';
+import { startGroup } from './support/groups.ts';
+import type { SwitchlabWorld } from './support/world.ts';
+
+/** A mistake in a file that a step names makes the scenario invalid. */
+function ofUser<T>(read: () => T): T {
+  try {
+    return read();
+  } catch (thrown) {
+    throw thrown instanceof SetupError ? new ScenarioError(thrown.message, { cause: thrown }) : thrown;
+  }
+}
+
+Given('the topology {string}{traffic}', async function (this: SwitchlabWorld, name: string, traffic: boolean) {
+  const isFile = /\.ya?ml$/.test(name);
+  const topology = ofUser(() => readTopology(isFile ? displayPath(path.resolve(this.featureFolder, name)) : name));
+  if (topology.brokers.length === 0 || topology.namesrvs.length === 0)
+    throw new ScenarioError(`${name}: a scenario needs a topology with namesrvs and brokers.`);
+  if (Object.keys(this.sites).length > 0)
+    throw new ScenarioError(`"Given the sites" is for configuration files. Write the sites into ${name}.`);
+  await startGroup(this, topology, traffic);
+});
+
+Given('the sites', beforeCluster, function (this: SwitchlabWorld, table: DataTable) {
+  const rows = table.raw();
+  if (!rows.every((row) => row.length === 2 && siteName.test(row[0]!)))
+    throw new ScenarioError('Each row needs a site and its hosts, such as | east | mq-1, mq-2 |.');
+  const bySite = [...Map.groupBy(rows, ([site]) => site!)];
+  this.sites = Object.fromEntries(bySite.map(([site, own]) => [site, own.flatMap(([, hosts]) => splitHosts(hosts!))]));
+});
+
+Given('the cluster in {string}{traffic}', async function (this: SwitchlabWorld, folder: string, traffic: boolean) {
+  const request = { base: this.featureFolder, path: folder, sites: this.sites, hosts: [] };
+  const release = await this.brokerRelease();
+  const { topology, notes } = ofUser(() => readUserCluster({ ...request, release }));
+  this.profile = withOwnTimeouts(this.profile, topology);
+  await startGroup(this, topology, traffic);
+  for (const note of [`The servers have the timeouts of ${folder}, not those of the run's profile.`, ...notes])
+    this.trial.observe('configuration', folder, note);
+});
+
+Given('the master is in/on {area}', async function (this: SwitchlabWorld, area: string) {
+  await moveMasterInto(this.trial, area);
+});
+
+Given('the leading controller is in/on {area}', async function (this: SwitchlabWorld, area: string) {
+  await moveLeaderInto(this.trial, area);
+});
+
+When('{who} is/are lost', async function (this: SwitchlabWorld, who: string) {
+  await this.trial.with(LostServers).lose(who);
+});
+
+When(
+  'the link between the sites {string} and {string} is cut',
+  async function (this: SwitchlabWorld, one: string, other: string) {
+    await this.trial.with(Partition).separate(one, other, null);
+  },
+);
+
+When(
+  'the link between the sites {string} and {string} is slowed by {int} ms',
+  async function (this: SwitchlabWorld, one: string, other: string, latencyMs: number) {
+    await this.trial.with(Partition).separate(one, other, latencyMs);
+  },
+);
+
+Then('clients in site {string} can write', afterTraffic, async function (this: SwitchlabWorld, site: string) {
+  await awaitSiteWrites(this.trial, site);
+});
+
+Then('clients in site {string} cannot write', afterTraffic, async function (this: SwitchlabWorld, site: string) {
+  await assertSiteCannotWrite(this.trial, site);
+});
+
+Then(
+  'another replica accepts writes within {int} s',
+  afterLostMaster,
+  async function (this: SwitchlabWorld, seconds: number) {
+    await assertFailoverWithin(this.trial, seconds * 1000);
+  },
+);
+
+const measuring = 'producers that measure outages';
+
+Given(measuring, async function (this: SwitchlabWorld) {
+  await this.trial.with(OutageMeter).startTraffic();
+});
+
+Then('the outage is measured', after(`${measuring}, and a fault`), async function (this: SwitchlabWorld) {
+  await this.trial.with(OutageMeter).measure();
+});
+
+Then(
+  'lost messages are counted, and the settings allow their loss',
+  afterTraffic,
+  async function (this: SwitchlabWorld) {
+    await this.trial.with(OutageMeter).countLosses();
+  },
+);

@@ -1,0 +1,85 @@
+// A site is a set of hosts that can fail or be cut off together, such as a data centre.
+import { SetupError } from './errors.ts';
+import { oneLine } from './text/one-line.ts';
+
+/** The hosts of each site, or patterns for them. A site without hosts has only clients. */
+export type Sites = Readonly<Record<string, readonly string[]>>;
+
+/** A site's name is also part of the name of its producer group. */
+export const siteName = /^[A-Za-z0-9][\w-]*$/;
+
+export const siteOption = [
+  '--site <name=hosts...>',
+  'the hosts or files in each site, such as east=mq1,mq2 or "west=*.west.example.com"',
+] as const;
+
+type NamedHosts = ReadonlyMap<string, readonly string[]>;
+
+const namedMost = 12;
+
+/** Parses the values of `--site`. Throws `SetupError`. */
+export function parseSites(texts: readonly string[]): Sites {
+  const sites = new Map<string, string[]>();
+  for (const text of texts) {
+    const [, name = '', list = ''] = /^([^=]*)=(.*)$/s.exec(text) ?? [];
+    if (!siteName.test(name))
+      throw new SetupError(
+        `--site ${oneLine(text)}: expected name=host,host, with a name of letters, digits, _ and -.`,
+      );
+    sites.set(name, [...(sites.get(name) ?? []), ...splitHosts(list)]);
+  }
+  return Object.fromEntries(sites);
+}
+
+export function splitHosts(list: string): string[] {
+  return list.split(',').flatMap((host) => host.trim() || []);
+}
+
+/**
+ * Replaces patterns by the hosts that they match. `*` stands for any text. Throws `SetupError` unless every pattern matches,
+ * and every host is in exactly one site. No sites at all are valid.
+ * @param needed each host with its other names, which are the files of its servers
+ * @param optional further hosts, which need no site
+ */
+export function resolveSites(patterns: Sites, needed: NamedHosts, optional: NamedHosts = new Map()): Sites {
+  const all = [...new Set([...needed.keys(), ...optional.keys()])];
+  const aliasesOf = (host: string) => [host, ...(needed.get(host) ?? []), ...(optional.get(host) ?? [])];
+  const matching = (site: string, pattern: string) => {
+    const found = all.filter((host) => aliasesOf(host).some((name) => matches(pattern, name)));
+    if (found.length > 0) return found;
+    throw new SetupError(`Site ${site}: no host or file matches ${oneLine(pattern)}. The hosts are ${namesOf(all)}.`);
+  };
+  const sites = Object.entries(patterns).map(
+    ([site, own]) => [site, [...new Set(own.flatMap((pattern) => matching(site, pattern)))]] as const,
+  );
+  const sitesOf = (host: string) => sites.filter(([, own]) => own.includes(host)).map(([site]) => site);
+  const twice = all.find((host) => sitesOf(host).length > 1);
+  if (twice !== undefined)
+    throw new SetupError(`${oneLine(twice)} is in the sites ${sitesOf(twice).join(' and ')}: keep it in one.`);
+  const nowhere = sites.length === 0 ? [] : [...needed.keys()].filter((host) => sitesOf(host).length === 0);
+  if (nowhere.length > 0) throw new SetupError(`Every host needs a site: add ${namesOf(nowhere)} to one.`);
+  return Object.fromEntries(sites);
+}
+
+export function siteOfHost(sites: Sites, host: string): string | null {
+  return Object.entries(sites).find(([, hosts]) => hosts.includes(host))?.[0] ?? null;
+}
+
+function matches(pattern: string, name: string): boolean {
+  const [first, ...parts] = pattern.toLowerCase().split('*') as [string, ...string[]];
+  const text = name.toLowerCase();
+  const last = parts.pop();
+  if (last === undefined) return text === first;
+  let from = first.length;
+  for (const part of parts) {
+    const at = text.indexOf(part, from);
+    if (at < 0) return false;
+    from = at + part.length;
+  }
+  return text.startsWith(first) && text.slice(from).endsWith(last);
+}
+
+function namesOf(hosts: readonly string[]): string {
+  const more = hosts.length > namedMost ? ` and ${hosts.length - namedMost} more` : '';
+  return hosts.slice(0, namedMost).map(oneLine).join(', ') + more;
+}

@@ -1,0 +1,28 @@
+import type { PlannedServer } from '../../cluster/plan-servers.ts';
+import type { Trial } from '../../trial/trial.ts';
+import { injectFault, injectFaultIntoAll } from './faults.ts';
+
+/**
+ * Servers whose machine has failed. Unlike a killed process, a lost machine closes no connection, so that peers notice
+ * only by their timeouts. The servers are therefore paused, and are killed just before they come back.
+ */
+export class LostServers {
+  readonly #trial: Trial;
+  readonly #lost = new Set<PlannedServer>();
+
+  constructor(trial: Trial) {
+    this.#trial = trial;
+  }
+
+  async lose(who: string): Promise<void> {
+    for (const server of await injectFaultIntoAll(this.#trial, [who], 'paused')) this.#lost.add(server);
+  }
+
+  /** Kills those of the servers that are lost, so that they come back with a restart. */
+  async end(servers: readonly PlannedServer[]): Promise<void> {
+    const ending = [...this.#lost].filter(({ process }) => servers.some((server) => server.process === process));
+    for (const server of ending) this.#lost.delete(server);
+    const paused = ending.filter(({ name }) => this.#trial.cluster.process(name).state === 'paused');
+    await Promise.all(paused.map((server) => injectFault(this.#trial, server, 'killed', false)));
+  }
+}

@@ -1,0 +1,35 @@
+import { ScenarioError } from '../../base/errors.ts';
+import { isOn } from '../../base/input/settings-file.ts';
+import { ControllerRecord } from '../assertions/controllers/controller-record.ts';
+import { awaitGroupOnline } from '../assertions/roles/group.ts';
+import { awaitListedAsMaster } from '../assertions/roles/masters.ts';
+import { areaOf } from '../trial/areas.ts';
+import type { Trial } from '../trial/trial.ts';
+import { leadingController } from '../trial/who.ts';
+
+/** Elects a replica in the host or site, unless the master is there already. */
+export async function moveMasterInto(trial: Trial, phrase: string): Promise<void> {
+  const { name, servers } = areaOf(trial, phrase);
+  if (servers.includes(await trial.master())) return;
+  const next = trial.replicas.find((one) => servers.includes(one) && !isOn(trial.cluster.configOf(one).asyncLearner));
+  if (next === undefined || !trial.isElected)
+    throw new ScenarioError(`${name} has no replica of ${trial.group} that the controllers can elect.`);
+  await trial.with(ControllerRecord).moveMaster(next);
+  await awaitListedAsMaster(trial, next);
+  await awaitGroupOnline(trial);
+}
+
+/** Controllers elect their leader at random. It changes places with a controller in the host or site that has the same settings. */
+export async function moveLeaderInto(trial: Trial, phrase: string): Promise<void> {
+  const { name, servers } = areaOf(trial, phrase);
+  const { placement } = trial.cluster;
+  const leader = await leadingController(trial);
+  if (servers.includes(leader)) return;
+  if (trial.faults.all.length > 0 || trial.cluster.links.some(({ fault }) => fault !== 'none'))
+    throw new ScenarioError('This step places the leading controller, so it must come before the first fault.');
+  const twin = servers.find(({ process }) => placement.of(process).kind === placement.of(leader.process).kind);
+  if (twin === undefined)
+    throw new ScenarioError(`${name} has no controller with the same settings as the leading one.`);
+  placement.swap(leader.process, twin.process);
+  trial.observe('placed', leader.process, `${leader.process} leads, and takes the place of ${twin.process} in ${name}`);
+}

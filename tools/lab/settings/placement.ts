@@ -1,0 +1,73 @@
+import { siteOfHost } from '../../base/sites.ts';
+import type { Settings } from '../../base/input/settings-file.ts';
+import type { Role } from './role.ts';
+import type { Topology } from './topology-nodes.ts';
+
+export interface PlacedProcess {
+  /** The name that the process has in a running cluster. */
+  readonly name: string;
+  readonly roles: readonly Role[];
+  /** Null unless it is a broker. */
+  readonly group: string | null;
+  readonly config: Settings;
+  /** Equal for processes that differ only in their names and places. */
+  readonly kind: string;
+  readonly host: string;
+  /** Null if the topology has no sites. */
+  readonly site: string | null;
+}
+
+/** The processes of a topology, each with its host and site. */
+export function placedProcesses({ namesrvs, controllers, brokers, sites = {} }: Topology): PlacedProcess[] {
+  const embedded = namesrvs.filter(({ controller }) => controller).length;
+  const placed = (name: string, roles: Role[], { host = name, ...node }: ProcessNode, group: string | null = null) => {
+    const { config, release, guest } = node;
+    const kind = JSON.stringify([roles, release, guest, Object.entries(config).sort(([a], [b]) => a.localeCompare(b))]);
+    return { name, roles, group, config, kind, host, site: siteOfHost(sites, host) };
+  };
+  return [
+    ...namesrvs.map((node, i) =>
+      placed(`namesrv-${i}`, node.controller ? ['namesrv', 'controller'] : ['namesrv'], node),
+    ),
+    ...controllers.map((node, i) => placed(`controller-${embedded + i}`, ['controller'], node)),
+    ...brokers.flatMap(({ group, replicas, release, guests, config, configs, hosts }) =>
+      Array.from({ length: replicas }, (_, i) => {
+        const node = { release, guest: guests.includes(i), config: { ...config, ...configs?.[i] }, host: hosts?.[i] };
+        return placed(`${group}-${i}`, ['broker'], node, group);
+      }),
+    ),
+  ];
+}
+
+interface ProcessNode {
+  readonly release?: string;
+  readonly guest: boolean;
+  readonly config: Settings;
+  readonly host?: string;
+}
+
+/** Where the processes of a running cluster are. */
+export class Placement {
+  readonly sites: readonly string[];
+  readonly #processes: Map<string, PlacedProcess>;
+
+  constructor(topology: Topology) {
+    this.sites = Object.keys(topology.sites ?? {});
+    this.#processes = new Map(placedProcesses(topology).map((process) => [process.name, process]));
+  }
+
+  get hosts(): string[] {
+    return [...new Set([...this.#processes.values()].map(({ host }) => host))];
+  }
+
+  of(process: string): PlacedProcess {
+    return this.#processes.get(process)!;
+  }
+
+  /** Lets two processes of the same kind change places. All run on one machine, so no server can tell. */
+  swap(one: string, other: string): void {
+    const [first, second] = [this.of(one), this.of(other)];
+    this.#processes.set(one, { ...second, name: one });
+    this.#processes.set(other, { ...first, name: other });
+  }
+}

@@ -1,0 +1,52 @@
+import type { Release } from '../../../reference-impl/base/release.ts';
+import type { Settings } from '../../base/input/settings-file.ts';
+import type { Sites } from '../../base/sites.ts';
+
+interface OnHost {
+  /** Servers with the same host fail together. By default each process has its own, named after it. */
+  readonly host?: string;
+}
+
+export interface NamesrvNode extends OnHost {
+  readonly release: Release;
+  /** Has an embedded controller (`enableControllerInNamesrv`). */
+  readonly controller: boolean;
+  /** This NameServer and its controller run the guest target instead of the main one. */
+  readonly guest: boolean;
+  readonly config: Settings;
+}
+
+/** A standalone controller, which always runs the new release. */
+export interface ControllerNode extends OnHost {
+  readonly guest: boolean;
+  readonly config: Settings;
+}
+
+/**
+ * The brokers that share one broker name. With `fixed` roles, the first is configured as master and the others as
+ * slaves. `elected` is controller mode. `dledger` is Raft on the commit log, in the old release.
+ */
+export interface TopologyGroup {
+  readonly group: string;
+  readonly release: Release;
+  readonly roles: 'fixed' | 'elected' | 'dledger';
+  readonly replicas: number;
+  /** With fixed roles only: the brokers get the controller addresses anyway, which must have no effect. */
+  readonly toldControllers?: boolean;
+  /** The positions in the group, starting at 0, that run the guest target. */
+  readonly guests: readonly number[];
+  readonly config: Settings;
+  /** The host of each replica, by position. */
+  readonly hosts?: readonly string[];
+  /** The settings of each replica, by position. They override `config`. */
+  readonly configs?: readonly Settings[];
+}
+
+/** The processes of a cluster. They are named `namesrv-0`, `controller-0`, `broker-a-0` and so on, in order. */
+export interface Topology {
+  readonly namesrvs: readonly NamesrvNode[];
+  readonly controllers: readonly ControllerNode[];
+  readonly brokers: readonly TopologyGroup[];
+  /** If there are any, each host is in one of them. */
+  readonly sites?: Sites;
+}

@@ -1,0 +1,48 @@
+// Which of a user's settings a lab cluster keeps. Free text can be an address, a path, a class or a secret, so that the lab would
+// reach the user's servers or files. It is therefore left out by its type, and not by a list that a new release could outdate.
+import { SetupError } from '../../base/errors.ts';
+import type { Settings } from '../../base/input/settings-file.ts';
+import type { ConfFile } from '../../model/deployment/conf-file.ts';
+import { keepAllMessagesSettings } from '../settings/keep-all-messages.ts';
+import type { Role } from '../settings/role.ts';
+import { whyUnknownKey } from '../settings/server-keys.ts';
+
+const harmlessText = new Set(['controllerType', 'storeType', 'configManagerVersion', 'messageDelayLevel']);
+
+/** Keys for what the lab always assigns itself: ports, roles, names, addresses and folders. */
+const assigned =
+  /Port$|^(brokerId|brokerRole|enableControllerMode|enableControllerInNamesrv|brokerName|brokerClusterName|brokerIP\d|bindAddress|namesrvAddr|controllerAddr|rocketmqHome)$|^(storePath|controllerDLeger|jRaft(GroupId|ServerId|InitConf|ControllerRPCAddr))|(Store|Config)Path$/;
+
+/** Keys that make a server contact other machines, need files of the user's, fill the disk, or lock out the lab's consumers. */
+const unsuitable =
+  /^(fetch\w+By(DnsLookup|AddressServer)|metric.*|useTLS|migrateAuthFromV1Enabled|mapp?edFileSize.*|warmMapedFileEnable|autoCreateSubscriptionGroup|startAcceptSendRequestTimeStamp)$/;
+
+export interface KeptSettings {
+  readonly config: Settings;
+  /** The keys that are left out, other than those that the lab always assigns. */
+  readonly omitted: readonly string[];
+}
+
+/** The values are those that the release would read. Throws `SetupError` if one is known only when the server starts. */
+export function keptSettings(file: ConfFile, role: Role): KeptSettings {
+  const keys = [...new Set(file.facts.pairs.map(({ key }) => key))].filter((key) => !assigned.test(key));
+  const isKept = (key: string) => {
+    const kind = file.keys.get(key)?.spec.kind;
+    if (kind === undefined || whyUnknownKey(role, key) !== null) return false;
+    if (unsuitable.test(key) || Object.hasOwn(keepAllMessagesSettings, key)) return false;
+    return kind !== 'string' || harmlessText.has(key);
+  };
+  const open = keys.find((key) => isKept(key) && file.isUnresolved(key));
+  if (open !== undefined) {
+    const { path, line } = file.place(open);
+    throw new SetupError(
+      `${path}:${line} ${open} gets its value when the server starts. Write the value into a copy of the file.`,
+    );
+  }
+  const kept = keys.filter((key) => isKept(key) && file.given(key) !== undefined);
+  return {
+    config: Object.fromEntries(kept.map((key) => [key, file.text(key)])),
+    // Only keys of RocketMQ are named: any other text in the file could be a secret.
+    omitted: keys.filter((key) => file.keys.has(key) && !kept.includes(key)),
+  };
+}

@@ -1,0 +1,22 @@
+import { defaultsOf } from '../settings/overridden-settings.ts';
+import { placedProcesses } from '../settings/placement.ts';
+import { type Profile, readProfile } from '../settings/profile.ts';
+import type { Topology } from '../settings/topology.ts';
+
+const waitedFor = ['controllerHeartBeatTimeoutMills', 'haMaxTimeSlaveNotCatchup', 'checkSyncStateSetPeriod'];
+
+/** The profile that changes no setting. Its deadlines grow by what the cluster's timeouts exceed RocketMQ's defaults. */
+export function withOwnTimeouts({ accessControl }: Profile, topology: Topology): Profile {
+  const profile = readProfile('documented');
+  const defaults = defaultsOf('broker');
+  const excess = placedProcesses(topology).flatMap(({ config }) =>
+    waitedFor.map((key) => Number(config[key] ?? 0) - Number(defaults[key])),
+  );
+  const moreMs = Math.max(0, ...excess);
+  const { deadlines } = profile;
+  return {
+    ...profile,
+    accessControl,
+    deadlines: { ...deadlines, switch: deadlines.switch + moreMs, quiet: deadlines.quiet + moreMs },
+  };
+}

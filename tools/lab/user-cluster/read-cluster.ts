@@ -1,0 +1,201 @@
+import { SetupError } from '../../base/errors.ts';
+import { isOn } from '../../base/input/settings-file.ts';
+import { resolveSites, type Sites } from '../../base/sites.ts';
+import { listText } from '../../base/text/list.ts';
+import { oneLine } from '../../base/text/one-line.ts';
+import type { ConfFile } from '../../model/deployment/conf-file.ts';
+import { type Deployment, hasEmbeddedController, inControllerMode } from '../../model/deployment/deployment.ts';
+import { namesrvsOf } from '../../model/deployment/namesrvs.ts';
+import {
+  atAddress,
+  hostsWithFiles,
+  type PlacedServer,
+  placedControllers,
+  placedReplicas,
+  podsOf,
+} from '../../model/deployment/placed-servers.ts';
+import { readDeployment } from '../../model/deployment/read/read-deployment.ts';
+import type { Role } from '../settings/role.ts';
+import type { Topology, TopologyGroup } from '../settings/topology.ts';
+import { keptSettings } from './kept-settings.ts';
+
+export interface UserClusterRequest {
+  /** The folder against which paths are resolved. */
+  readonly base: string;
+  readonly path: string;
+  readonly sites: Sites;
+  /** `file=host`, for files that do not name their host. */
+  readonly hosts: readonly string[];
+  /** The release that reads the files; null for the doctor's default. */
+  readonly release: string | null;
+}
+
+export interface UserCluster {
+  readonly topology: Topology;
+  /** Sentences on what the lab's cluster lacks, or had to assume. */
+  readonly notes: readonly string[];
+}
+
+/** Turns a user's configuration files into a topology with the same servers, hosts and settings. Throws `SetupError`. */
+export function readUserCluster({ base, path, sites, hosts, release }: UserClusterRequest): UserCluster {
+  const versions = release === null ? [] : [release];
+  const { deployment, clusters, leftOut } = readDeployment({ base, paths: [path], hosts, versions });
+  assertOneCluster(path, deployment, clusters.length);
+  const namesrvs = placedNamesrvs(deployment);
+  const controllers = placedControllers(deployment, deployment.controllers);
+  if (controllers.length === 0)
+    throw new SetupError(`${path}: nothing says how many controllers there are. Add their configuration files.`);
+  const groups = deployment.groups.map((group) => ({ name: group.name, replicas: placedReplicas(deployment, group) }));
+  const all = [...namesrvs, ...controllers, ...groups.flatMap(({ replicas }) => replicas)];
+
+  const omitted = new Set<string>();
+  const settingsOf = (file: ConfFile | null | undefined, role: Role) => {
+    const kept = file ? keptSettings(file, role) : { config: {}, omitted: [] };
+    for (const key of kept.omitted) omitted.add(key);
+    return kept.config;
+  };
+  // A member without a file is presumably configured like the others.
+  const [typical] = deployment.controllers;
+  const carriers = carriersOf(controllers, namesrvs, typical);
+  const names = groupNames(groups.map(({ name }) => name));
+  const resolved = Object.entries(resolveSites(sites, hostsWithFiles(all)));
+  const topology: Topology = {
+    namesrvs: namesrvs.map((server) => {
+      const controller = [...carriers.values()].includes(server);
+      const config = settingsOf(server.file ?? (controller ? typical : null), 'namesrv');
+      return { release: 'new', controller, guest: false, config, host: hostName(server.host) };
+    }),
+    controllers: controllers
+      .filter((server) => !carriers.has(server))
+      .map(({ file, host }) => ({
+        guest: false,
+        config: settingsOf(file ?? typical, 'controller'),
+        host: hostName(host),
+      })),
+    brokers: groups.map(({ replicas }, i) =>
+      groupOf(
+        names[i]!,
+        replicas.map(({ file, host }) => ({ host: hostName(host), config: settingsOf(file, 'broker') })),
+      ),
+    ),
+    ...(resolved.length === 0
+      ? {}
+      : { sites: Object.fromEntries(resolved.map(([site, own]) => [site, own.map(hostName)])) }),
+  };
+  const unread = leftOut.map(({ path: file, line, why }) => `Not read: ${oneLine(`${file}:${line}: ${why}`)}.`);
+  const unused = omitted.size === 0 ? [] : [`Settings that the lab does not use: ${[...omitted].sort().join(', ')}.`];
+  return { topology, notes: [...unread, ...assumptionsAbout(all), ...unused] };
+}
+
+function assertOneCluster(path: string, { brokers, controllerGroups }: Deployment, clusters: number): void {
+  if (clusters > 1 || controllerGroups.length > 1)
+    throw new SetupError(
+      `${path} has the files of ${Math.max(clusters, controllerGroups.length)} clusters or controller groups. Specify a folder with just one.`,
+    );
+  if (brokers.length === 0) throw new SetupError(`${path} has no configuration of a broker. Add the brokers' files.`);
+  const other = brokers.find((broker) => !inControllerMode(broker));
+  if (other !== undefined)
+    throw new SetupError(
+      `${other.path}:${other.line('enableControllerMode')} enableControllerMode is not true, and only clusters in controller mode can be read from their files. Leave this broker out, or describe it in a topology.`,
+    );
+}
+
+function placedNamesrvs(deployment: Deployment): PlacedServer[] {
+  const { brokers, namesrvs } = deployment;
+  // Brokers may get the addresses from their command line instead.
+  const isListed = brokers.every((broker) => broker.text('namesrvAddr') !== '' && !broker.isUnresolved('namesrvAddr'));
+  const pods = namesrvs.flatMap((file) => podsOf(deployment, file));
+  if (pods.length > namesrvs.length || (!isListed && pods.length > 0)) return pods;
+  if (!isListed)
+    throw new SetupError(
+      `${brokers[0]!.path}: nothing says how many NameServers there are. Add their files, or set namesrvAddr in each broker's file.`,
+    );
+  return namesrvsOf(deployment, []).map(({ address, file, hasFile }) =>
+    hasFile && deployment.hostOf(file) !== null
+      ? podsOf(deployment, file)[0]!
+      : atAddress(address, hasFile ? file : null),
+  );
+}
+
+/** Maps each embedded controller to its NameServer. */
+function carriersOf(
+  controllers: readonly PlacedServer[],
+  namesrvs: readonly PlacedServer[],
+  typical: ConfFile | undefined,
+): Map<PlacedServer, PlacedServer> {
+  const carriers = new Map<PlacedServer, PlacedServer>();
+  for (const controller of controllers) {
+    const file = controller.file ?? typical;
+    if (file === undefined || !hasEmbeddedController(file)) continue;
+    const free = namesrvs.filter((namesrv) => ![...carriers.values()].includes(namesrv));
+    const arePods = namesrvs.filter((namesrv) => namesrv.file === file).length > 1;
+    const carrier =
+      free.find((namesrv) => namesrv.file === file && (file === controller.file || arePods)) ??
+      free.find((namesrv) => namesrv.file === null && namesrv.host === controller.host);
+    if (carrier !== undefined) carriers.set(controller, carrier);
+  }
+  return carriers;
+}
+
+type Replica = Required<Pick<Topology['controllers'][number], 'host' | 'config'>>;
+
+function groupOf(group: string, given: readonly Replica[]): TopologyGroup {
+  // The first replica starts before the others, and a learner has to wait for a master.
+  const replicas = given.toSorted((a, b) => Number(isOn(a.config.asyncLearner)) - Number(isOn(b.config.asyncLearner)));
+  const shared = Object.entries(replicas[0]!.config).filter(([key, value]) =>
+    replicas.every(({ config }) => config[key] === value),
+  );
+  const config = Object.fromEntries(shared);
+  const configs = replicas.map((one) =>
+    Object.fromEntries(Object.entries(one.config).filter(([key]) => !(key in config))),
+  );
+  return {
+    group,
+    release: 'new',
+    roles: 'elected',
+    replicas: replicas.length,
+    guests: [],
+    hosts: replicas.map(({ host }) => host),
+    config,
+    ...(configs.some((own) => Object.keys(own).length > 0) ? { configs } : {}),
+  };
+}
+
+/** The lab derives file names, host names and roles from the name of a group. Other names get a number instead. */
+function groupNames(names: readonly string[]): string[] {
+  const isUsable = (name: string) =>
+    /^(?!namesrv|controller|clients|group-\d)[A-Za-z][\w-]{0,50}$/.test(name) &&
+    names.indexOf(name) === names.lastIndexOf(name);
+  return names.map((name, i) => (isUsable(name) ? name : `group-${i + 1}`));
+}
+
+/** Steps put a host in double quotes. */
+function hostName(host: string): string {
+  return oneLine(host).replaceAll('"', "'");
+}
+
+function assumptionsAbout(servers: readonly PlacedServer[]): string[] {
+  const note = (text: string, some: readonly PlacedServer[], name: (server: PlacedServer) => string) =>
+    some.length === 0 ? [] : [`${text}: ${listText([...new Set(some.map(name))].map(oneLine))}.`];
+  const pathOf = ({ file }: PlacedServer) => file!.path;
+  const isOpen = ({ file }: PlacedServer) =>
+    file !== null && file.origin(file.role === 'broker' ? 'allAckInSyncStateSet' : 'listenPort') === 'assumed';
+  return [
+    ...note(
+      'Assumed to run on a host of its own (--host names it)',
+      servers.filter(({ isHostKnown }) => !isHostKnown),
+      pathOf,
+    ),
+    ...note(
+      'Each container counts as a host of its own (--host names its machine)',
+      servers.filter(({ file }) => file?.facts.workload?.name === file?.facts.host && file !== null),
+      pathOf,
+    ),
+    ...note(
+      'No file was given, so settings are assumed for servers on',
+      servers.filter(({ file }) => file === null),
+      ({ host }) => host,
+    ),
+    ...note('A script may add or change settings, which are not tested, in', servers.filter(isOpen), pathOf),
+  ];
+}

@@ -1,0 +1,100 @@
+import { splitAddresses } from '../../../reference-impl/base/address.ts';
+import { ConfFile } from './conf-file.ts';
+import type { Deployment } from './deployment.ts';
+import { parseEndpoint, parseAddress, normalizedAddress, normalizedHost } from './host.ts';
+import { listenPort } from './ports.ts';
+import { SetupError } from '../../base/errors.ts';
+
+export interface AddressedNamesrv {
+  readonly address: string;
+  readonly file: ConfFile;
+  /** False if the NameServer runs with default settings; `file` is then an empty placeholder. */
+  readonly hasFile: boolean;
+}
+
+/**
+ * Returns the NameServers of a deployment. Their files do not contain their addresses, so each file is matched to an
+ * entry of the brokers' `namesrvAddr` by host, then port, then position. Listed NameServers without a file run with
+ * default settings. Throws `SetupError`.
+ * @param namesrvAddrs addresses given by the user, for brokers that get them on their command line
+ */
+export function namesrvsOf(deployment: Deployment, namesrvAddrs: readonly string[]): AddressedNamesrv[] {
+  const listed = listedBy(deployment, namesrvAddrs);
+  const { namesrvs, brokers } = deployment;
+  const [first] = brokers;
+  if (listed.length < namesrvs.length) {
+    const where =
+      namesrvAddrs.length > 0 ? '--namesrv names' : `${first!.path}:${first!.line('namesrvAddr')} namesrvAddr lists`;
+    throw new SetupError(
+      `${where} ${listed.length} NameServers, but files for ${namesrvs.length} were given. Leave out those that no broker uses.`,
+    );
+  }
+  const free = new Set(listed);
+  const addresses = addressesOf(deployment, free);
+  return [
+    ...namesrvs.map((file, i) => ({ address: addresses[i]!, file, hasFile: true })),
+    ...[...free].map((address) => ({ address, file: withoutFile(address, first!.version), hasFile: false })),
+  ];
+}
+
+/** The NameServers that all brokers list. */
+function listedBy({ brokers }: Deployment, namesrvAddrs: readonly string[]): readonly string[] {
+  const lists = brokers.map((broker) => ({ broker, own: splitAddresses(broker.text('namesrvAddr')) }));
+  const silent = lists.find(({ own }) => own.length === 0);
+  if (silent !== undefined && namesrvAddrs.length === 0) {
+    const remedy =
+      'specify the NameServers that the broker gets from -n or NAMESRV_ADDR, for example --namesrv mq-1:9876 mq-2:9876';
+    throw new SetupError(`${silent.broker.path} sets no namesrvAddr: ${remedy}.`);
+  }
+  for (const { broker, own } of lists) {
+    const illegal = own.find((address) => parseEndpoint(address) === null);
+    const text = `${broker.path}:${broker.line('namesrvAddr')} namesrvAddr`;
+    if (illegal !== undefined)
+      throw new SetupError(`${text} has "${illegal}", which is not a valid address. Use host:port.`);
+  }
+  const listed = namesrvAddrs.length > 0 ? namesrvAddrs : lists[0]!.own;
+  const other = lists.find(({ own }) => own.length > 0 && sortedText(own) !== sortedText(listed));
+  if (other !== undefined) {
+    const whose = namesrvAddrs.length > 0 ? 'the --namesrv option' : `the value in ${brokers[0]!.path}`;
+    throw new SetupError(
+      `${other.broker.path}:${other.broker.line('namesrvAddr')} namesrvAddr differs from ${whose}. All brokers must register with every NameServer.`,
+    );
+  }
+  return listed;
+}
+
+/** Assigns an address to each NameServer file, and removes it from `free`. */
+function addressesOf(deployment: Deployment, free: Set<string>): string[] {
+  const { namesrvs } = deployment;
+  const take = (isWanted: (address: string) => boolean) => {
+    const found = [...free].find(isWanted);
+    if (found !== undefined) free.delete(found);
+    return found;
+  };
+  const isOn = (address: string, host: string | null) =>
+    host !== null && normalizedHost(parseAddress(address).host) === host;
+  const hosts = namesrvs.map((file) => deployment.hostOf(file));
+  const exact = namesrvs.map((file, i) =>
+    take((address) => isOn(address, hosts[i]!) && parseAddress(address).port === listenPort(file, 9876)),
+  );
+  const byHost = exact.map((found, i) => found ?? take((address) => isOn(address, hosts[i]!)));
+  const byPort = byHost.map(
+    (found, i) => found ?? take((address) => parseAddress(address).port === listenPort(namesrvs[i]!, 9876)),
+  );
+  return byPort.map((found) => found ?? take(() => true)!);
+}
+
+function withoutFile(address: string, version: string): ConfFile {
+  return new ConfFile({
+    path: `NameServer ${address}`,
+    role: 'namesrv',
+    version,
+    versionGiven: false,
+    host: parseAddress(address).host,
+    pairs: [],
+  });
+}
+
+function sortedText(addresses: readonly string[]): string {
+  return addresses.map(normalizedAddress).sort().join(';');
+}

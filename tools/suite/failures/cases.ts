@@ -1,0 +1,186 @@
+// Derives the failures to test from a topology. Groups do not depend on each other, so each case runs only one, beside all
+// NameServers and controllers. Cases that differ only in the names of hosts and groups are run once.
+import { isOn, type Settings } from '../../base/input/settings-file.ts';
+import { type PlacedProcess, placedProcesses } from '../../lab/settings/placement.ts';
+import type { Role } from '../../lab/settings/role.ts';
+import type { Topology } from '../../lab/settings/topology.ts';
+
+export type FailureKind = 'killed' | 'paused' | 'disconnected' | 'lost' | 'isolated';
+
+/** The servers that are on one side of a failure. */
+export interface Side {
+  readonly namesrvs: number;
+  readonly controllers: number;
+  /** Learners do not count. */
+  readonly replicas: number;
+}
+
+export interface FailureCase {
+  readonly title: string;
+  readonly kind: FailureKind;
+  /** The failed host or site, such as `site east`. Null if the case is about a role. */
+  readonly area: string | null;
+  /** The group that is run. */
+  readonly group: string;
+  /** The other hosts and groups for which the case stands. */
+  readonly alike: { readonly hosts: readonly string[]; readonly groups: readonly string[] };
+  readonly hasMaster: boolean;
+  readonly failed: Side;
+  readonly rest: Side;
+  /** The settings of the replica that is master before the failure. */
+  readonly settings: Settings;
+  /** The steps that arrange the roles, and the one that causes the failure. */
+  readonly given: readonly string[];
+  readonly when: string;
+}
+
+interface Draft extends Pick<FailureCase, 'title' | 'kind' | 'area' | 'given' | 'when'> {
+  readonly host?: string;
+  readonly master: PlacedProcess;
+  readonly hit: readonly PlacedProcess[];
+}
+
+export function failureCases(topology: Topology): FailureCase[] {
+  const all = topology.brokers.flatMap(({ group }) => {
+    const processes = placedProcesses(topologyOfGroup(topology, group));
+    const sites = Object.keys(topology.sites ?? {});
+    const drafts = [...roleCases(processes), ...hostCases(processes), ...siteCases(processes, sites)];
+    return drafts.map((draft) => ({ draft, group, processes }));
+  });
+  const distinct = [...Map.groupBy(all, ({ draft, processes }) => signatureOf(draft, processes)).values()];
+  const hasSeveralGroups = new Set(distinct.map(([first]) => first!.group)).size > 1;
+  return distinct.map((same) => {
+    const { draft, group, processes } = same[0]!;
+    const { title, kind, area, given, when, master, hit } = draft;
+    const others = (names: readonly string[]) => [...new Set(names)].slice(1);
+    return {
+      title: hasSeveralGroups ? `${group}: ${title}` : title,
+      kind,
+      area,
+      group,
+      alike: {
+        hosts: others(same.flatMap((one) => one.draft.host ?? [])),
+        groups: others(same.map((one) => one.group)),
+      },
+      hasMaster: hit.includes(master),
+      failed: sideOf(hit),
+      rest: sideOf(processes.filter((process) => !hit.includes(process))),
+      settings: master.config,
+      given,
+      when,
+    };
+  });
+}
+
+/** The topology without the other groups, and without the hosts that only they use. */
+export function topologyOfGroup(topology: Topology, name: string): Topology {
+  const own = { ...topology, brokers: topology.brokers.filter(({ group }) => group === name) };
+  if (topology.sites === undefined) return own;
+  const used = new Set(placedProcesses(own).map(({ host }) => host));
+  const sites = Object.entries(topology.sites).map(
+    ([site, hosts]) => [site, hosts.filter((host) => used.has(host))] as const,
+  );
+  return { ...own, sites: Object.fromEntries(sites) };
+}
+
+const withRole = (processes: readonly PlacedProcess[], role: Role) =>
+  processes.filter(({ roles }) => roles.includes(role));
+const electable = (processes: readonly PlacedProcess[]) =>
+  withRole(processes, 'broker').filter(({ config }) => !isOn(config.asyncLearner));
+
+function sideOf(processes: readonly PlacedProcess[]): Side {
+  return {
+    namesrvs: withRole(processes, 'namesrv').length,
+    controllers: withRole(processes, 'controller').length,
+    replicas: electable(processes).length,
+  };
+}
+
+function roleCases(processes: readonly PlacedProcess[]): Draft[] {
+  const master = electable(processes)[0]!;
+  const slave = withRole(processes, 'broker').find((replica) => replica !== master);
+  const controllers = withRole(processes, 'controller');
+  const roles = [
+    ['master', 'the master', master],
+    ['slave', 'a slave', slave],
+    ['leading controller', 'the leading controller', controllers[0]],
+    ['NameServer', 'the first NameServer', withRole(processes, 'namesrv')[0]],
+  ] as const;
+  const draft = (title: string, kind: FailureKind, when: string, hit: readonly PlacedProcess[]): Draft => ({
+    title,
+    kind,
+    area: null,
+    given: [`the master is on host "${master.host}"`],
+    when,
+    master,
+    hit,
+  });
+  const ofRoles = roles.flatMap(([name, who, process]) =>
+    (process === undefined ? [] : (['killed', 'paused', 'disconnected'] as const)).map((kind) =>
+      draft(`${name} ${kind}`, kind, `${who} is ${kind}`, [process!]),
+    ),
+  );
+  const majority = Math.floor(controllers.length / 2) + 1;
+  const title = `${majority} of ${controllers.length} controllers lost`;
+  const when = majority === 1 ? 'the controller is lost' : `${majority} controllers are lost`;
+  return [...ofRoles, draft(title, 'lost', when, controllers.slice(-majority))];
+}
+
+function hostCases(processes: readonly PlacedProcess[]): Draft[] {
+  return [...Map.groupBy(processes, ({ host }) => host)].flatMap(([host, hit]) =>
+    mastersFor(processes, hit).map((master): Draft => {
+      const held = hit.flatMap((one) => (one.group === null ? one.roles : one === master ? 'master' : 'slave'));
+      return {
+        title: `host ${host} lost (${held.join(', ').replaceAll('namesrv', 'NameServer')})`,
+        kind: 'lost',
+        area: `host ${host}`,
+        host,
+        given: [`the master is on host "${master.host}"`, ...leaderSteps(processes, hit, `on host "${host}"`)],
+        when: `host "${host}" is lost`,
+        master,
+        hit,
+      };
+    }),
+  );
+}
+
+function siteCases(processes: readonly PlacedProcess[], sites: readonly string[]): Draft[] {
+  const inSite = (site: string) => processes.filter((process) => process.site === site);
+  const casesOf = (site: string, kind: 'lost' | 'isolated', title: string) =>
+    mastersFor(processes, inSite(site)).map(
+      (master): Draft => ({
+        title: `${title}, master in ${master.site}`,
+        kind,
+        area: `site ${site}`,
+        given: [`the master is in site "${master.site}"`, ...leaderSteps(processes, inSite(site), `in site "${site}"`)],
+        when: `site "${site}" is ${kind === 'lost' ? 'lost' : 'disconnected'}`,
+        master,
+        hit: inSite(site),
+      }),
+    );
+  const used = sites.filter((site) => inSite(site).length > 0);
+  const lost = used.flatMap((site) => casesOf(site, 'lost', `site ${site} lost`));
+  if (sites.length < 2) return lost;
+  if (sites.length > 2) return [...lost, ...used.flatMap((site) => casesOf(site, 'isolated', `site ${site} isolated`))];
+  // Isolating either of two sites is the same failure. It is worse if the leading controller is with the minority.
+  const [smaller] = used.toSorted((a, b) => sideOf(inSite(a)).controllers - sideOf(inSite(b)).controllers);
+  return [...lost, ...casesOf(smaller!, 'isolated', `link between ${sites.join(' and ')} cut`)];
+}
+
+/** Any replica can be the master when the failure occurs, so one inside the failed area and one outside are tried. */
+function mastersFor(processes: readonly PlacedProcess[], hit: readonly PlacedProcess[]): PlacedProcess[] {
+  const outside = electable(processes).filter((replica) => !hit.includes(replica));
+  return [...electable(hit).slice(0, 1), ...outside.slice(0, 1)];
+}
+
+/** The worst case has the leading controller in the failed area. It can be put there if all controllers are alike. */
+function leaderSteps(processes: readonly PlacedProcess[], hit: readonly PlacedProcess[], where: string): string[] {
+  const areAlike = new Set(withRole(processes, 'controller').map(({ kind }) => kind)).size === 1;
+  return areAlike && withRole(hit, 'controller').length > 0 ? [`the leading controller is ${where}`] : [];
+}
+
+/** The title of a site's case names the sites that matter. In the other cases, none does. */
+function signatureOf({ title, host, master, hit }: Draft, processes: readonly PlacedProcess[]): string {
+  const stateOf = (one: PlacedProcess) => [one.kind, one === master, hit.includes(one)].join();
+  return JSON.stringify([host === undefined ? title : 'host', processes.map(stateOf).sort()]);
+}

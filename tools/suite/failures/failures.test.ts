@@ -1,0 +1,107 @@
+import assert from 'node:assert/strict';
+import path from 'node:path';
+import { test } from 'node:test';
+import { projectRoot } from '../../base/paths/project-root.ts';
+import type { Sites } from '../../base/sites.ts';
+import type { Outage } from '../../lab/run/outage.ts';
+import { failureCases } from './cases.ts';
+import { readInputCluster } from './input.ts';
+import { rowOf } from './rows.ts';
+import { renderMarkdown } from './table.ts';
+
+const read = (name: string, sites: Sites = {}) =>
+  readInputCluster({ path: path.join(projectRoot, 'configs', name), sites, hosts: [] }, null).topology;
+const production = read('samples/production');
+const twoSites = failureCases(read('samples/two-sites', { east: ['*.east.*'], west: ['*.west.*'] }));
+const caseOf = (title: string) => twoSites.find((one) => one.title === title)!;
+
+const passed = { verdict: 'pass', steps: [] } as const;
+const harmless: Outage = {
+  watchedMs: 50_000,
+  wasOverloaded: false,
+  clients: [{ site: 'west', isWriting: true, stoppedMs: 200 }],
+  failedOver: false,
+  acknowledgesEarly: false,
+  stranded: 0,
+  messages: { acknowledged: 900, lost: 0 },
+};
+const stopped = { site: 'east', isWriting: false, stoppedMs: 50_000 };
+
+test('every host of the production sample is covered, and equal hosts and groups are run once', () => {
+  const cases = failureCases(production);
+  const hosts = cases.flatMap(({ area, alike }) => (area === null ? [] : [area.slice('host '.length), ...alike.hosts]));
+  assert.equal(new Set(hosts).size, 11);
+  assert.equal(cases.length, 4 * 3 + 1 + 4);
+  assert.deepEqual(cases[0]!.alike.groups, ['broker-b', 'broker-c']);
+});
+
+test('a group with other settings gets cases of its own', () => {
+  const brokers = production.brokers.with(2, { ...production.brokers[2]!, config: {} });
+  const titles = failureCases({ ...production, brokers }).map(({ title }) => title);
+  assert.deepEqual(
+    titles.filter((title) => title.endsWith('master killed')),
+    ['broker-a: master killed', 'broker-c: master killed'],
+  );
+  assert.equal(new Set(titles).size, titles.length);
+});
+
+test('each site is lost and isolated with the master on either side', () => {
+  const titles = (cases: typeof twoSites) =>
+    cases.filter(({ area }) => area?.startsWith('site')).map(({ title }) => title);
+  assert.deepEqual(titles(twoSites), [
+    'site east lost, master in east',
+    'site east lost, master in west',
+    'site west lost, master in west',
+    'site west lost, master in east',
+    'link between east and west cut, master in west',
+    'link between east and west cut, master in east',
+  ]);
+  assert.equal(titles(failureCases(read('topologies/sites/three.yaml'))).length, 12);
+});
+
+test('a cell that was not measured is unknown', () => {
+  const failure = caseOf('master killed');
+  const cells = (...given: [Parameters<typeof rowOf>[1], Outage | null]) => {
+    const { writesContinue, stoppedMs, loss } = rowOf(failure, ...given);
+    return [writesContinue, stoppedMs, loss];
+  };
+  assert.deepEqual(cells(passed, harmless), ['yes', 200, 'no']);
+  assert.deepEqual(cells(undefined, null), ['unknown', null, 'unknown']);
+  assert.deepEqual(cells({ ...passed, verdict: 'fail' }, { ...harmless, messages: undefined }), [
+    'yes',
+    200,
+    'unknown',
+  ]);
+  assert.deepEqual(cells(passed, { ...harmless, wasOverloaded: true }), ['unknown', null, 'no']);
+  assert.equal(
+    rowOf(caseOf('site west lost, master in west'), passed, { ...harmless, stranded: null }).loss,
+    'unknown',
+  );
+});
+
+test('a loss that the settings allow is shown as a loss, with the setting that prevents it', () => {
+  const failure = { ...caseOf('master disconnected'), settings: {} };
+  const early = { ...harmless, failedOver: true, acknowledgesEarly: true };
+  const row = rowOf(failure, passed, { ...early, messages: { acknowledged: 900, lost: 240 } });
+  assert.deepEqual([row.loss, row.lostMessages, row.verdict], ['yes', 240, 'pass']);
+  assert.match(row.remedies.join(), /Set allAckInSyncStateSet = true/);
+  assert.match(
+    renderMarkdown({ cluster: 'conf', server: 'x', rows: [row], notes: [] }),
+    /\| yes \| under 1 s \| YES: 240 \| 1 \|/,
+  );
+  assert.equal(rowOf(failure, passed, early).loss, 'possible');
+});
+
+test('stopped writes name the placement or setting that stops them', () => {
+  const remedies = (failure: (typeof twoSites)[number]) =>
+    rowOf(failure, passed, { ...harmless, clients: [stopped] }).remedies.join('\n');
+  assert.match(remedies(caseOf('site east lost, master in west')), /Only 1 of 3 controllers remain.*three sites/);
+  const strict = { ...caseOf('master killed'), settings: { allAckInSyncStateSet: true, minInSyncReplicas: 2 } };
+  assert.match(remedies(strict), /^minInSyncReplicas = 2, but only 1 replica/);
+  assert.match(remedies(caseOf('master killed')), /^Neither the settings nor the placement/);
+  const split = rowOf(caseOf('link between east and west cut, master in west'), passed, {
+    ...harmless,
+    clients: [...harmless.clients, stopped],
+  });
+  assert.deepEqual([split.writesContinue, split.writingSites, split.stoppedMs], ['partly', ['west'], 200]);
+});

@@ -1,0 +1,73 @@
+import { SetupError } from '../../base/errors.ts';
+import { decodeText } from '../../base/input/decoded.ts';
+import { readInput } from '../../base/input/input-file.ts';
+import { inputLimits } from '../../base/input/input-limits.ts';
+import { isOn, type Settings } from '../../base/input/settings-file.ts';
+import { resolveUserPath, userFolder } from '../../base/paths/user-folder.ts';
+import type { Sites } from '../../base/sites.ts';
+import { placedProcesses } from '../../lab/settings/placement.ts';
+import type { Profile } from '../../lab/settings/profile.ts';
+import { readTopology, type Topology } from '../../lab/settings/topology.ts';
+import { readUserCluster, type UserCluster } from '../../lab/user-cluster/read-cluster.ts';
+
+/** The values of `--cluster`, `--site` and `--host`. */
+export interface ClusterInput {
+  readonly path: string;
+  readonly sites: Sites;
+  readonly hosts: readonly string[];
+}
+
+/** Reads a topology or configuration files. Throws `SetupError` unless the cluster can fail over by its controllers. */
+export function readInputCluster(input: ClusterInput, release: string | null): UserCluster {
+  const { path, sites, hosts } = input;
+  if (!isTopologyFile(path)) return checked(path, readUserCluster({ ...input, base: userFolder(), release }));
+  if (Object.keys(sites).length > 0 || hosts.length > 0)
+    throw new SetupError(`--site and --host are for configuration files. Write the hosts and sites into ${path}.`);
+  return checked(path, { topology: readTopology(path), notes: [] });
+}
+
+/** Replaces the cluster's own timeouts by those that the profile sets. A mix of both could time out a healthy server. */
+export function withProfile(topology: Topology, { keys }: Profile): Topology {
+  const without = (config: Settings, set: Settings) =>
+    Object.fromEntries(Object.entries(config).filter(([key]) => !Object.hasOwn(set, key)));
+  return {
+    ...topology,
+    namesrvs: topology.namesrvs.map((node) => ({
+      ...node,
+      config: without(node.config, { ...keys.controller, ...keys.namesrv }),
+    })),
+    controllers: topology.controllers.map((node) => ({ ...node, config: without(node.config, keys.controller) })),
+    brokers: topology.brokers.map((group) => ({
+      ...group,
+      config: { ...group.config, ...keys.broker },
+      ...(group.configs && { configs: group.configs.map((config) => without(config, keys.broker)) }),
+    })),
+  };
+}
+
+/** Compose files and manifests are YAML too, but have none of a topology's keys at the top level. */
+function isTopologyFile(path: string): boolean {
+  if (!/\.ya?ml$/.test(path)) return false;
+  const content = readInput(resolveUserPath(path), inputLimits.settingsBytes);
+  return Buffer.isBuffer(content) && /^(namesrvs|brokers):/m.test(decodeText(content));
+}
+
+function checked(path: string, cluster: UserCluster): UserCluster {
+  const { brokers } = cluster.topology;
+  const processes = placedProcesses(cluster.topology);
+  const lacking = (['namesrv', 'controller', 'broker'] as const).find((role) =>
+    processes.every(({ roles }) => !roles.includes(role)),
+  );
+  if (lacking !== undefined) throw new SetupError(`${path} has no ${lacking}. Add one.`);
+  const other = brokers.find(({ roles }) => roles !== 'elected');
+  if (other !== undefined)
+    throw new SetupError(
+      `${path}: ${other.group} is not in controller mode. Give it "roles: elected", or leave it out.`,
+    );
+  const leaderless = brokers.find(({ group }) =>
+    processes.every((process) => process.group !== group || isOn(process.config.asyncLearner)),
+  );
+  if (leaderless !== undefined)
+    throw new SetupError(`${path}: every replica of ${leaderless.group} has asyncLearner, so none can be master.`);
+  return cluster;
+}

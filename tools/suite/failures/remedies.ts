@@ -1,0 +1,86 @@
+// The setting or placement that explains a bad cell of the table. The cells are measured; these texts never change them.
+import { isOn } from '../../base/input/settings-file.ts';
+import { counted } from '../../base/text/units.ts';
+import type { Outage } from '../../lab/run/outage.ts';
+import { defaultsOf } from '../../lab/settings/overridden-settings.ts';
+import type { FailureCase, Side } from './cases.ts';
+
+/** A stop up to the send timeout of stock clients needs no remedy. */
+const harmlessStopMs = 3_000;
+
+export function writeRemedies(failure: FailureCase, writes: 'no' | 'partly'): string[] {
+  const { kind, area, group, failed, rest, hasMaster } = failure;
+  if (writes === 'partly')
+    return [
+      'A group has one master, which clients on the other side cannot reach. For them to write too, give the topic a further group with all its replicas in their site.',
+    ];
+  const controllers = failed.controllers + rest.controllers;
+  const hasMajority = (side: Side) => side.controllers * 2 > controllers;
+  // After a partition, the side with the majority of controllers is the one that can go on.
+  const [living, gone] = kind === 'isolated' && hasMajority(failed) ? [failed, rest] : [rest, failed];
+  const outside = living === rest && area !== null ? ` outside ${area}` : '';
+  const [key, needed] = neededReplicas(failure);
+  const found: string[] = [];
+  if (living.replicas === 0) found.push(`No replica of ${group} is left to take over. Add one${outside}.`);
+  else if (living.replicas < needed)
+    found.push(
+      `${key} = ${needed}, but only ${counted(living.replicas, 'replica')} of ${group} can be reached. Add a replica${outside}, or lower ${key} and accept fewer copies.`,
+    );
+  if (!hasMajority(living) && (hasMaster || gone.replicas > 0))
+    found.push(
+      `Only ${living.controllers} of ${counted(controllers, 'controller')} remain, so no master is elected and no slave leaves the SyncStateSet. Spread the controllers over three ${area?.startsWith('site') ? 'sites' : 'hosts'}, none with half of them or more.`,
+    );
+  if (living.namesrvs === 0) found.push(`No NameServer is left to tell clients the route. Add one${outside}.`);
+  return found.length > 0
+    ? found
+    : ['Neither the settings nor the placement explain why writes stopped. See the timeline in the report.'];
+}
+
+export function stopRemedies(failure: FailureCase, stoppedMs: number | null, failedOver: boolean): string[] {
+  if (stoppedMs === null || stoppedMs <= harmlessStopMs) return [];
+  const value = (key: string) => `${key} (${valueOf(failure, key)} ms)`;
+  const { kind, failed, rest } = failure;
+  if (!failedOver && failed.replicas === 0)
+    return ['No replica failed, so no setting of the brokers explains the stop. See the timeline in the report.'];
+  if (!failedOver)
+    return [
+      `Sends wait until the slave leaves the SyncStateSet. To shorten that, lower ${value('haMaxTimeSlaveNotCatchup')} and ${value('checkSyncStateSetPeriod')}.`,
+    ];
+  const detection = `A silent master is replaced after ${value('controllerHeartBeatTimeoutMills')} and the controllers' next scanNotActiveBrokerInterval. Lower them to shorten the stop, but keep the timeout above the longest pause of a broker.`;
+  const polling = `A broker that misses the controllers' notice learns its role within ${value('syncControllerMetadataPeriod')} and ${value('syncBrokerMetadataPeriod')}. Lower them to shorten the stop.`;
+  if (kind === 'killed') return [polling];
+  return failed.controllers > 0 && rest.controllers > 0 ? [detection, polling] : [detection];
+}
+
+export function lossRemedies(failure: FailureCase, { acknowledgesEarly }: Outage): string[] {
+  const { kind, area, group, rest, settings } = failure;
+  const found: string[] = [];
+  if (kind === 'lost' && rest.replicas === 0)
+    found.push(`Every copy of the messages of ${group} is in ${area}. Add a replica outside it.`);
+  else if (acknowledgesEarly && isOn(settings.allAckInSyncStateSet))
+    found.push(
+      'Your settings allow this loss: a replica that is out of sync can be elected. Set enableElectUncleanMaster = false.',
+    );
+  else if (acknowledgesEarly)
+    found.push(
+      'Your settings allow this loss: the master acknowledges before its slaves have a message. Set allAckInSyncStateSet = true.',
+    );
+  else
+    found.push(
+      'The master acknowledged messages while no surviving slave was in sync. Set minInSyncReplicas above the number of replicas that fail together.',
+    );
+  return found;
+}
+
+/** The key that demands the most in-sync replicas for a send, and its value. */
+function neededReplicas(failure: FailureCase): [key: string, count: number] {
+  const { allAckInSyncStateSet, enableAutoInSyncReplicas } = failure.settings;
+  const least = Number(valueOf(failure, 'minInSyncReplicas'));
+  const fixed =
+    isOn(allAckInSyncStateSet) || isOn(enableAutoInSyncReplicas) ? 1 : Number(valueOf(failure, 'inSyncReplicas'));
+  return fixed > least ? ['inSyncReplicas', fixed] : ['minInSyncReplicas', least];
+}
+
+function valueOf({ settings }: FailureCase, key: string): string {
+  return String(settings[key] ?? defaultsOf('broker')[key]);
+}

@@ -1,0 +1,77 @@
+import type { Outage } from '../../lab/run/outage.ts';
+import { missedMessages } from '../report/decide.ts';
+import type { ScenarioResult, Verdict } from '../report/types.ts';
+import type { FailureCase } from './cases.ts';
+import { lossRemedies, stopRemedies, writeRemedies } from './remedies.ts';
+
+export interface FailureRow {
+  readonly failure: string;
+  readonly group: string;
+  readonly alike: FailureCase['alike'];
+  /** `partly`: only the clients of `writingSites` can write. */
+  readonly writesContinue: 'yes' | 'partly' | 'no' | 'unknown';
+  readonly writingSites: readonly string[];
+  /** The longest time without an acknowledgement among the clients that can write. Null if there are none. */
+  readonly stoppedMs: number | null;
+  readonly watchedMs: number | null;
+  /** `stranded`: some exist only on the failed servers. `possible`: the settings allow a loss that did not occur. */
+  readonly loss: 'yes' | 'stranded' | 'possible' | 'no' | 'unknown';
+  /** How many messages are lost or stranded, if they were counted. */
+  readonly lostMessages: number | null;
+  /** The scenario's verdict about the server. A loss that the settings allow passes. Null if it has not run. */
+  readonly verdict: Verdict | null;
+  readonly remedies: readonly string[];
+}
+
+type Result = Pick<ScenarioResult, 'verdict' | 'steps'>;
+
+/** @param outage null if the scenario did not get as far as measuring it */
+export function rowOf(failure: FailureCase, result: Result | undefined, outage: Outage | null): FailureRow {
+  const writing = outage?.clients.filter(({ isWriting }) => isWriting) ?? [];
+  const isValid = outage !== null && !outage.wasOverloaded;
+  const share = writing.length === 0 ? 'no' : writing.length === outage?.clients.length ? 'yes' : 'partly';
+  const writesContinue = isValid ? share : 'unknown';
+  const stoppedMs = isValid && writing.length > 0 ? Math.max(...writing.map((one) => one.stoppedMs)) : null;
+  const loss = lossOf(failure, result, outage);
+  const verdict = result?.verdict ?? null;
+  const isServerLoss = result !== undefined && missedMessages(result);
+  return {
+    failure: failure.title,
+    group: failure.group,
+    alike: failure.alike,
+    writesContinue,
+    writingSites: isValid ? writing.flatMap(({ site }) => site ?? []) : [],
+    stoppedMs,
+    watchedMs: outage?.watchedMs ?? null,
+    loss,
+    lostMessages: (loss === 'yes' ? outage?.messages?.lost : loss === 'stranded' ? outage?.stranded : null) || null,
+    verdict,
+    remedies: [
+      ...(writesContinue === 'no' || writesContinue === 'partly' ? writeRemedies(failure, writesContinue) : []),
+      ...(outage?.wasOverloaded ? [overload] : []),
+      ...stopRemedies(failure, stoppedMs, outage?.failedOver ?? false),
+      ...(isServerLoss ? [serverLoss] : loss === 'no' || loss === 'unknown' ? [] : lossRemedies(failure, outage!)),
+      ...(isServerLoss || verdict === 'pass' ? [] : [verdict === null ? notRun : verdictRemarks[verdict]]),
+    ],
+  };
+}
+
+const serverLoss = 'The server lost messages that your settings protect. The report has the details.';
+const overload = 'This machine was overloaded during the measurement. Run again with a lower --parallel.';
+const notRun = 'The scenario has not run.';
+const verdictRemarks: Readonly<Record<Exclude<Verdict, 'pass'>, string>> = {
+  fail: 'The server failed a check in this scenario, for example of its recovery. The report has the details.',
+  deviates: 'The scenario ran into a known issue of this release, which the report names.',
+  inconclusive: 'The scenario could not be completed. The report says why.',
+  unsupported: 'The tested server or this machine does not support the scenario. The report says why.',
+};
+
+function lossOf(failure: FailureCase, result: Result | undefined, outage: Outage | null): FailureRow['loss'] {
+  if ((result !== undefined && missedMessages(result)) || (outage?.messages?.lost ?? 0) > 0) return 'yes';
+  if (outage === null) return 'unknown';
+  // A killed or paused process keeps its disk, but a lost machine may never return.
+  const isDestroyed = failure.kind === 'lost';
+  if (isDestroyed && (outage.stranded ?? 0) > 0) return 'stranded';
+  if (outage.acknowledgesEarly) return 'possible';
+  return outage.messages === undefined || (isDestroyed && outage.stranded === null) ? 'unknown' : 'no';
+}
