@@ -46,7 +46,8 @@ export async function assertDrillFindsLoss(target: string): Promise<void> {
   }
   const { probed, summary } = await watching;
   const { acknowledged, lost, duplicated, unchecked } = probed!.groups[0]!;
-  const stored = await Array.fromAsync(cluster.consume('Orders', { group: 'second', idleMs: 3000 }));
+  const stored = [];
+  for await (const message of cluster.consume('Orders', { group: 'second', idleMs: 3000 })) stored.push(message);
   const shown = summary.join('\n');
   assert.ok(lost.length > 0, shown);
   assert.deepEqual([duplicated, unchecked.size], [0, 0], shown);

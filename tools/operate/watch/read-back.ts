@@ -120,7 +120,7 @@ async function readQueue(
 }
 
 function compare(sends: readonly AcknowledgedSend[], { copies, minOffset, maxOffset }: QueueContents): QueueResult {
-  const latest = copies.keys().reduce((a, b) => Math.max(a, b), -1);
+  const latest = [...copies.keys()].reduce((a, b) => Math.max(a, b), -1);
   const fateOf = ({ number, queueOffset }: AcknowledgedSend) => {
     if (queueOffset < minOffset) return reasons.deleted;
     return queueOffset < maxOffset || number < latest ? 'lost' : reasons.unreadable;
