@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { execa } from 'execa';
 import { temporaryFolder } from '../lab/machine/folders.ts';
 import { projectRoot } from '../base/paths/project-root.ts';
-import { installProxy } from '../lab/local-cluster/proxy.ts';
+import { installProxy } from '../lab/cluster/apache-proxy.ts';
 import { type ClientFeature, clientFeatures, prepareClientFeatures } from '../lab/stock-clients/feature-run.ts';
 import { skipWithout } from '../lab/machine/needs.fixture.ts';
 

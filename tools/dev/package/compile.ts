@@ -17,7 +17,7 @@ const data = [
   'configs/**',
   'matrix/**/*.{yaml,ndjson}',
   'docs/report.schema.json',
-  'tools/lab/stock-clients/{java,features,go}/**',
+  'tools/lab/stock-clients/{java,features,go,proxy/java}/**',
   'tools/suite/bench/java/**',
 ];
 

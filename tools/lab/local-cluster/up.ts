@@ -26,7 +26,8 @@ import {
   type LocalServer,
   writeLocalCluster,
 } from './state.ts';
-import { launchProxy, proxyName } from './proxy.ts';
+import { type InstalledProxy, proxyName } from '../cluster/apache-proxy.ts';
+import { launchProxy } from './proxy.ts';
 import { groupsOf, serversOf } from './status.ts';
 import { isComplete } from '../cluster/group-state.ts';
 import type { FailpointSupport } from '../faults/install-failpoints.ts';
@@ -43,8 +44,8 @@ export interface UpOptions {
   readonly targets: Targets;
   readonly profile: Profile;
   readonly failpoints?: FailpointSupport;
-  /** The folder with the jars of Apache RocketMQ's Proxy, or null to start no Proxy. */
-  readonly proxy: string | null;
+  /** Null to start no Proxy. */
+  readonly proxy: InstalledProxy | null;
   readonly interrupted: AbortSignal;
   readonly say: (line: string) => void;
 }

@@ -12,6 +12,8 @@ import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 
 export interface ClientPairOptions {
   readonly cluster: Cluster;
+  /** The address of a Proxy, which the client gets instead of the NameServers. */
+  readonly endpoint?: string;
   readonly topic: string;
   readonly client: StockClient;
   readonly messages: number;
@@ -77,6 +79,15 @@ export class ClientPair implements AsyncDisposable {
     await until(`${count} messages are acknowledged`, look, enough, producedDeadline);
   }
 
+  /** Resolves when the consumer has received a message. Throws like `produced`. */
+  async receiving(): Promise<void> {
+    const look = () => {
+      this.#assertWell();
+      return this.#delivered.size;
+    };
+    await until('a message is delivered', look, (count) => count > 0, deliveredDeadline);
+  }
+
   /** Resolves when every message is acknowledged, and delivered or overdue. */
   async finished(): Promise<void> {
     await this.produced(this.#options.messages);
@@ -93,8 +104,8 @@ export class ClientPair implements AsyncDisposable {
   }
 
   async #common(): Promise<string[]> {
-    const { cluster, topic } = this.#options;
-    return [(await namesrvAddressesForClient(cluster, this.#resources)).join(';'), topic];
+    const { cluster, endpoint, topic } = this.#options;
+    return [endpoint ?? (await namesrvAddressesForClient(cluster, this.#resources)).join(';'), topic];
   }
 
   async #startProducer(common: readonly string[]): Promise<void> {

@@ -45,7 +45,7 @@ export interface ClientFeatureRun {
 }
 
 const version = '5.3.3';
-const grpcVersion = '5.0.8';
+export const grpcVersion = '5.0.8';
 const compileMs = 180_000;
 const sourceFolder = path.join(import.meta.dirname, 'features');
 /** Shared with the programs in the `java` folder. */

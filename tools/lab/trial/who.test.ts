@@ -15,7 +15,7 @@ const [first, second, third] = [0, 1, 2].map((i) => ({ name: `broker-a-${i}`, ro
 function trialWith(faults: FaultList): Trial {
   const replicas = [first, second, third];
   const slaves = () => Promise.resolve([second, third]);
-  return { faults, replicas, slaves, cluster: { plan: { servers: replicas } } } as unknown as Trial;
+  return { group: 'broker-a', faults, replicas, slaves, cluster: { plan: { servers: replicas } } } as unknown as Trial;
 }
 
 test('a count selects that many servers, and an ordinal selects the server at that position', async () => {

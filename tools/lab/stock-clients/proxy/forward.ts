@@ -1,0 +1,29 @@
+import { once } from 'node:events';
+import { connect, createServer, type Socket } from 'node:net';
+
+/** A port on 127.0.0.1, or the path of a Unix socket. */
+export type SocketEnd = number | string;
+
+const optionsOf = (end: SocketEnd) => (typeof end === 'number' ? { host: '127.0.0.1', port: end } : { path: end });
+
+/** Joins each connection to `from` with a new one to `to`. Disposal closes them all. */
+export async function forward(from: SocketEnd, to: SocketEnd): Promise<AsyncDisposable> {
+  const open = new Set<Socket>();
+  const join = (one: Socket, other: Socket) => {
+    open.add(one.setNoDelay());
+    one.pipe(other);
+    one.on('error', () => other.destroy()).on('close', () => open.delete(one));
+  };
+  const server = createServer((client) => {
+    const upstream = connect(optionsOf(to));
+    join(client, upstream);
+    join(upstream, client);
+  });
+  await once(server.listen(optionsOf(from)), 'listening');
+  return {
+    async [Symbol.asyncDispose]() {
+      for (const socket of open) socket.destroy();
+      await once(server.close(), 'close');
+    },
+  };
+}

@@ -1,0 +1,36 @@
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Map;
+import org.apache.rocketmq.client.apis.consumer.FilterExpression;
+import org.apache.rocketmq.client.apis.consumer.SimpleConsumer;
+import org.apache.rocketmq.client.apis.message.MessageView;
+
+/**
+ * Receives and acknowledges the messages of a topic through the Proxy, until it is killed. Prints the columns of StockConsumer.
+ * Arguments: the Proxy's address, topic.
+ */
+public final class GrpcConsumer {
+  private static final Duration AWAIT = Duration.ofSeconds(5);
+  /** The shortest time that the Proxy allows. A message whose response was lost comes again after it. */
+  private static final Duration INVISIBLE = Duration.ofSeconds(10);
+
+  private GrpcConsumer() {}
+
+  public static void main(String[] args) throws Exception {
+    SimpleConsumer consumer = GrpcClients.started(() -> GrpcClients.PROVIDER.newSimpleConsumerBuilder()
+        .setClientConfiguration(GrpcClients.configuration(args[0])).setConsumerGroup("CG_GRPC").setAwaitDuration(AWAIT)
+        .setSubscriptionExpressions(Map.of(args[1], FilterExpression.SUB_ALL)).build());
+    for (;;) {
+      try {
+        for (MessageView message : consumer.receive(32, INVISIBLE)) {
+          String key = StandardCharsets.UTF_8.decode(message.getBody()).toString();
+          GrpcClients.print(key, "", "", GrpcClients.UNKNOWN, GrpcClients.UNKNOWN, GrpcClients.UNKNOWN, GrpcClients.now());
+          consumer.ackAsync(message);
+        }
+      } catch (Exception e) {
+        System.err.println(GrpcClients.now() + " " + e);
+        Thread.sleep(GrpcClients.PAUSE_AFTER_FAILURE_MS);
+      }
+    }
+  }
+}
