@@ -1,23 +1,33 @@
 import assert from 'node:assert/strict';
 import { setTimeout as delay } from 'node:timers/promises';
+import { directDial } from '../../../reference-impl/base/address.ts';
+import { silentLog } from '../../../reference-impl/base/log.ts';
+import { createOperator } from '../../../reference-impl/client/operator.ts';
 import { startCluster } from '../../api/index.ts';
 import { until } from '../../base/waiting/until.ts';
 import { ReadOnlyClient } from '../../model/cluster/read-only-client.ts';
 import type { WatchEvent } from './events.ts';
 import { watch } from './watch.ts';
 
-const deadlineMs = 120_000;
+const deadlineMs = 60_000;
 
 /**
  * Loses acknowledged messages on a real cluster while `watch --probe` runs: the master acknowledges while its slave is frozen, and
  * both are killed. A consumer that knows nothing of the probe's ledger counts what is left.
  */
 export async function assertDrillFindsLoss(target: string): Promise<void> {
-  const broker = { allAckInSyncStateSet: false, haMaxTimeSlaveNotCatchup: 600_000 };
+  const broker = { allAckInSyncStateSet: false, haMaxTimeSlaveNotCatchup: 600_000, haHousekeepingInterval: 600_000 };
   await using cluster = await startCluster({ target, links: false, config: { broker } });
   await cluster.createTopic('Orders', { queues: 1 });
   const master = await cluster.master();
-  const slave = cluster.brokers.find(({ name }) => name !== master)!.name;
+  const { name: slave, address } = cluster.brokers.find(({ name }) => name !== master)!;
+  await using operator = createOperator({ namesrvAddrs: [], release: 'new', log: silentLog, addressBook: directDial });
+  await until(
+    'the slave has the topic',
+    () => operator.topicConfigs(address),
+    (all) => 'Orders' in all,
+    { deadlineMs },
+  );
   const access = { account: null, tls: null };
   await using client = new ReadOnlyClient(access);
   const [events, end] = [[] as WatchEvent[], new AbortController()];
@@ -40,7 +50,13 @@ export async function assertDrillFindsLoss(target: string): Promise<void> {
     const before = events.length;
     await cluster.start(slave);
     const hasResumed = (all: readonly WatchEvent[]) => all.some(({ facts }) => facts.what === 'sending' && facts.works);
-    await until('sending works again', () => events.slice(before), hasResumed, { deadlineMs });
+    await until(
+      'sending works again',
+      () => events.slice(before),
+      hasResumed,
+      { deadlineMs },
+      (all) => all.map(({ text }) => text).join('; '),
+    );
   } finally {
     end.abort();
   }

@@ -1,0 +1,26 @@
+title: A replaced master that truncates its log leaves out of its queues the messages that it keeps but had not confirmed. If it becomes master again, they are not delivered.
+harm: lost
+role: broker
+hits:
+  modes: [controller]
+affected: '>=5.0.0 <=5.5.1'
+seen: [5.3.3]
+fixed: null
+source:
+  - org.apache.rocketmq.store.ConsumeQueue#truncateDirtyLogicFiles (sets the queue's highest log offset to the point of truncation)
+  - org.apache.rocketmq.store.ConsumeQueue#putMessagePositionInfo (ignores a message below that offset as a repetition)
+avoid: null
+cause: >-
+  A master adds only confirmed messages to its consume queues. If a slave has received messages but its confirmation is lost, and that slave
+  is elected, the old master truncates its log behind them. The truncation marks every queue as complete up to that point, so the messages
+  before it that were still waiting are never added. They remain in the commit log.
+references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/store/src/main/java/org/apache/rocketmq/store/ConsumeQueue.java]
+shows:
+  # A queue is padded when its first message has been ignored.
+  - log: 'build consume queue repeatedly .*\n.* mkdir OK\n.*fill pre blank space'
+    failure:
+      - { kind: violation, check: [stored-queues] }
+      - { kind: violation, check: [waiting], id: [undelivered] }
+note: >-
+  Observed once, when the master was disconnected and later elected again. The range of releases was derived from the source. The signature
+  covers only a queue that was empty before.
