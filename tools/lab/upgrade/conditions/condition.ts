@@ -27,7 +27,8 @@ export const conditionMeanings = {
   'log empty': 'the commit logs in this step are empty',
   'data in DLedger form': 'every store in this step has its messages in a DLedger log',
   'no DLedger data': 'no store in this step has messages in a DLedger log',
-  'no learner': 'no broker in this step is a learner (the first broker of a group to start becomes master)',
+  'no learner':
+    'no broker in this step is a learner, with asyncLearner=true (the first broker of a group to start becomes master)',
   'no epoch file': 'no store in this step has an epoch file or its backup',
 } as const;
 

@@ -235,7 +235,8 @@ function causeText(cause: Cause, name: string, { now }: Context): string {
   const release = serverNamed(now, name)?.release ?? null;
   const numbers = cause.steps.map(({ number }) => number).join(', ');
   const skipped = cause.steps.length === 1 ? `step ${numbers} was skipped` : `steps ${numbers} were skipped`;
+  const keys = new Set(cause.steps.flatMap(({ settings = [] }) => settings.map(({ key }) => key)));
   return install === undefined || release === null
-    ? `follow has to return to an earlier step: ${skipped}.`
+    ? `follow has to return to an earlier step: ${skipped}${keys.size === 0 ? '' : ` (${[...keys].join(', ')})`}.`
     : `${name} runs ${release}, not ${install.release}: ${skipped}.`;
 }

@@ -7,6 +7,7 @@ import {
   takesWrites,
 } from '../../../model/cluster/snapshot.ts';
 import { replicasNeeded } from '../../../lab/upgrade/synchronous-replication.ts';
+import { durationRangeText } from '../runbook/manual-duration.ts';
 import type { StepsFile } from '../runbook/steps-file.ts';
 import type { StoredStep } from './expected-state.ts';
 
@@ -27,8 +28,13 @@ export function downtimeNotices(
     const group = groupOf(now, name);
     const left = group.replicas.filter((replica) => responds(replica) && !servers.includes(replica.name)).length;
     const writes = writesAfter(step, group, servers, left);
+    const planned = step.outages?.find((outage) => outage.group === name);
+    const until =
+      planned === undefined
+        ? ''
+        : ` They resume with step ${planned.resumes}. Expect ${durationRangeText(planned.seconds)}.`;
     const notices = [
-      writes === 'stop' && `Downtime begins: writes to ${name} stop with step ${step.number}.`,
+      writes === 'stop' && `Downtime begins: writes to ${name} stop with step ${step.number}.${until}`,
       writes === 'pause' &&
         `Downtime begins: writes to ${name} pause with step ${step.number}, until another replica has taken over.`,
       step.verb === 'stop' && left === 0 && `Reads from ${name} stop with step ${step.number}.`,

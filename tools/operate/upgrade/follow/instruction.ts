@@ -22,7 +22,9 @@ const formatted = new WeakMap<Instruction, string[]>();
 function linesOf(instruction: Instruction): string[] {
   const lines =
     formatted.get(instruction) ??
-    instructionLines(instruction).map((line) => (line.startsWith(commandIndent) ? line : `  ${line}`));
+    instructionLines(instruction, Number.POSITIVE_INFINITY, true).map((line) =>
+      line.startsWith(commandIndent) ? line : `  ${line}`,
+    );
   formatted.set(instruction, lines);
   return lines;
 }

@@ -23,7 +23,8 @@ export function upgradeRecordMarkdown(
       time === undefined
         ? ['', '']
         : [timeOf(time.typedMs), secondsText(time.heldMs - (time.offeredMs ?? time.typedMs))];
-    return `| ${[number, hosts, what, commands, ...took, ms === null ? '' : secondsText(ms)].join(' | ')} |`;
+    const cells = [String(number), hosts, what, commands, ...took, ms === null ? '' : secondsText(ms)];
+    return `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`;
   });
   const end = done === steps.length ? 'All steps are done.' : `${complete.length} of ${steps.length} steps are done.`;
   return [

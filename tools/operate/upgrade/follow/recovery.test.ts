@@ -5,6 +5,7 @@ import { sampleServers } from '../testing/samples.fixture.ts';
 import type { Action } from './action.ts';
 import { wrapMessage } from './operator-message.ts';
 import { initialProgress, progressAfter } from './progress.ts';
+import { upgradeRecordMarkdown } from './record.ts';
 import { rollbackInstructions } from './rollback.ts';
 import { referenceOf, settlingTicks } from './simulation/hazards.fixture.ts';
 import { SimulatedRun } from './simulation/run.fixture.ts';
@@ -34,6 +35,13 @@ function finish(run: SimulatedRun): void {
   run.obeyUntil();
   run.assertComplete();
 }
+
+test('a pipe in a command does not split its row of the record', () => {
+  const { runbook } = orders;
+  const [first] = runbook.steps;
+  const steps = [{ ...first!, hand: [{ ...first!.hand[0]!, commands: ['ss | cut'] }] }];
+  assert.match(upgradeRecordMarkdown({ ...runbook, steps }, { ...initialProgress, done: 1 }), /`ss \\\| cut`/);
+});
 
 test('brokers that stopped with different logs are started on the old release, and then stopped again in order', () => {
   const [first, second] = staged.script.filter(({ action }) => action.verb === 'stop').slice(-2);
@@ -117,7 +125,7 @@ test('the dry run, the open decisions, the preparation and the start of downtime
     /Preparation, before step 1:\n/,
     /> Step 1 of/,
     new RegExp(
-      `Downtime begins: writes to broker-a stop with step ${forbid.number}\\.\\n\\d+ > Step ${forbid.number} of`,
+      `Downtime begins: writes to broker-a stop with step ${forbid.number}\\. They resume with step \\d+\\. Expect .* minutes\\.\\n\\d+ > Step ${forbid.number} of`,
     ),
     new RegExp(`Reads from broker-a stop with step ${stopMaster.number}\\.`),
   ].map((pattern) => printed.search(pattern));
@@ -127,6 +135,7 @@ test('the dry run, the open decisions, the preparation and the start of downtime
   );
   assert.equal(printed.match(/Downtime begins/g)!.length, 1);
   assert.match(printed, /no new message has reached broker-a since the step/);
+  assert.match(printed, /Or run:\n +sed -i .*enableControllerMode=true/);
 });
 
 test('--back prints the command in a warning on a line of its own', () => {

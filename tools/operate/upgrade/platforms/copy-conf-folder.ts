@@ -37,7 +37,7 @@ export function copyConfFolderTask(
     user === undefined
       ? [
           textPart(
-            `${samples} and settings. Remove the accounts, and copy all your files over the samples, including rmq-proxy.json and TLS files. If your files change before the first step, repeat both commands. If a server already runs from ${homes.new}, copy by hand instead, and keep its files:`,
+            `${samples} and settings. Remove its sample accounts, and copy the old release's files, with your own accounts, over the samples, including rmq-proxy.json and TLS files. If your files change before the first step, repeat both commands. If a server already runs from ${homes.new}, copy by hand instead, and keep its files:`,
           ),
           run('rm', '-f', ...accountFiles.map((file) => `${next}/${file}`)),
           run('cp', '-a', `${old}/.`, `${next}/`),

@@ -100,10 +100,10 @@ export async function rehearse(
     const files = { ...rehearsal.files, script: result?.script ?? rehearsal.script() };
     const final =
       result === null ? assessment : { ...assessment, ...runbookSectionsOf({ ...files, proxies, releaseQuestions }) };
-    writeSteps(evidenceFolder, settings, files.script, result, final);
     const rehearsed = result && { steps: result.run.steps, lines, scope: rehearsalScopeOf(settings, result) };
     const masters = result?.masters ?? rehearsal.expectedMasters;
     const runbook = runbookOf({ plan, files, masters, assessment: final, rehearsed });
+    writeSteps(evidenceFolder, settings, files.script, result, { ...final, outages: runbook.outages });
     say(`\n${writeRunbooks(runbook, evidenceFolder, shown)}`);
   };
 

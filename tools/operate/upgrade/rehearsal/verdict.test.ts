@@ -51,7 +51,12 @@ test('the first line of the verdict says what was lost and how long writes stopp
     'No acknowledged message was lost. Writes to h stopped for 2.0 s, to g for 1.3 s.\nAll 2 steps succeeded.\n',
     /^Your messages: all 100 bytes of the log of b0 are in the log of the master of g\.$/m,
   );
-  expect({}, 0, 'No acknowledged message was lost. Writes were never interrupted.\n');
+  expect({}, 0, 'No acknowledged message was lost. Writes stopped as planned, for less than 0.5 s.\n');
+  expect(
+    { run: { ...executed, refusedOnPurpose: 0 } },
+    0,
+    'No acknowledged message was lost. Writes were never interrupted.\n',
+  );
 });
 
 test('the rollback is reported with its duration and losses, or its failure', () => {

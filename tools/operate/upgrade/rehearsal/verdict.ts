@@ -14,7 +14,7 @@ export interface RehearsalVerdict {
   readonly exitCode: 0 | 1;
 }
 
-/** Shorter write outages are not reported, because a normal response can take this long on a busy machine. */
+/** Shorter write outages are reported only if they were planned, because a normal response can take this long on a busy machine. */
 const noticedMs = 500;
 
 export function rehearsalVerdictOf(result: RehearsalResult): RehearsalVerdict {
@@ -89,8 +89,10 @@ function endOf({ outcome, steps }: PlanResult, total: number): string[] {
   return ends[outcome];
 }
 
-function outageOf({ downtimes, steps }: PlanResult): string[] {
+function outageOf({ downtimes, steps, refusedOnPurpose }: PlanResult): string[] {
   const noticed = downtimes.filter(({ ms }) => ms >= noticedMs).sort((a, b) => b.ms - a.ms);
+  if (noticed.length === 0 && refusedOnPurpose > 0)
+    return [`Writes stopped as planned, for less than ${secondsText(noticedMs)}.`];
   if (noticed.length === 0) return steps.length === 0 ? [] : ['Writes were never interrupted.'];
   const stopped = noticed.map(({ group, ms, ended }, i) => {
     const again = ended ? '' : ' and did not resume';
@@ -100,10 +102,10 @@ function outageOf({ downtimes, steps }: PlanResult): string[] {
 }
 
 /** Estimates the write outage when the steps are run by hand, which is longer than in the rehearsal. */
-function byHand({ script, run: { downtimes }, masters }: RehearsalResult): string[] {
+function byHand({ script, run: { downtimes, refusedOnPurpose }, masters }: RehearsalResult): string[] {
   const noticed = new Set(downtimes.flatMap(({ ms, group }) => (ms >= noticedMs ? [group] : [])));
   const stops = outagesOf({ members: [], script }, masters).flatMap(({ group, seconds }) =>
-    noticed.has(group) ? [seconds] : [],
+    noticed.has(group) || refusedOnPurpose > 0 ? [seconds] : [],
   );
   const longest = stops.toSorted(([, a], [, b]) => b - a)[0];
   if (longest === undefined || longest[1] === 0) return [];

@@ -96,8 +96,13 @@ export function diffLines(part: FileEdit | SettingsEdit): string[] {
 /**
  * Formats an instruction for a terminal. Prose is wrapped at `width`; each command or diff line is unbroken and on its
  * own line.
+ * @param withEditCommands follow each change of settings with the command that makes it
  */
-export function instructionLines({ host, parts }: Instruction, width = Number.POSITIVE_INFINITY): string[] {
+export function instructionLines(
+  { host, parts }: Instruction,
+  width = Number.POSITIVE_INFINITY,
+  withEditCommands = false,
+): string[] {
   const indented = (line: string) => `    ${line}`;
   let hint: string | null = null;
   const items = parts.flatMap((part): { text: string; isProse: boolean }[] => {
@@ -106,8 +111,11 @@ export function instructionLines({ host, parts }: Instruction, width = Number.PO
       (text: string) => ({ text, isProse: false }),
     ];
     if (part.kind === 'text' || part.kind === 'manual') return [sentence(displayText(part.text))];
-    if (part.kind === 'edit' || part.kind === 'settings')
-      return [sentence(editCaption(part)), ...diffLines(part).map(verbatim)];
+    if (part.kind === 'edit' || part.kind === 'settings') {
+      const edit = withEditCommands && part.kind === 'settings' ? settingsCommand(part) : null;
+      const alternative = edit === null ? [] : [sentence('Or run:'), verbatim(edit)];
+      return [sentence(editCaption(part)), ...diffLines(part).map(verbatim), ...alternative];
+    }
     const before = hint;
     hint = folderHint(part);
     return [...(hint === null || hint === before ? [] : [sentence(hint)]), verbatim(commandLine(part))];

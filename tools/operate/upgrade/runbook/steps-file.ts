@@ -11,6 +11,7 @@ import type { ScriptStep } from '../../../lab/upgrade/script.ts';
 import type { SiteMember } from '../../../lab/upgrade/site.ts';
 import type { RehearsalResult } from '../rehearsal/rehearsal.ts';
 import { guaranteeSchema } from '../guarantees/guarantees.ts';
+import type { Outage } from './outages.ts';
 import { stageTitle } from './runbook.ts';
 import type { RunbookSections } from './around-steps.ts';
 import { type Instruction, instructionPartSchema } from '../../../lab/upgrade/instructions/instruction.ts';
@@ -86,6 +87,12 @@ const content = z.strictObject({
       backWarnings: z.array(z.string()).optional(),
       /** The data that the step itself loses, in a plan that shows a wrong procedure. */
       harm: z.string().optional(),
+      /** The outages that begin with this step, as the runbook announces them. */
+      outages: z
+        .array(
+          z.strictObject({ group: z.string(), resumes: z.number().int(), seconds: z.tuple([z.number(), z.number()]) }),
+        )
+        .optional(),
     }),
   ),
   /** Work before the first step, before the first rollback, and when no rollback is needed any more. Absent in version 1. */
@@ -130,7 +137,11 @@ interface Upgrade {
 }
 
 /** `advice` is the verdict on the release. */
-type Assessed = RunbookSections & { readonly advice?: string | null; readonly fixFirst?: readonly string[] };
+type Assessed = RunbookSections & {
+  readonly advice?: string | null;
+  readonly fixFirst?: readonly string[];
+  readonly outages?: readonly Outage[];
+};
 
 /** @param result null for a dry run */
 export function writeSteps(
@@ -174,6 +185,9 @@ export function stepsOf(
     steps: script.map((step) => {
       const { number, action, groups, before, after, rollback, noReturn } = step;
       const executed = result?.run.steps.find((one) => one.step.number === number && one.outcome === 'held');
+      const outages = (around?.outages ?? []).flatMap(({ group, stops, resumes, seconds: [least, most] }) =>
+        stops === number && resumes !== null ? [{ group, resumes, seconds: [least, most] as [number, number] }] : [],
+      );
       return {
         number,
         title: stageTitle(step),
@@ -181,6 +195,7 @@ export function stepsOf(
         condition: action.verb === 'wait' || action.verb === 'check' ? action.of : null,
         release: action.verb === 'upgrade' ? { from, to }[action.of].rocketmq : null,
         servers: step.members.map(nameOf),
+        ...(outages.length > 0 && { outages }),
         ...(step.harm !== null && { harm: step.harm.what }),
         ...((action.verb === 'set' || action.verb === 'unset') && { settings: comparableSettings(step, script) }),
         groups: [...groups],

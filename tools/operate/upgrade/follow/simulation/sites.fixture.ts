@@ -11,6 +11,7 @@ import { readPlan, type UpgradePlan } from '../../../../lab/upgrade/plan-file.ts
 import type { ScriptStep } from '../../../../lab/upgrade/script.ts';
 import type { SiteMember } from '../../../../lab/upgrade/site.ts';
 import { runbookSectionsOf } from '../../runbook/around-steps.ts';
+import { outagesOf } from '../../runbook/outages.ts';
 import { type StepsFile, stepsFileSchema, stepsOf } from '../../runbook/steps-file.ts';
 import type { DeployedServer } from '../../site/server.ts';
 import { writeFiles } from '../../testing/containers.fixture.ts';
@@ -53,7 +54,8 @@ export async function siteOf(
   const plan = readPlan(planName);
   const [from, to] = [withoutLaunching(parseOneTarget(old)), withoutLaunching(parseOneTarget(next))];
   const planned = await planForServers(servers, planName, to, from);
-  const steps = stepsOf({ plan, from, to }, planned.script, null, runbookSectionsOf(planned));
+  const around = { ...runbookSectionsOf(planned), outages: outagesOf(planned, planned.masters) };
+  const steps = stepsOf({ plan, from, to }, planned.script, null, around);
   const runbook = stepsFileSchema.parse(JSON.parse(JSON.stringify(steps)));
   return { plan, from: old, to: next, members: planned.members, script: planned.script, runbook };
 }
