@@ -39,5 +39,6 @@ shows:
     failure:
       - { kind: violation, check: [no-acknowledged-loss, given-out-stays, one-value-per-place] }
       - { kind: timeout, id: [acknowledged-delivered, old-master-withholds-acknowledgement] }
+      - { kind: lapse, id: [site-cannot-write] }
       - { kind: assertion, id: [old-master-acknowledges-nothing] }
 note: Observed in clusters on 5.5.0, and on 5.5.1 by testing the class in isolation. The effect and the limits of minInSyncReplicas were derived from the source, not observed.

@@ -1,8 +1,10 @@
 import { ScenarioError } from '../../base/errors.ts';
 import { isOn } from '../../base/input/settings-file.ts';
 import { ControllerRecord } from '../assertions/controllers/controller-record.ts';
+import { awaitCaughtUp } from '../assertions/replication/replica-logs.ts';
 import { awaitGroupOnline } from '../assertions/roles/group.ts';
 import { awaitListedAsMaster } from '../assertions/roles/masters.ts';
+import { addressOf } from '../cluster/plan-servers.ts';
 import { areaOf } from '../trial/areas.ts';
 import type { Trial } from '../trial/trial.ts';
 import { leadingController } from '../trial/who.ts';
@@ -14,9 +16,22 @@ export async function moveMasterInto(trial: Trial, phrase: string): Promise<void
   const next = trial.replicas.find((one) => servers.includes(one) && !isOn(trial.cluster.configOf(one).asyncLearner));
   if (next === undefined || !trial.isElected)
     throw new ScenarioError(`${name} has no replica of ${trial.group} that the controllers can elect.`);
+  await storeOneMessage(trial);
   await trial.with(ControllerRecord).moveMaster(next);
   await awaitListedAsMaster(trial, next);
   await awaitGroupOnline(trial);
+}
+
+/**
+ * Apache's releases confuse two epochs if the first has no message, which is not the state of a cluster in production. Every broker has a
+ * topic with the name of its group.
+ */
+async function storeOneMessage(trial: Trial): Promise<void> {
+  const queue = { topic: trial.group, brokerName: trial.group, queueId: 0 };
+  const message = { body: Buffer.from('before the master is moved') };
+  const { outcome } = await trial.operator.send(addressOf(await trial.master()), 'placement', queue, message);
+  trial.observe('placed', outcome.kind, `a send before the master is moved ended with ${outcome.kind}`);
+  await awaitCaughtUp(trial);
 }
 
 /** Controllers elect their leader at random. It changes places with a controller in the host or site that has the same settings. */
