@@ -37,9 +37,12 @@ export async function assertDrillFindsLoss(target: string): Promise<void> {
     namesrvAddrs: cluster.namesrvAddr.split(';'),
     probeTopic: 'Orders',
     say: () => undefined,
-    viewOf: () => ({ show: (_, latest) => void events.push(...latest), end: () => undefined }),
+    viewOf: () => ({ show: (_, more) => void events.push(...more), end: () => undefined }),
     signal: end.signal,
   });
+  const latest = () => events.findLast(({ facts }) => facts.what === 'sending')?.facts.works;
+  const sendingWorks = (works: boolean) =>
+    until(`sending ${works ? 'works again' : 'has stopped'}`, latest, (seen) => seen === works, { deadlineMs });
   try {
     for await (const _ of cluster.consume('Orders', { group: 'first' })) break;
     await cluster.freeze(slave);
@@ -47,16 +50,10 @@ export async function assertDrillFindsLoss(target: string): Promise<void> {
     await delay(5000);
     await cluster.kill(master);
     await cluster.kill(slave);
-    const before = events.length;
+    // Wait for the outage, which could otherwise fall between two sends.
+    await sendingWorks(false);
     await cluster.start(slave);
-    const hasResumed = (all: readonly WatchEvent[]) => all.some(({ facts }) => facts.what === 'sending' && facts.works);
-    await until(
-      'sending works again',
-      () => events.slice(before),
-      hasResumed,
-      { deadlineMs },
-      (all) => all.map(({ text }) => text).join('; '),
-    );
+    await sendingWorks(true);
   } finally {
     end.abort();
   }
