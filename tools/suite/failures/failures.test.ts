@@ -92,6 +92,15 @@ test('a loss that the settings allow is shown as a loss, with the setting that p
   assert.equal(rowOf(failure, passed, early).loss, 'possible');
 });
 
+test('a known issue of the release is named with the setting that avoids it', () => {
+  const result = { verdict: 'deviates', steps: [], knownIssues: ['lone-master-acknowledges'] } as const;
+  const { remedies } = rowOf(caseOf('master disconnected'), result, harmless);
+  assert.match(
+    remedies.join('\n'),
+    /^Known issue of this release: A master that loses its last slave .* Set minInSyncReplicas=2 [^\n]*$/,
+  );
+});
+
 test('stopped writes name the placement or setting that stops them', () => {
   const remedies = (failure: (typeof twoSites)[number]) =>
     rowOf(failure, passed, { ...harmless, clients: [stopped] }).remedies.join('\n');

@@ -1,4 +1,5 @@
 import type { Outage } from '../../lab/run/outage.ts';
+import { knownIssues, workaroundText } from '../../model/known-issues/known-issue.ts';
 import { missedMessages } from '../report/decide.ts';
 import type { ScenarioResult, Verdict } from '../report/types.ts';
 import type { FailureCase } from './cases.ts';
@@ -23,7 +24,7 @@ export interface FailureRow {
   readonly remedies: readonly string[];
 }
 
-type Result = Pick<ScenarioResult, 'verdict' | 'steps'>;
+type Result = Pick<ScenarioResult, 'verdict' | 'steps' | 'knownIssues'>;
 
 /** @param outage null if the scenario did not get as far as measuring it */
 export function rowOf(failure: FailureCase, result: Result | undefined, outage: Outage | null): FailureRow {
@@ -35,6 +36,8 @@ export function rowOf(failure: FailureCase, result: Result | undefined, outage: 
   const loss = lossOf(failure, result, outage);
   const verdict = result?.verdict ?? null;
   const isServerLoss = result !== undefined && missedMessages(result);
+  const issues = knownIssues().filter(({ id }) => result?.knownIssues?.includes(id));
+  const isExplained = verdict === 'deviates' && issues.length > 0;
   return {
     failure: failure.title,
     group: failure.group,
@@ -50,8 +53,14 @@ export function rowOf(failure: FailureCase, result: Result | undefined, outage: 
       ...(writesContinue === 'no' || writesContinue === 'partly' ? writeRemedies(failure, writesContinue) : []),
       ...(outage?.wasOverloaded ? [overload] : []),
       ...stopRemedies(failure, stoppedMs, outage?.failedOver ?? false),
-      ...(isServerLoss ? [serverLoss] : loss === 'no' || loss === 'unknown' ? [] : lossRemedies(failure, outage!)),
-      ...(isServerLoss || verdict === 'pass' ? [] : [verdict === null ? notRun : verdictRemarks[verdict]]),
+      ...issues.map(
+        (issue) => `Known issue of this release: ${issue.title} ${workaroundText(issue) ?? 'No setting prevents it.'}`,
+      ),
+      ...(isServerLoss && !isExplained ? [serverLoss] : []),
+      ...(isServerLoss || loss === 'no' || loss === 'unknown' ? [] : lossRemedies(failure, outage!)),
+      ...(isServerLoss || isExplained || verdict === 'pass'
+        ? []
+        : [verdict === null ? notRun : verdictRemarks[verdict]]),
     ],
   };
 }
