@@ -35,14 +35,14 @@ export function itemsOfShard<T extends Timed>(items: readonly T[], { index, of }
   });
 }
 
-/** Adds each scenario's duration. One without a recording gets the mean of the others. */
+/** Adds each scenario's duration. One without a recording gets the mean of the others, or else of all recordings. */
 export function timeEach<P extends NamedScenario>(
   planned: readonly P[],
   durations: Durations,
 ): { readonly name: string; readonly scenario: P; readonly seconds: number }[] {
   const named = withStableKeys(planned);
   const known = named.map(([name]) => durations[name]).filter((seconds) => seconds !== undefined);
-  const usual = known.length === 0 ? 1 : known.reduce((sum, seconds) => sum + seconds, 0) / known.length;
+  const usual = known.length === 0 ? meanOf(durations) || 1 : known.reduce((sum, seconds) => sum + seconds, 0) / known.length;
   return named.map(([name, scenario]) => ({ name, scenario, seconds: durations[name] ?? usual }));
 }
 
