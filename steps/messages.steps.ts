@@ -176,6 +176,14 @@ Then(
   },
 );
 
+Then(
+  'that producer stops when a stock client must have found the new master',
+  afterOwnProducer,
+  async function (this: SwitchlabWorld) {
+    await this.trial.with(PinnedProducer).stopAfterRouteRefresh();
+  },
+);
+
 Then('sends of that producer are refused in the end', afterOwnProducer, async function (this: SwitchlabWorld) {
   await this.trial.with(PinnedProducer).assertRefused(this.trial.faults.lostMaster.doneMs);
   await this.trial.with(PinnedProducer).stop();

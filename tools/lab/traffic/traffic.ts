@@ -164,9 +164,11 @@ export class Traffic implements AsyncDisposable {
     this.#producers = await Promise.all(clients.map(start));
   }
 
-  /** The sends of the producers that use one of `siteClients`. */
-  attemptsOf(client: string): SendAttempt[] {
-    return this.ledger.attempts.filter(({ producer }) => this.#clientNames.get(producer) === client);
+  /** The sends of the producers that use one of `siteClients`; with null, of all producers except additional ones. */
+  attemptsOf(client: string | null): SendAttempt[] {
+    return this.ledger.attempts.filter(({ producer }) =>
+      client === null ? this.#clientNames.has(producer) : this.#clientNames.get(producer) === client,
+    );
   }
 
   /** Starts an additional producer with the same topic and ledger. The caller must stop it. */

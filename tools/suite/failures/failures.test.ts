@@ -5,6 +5,7 @@ import { projectRoot } from '../../base/paths/project-root.ts';
 import type { Sites } from '../../base/sites.ts';
 import type { Outage } from '../../lab/run/outage.ts';
 import { failureCases } from './cases.ts';
+import { featureOf } from './feature.ts';
 import { readInputCluster } from './input.ts';
 import { rowOf } from './rows.ts';
 import { renderMarkdown } from './table.ts';
@@ -57,6 +58,11 @@ test('each site is lost and isolated with the master on either side', () => {
     'link between east and west cut, master in east',
   ]);
   assert.equal(titles(failureCases(read('topologies/sites/three.yaml'))).length, 12);
+});
+
+test('only a disconnected master gets a client with an old route', () => {
+  const kept = twoSites.filter((one) => featureOf([one]).includes('knows only the master'));
+  assert.deepEqual(kept, [caseOf('master disconnected')]);
 });
 
 test('a cell that was not measured is unknown', () => {

@@ -1,5 +1,7 @@
+import { setTimeout as delay } from 'node:timers/promises';
 import { addressBook } from '../../../../reference-impl/base/address.ts';
 import { RefusedError } from '../../../../reference-impl/client/refused.ts';
+import { masterTerms } from '../../assertions/roles/master-terms.ts';
 import type { SendAttempt } from '../../check/ledger.ts';
 import { allEndWith, conclusiveStreak, sentSince } from '../../check/sends.ts';
 import { clientOptions } from '../../cluster/client-options.ts';
@@ -12,6 +14,8 @@ import { ConditionFailure } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
 
 const name = 'pinned';
+/** The default of `pollNameServerInterval` in Apache's clients. */
+const stockRoutePollMs = 30_000;
 
 /**
  * A producer that sends to one replica regardless of the routes, like one that has missed a failover. Its sends go into
@@ -87,6 +91,14 @@ export class PinnedProducer implements AsyncDisposable {
       throw new ConditionFailure(`${row.key} was acknowledged by the old master.`, {
         id: 'old-master-acknowledges-nothing',
       });
+  }
+
+  /** Keeps sending for as long after the latest election as a stock client can keep its old route. */
+  async stopAfterRouteRefresh(): Promise<void> {
+    const { cluster, group } = this.#trial;
+    const electedMs = masterTerms(cluster.observer.history, group).at(-1)?.seenMs ?? Date.now();
+    await delay(Math.max(0, electedMs + stockRoutePollMs - Date.now()));
+    await this.stop();
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

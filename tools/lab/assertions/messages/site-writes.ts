@@ -13,7 +13,7 @@ import { isStoredElsewhere } from '../roles/masters.ts';
 
 /** The sends of the clients in a site, or of all clients. */
 export function sendsFrom(trial: Trial, site: string | null): readonly SendAttempt[] {
-  return site === null ? trial.traffic.ledger.attempts : trial.traffic.attemptsOf(clientsName(site));
+  return trial.traffic.attemptsOf(site === null ? null : clientsName(site));
 }
 
 /** When the latest fault of a server or link had been injected. */
