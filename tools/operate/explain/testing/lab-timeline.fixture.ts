@@ -13,6 +13,8 @@ interface SeenMaster {
   readonly atMs: number;
   /** Null if no action of the lab preceded the election. */
   readonly cause: ElectionCause | null;
+  /** Whether a process that may hold a controller had ended shortly before. */
+  readonly afterRestart: boolean;
 }
 
 const causes: Readonly<Record<string, ElectionCause>> = {
@@ -24,6 +26,8 @@ const causes: Readonly<Record<string, ElectionCause>> = {
 };
 /** An election is attributed to a fault that began at most this long before it. */
 const afterFaultMs = 20_000;
+/** A controller that was stopped needs at most this long to restart and elect a master. */
+const restartMs = 40_000;
 
 /** Returns every master of every group from the lab's own timeline, with what the lab did to the previous master. */
 function mastersSeen(folder: string): SeenMaster[] {
@@ -39,7 +43,15 @@ function mastersSeen(folder: string): SeenMaster[] {
     const former = before.at(-1)?.master;
     const isFirst = epoch === 1 || former === undefined || former === master;
     const cause = isFirst ? null : causeOf(events, event, former);
-    seen.push({ group, epoch, master, atMs, cause });
+    const afterRestart = events.some(
+      (one) =>
+        one.kind === 'process' &&
+        /^(controller|namesrv)-/.test(one.process) &&
+        one.what.startsWith('ended') &&
+        one.atMs <= atMs &&
+        one.atMs > atMs - restartMs,
+    );
+    seen.push({ group, epoch, master, atMs, cause, afterRestart });
   }
   return seen;
 }
@@ -85,7 +97,7 @@ function apartMs(term: LoggedMasterTerm, atMs: number): number {
  */
 export function assertMatchesLabTimeline(incident: Incident, folder: string): number {
   const seen = mastersSeen(folder);
-  for (const { group, epoch, master, atMs, cause } of seen) {
+  for (const { group, epoch, master, atMs, cause, afterRestart } of seen) {
     const terms = incident.groups.find(({ name }) => name === group)?.terms ?? [];
     // An epoch can occur twice, because controllers that lost their data restart at epoch 1. Take the nearest in time.
     const [term] = terms.filter((one) => one.epoch === epoch).sort((a, b) => apartMs(a, atMs) - apartMs(b, atMs));
@@ -93,6 +105,8 @@ export function assertMatchesLabTimeline(incident: Incident, folder: string): nu
     assert.ok(term !== undefined, `${about}: missing`);
     assert.equal(nameOf(folder, term.master), master, about);
     assert.ok(apartMs(term, atMs) < 3000, `${about}: ${apartMs(term, atMs)} ms apart`);
+    // A controller that was down when the master ended knows only that it has had no heartbeat.
+    if (afterRestart && cause === 'ended' && term.cause === 'new controller') continue;
     if (cause !== null) assert.equal(term.cause, cause, `${about}: ${term.why}`);
   }
   return seen.filter(({ cause }) => cause !== null).length;
