@@ -20,6 +20,9 @@ export interface Outage {
   readonly messages?: { readonly acknowledged: number; readonly lost: number };
 }
 
+/** The name of the observation that an outage was measured on an overloaded machine. */
+export const spoiledMeasurement = 'spoiled measurement';
+
 const outageFile = 'outage.json';
 
 export function writeOutage(evidenceFolder: string, outage: Outage): void {

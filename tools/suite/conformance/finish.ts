@@ -68,6 +68,7 @@ function newestRuns(): string[] {
 interface Finish {
   readonly table?: string | null;
   readonly print?: (text: string) => void;
+  readonly hasSummary?: boolean;
 }
 
 /**
@@ -77,12 +78,12 @@ interface Finish {
 export function finishRun(
   report: RunReport,
   runFolder: string,
-  { table = null, print = console.log }: Finish = {},
+  { table = null, print = console.log, hasSummary = true }: Finish = {},
 ): number {
   const others = readOtherReports(resultsFolder(), report);
   writeReports(report, others, runFolder);
   reportToGitHub(report, process.env, print);
-  print(`\n${renderRun(report, others, table)}`);
+  if (hasSummary) print(`\n${renderRun(report, others, table)}`);
   print(`report: ${path.relative(userFolder(), path.join(runFolder, 'report.html'))}`);
   return exitCodeOf(report);
 }

@@ -98,6 +98,26 @@ test('a loss that the settings allow is shown as a loss, with the setting that p
   assert.equal(rowOf(failure, passed, early).loss, 'possible');
 });
 
+test('the summary gives the worst result for each site, and never calls an unknown one survived', () => {
+  const rows = [
+    rowOf(caseOf('site east lost, master in east'), passed, {
+      ...harmless,
+      clients: [stopped],
+      acknowledgesEarly: true,
+    }),
+    rowOf(caseOf('site east lost, master in west'), passed, harmless),
+    rowOf(caseOf('site west lost, master in west'), passed, { ...harmless, wasOverloaded: true }),
+  ];
+  const page = renderMarkdown({ cluster: 'conf', server: 'x', rows, notes: [] });
+  assert.match(page, /^- Loss of site east: writes stop; acknowledged messages can be lost\.$/m);
+  assert.match(page, /^- Loss of site west: some results are unknown\.$/m);
+});
+
+test('writes that continue without a majority of controllers get a warning', () => {
+  assert.match(rowOf(caseOf('2 of 3 controllers lost'), passed, harmless).remedies.join(), /no majority/);
+  assert.deepEqual(rowOf(caseOf('leading controller killed'), passed, harmless).remedies, []);
+});
+
 test('a known issue of the release is named with the setting that avoids it', () => {
   const result = { verdict: 'deviates', steps: [], knownIssues: ['lone-master-acknowledges'] } as const;
   const { remedies } = rowOf(caseOf('master disconnected'), result, harmless);

@@ -36,6 +36,13 @@ export function writeRemedies(failure: FailureCase, writes: 'no' | 'partly'): st
     : ['Neither the settings nor the placement explain why writes stopped. See the timeline in the report.'];
 }
 
+export function lostMajority({ kind, failed, rest }: FailureCase): string[] {
+  if (kind === 'isolated' || failed.controllers < rest.controllers) return [];
+  return [
+    'The controllers have no majority. Until they are back, no master can be replaced and no slave can leave the SyncStateSet.',
+  ];
+}
+
 export function stopRemedies(failure: FailureCase, stoppedMs: number | null, failedOver: boolean): string[] {
   if (stoppedMs === null || stoppedMs <= harmlessStopMs) return [];
   const value = (key: string) => `${key} (${valueOf(failure, key)} ms)`;

@@ -3,11 +3,13 @@ import { knownIssues, workaroundText } from '../../model/known-issues/known-issu
 import { missedMessages } from '../report/decide.ts';
 import type { ScenarioResult, Verdict } from '../report/types.ts';
 import type { FailureCase } from './cases.ts';
-import { lossRemedies, stopRemedies, writeRemedies } from './remedies.ts';
+import { lossRemedies, lostMajority, stopRemedies, writeRemedies } from './remedies.ts';
 
 export interface FailureRow {
   readonly failure: string;
   readonly group: string;
+  /** The site that is lost; null for any other failure. */
+  readonly lostSite: string | null;
   readonly alike: FailureCase['alike'];
   /** `partly`: only the clients of `writingSites` can write. */
   readonly writesContinue: 'yes' | 'partly' | 'no' | 'unknown';
@@ -41,6 +43,7 @@ export function rowOf(failure: FailureCase, result: Result | undefined, outage: 
   return {
     failure: failure.title,
     group: failure.group,
+    lostSite: failure.kind === 'lost' && failure.area?.startsWith('site ') ? failure.area.slice('site '.length) : null,
     alike: failure.alike,
     writesContinue,
     writingSites: isValid ? writing.flatMap(({ site }) => site ?? []) : [],
@@ -51,6 +54,7 @@ export function rowOf(failure: FailureCase, result: Result | undefined, outage: 
     verdict,
     remedies: [
       ...(writesContinue === 'no' || writesContinue === 'partly' ? writeRemedies(failure, writesContinue) : []),
+      ...(writesContinue === 'yes' ? lostMajority(failure) : []),
       ...(outage?.wasOverloaded ? [overload] : []),
       ...stopRemedies(failure, stoppedMs, outage?.failedOver ?? false),
       ...issues.map(
@@ -66,7 +70,7 @@ export function rowOf(failure: FailureCase, result: Result | undefined, outage: 
 }
 
 const serverLoss = 'The server lost messages that your settings protect. The report has the details.';
-const overload = 'This machine was overloaded during the measurement. Run again with a lower --parallel.';
+const overload = 'This machine was overloaded during the measurement. --resume with the name of this run repeats it.';
 const notRun = 'The scenario has not run.';
 const verdictRemarks: Readonly<Record<Exclude<Verdict, 'pass'>, string>> = {
   fail: 'The server failed a check in this scenario, for example of its recovery. The report has the details.',

@@ -35,7 +35,7 @@ interface FailurePlan {
 
 const planFile = 'failure-plan.json';
 /** With real timeouts, a cluster of Switchlab's own server mostly waits. */
-const waitingClusters = Math.min(9, 5 * availableParallelism());
+const waitingClusters = Math.min(9, 3 * availableParallelism());
 
 /** Writes the scenarios for a user's cluster into a new run folder, and returns the request that runs them. Throws `SetupError`. */
 export async function prepareFailureRun(

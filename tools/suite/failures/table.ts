@@ -22,6 +22,7 @@ export function renderTable(table: FailureTable): string {
   const { cells, remarks } = layOut(table);
   return [
     titleOf(table),
+    summaryOf(table).join('\n'),
     tableLines([heading, ...cells]).join('\n'),
     remarks.map((text, i) => `${`${i + 1}.`.padEnd(4)}${wrap(text, width, '    ')}`).join('\n'),
     table.notes.map((note) => wrap(note, width, '  ')).join('\n'),
@@ -34,6 +35,7 @@ export function renderMarkdown(table: FailureTable): string {
   const { cells, remarks } = layOut(table);
   const parts = [
     [`# ${markdownText(titleOf(table))}`],
+    summaryOf(table).map((line) => `- ${markdownText(line)}`),
     markdownTable(
       heading,
       cells.map((row) => row.map(markdownText)),
@@ -46,6 +48,25 @@ export function renderMarkdown(table: FailureTable): string {
 
 function titleOf({ cluster, server }: FailureTable): string {
   return `Failures of ${cluster}, on ${server}`;
+}
+
+function summaryOf({ rows }: FailureTable): string[] {
+  const bySite = Map.groupBy(rows, ({ lostSite }) => lostSite);
+  const sites = [...bySite].flatMap(([site, own]) => (site === null ? [] : [`Loss of site ${site}: ${worstOf(own)}.`]));
+  return [`In the worst of ${rows.length} failures: ${worstOf(rows)}.`, ...sites];
+}
+
+function worstOf(rows: readonly FailureRow[]): string {
+  const writes = new Set(rows.map(({ writesContinue }) => writesContinue));
+  const losses = new Set(rows.map(({ loss }) => loss));
+  const harms = [
+    writes.has('no') ? 'writes stop' : writes.has('partly') && 'writes stop in some sites',
+    losses.has('yes') || losses.has('stranded')
+      ? 'acknowledged messages are lost'
+      : losses.has('possible') && 'acknowledged messages can be lost',
+    (writes.has('unknown') || losses.has('unknown')) && 'some results are unknown',
+  ].filter((harm) => harm !== false);
+  return harms.length === 0 ? 'writes continue, and no acknowledged message is lost' : harms.join('; ');
 }
 
 function layOut({ rows }: FailureTable): { cells: string[][]; remarks: string[] } {

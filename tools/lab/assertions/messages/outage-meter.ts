@@ -4,7 +4,7 @@ import { secondsText } from '../../../base/text/units.ts';
 import { LoadAwareDeadline, severeStretch } from '../../../base/waiting/load-aware-deadline.ts';
 import { starvation } from '../../../base/waiting/starvation.ts';
 import { gapMs, steadyMs, writeRecord } from '../../check/writes.ts';
-import { type Outage, writeOutage } from '../../run/outage.ts';
+import { type Outage, spoiledMeasurement, writeOutage } from '../../run/outage.ts';
 import { assertNoViolations } from '../../run/violations.ts';
 import type { Pace } from '../../traffic/traffic.ts';
 import { siteArea } from '../../trial/areas.ts';
@@ -61,6 +61,8 @@ export class OutageMeter {
     const isGone = failedOver || trial.running.every(({ name }) => name !== master);
     const isEarly = isGone && master !== undefined && acknowledgesEarly(trial, master);
     const wasOverloaded = starvation.stretchIn(faultMs, Date.now()) >= severeStretch;
+    if (wasOverloaded)
+      trial.observe(spoiledMeasurement, true, 'the machine was overloaded while the outage was measured');
     this.#keep({
       watchedMs,
       wasOverloaded,

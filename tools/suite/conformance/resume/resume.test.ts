@@ -6,6 +6,7 @@ import { withEnv } from '../../../base/with-env.fixture.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { holdResults } from '../../../lab/machine/held-folder.ts';
 import { evidenceFolder } from '../../../lab/run/evidence-folder.ts';
+import { spoiledMeasurement } from '../../../lab/run/outage.ts';
 import { failureMediaType, type ScenarioResult, type Verdict } from '../../report/types.ts';
 import type { ConformanceRequest } from '../request.ts';
 import { scenarioAt } from '../scenario.fixture.ts';
@@ -59,6 +60,18 @@ test('the result of a scenario that was edited since is not kept, and is counted
   await using held = await interruptedRun(folder.path, resultAt(1), resultAt(2), resultAt(3));
   const earlier = reopenRun(held, 'same', [definedAt(1), definedAt(2, 'a new step')]);
   assert.deepEqual([earlier.results.map(({ result }) => result.line), earlier.outdated], [[1], 2]);
+});
+
+test('a spoiled measurement is repeated, unless the scenario has failed', async () => {
+  await using folder = await temporaryFolder();
+  const observations = [{ what: spoiledMeasurement, value: true, text: '', atMs: 0 }];
+  await using held = await interruptedRun(
+    folder.path,
+    { ...resultAt(1), observations },
+    { ...resultAt(2, 'fail'), observations },
+  );
+  const earlier = reopenRun(held, 'same', [definedAt(1), definedAt(2)]);
+  assert.deepEqual([earlier.results.map(({ result }) => result.line), earlier.outdated], [[2], 0]);
 });
 
 test('a run is not resumed on a target that has changed, or without a journal', async () => {

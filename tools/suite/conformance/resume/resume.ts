@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, renameSync } from 'node:fs';
 import path from 'node:path';
+import { spoiledMeasurement } from '../../../lab/run/outage.ts';
 import { SetupError } from '../../../base/errors.ts';
 import { outputArguments } from '../../../base/paths/user-folder.ts';
 import { shellQuoted, switchlabCommand } from '../../../base/text/own-command.ts';
@@ -53,7 +54,7 @@ export function reopenRun(held: HeldFolder, targetHash: string, scenarios: reado
     if (existsSync(file)) renameSync(file, file.replace(/\.ndjson$/, `-${parts}.ndjson`));
 
   const byLocation = new Map(scenarios.map((scenario) => [locationKey(scenario), scenario]));
-  const all = [...recorded, ...unfinished];
+  const all = [...recorded.filter(({ result }) => !needsNewMeasurement(result)), ...unfinished];
   const results = all.filter(({ result }) => isResultOf(result, byLocation.get(locationKey(result))));
   const kept = new Set(results.map(keyOf));
   for (const result of scenarios)
@@ -66,6 +67,11 @@ export function reopenRun(held: HeldFolder, targetHash: string, scenarios: reado
     results.some(({ result }) => result.id === id && result.uri === uri && result.name === name);
   const outdated = all.filter((entry) => !entry.isRerun && !kept.has(keyOf(entry)) && !isKept(entry.result)).length;
   return { results, outdated, startedMs: first.startedMs, durationMs };
+}
+
+/** Whether a scenario passed, but its measurement is useless. A resumed run repeats it. */
+export function needsNewMeasurement({ verdict, observations }: ScenarioResult): boolean {
+  return verdict === 'pass' && observations.some(({ what }) => what === spoiledMeasurement);
 }
 
 /** Scenarios that had found a safety violation or missing messages when they were interrupted. A new attempt could hide that. */
