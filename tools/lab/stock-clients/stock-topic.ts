@@ -8,12 +8,12 @@ export const stockTopic = { topicName: 'StockTopic', readQueueNums: 4, writeQueu
  * Creates the topic. Waits until every NameServer has its route and every replica that may become master has the topic,
  * so that a failover cannot lose it.
  */
-export async function createStockTopic(trial: Trial, attributes?: string): Promise<void> {
+export async function createStockTopic(trial: Trial): Promise<void> {
   const { operator, options, replicas } = trial;
   const heirs = options.topology.brokers[0]!.roles === 'fixed' ? [] : replicas;
   const { topicName } = stockTopic;
   const master = addressOf(await trial.master());
-  await operator.createTopic(master, { ...stockTopic, attributes });
+  await operator.createTopic(master, stockTopic);
   const look = async () => {
     for (const replica of heirs) await operator.topicStats(addressOf(replica), topicName);
     return await trial.routes(topicName);

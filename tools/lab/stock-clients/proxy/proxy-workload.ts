@@ -57,7 +57,7 @@ export class ProxyWorkload implements AsyncDisposable {
     });
     this.#work = { client, pair, run };
     await awaitGroupOnline(this.#trial);
-    await createStockTopic(this.#trial, '+message.type=NORMAL');
+    await createStockTopic(this.#trial);
     this.#proxy = await startIsolated(run);
     await pair.start();
     // A new POP consumer starts at the end of a queue that is no longer in memory, so it has to be working before the fault.
