@@ -42,7 +42,8 @@ export function timeEach<P extends NamedScenario>(
 ): { readonly name: string; readonly scenario: P; readonly seconds: number }[] {
   const named = withStableKeys(planned);
   const known = named.map(([name]) => durations[name]).filter((seconds) => seconds !== undefined);
-  const usual = known.length === 0 ? meanOf(durations) || 1 : known.reduce((sum, seconds) => sum + seconds, 0) / known.length;
+  const usual =
+    known.length === 0 ? meanOf(durations) || 1 : known.reduce((sum, seconds) => sum + seconds, 0) / known.length;
   return named.map(([name, scenario]) => ({ name, scenario, seconds: durations[name] ?? usual }));
 }
 
