@@ -55,7 +55,7 @@ function adviceOn({ guarantee, before, after, file }: PlannedChange, replicas: n
   const risk = `A master that has lost its slaves keeps acknowledging messages.${issue === undefined ? '' : ` ${to.rocketmq} has a known issue: ${issue.title}`}`;
   return replicas > Number(before)
     ? `${risk} Set minInSyncReplicas=${before} on every replica, or accept the risk.`
-    : `${risk} minInSyncReplicas=${before} on every replica prevents that, but ${replicas === 2 ? twoReplicaCaveat : 'the group then refuses writes while any replica is down, so add a replica'}. Set it, or accept the risk.`;
+    : `${risk} minInSyncReplicas=${before} on every replica limits that to the sends already waiting for a slave, but ${replicas === 2 ? twoReplicaCaveat : 'the group then refuses writes while any replica is down, so add a replica'}. Set it, or accept the risk.`;
 }
 
 /** @param changes the changes of a single group */
