@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { rename } from 'node:fs/promises';
 import path from 'node:path';
-import { ExecaError } from 'execa';
+import { execa, ExecaError } from 'execa';
 import { cacheFolder } from '../machine/folders.ts';
 import { withLock } from '../machine/lock.ts';
 import { SetupError } from '../../base/errors.ts';
@@ -41,4 +41,21 @@ export async function cachedBuild(
     await rename(scratch, built);
   });
   return built;
+}
+
+const compileMs = 180_000;
+
+/** Compiles the Java sources of a folder, and those `beside` it, with `cachedBuild`. Returns the folder of the classes. */
+export async function cachedJavaBuild(
+  name: string,
+  sourceFolder: string,
+  classPath: readonly string[],
+  beside: readonly string[] = [],
+): Promise<string> {
+  const sources = [...beside, ...readdirSync(sourceFolder).map((file) => path.join(sourceFolder, file))];
+  const compile = (target: string) =>
+    execa('javac', ['-proc:none', '--release', '11', '-d', target, '-cp', classPath.join(':'), ...sources], {
+      timeout: compileMs,
+    });
+  return await cachedBuild(name, sourceFolder, compile, beside);
 }

@@ -1,13 +1,11 @@
-import { readdirSync } from 'node:fs';
 import path from 'node:path';
-import { execa } from 'execa';
 import { temporaryFolder } from '../machine/folders.ts';
 import { lastLines } from '../machine/processes.ts';
 import { ProcessExit } from '../../base/errors.ts';
 import { hostsText } from '../settings/hosts-text.ts';
 import { assertParts, installApache } from '../targets/apache-installation.ts';
 import { jarsOfArtifact } from '../targets/apache-library.ts';
-import { cachedBuild } from './cached-build.ts';
+import { cachedJavaBuild } from './cached-build.ts';
 import { startProgram } from './client-program.ts';
 import type { Account } from '../../../reference-impl/remoting/types.ts';
 import { signingEnvironment } from './signing.ts';
@@ -46,7 +44,6 @@ export interface ClientFeatureRun {
 
 const version = '5.3.3';
 export const grpcVersion = '5.0.8';
-const compileMs = 180_000;
 const sourceFolder = path.join(import.meta.dirname, 'features');
 /** Shared with the programs in the `java` folder. */
 const signing = path.join(import.meta.dirname, 'java', 'Signing.java');
@@ -62,13 +59,7 @@ export async function prepareClientFeatures(): Promise<string[]> {
   const jars = [await jarsOfArtifact({ artifact: 'rocketmq-client-java', version: grpcVersion }), installation.lib].map(
     (lib) => path.join(lib, '*'),
   );
-  const compile = async (target: string) => {
-    const sources = [signing, ...readdirSync(sourceFolder).map((name) => path.join(sourceFolder, name))];
-    await execa('javac', ['-proc:none', '--release', '11', '-d', target, '-cp', jars.join(':'), ...sources], {
-      timeout: compileMs,
-    });
-  };
-  const classes = await cachedBuild('features', sourceFolder, compile, [signing]);
+  const classes = await cachedJavaBuild('features', sourceFolder, jars, [signing]);
   return [classes, ...jars];
 }
 

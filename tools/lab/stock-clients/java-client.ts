@@ -1,10 +1,9 @@
-import { readdirSync } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { execa } from 'execa';
 import { hostsText } from '../settings/hosts-text.ts';
 import { assertParts, installApache } from '../targets/apache-installation.ts';
-import { cachedBuild } from './cached-build.ts';
+import { cachedJavaBuild } from './cached-build.ts';
 import type { StockClient } from './client-program.ts';
 
 type ClientVersion = '4.9.7' | '5.3.3';
@@ -32,7 +31,6 @@ export interface JavaClient extends StockClient {
 
 /** These JVMs run for only seconds, so they use a small heap and only the C1 compiler. */
 const javaOptions = ['-Xmx256m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-Xshare:auto'];
-const compileMs = 180_000;
 /** The route polling interval of these programs. A stock client's default is 30 s. */
 const routePollMs = 1_000;
 const sourceFolder = path.join(import.meta.dirname, 'java');
@@ -44,12 +42,7 @@ export async function prepareJavaClient(version: ClientVersion): Promise<JavaCli
   assertParts(version, installation, ['client', 'tools']);
   const { lib, home } = installation;
   const jars = path.join(lib, '*');
-  const classes = await cachedBuild(version, sourceFolder, async (target) => {
-    const sources = readdirSync(sourceFolder).map((name) => path.join(sourceFolder, name));
-    await execa('javac', ['-proc:none', '--release', '11', '-d', target, '-cp', jars, ...sources], {
-      timeout: compileMs,
-    });
-  });
+  const classes = await cachedJavaBuild(version, sourceFolder, [jars]);
   const env = { ROCKETMQ_HOME: home };
 
   const commandLine = (run: JavaRun) => javaArguments(version, [classes, jars], run);

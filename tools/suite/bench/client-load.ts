@@ -1,4 +1,3 @@
-import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
 import { execa } from 'execa';
@@ -8,7 +7,7 @@ import { processStat } from '../../lab/machine/process-stat.ts';
 import { ProcessExit } from '../../base/errors.ts';
 import { hostsText } from '../../lab/settings/hosts-text.ts';
 import { assertParts, installApache } from '../../lab/targets/apache-installation.ts';
-import { cachedBuild } from '../../lab/stock-clients/cached-build.ts';
+import { cachedJavaBuild } from '../../lab/stock-clients/cached-build.ts';
 import { javaArguments } from '../../lab/stock-clients/java-client.ts';
 import { withServerJvmOptions } from './java-options.ts';
 
@@ -44,10 +43,7 @@ export async function prepareClientLoad(): Promise<string[]> {
   const installation = await installApache(clientVersion, 'new');
   assertParts(clientVersion, installation, ['client']);
   const jars = path.join(installation.lib, '*');
-  const classes = await cachedBuild(`load-${clientVersion}`, sourceFolder, async (target) => {
-    const sources = readdirSync(sourceFolder).map((name) => path.join(sourceFolder, name));
-    await execa('javac', ['-proc:none', '--release', '11', '-d', target, '-cp', jars, ...sources]);
-  });
+  const classes = await cachedJavaBuild(`load-${clientVersion}`, sourceFolder, [jars]);
   return [classes, jars];
 }
 

@@ -67,7 +67,7 @@ function isNamed(file: NamedFile, written: string): boolean {
   return names.get(file)!.some((name) => mayName(written, name));
 }
 
-/** Returns a search for the files of a name in the closest folder around a script that has any. */
+/** Returns a function that finds the files with a name, in the innermost folder that contains both the script and such a file. */
 function nearestFiles(files: readonly NamedFile[]): (name: string, script: string) => readonly NamedFile[] {
   const below = Map.groupBy(
     files.flatMap((file) => {

@@ -43,7 +43,7 @@ export function timeEach<P extends NamedScenario>(
   const named = withStableKeys(planned);
   const known = named.map(([name]) => durations[name]).filter((seconds) => seconds !== undefined);
   const usual =
-    known.length === 0 ? meanOf(durations) || 1 : known.reduce((sum, seconds) => sum + seconds, 0) / known.length;
+    known.length > 0 ? known.reduce((sum, seconds) => sum + seconds, 0) / known.length : meanOf(durations) || 1;
   return named.map(([name, scenario]) => ({ name, scenario, seconds: durations[name] ?? usual }));
 }
 
