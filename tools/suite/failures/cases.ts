@@ -18,8 +18,8 @@ export interface Side {
 export interface FailureCase {
   readonly title: string;
   readonly kind: FailureKind;
-  /** The failed host or site, such as `site east`. Null if the case is about a role. */
-  readonly area: string | null;
+  /** The failed host or site. Null if the case is about a role. */
+  readonly area: { readonly kind: 'host' | 'site'; readonly name: string } | null;
   /** The group that is run. */
   readonly group: string;
   /** The other hosts and groups for which the case stands. */
@@ -35,7 +35,6 @@ export interface FailureCase {
 }
 
 interface Draft extends Pick<FailureCase, 'title' | 'kind' | 'area' | 'given' | 'when'> {
-  readonly host?: string;
   readonly master: PlacedProcess;
   readonly hit: readonly PlacedProcess[];
 }
@@ -59,7 +58,7 @@ export function failureCases(topology: Topology): FailureCase[] {
       area,
       group,
       alike: {
-        hosts: others(same.flatMap((one) => one.draft.host ?? [])),
+        hosts: others(same.flatMap((one) => (one.draft.area?.kind === 'host' ? one.draft.area.name : []))),
         groups: others(same.map((one) => one.group)),
       },
       hasMaster: hit.includes(master),
@@ -133,8 +132,7 @@ function hostCases(processes: readonly PlacedProcess[]): Draft[] {
       return {
         title: `host ${host} lost (${held.join(', ').replaceAll('namesrv', 'NameServer')})`,
         kind: 'lost',
-        area: `host ${host}`,
-        host,
+        area: { kind: 'host', name: host },
         given: [`the master is on host "${master.host}"`, ...leaderSteps(processes, hit, `on host "${host}"`)],
         when: `host "${host}" is lost`,
         master,
@@ -151,7 +149,7 @@ function siteCases(processes: readonly PlacedProcess[], sites: readonly string[]
       (master): Draft => ({
         title: `${title}, master in ${master.site}`,
         kind,
-        area: `site ${site}`,
+        area: { kind: 'site', name: site },
         given: [`the master is in site "${master.site}"`, ...leaderSteps(processes, inSite(site), `in site "${site}"`)],
         when: `site "${site}" is ${kind === 'lost' ? 'lost' : 'disconnected'}`,
         master,
@@ -180,7 +178,7 @@ function leaderSteps(processes: readonly PlacedProcess[], hit: readonly PlacedPr
 }
 
 /** The title of a site's case names the sites that matter. In the other cases, none does. */
-function signatureOf({ title, host, master, hit }: Draft, processes: readonly PlacedProcess[]): string {
+function signatureOf({ title, area, master, hit }: Draft, processes: readonly PlacedProcess[]): string {
   const stateOf = (one: PlacedProcess) => [one.kind, one === master, hit.includes(one)].join();
-  return JSON.stringify([host === undefined ? title : 'host', processes.map(stateOf).sort()]);
+  return JSON.stringify([area?.kind === 'host' ? 'host' : title, processes.map(stateOf).sort()]);
 }

@@ -30,7 +30,7 @@ const stopped = { site: 'east', isWriting: false, stoppedMs: 50_000 };
 
 test('every host of the production sample is covered, and equal hosts and groups are run once', () => {
   const cases = failureCases(production);
-  const hosts = cases.flatMap(({ area, alike }) => (area === null ? [] : [area.slice('host '.length), ...alike.hosts]));
+  const hosts = cases.flatMap(({ area, alike }) => (area === null ? [] : [area.name, ...alike.hosts]));
   assert.equal(new Set(hosts).size, 11);
   assert.equal(cases.length, 4 * 3 + 1 + 4);
   assert.deepEqual(cases[0]!.alike.groups, ['broker-b', 'broker-c']);
@@ -48,7 +48,7 @@ test('a group with other settings gets cases of its own', () => {
 
 test('each site is lost and isolated with the master on either side', () => {
   const titles = (cases: typeof twoSites) =>
-    cases.filter(({ area }) => area?.startsWith('site')).map(({ title }) => title);
+    cases.filter(({ area }) => area?.kind === 'site').map(({ title }) => title);
   assert.deepEqual(titles(twoSites), [
     'site east lost, master in east',
     'site east lost, master in west',

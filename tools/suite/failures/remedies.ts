@@ -18,7 +18,7 @@ export function writeRemedies(failure: FailureCase, writes: 'no' | 'partly'): st
   const hasMajority = (side: Side) => side.controllers * 2 > controllers;
   // After a partition, the side with the majority of controllers is the one that can go on.
   const [living, gone] = kind === 'isolated' && hasMajority(failed) ? [failed, rest] : [rest, failed];
-  const outside = living === rest && area !== null ? ` outside ${area}` : '';
+  const outside = living === rest && area !== null ? ` outside ${area.kind} ${area.name}` : '';
   const [key, needed] = neededReplicas(failure);
   const found: string[] = [];
   if (living.replicas === 0) found.push(`No replica of ${group} is left to take over. Add one${outside}.`);
@@ -28,7 +28,7 @@ export function writeRemedies(failure: FailureCase, writes: 'no' | 'partly'): st
     );
   if (!hasMajority(living) && (hasMaster || gone.replicas > 0))
     found.push(
-      `Only ${living.controllers} of ${counted(controllers, 'controller')} remain, so no master is elected and no slave leaves the SyncStateSet. Spread the controllers over three ${area?.startsWith('site') ? 'sites' : 'hosts'}, none with half of them or more.`,
+      `Only ${living.controllers} of ${counted(controllers, 'controller')} remain, so no master is elected and no slave leaves the SyncStateSet. Spread the controllers over three ${area?.kind === 'site' ? 'sites' : 'hosts'}, none with half of them or more.`,
     );
   if (living.namesrvs === 0) found.push(`No NameServer is left to tell clients the route. Add one${outside}.`);
   return found.length > 0
@@ -62,8 +62,8 @@ export function stopRemedies(failure: FailureCase, stoppedMs: number | null, fai
 export function lossRemedies(failure: FailureCase, { acknowledgesEarly }: Outage): string[] {
   const { kind, area, group, rest, settings } = failure;
   const found: string[] = [];
-  if (kind === 'lost' && rest.replicas === 0)
-    found.push(`Every copy of the messages of ${group} is in ${area}. Add a replica outside it.`);
+  if (kind === 'lost' && area !== null && rest.replicas === 0)
+    found.push(`Every copy of the messages of ${group} is in ${area.kind} ${area.name}. Add a replica outside it.`);
   else if (acknowledgesEarly && isOn(settings.allAckInSyncStateSet))
     found.push(
       'Your settings allow this loss: a replica that is out of sync can be elected. Set enableElectUncleanMaster = false.',

@@ -43,7 +43,7 @@ export function rowOf(failure: FailureCase, result: Result | undefined, outage: 
   return {
     failure: failure.title,
     group: failure.group,
-    lostSite: failure.kind === 'lost' && failure.area?.startsWith('site ') ? failure.area.slice('site '.length) : null,
+    lostSite: failure.kind === 'lost' && failure.area?.kind === 'site' ? failure.area.name : null,
     alike: failure.alike,
     writesContinue,
     writingSites: isValid ? writing.flatMap(({ site }) => site ?? []) : [],
