@@ -1,12 +1,13 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
 import { type AddressInfo, connect, createServer } from 'node:net';
 import path from 'node:path';
 import { text } from 'node:stream/consumers';
 import { test } from 'node:test';
 import { temporaryFolder } from '../../machine/folders.ts';
 import { reservePort } from '../../machine/ports.ts';
-import { assertNamespaces, startIsolated } from './namespace.ts';
+import { assertNamespaces, startIsolated, startWithRetry } from './namespace.ts';
 
 const skip = await assertNamespaces('The server').then(
   () => false,
@@ -38,4 +39,24 @@ test('an isolated server has only loopback, and exchanges data through the forwa
     assert.equal(await ask(), 'lo, from outside');
   }
   await assert.rejects(ask(), { code: 'ECONNREFUSED' });
+});
+
+test('a server that exits during startup is started once more, and its first log is kept', { skip }, async () => {
+  await using folder = await temporaryFolder();
+  const port = await reservePort();
+  let retries = 0;
+  const start = (name: string, exits: number) => {
+    const source = `fs.appendFileSync('${name}', '.');
+      const starts = fs.statSync('${name}').size;
+      console.error('start ' + starts);
+      if (starts <= ${exits}) process.exit(1);
+      net.createServer().listen(${port}, '127.0.0.1')`;
+    const logFile = path.join(folder.path, `${name}.log`);
+    const run = { title: 'the server', command: process.execPath, args: ['--eval', source], env: {}, logFile };
+    return startWithRetry({ ...run, folder: folder.path, port, exits: new Map() }, () => void retries++);
+  };
+  await assert.rejects(start('broken', 2), { name: 'ProcessExit', message: /start 2/ });
+  await using _server = await start('slow', 1);
+  assert.equal(retries, 2);
+  assert.match(readFileSync(path.join(folder.path, 'slow.log'), 'utf8'), /start 1/);
 });

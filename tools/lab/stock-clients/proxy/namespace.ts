@@ -4,7 +4,7 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
 import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
-import { Unsupported } from '../../../base/errors.ts';
+import { ProcessExit, Unsupported } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
 import { temporaryFolder } from '../../machine/folders.ts';
 import { type ProgramRun, startProgram } from '../client-program.ts';
@@ -60,4 +60,15 @@ export async function startIsolated({ port, exits, command, args, ...run }: Isol
   await until(`${run.title} accepts connections`, look, Boolean, startDeadline);
   resources.use(await forward(port, socketOf(port)));
   return resources.move();
+}
+
+/** Like `startIsolated`, but starts the server once more if it exits before it is ready. Each attempt has its own log. */
+export async function startWithRetry(run: IsolatedRun, onRetry: () => void): Promise<AsyncDisposable> {
+  try {
+    return await startIsolated(run);
+  } catch (thrown) {
+    if (!(thrown instanceof ProcessExit)) throw thrown;
+    onRetry();
+    return await startIsolated({ ...run, logFile: run.logFile.replace(/(\.log)?$/, '-retry$1') });
+  }
 }

@@ -18,7 +18,7 @@ import { javaTools } from '../java-client.ts';
 import { prepareWithTools } from '../stock-client.ts';
 import { createStockTopic, stockTopic } from '../stock-topic.ts';
 import { prepareGrpcClient } from './grpc-client.ts';
-import { assertNamespaces, type IsolatedRun, startIsolated } from './namespace.ts';
+import { assertNamespaces, type IsolatedRun, startWithRetry } from './namespace.ts';
 
 const messages = 400;
 const perSecond = 40;
@@ -58,7 +58,7 @@ export class ProxyWorkload implements AsyncDisposable {
     this.#work = { client, pair, run };
     await awaitGroupOnline(this.#trial);
     await createStockTopic(this.#trial);
-    this.#proxy = await startIsolated(run);
+    await this.#startProxy(run);
     await pair.start();
     // A new POP consumer starts at the end of a queue that is no longer in memory, so it has to be working before the fault.
     await Promise.all([pair.produced(messages / 2), pair.receiving()]);
@@ -69,7 +69,7 @@ export class ProxyWorkload implements AsyncDisposable {
     this.#killedAtMs = Date.now();
     await this.#proxy?.[Symbol.asyncDispose]();
     this.#trial.observe('killed', true, 'the Proxy is killed');
-    this.#proxy = await startIsolated({ ...run, logFile: run.logFile.replace(/\.log$/, '-restarted.log') });
+    await this.#startProxy({ ...run, logFile: run.logFile.replace(/\.log$/, '-restarted.log') });
   }
 
   /** Asserts that the remaining messages are acknowledged without intervention, and records the client's recovery time. */
@@ -114,6 +114,12 @@ export class ProxyWorkload implements AsyncDisposable {
   async [Symbol.asyncDispose](): Promise<void> {
     await this.#work?.pair[Symbol.asyncDispose]();
     await this.#proxy?.[Symbol.asyncDispose]();
+  }
+
+  /** The Proxy exits if a broker is slow to create its system topic, which happens on a busy machine. */
+  async #startProxy(run: IsolatedRun): Promise<void> {
+    const text = `the Proxy exited during startup and is started again: see ${path.basename(run.logFile)}`;
+    this.#proxy = await startWithRetry(run, () => this.#trial.observe('restarted', true, text));
   }
 
   async #plannedProxy(): Promise<IsolatedRun> {
