@@ -4,12 +4,22 @@ role: broker
 hits:
   modes: [controller]
 affected: '>=5.1.0 <=5.5.1'
-seen: []
+seen: [5.3.3]
 fixed: null
 source:
   - org.apache.rocketmq.broker.controller.ReplicasManager#scanAvailableControllerAddresses
 avoid: null
 cause: >-
-  Heartbeats go only to the controllers that were reachable at the last scan.
+  Heartbeats go only to the controllers that were reachable at the last scan, which runs every 3 seconds. A restarted controller that
+  looks for inactive masters before that scan has had no heartbeat, and replaces a healthy master.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/controller/ReplicasManager.java]
-note: Found in the source; no scenario reproduces it on a release.
+shows:
+  # Without a NameServer, clients cannot find the new master. The log shows a check for inactive masters before any heartbeat of broker 1.
+  - scenarios: [survivors-restart-without-namesrv]
+    steps: [sends are acknowledged]
+    log: 'Start event scheduler(?:(?!new broker registered, .*brokerId=1\b)[^])*?broker inactive event, clusterName: null'
+    failure:
+      - { kind: timeout, id: [send-outcome], fields: { outcome: refused, remark: '\[REJECTREQUEST\].*' } }
+    sometimes: true
+note: >-
+  Observed once, with a shortened scanInactiveMasterInterval. With the default of 5 seconds, the broker's scan normally comes first.
