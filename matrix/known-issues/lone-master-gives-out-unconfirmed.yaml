@@ -1,4 +1,4 @@
-title: After an operator elects the slave, a queue offset can hold a different message than the one that consumers received before.
+title: If a slave is elected just as it joins the SyncStateSet, a queue offset can hold a different message than the one that consumers received before.
 harm: damaged
 role: broker
 hits:
