@@ -9,6 +9,7 @@ import type { ProcessEvidence } from '../../lab/audit/issue-evidence.ts';
 import { knownIssues } from '../../model/known-issues/known-issue.ts';
 import { readLines } from '../report/evidence.ts';
 import { fixtureReport } from '../report/fixture/run.ts';
+import { renderVerdict } from '../report/html/verdict.ts';
 import { applyKnownIssues, applicableIssues } from '../report/known-issues.ts';
 import { type MessageEnvelope, MessageStream } from '../report/messages.ts';
 import { renderJUnit } from '../report/outputs/junit.ts';
@@ -167,6 +168,7 @@ test("a loss is a known issue if the same broker logged the issue's line at that
     assert.deepEqual(results[0]!.knownIssues, ['lone-master-acknowledges', 'queued-set-changes']);
     assert.equal(exitCodeOf(fixtureReport(results)), 0);
     assert.match(runSummary(fixtureReport(results)), / 1 scenario lost acknowledged messages through known issues\.$/);
+    assert.match(renderVerdict(fixtureReport(results)), /^<header class="top deviates">/);
   }
 });
 

@@ -41,7 +41,7 @@ function answerOf(scenarios: readonly ScenarioResult[]): string {
 }
 
 /** Sentences about lost messages that did not fail any scenario. */
-function lossesOf(scenarios: readonly ScenarioResult[]): string[] {
+export function lossesOf(scenarios: readonly ScenarioResult[]): string[] {
   const isNoted = ({ observations }: ScenarioResult) => observations.some(({ what }) => what === auditNotes.knownLoss);
   const known = scenarios.filter((one) => isNoted(one) || (one.verdict === 'deviates' && missedMessages(one))).length;
   const open = scenarios.filter((one) => one.verdict === 'inconclusive' && missedMessages(one)).length;

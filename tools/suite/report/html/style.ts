@@ -17,7 +17,7 @@ nav button{margin-left:auto}
 button{font:inherit;font-size:.85rem;color:var(--fg);background:var(--card);border:1px solid var(--line);border-radius:6px;padding:.15rem .6rem;cursor:pointer}
 button:hover{border-color:var(--soft)}
 .top{border:1px solid var(--line);border-left:6px solid var(--dim);border-radius:8px;background:var(--card);padding:1rem 1.2rem}
-.top.pass{border-left-color:var(--pass)}.top.fail{border-left-color:var(--fail)}.top.inconclusive{border-left-color:var(--deviates)}
+.top.pass{border-left-color:var(--pass)}.top.fail{border-left-color:var(--fail)}.top.inconclusive,.top.deviates{border-left-color:var(--deviates)}
 .verdict{font-size:1.55rem;line-height:1.25;font-weight:650;margin:.25rem 0 .7rem}
 .rest{margin:-.4rem 0 .7rem}.chips{list-style:none;display:flex;flex-wrap:wrap;gap:.4rem 1rem;padding:0;margin:0 0 .8rem}
 .facts{display:grid;grid-template-columns:repeat(auto-fill,minmax(min(15rem,45%),1fr));gap:.35rem 1.2rem;margin:0}

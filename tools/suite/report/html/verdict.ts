@@ -1,7 +1,7 @@
 import { reportTitle, withTitles } from '../text/report-name.ts';
 import { replayRunCommand } from '../replay.ts';
 import { type RunReport, type Verdict, verdicts } from '../types.ts';
-import { overallVerdict, runRemarks, runSummary } from '../verdict.ts';
+import { lossesOf, overallVerdict, runRemarks, runSummary } from '../verdict.ts';
 import { badge, copyableCommand, factsList } from './text.ts';
 import { durationText } from '../../../base/text/units.ts';
 import { escape } from '../../../base/text/html.ts';
@@ -13,7 +13,15 @@ export function renderVerdict(report: RunReport): string {
   const chips = counts.map((verdict) => `<li>${badge(verdict)} <b>${count(verdict)}</b></li>`);
   const rest = runRemarks(report);
   const about = `${new Date(startedMs).toISOString().slice(0, 10)} · profile ${profile}`;
-  return `<header class="top ${overallVerdict(report)}"><h1>Conformance of ${escape(reportTitle(report))}</h1><p class="verdict">${escape(runSummary(report))}</p>${rest === '' ? '' : `<p class="rest">${escape(rest)}</p>`}<ul class="chips">${chips.join('')}<li><small>${escape(about)}</small></li></ul>${renderRun(report)}</header>`;
+  return `<header class="top ${colorOf(report)}"><h1>Conformance of ${escape(reportTitle(report))}</h1><p class="verdict">${escape(runSummary(report))}</p>${rest === '' ? '' : `<p class="rest">${escape(rest)}</p>`}<ul class="chips">${chips.join('')}<li><small>${escape(about)}</small></li></ul>${renderRun(report)}</header>`;
+}
+
+/** Known issues do not fail a run, but a run in which they failed scenarios or lost messages must not look green. */
+function colorOf(report: RunReport): Verdict {
+  const { scenarios } = report;
+  const overall = overallVerdict(report);
+  const isAffected = scenarios.some(({ verdict }) => verdict === 'deviates') || lossesOf(scenarios).length > 0;
+  return overall === 'pass' && isAffected ? 'deviates' : overall;
 }
 
 function renderRun(report: RunReport): string {
