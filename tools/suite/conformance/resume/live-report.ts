@@ -1,4 +1,6 @@
-const intervalLeastMs = 5_000;
+const minIntervalMs = 5_000;
+/** One slow write, such as on a cold disk cache, must not leave the report out of date for long. */
+const maxIntervalMs = 5 * 60_000;
 /** Writing a report takes longer as the run grows. It may use one part in this many of the run's time. */
 const shareOfTime = 100;
 
@@ -25,7 +27,8 @@ export class LiveReport implements Disposable {
       // The run must go on. The final report is written the same way, and reports the error.
     }
     const endedMs = Date.now();
-    this.#notBeforeMs = endedMs + Math.max(intervalLeastMs, (endedMs - beganMs) * shareOfTime);
+    const intervalMs = Math.max(minIntervalMs, (endedMs - beganMs) * shareOfTime);
+    this.#notBeforeMs = endedMs + Math.min(maxIntervalMs, intervalMs);
   }
 
   [Symbol.dispose](): void {
