@@ -30,5 +30,11 @@ shows:
       - { kind: timeout }
       - { kind: assertion }
     sometimes: true
+  - scenarios: [truncate-overlapping-epochs, truncate-into-common-epoch]
+    steps: [another replica becomes master]
+    log: 'Failed to start replicasManager, retry times:5, current state:REGISTER_TO_CONTROLLER_DONE'
+    failure:
+      - { kind: timeout }
+    sometimes: true
 note: >-
   Observed with controllerHeartBeatTimeoutMills=2000: six refusals in a row.

@@ -38,7 +38,12 @@ shows:
   - log: 'startOffset=(\d+), \S+ is not bigger than lastEntry EpochEntry\{epoch=\d+, startOffset=\1,'
     failure:
       - { kind: violation, check: [one-master-per-epoch] }
+  - scenarios: [truncate-into-common-epoch]
+    log: 'startOffset=(\d+), \S+ is not bigger than lastEntry EpochEntry\{epoch=\d+, startOffset=\1,'
+    failure:
+      - { kind: assertion, id: [replica-log-bytes] }
+    sometimes: true
 note: >-
-  The wrong epoch lists were observed; the possible message loss was derived from the source. From 5.4.0 on, lists can differ for a
-  second reason: a slave that truncates its log no longer removes the epochs after that point, because it compares them with the end of
-  the log after the truncation. That was observed on 5.5.0.
+  The wrong epoch lists were observed, and on 5.3.3 also logs that differed from the start of the shared epoch on. The message loss was
+  derived from the source. From 5.4.0 on, lists can differ for a second reason: a slave that truncates its log no longer removes the
+  epochs after that point, because it compares them with the end of the log after the truncation. That was observed on 5.5.0.

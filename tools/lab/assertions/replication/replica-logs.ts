@@ -80,6 +80,7 @@ export async function assertLogsConverge(
     if (at !== null)
       throw new BrokenPromise(
         `The logs of ${first.name} and ${server.name} differ from ${at} on, although both end at ${maxOffset}.`,
+        { id: 'replica-log-bytes' },
       );
   }
 }
