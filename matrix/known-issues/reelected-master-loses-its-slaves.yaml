@@ -31,12 +31,10 @@ shows:
     failure:
       - { kind: timeout, id: [replica-logs-equal] }
     sometimes: true
-  # The master was elected twice during the restart of the final audit, and its slaves kept their connections.
-  - scenarios: [last-replica-accepts]
-    log: "Change ha to slave success, master doesn't change"
+  # A slave kept its connection across an election. With short timeouts, a restart of all servers can elect a master twice.
+  - log: "Change ha to slave success, master doesn't change"
     failure:
       - { kind: timeout, id: [replica-logs-equal] }
-    sometimes: true
 sometimes: true
 note: >-
   The public issue is about 5.2.0. The scenario shows the missing epoch. The first affected release, the permanent refusal of the slave
