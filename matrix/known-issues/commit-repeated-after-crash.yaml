@@ -18,6 +18,7 @@ shows:
   - scenarios: [transactions-restart]
     steps: [every transaction ends once]
     failure:
-      - { kind: violation, check: [committed-once] }
+      # A commit that the broker has acknowledged was not interrupted.
+      - { kind: violation, check: [committed-once], fields: { acknowledgedCommits: '0' } }
     sometimes: true
 note: Observed once, with fixed roles, for the commit that was in progress when the master was killed.

@@ -36,6 +36,21 @@ test('a committed transaction must be delivered exactly once, and a rolled-back 
   assert.deepEqual([checks(inQueue(0)), checks(inQueue(1))], [[], ['chosen-queue']]);
 });
 
+test('a duplicate commit reports whether the broker had acknowledged the commit', () => {
+  const step = { key: 'k', decision: 'COMMIT_MESSAGE', atMs: 1 } as const;
+  const fieldsAfter = (outcome: TransactionStep['outcome']) =>
+    checkTransactions(
+      [
+        { ...step, what: 'sent', outcome: 'SEND_OK' },
+        { ...step, what: 'ended', outcome },
+        { ...step, what: 'ended', key: 'another', outcome: 'SEND_OK' },
+      ],
+      [stored('k', 0), stored('k', 1)],
+    ).map(({ fields }) => fields);
+  assert.deepEqual(fieldsAfter('SEND_OK'), [{ acknowledgedCommits: '1' }]);
+  assert.deepEqual(fieldsAfter('unknown'), [{ acknowledgedCommits: '0' }]);
+});
+
 test('a timer message must be delivered once, not early, and never after a recall', () => {
   const sent = (key: string, outcome: TimerStep['outcome'] = 'SEND_OK') =>
     ({ what: 'sent', key, dueMs: 1000, outcome, atMs: 1 }) as const;

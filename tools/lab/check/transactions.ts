@@ -39,10 +39,14 @@ export function checkTransactions(steps: readonly TransactionStep[], log: readon
   const commits = found.filter(({ decision }) => decision === 'COMMIT_MESSAGE');
   const lost = commits.filter(({ outcome, places }) => outcome === 'SEND_OK' && places.length === 0);
   const doubled = commits.filter(({ places }) => places.length > 1);
+  const completed = new Set(
+    steps.filter(({ what, outcome }) => what === 'ended' && outcome === 'SEND_OK').map(({ key }) => key),
+  );
+  const fields = { acknowledgedCommits: String(doubled.filter(({ key }) => completed.has(key)).length) };
   const shown = found.filter(({ decision, places }) => decision === 'ROLLBACK_MESSAGE' && places.length > 0);
   return [
     ...violationsOf('committed-delivered', lost, 'committed messages are missing'),
-    ...violationsOf('committed-once', doubled, 'committed messages are stored more than once'),
+    ...violationsOf('committed-once', doubled, 'committed messages are stored more than once', { fields }),
     ...violationsOf('rolled-back-never', shown, 'messages are readable although they were rolled back'),
     ...inChosenQueue(steps, log, 'committed messages'),
     ...contentsKept(steps, log, 'committed messages'),
