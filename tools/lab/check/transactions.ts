@@ -42,11 +42,13 @@ export function checkTransactions(steps: readonly TransactionStep[], log: readon
   const completed = new Set(
     steps.filter(({ what, outcome }) => what === 'ended' && outcome === 'SEND_OK').map(({ key }) => key),
   );
-  const fields = { acknowledgedCommits: String(doubled.filter(({ key }) => completed.has(key)).length) };
+  const acknowledged = doubled.filter(({ key }) => completed.has(key));
   const shown = found.filter(({ decision, places }) => decision === 'ROLLBACK_MESSAGE' && places.length > 0);
   return [
     ...violationsOf('committed-delivered', lost, 'committed messages are missing'),
-    ...violationsOf('committed-once', doubled, 'committed messages are stored more than once', { fields }),
+    ...violationsOf('committed-once', doubled, 'committed messages are stored more than once', {
+      fields: { acknowledgedCommits: String(acknowledged.length) },
+    }),
     ...violationsOf('rolled-back-never', shown, 'messages are readable although they were rolled back'),
     ...inChosenQueue(steps, log, 'committed messages'),
     ...contentsKept(steps, log, 'committed messages'),
