@@ -120,6 +120,17 @@ test('any message round-trips through both record versions', () => {
   );
 });
 
+test('a response is decoded up to the first record whose fields extend beyond it', () => {
+  const hex = readGoldenClientFile('pull-body.json').find((entry) => entry.name.startsWith('captured'))!.hex;
+  const bytes = Buffer.from(hex, 'hex');
+  const intact = bytes.subarray(0, bytes.readInt32BE(0));
+  for (const bodyLength of [1 << 30, -(1 << 30)]) {
+    const corrupt = Buffer.from(intact);
+    corrupt.writeInt32BE(bodyLength, 84);
+    assert.deepEqual(decodeRecords(Buffer.concat([intact, corrupt, intact])), [decodeRecord(intact)]);
+  }
+});
+
 test('truncated and corrupt records are detected', () => {
   const hex = readGoldenClientFile('pull-body.json').find((entry) => entry.name.startsWith('captured'))!.hex;
   const bytes = Buffer.from(hex, 'hex');

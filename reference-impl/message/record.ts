@@ -134,7 +134,10 @@ export function decodeRecord(bytes: Buffer, at = 0, view: DataView = viewOf(byte
   };
 }
 
-/** Decodes consecutive records, as in a pull response. Like Apache's client, ignores a truncated last record. */
+/**
+ * Decodes consecutive records, as in a pull response. Like Apache's client, stops at a record that is truncated or
+ * cannot be decoded, so the caller sees the remaining messages as missing.
+ */
 export function decodeRecords(bytes: Buffer): StoredMessage[] {
   const view = viewOf(bytes);
   const messages: StoredMessage[] = [];
@@ -142,7 +145,12 @@ export function decodeRecords(bytes: Buffer): StoredMessage[] {
   for (;;) {
     const size = recordSizeAt(view, at, bytes.length - at);
     if (size <= 0) return messages;
-    messages.push(decodeRecord(bytes, at, view));
+    try {
+      messages.push(decodeRecord(bytes, at, view));
+    } catch (thrown) {
+      if (thrown instanceof RangeError) return messages;
+      throw thrown;
+    }
     at += size;
   }
 }

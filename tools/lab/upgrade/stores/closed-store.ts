@@ -3,7 +3,7 @@ import path from 'node:path';
 import { readInt64, viewOf } from '../../../../reference-impl/base/bytes.ts';
 import type { PendingSource, StoredQueues } from '../../../../reference-impl/message/pending/source.ts';
 import { readTimerMarks } from '../../../../reference-impl/message/pending/timer-marks.ts';
-import { decodeRecord, recordSizeAt } from '../../../../reference-impl/message/record.ts';
+import { decodeRecords, recordSizeAt } from '../../../../reference-impl/message/record.ts';
 import type { StoredMessage } from '../../../../reference-impl/message/types.ts';
 import { parseFastjson } from '../../../../reference-impl/base/fastjson.ts';
 import { logEnd, type SegmentFile, segmentFiles } from '../../traffic/commit-log.ts';
@@ -60,7 +60,7 @@ class ClosedStore implements StoredQueues, Disposable {
     if (segment === undefined) return null;
     const record = this.#read(segment, unit.physicalOffset - segment.startOffset, unit.size);
     return record !== null && recordSizeAt(viewOf(record), 0, record.length) === unit.size
-      ? decodeRecord(record)
+      ? (decodeRecords(record)[0] ?? null)
       : null;
   }
 
