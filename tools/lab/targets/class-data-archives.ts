@@ -8,30 +8,36 @@ import type { StartEveryRole, Target } from './target.ts';
 /** A diagnostic option that saves a fifth of the CPU time of a start. The JVM that writes an archive still verifies its classes. */
 export const withoutVerification = '-XX:-BytecodeVerificationRemote';
 
+/** The option that loads an archive, without its value. */
+export const archiveOption = '-XX:SharedArchiveFile=';
+
 const dumpDeadlineMs = 60_000;
 
 /**
  * Creates the class-data archives of a release, which halve the start time of its processes. Starts each role once and
- * dumps the loaded classes. Does nothing if the archives exist or if the JDK is older than 17.
+ * dumps the loaded classes. Each archive appears atomically, and only missing ones are created, so the next call
+ * completes the work of an interrupted one. Does nothing if the JDK is older than 17.
  */
 export async function createClassDataArchives(
   target: Target,
-  installation: ApacheInstallation,
+  installation: Pick<ApacheInstallation, 'lib' | 'archiveOf'>,
   start: StartEveryRole,
 ): Promise<void> {
   const roles =
     target.release === 'new' ? (['namesrv', 'broker', 'controller'] as const) : (['namesrv', 'broker'] as const);
   await withLock(`${installation.lib}-archives`, async () => {
-    if (existsSync(installation.archiveOf('broker')) || !(await canDump())) return;
+    const missing = roles.filter((role) => !existsSync(installation.archiveOf(role)));
+    if (missing.length === 0 || !(await canDump())) return;
     await using running = await start({ ...target, launch: record(target) });
-    for (const role of roles) await dump(running.pidOf(role), installation.archiveOf(role));
+    for (const role of missing) await dump(running.pidOf(role), installation.archiveOf(role));
   });
 }
 
 function record(target: Target): Target['launch'] {
   return (spec) => {
     const launch = target.launch(spec);
-    const args = launch.args.filter((arg) => arg !== withoutVerification);
+    // A JVM that has loaded an archive refuses to record another.
+    const args = launch.args.filter((arg) => arg !== withoutVerification && !arg.startsWith(archiveOption));
     return { ...launch, args: ['-XX:+RecordDynamicDumpInfo', ...args] };
   };
 }
