@@ -1,8 +1,6 @@
-import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
-import { execa } from 'execa';
 import { gte } from 'semver';
 import { dir } from 'tmp-promise';
 import { listedReleases } from '../../model/known-issues/apache-releases.ts';
@@ -10,6 +8,7 @@ import { installApache } from '../targets/apache-installation.ts';
 import { bytemanScript } from './byteman-script.ts';
 import { failpoints } from './failpoint.ts';
 import { bytemanJar } from './install-failpoints.ts';
+import { assertRulesMatch } from './rule-files.ts';
 import { skipWithout } from '../machine/needs.fixture.ts';
 
 const skip = await skipWithout('java', 'mvn');
@@ -24,11 +23,5 @@ for (const release of listedReleases().filter((one) => one === '4.9.7' || gte(on
     const text = bytemanScript(release, folder.path, points);
     const script = path.join(folder.path, 'rules.btm');
     writeFileSync(script, text);
-    const classPath = [await bytemanJar(), path.join(lib, '*')].join(path.delimiter);
-    const args = ['-XX:TieredStopAtLevel=1', '-cp', classPath, 'org.jboss.byteman.check.TestScript', script];
-    const { all } = await execa('java', args, { all: true, reject: false });
-    // A rule that matches no method is only a warning to Byteman.
-    assert.doesNotMatch(all, /ERROR|WARNING/);
-    const checked = new Set(Array.from(all.matchAll(/^Type checked rule "(.+)"/gm), ([, name]) => name));
-    assert.equal(checked.size, text.match(/^RULE /gm)!.length, all);
+    await assertRulesMatch([script], { agent: await bytemanJar(), jars: lib, title: release });
   });

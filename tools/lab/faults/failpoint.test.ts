@@ -10,7 +10,7 @@ import { needsFailpoints } from './failpoint-faults.ts';
 import { failpoints } from './failpoint.ts';
 import { faultNamed, faults } from './faults.ts';
 import type { FaultyServer } from './faulty-server.ts';
-import { installFailpoints } from './install-failpoints.ts';
+import { instrumentProcess } from './install-failpoints.ts';
 
 test("the failpoints marked as reference are exactly those in the source of Switchlab's own server", () => {
   const sources = globSync('reference-impl/**/!(*.test).ts', { cwd: projectRoot });
@@ -34,7 +34,7 @@ test('a failpoint fault is unsupported if the server has no failpoints, or lacks
   const arm = (env: Record<string, string>) => () =>
     faults[faultNamed('held@append-copied')].arm!({ name: 'one', env } as FaultyServer);
   const install = (role: 'namesrv' | 'broker') =>
-    installFailpoints({ agent: null }, parseOneTarget('reference:new'), [role], path.join(folder.path, role));
+    instrumentProcess({ agent: null }, parseOneTarget('reference:new'), [role], path.join(folder.path, role));
   assert.throws(arm({}), /cluster up --failpoints/);
   assert.throws(arm(install('namesrv')), Unsupported);
   assert.doesNotThrow(arm(install('broker')));

@@ -7,6 +7,7 @@ import { inheritedRelease, type Target } from '../targets/target.ts';
 import { bytemanScript } from './byteman-script.ts';
 import { declarePoints, failpointsVariable } from './failpoint-orders.ts';
 import { failpoints, locationsIn } from './failpoint.ts';
+import { runRules } from './rule-files.ts';
 
 const byteman = { group: 'org.jboss.byteman', artifact: 'byteman', version: '4.0.26' };
 
@@ -32,16 +33,36 @@ export async function failpointSupport(targets: readonly Target[]): Promise<Fail
 }
 
 /**
- * Writes one process's failpoint files, and returns the environment variables that enable them. Every JVM reads
- * `JAVA_TOOL_OPTIONS`, whatever script starts it.
+ * Writes one process's failpoint files, and returns the environment variables that enable its failpoints and the rules
+ * of the run. Every JVM reads `JAVA_TOOL_OPTIONS`, whatever script starts it, and can load Byteman only once.
+ * @param support undefined if the process runs without failpoints
  * @param roles the roles of the servers in the process
  */
-export function installFailpoints(
-  { agent }: FailpointSupport,
+export function instrumentProcess(
+  support: FailpointSupport | undefined,
   target: Target,
   roles: readonly Role[],
   folder: string,
 ): Record<string, string> {
+  const rules = runRules();
+  const scripts = new Set([
+    ...roles.flatMap((role) => rules?.files[target.name]?.[role] ?? []),
+    ...(support === undefined ? [] : writeFailpoints(support, target, roles, folder)),
+  ]);
+  const env: Record<string, string> = support === undefined ? {} : { [failpointsVariable]: folder };
+  if (scripts.size === 0) return env;
+  const options = [...Array.from(scripts, (script) => `script:${script}`), 'listener:false'];
+  const agent = `"-javaagent:${rules?.agent ?? support?.agent}=${options.join(',')}"`;
+  return { ...env, JAVA_TOOL_OPTIONS: `${process.env.JAVA_TOOL_OPTIONS ?? ''} ${agent}`.trim() };
+}
+
+/** Returns the path of the Byteman script, if the process needs one. */
+function writeFailpoints(
+  { agent }: FailpointSupport,
+  target: Target,
+  roles: readonly Role[],
+  folder: string,
+): string[] {
   const release = agent === null ? null : inheritedRelease(target);
   const points = failpoints.filter(
     (point) =>
@@ -49,9 +70,8 @@ export function installFailpoints(
       (release === null ? target.isReference && point.reference : locationsIn(release, point).length > 0),
   );
   declarePoints(folder, points);
-  if (release === null || points.length === 0) return { [failpointsVariable]: folder };
+  if (release === null || points.length === 0) return [];
   const script = path.join(folder, 'rules.btm');
   writeFileSync(script, bytemanScript(release, folder, points));
-  const options = [process.env.JAVA_TOOL_OPTIONS ?? '', `"-javaagent:${agent}=script:${script},listener:false"`];
-  return { [failpointsVariable]: folder, JAVA_TOOL_OPTIONS: options.join(' ').trim() };
+  return [script];
 }

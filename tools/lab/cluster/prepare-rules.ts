@@ -1,0 +1,46 @@
+import { SetupError } from '../../base/errors.ts';
+import { bytemanJar } from '../faults/install-failpoints.ts';
+import { assertRulesMatch, rolesOfRules, setRunRules } from '../faults/rule-files.ts';
+import { roles } from '../settings/role.ts';
+import { fixFile, needsFix } from '../targets/fixes.ts';
+import { apacheDefectFile, canHaveDefect, isApacheDefect } from '../targets/lab-defects.ts';
+import type { Target } from '../targets/target.ts';
+import { prepareTargets } from './prepare-targets.ts';
+
+/** The changes that a run makes to the code of its targets. */
+export interface CodeChanges {
+  readonly fixes?: readonly string[];
+  readonly labDefect: string | null;
+}
+
+/**
+ * Checks the Byteman rules of a run against the jars of its targets, and makes every server that this process or its
+ * children start from now on load them. Throws `SetupError`.
+ */
+export async function prepareRules(targets: readonly Target[], changes: CodeChanges): Promise<void> {
+  // A JVM with an agent cannot write class-data archives, so the targets are prepared without rules.
+  setRunRules(null);
+  const changed = targets.filter((target) => ruleFilesOf(target, changes).length > 0);
+  if (changed.length === 0) return;
+  await prepareTargets(changed);
+  const agent = await bytemanJar();
+  const entries = [];
+  for (const target of changed) {
+    const { name, jars, version: title } = target;
+    if (jars === undefined)
+      throw new SetupError(`Byteman rules cannot be checked against ${name}: use a release, or dist:<folder>.`);
+    const files = ruleFilesOf(target, changes);
+    await assertRulesMatch(files, { agent, jars, title });
+    const byRole = roles.map((role) => [role, files.filter((file) => rolesOfRules(file).includes(role))] as const);
+    entries.push([name, Object.fromEntries(byRole)] as const);
+  }
+  setRunRules({ agent, files: Object.fromEntries(entries) });
+}
+
+function ruleFilesOf(target: Target, { fixes = [], labDefect }: CodeChanges): string[] {
+  const hasDefect = labDefect !== null && isApacheDefect(labDefect) && canHaveDefect(target, labDefect);
+  return [
+    ...fixes.filter((id) => needsFix(target, id)).map(fixFile),
+    ...(hasDefect ? [apacheDefectFile(labDefect)] : []),
+  ];
+}

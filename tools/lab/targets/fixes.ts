@@ -1,0 +1,45 @@
+// Each `matrix/fixes/<id>.btm` holds Byteman rules that remove the known issue with that id from a real release.
+import { globSync } from 'node:fs';
+import path from 'node:path';
+import { SetupError } from '../../base/errors.ts';
+import { projectRoot } from '../../base/paths/project-root.ts';
+import { didYouMean } from '../../base/text/nearest.ts';
+import { knownIssues, releaseMayHaveIssue } from '../../model/known-issues/known-issue.ts';
+import { inheritedRelease, type Target } from './target.ts';
+
+const folder = path.join(projectRoot, 'matrix/fixes');
+
+export const fixFile = (id: string): string => path.join(folder, `${id}.btm`);
+
+/** The ids of the known issues that have a fix. */
+export function fixIds(): string[] {
+  return globSync('*.btm', { cwd: folder })
+    .map((file) => path.parse(file).name)
+    .sort();
+}
+
+export function needsFix(target: Target, id: string): boolean {
+  const release = inheritedRelease(target);
+  return release !== null && knownIssues().some((issue) => issue.id === id && releaseMayHaveIssue(release, issue));
+}
+
+/**
+ * Resolves the value of `--fixes` to ids. Throws `SetupError` for a fix that does not exist or that no target needs.
+ * @param asked ids separated by commas, or true for all fixes that a target needs
+ */
+export function selectFixes(asked: string | true, targets: readonly Target[]): string[] {
+  const all = fixIds();
+  const needed = all.filter((id) => targets.some((target) => needsFix(target, id)));
+  const names = [...new Set(targets.map(({ name }) => name))].join(', ');
+  if (asked === true) {
+    if (needed.length > 0) return needed;
+    throw new SetupError(`No fix applies to ${names}. Fixes are for Apache releases, such as --target apache:5.5.1.`);
+  }
+  const ids = asked.split(',').map((id) => id.trim());
+  for (const id of ids) {
+    if (!all.includes(id))
+      throw new SetupError(`There is no fix "${id}".${didYouMean(id, all)} Available fixes: ${all.join(', ')}.`);
+    if (!needed.includes(id)) throw new SetupError(`The known issue ${id} does not affect ${names}: remove its fix.`);
+  }
+  return needed.filter((id) => ids.includes(id));
+}
