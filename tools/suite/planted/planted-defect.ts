@@ -1,5 +1,6 @@
 // Each `matrix/planted/<name>.yaml` describes a small, realistic bug in Switchlab's own server, and the features that
-// must detect it. `npm run conformance -- --planted` runs these mutation tests.
+// must detect it. Those in `matrix/planted/apache` are bugs in Apache RocketMQ, and have their changes in `<name>.btm`.
+// `npm run conformance -- --planted` runs these mutation tests.
 import { globSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
@@ -8,6 +9,7 @@ import { SetupError } from '../../base/errors.ts';
 import { didYouMean } from '../../base/text/nearest.ts';
 import { text } from '../../base/input/settings-file.ts';
 import { readYaml } from '../../base/input/yaml-file.ts';
+import { apacheDefectsFolder } from '../../lab/targets/lab-defects.ts';
 
 const change = z.strictObject({
   /** Relative to the project's root. */
@@ -31,22 +33,33 @@ const defectFile = z.strictObject({
   proves: z.array(text).default([]),
 });
 
+const apacheDefectFile = defectFile.extend({ changes: z.array(change).max(0).default([]) });
+
 export type PlantedDefect = { readonly name: string } & Readonly<z.output<typeof defectFile>>;
 
-const folder = path.join(projectRoot, 'matrix/planted');
+const servers = {
+  reference: { folder: path.join(projectRoot, 'matrix/planted'), schema: defectFile, title: "Switchlab's own server" },
+  apache: { folder: apacheDefectsFolder, schema: apacheDefectFile, title: 'Apache RocketMQ' },
+};
+
+export type PlantedServer = keyof typeof servers;
 
 /**
  * Loads the named defects or, without names, all that are not marked `missed`. Throws `SetupError` for an unknown name.
  */
-export function plantedDefects(names: readonly string[] = []): readonly PlantedDefect[] {
+export function plantedDefects(
+  names: readonly string[] = [],
+  server: PlantedServer = 'reference',
+): readonly PlantedDefect[] {
+  const { folder, schema, title } = servers[server];
   const all = globSync('*.yaml', { cwd: folder })
     .sort()
-    .map((file) => Object.assign(readYaml(path.join(folder, file), defectFile), { name: path.parse(file).name }));
+    .map((file) => Object.assign(readYaml(path.join(folder, file), schema), { name: path.parse(file).name }));
   const known = all.map(({ name }) => name);
   const stranger = names.find((name) => !known.includes(name));
   if (stranger !== undefined)
     throw new SetupError(
-      `There is no planted defect "${stranger}".${didYouMean(stranger, known)} Available defects: ${known.join(', ')}.`,
+      `There is no planted defect "${stranger}" for ${title}.${didYouMean(stranger, known)} Available defects: ${known.join(', ')}.`,
     );
   return names.length === 0
     ? all.filter(({ missed }) => missed === undefined)

@@ -1,11 +1,13 @@
+import { availableParallelism } from 'node:os';
 import { isPackage } from '../../base/paths/project-root.ts';
 import { SetupError } from '../../base/errors.ts';
 import { bundleWithChanges } from '../../lab/targets/bundle.ts';
 import { rocketmqChecksVariable } from '../../lab/targets/capabilities.ts';
 import { programsVariable, referenceCache } from '../../lab/targets/reference-programs.ts';
+import { absoluteTargets, parseTargets } from '../../lab/targets/targets.ts';
 import { runInChild } from '../conformance/child-run.ts';
 import { reasonOf } from '../report/verdict.ts';
-import { applyDefect, type PlantedDefect } from './planted-defect.ts';
+import { applyDefect, type PlantedDefect, type PlantedServer } from './planted-defect.ts';
 
 export interface PlantedResult {
   readonly name: string;
@@ -17,6 +19,9 @@ export interface PlantedResult {
 }
 
 interface RunOptions {
+  /** A target list. */
+  readonly target: string;
+  readonly skipsEndings: boolean;
   /** If not empty, replaces the defect's own `noticedBy`. */
   readonly features: readonly string[];
   /** Selects scenarios by tag, within `features` if given and otherwise within all features. */
@@ -28,25 +33,33 @@ interface RunOptions {
 
 /** Kept low, because several defects run at once and each thread takes seconds to start. */
 const scenariosAtATime = 2;
+const referenceDefectsAtATime = 4;
 const requirementFailed = 1;
 const nothingProved = 2;
+
+/** The server whose defects are planted in a target list, and how many of them to run at once. */
+export function plantingIn(target: string): { readonly server: PlantedServer; readonly atATime: number } {
+  // Switchlab's own server mostly waits, whereas a cluster of JVMs needs a core.
+  return parseTargets(target).new.isReference
+    ? { server: 'reference', atATime: referenceDefectsAtATime }
+    : { server: 'apache', atATime: availableParallelism() };
+}
 
 /**
  * Runs features on a server that has the defect, with the checks that an Apache release gets. Throws `SetupError` when they could not be
  * run.
  */
 export async function runPlanted(defect: PlantedDefect, options: RunOptions): Promise<PlantedResult> {
-  if (isPackage) throw new SetupError('Planted defects need the sources of the server: run this in a checkout.');
   const startedMs = Date.now();
-  const folder = await bundleWithChanges(referenceCache, (file, text) => applyDefect(defect, file, text));
+  const server = await serverWith(defect, options);
   const selection = [...options.features, ...(options.tags === null ? [] : ['--tags', options.tags])];
   const asked = selection.length > 0 ? selection : defect.noticedBy;
-  const places = ['--parallel', String(options.parallel ?? scenariosAtATime)];
-  let { exitCode, scenarios } = await runFeatures(defect, folder, [...asked, ...places], options);
+  const places = ['--parallel', String(options.parallel ?? server.parallel)];
+  let { exitCode, scenarios } = await runFeatures(defect, server, [...asked, ...places], options);
   // Rerun inconclusive scenarios one at a time, since machine load may have been the cause.
   const open = scenarios.filter(({ verdict }) => verdict === 'inconclusive').map(({ uri, line }) => `${uri}:${line}`);
   if (exitCode === nothingProved && open.length > 0)
-    ({ exitCode, scenarios } = await runFeatures(defect, folder, [...open, '--parallel', '1'], options));
+    ({ exitCode, scenarios } = await runFeatures(defect, server, [...open, '--parallel', '1'], options));
   const decisive =
     scenarios.find(({ verdict }) => verdict === 'fail') ?? scenarios.find(({ failure }) => failure !== null);
   const reason = decisive === undefined ? null : reasonOf(decisive);
@@ -58,14 +71,29 @@ export async function runPlanted(defect: PlantedDefect, options: RunOptions): Pr
   return { name, harm, outcome: exitCode === requirementFailed ? noticed : otherwise, reason, seconds };
 }
 
+/** How a child run gets a server that has the defect. */
+interface ChangedServer {
+  readonly args: readonly string[];
+  readonly env: Readonly<Record<string, string>>;
+  readonly parallel: number;
+}
+
+async function serverWith(defect: PlantedDefect, { target }: RunOptions): Promise<ChangedServer> {
+  if (plantingIn(target).server === 'apache')
+    return { args: ['--target', absoluteTargets(target), '--lab-defect', defect.name], env: {}, parallel: 1 };
+  if (isPackage) throw new SetupError('Planted defects need the sources of the server: run this in a checkout.');
+  const folder = await bundleWithChanges(referenceCache, (file, text) => applyDefect(defect, file, text));
+  return { args: [], env: { [programsVariable]: folder, [rocketmqChecksVariable]: '1' }, parallel: scenariosAtATime };
+}
+
 async function runFeatures(
   { name }: PlantedDefect,
-  folder: string,
+  { args, env }: ChangedServer,
   asked: readonly string[],
-  { seed, stop }: RunOptions,
+  { seed, skipsEndings, stop }: RunOptions,
 ) {
-  const env = { [programsVariable]: folder, [rocketmqChecksVariable]: '1' };
-  const { exitCode, report } = await runInChild(`planted-${name}`, [...asked, '--seed', String(seed)], stop, env);
+  const all = [...asked, ...args, '--seed', String(seed), ...(skipsEndings ? ['--no-endings'] : [])];
+  const { exitCode, report } = await runInChild(`planted-${name}`, all, stop, env);
   return { exitCode, scenarios: report.scenarios };
 }
 
