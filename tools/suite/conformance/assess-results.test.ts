@@ -29,6 +29,17 @@ const failed = {
   ],
 };
 
+test('a known issue applies to a release with a planted defect, and explains nothing once its fix is applied', async () => {
+  await using folder = await temporaryFolder();
+  const evidence = path.join(folder.path, evidenceFolder(failed));
+  mkdirSync(evidence, { recursive: true });
+  writeFileSync(path.join(evidence, 'broker-a-0.conf'), 'enableControllerMode=true');
+  const results = [{ ...failed, tags: [] }] as unknown as ScenarioResult[];
+  const verdictWith = (fixes: readonly string[]) =>
+    assessorOf(parseTargets('apache:5.5.1'), { fixes, labDefect: 'early-join' })(results, folder.path)[0]!.verdict;
+  assert.deepEqual([verdictWith([]), verdictWith(['idle-failover-mixes-epochs'])], ['deviates', 'fail']);
+});
+
 test("a guest's known issues apply only to the scenarios that it takes part in", async () => {
   await using folder = await temporaryFolder();
   const evidence = path.join(folder.path, evidenceFolder(failed));

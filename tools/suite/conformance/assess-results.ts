@@ -1,6 +1,7 @@
 import path from 'node:path';
 import { gte } from 'semver';
 import { knownIssues } from '../../model/known-issues/known-issue.ts';
+import type { CodeChanges } from '../../lab/cluster/prepare-rules.ts';
 import type { Targets } from '../../lab/targets/targets.ts';
 import { inheritedRelease } from '../../lab/targets/target.ts';
 import { releases } from '../../../reference-impl/base/release.ts';
@@ -42,9 +43,13 @@ function guestReleases({ guest }: Targets): TargetRelease[] {
 export type Assessor = (results: readonly ScenarioResult[], runFolder: string, isRerun?: boolean) => ScenarioResult[];
 
 /** The known issues are read now, before any scenario runs. */
-export function assessorOf(targets: Targets): Assessor {
-  const issues = applicableIssues(knownIssues(), targetReleases(targets));
-  const withGuest = applicableIssues(knownIssues(), [...targetReleases(targets), ...guestReleases(targets)]);
+export function assessorOf(targets: Targets, { fixes = [], labDefect }: CodeChanges = { labDefect: null }): Assessor {
+  const unfixed = knownIssues().filter(({ id }) => !fixes.includes(id));
+  // A release with changed code is a custom build, in which a known issue may fail to show.
+  const isStock = fixes.length === 0 && labDefect === null;
+  const tested = targetReleases(targets).map((one) => Object.assign(one, { original: one.original && isStock }));
+  const issues = applicableIssues(unfixed, tested);
+  const withGuest = applicableIssues(unfixed, [...tested, ...guestReleases(targets)]);
   return (results, runFolder, isRerun = false) => {
     const found = results.map((result) => withEvidence(result, runFolder, isRerun));
     const processesOf = ({ evidence }: ScenarioResult) =>

@@ -1,5 +1,6 @@
 import type { RoleTargets } from '../../lab/settings/role.ts';
 import { SetupError } from '../../base/errors.ts';
+import { canHaveDefect, isApacheDefect } from '../../lab/targets/lab-defects.ts';
 import type { Targets } from '../../lab/targets/targets.ts';
 import { withRegressionTags } from '../report/known-issues.ts';
 import type { Shard } from '../report/types.ts';
@@ -23,6 +24,8 @@ export interface ConformanceRequest {
   /** The name of the run's folder in `test-results`. */
   readonly name: string | null;
   readonly labDefect: string | null;
+  /** The known issues whose fixes are applied. */
+  readonly fixes?: readonly string[];
   /** Run each failed scenario again, alone. */
   readonly confirm: boolean;
   readonly skipsEndings?: boolean;
@@ -62,6 +65,8 @@ export async function assertValidRequest(request: ConformanceRequest, targets: T
     );
   if (guest !== null && (await selectScenarios(features, `(${tags}) and @mixed`)).length === 0)
     throw new SetupError(`--guest ${guest} is used only in features/mixed, but no scenario there is selected.`);
-  if (labDefect !== null && !targets.all.some(({ name }) => name.startsWith('reference')))
-    throw new SetupError(`--lab-defect works only with the target reference, but the target is ${target}.`);
+  if (labDefect !== null && !targets.all.some((one) => canHaveDefect(one, labDefect))) {
+    const needed = isApacheDefect(labDefect) ? 'Apache RocketMQ 5 for this defect' : 'the target reference';
+    throw new SetupError(`--lab-defect works only with ${needed}, but the target is ${target}.`);
+  }
 }

@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
+import { prepareRules } from '../../lab/cluster/prepare-rules.ts';
 import { prepareTargets } from '../../lab/cluster/prepare-targets.ts';
 import { untilAborted } from '../../lab/machine/interrupts.ts';
 import { reapOrphans } from '../../lab/machine/process-registry.ts';
@@ -59,7 +60,7 @@ interface Surroundings {
 export async function runConformance(request: ConformanceRequest, surroundings: Surroundings): Promise<RunReport> {
   const { stop, screen, verbose, held, resumes = false, onProgress } = surroundings;
   const startedMs = Date.now();
-  const { features, target, guest, roles, client, seed, shard, labDefect } = request;
+  const { features, target, guest, roles, client, seed, shard, labDefect, fixes } = request;
   const targets = parseTargets(target, guest ?? undefined, roles);
   const profile = request.profile ?? targets.defaultProfile;
   const intervals = new Set(Object.values(readProfile(profile).keys).flatMap((keys) => Object.keys(keys)));
@@ -69,7 +70,7 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
   // Before the shard is chosen, so that a scenario has the same ending however the run is split.
   const endings = planEndings(selection, seed, intervals);
   const scenarios = planScenarios(selection, shard, profile);
-  const assess = assessorOf(targets);
+  const assess = assessorOf(targets, request);
   const compare = comparerOf(targets);
   const run = runNameOf(request, targets, startedMs);
   const targetHash = hashOfTargets(request, targets);
@@ -105,6 +106,7 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
     node: process.version,
     ...targets.versions,
     ...stockClientVersions(client),
+    ...(fixes === undefined ? {} : { fixes: fixes.join(', ') }),
   };
   const commit = switchlabCommit();
   using live = new LiveReport(() => onProgress?.(reportSoFar(), runFolder));
@@ -126,6 +128,7 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
       roles: { ...roles, ...(client === null ? {} : { client }) },
       ...(Object.keys(targets.titles).length === 0 ? {} : { titles: targets.titles }),
       ...(labDefect === null ? {} : { labDefect }),
+      ...(fixes === undefined ? {} : { fixes }),
       profile,
       seed,
       selection: { features, tags: request.tags },
@@ -140,6 +143,8 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
   }
 
   async function runUnfinished(): Promise<void> {
+    await untilAborted(prepareRules(targets.all, request), stop);
+    if (fixes !== undefined) screen.say(`Applied fixes: ${fixes.join(', ')}.`);
     await using runner = new Runner(planned, stop);
     const { wrong, asked } = await runner.check({ paths: pathsOf(scenarios), tags });
     if (wrong.length > 0) throw new SetupError(wrong.map(renderUnmatchedStep).join('\n'));

@@ -10,6 +10,8 @@ export function publishableRun(report: RunReport, skippedEndings: boolean): Reco
   const refuse = (why: string) => new SetupError(`${run} cannot be published: ${why}.`);
   if (!/^apache:[\d.]+(,apache:[\d.]+)?$/.test(target) || guest !== null || Object.keys(roles).length > 0)
     throw refuse('it must test only Apache releases from Maven, named with --target');
+  if (report.labDefect !== undefined) throw refuse('it ran with --lab-defect');
+  if (report.fixes !== undefined) throw refuse('it ran with --fixes');
   const targets = parseTargets(target);
   if (profile !== targets.defaultProfile) throw refuse(`it must use the profile ${targets.defaultProfile}`);
   if (skippedEndings) throw refuse('it ran with --no-endings');

@@ -229,10 +229,12 @@ export const report = z
       .record(z.string(), z.string())
       .optional()
       .describe('Name and version of each target file, by its path in target, guest and roles.'),
-    labDefect: z
-      .string()
+    labDefect: z.string().optional().describe('Defect that was injected into the servers. Absent if there is none.'),
+    fixes: z
+      .array(z.string())
+      .readonly()
       .optional()
-      .describe("Defect that was injected into Switchlab's own server. Absent if there is none."),
+      .describe('Known issues whose fixes were applied to the servers. Absent if there are none.'),
     profile: z.string(),
     seed: z.int().min(1),
     selection: selection.describe('What the run was asked to test.'),
