@@ -33,7 +33,7 @@ export interface FakeDistribution {
 export function writeDistribution(parent: string, { version, roles, runserver }: FakeDistribution): string {
   const home = mkdtempSync(path.join(parent, 'rocketmq-'));
   for (const name of ['bin', 'lib']) mkdirSync(path.join(home, name), { recursive: true });
-  const main = (role: string) => (role === 'namesrv' ? 'namesrv.NamesrvStartup' : `${role}.Startup`);
+  const main = (role: string) => `${role}.${role[0]!.toUpperCase()}${role.slice(1)}Startup`;
   for (const role of roles)
     writeFileSync(path.join(home, 'bin', `mq${role}`), roleScript(`org.apache.rocketmq.${main(role)}`));
   writeFileSync(path.join(home, 'bin', 'runserver.sh'), runserver);

@@ -1,0 +1,25 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { knownIssues } from '../../model/known-issues/known-issue.ts';
+import { fixIds, selectFixes } from './fixes.ts';
+import { parseTargets } from './targets.ts';
+
+const select = (asked: string | true, target: string) => selectFixes(asked, parseTargets(target).all);
+const since54 = 'lone-master-acknowledges';
+
+test('every fix is named after a known issue', () => {
+  const issues = knownIssues().map(({ id }) => id);
+  for (const id of fixIds()) assert.ok(issues.includes(id), id);
+});
+
+test('without ids, the fixes of the issues that the release has are selected', () => {
+  assert.deepEqual(select(true, 'apache:5.5.1'), fixIds());
+  assert.ok(!select(true, 'apache:5.3.3').includes(since54));
+  assert.deepEqual(select(`${since54}, ${since54}`, 'apache:5.5.1'), [since54]);
+});
+
+test('a fix that does not exist, or that would change nothing, is rejected', () => {
+  assert.throws(() => select('lone-master-acknowledge', 'apache:5.5.1'), /Did you mean.*lone-master-acknowledges/);
+  assert.throws(() => select(since54, 'apache:5.3.3'), /does not affect apache:5\.3\.3/);
+  assert.throws(() => select(true, 'reference'), /No fix applies to reference/);
+});
