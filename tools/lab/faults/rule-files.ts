@@ -56,7 +56,7 @@ export async function assertRulesMatch(
     throw new SetupError(`Two Byteman rules are named "${twice}", so one would replace the other: rename one.`);
   const classPath = [agent, path.join(jars, '*')].join(path.delimiter);
   const args = ['-XX:TieredStopAtLevel=1', '-cp', classPath, 'org.jboss.byteman.check.TestScript', ...files];
-  const { all = '' } = await execa('java', args, { all: true, reject: false, timeout: checkMs });
+  const { all } = await execa('java', args, { all: true, reject: false, timeout: checkMs });
   const checked = new Set(Array.from(all.matchAll(/^Type checked rule "(.+)"/gm), ([, name]) => name));
   // A rule that matches no method is only a warning to Byteman.
   const complaints = all.match(/^(ERROR|WARNING|org\.jboss\.byteman\.rule\.exception)\b.*/gm) ?? [];
