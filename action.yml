@@ -16,6 +16,12 @@ inputs:
   seed:
     description: Seed of traffic and faults.
     default: '1'
+  fail-on:
+    description: "new: fail only for what the baseline does not have. loss: also fail for any lost message. Or new,loss. Empty to fail for every unexplained failure."
+    default: ''
+  baseline:
+    description: Absolute path of a run's folder or report.json to compare with; empty for the nearest release with published results.
+    default: ''
   shard:
     description: i/n for shard i of n. The merge action combines the shards.
     default: 1/1
@@ -35,6 +41,8 @@ runs:
         TAGS: ${{ inputs.tags }}
         PROFILE: ${{ inputs.profile }}
         SEED: ${{ inputs.seed }}
+        FAIL_ON: ${{ inputs.fail-on }}
+        BASELINE: ${{ inputs.baseline }}
         SHARD: ${{ inputs.shard }}
         NAME: ${{ inputs.name }}
       run: |
@@ -45,6 +53,8 @@ runs:
         args=(--target "$TARGET" --seed "$SEED" --shard "$SHARD" --name "$name")
         if [ -n "$TAGS" ]; then args+=(--tags "$TAGS"); fi
         if [ -n "$PROFILE" ]; then args+=(--profile "$PROFILE"); fi
+        if [ -n "$FAIL_ON" ]; then args+=(--fail-on "$FAIL_ON"); fi
+        if [ -n "$BASELINE" ]; then args+=(--baseline "$BASELINE"); fi
         read -r -d '' -a features <<< "$FEATURES" || true
         npm run conformance -- "${args[@]}" "${features[@]}"
     - if: ${{ !cancelled() }}

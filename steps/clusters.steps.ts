@@ -12,27 +12,51 @@ import { awaitTraffic } from '../tools/lab/assertions/roles/group.ts';
 import { after, beforeCluster } from './support/after.ts';
 import { startGroup } from './support/groups.ts';
 import type { SettingParameter } from './support/params.ts';
+import { traits } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
-Given('brokers with the settings', beforeCluster, function (this: SwitchlabWorld, table: DataTable) {
-  this.set('broker', table.rowsHash());
-});
+const fixedRoles = (release: string) =>
+  release === 'old' ? ['nameservers/old', 'brokers/old'] : ['nameservers/new-without-controller', 'brokers/fixed-role'];
+const withDefaults = ['nameservers/new-with-controller', 'brokers/fixed-role'];
+const withSlaveOf = (party: MixedClusterParty) => ['nameservers/new-with-controller', `brokers/${party}-follows`];
+const mixedControllers = ['nameservers/two-controllers-and-a-guest', 'brokers/controller-mode'];
+const dledgerStoreOf = (party: MixedClusterParty) => ['nameservers/old', `brokers/dledger-store-of-the-${party}`];
 
-Given('brokers that wait for every in-sync replica', beforeCluster, function (this: SwitchlabWorld) {
-  this.set('broker', { allAckInSyncStateSet: true });
-});
+Given(
+  'brokers with the settings',
+  traits((table: DataTable) => ({ settings: table.rowsHash() }), beforeCluster),
+  function (this: SwitchlabWorld, table: DataTable) {
+    this.set('broker', table.rowsHash());
+  },
+);
 
-Given('brokers that check who asks', beforeCluster, function (this: SwitchlabWorld) {
-  this.profile = { ...this.profile, accessControl: true };
-});
+Given(
+  'brokers that wait for every in-sync replica',
+  traits(() => ({ settings: { allAckInSyncStateSet: true } }), beforeCluster),
+  function (this: SwitchlabWorld) {
+    this.set('broker', { allAckInSyncStateSet: true });
+  },
+);
 
-Given('controllers with {setting}', beforeCluster, function (this: SwitchlabWorld, setting: SettingParameter) {
-  this.set('controller', setting);
-});
+Given(
+  'brokers that check who asks',
+  traits(() => ({ settings: { accessControl: true } }), beforeCluster),
+  function (this: SwitchlabWorld) {
+    this.profile = { ...this.profile, accessControl: true };
+  },
+);
+
+Given(
+  'controllers with {setting}',
+  traits((settings: SettingParameter) => ({ settings }), beforeCluster),
+  function (this: SwitchlabWorld, setting: SettingParameter) {
+    this.set('controller', setting);
+  },
+);
 
 Given(
   '{place} with {setting}',
-  beforeCluster,
+  traits((_name: string, settings: SettingParameter) => ({ settings }), beforeCluster),
   function (this: SwitchlabWorld, name: string, setting: SettingParameter) {
     this.setOf(name, setting);
   },
@@ -50,12 +74,17 @@ Given(
   },
 );
 
-Given('{group}{traffic}', async function (this: SwitchlabWorld, parts: readonly string[], traffic: boolean) {
-  await startGroup(this, parts, traffic);
-});
+Given(
+  '{group}{traffic}',
+  traits((topology: readonly string[], hasTraffic: boolean) => ({ topology, hasTraffic })),
+  async function (this: SwitchlabWorld, parts: readonly string[], traffic: boolean) {
+    await startGroup(this, parts, traffic);
+  },
+);
 
 Given(
   'a group of 2 {brokers} brokers with {nameservers}',
+  traits((brokers: string, nameservers: string) => ({ topology: [nameservers, brokers] })),
   async function (this: SwitchlabWorld, brokers: string, nameservers: string) {
     await this.startTrial([nameservers, brokers]);
   },
@@ -63,26 +92,39 @@ Given(
 
 Given(
   'a {word} with a slave, {word} brokers, with traffic',
+  traits((brokerRole: string, release: string) => ({
+    topology: fixedRoles(release),
+    settings: { brokerRole },
+    hasTraffic: true,
+  })),
   async function (this: SwitchlabWorld, brokerRole: string, release: string) {
     this.configOf = { ...this.configOf, 'broker-a-0': { brokerRole } };
-    if (release === 'old') return await startGroup(this, ['nameservers/old', 'brokers/old']);
-    await startGroup(this, ['nameservers/new-without-controller', 'brokers/fixed-role']);
+    await startGroup(this, fixedRoles(release));
+    if (release === 'old') return;
     await giveTopicToSlaves(this.trial);
     await assertOnlySlavesConnected(this.trial);
   },
 );
 
-When('servers start with the default settings', async function (this: SwitchlabWorld) {
-  this.profile = { ...this.profile, keys: { namesrv: {}, controller: {}, broker: {} } };
-  this.heldBack = ['broker-a-1'];
-  await this.startTrial(['nameservers/new-with-controller', 'brokers/fixed-role']);
-});
+When(
+  'servers start with the default settings',
+  traits(() => ({ topology: withDefaults })),
+  async function (this: SwitchlabWorld) {
+    this.profile = { ...this.profile, keys: { namesrv: {}, controller: {}, broker: {} } };
+    this.heldBack = ['broker-a-1'];
+    await this.startTrial(withDefaults);
+  },
+);
 
 Given(
   'a slave of the {party} and a master of the {party}{traffic}',
+  traits((slave: MixedClusterParty, _master: MixedClusterParty, hasTraffic: boolean) => ({
+    topology: withSlaveOf(slave),
+    hasTraffic,
+  })),
   async function (this: SwitchlabWorld, slave: MixedClusterParty, _master: MixedClusterParty, traffic: boolean) {
     this.heldBack = ['broker-a-1'];
-    await this.startTrial(['nameservers/new-with-controller', `brokers/${slave}-follows`]);
+    await this.startTrial(withSlaveOf(slave));
     await startSlavesOfFirstReplica(this.trial);
     if (traffic) await awaitTraffic(this.trial);
   },
@@ -90,12 +132,13 @@ Given(
 
 Given(
   'a group under two controllers of the implementation under test and one of the second, with traffic',
+  traits(() => ({ topology: mixedControllers, hasTraffic: true })),
   async function (this: SwitchlabWorld) {
     // This controller joins after the other two have committed entries, so one controller of each implementation has
     // the whole log.
     const last = 'controller-1';
     this.heldBack = [last];
-    await startGroup(this, ['nameservers/two-controllers-and-a-guest', 'brokers/controller-mode']);
+    await startGroup(this, mixedControllers);
     await this.trial.cluster.mend(this.trial.cluster.server(last));
     await assertOneControllerGroup(this.trial);
   },
@@ -115,11 +158,15 @@ const storeOfTheFirst = {
   storePathCommitLog: '../broker-a-0/store/commitlog',
 };
 
-Given('a DLedger broker of the {party}, with traffic', async function (this: SwitchlabWorld, party: MixedClusterParty) {
-  this.configOf = { ...this.configOf, 'broker-b-0': storeOfTheFirst };
-  this.heldBack = ['broker-b-0'];
-  await startGroup(this, ['nameservers/old', `brokers/dledger-store-of-the-${party}`]);
-});
+Given(
+  'a DLedger broker of the {party}, with traffic',
+  traits((party: MixedClusterParty) => ({ topology: dledgerStoreOf(party), hasTraffic: true })),
+  async function (this: SwitchlabWorld, party: MixedClusterParty) {
+    this.configOf = { ...this.configOf, 'broker-b-0': storeOfTheFirst };
+    this.heldBack = ['broker-b-0'];
+    await startGroup(this, dledgerStoreOf(party));
+  },
+);
 
 When(
   'that broker stops, and a broker of the {party} starts with its store',

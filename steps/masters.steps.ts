@@ -15,6 +15,7 @@ import {
 import { awaitFailoverIfPossible } from '../tools/lab/assertions/roles/successor.ts';
 import { serversOf } from '../tools/lab/trial/who.ts';
 import { after, afterLostMaster, afterTraffic } from './support/after.ts';
+import { faultOn, traits } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
 Then('the group is online', async function (this: SwitchlabWorld) {
@@ -65,10 +66,14 @@ Then(
   },
 );
 
-When('an operator elects {who}', async function (this: SwitchlabWorld, who: string) {
-  const [server] = await serversOf(this.trial, who);
-  await this.trial.with(ControllerRecord).moveMaster(server!);
-});
+When(
+  'an operator elects {who}',
+  traits(() => faultOn('master', 'replaced by an operator')),
+  async function (this: SwitchlabWorld, who: string) {
+    const [server] = await serversOf(this.trial, who);
+    await this.trial.with(ControllerRecord).moveMaster(server!);
+  },
+);
 
 Then('an operator cannot elect {who}', async function (this: SwitchlabWorld, who: string) {
   const [server] = await serversOf(this.trial, who);
@@ -77,15 +82,19 @@ Then('an operator cannot elect {who}', async function (this: SwitchlabWorld, who
 
 When(
   'the master changes {int} times under traffic',
-  afterTraffic,
+  traits(() => faultOn('master', 'replaced repeatedly'), afterTraffic),
   async function (this: SwitchlabWorld, times: number) {
     await this.trial.with(MasterChanges).electUnderTraffic(times);
   },
 );
 
-When('the master changes {int} times without a message', async function (this: SwitchlabWorld, times: number) {
-  await this.trial.with(MasterChanges).electIdle(times);
-});
+When(
+  'the master changes {int} times without a message',
+  traits(() => faultOn('master', 'replaced repeatedly while idle')),
+  async function (this: SwitchlabWorld, times: number) {
+    await this.trial.with(MasterChanges).electIdle(times);
+  },
+);
 
 Then(
   'each new master has a larger epoch, which starts at its log end',
@@ -101,7 +110,7 @@ When('sends wait for a slave that receives nothing', afterTraffic, async functio
 
 When(
   'an operator elects the slave, and then the old master again',
-  after('sends wait for a slave that receives nothing'),
+  traits(() => faultOn('master', 'replaced and elected again'), after('sends wait for a slave that receives nothing')),
   async function (this: SwitchlabWorld) {
     await this.trial.with(WaitingSends).failOverAndBack();
   },

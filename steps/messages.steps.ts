@@ -25,20 +25,29 @@ import type { OutcomeKind } from '../tools/lab/check/ledger.ts';
 import { serversOf } from '../tools/lab/trial/who.ts';
 import { assertDeliveredWereFlushed, assertUnflushed } from '../tools/lab/assertions/messages/flushed-messages.ts';
 import { after, afterFault, afterLostMaster, afterTraffic } from './support/after.ts';
+import { traits } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
 const afterOwnProducer = after('a producer that knows only the master');
 const afterLargeMessages = after('producers that send large messages as fast as they can');
 
-Given('producers and consumers work', async function (this: SwitchlabWorld) {
-  if (!this.trial.hasTraffic) await awaitGroupOnline(this.trial);
-  await awaitTraffic(this.trial);
-});
+Given(
+  'producers and consumers work',
+  traits(() => ({ hasTraffic: true })),
+  async function (this: SwitchlabWorld) {
+    if (!this.trial.hasTraffic) await awaitGroupOnline(this.trial);
+    await awaitTraffic(this.trial);
+  },
+);
 
-Given('producers and consumers start', async function (this: SwitchlabWorld) {
-  // Starting traffic again would replace the ledger, and the messages in the first ledger would go unchecked.
-  await (this.trial.hasTraffic ? this.trial.traffic.startProducing() : this.trial.startTraffic());
-});
+Given(
+  'producers and consumers start',
+  traits(() => ({ hasTraffic: true })),
+  async function (this: SwitchlabWorld) {
+    // Starting traffic again would replace the ledger, and the messages in the first ledger would go unchecked.
+    await (this.trial.hasTraffic ? this.trial.traffic.startProducing() : this.trial.startTraffic());
+  },
+);
 
 Given('an old producer and an old consumer at work', async function (this: SwitchlabWorld) {
   await awaitGroupOnline(this.trial);
@@ -46,10 +55,14 @@ Given('an old producer and an old consumer at work', async function (this: Switc
   await awaitTraffic(this.trial);
 });
 
-Given('producers and consumers work for longer than replication may lag', async function (this: SwitchlabWorld) {
-  if (!this.trial.hasTraffic) await awaitGroupOnline(this.trial);
-  await awaitTrafficOlderThanLag(this.trial);
-});
+Given(
+  'producers and consumers work for longer than replication may lag',
+  traits(() => ({ hasTraffic: true })),
+  async function (this: SwitchlabWorld) {
+    if (!this.trial.hasTraffic) await awaitGroupOnline(this.trial);
+    await awaitTrafficOlderThanLag(this.trial);
+  },
+);
 
 Given('a producer that knows only {who}', afterTraffic, async function (this: SwitchlabWorld, who: string) {
   const [server] = await serversOf(this.trial, who);

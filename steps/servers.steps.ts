@@ -17,14 +17,18 @@ import { assertMasterCoversLogEnd } from '../tools/lab/assertions/replication/lo
 import type { FaultName } from '../tools/lab/faults/faults.ts';
 import { serversOf } from '../tools/lab/trial/who.ts';
 import { after, afterFault, afterLostMaster, afterTraffic } from './support/after.ts';
+import { faultOf, faultOn, traits } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
-When('{who} {fault}', async function (this: SwitchlabWorld, who: string, fault: FaultName) {
+const namedFault = (who: string, fault: FaultName) => faultOf(fault, who);
+
+When('{who} {fault}', traits(namedFault), async function (this: SwitchlabWorld, who: string, fault: FaultName) {
   await injectFaultIntoAll(this.trial, [who], fault);
 });
 
 When(
   '{who} and {who} {fault} together{period}',
+  traits((one: string, other: string, fault: FaultName) => faultOf(fault, one, other)),
   async function (this: SwitchlabWorld, one: string, other: string, fault: FaultName, durationMs: number | null) {
     if (durationMs === null) await injectFaultIntoAll(this.trial, [one, other], fault);
     else await injectFaultFor(this.trial, [one, other], fault, durationMs);
@@ -33,6 +37,7 @@ When(
 
 When(
   '{who} {fault} for {int} ms',
+  traits(namedFault),
   async function (this: SwitchlabWorld, who: string, fault: FaultName, durationMs: number) {
     await injectFaultFor(this.trial, [who], fault, durationMs);
   },
@@ -40,36 +45,57 @@ When(
 
 When(
   '{who} start(s) and {failpoint}{period}',
+  traits(namedFault),
   async function (this: SwitchlabWorld, who: string, fault: FaultName, durationMs: number | null) {
     await startIntoFailpoint(this.trial, await serversOf(this.trial, who), fault, durationMs);
   },
 );
 
-When('from now on {who} {failpoint}', async function (this: SwitchlabWorld, who: string, fault: FaultName) {
-  this.trial.with(ArmedFaults).arm(await serversOf(this.trial, who), fault);
-});
+When(
+  'from now on {who} {failpoint}',
+  traits(namedFault),
+  async function (this: SwitchlabWorld, who: string, fault: FaultName) {
+    this.trial.with(ArmedFaults).arm(await serversOf(this.trial, who), fault);
+  },
+);
 
 When('that failpoint is reached', after('from now on …'), async function (this: SwitchlabWorld) {
   await this.trial.with(ArmedFaults).awaitLast();
 });
 
-When('{who} is killed before {moment}', async function (this: SwitchlabWorld, who: string, moment: RegistrationMoment) {
-  const [server] = await serversOf(this.trial, who);
-  await killBefore(this.trial, server!, moment);
-});
+When(
+  '{who} is killed before {moment}',
+  traits((who: string) => faultOf('killed while it registers', who)),
+  async function (this: SwitchlabWorld, who: string, moment: RegistrationMoment) {
+    const [server] = await serversOf(this.trial, who);
+    await killBefore(this.trial, server!, moment);
+  },
+);
 
-When('{who} is killed right after it truncated its log', async function (this: SwitchlabWorld, who: string) {
-  const [server] = await serversOf(this.trial, who);
-  await this.trial.with(UnreplicatedWrites).killAfterTruncation(server!);
-});
+When(
+  '{who} is killed right after it truncated its log',
+  traits((who: string) => faultOf('killed after a truncation', who)),
+  async function (this: SwitchlabWorld, who: string) {
+    const [server] = await serversOf(this.trial, who);
+    await this.trial.with(UnreplicatedWrites).killAfterTruncation(server!);
+  },
+);
 
-When('{who} come(s) back{way}', async function (this: SwitchlabWorld, who: string, way: RecoveryVariant) {
-  await recoverServers(this.trial, who, way);
-});
+When(
+  '{who} come(s) back{way}',
+  traits((who: string, { change }: RecoveryVariant) => (change === undefined ? {} : faultOf(change.name, who))),
+  async function (this: SwitchlabWorld, who: string, way: RecoveryVariant) {
+    await recoverServers(this.trial, who, way);
+  },
+);
 
-When('{who} restart(s){way}', async function (this: SwitchlabWorld, who: string, way: RecoveryVariant) {
-  await restartServers(this.trial, who, way);
-});
+When(
+  '{who} restart(s){way}',
+  traits((who: string, { change }: RecoveryVariant) => faultOf(change?.name ?? 'restart', who)),
+  async function (this: SwitchlabWorld, who: string, way: RecoveryVariant) {
+    await restartServers(this.trial, who, way);
+  },
+);
 
 When('{who} start(s)', async function (this: SwitchlabWorld, who: string) {
   await this.trial.with(ControllerRecord).rememberBeforeFault();
@@ -82,14 +108,19 @@ When('{who} start together', async function (this: SwitchlabWorld, who: string) 
 
 When(
   '{int} masters are killed one after the other, and each comes back',
+  traits(() => faultOn('master', 'killed in turn')),
   async function (this: SwitchlabWorld, times: number) {
     await killInTurn(this.trial, times);
   },
 );
 
-When('each replica in turn is killed as master and comes back', async function (this: SwitchlabWorld) {
-  await killInTurn(this.trial, this.trial.replicas.length);
-});
+When(
+  'each replica in turn is killed as master and comes back',
+  traits(() => faultOn('master', 'killed in turn')),
+  async function (this: SwitchlabWorld) {
+    await killInTurn(this.trial, this.trial.replicas.length);
+  },
+);
 
 When('the last message in its log is only half written', afterLostMaster, function (this: SwitchlabWorld) {
   tearLog(this.trial, this.trial.faults.lostMaster.server);

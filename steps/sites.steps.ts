@@ -17,6 +17,7 @@ import { withOwnTimeouts } from '../tools/lab/user-cluster/own-timeouts.ts';
 import { readUserCluster } from '../tools/lab/user-cluster/read-cluster.ts';
 import { after, afterLostMaster, afterTraffic, beforeCluster } from './support/after.ts';
 import { startGroup } from './support/groups.ts';
+import { faultOf, faultOn, traits } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
 /** A mistake in a file that a step names makes the scenario invalid. */
@@ -28,15 +29,25 @@ function ofUser<T>(read: () => T): T {
   }
 }
 
-Given('the topology {string}{traffic}', async function (this: SwitchlabWorld, name: string, traffic: boolean) {
-  const isFile = /\.ya?ml$/.test(name);
-  const topology = ofUser(() => readTopology(isFile ? displayPath(path.resolve(this.featureFolder, name)) : name));
-  if (topology.brokers.length === 0 || topology.namesrvs.length === 0)
-    throw new ScenarioError(`${name}: a scenario needs a topology with namesrvs and brokers.`);
-  if (Object.keys(this.sites).length > 0)
-    throw new ScenarioError(`"Given the sites" is for configuration files. Write the sites into ${name}.`);
-  await startGroup(this, topology, traffic);
-});
+function topologyName(name: string, featureFolder: string): string {
+  return /\.ya?ml$/.test(name) ? displayPath(path.resolve(featureFolder, name)) : name;
+}
+
+Given(
+  'the topology {string}{traffic}',
+  traits((name: string, hasTraffic: boolean, featureFolder: string) => ({
+    topology: [topologyName(name, featureFolder)],
+    hasTraffic,
+  })),
+  async function (this: SwitchlabWorld, name: string, traffic: boolean) {
+    const topology = ofUser(() => readTopology(topologyName(name, this.featureFolder)));
+    if (topology.brokers.length === 0 || topology.namesrvs.length === 0)
+      throw new ScenarioError(`${name}: a scenario needs a topology with namesrvs and brokers.`);
+    if (Object.keys(this.sites).length > 0)
+      throw new ScenarioError(`"Given the sites" is for configuration files. Write the sites into ${name}.`);
+    await startGroup(this, topology, traffic);
+  },
+);
 
 Given('the sites', beforeCluster, function (this: SwitchlabWorld, table: DataTable) {
   const rows = table.raw();
@@ -46,15 +57,22 @@ Given('the sites', beforeCluster, function (this: SwitchlabWorld, table: DataTab
   this.sites = Object.fromEntries(bySite.map(([site, own]) => [site, own.flatMap(([, hosts]) => splitHosts(hosts!))]));
 });
 
-Given('the cluster in {string}{traffic}', async function (this: SwitchlabWorld, folder: string, traffic: boolean) {
-  const request = { base: this.featureFolder, path: folder, sites: this.sites, hosts: [] };
-  const release = await this.brokerRelease();
-  const { topology, notes } = ofUser(() => readUserCluster({ ...request, release }));
-  this.profile = withOwnTimeouts(this.profile, topology);
-  await startGroup(this, topology, traffic);
-  for (const note of [`The servers have the timeouts of ${folder}, not those of the run's profile.`, ...notes])
-    this.trial.observe('configuration', folder, note);
-});
+Given(
+  'the cluster in {string}{traffic}',
+  traits((folder: string, hasTraffic: boolean, featureFolder: string) => ({
+    clusterFiles: path.resolve(featureFolder, folder),
+    hasTraffic,
+  })),
+  async function (this: SwitchlabWorld, folder: string, traffic: boolean) {
+    const request = { base: this.featureFolder, path: folder, sites: this.sites, hosts: [] };
+    const release = await this.brokerRelease();
+    const { topology, notes } = ofUser(() => readUserCluster({ ...request, release }));
+    this.profile = withOwnTimeouts(this.profile, topology);
+    await startGroup(this, topology, traffic);
+    for (const note of [`The servers have the timeouts of ${folder}, not those of the run's profile.`, ...notes])
+      this.trial.observe('configuration', folder, note);
+  },
+);
 
 Given('the master is in/on {area}', async function (this: SwitchlabWorld, area: string) {
   await moveMasterInto(this.trial, area);
@@ -64,12 +82,17 @@ Given('the leading controller is in/on {area}', async function (this: SwitchlabW
   await moveLeaderInto(this.trial, area);
 });
 
-When('{who} is/are lost', async function (this: SwitchlabWorld, who: string) {
-  await this.trial.with(LostServers).lose(who);
-});
+When(
+  '{who} is/are lost',
+  traits((who: string) => faultOf('lost', who)),
+  async function (this: SwitchlabWorld, who: string) {
+    await this.trial.with(LostServers).lose(who);
+  },
+);
 
 When(
   'the link between the sites {string} and {string} is cut',
+  traits(() => faultOn('network', 'cut between sites')),
   async function (this: SwitchlabWorld, one: string, other: string) {
     await this.trial.with(Partition).separate(one, other, null);
   },
@@ -77,6 +100,7 @@ When(
 
 When(
   'the link between the sites {string} and {string} is slowed by {int} ms',
+  traits(() => faultOn('network', 'slow between sites')),
   async function (this: SwitchlabWorld, one: string, other: string, latencyMs: number) {
     await this.trial.with(Partition).separate(one, other, latencyMs);
   },

@@ -2,6 +2,7 @@ import { Given, Then, When } from '@cucumber/cucumber';
 import { upgradeServers } from '../tools/lab/actions/upgrades.ts';
 import type { SiteShape } from '../tools/lab/upgrade/cluster-site.ts';
 import { after, beforeCluster } from './support/after.ts';
+import { traits } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
 const afterCluster = after('a cluster of …, with traffic, before the upgrade plan "…"');
@@ -9,6 +10,7 @@ const afterPlan = after('the plan is run');
 
 Given(
   'a cluster of {site}{release}, with traffic, before the upgrade plan {string}{harm}',
+  traits((_shape: SiteShape, _from: string | null, plan: string) => ({ plan })),
   async function (this: SwitchlabWorld, shape: SiteShape, from: string | null, plan: string, harm: boolean) {
     await this.startUpgrade(plan, shape, harm, from);
   },

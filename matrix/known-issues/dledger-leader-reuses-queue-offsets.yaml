@@ -18,8 +18,10 @@ cause: >-
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-4.9.7/broker/src/main/java/org/apache/rocketmq/broker/dledger/DLedgerRoleChangeHandler.java]
 shows:
   # A queue offset was reused before the first role change had finished.
-  - log: 'role=LEADER currStoreRole=ASYNC_MASTER(?:(?!Begin to change to master|Begin handling broker role)[^])*?Build  consume queue repeatedly'
-    logged: { secondsBefore: 3, secondsAfter: 0 }
+  - loses:
+      acknowledged:
+        from: 'role=LEADER currStoreRole=ASYNC_MASTER(?:(?!Begin to change to master|Begin handling broker role)[^])*?Build  consume queue repeatedly'
+        to: Finish handling broker role change
     failure:
       - { kind: violation, check: [no-acknowledged-loss] }
 note: Observed on 4.9.7 after the leader was killed and restarted within seconds. The range of releases was derived from the source.

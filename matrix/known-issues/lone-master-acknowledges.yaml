@@ -34,11 +34,22 @@ shows:
     failure:
       - { kind: timeout, id: [sends-wait-for-member] }
     sometimes: true
-  # The master logs this when its request has failed, up to 3 s after the first lost message.
-  - log: 'Error happen when change SyncStateSet.*oldSyncStateSet:\[\d+, .*newSyncStateSet:\[\d+\]'
+  # The period begins when the master drops a slave whose connection has closed, and ends when the controllers have agreed. A master
+  # that adds a slave logs the same line, after "has caught up".
+  - loses:
+      sent: { from: Begin to change to master, to: 'Begin to change to slave|$' }
+      acknowledged:
+        from: 'Notify the syncStateSet has been changed into(?<!has caught up.*\n.*)'
+        to: 'SyncStateSet changed from|Begin to change to master|$'
     failure:
       - { kind: violation, check: [no-acknowledged-loss, given-out-stays, one-value-per-place] }
-      - { kind: timeout, id: [acknowledged-delivered, old-master-withholds-acknowledgement] }
+      - { kind: timeout, id: [acknowledged-delivered] }
+  # The master logs this when its request for a smaller set has failed.
+  - log: 'Error happen when change SyncStateSet.*oldSyncStateSet:\[\d+, .*newSyncStateSet:\[\d+\]'
+    failure:
+      - { kind: timeout, id: [old-master-withholds-acknowledgement] }
       - { kind: lapse, id: [site-cannot-write] }
       - { kind: assertion, id: [old-master-acknowledges-nothing] }
+audit:
+  avoids: [disconnected-master, writes-during-shutdown]
 note: Observed in clusters on 5.5.0, and on 5.5.1 by testing the class in isolation. With minInSyncReplicas=2 and three replicas, one run on 5.5.1 still lost 61 messages.

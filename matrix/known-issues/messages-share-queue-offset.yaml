@@ -21,6 +21,10 @@ requirement: CTL-REG-04
 shows:
   - scenarios: [unconfirmed-messages-at-restart]
     steps: [no acknowledged message is lost]
+    loses:
+      acknowledged:
+        from: 'Begin to change to master(?:(?!Begin to change to)[^])*?Build  consume queue repeatedly'
+        to: 'Begin to change to slave|$'
     failure:
       - { kind: violation, check: [no-acknowledged-loss] }
 note: >-

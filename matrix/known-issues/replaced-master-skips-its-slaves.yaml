@@ -20,11 +20,12 @@ references: [https://github.com/apache/rocketmq/issues/7017]
 proof:
   scenario: election-survives-leader
 shows:
-  - scenarios: [election-survives-leader]
-    steps: [producers and consumers work]
+  - loses:
+      inFlightAt: [Begin to change to slave]
+      acknowledged: { from: Begin to change to slave, to: Change ha to slave success }
     failure:
-      - { kind: timeout }
-    sometimes: true
+      - { kind: violation, check: [no-acknowledged-loss] }
+      - { kind: timeout, id: [acknowledged-delivered] }
 note: >-
   The loss was observed twice, each time one message that was acknowledged within 80 ms after the election. The cause was derived from
   the source and is consistent with this, but was not observed directly.

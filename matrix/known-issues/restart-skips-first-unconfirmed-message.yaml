@@ -19,10 +19,12 @@ cause: >-
 references: [https://github.com/apache/rocketmq/pull/8915]
 shows:
   # Recovery pads a new queue whose first entry does not have the queue offset 0.
-  - log: 'fill pre blank space .*\n(?:.*\n){0,4}.*recover physics file end'
+  - loses:
+      namedBy: 'fill pre blank space .*(?=\n(?:.*\n){0,4}.*recover physics file end)'
     failure:
       - { kind: violation, check: [stored-queues] }
-      - { kind: violation, check: [waiting], id: [undelivered] }
+audit:
+  avoids: [writes-during-shutdown]
 note: >-
   Observed once, when the master and its slave were stopped together, and timer messages fell due during the master's shutdown. The range
   of releases was derived from the source. The signature covers only a queue that was empty before.

@@ -17,11 +17,14 @@ cause: >-
   The timer tries three times, half a second apart, to write a due message to its topic. Then it logs "Message processing failed after 3
   retries" and continues with the next one.
 references: [https://github.com/apache/rocketmq/pull/8980]
+shows:
+  - loses:
+      namedBy: 'Message processing failed after 3 retries.*'
+    failure:
+      - { kind: violation, check: [timer-delivered] }
+      - { kind: violation, check: [waiting], id: [undelivered] }
 audit:
-  findings:
-    - check: [waiting]
-      id: [undelivered]
-      log: Message processing failed after 3 retries
+  avoids: [timers-during-restart]
 note: >-
   Observed after a clean restart and after all servers were killed, in the first seconds of the master's new epoch. The log does not say
   why the store refused. The workaround was derived from the source and not tested.

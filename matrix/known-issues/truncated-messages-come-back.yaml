@@ -23,6 +23,9 @@ requirement: CTL-REG-18
 shows:
   - scenarios: [killed-between-truncation-and-copy]
     steps: [no acknowledged message is lost]
+    # The displaced messages are those that the new master had when the old one truncated its log.
+    loses:
+      acknowledged: { from: Begin to change to master, to: { elsewhere: 'Truncate slave log to \d+ success' } }
     failure:
       - { kind: violation, check: [no-acknowledged-loss] }
     sometimes: true

@@ -18,10 +18,12 @@ cause: >-
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/store/src/main/java/org/apache/rocketmq/store/ConsumeQueue.java]
 shows:
   # A queue is padded when its first message has been ignored.
-  - log: 'build consume queue repeatedly .*\n.* mkdir OK\n.*fill pre blank space'
+  - loses:
+      namedBy: 'build consume queue repeatedly .*\n.* mkdir OK\n.*fill pre blank space .*'
     failure:
       - { kind: violation, check: [stored-queues] }
-      - { kind: violation, check: [waiting], id: [undelivered] }
+audit:
+  avoids: [disconnected-master]
 note: >-
   Observed once, when the master was disconnected and later elected again. The range of releases was derived from the source; 5.3.4 was not
   examined. The signature covers only a queue that was empty before.

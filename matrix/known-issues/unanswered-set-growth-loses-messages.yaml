@@ -25,6 +25,11 @@ requirement: CTL-REG-05
 shows:
   - scenarios: [killed-before-set-grows]
     steps: [no acknowledged message is lost]
+    # The slave's last connection began after it had left the set, and the master never applied the larger set.
+    loses:
+      acknowledged:
+        from: 'Master transfer data to slave(?![^]*(?:Master transfer data to slave|Sync state set changed))'
+        to: 'Begin to change to slave|$'
     failure:
       - { kind: violation, check: [no-acknowledged-loss] }
 note: >-

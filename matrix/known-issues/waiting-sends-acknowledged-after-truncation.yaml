@@ -19,11 +19,9 @@ references: [https://github.com/apache/rocketmq/issues/7017]
 proof:
   scenario: master-returns-while-sends-wait
 shows:
-  - scenarios: [master-returns-while-sends-wait, learner-handshake, five-failovers, learner-copies-epochs, epochs-survive-restart]
-    steps: [no acknowledged message is lost]
-    log: Begin to change to (slave|master)
-    logged: { secondsBefore: 5, secondsAfter: 0 }
+  - loses:
+      inFlightAt: [Begin to change to slave, Begin to change to master]
     failure:
       - { kind: violation, check: [no-acknowledged-loss] }
-    sometimes: true
+      - { kind: timeout, id: [acknowledged-delivered] }
 note: Observed with 16 lost messages each time. With inSyncReplicas=2 instead of allAckInSyncStateSet, the same code applies; that was found in the source, not observed.

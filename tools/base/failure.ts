@@ -42,6 +42,10 @@ export interface ViolatedInvariant {
   readonly dependsOnTiming?: true;
   /** Where and when the affected messages were stored, if the violation is about messages of the ledger. */
   readonly origins?: readonly MessageOrigin[];
+  /** For a loss: how many messages or queues are affected. */
+  readonly count?: number;
+  /** For a loss without `origins`: the keys of the messages, or the names of the queues. */
+  readonly keys?: readonly string[];
 }
 
 /** Messages that one broker stored during one term as master. Times are those of its responses, in ms since the epoch. */
@@ -49,6 +53,8 @@ export interface MessageOrigin {
   readonly broker: string;
   readonly fromMs: number;
   readonly untilMs: number;
+  /** For a loss: when each message was sent and acknowledged. Absent in old reports. */
+  readonly sends?: readonly (readonly [sentMs: number, answeredMs: number])[];
 }
 
 export interface Failover {

@@ -1,5 +1,6 @@
 import { InvalidArgumentError } from 'commander';
 import type { Shard } from '../suite/report/types.ts';
+import { type GateCondition, gateConditions } from '../suite/report/verdicts.ts';
 
 export function positiveInteger(text: string): number {
   const value = Number(text);
@@ -26,4 +27,11 @@ export function parseDurationSeconds(text: string): number {
   const seconds = Number(count) * { s: 1, m: 60, h: 3600 }[unit as 's' | 'm' | 'h'];
   if (seconds > longestSeconds) throw new InvalidArgumentError('must be at most 576h');
   return seconds;
+}
+
+export function parseGateConditions(text: string, earlier: readonly GateCondition[] = []): GateCondition[] {
+  const given = [...earlier, ...text.split(',').map((word) => word.trim())];
+  const conditions = gateConditions.filter((one) => given.includes(one));
+  if (conditions.length < new Set(given).size) throw new InvalidArgumentError('Use new, loss or new,loss.');
+  return conditions;
 }

@@ -104,3 +104,30 @@ test("a run whose name is in use fails, and leaves the other run's folder untouc
   assert.match(stderr, new RegExp(`${name} is in use by process ${process.pid}\\. Wait for it to finish, or choose`));
   assert.ok(existsSync(file));
 });
+
+test('--fail-on needs known conditions, and new needs a baseline', async () => {
+  const start = (...args: string[]) =>
+    execa(process.execPath, ['tools/cli/conformance.ts', 'five-failovers', ...args], {
+      cwd: projectRoot,
+      reject: false,
+    });
+  const [unknown, alone] = [await start('--fail-on', 'worse'), await start('--fail-on', 'new')];
+  assert.deepEqual([unknown.exitCode, alone.exitCode], [3, 3]);
+  assert.match(unknown.stderr, /Use new, loss or new,loss/);
+  assert.match(alone.stderr, /has no published results\. Name an earlier run with --baseline/);
+});
+
+test('--fail-on new fails for a loss that the baseline lacks, and --fail-on loss for any', onlyInFullRun, async () => {
+  await using folder = await temporaryFolder();
+  const env = { SWITCHLAB_OUTPUT: folder.path, GITHUB_ACTIONS: undefined, GITHUB_STEP_SUMMARY: undefined };
+  const run = async (name: string, ...options: string[]) => {
+    const args = ['tools/cli/conformance.ts', '--tags', '@CTL-CMP-06', '--no-endings', '--no-confirm', '--name', name];
+    const { stdout } = await execa(process.execPath, [...args, ...options], { cwd: projectRoot, env, reject: false });
+    return stdout;
+  };
+  const defect = ['--lab-defect', 'DROPS_TAIL_AT_SWITCH'];
+  assert.match(await run('good', '--fail-on', 'loss'), /--fail-on loss: passed\. Exit code 0/);
+  assert.match(await run('bad', ...defect, '--fail-on', 'new', '--baseline', 'good'), /1 new failure[^]*Exit code 1/);
+  assert.match(await run('same', ...defect, '--fail-on', 'new', '--baseline', 'bad'), /1 unchanged[^]*Exit code 0/);
+  assert.match(await run('any', ...defect, '--fail-on', 'new,loss', '--baseline', 'bad'), /1 unchanged[^]*Exit code 1/);
+});

@@ -1,6 +1,6 @@
 import { staticChecks } from './checks.ts';
 import { commandPart, type Job, nodeOptions, type TestPart } from './part.ts';
-import { labDefectJob, plantedJob, scenarioPart } from './scenario-jobs.ts';
+import { labDefectJob, type LabDefectProof, plantedJob, scenarioPart } from './scenario-jobs.ts';
 import { testFiles } from './test-files.ts';
 import { fileJobs, testJob } from './test-jobs.ts';
 
@@ -73,12 +73,15 @@ const long: TestPart = {
   jobs: fileJobs,
 };
 
-/** The scenarios that must fail with each `--lab-defect`. */
-const labDefects: Readonly<Record<string, readonly string[]>> = {
-  OLD_BROKER_SWITCHES: ['features/compatibility', '--tags', '@CTL-CMP-01'],
-  REGISTERS_WITHOUT_CONTROLLER: ['features/compatibility', '--tags', '@CTL-CMP-05'],
-  DROPS_TAIL_AT_SWITCH: ['features/compatibility', '--tags', '@CTL-CMP-06'],
-  FORGETS_TAIL_AT_RESTART: ['features/replication/sync-state-set.feature', '--tags', '@CTL-DSN-20'],
+/** The scenario and the step that must fail with each `--lab-defect`. */
+const labDefects: Readonly<Record<string, LabDefectProof>> = {
+  OLD_BROKER_SWITCHES: { scenario: 'table-old-brokers/old-namesrv', step: 'no other replica becomes master' },
+  REGISTERS_WITHOUT_CONTROLLER: { scenario: 'table-no-controller/old-namesrv', step: 'the group stays offline' },
+  DROPS_TAIL_AT_SWITCH: {
+    scenario: 'table-controller-mode/old-namesrv-standalone-controller',
+    step: 'no acknowledged message is lost',
+  },
+  FORGETS_TAIL_AT_RESTART: { scenario: 'killed-slave-rejoins', step: 'no acknowledged message is lost' },
 };
 
 const defects: TestPart = {

@@ -60,18 +60,36 @@ export function plantedJob(defect: string): Job {
   };
 }
 
-/** Returns a job that passes if the selected scenarios fail on a server with this `--lab-defect`. */
-export function labDefectJob(defect: string, selection: readonly string[]): Job {
-  const options = ['--lab-defect', defect, '--parallel', '1', '--no-confirm', '--name', `test-defect-${defect}`];
-  const inverted: readonly JobVerdict[] = ['failed', 'passed', 'inconclusive'];
+/** Returns a job that passes if the scenario fails in the expected step on a server with this `--lab-defect`. */
+export function labDefectJob(defect: string, { scenario, step }: LabDefectProof): Job {
+  const run = `test-defect-${defect}`;
+  const options = ['--lab-defect', defect, '--parallel', '1', '--no-confirm', '--name', run];
+  let startedMs = 0;
   return {
     title: `lab defect ${defect}`,
     items: [defect],
     clusters: 1,
     command: process.execPath,
-    args: () => [...conformance, ...selection, ...options],
+    args: () => {
+      startedMs = Date.now();
+      return [...conformance, scenario, ...options];
+    },
     // GitHub would show the expected failures as errors of the job.
     env: { GITHUB_ACTIONS: undefined, GITHUB_STEP_SUMMARY: undefined },
-    evaluate: (exitCode) => ({ verdict: inverted[exitCode] ?? 'failed' }),
+    evaluate: (exitCode) => {
+      if (exitCode === 2) return { verdict: 'inconclusive' };
+      // Node also exits with 1 when the program crashes, and the folder may then have the report of an earlier run.
+      const file = path.join(resultsFolder(), run, 'report.json');
+      const report = exitCode === 1 && existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as RunReport) : null;
+      const steps =
+        report !== null && report.startedMs >= startedMs ? report.scenarios.flatMap((one) => one.steps) : [];
+      const isDetected = steps.some(({ text, verdict }) => text === step && verdict === 'fail');
+      return { verdict: isDetected ? 'passed' : 'failed' };
+    },
   };
+}
+
+export interface LabDefectProof {
+  readonly scenario: string;
+  readonly step: string;
 }

@@ -17,6 +17,7 @@ import { inAuditPhase } from './audit-phase.ts';
 import { reusedBrokerIds } from './broker-ids.ts';
 import { DiscardedLogDetector, type LogOwner } from './kept-logs.ts';
 import { KnownFindings } from './known-findings.ts';
+import { type AvoidsTrigger, triggerTexts } from './loss-triggers.ts';
 import { auditNotes } from './notes.ts';
 import { flushedByMs } from './offset-flush.ts';
 import { ScenarioMessages } from './scenario-messages.ts';
@@ -64,7 +65,6 @@ export class Audit {
       brokers,
       evidenceFolder: trial.options.evidenceFolder,
       onIssue: ({ id, title }) => trial.observe(auditNotes.knownIssue, id, `known issue of this release: ${title}`),
-      onLoss: ({ id }, { text }) => trial.observe(auditNotes.knownLoss, id, `lost through a known issue: ${text}`),
     });
     this.#changes = new OperatorChanges({
       observer: trial.cluster.observer,
@@ -170,20 +170,27 @@ export class Audit {
     const isReplaced = assigned.ending === 'succession' && !(await this.#hasSuccessor());
     if (isReplaced) this.#skips([assigned], 'no replica can take over');
     const ending = isReplaced ? 'killed' : assigned.ending;
-    this.#trial.observe('ending', ending, `after the last step ${endings[ending]}`);
+    this.#trial.observe(auditNotes.ending, ending, `after the last step ${endings[ending]}`);
     await inAuditPhase(endings[ending], async () => {
       const found =
         ending === 'succession'
-          ? await failOverTwice(this.#trial)
+          ? await failOverTwice(this.#trial, this.#avoids)
           : await this.#restart(ending, assigned.awaitsOffsetFlush);
       await this.#assertMessagesKept([...this.#inHistory, ...found, ...(await this.#forgotten())], ending);
     });
     if (ending === 'succession') return;
     await inAuditPhase('the master is lost after a restart of all servers', async () => {
-      const found = await loseRestartedMaster(this.#trial);
+      const found = await loseRestartedMaster(this.#trial, this.#avoids);
       await this.#assertMessagesKept([...this.#inHistory, ...found], ending);
     });
   }
+
+  readonly #avoids: AvoidsTrigger = (trigger) => {
+    const isAvoided = this.#known.avoids(trigger);
+    if (isAvoided)
+      this.#leavesOut(`${triggerTexts[trigger]}, because a known issue of this release loses messages then`);
+    return isAvoided;
+  };
 
   #skips(assigned: readonly AssignedEnding[] | null, reason: string): void {
     for (const { ending } of assigned ?? [])
@@ -205,7 +212,7 @@ export class Audit {
     if (awaitsFlush) await this.#awaitOffsetFlush();
     await this.#changes.beginRestart();
     if (awaitsFlush && ending === 'killed') await this.#awaitOffsetFlush();
-    const found = await restartAll(this.#trial, ending === 'planned' ? 'terminated' : 'killed');
+    const found = await restartAll(this.#trial, ending === 'planned' ? 'terminated' : 'killed', this.#avoids);
     return [...undone, ...found, ...(await settings.forgotten())];
   }
 

@@ -3,11 +3,12 @@
 import { existsSync, globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { parseAllProperties } from '../../../reference-impl/config/properties.ts';
-import type { MessageOrigin, ViolatedInvariant } from '../../base/failure.ts';
+import type { ViolatedInvariant } from '../../base/failure.ts';
 import { isOn, type Settings } from '../../base/input/settings-file.ts';
-import type { KnownIssue, LogSignature, Mode } from '../../model/known-issues/known-issue.ts';
+import type { KnownIssue, Mode } from '../../model/known-issues/known-issue.ts';
 import { liveChangesFile } from '../run/evidence-folder.ts';
 import { defaultsOf, roleOf } from '../settings/overridden-settings.ts';
+import { timesOfLines } from './log-times.ts';
 
 /** The settings and logs that one process left in the evidence folder. */
 export interface ProcessEvidence {
@@ -20,12 +21,8 @@ export interface ProcessEvidence {
 /** The part of a failure that is to be explained. */
 type Part = Pick<ViolatedInvariant, 'origins' | 'fields'>;
 
-/**
- * Times are compared modulo this, since every time zone offset is a multiple of it. Distributions log in GMT+8
- * regardless of the machine's zone.
- */
-const zoneStepMs = 15 * 60_000;
-const timeOfLine = /^(?:\d{3,4}-\d\d-\d\d[ T])?(\d\d):(\d\d):(\d\d)(?:[.,](\d{3}))?/;
+/** How long before and after the first affected message an issue's line may be logged. */
+const [earlierMs, laterMs] = [1_000, 5_000];
 
 /** @param folder the evidence folder of a scenario. Logs are read when they are first needed. */
 export function readProcesses(folder: string): ProcessEvidence[] {
@@ -66,25 +63,15 @@ export function settingsApply(
  * Whether the line was logged: by each broker that stored affected messages when it stored the first of them, by the process that
  * exited, or else by any server.
  */
-export function isLogged(signature: LogSignature, part: Part, processes: readonly ProcessEvidence[]): boolean {
+export function isLogged(pattern: string, part: Part, processes: readonly ProcessEvidence[]): boolean {
   const logsOf = (name?: string) =>
     processes.flatMap((one) => (name === undefined || one.name === name ? one.logs() : []));
-  if (part.origins !== undefined)
-    return part.origins.every((origin) => logsOf(origin.broker).some((log) => isLoggedAt(origin, signature, log)));
-  return logsOf(part.fields?.process).some((log) => new RegExp(signature.log).test(log));
-}
-
-function isLoggedAt({ fromMs }: MessageOrigin, { log: pattern, logged }: LogSignature, log: string): boolean {
-  const { secondsBefore = 1, secondsAfter = 5 } = logged ?? {};
-  return [...log.matchAll(new RegExp(pattern, 'g'))].some(({ index }) => {
-    const time = timeOfLine.exec(log.slice(log.lastIndexOf('\n', index) + 1, index + 40));
-    if (time === null) return false;
-    const [, , minutes, seconds, ms] = time;
-    const loggedMs = Number(minutes) * 60_000 + Number(seconds) * 1000 + Number(ms ?? 0);
-    const laterMs = zoneStepMs / 2 - ((fromMs - loggedMs + zoneStepMs / 2) % zoneStepMs);
-    const resolutionMs = ms === undefined ? 1000 : 0;
-    return laterMs + resolutionMs >= -secondsBefore * 1000 && laterMs <= secondsAfter * 1000;
-  });
+  if (part.origins === undefined) return logsOf(part.fields?.process).some((log) => new RegExp(pattern).test(log));
+  return part.origins.every(({ broker, fromMs }) =>
+    logsOf(broker)
+      .flatMap((log) => timesOfLines(pattern, log, fromMs))
+      .some(({ earliestMs, latestMs }) => latestMs >= fromMs - earlierMs && earliestMs <= fromMs + laterMs),
+  );
 }
 
 function modesOf({ enableControllerMode, enableDLegerCommitLog }: Settings): Mode[] {

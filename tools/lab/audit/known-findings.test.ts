@@ -4,6 +4,7 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from '../machine/folders.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
+import { setRunRules } from '../faults/rule-files.ts';
 import { apacheTarget } from '../targets/apache.ts';
 import { referenceTarget } from '../targets/reference.ts';
 import type { Target } from '../targets/target.ts';
@@ -37,6 +38,18 @@ test('message types are postponed only on releases whose slaves lose topics beca
     (one) => new KnownFindings({ brokers: [one], evidenceFolder: '' }).postponesMessageTypes,
   );
   assert.deepEqual(postponed, [true, false, false]);
+});
+
+test('endings avoid the triggers of data loss only on the releases that have it, unless it is fixed', (t) => {
+  const avoided = (target: Target) => {
+    const known = new KnownFindings({ brokers: [target], evidenceFolder: '' });
+    return (['disconnected-master', 'timers-during-restart'] as const).filter((trigger) => known.avoids(trigger));
+  };
+  assert.deepEqual(avoided(apacheTarget('5.5.1')), ['disconnected-master', 'timers-during-restart']);
+  assert.deepEqual(avoided(referenceTarget('new')), []);
+  setRunRules({ agent: '', fixes: ['lone-master-acknowledges'], files: {} });
+  t.after(() => setRunRules(null));
+  assert.deepEqual(avoided(apacheTarget('5.5.1')), ['timers-during-restart']);
 });
 
 test('no check depends on which implementation is under test', () => {

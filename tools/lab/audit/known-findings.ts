@@ -3,10 +3,12 @@ import { isLogged, readProcesses, settingsApply } from './issue-evidence.ts';
 import type { Violation } from '../check/ledger.ts';
 import {
   type AuditFinding,
+  type EndingTrigger,
   type KnownIssue,
   knownIssues,
   releaseMayHaveIssue,
 } from '../../model/known-issues/known-issue.ts';
+import { runRules } from '../faults/rule-files.ts';
 import { inheritedRelease, type Target } from '../targets/target.ts';
 import type { Ending } from '../settings/endings.ts';
 import { matchesViolation } from '../../model/known-issues/signature.ts';
@@ -17,8 +19,6 @@ export interface KnownFindingsOptions {
   readonly evidenceFolder: string;
   /** Called once for each issue that is recognized. */
   readonly onIssue?: (issue: KnownIssue) => void;
-  /** Called for each loss of messages that an issue explains. */
-  readonly onLoss?: (issue: KnownIssue, violation: Violation) => void;
   readonly issues?: readonly KnownIssue[];
 }
 
@@ -36,14 +36,20 @@ export class KnownFindings {
     // Reading all issues takes each thread half a second.
     const { issues = releases.length === 0 ? [] : knownIssues() } = options;
     this.#options = options;
-    this.#issues = issues.filter(
-      (issue) => issue.role === 'broker' && releases.some((release) => releaseMayHaveIssue(release, issue)),
-    );
+    const { fixes = [] } = runRules() ?? {};
+    this.#issues = issues
+      .filter(({ id, role }) => role === 'broker' && !fixes.includes(id))
+      .filter((issue) => releases.some((release) => releaseMayHaveIssue(release, issue)));
   }
 
   /** Whether a topic with a message type triggers an issue that damages the whole cluster. */
   get postponesMessageTypes(): boolean {
     return this.#issues.some(({ audit }) => audit?.postpones === 'message-types');
+  }
+
+  /** Whether endings must leave something out, because it makes a release of the brokers lose messages. */
+  avoids(trigger: EndingTrigger): boolean {
+    return this.#issues.some(({ audit }) => audit?.avoids?.includes(trigger));
   }
 
   /** The violations that no issue explains. @param after the ending that preceded them */
@@ -57,21 +63,19 @@ export class KnownFindings {
       const issue = this.#issueOf(violation, after);
       if (issue === undefined) return true;
       if (!this.#reported.has(issue)) this.#options.onIssue?.(issue);
-      if (isLoss(violation)) this.#options.onLoss?.(issue, violation);
       this.#reported.add(issue);
       return false;
     });
   }
 
   #issueOf(violation: Violation, after: Ending | undefined): KnownIssue | undefined {
+    // A loss always ends the scenario. The report then credits it message by message.
+    if (isLoss(violation)) return undefined;
     const matches = (issue: KnownIssue, finding: AuditFinding) => {
-      const { log, logged } = finding;
+      const { log } = finding;
       if (!matchesViolation(finding, violation) || finding.after?.every((ending) => ending !== after)) return false;
       const processes = readProcesses(this.#options.evidenceFolder);
-      return (
-        settingsApply(issue, violation, processes) &&
-        (log === undefined || isLogged({ log, logged }, violation, processes))
-      );
+      return settingsApply(issue, violation, processes) && (log === undefined || isLogged(log, violation, processes));
     };
     return this.#issues.find((issue) => issue.audit?.findings?.some((finding) => matches(issue, finding)));
   }

@@ -4,8 +4,10 @@ export const auditNotes = {
   skipped: 'skipped check',
   /** The value is the id of a file in `matrix/known-issues`. */
   knownIssue: 'known issue',
-  /** Like `knownIssue`, for an issue that lost acknowledged messages. */
+  /** Only in old reports: like `knownIssue`, for an issue that lost acknowledged messages. */
   knownLoss: 'known loss',
+  /** The value is the name of an ending that has begun. */
+  ending: 'ending',
   /** The value is the name of an ending that was assigned to the scenario and could not run. */
   skippedEnding: 'skipped ending',
   /** The value says what was not checked, and why. */

@@ -7,6 +7,7 @@ import { assertLogsConverge, awaitCaughtUp } from '../assertions/replication/rep
 import { startWaves } from '../cluster/cluster.ts';
 import type { FaultName } from '../faults/faults.ts';
 import type { Trial } from '../trial/trial.ts';
+import type { AvoidsTrigger } from './loss-triggers.ts';
 import { SteadyWrites } from './steady-writes.ts';
 import { logStartsMayDiffer } from '../assertions/replication/log-files.ts';
 import { queuesOfMaster, shortenedQueues } from './stored-queues.ts';
@@ -24,13 +25,13 @@ const comparedMost = 64 * 1024 * 1024;
 /**
  * Stops all servers at once under traffic and restarts them. Returns violations for lost messages and shortened queues.
  */
-export async function restartAll(trial: Trial, fault: FaultName): Promise<Violation[]> {
+export async function restartAll(trial: Trial, fault: FaultName, avoids: AvoidsTrigger): Promise<Violation[]> {
   const { cluster } = trial;
   const before = await queuesOfMaster(trial);
   const servers = cluster.plan.processes
     .map(({ servers: [first] }) => first!)
     .filter(({ name }) => cluster.process(name).state === 'running');
-  const waiting = new ScheduledMessages(trial);
+  const waiting = new ScheduledMessages(trial, !avoids('timers-during-restart'));
   using writes = new SteadyWrites(trial);
   await waiting.send();
   if (fault === 'killed') {
@@ -39,8 +40,10 @@ export async function restartAll(trial: Trial, fault: FaultName): Promise<Violat
     await waiting.send();
     await delay(takenMs);
   }
+  writes.isPaused = trial.isElected && avoids('writes-during-shutdown');
   if (trial.isElected) await awaitCaughtUp(trial);
   await Promise.all(servers.map((server) => cluster.hit(server, fault)));
+  writes.isPaused = false;
   for (const wave of startWaves(cluster.plan.processes)) {
     const own = servers.filter(({ process }) => wave.some(({ name }) => name === process));
     await Promise.all(own.map((server) => cluster.mend(server)));
@@ -56,9 +59,9 @@ export async function restartAll(trial: Trial, fault: FaultName): Promise<Violat
  * Takes the master down under traffic and brings it back. Call this after all checks of the restart, because a failover
  * excuses some losses that those checks would catch.
  */
-export async function loseRestartedMaster(trial: Trial): Promise<Violation[]> {
+export async function loseRestartedMaster(trial: Trial, avoids: AvoidsTrigger): Promise<Violation[]> {
   using writes = new SteadyWrites(trial);
-  await loseMaster(trial);
+  await loseMaster(trial, avoids);
   const lost = await writes.lost();
   await compareLogs(trial);
   return [...lost, ...(await wrongRoutes(trial))];

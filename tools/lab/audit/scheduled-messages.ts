@@ -18,14 +18,18 @@ const readMost = 32;
 /** Timer and delayed messages that are sent to one master and must be delivered by a later one. */
 export class ScheduledMessages {
   readonly #trial: Trial;
+  readonly #hasTimers: boolean;
+  /** The key of a message is also its body. */
   readonly #acknowledged: string[] = [];
   /** The queue's max offset before the first send. */
   #from: number | null = null;
   /** The master that received the first message, and when. */
   #first: { readonly master: string; readonly sentMs: number } | null = null;
 
-  constructor(trial: Trial) {
+  /** @param hasTimers if false, only delayed messages are sent */
+  constructor(trial: Trial, hasTimers = true) {
     this.#trial = trial;
+    this.#hasTimers = hasTimers;
   }
 
   async send(): Promise<void> {
@@ -37,11 +41,12 @@ export class ScheduledMessages {
     const target = { topic: changedTopic, brokerName: group, queueId };
     this.#from ??= await operator.maxOffset(address, changedTopic, queueId).catch(() => 0);
     const nowMs = Date.now();
-    const kinds = [...dueMs.map((ms) => ({ TIMER_DELIVER_MS: String(nowMs + ms) })), { DELAY: '1' }];
+    const timers = this.#hasTimers ? dueMs.map((ms) => ({ TIMER_DELIVER_MS: String(nowMs + ms) })) : [];
+    const kinds = [...timers, { DELAY: '1' }];
     const send = async (properties: Readonly<Record<string, string>>) => {
-      const text = `sent at ${nowMs} with ${Object.entries(properties).join()}`;
+      const text = `sent-${nowMs}-${Object.entries(properties).flat().join('-')}`;
       const sent = await operator
-        .send(address, 'PG_waiting', target, { body: Buffer.from(text), properties })
+        .send(address, 'PG_waiting', target, { body: Buffer.from(text), properties: { ...properties, KEYS: text } })
         .catch(() => null);
       // Only acknowledged messages must be delivered.
       if (sent?.outcome.kind === 'SEND_OK') this.#acknowledged.push(text);
@@ -67,7 +72,7 @@ export class ScheduledMessages {
     } catch (thrown) {
       if (!(thrown instanceof ConditionFailure)) throw thrown;
       const text = 'scheduled messages are not delivered';
-      return violationsOf('waiting', rowsOf(missing()), text, { id: 'undelivered' });
+      return violationsOf('waiting', rowsOf(missing()), text, { id: 'undelivered', keys: missing() });
     }
     if (this.#wasInterrupted && !canCheck(this.#trial, this.#trial.replicas, 'no-redelivery')) return [];
     const twice = delivered.filter((text, index) => delivered.indexOf(text) < index);

@@ -24,6 +24,7 @@ export class EndingLosses {
  * master that is cut off or has just restarted gets sends, too.
  */
 export class SteadyWrites implements Disposable {
+  isPaused = false;
   readonly #trial: Trial;
   /** The key of a message is also its body. */
   readonly #acknowledged: SendAttempt[] = [];
@@ -33,7 +34,9 @@ export class SteadyWrites implements Disposable {
 
   constructor(trial: Trial) {
     this.#trial = trial;
-    this.#sending = atFixedRate(perSecond, () => this.#send());
+    this.#sending = atFixedRate(perSecond, async () => {
+      if (!this.isPaused) await this.#send();
+    });
   }
 
   /** Stops sending. Returns a violation for acknowledged messages that the settings protect and the master does not have. */
@@ -74,6 +77,7 @@ export class SteadyWrites implements Disposable {
       check: 'no-acknowledged-loss',
       text: `the master lacks ${lost.length} of ${promised.length} acknowledged messages, the first acknowledged by ${storedBy(lost[0]!, anyTiming)}`,
       rows: lost,
+      count: lost.length,
       keys: lost.map(({ key }) => key),
       ...(gone.every((attempt) => mayBeLost(attempt, anyTiming)) ? { dependsOnTiming: true } : {}),
     };

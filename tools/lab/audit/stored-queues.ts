@@ -30,5 +30,7 @@ export function shortenedQueues(before: QueueSpans, now: QueueSpans, since: stri
     const has = now.get(queue) ?? { begin: 0, end: 0 };
     return has.end < had.end || has.begin > had.begin ? [{ queue, before: had, now: has }] : [];
   });
-  return violationsOf('stored-queues', shorter, `queues lack messages ${since} that they had before`);
+  return violationsOf('stored-queues', shorter, `queues lack messages ${since} that they had before`, {
+    keys: shorter.map(({ queue }) => queue),
+  });
 }

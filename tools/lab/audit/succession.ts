@@ -13,6 +13,7 @@ import { inAuditPhase } from './audit-phase.ts';
 import { changedTopic } from './changes/changed-entries.ts';
 import { checkLookupByKey } from '../assertions/messages/found-by-key.ts';
 import { restartControllers } from './controllers.ts';
+import type { AvoidsTrigger } from './loss-triggers.ts';
 import { SteadyWrites } from './steady-writes.ts';
 import { queuesOfMaster, shortenedQueues } from './stored-queues.ts';
 import { ScheduledMessages } from './scheduled-messages.ts';
@@ -34,12 +35,12 @@ export async function hasSuccessor({ cluster, group, controllers }: Trial): Prom
  * truncates its log. Then the new master is killed. Replication must resume after each failover. Returns the violations
  * found.
  */
-export async function failOverTwice(trial: Trial): Promise<Violation[]> {
+export async function failOverTwice(trial: Trial, avoids: AvoidsTrigger): Promise<Violation[]> {
   const found: Violation[] = [];
   const waiting = new ScheduledMessages(trial);
   await waiting.send();
   using writes = new SteadyWrites(trial);
-  for (const fault of [canBeCutOff(trial) ? 'disconnected' : 'killed', 'killed'] as const) {
+  for (const fault of [canBeCutOff(trial, avoids) ? 'disconnected' : 'killed', 'killed'] as const) {
     await write(trial);
     await awaitCaughtUp(trial);
     // Replication connections were just broken, so wait until a slave is in sync again.
@@ -58,7 +59,7 @@ export async function failOverTwice(trial: Trial): Promise<Violation[]> {
 }
 
 /** Takes the master down once and brings it back. Another replica takes over if one can. */
-export async function loseMaster(trial: Trial): Promise<void> {
+export async function loseMaster(trial: Trial, avoids: AvoidsTrigger): Promise<void> {
   const { cluster } = trial;
   await write(trial);
   if (trial.isElected) await awaitCaughtUp(trial);
@@ -67,7 +68,7 @@ export async function loseMaster(trial: Trial): Promise<void> {
     // A disconnected master is forbidden to acknowledge only with this setting. Otherwise prefer a kill, which is
     // faster.
     const waitsForAll = isOn(cluster.configOf(await trial.master()).allAckInSyncStateSet);
-    return await replace(trial, waitsForAll && canBeCutOff(trial) ? 'disconnected' : 'killed');
+    return await replace(trial, waitsForAll && canBeCutOff(trial, avoids) ? 'disconnected' : 'killed');
   }
   const master = await trial.master();
   await cluster.hit(master, 'killed', true);
@@ -79,9 +80,10 @@ export async function loseMaster(trial: Trial): Promise<void> {
 /**
  * Links exist only between the servers' original addresses, and a cut can be verified only if every replica is running.
  */
-function canBeCutOff(trial: Trial): boolean {
+function canBeCutOff(trial: Trial, avoids: AvoidsTrigger): boolean {
   const inPlace = trial.running.filter((server) => trial.cluster.addressOf(server) === addressOf(server));
-  return deadDetectionRangeMs(trial)[1] <= silenceMost && inPlace.length === trial.replicas.length;
+  const isPossible = deadDetectionRangeMs(trial)[1] <= silenceMost && inPlace.length === trial.replicas.length;
+  return isPossible && !avoids('disconnected-master');
 }
 
 async function replace(trial: Trial, fault: FaultName): Promise<void> {

@@ -64,18 +64,29 @@ export const checkClasses = {
 
 export type Check = keyof typeof checkClasses;
 
+/** What a loss can affect. `queue`: stored messages left their queue. `delivery`: consumers skipped stored messages. */
+export const lossKinds = ['message', 'timer', 'scheduled', 'transaction', 'pop', 'queue', 'delivery'] as const;
+export type LossKind = (typeof lossKinds)[number];
+
 /** Checks that are violated when acknowledged messages are missing, whether or not that is certain yet. */
-const lossChecks: ReadonlySet<string> = new Set<Check>([
-  'no-acknowledged-loss',
-  'stored-queues',
-  'committed-delivered',
-  'timer-delivered',
-  'pop-delivered',
-  'no-skip',
+const lossChecks: ReadonlyMap<string, LossKind> = new Map<Check, LossKind>([
+  ['no-acknowledged-loss', 'message'],
+  ['stored-queues', 'queue'],
+  ['committed-delivered', 'transaction'],
+  ['timer-delivered', 'timer'],
+  ['pop-delivered', 'pop'],
+  ['no-skip', 'delivery'],
 ]);
 
-export function isLoss({ check, id }: Pick<ViolatedInvariant, 'check' | 'id'>): boolean {
-  return lossChecks.has(check) || (check === 'waiting' && id === 'undelivered');
+type Identified = Partial<Pick<ViolatedInvariant, 'check' | 'id'>>;
+
+/** Undefined if the violation is not a loss. */
+export function lossKindOf({ check = '', id }: Identified): LossKind | undefined {
+  return check === 'waiting' && id === 'undelivered' ? 'scheduled' : lossChecks.get(check);
+}
+
+export function isLoss(violation: Identified): boolean {
+  return lossKindOf(violation) !== undefined;
 }
 
 /** A check that is not in the table, such as one of a user's own steps, counts as a safety check. */

@@ -1,5 +1,5 @@
 import type { ViolatedInvariant } from '../../base/failure.ts';
-import type { Check } from './checks.ts';
+import { type Check, isLoss } from './checks.ts';
 
 /**
  * The row types of a run's ledger: send attempts, deliveries, the contents of each replica's log, and observations of
@@ -125,7 +125,7 @@ export interface ReplicaEpochs {
 /** One violated invariant: `text` shows the first offending rows, `rows` holds them. */
 export interface Violation extends ViolatedInvariant {
   readonly check: Check;
-  /** Keys of all affected messages, for violations that get `origins`. */
+  /** Keys of all affected messages, for losses and other violations that get `origins`. */
   readonly keys?: readonly string[];
   readonly text: string;
   /** `text` without the rows. Absent if it shows none. */
@@ -176,7 +176,11 @@ export function countedViolation(
   rows: readonly object[],
   marks?: Marks,
 ): Violation {
-  return { ...violation(check, `${count} ${what}`, rows, marks), ...(count === 1 ? { singular: what } : {}) };
+  return {
+    ...violation(check, `${count} ${what}`, rows, marks),
+    ...(count === 1 ? { singular: what } : {}),
+    ...(isLoss({ check, id: marks?.id }) ? { count } : {}),
+  };
 }
 
 /** One violation that counts its rows, or none if there are no rows. */

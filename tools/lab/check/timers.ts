@@ -43,7 +43,7 @@ export function checkTimers(steps: readonly TimerStep[], log: readonly TimedDeli
   const early = found.filter(({ key, dueMs }) => places.get(key)?.some(({ storedMs }) => storedMs < dueMs));
   const unwanted = found.filter(({ key, came }) => orders.get(key) === 'SEND_OK' && came.length > 0);
   return [
-    ...violationsOf('timer-delivered', lost, 'timer messages were not delivered'),
+    ...violationsOf('timer-delivered', lost, 'timer messages were not delivered', { keys: lost.map(({ key }) => key) }),
     ...violationsOf('timer-once', doubled, 'timer messages were delivered more than once'),
     ...violationsOf('timer-not-early', early, 'timer messages were delivered early'),
     ...violationsOf('recalled-never', unwanted, 'timer messages were delivered although they were recalled'),

@@ -34,7 +34,7 @@ export async function prepareRules(targets: readonly Target[], changes: CodeChan
     const byRole = roles.map((role) => [role, files.filter((file) => rolesOfRules(file).includes(role))] as const);
     entries.push([name, Object.fromEntries(byRole)] as const);
   }
-  setRunRules({ agent, files: Object.fromEntries(entries) });
+  setRunRules({ agent, fixes: changes.fixes ?? [], files: Object.fromEntries(entries) });
 }
 
 function ruleFilesOf(target: Target, { fixes = [], labDefect }: CodeChanges): string[] {

@@ -8,6 +8,8 @@ import { type Role, roles } from '../settings/role.ts';
 /** The absolute paths of Byteman's jar, and of the rule files by target name and role. */
 export interface RunRules {
   readonly agent: string;
+  /** The known issues that the rules remove. */
+  readonly fixes: readonly string[];
   readonly files: Readonly<Record<string, Partial<Record<Role, readonly string[]>>>>;
 }
 

@@ -34,6 +34,8 @@ export interface ProcessEvent {
   readonly process: string;
   readonly what: string;
   readonly isExit?: true;
+  /** For `started`: the Apache release that the server is or derives from, or else the name of its target. */
+  readonly release?: string;
 }
 
 /**

@@ -2,6 +2,7 @@ import { brokerConfig } from '../../../reference-impl/config/broker.ts';
 import { controllerConfig } from '../../../reference-impl/config/controller.ts';
 import { namesrvConfig } from '../../../reference-impl/config/namesrv.ts';
 import type { Settings } from '../../base/input/settings-file.ts';
+import { isSecret, storedSecretMask } from '../../base/secrets.ts';
 import type { Role } from './role.ts';
 
 /** A configuration key that a scenario set to a value other than the documented default. */
@@ -21,7 +22,7 @@ interface Asked {
 
 /**
  * The settings that a scenario adds to its profile and topology, where they differ from the defaults of the new
- * release.
+ * release. Secrets are masked.
  */
 export function overriddenSettings({ config = {}, configOf = {} }: Asked): OverriddenSetting[] {
   const byRole = Object.entries(config) as [Role, Settings][];
@@ -35,7 +36,8 @@ function differing(of: string, role: Role, settings: Settings): OverriddenSettin
   const defaults = defaultsOf(role);
   return Object.entries(settings)
     .map(([key, value]) => ({ of, key, value, default: defaults[key] ?? null }))
-    .filter((asked) => String(asked.value) !== String(asked.default));
+    .filter((asked) => String(asked.value) !== String(asked.default))
+    .map((asked) => (isSecret(asked.key) ? Object.assign(asked, { value: storedSecretMask }) : asked));
 }
 
 export function defaultsOf(role: Role): Readonly<Record<string, string | number | boolean | undefined>> {

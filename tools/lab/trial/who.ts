@@ -2,6 +2,8 @@ import { addressOf, type PlannedServer } from '../cluster/plan-servers.ts';
 import { ScenarioError } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
 import { isOn } from '../../base/input/settings-file.ts';
+import { roleOf } from '../settings/overridden-settings.ts';
+import type { FaultTrait } from '../settings/step-traits.ts';
 import { areaExamples, areaOf, isArea } from './areas.ts';
 import { nameAt } from './descriptions.ts';
 import type { Trial } from './trial.ts';
@@ -72,6 +74,7 @@ const table: Readonly<Record<string, Find>> = {
   they: ({ faults }) => faults.open,
 };
 
+const countedPhrase = /^(\d+) (\w+?)s?$/;
 const counted: Readonly<Record<string, (trial: Trial, count: number) => Promise<Servers>>> = {
   slave: async (trial, count) => (await trial.slaves()).slice(0, count),
   // Select from the end, to spare the first controller and the NameServer that it may be embedded in.
@@ -96,10 +99,37 @@ export function meansCurrentMaster(who: string): boolean {
   return who === 'the master' || who === 'the new master';
 }
 
+const ofMaster: ReadonlySet<Find | undefined> = new Set(
+  ['the master', 'the new master', 'the old master', 'the master before it', 'every replica'].map((who) => table[who]),
+);
+const ofControllers: ReadonlySet<Find | undefined> = new Set(
+  [
+    'the leading controller',
+    'a following controller',
+    'every following controller',
+    'the former leader',
+    'the former followers',
+    'every controller',
+    'the controller that is left',
+    'the killed controllers',
+  ].map((who) => table[who]),
+);
+
+/** What a phrase names, as far as that is known before the cluster runs. Any broker that may be a slave counts as one. */
+export function kindOfServers(who: string): FaultTrait['on'] {
+  if (isArea(who)) return 'area';
+  const named: string | undefined =
+    serversByPosition[who as keyof typeof serversByPosition] ?? countedPhrase.exec(who)?.[2];
+  const role = named === undefined ? undefined : roleOf(named);
+  if (role === 'controller' || ofControllers.has(table[who])) return 'controller';
+  if (role === 'namesrv' || table[who] === everyNamesrv) return 'namesrv';
+  return ofMaster.has(table[who]) ? 'master' : 'slave';
+}
+
 /** Resolves a phrase to one or more servers. Throws `ScenarioError` if the cluster has too few. */
 export async function serversOf(trial: Trial, who: string): Promise<Servers> {
   if (isArea(who)) return areaOf(trial, who).servers;
-  const [, count, kind] = /^(\d+) (\w+?)s?$/.exec(who) ?? [];
+  const [, count, kind] = countedPhrase.exec(who) ?? [];
   const servers = await findServers(trial, who, Number(count), kind);
   if (servers.length === 0 || (count !== undefined && servers.length < Number(count)))
     throw new ScenarioError(

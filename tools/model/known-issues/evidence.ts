@@ -1,6 +1,6 @@
 import { satisfies, sort } from 'semver';
 import type { KnownIssue } from './known-issue.ts';
-import { recordedRuns, showsIssue } from './recorded-results.ts';
+import { isResultOf, recordedRuns, showsIssue } from './recorded-results.ts';
 import { proofsOf, runsOfRole } from './track-record.ts';
 
 export interface Evidence {
@@ -17,7 +17,9 @@ export function evidenceOf(issue: KnownIssue, runs = recordedRuns()): Evidence {
   const reproduced = affectedAmong(proofsOf(issue, runs).filter(({ outcome }) => outcome === 'reproduced'));
   if (reproduced.length > 0 && issue.notReproduced === undefined)
     return { level: 'reproduced', releases: sort([...new Set(reproduced)]) };
-  const credited = runsOfRole(issue, runs).filter(({ results }) => results.some((one) => showsIssue(one, issue.id)));
+  const credited = runsOfRole(issue, runs).filter(({ release, results }) =>
+    results.some((one) => isResultOf(release, one) && showsIssue(one, issue.id)),
+  );
   const observed = sort([...new Set([...issue.seen, ...affectedAmong(credited)])]);
   return { level: observed.length > 0 ? 'observed' : 'read', releases: observed };
 }

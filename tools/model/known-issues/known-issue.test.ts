@@ -45,13 +45,6 @@ test('signatures refer to existing scenarios and steps, and no log pattern match
   }
 });
 
-test("a signature for lost messages requires a log line, except in its issue's proof scenario", () => {
-  for (const { id, shows = [], proof } of knownIssues())
-    for (const { log, scenarios, failure } of shows)
-      if (log === undefined && failure.some(({ check }) => check?.includes('no-acknowledged-loss')))
-        assert.deepEqual(scenarios, [proof?.scenario], id);
-});
-
 test('every id, check and field that an issue refers to is in the source of the lab', () => {
   const files = globSync('tools/lab/**/*.ts', { cwd: projectRoot }).filter(
     (file) => !/\.(test|fixture)\.ts$/.test(file),

@@ -11,7 +11,7 @@ import { readYaml } from '../../base/input/yaml-file.ts';
 import { unknownScope } from '../procedures/instructions.ts';
 import { procedureReferences } from '../procedures/procedure.ts';
 import { withProcedures } from '../procedures/references.ts';
-import { signature, violationSignature } from './signature.ts';
+import { lossMechanism, signature, violationSignature } from './signature.ts';
 
 /** The kinds of harm that an issue can cause, most severe first. */
 export const harmLevels = {
@@ -35,20 +35,21 @@ const releaseRange = z.string().regex(/^((>=|<=)?\d+\.\d+\.\d+( \|\| | |$))+$/, 
   error: mustBeMessage('a range of releases such as ">=5.0.0 <=5.5.1"'),
 });
 
-const logSignature = z.strictObject({
-  /**
-   * Regular expression that a log must match. If the failure is about messages, it is the log of each broker that stored them. If it is
-   * the exit of a process, it is the log of that process. Otherwise any server's log counts.
-   */
-  log: text,
-  /** How long before or after the response to the first affected message the line may be logged. Default: 1 and 5. */
-  logged: z.strictObject({ secondsBefore: z.number().min(0), secondsAfter: z.number().min(0) }).optional(),
-});
+/**
+ * Regular expression that a log must match. If the failure is about messages, it is the log of each broker that stored them, within
+ * seconds of the first. If it is the exit of a process, it is the log of that process. Otherwise any server's log counts.
+ */
+const log = text.optional();
 
 /** One symptom of an issue. All given fields must match. */
-const shown = logSignature
-  .partial()
-  .extend({
+const shown = z
+  .strictObject({
+    log,
+    /**
+     * Required to explain a loss. The symptom's other failures are consequences of that loss, and are explained only in a scenario
+     * that has it.
+     */
+    loses: lossMechanism.optional(),
     /** Ids of scenarios, or of outlines for all of their rows. */
     scenarios: z.array(text).min(1).optional(),
     /** Phrases of the steps that the issue makes fail. */
@@ -60,12 +61,16 @@ const shown = logSignature
     /** True if the symptom depends on a race, so that a passing scenario does not disprove it. */
     sometimes: z.boolean().optional(),
   })
-  .refine(({ log, scenarios, steps }) => log !== undefined || (scenarios !== undefined && steps !== undefined), {
-    error: 'needs "log", or "scenarios" and "steps"',
+  .refine(({ log, loses, scenarios, steps }) => (log ?? loses ?? (scenarios && steps)) !== undefined, {
+    error: 'needs "log", "loses", or "scenarios" and "steps"',
   });
 
+/** What the endings of the final audit do that can trigger a known data loss. */
+const endingTriggers = ['disconnected-master', 'writes-during-shutdown', 'timers-during-restart'] as const;
+export type EndingTrigger = (typeof endingTriggers)[number];
+
 const auditFinding = violationSignature.required({ check: true }).extend({
-  ...logSignature.partial().shape,
+  log,
   /** Matches only after one of these endings of the final audit. */
   after: z.array(z.enum(['planned', 'killed', 'succession'])).optional(),
 });
@@ -131,10 +136,12 @@ const issueFile = z.strictObject({
   /** How the final audit of every scenario treats the issue. Only for issues of brokers. */
   audit: z
     .strictObject({
-      /** Violations that are reported as this issue. They do not fail the scenario, and the audit continues. */
+      /** Violations that are reported as this issue. They do not fail the scenario, and the audit continues. Never a loss. */
       findings: z.array(auditFinding).optional(),
       /** An audit action that triggers the issue and would spoil other checks, and so runs last. */
       postpones: z.enum(['message-types']).optional(),
+      /** Endings leave these out, so that the issue's losses cannot hide others. */
+      avoids: z.array(z.enum(endingTriggers)).optional(),
     })
     .optional(),
   /** True if the issue depends on a race, so that a passing run proves nothing. */
@@ -144,7 +151,6 @@ const issueFile = z.strictObject({
 
 export type IssueSymptom = z.output<typeof shown>;
 export type AuditFinding = z.output<typeof auditFinding>;
-export type LogSignature = z.output<typeof logSignature>;
 export type KnownIssue = { readonly id: string } & Readonly<z.output<typeof issueFile>>;
 
 const folder = path.join(projectRoot, 'matrix/known-issues');

@@ -8,6 +8,7 @@ import path from 'node:path';
 import { z } from 'zod';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { newestFirst } from './apache-releases.ts';
+import { knownIssues } from './known-issue.ts';
 
 const runLine = z.strictObject({
   /** `suite`: with the final audit, for the results page. `proof`: one issue's scenario without endings, for the track record. */
@@ -24,16 +25,38 @@ const runLine = z.strictObject({
   minutes: z.number().optional(),
 });
 
+const verdict = z.enum(['pass', 'deviates', 'fail', 'inconclusive', 'unsupported']);
+
 const resultLine = z.strictObject({
   /** The id of a scenario. The oldest proofs name an outline for all of its rows. */
   scenario: z.string(),
-  verdict: z.enum(['pass', 'deviates', 'fail', 'inconclusive', 'unsupported']),
-  /** The known issues that explain failed steps. */
+  /** Of everything that decides the scenario's run. Old results lack it, and also `steps`, `ending`, `losses` and `inAudit`. */
+  hash: z.string().optional(),
+  /** The releases of the servers that ran. If absent, they include that of the file. */
+  releases: z.array(z.string()).optional(),
+  verdict,
+  /** The verdict of the steps, without the final audit. */
+  steps: verdict.optional(),
+  ending: z.string().optional(),
+  /** The known issues that explain failures. */
   issues: z.array(z.string()).optional(),
+  /** Those of `issues` that explain only failures of the final audit. */
+  inAudit: z.array(z.string()).optional(),
   /** The known issues that the final audit noted without failing the scenario. */
   noted: z.array(z.string()).optional(),
-  /** Acknowledged messages were missing. */
-  lost: z.literal(true).optional(),
+  /** Whether acknowledged messages were lost. Absent for no. */
+  loss: z.enum(['yes', 'unknown']).optional(),
+  /** What was missing, and which step or ending found it. With neither, the final audit did. */
+  losses: z
+    .array(
+      z.strictObject({
+        kind: z.string(),
+        count: z.int().optional(),
+        step: z.int().optional(),
+        ending: z.string().optional(),
+      }),
+    )
+    .optional(),
   /** It failed, but not when it was rerun alone. */
   flaky: z.literal(true).optional(),
   /** For a failure that no known issue explains: its kind, and the checks or the wait that failed. */
@@ -45,6 +68,17 @@ const resultLine = z.strictObject({
 });
 
 export type RecordedResult = z.output<typeof resultLine>;
+
+/** Old results have `lost` in place of `loss`, and passed if only the final audit had lost messages through a known issue. */
+function readResult({ lost, ...line }: { readonly lost?: unknown }): RecordedResult {
+  const result = resultLine.parse(line);
+  if (lost !== true) return result;
+  if (result.verdict === 'inconclusive') return { ...result, loss: 'unknown' };
+  if (result.verdict !== 'pass') return { ...result, loss: 'yes' };
+  const issues = result.noted?.filter((id) => knownIssues().some((one) => one.id === id && one.harm === 'lost'));
+  return { ...result, verdict: 'deviates', steps: 'pass', issues, inAudit: issues, loss: 'yes' };
+}
+
 export type RecordedRun = z.output<typeof runLine> & {
   readonly release: string;
   readonly results: readonly RecordedResult[];
@@ -88,14 +122,19 @@ function runsOf(release: string, folder: string): RecordedRun[] {
   for (const [index, line] of lines.entries()) {
     if (line.trim() === '') continue;
     try {
-      const value = JSON.parse(line) as { readonly run?: unknown };
-      if (value.run === undefined) runs.at(-1)!.results.push(resultLine.parse(value));
+      const value = JSON.parse(line) as { readonly run?: unknown; readonly lost?: unknown };
+      if (value.run === undefined) runs.at(-1)!.results.push(readResult(value));
       else runs.push({ ...runLine.parse(value.run), release, results: [] });
     } catch (thrown) {
       throw new Error(`${file}:${index + 1} is neither a run nor a result that follows one.`, { cause: thrown });
     }
   }
   return runs;
+}
+
+/** False if only servers of other releases ran, such as a DLedger group of the old release. */
+export function isResultOf(release: string, { releases }: RecordedResult): boolean {
+  return releases?.includes(release) ?? true;
 }
 
 /** Whether a known issue showed in a result, in a step or in the final audit. */

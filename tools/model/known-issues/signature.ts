@@ -22,6 +22,28 @@ export const signature = violationSignature.extend({
 
 export type Signature = z.output<typeof signature>;
 
+/** A regular expression for a line in the log of the acknowledging broker, or in that of any other process. */
+const logLine = z.union([text, z.strictObject({ elsewhere: text })]);
+
+/** Each period from a line that matches `from` to the next that matches `to`. In `to`, `$` is the end of the log. */
+const logPeriod = z.strictObject({ from: logLine, to: logLine });
+
+/** Which messages an issue can lose. A lost message is credited to the issue only if it meets every condition. */
+export const lossMechanism = z
+  .strictObject({
+    sent: logPeriod.optional(),
+    acknowledged: logPeriod.optional(),
+    /** Each of these lines was logged between the send and its acknowledgement. */
+    inFlightAt: z.array(logLine).min(1).optional(),
+    /** Text that matches this regular expression, in any log, contains the message's key or the queue's name. */
+    namedBy: text.optional(),
+  })
+  .refine((given) => Object.keys(given).length > 0, { error: 'needs a condition' });
+
+export type LogLine = z.output<typeof logLine>;
+export type LogPeriod = z.output<typeof logPeriod>;
+export type LossMechanism = z.output<typeof lossMechanism>;
+
 export function matchesViolation(
   { check, id, fields = {} }: z.output<typeof violationSignature>,
   found: Partial<ViolatedInvariant>,

@@ -1,5 +1,6 @@
 import { locationKey } from '../../lab/settings/endings.ts';
-import { missedMessages, violatedSafety } from '../report/decide.ts';
+import { isProvenFailure } from '../report/decide.ts';
+import { lossOf, mayHaveLost } from '../report/loss.ts';
 import type { ScenarioResult, ScenarioRun } from '../report/types.ts';
 import { counted } from '../../base/text/units.ts';
 
@@ -19,7 +20,7 @@ interface Again {
 }
 
 /**
- * Reruns failed and inconclusive scenarios. A safety violation in either run is a failure; the rerun only tells how often it occurs. A
+ * Reruns failed and inconclusive scenarios. A proven failure in either run stands; the rerun only tells how often it occurs. A
  * liveness failure that does not repeat is flaky. A run that could not be carried out gets the verdict of its rerun. A
  * scenario that has already run twice is not rerun.
  */
@@ -50,17 +51,19 @@ export async function confirmFailures(
 export function joined(first: ScenarioResult, again: ScenarioResult | undefined): ScenarioResult {
   if (again === undefined) return first;
   const runs = [runOf(first), runOf(again)];
-  if (violatedSafety(first)) return { ...first, runs };
-  if (violatedSafety(again)) return { ...again, runs };
+  if (isProvenFailure(first)) return { ...first, runs };
+  if (isProvenFailure(again)) return { ...again, runs };
   // After a resume, an issue that has become known may explain the first run.
   if (first.verdict === 'deviates' && again.verdict !== 'fail') return { ...first, runs };
   if (first.verdict === 'fail') return { ...first, verdict: again.verdict === 'fail' ? 'fail' : 'inconclusive', runs };
   // The rerun sends other messages, so it cannot show what became of those that were missing.
-  return missedMessages(first) && again.verdict !== 'fail' ? { ...first, runs } : { ...again, runs };
+  return mayHaveLost(first) && again.verdict !== 'fail' ? { ...first, runs } : { ...again, runs };
 }
 
-function runOf({ verdict, startedMs, durationMs, failure, failureDetails, evidence }: ScenarioResult): ScenarioRun {
-  return { verdict, startedMs, durationMs, failure, ...(failureDetails && { failureDetails }), evidence };
+function runOf(result: ScenarioResult): ScenarioRun {
+  const { verdict, startedMs, durationMs, failure, failureDetails, evidence } = result;
+  const details = failureDetails && { failureDetails };
+  return { verdict, startedMs, durationMs, failure, ...details, evidence, loss: lossOf(result) };
 }
 
 /** Interleaves results by feature: the first of each feature, then the second of each, and so on. */

@@ -3,11 +3,10 @@ import path from 'node:path';
 import { SetupError } from '../../base/errors.ts';
 import { type HeldFolder, holdResults } from '../../lab/machine/held-folder.ts';
 import { resolveUserPath, resultsFolder, userFolder } from '../../base/paths/user-folder.ts';
-import { violatedSafety } from '../report/decide.ts';
 import { renderRun } from '../report/outputs/console.ts';
-import type { RunReport, Verdict } from '../report/types.ts';
+import type { RunReport } from '../report/types.ts';
 import { readOtherReports, reportToGitHub, writeReports } from '../report/outputs/write.ts';
-import { isInvalidScenario } from '../report/invalid-scenario.ts';
+import { exitCodeOf, gateText } from './exit-code.ts';
 import { switchlabCommand } from '../../base/text/own-command.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { didYouMean } from '../../base/text/nearest.ts';
@@ -84,18 +83,8 @@ export function finishRun(
   writeReports(report, others, runFolder);
   reportToGitHub(report, process.env, print);
   if (hasSummary) print(`\n${renderRun(report, others, table)}`);
+  const gate = gateText(report);
+  if (gate !== null) print(gate);
   print(`report: ${path.relative(userFolder(), path.join(runFolder, 'report.html'))}`);
   return exitCodeOf(report);
-}
-
-export function exitCodeOf({ scenarios, left = 0 }: RunReport): number {
-  // A shard may be empty.
-  if (scenarios.length === 0) return 0;
-  const count = (verdict: Verdict) => scenarios.filter((scenario) => scenario.verdict === verdict).length;
-  if (scenarios.some(violatedSafety)) return 1;
-  // An invalid feature is a usage error, and may have affected the other results.
-  if (scenarios.some(isInvalidScenario)) return 3;
-  if (count('fail') > 0) return 1;
-  // A run that tested nothing, or is incomplete, is not a success.
-  return left > 0 || count('inconclusive') > 0 || count('unsupported') === scenarios.length ? 2 : 0;
 }

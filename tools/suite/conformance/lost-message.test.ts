@@ -22,7 +22,7 @@ import {
 } from '../report/types.ts';
 import { reasonOf, runSummary } from '../report/verdict.ts';
 import { confirmFailures } from './confirm.ts';
-import { exitCodeOf } from './finish.ts';
+import { exitCodeOf } from './exit-code.ts';
 
 const recorded = readLines<MessageEnvelope>(path.join(projectRoot, 'tools/suite/report/fixture/recorded.ndjson'));
 const runIds = recorded.flatMap(({ testCaseStarted }) => testCaseStarted?.id ?? []);
@@ -61,7 +61,7 @@ const otherFailures: readonly Failure[] = [
   { type: 'Unsupported', details: { kind: 'error', message: 'too old' } },
 ];
 
-/** Which broker logs the line of `lone-master-acknowledges` and when, and whether the issue's setting is on. */
+/** Which broker logs the lines of `lone-master-acknowledges` and when, and whether the issue's setting is on. */
 interface Evidence {
   readonly broker: string;
   readonly afterSeconds: number;
@@ -71,10 +71,13 @@ interface Evidence {
 }
 
 function processes({ broker, afterSeconds, allAck, isDistribution = false }: Evidence): ProcessEvidence[] {
-  const iso = new Date(lostMs + afterSeconds * 1000 + (isDistribution ? 8 * 3_600_000 : 0)).toISOString();
-  const time = isDistribution ? iso.slice(0, 19).replace('T', ' ') : iso.slice(11, 23);
+  const timeAt = (seconds: number) => {
+    const iso = new Date(lostMs + seconds * 1000 + (isDistribution ? 8 * 3_600_000 : 0)).toISOString();
+    return isDistribution ? iso.slice(0, 19).replace('T', ' ') : iso.slice(11, 23);
+  };
+  const time = timeAt(afterSeconds);
   const unrelated = `${time} INFO recoverAbnormally\n${time} ERROR DESC: The newSyncStateSet is equal with oldSyncStateSet\n`;
-  const line = `${time} ERROR Error happen when change SyncStateSet, oldSyncStateSet:[1, 2], newSyncStateSet:[1]\n`;
+  const line = `${timeAt(-30)} INFO Begin to change to master\n${time} INFO Notify the syncStateSet has been changed into [1].\n`;
   return ['broker-a-0', 'broker-a-1'].map((name) => ({
     name,
     settings: [{ enableControllerMode: 'true', allAckInSyncStateSet: String(allAck) }],
@@ -123,7 +126,7 @@ const unrelatedEvidence: fc.Arbitrary<Evidence> = fc.oneof(
   }),
   fc.record({
     broker: fc.constant('broker-a-0'),
-    afterSeconds: fc.oneof(fc.integer({ min: -400, max: -3 }), fc.integer({ min: 6, max: 400 })),
+    afterSeconds: fc.integer({ min: 1, max: 400 }),
     allAck: fc.constant(true),
     isDistribution: fc.boolean(),
   }),
@@ -161,9 +164,9 @@ test('a protected loss always ends with exit code 1 and a failure in junit.xml',
   await fc.assert(property, { seed: 70, numRuns: 500 });
 });
 
-test("a loss is a known issue if the same broker logged the issue's line at that time, and the summary counts it", () => {
+test("a loss is a known issue if it fits the issue's mechanism on the same broker, and the summary counts it", () => {
   for (const isDistribution of [false, true]) {
-    const evidence = { broker: 'broker-a-0', afterSeconds: 3, allAck: true, isDistribution };
+    const evidence = { broker: 'broker-a-0', afterSeconds: -3, allAck: true, isDistribution };
     const results = run(runIds[0]!, new Map([[0, losses[1]!]]), null, evidence);
     assert.deepEqual(results[0]!.knownIssues, ['lone-master-acknowledges', 'queued-set-changes']);
     assert.equal(exitCodeOf(fixtureReport(results)), 0);

@@ -4,6 +4,7 @@ import { canHaveDefect, isApacheDefect } from '../../lab/targets/lab-defects.ts'
 import type { Targets } from '../../lab/targets/targets.ts';
 import { withRegressionTags } from '../report/known-issues.ts';
 import type { Shard } from '../report/types.ts';
+import type { GateCondition } from '../report/verdicts.ts';
 import { leftOutOf } from '../report/scenarios/excluded-scenarios.ts';
 import { assertSelectsScenarios } from './nothing-selected.ts';
 import { selectScenarios } from './select-scenarios.ts';
@@ -29,6 +30,9 @@ export interface ConformanceRequest {
   /** Run each failed scenario again, alone. */
   readonly confirm: boolean;
   readonly skipsEndings?: boolean;
+  readonly failOn?: readonly GateCondition[];
+  /** The absolute path of the run to compare with. Default: the nearest published release. */
+  readonly baseline?: string;
   /** The features were generated for this run, and are in its folder. */
   readonly isGenerated?: true;
 }

@@ -26,7 +26,11 @@ import { appendToJournal } from './resume/journal.ts';
 import { LiveReport } from './resume/live-report.ts';
 import { hashOfTargets, reopenRun } from './resume/resume.ts';
 import { RunResults } from './resume/run-results.ts';
-import { comparerOf } from '../published/compare.ts';
+import { type Baseline, baselineOfRun, compared, publishedBaseline } from '../published/compare.ts';
+import { lossOf } from '../report/loss.ts';
+import { readReport } from '../report/outputs/write.ts';
+import { described } from './describe.ts';
+import { locationKey } from '../../lab/settings/endings.ts';
 import { assertValidRequest, type ConformanceRequest, tagsOf, targetListsOf } from './request.ts';
 import { Runner } from './runner.ts';
 import type { Screen } from './screen.ts';
@@ -66,27 +70,12 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
   const intervals = new Set(Object.values(readProfile(profile).keys).flatMap((keys) => Object.keys(keys)));
   const tags = tagsOf(request, targets);
   await assertValidRequest(request, targets, tags);
-  const selection = await selectScenarios(features, tags);
-  // Before the shard is chosen, so that a scenario has the same ending however the run is split.
-  const endings = planEndings(selection, seed, intervals);
-  const scenarios = planScenarios(selection, shard, profile);
+  const selected = await selectScenarios(features, tags);
   const assess = assessorOf(targets, request);
-  const compare = comparerOf(targets);
+  const baseline = baselineOf(request, targets);
   const run = runNameOf(request, targets, startedMs);
   const targetHash = hashOfTargets(request, targets);
   const inputs = inputsOf(request);
-  // A new run starts with an empty folder, so that results of the previous run are not mistaken for its own.
-  const folder =
-    surroundings.folder ??
-    held.use(await (resumes ? holdResults(runFolderOf(run), inputs) : holdRunFolder(run, inputs)));
-  const runFolder = folder.path;
-  await reapOrphans();
-  const earlier = resumes ? reopenRun(folder, targetHash, scenarios) : null;
-  appendToJournal(runFolder, { part: { request: { ...request, name: run }, targetHash, startedMs } });
-  const results = new RunResults(assess, runFolder);
-  for (const entry of earlier?.results ?? []) results.add(entry);
-  const unfinished = () => scenarios.filter((scenario) => !results.has(scenario));
-  if (earlier !== null) screen.say(resumingText(scenarios.length - unfinished().length, earlier.outdated));
   const { parallel, computing } = parallelismOf(request, targets);
   const planned: RunSettings = {
     target: absoluteTargets(target),
@@ -95,13 +84,32 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
     client,
     profile,
     seed,
-    runFolder,
+    runFolder: surroundings.folder?.path ?? runFolderOf(run),
     toxiproxyUrl: null,
     labDefect,
     computing,
-    endings,
     skipsEndings: request.skipsEndings,
   };
+  await using runner = new Runner(planned, stop);
+  const selection = described(selected, await runner.traitsOf(selected), readProfile(profile));
+  const hashes = new Map(selection.map((scenario) => [locationKey(scenario), scenario.hash]));
+  // Before the shard is chosen, so that a scenario has the same ending however the run is split.
+  const endings = planEndings(selection, seed, intervals);
+  const scenarios = planScenarios(selection, shard, profile);
+  // A new run starts with an empty folder, so that results of the previous run are not mistaken for its own.
+  const folder =
+    surroundings.folder ??
+    held.use(await (resumes ? holdResults(runFolderOf(run), inputs) : holdRunFolder(run, inputs)));
+  const runFolder = folder.path;
+  await reapOrphans();
+  const earlier = resumes ? reopenRun(folder, targetHash, scenarios) : null;
+  appendToJournal(runFolder, {
+    part: { request: { ...request, name: run }, targetHash, startedMs, hashes: Object.fromEntries(hashes) },
+  });
+  const results = new RunResults(assess, runFolder);
+  for (const entry of earlier?.results ?? []) results.add(entry);
+  const unfinished = () => scenarios.filter((scenario) => !results.has(scenario));
+  if (earlier !== null) screen.say(resumingText(scenarios.length - unfinished().length, earlier.outdated));
   const versions: Record<string, string> = {
     node: process.version,
     ...targets.versions,
@@ -129,6 +137,7 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
       ...(Object.keys(targets.titles).length === 0 ? {} : { titles: targets.titles }),
       ...(labDefect === null ? {} : { labDefect }),
       ...(fixes === undefined ? {} : { fixes }),
+      ...(request.failOn && { failOn: request.failOn }),
       profile,
       seed,
       selection: { features, tags: request.tags },
@@ -137,7 +146,7 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
       durationMs: (earlier?.durationMs ?? 0) + Date.now() - startedMs,
       hardware: hardwareText(),
       versions,
-      scenarios: results.all().map(compare),
+      scenarios: compared(results.all(), baseline).map((one) => Object.assign({}, one, { loss: lossOf(one) })),
       ...(left === 0 ? {} : { left }),
     };
   }
@@ -145,7 +154,6 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
   async function runUnfinished(): Promise<void> {
     await untilAborted(prepareRules(targets.all, request), stop);
     if (fixes !== undefined) screen.say(`Applied fixes: ${fixes.join(', ')}.`);
-    await using runner = new Runner(planned, stop);
     const { wrong, asked } = await runner.check({ paths: pathsOf(scenarios), tags });
     if (wrong.length > 0) throw new SetupError(wrong.map(renderUnmatchedStep).join('\n'));
     const lacking = await unmetPrerequisitesText(asked, targets);
@@ -154,10 +162,10 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
     screen.say(linkServer.text);
     if (linkServer.name !== null) versions.links = linkServer.name;
     await untilAborted(prepareTargets(targets.all), stop);
-    const settings: RunSettings = { ...planned, toxiproxyUrl: linkServer.url };
+    const settings: RunSettings = { ...planned, runFolder, endings, toxiproxyUrl: linkServer.url };
     writeFileSync(path.join(runFolder, 'settings.json'), `${JSON.stringify(settings, null, 1)}\n`);
     if (unfinished().length > 0) {
-      await runBatch(runner, settings, unfinished());
+      await runBatch(settings, unfinished());
       // A runner that fails early leaves scenarios that never ended. They are reported as inconclusive, and are not in
       // the journal, so a resumed run tries them again.
       const all = readScenarioResults(path.join(runFolder, messagesFile));
@@ -170,7 +178,7 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
       play: (some) => {
         screen.say(`Rerunning failures one at a time: ${counted(some.length, 'scenario')}`);
         const expected = some.map((one) => Object.assign({}, one, { seconds: one.durationMs / 1000 }));
-        return runBatch(runner, { ...settings, computing: 1, isRerun: true }, expected);
+        return runBatch({ ...settings, computing: 1, isRerun: true }, expected);
       },
       say: (line) => screen.say(line),
     });
@@ -178,7 +186,6 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
 
   /** Runs scenarios, and records each result as it arrives. Reruns go one at a time, with the same seed. */
   async function runBatch(
-    runner: Runner,
     settings: RunSettings,
     some: readonly (NamedScenario & ExpectedScenario)[],
   ): Promise<ScenarioResult[]> {
@@ -198,7 +205,10 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
       if (what === 'begins') return progress.onEvent({ what, scenario });
       // The interruption itself may have ended the scenario.
       if (stop.aborted) return;
-      const entry = { result: { ...scenario, ...(commit === null ? {} : { commit }) }, isRerun };
+      const entry = {
+        result: { ...scenario, hash: hashes.get(locationKey(scenario)), ...(commit === null ? {} : { commit }) },
+        isRerun,
+      };
       appendToJournal(runFolder, entry);
       ended.push(results.add(entry));
       progress.onEvent({ what, scenario: ended.at(-1)! });
@@ -210,9 +220,19 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
   }
 }
 
+/** Throws `SetupError` if `--fail-on new` has nothing to compare with. */
+function baselineOf({ baseline, failOn, target }: ConformanceRequest, targets: Targets): Baseline | undefined {
+  const found = baseline === undefined ? publishedBaseline(targets) : baselineOfRun(readReport(baseline).report);
+  if (found === undefined && failOn?.includes('new'))
+    throw new SetupError(`--fail-on new: ${target} has no published results. Name an earlier run with --baseline.`);
+  return found;
+}
+
 function resumingText(kept: number, outdated: number): string {
   const changed =
-    outdated === 0 ? '' : ` Not kept, because the feature has changed since: ${counted(outdated, 'result')}.`;
+    outdated === 0
+      ? ''
+      : ` Not kept, because the scenario or its files have changed since: ${counted(outdated, 'result')}.`;
   return `Resuming with ${counted(kept, 'result')}.${changed}`;
 }
 
@@ -222,6 +242,7 @@ export function inputsOf(request: ConformanceRequest): string[] {
   return [
     ...features.map((one) => path.resolve(projectRoot, one.replace(/(:\d+)+$/, ''))),
     ...targetListsOf(request).flatMap(pathsOfTargets),
+    ...(request.baseline === undefined ? [] : [request.baseline]),
   ];
 }
 

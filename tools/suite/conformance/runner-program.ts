@@ -3,12 +3,11 @@ import { runCucumber } from './cucumber.ts';
 import type { Envelope } from '@cucumber/messages';
 import { tolerateClosedOutput } from '../../lab/machine/closed-output.ts';
 import { settingsToEnv } from '../../lab/settings/run-settings.ts';
-import { programsVariable } from '../../lab/targets/reference-programs.ts';
 import { MessageStream } from '../report/messages.ts';
 import { PrerequisiteCollector } from './prerequisites.ts';
 import type { RunnerCommand, RunnerMessage } from './runner-messages.ts';
 import { nullStream } from './silent.ts';
-import { cucumberEnvironment, loadSteps, runConfigurationOf } from './step-library.ts';
+import { cucumberEnvironment, loadSteps, runConfigurationOf, traitsOf } from './step-library.ts';
 import { findUnmatchedSteps } from './wrong-steps.ts';
 import { systemErrorText } from '../../base/system-errors.ts';
 
@@ -23,7 +22,7 @@ async function play({
   selected,
   parallel,
   settings,
-  programs,
+  env: prepared,
   messages,
 }: Extract<RunnerCommand, { do: 'play' }>): Promise<void> {
   const stream = new MessageStream();
@@ -37,8 +36,7 @@ async function play({
   };
   // Use a worker thread even without parallelism, because the run's settings are read when a thread loads the steps.
   const configuration = await runConfigurationOf(selected, parallel);
-  const ofPrograms = programs === null ? {} : { [programsVariable]: programs };
-  const env = { ...process.env, ...ofPrograms, ...settingsToEnv(settings) };
+  const env = { ...prepared, ...settingsToEnv(settings) };
   await runCucumber(
     { ...configuration, support: library },
     { ...cucumberEnvironment, env, stdout: nullStream() },
@@ -49,6 +47,8 @@ async function play({
 
 async function obey(order: RunnerCommand): Promise<void> {
   if (order.do === 'play') return await play(order);
+  if (order.do === 'describe')
+    return void tell({ what: 'described', traits: order.scenarios.map((one) => traitsOf(one, library)) });
   const asked = new PrerequisiteCollector();
   const wrong = await findUnmatchedSteps(order.selected, library, (envelope) => asked.add(envelope));
   tell({ what: 'checked', wrong, asked: asked.scenarios });

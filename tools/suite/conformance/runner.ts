@@ -2,7 +2,8 @@ import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
 import path from 'node:path';
 import { type RunSettings, settingsToEnv } from '../../lab/settings/run-settings.ts';
-import { programsVariable } from '../../lab/targets/reference-programs.ts';
+import type { StepTraits } from '../../lab/settings/step-traits.ts';
+import type { DefinedScenario } from '../report/scenarios/scenario-ids.ts';
 import type { RunnerCommand, RunnerMessage } from './runner-messages.ts';
 import type { ScenarioSelection } from './step-library.ts';
 import { moduleExtension } from '../../base/paths/project-root.ts';
@@ -39,17 +40,21 @@ export class Runner implements AsyncDisposable {
     stop.addEventListener('abort', this.#kill, { once: true });
   }
 
+  /** The traits of each scenario's steps. */
+  async traitsOf(scenarios: readonly DefinedScenario[]): Promise<readonly (readonly StepTraits[])[]> {
+    return (await this.#do({ do: 'describe', scenarios }, 'described', () => undefined)).traits;
+  }
+
   /** Finds undefined and ambiguous steps, and collects the scenarios' prerequisites. */
   async check(selected: ScenarioSelection): Promise<Omit<Extract<RunnerMessage, { what: 'checked' }>, 'what'>> {
     return await this.#do({ do: 'check', selected }, 'checked', () => undefined);
   }
 
   async run(
-    order: Omit<Extract<RunnerCommand, { do: 'play' }>, 'do' | 'programs'>,
+    order: Omit<Extract<RunnerCommand, { do: 'play' }>, 'do' | 'env'>,
     listen: (message: ScenarioEvent) => void,
   ): Promise<void> {
-    const programs = process.env[programsVariable] ?? null;
-    await this.#do({ do: 'play', programs, ...order }, 'played', (message) => {
+    await this.#do({ do: 'play', env: process.env, ...order }, 'played', (message) => {
       if (message.what === 'begins' || message.what === 'ended') listen(message);
     });
   }

@@ -1,4 +1,5 @@
-import type { ScenarioResult, Verdict } from '../report/types.ts';
+import { failedSteps, failureFieldsOf, worstVerdict } from '../report/decide.ts';
+import type { ScenarioResult, StepResult, Verdict } from '../report/types.ts';
 
 export function scenarioAt(uri: string, line: number, verdict: Verdict = 'pass'): ScenarioResult {
   return {
@@ -21,4 +22,11 @@ export function scenarioAt(uri: string, line: number, verdict: Verdict = 'pass')
     broken: [],
     asked: [],
   };
+}
+
+/** The result of a built-in scenario whose steps ended like this. */
+export function scenarioWith(id: string, ...steps: readonly StepResult[]): ScenarioResult {
+  const passed = { ...scenarioAt('features/a.feature', 1), id, steps };
+  const failed = failedSteps(steps);
+  return failed.length === 0 ? passed : { ...passed, verdict: worstVerdict(failed), ...failureFieldsOf(failed[0]!) };
 }

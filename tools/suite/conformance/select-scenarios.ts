@@ -10,9 +10,7 @@ import { readDurations, scenariosOfShard, timeEach } from '../report/scenarios/s
 import type { Shard } from '../report/types.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 
-interface PlannedScenario extends DefinedScenario {
-  readonly seconds: number;
-}
+type Planned<Scenario> = Scenario & { readonly seconds: number };
 
 /**
  * The scenarios that Cucumber would run for these paths and tags. Throws `SetupError` for invalid Gherkin or an invalid
@@ -48,11 +46,11 @@ function refuse(thrown: unknown): never {
  * Orders the scenarios of a run or shard, and adds their recorded durations. Scenarios that mostly wait come last, so
  * that they overlap with each other.
  */
-export function planScenarios(
-  selected: readonly DefinedScenario[],
+export function planScenarios<Scenario extends DefinedScenario>(
+  selected: readonly Scenario[],
   shard: Shard | null,
   profile: string,
-): PlannedScenario[] {
+): Planned<Scenario>[] {
   const durations = readDurations(profile);
   const timed = timeEach(selected, durations).map(({ scenario, seconds }) => Object.assign({}, scenario, { seconds }));
   const chosen = shard === null ? timed : scenariosOfShard(timed, durations, shard);
@@ -63,8 +61,8 @@ export function planScenarios(
  * Sorts files by their longest scenario, so that no long one runs alone at the end. Cucumber keeps a file's scenarios
  * together.
  */
-function longestFirst(scenarios: readonly PlannedScenario[]): PlannedScenario[] {
+function longestFirst<Scenario extends Planned<DefinedScenario>>(scenarios: readonly Scenario[]): Scenario[] {
   const files = [...Map.groupBy(scenarios, ({ uri }) => uri).values()];
-  const longest = (own: readonly PlannedScenario[]) => Math.max(...own.map(({ seconds }) => seconds));
+  const longest = (own: readonly Scenario[]) => Math.max(...own.map(({ seconds }) => seconds));
   return files.sort((a, b) => longest(b) - longest(a)).flat();
 }

@@ -1,4 +1,8 @@
 import path from 'node:path';
+import { DataTable } from '@cucumber/cucumber';
+import { currentStepsOf } from '../../lab/settings/former-steps.ts';
+import type { StepTraits } from '../../lab/settings/step-traits.ts';
+import type { DefinedScenario } from '../report/scenarios/scenario-ids.ts';
 import { type ISupportCodeLibrary, loadConfiguration, loadSupport } from './cucumber.ts';
 import { moduleExtension, projectRoot } from '../../base/paths/project-root.ts';
 
@@ -66,8 +70,15 @@ interface Definitions {
     readonly uri: string;
     readonly line: number;
     matchesStepName(sentence: string): boolean;
+    readonly expression: { match(sentence: string): readonly { getValue(world: null): unknown }[] | null };
     /** The options set by `steps/support`. */
-    readonly options: { readonly wrapperOptions?: { readonly order?: string; readonly former?: boolean } };
+    readonly options: {
+      readonly wrapperOptions?: {
+        readonly order?: string;
+        readonly former?: boolean;
+        readonly traits?: (...parameters: unknown[]) => StepTraits;
+      };
+    };
   }[];
 }
 
@@ -81,5 +92,26 @@ export function stepTextsOf(library: ISupportCodeLibrary): Map<string, StepText>
       const fits = (sentence: string) => definition.matchesStepName(sentence);
       return [id, { keyword, text: String(pattern), uri, line, order, former, fits }];
     }),
+  );
+}
+
+/** The traits that the steps of a scenario declare. A step without a definition has none. */
+export function traitsOf({ uri, steps }: DefinedScenario, library: ISupportCodeLibrary): StepTraits[] {
+  const { stepDefinitions } = library as ISupportCodeLibrary & Definitions;
+  const featureFolder = path.dirname(path.resolve(projectRoot, uri));
+  const ofSentence = (sentence: string, table: readonly DataTable[]): StepTraits[] => {
+    const definition = stepDefinitions.find((one) => one.matchesStepName(sentence));
+    const { former = false, traits } = definition?.options.wrapperOptions ?? {};
+    if (former) return currentStepsOf(sentence).flatMap((current) => ofSentence(current, table));
+    if (traits === undefined) return [];
+    const parameters = definition!.expression.match(sentence)!.map((one) => one.getValue(null));
+    try {
+      return [traits(...parameters, ...table, featureFolder)];
+    } catch {
+      return []; // a missing or malformed table, which the step reports when it runs
+    }
+  };
+  return steps.flatMap(({ text, argument }) =>
+    ofSentence(text, argument?.dataTable ? [new DataTable(argument.dataTable)] : []),
   );
 }

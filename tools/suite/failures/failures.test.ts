@@ -4,10 +4,12 @@ import { test } from 'node:test';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import type { Sites } from '../../base/sites.ts';
 import type { Outage } from '../../lab/run/outage.ts';
+import { failedStepWith } from '../report/fixture/failed.ts';
 import { failureCases } from './cases.ts';
 import { featureOf } from './feature.ts';
 import { readInputCluster } from './input.ts';
 import { rowOf } from './rows.ts';
+import { withoutSecrets } from './secrets.ts';
 import { renderMarkdown } from './table.ts';
 
 const read = (name: string, sites: Sites = {}) =>
@@ -16,7 +18,7 @@ const production = read('samples/production');
 const twoSites = failureCases(read('samples/two-sites', { east: ['*.east.*'], west: ['*.west.*'] }));
 const caseOf = (title: string) => twoSites.find((one) => one.title === title)!;
 
-const passed = { verdict: 'pass', steps: [] } as const;
+const passed = { verdict: 'pass', steps: [], observations: [] } as const;
 const harmless: Outage = {
   watchedMs: 50_000,
   wasOverloaded: false,
@@ -119,7 +121,7 @@ test('writes that continue without a majority of controllers get a warning', () 
 });
 
 test('a known issue of the release is named with the setting that avoids it', () => {
-  const result = { verdict: 'deviates', steps: [], knownIssues: ['lone-master-acknowledges'] } as const;
+  const result = { ...passed, verdict: 'deviates', knownIssues: ['lone-master-acknowledges'] } as const;
   const { remedies } = rowOf(caseOf('master disconnected'), result, harmless);
   assert.match(
     remedies.join('\n'),
@@ -139,4 +141,31 @@ test('stopped writes name the placement or setting that stops them', () => {
     clients: [...harmless.clients, stopped],
   });
   assert.deepEqual([split.writesContinue, split.writingSites, split.stoppedMs], ['partly', ['west'], 200]);
+});
+
+test('messages that a slow machine could not read in time are not a certain loss', () => {
+  const missing = [{ check: 'no-acknowledged-loss', dependsOnTiming: true }] as const;
+  const result = { ...passed, verdict: 'inconclusive', steps: [failedStepWith(missing, 'Inconclusive')] } as const;
+  const row = rowOf(caseOf('master killed'), result, { ...harmless, messages: undefined });
+  assert.equal(row.loss, 'unknown');
+  assert.doesNotMatch(row.remedies.join(), /The server lost/);
+});
+
+test('the summary does not call a failure survived if its scenario failed', () => {
+  const result = { ...passed, verdict: 'fail', steps: [failedStepWith([{ check: 'contents' }])] } as const;
+  const rows = [rowOf(caseOf('master killed'), result, harmless)];
+  assert.match(
+    renderMarkdown({ cluster: 'conf', server: 'x', rows, notes: [] }),
+    /failures: the server fails a check\./,
+  );
+});
+
+test('the secrets of a topology reach neither the scenarios nor their plan', () => {
+  const [group] = production.brokers;
+  const user = '{"username":"admin","password":"EXAMPLE"}';
+  const brokers = [{ ...group!, config: { initAuthenticationUser: user }, configs: [{ '+forkToken': 'EXAMPLE' }] }];
+  const controllers = [{ guest: false, config: { '+password': 'EXAMPLE' } }];
+  const { topology, notes } = withoutSecrets({ topology: { ...production, brokers, controllers }, notes: [] });
+  assert.doesNotMatch(JSON.stringify([topology, failureCases(topology)]), /EXAMPLE/);
+  assert.match(notes.join(), /placeholders .*password.*initAuthenticationUser.*forkToken/);
 });

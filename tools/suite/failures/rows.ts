@@ -1,6 +1,6 @@
 import type { Outage } from '../../lab/run/outage.ts';
 import { knownIssues, workaroundText } from '../../model/known-issues/known-issue.ts';
-import { missedMessages } from '../report/decide.ts';
+import { lossOf, mayHaveLost } from '../report/loss.ts';
 import type { ScenarioResult, Verdict } from '../report/types.ts';
 import type { FailureCase } from './cases.ts';
 import { lossRemedies, lostMajority, stopRemedies, writeRemedies } from './remedies.ts';
@@ -26,7 +26,7 @@ export interface FailureRow {
   readonly remedies: readonly string[];
 }
 
-type Result = Pick<ScenarioResult, 'verdict' | 'steps' | 'knownIssues'>;
+type Result = Pick<ScenarioResult, 'verdict' | 'steps' | 'observations' | 'runs' | 'knownIssues'>;
 
 /** @param outage null if the scenario did not get as far as measuring it */
 export function rowOf(failure: FailureCase, result: Result | undefined, outage: Outage | null): FailureRow {
@@ -35,9 +35,9 @@ export function rowOf(failure: FailureCase, result: Result | undefined, outage: 
   const share = writing.length === 0 ? 'no' : writing.length === outage?.clients.length ? 'yes' : 'partly';
   const writesContinue = isValid ? share : 'unknown';
   const stoppedMs = isValid && writing.length > 0 ? Math.max(...writing.map((one) => one.stoppedMs)) : null;
-  const loss = lossOf(failure, result, outage);
+  const loss = lossCell(failure, result, outage);
   const verdict = result?.verdict ?? null;
-  const isServerLoss = result !== undefined && missedMessages(result);
+  const isServerLoss = result !== undefined && lossOf(result).answer === 'yes';
   const issues = knownIssues().filter(({ id }) => result?.knownIssues?.includes(id));
   const isExplained = verdict === 'deviates' && issues.length > 0;
   return {
@@ -79,12 +79,15 @@ const verdictRemarks: Readonly<Record<Exclude<Verdict, 'pass'>, string>> = {
   unsupported: 'The tested server or this machine does not support the scenario. The report says why.',
 };
 
-function lossOf(failure: FailureCase, result: Result | undefined, outage: Outage | null): FailureRow['loss'] {
-  if ((result !== undefined && missedMessages(result)) || (outage?.messages?.lost ?? 0) > 0) return 'yes';
+/** Adds the losses that the settings allow to the scenario's answer, which covers those that they forbid. */
+function lossCell(failure: FailureCase, result: Result | undefined, outage: Outage | null): FailureRow['loss'] {
+  if (result !== undefined && mayHaveLost(result)) return lossOf(result).answer;
+  if ((outage?.messages?.lost ?? 0) > 0) return 'yes';
   if (outage === null) return 'unknown';
   // A killed or paused process keeps its disk, but a lost machine may never return.
   const isDestroyed = failure.kind === 'lost';
   if (isDestroyed && (outage.stranded ?? 0) > 0) return 'stranded';
   if (outage.acknowledgesEarly) return 'possible';
-  return outage.messages === undefined || (isDestroyed && outage.stranded === null) ? 'unknown' : 'no';
+  const isCounted = outage.messages !== undefined && !(isDestroyed && outage.stranded === null);
+  return isCounted && result !== undefined ? lossOf(result).answer : 'unknown';
 }

@@ -25,6 +25,7 @@ import { type FailureCase, failureCases, topologyOfGroup } from './cases.ts';
 import { featureOf, topologyFile } from './feature.ts';
 import { type ClusterInput, readInputCluster, withProfile } from './input.ts';
 import { rowOf } from './rows.ts';
+import { withoutSecrets } from './secrets.ts';
 import { type FailureTable, renderMarkdown, renderTable } from './table.ts';
 
 interface FailurePlan {
@@ -45,7 +46,7 @@ export async function prepareFailureRun(
 ): Promise<{ readonly request: ConformanceRequest; readonly folder: HeldFolder }> {
   const targets = parseTargets(asked.target, null, asked.roles);
   const profile = readProfile(asked.profile ?? 'documented');
-  const read = readInputCluster(input, targets.of('broker', 'new').rocketmq);
+  const read = withoutSecrets(readInputCluster(input, targets.of('broker', 'new').rocketmq));
   const topology = withProfile(read.topology, profile);
   const cases = failureCases(topology);
   const isOwnServer = targets.all.every(({ isReference }) => isReference);

@@ -59,12 +59,15 @@ function summaryOf({ rows }: FailureTable): string[] {
 function worstOf(rows: readonly FailureRow[]): string {
   const writes = new Set(rows.map(({ writesContinue }) => writesContinue));
   const losses = new Set(rows.map(({ loss }) => loss));
+  // A row that lost messages has failed for that reason, which the summary names already.
+  const verdicts = new Set(rows.flatMap(({ loss, verdict }) => (loss === 'yes' ? [] : [verdict])));
   const harms = [
     writes.has('no') ? 'writes stop' : writes.has('partly') && 'writes stop in some sites',
     losses.has('yes') || losses.has('stranded')
       ? 'acknowledged messages are lost'
       : losses.has('possible') && 'acknowledged messages can be lost',
-    (writes.has('unknown') || losses.has('unknown')) && 'some results are unknown',
+    (verdicts.has('fail') || verdicts.has('deviates')) && 'the server fails a check',
+    (writes.has('unknown') || losses.has('unknown') || verdicts.has('inconclusive')) && 'some results are unknown',
   ].filter((harm) => harm !== false);
   return harms.length === 0 ? 'writes continue, and no acknowledged message is lost' : harms.join('; ');
 }

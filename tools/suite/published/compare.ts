@@ -3,26 +3,47 @@ import { inheritedRelease } from '../../lab/targets/target.ts';
 import type { Targets } from '../../lab/targets/targets.ts';
 import { listedReleases, newestFirst } from '../../model/known-issues/apache-releases.ts';
 import type { RecordedResult } from '../../model/known-issues/recorded-results.ts';
-import type { PublishedChange, ScenarioResult } from '../report/types.ts';
-import { compactResult } from './record.ts';
-import { hasFailed, isDecided, type PublishedRelease, publishedReleases, type Standing } from './standing.ts';
+import { isLossAmong, type LossPart } from '../report/loss.ts';
+import { withStableKeys } from '../report/scenarios/scenario-names.ts';
+import type { PublishedChange, RunReport, ScenarioResult } from '../report/types.ts';
+import { compactResult, compactRun } from './record.ts';
+import {
+  hasFailed,
+  isDecided,
+  type PublishedRelease,
+  publishedReleases,
+  type Standing,
+  standingsOf,
+} from './standing.ts';
 
-/**
- * Returns a function that adds to a result its comparison with the published release nearest to the tested brokers. It
- * adds nothing if they are not derived from an Apache release, or to a user's own scenario.
- */
-export function comparerOf(
-  targets: Targets,
-  published = publishedReleases(),
-): (result: ScenarioResult) => ScenarioResult {
+/** The results with which a run is compared. */
+export interface Baseline extends Pick<PublishedRelease, 'release' | 'standings'> {
+  /** The name of the user's run, if the results are not published ones. */
+  readonly run?: string;
+}
+
+/** The published release nearest to the tested brokers. Undefined if they are not derived from an Apache release. */
+export function publishedBaseline(targets: Targets, published = publishedReleases()): Baseline | undefined {
   const version = inheritedRelease(targets.of('broker', 'new'));
-  const baseline = version === null ? undefined : nearestTo(version, published);
-  return (result) => {
-    if (baseline === undefined || result.id === undefined || !result.uri.startsWith('features/')) return result;
-    const before = baseline.standings.get(result.id);
+  return version === null ? undefined : nearestTo(version, published);
+}
+
+export function baselineOfRun(report: RunReport): Baseline {
+  const { target: release, run } = report;
+  return { release, run, standings: standingsOf([compactRun(report, { release, purpose: 'suite' })]) };
+}
+
+/** Adds to each result its comparison with the baseline. Published results are not compared with a user's own scenario. */
+export function compared(results: readonly ScenarioResult[], baseline: Baseline | undefined): ScenarioResult[] {
+  if (baseline === undefined) return [...results];
+  const { release, run, standings } = baseline;
+  return withStableKeys(results).map(([key, result]) => {
+    if (run === undefined && (result.id === undefined || !result.uri.startsWith('features/'))) return result;
+    const before = standings.get(key);
     const change = changeOf(before, compactResult(result));
-    return { ...result, published: { release: baseline.release, verdict: before?.verdict ?? null, change } };
-  };
+    const published = { release, ...(run === undefined ? {} : { run }), verdict: before?.verdict ?? null, change };
+    return Object.assign({}, result, { published });
+  });
 }
 
 /** The one with the fewest releases in between. Of two equally near, the older. */
@@ -34,14 +55,33 @@ function nearestTo(version: string, published: readonly PublishedRelease[]): Pub
 }
 
 export function changeOf(before: Standing | undefined, now: RecordedResult): PublishedChange {
-  if (before === undefined || !isDecided(before) || !isDecided(now)) return 'not-compared';
+  const isSameScenario = ({ hash }: RecordedResult) =>
+    hash === undefined || now.hash === undefined || hash === now.hash;
+  const earlier = before?.results.filter((one) => isDecided(one) && isSameScenario(one)) ?? [];
+  if (before === undefined || earlier.length === 0 || !isDecided(now)) return 'not-compared';
   if (!hasFailed(now)) {
-    if (!hasFailed(before)) return 'unchanged';
-    return before.dependsOnTiming ? 'passed-this-time' : 'fixed';
+    if (!earlier.some(hasFailed)) return 'unchanged';
+    // A failure in an ending is not fixed by a run that had another ending.
+    const isRepeated = earlier.some((one) => hasFailed(one) && (one.steps !== 'pass' || one.ending === now.ending));
+    return before.dependsOnTiming || !isRepeated ? 'passed-this-time' : 'fixed';
   }
-  const isNew =
-    (now.lost === true && before.lost !== true) ||
-    (now.verdict === 'fail' && now.failure !== before.failure) ||
-    (now.issues ?? []).some((id) => !before.allIssues.includes(id));
-  return isNew ? 'new-failure' : 'unchanged';
+  if (now.verdict === 'fail' && earlier.every(({ failure }) => failure !== now.failure)) return 'new-failure';
+  // Which known issues the final audit meets depends on its ending and on timing. Its losses are compared below.
+  const inSteps = now.issues?.filter((id) => !now.inAudit?.includes(id)) ?? [];
+  if (inSteps.some((id) => earlier.every(({ issues }) => !issues?.includes(id)))) return 'new-failure';
+  const changes = new Set(lossChanges(earlier, now));
+  return (['new-failure', 'not-compared'] as const).find((change) => changes.has(change)) ?? 'unchanged';
+}
+
+function lossChanges(earlier: readonly RecordedResult[], now: RecordedResult): PublishedChange[] {
+  const losing = earlier.filter(({ loss }) => loss === 'yes');
+  if (now.losses === undefined) return now.loss === 'yes' && losing.length === 0 ? ['new-failure'] : [];
+  const parts = losing.flatMap(({ losses = [] }) => losses) as LossPart[];
+  return (now.losses as LossPart[]).map((part) => {
+    if (isLossAmong(part, parts)) return 'unchanged';
+    // Old results do not say where a loss was, or how large.
+    const isUndescribed = losing.every(({ losses }) => losses === undefined) && losing.length > 0;
+    const isUntried = part.ending !== undefined && earlier.every(({ ending }) => ending !== part.ending);
+    return isUndescribed || isUntried ? 'not-compared' : 'new-failure';
+  });
 }

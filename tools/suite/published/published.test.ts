@@ -1,16 +1,16 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { auditNotes } from '../../lab/audit/notes.ts';
 import { parseTargets } from '../../lab/targets/targets.ts';
 import { knownIssues } from '../../model/known-issues/known-issue.ts';
 import { type RecordedResult, type RecordedRun, recordedRuns } from '../../model/known-issues/recorded-results.ts';
 import { renderSummary } from '../report/outputs/console.ts';
 import { scenariosWithId } from '../report/scenarios/scenario-ids.ts';
 import type { RunReport, ScenarioResult } from '../report/types.ts';
-import { changeOf, comparerOf } from './compare.ts';
+import { changeOf, compared, publishedBaseline } from './compare.ts';
 import { publishableRun } from './publishable.ts';
 import { resultsPage } from './results-page.ts';
 import { publishedReleases } from './standing.ts';
+import { summaryTable } from './summary.ts';
 
 /** A known issue always fails this scenario on 5.5.0. */
 const always = {
@@ -56,10 +56,10 @@ const reportOf = (fields: object) =>
   }) as unknown as RunReport;
 
 test('the worst of several results is published, and results that differ depend on timing', () => {
-  const lost = { verdict: 'inconclusive', lost: true };
+  const lost = { verdict: 'inconclusive', loss: 'yes' };
   const summary = (...results: object[]) => {
-    const { verdict, lost, dependsOnTiming } = standingOf(...results);
-    return [verdict, lost === true, dependsOnTiming];
+    const { verdict, loss, dependsOnTiming } = standingOf(...results);
+    return [verdict, loss === 'yes', dependsOnTiming];
   };
   assert.deepEqual(summary({ verdict: 'inconclusive' }, {}), ['pass', false, false]);
   assert.deepEqual(summary({ verdict: 'fail' }, {}), ['fail', false, true]);
@@ -74,9 +74,9 @@ test('a failure is unchanged only if it is the same failure, and fixed only if i
     [{}, {}, 'unchanged'],
     [{}, unexplained, 'new-failure'],
     [{}, always, 'new-failure'],
-    [{}, { lost: true }, 'new-failure'],
+    [{}, { loss: 'yes' }, 'new-failure'],
     [always, always, 'unchanged'],
-    [always, { ...always, lost: true }, 'new-failure'],
+    [always, { ...always, loss: 'yes' }, 'new-failure'],
     [always, { ...always, issues: ['other'] }, 'new-failure'],
     [always, unexplained, 'new-failure'],
     [unexplained, unexplained, 'unchanged'],
@@ -93,27 +93,25 @@ test('a failure is unchanged only if it is the same failure, and fixed only if i
 
 test('a build is compared with the nearest published release, and the summary begins with that', () => {
   const published = publishedReleases([runOn('5.5.1', { verdict: 'fail' }), runOn('5.3.3', {})]);
-  const compared = (target: string, result = passed) => comparerOf(parseTargets(target), published)(result);
+  const onTarget = (target: string, result = passed) =>
+    compared([result], publishedBaseline(parseTargets(target), published))[0]!;
   const nearest = ['5.1.4', '5.3.4', '5.4.0', '5.5.0', '5.6.0', 'reference'].map(
-    (one) => compared(one).published?.release,
+    (one) => onTarget(one).published?.release,
   );
   assert.deepEqual(nearest, ['5.3.3', '5.3.3', '5.3.3', '5.5.1', '5.5.1', undefined]);
-  assert.equal(compared('5.6.0', { ...passed, uri: '../mine.feature' }).published, undefined);
+  assert.equal(onTarget('5.6.0', { ...passed, uri: '../mine.feature' }).published, undefined);
   assert.match(
-    renderSummary(reportOf({ scenarios: [compared('5.6.0')] })),
+    renderSummary(reportOf({ scenarios: [onTarget('5.6.0')] })),
     /^Compared with the published results of 5\.5\.1: 0 new failures, 1 fixed, 0 unchanged\.\n {2}Fixed:\n.*the master is replaced \(x\)/,
   );
 });
 
-test('only a run that a reader could repeat is published, with any loss that the audit noted', () => {
-  const observations = [{ what: auditNotes.knownLoss, value: 'one' }];
-  const { release, results } = publishableRun(reportOf({ scenarios: [{ ...passed, observations }] }), false);
-  assert.deepEqual(
-    [release, results],
-    ['5.5.1', [{ scenario: 'x', verdict: 'pass', noted: ['one'], lost: true, commit: 'abc' }]],
-  );
+test('only a run that a reader could repeat is published', () => {
+  const { release, results } = publishableRun(reportOf({}), false);
+  assert.deepEqual([release, results], ['5.5.1', [{ scenario: 'x', verdict: 'pass', steps: 'pass', commit: 'abc' }]]);
   const refused = [
     { target: 'reference' },
+    { guest: 'reference' },
     { roles: { broker: 'reference' } },
     { profile: 'documented' },
     { scenarios: [{ ...passed, commit: 'abc-dirty' }] },
@@ -124,7 +122,7 @@ test('only a run that a reader could repeat is published, with any loss that the
 });
 
 test('the page lists data loss first with a command, and never counts a scenario without a result as passed', () => {
-  const page = resultsPage(publishedReleases([runOn('5.5.0', { ...always, lost: true })]));
+  const page = resultsPage(publishedReleases([runOn('5.5.0', { ...always, loss: 'yes' })]));
   const [, first] = page.split('\n## ');
   assert.match(
     first!,
@@ -140,4 +138,48 @@ test('recorded results name existing scenarios and known issues', () => {
     assert.notEqual(scenariosWithId(scenario).length, 0, scenario);
     for (const id of [...issues, ...noted]) assert.ok(issueIds.has(id), id);
   }
+});
+
+test('a loss is unchanged only in the same phase, and at a similar size', () => {
+  const lost = (loss: object, ending?: string) => ({
+    verdict: 'deviates',
+    issues: ['one'],
+    inAudit: ['one'],
+    ending,
+    loss: 'yes',
+    losses: [{ kind: 'message', count: 20, ...loss }],
+  });
+  const inEnding = lost({ ending: 'killed' }, 'killed');
+  const cases: [before: object, now: object, change: string][] = [
+    [lost({ step: 5 }), lost({ step: 5, count: 60 }), 'unchanged'],
+    [lost({ step: 5 }), lost({ step: 5, count: 182 }), 'new-failure'],
+    [lost({ step: 5 }), lost({ step: 9 }), 'new-failure'],
+    [lost({ step: 5 }), lost({ step: 5, kind: 'timer' }), 'new-failure'],
+    [inEnding, lost({ step: 5 }), 'new-failure'],
+    [{ ending: 'killed' }, inEnding, 'new-failure'],
+    [{ ending: 'planned' }, inEnding, 'not-compared'],
+    [{ ...inEnding, losses: undefined }, lost({ step: 5 }), 'not-compared'],
+    [{}, { verdict: 'deviates', issues: ['one'], inAudit: ['one'], ending: 'killed' }, 'unchanged'],
+    [{ ...inEnding, steps: 'pass' }, { ending: 'planned' }, 'passed-this-time'],
+  ];
+  for (const [before, now, change] of cases)
+    assert.equal(changeOf(standingOf(before), row(now)), change, JSON.stringify([before, now]));
+});
+
+test('no published result is a new failure against its own release, or passes with lost messages', () => {
+  for (const { standings } of publishedReleases())
+    for (const standing of standings.values())
+      for (const result of standing.results) {
+        assert.notEqual(changeOf(standing, result), 'new-failure', result.scenario);
+        assert.ok(result.verdict !== 'pass' || result.loss !== 'yes', result.scenario);
+      }
+});
+
+test('a loss in the final audit is listed apart, and that of other servers is no result of the release', () => {
+  const inAudit = { ...always, inAudit: always.issues, steps: 'pass', loss: 'yes', losses: [{ kind: 'message' }] };
+  const page = resultsPage(publishedReleases([runOn('5.5.0', inAudit)]));
+  assert.doesNotMatch(page, /## Acknowledged messages were lost/);
+  assert.match(page, /## The final audit\n[^#]*\*\*lost messages\*\*.*consumer-offsets-not-copied/);
+  const [, , figures] = summaryTable(publishedReleases([runOn('5.5.0', { ...inAudit, releases: ['4.9.7'] })]), 'en');
+  assert.match(figures!, /^\| 5\.5\.0 \| \d+ \| 0 \| 0 \|.* 0 \|$/);
 });

@@ -2,26 +2,38 @@
 import { auditNotes } from '../../lab/audit/notes.ts';
 import type { RecordedResult, RecordedRun } from '../../model/known-issues/recorded-results.ts';
 import { failureParts } from '../../model/known-issues/signature.ts';
-import { missedMessages } from '../report/decide.ts';
+import { verdictOfSteps } from '../report/decide.ts';
 import { detailsOf } from '../report/failure-details.ts';
+import { endingOf, lossOf } from '../report/loss.ts';
+import { withStableKeys } from '../report/scenarios/scenario-names.ts';
 import { shortened } from '../report/text/readable-json.ts';
 import type { RunReport, ScenarioResult } from '../report/types.ts';
 import { isFlaky, reasonOf } from '../report/verdict.ts';
 
 const reasonLengthMax = 300;
 
-export function compactResult(result: ScenarioResult): RecordedResult {
-  const { id = '', verdict, knownIssues = [], observations, commit } = result;
-  const notes = observations.filter(({ what }) => what === auditNotes.knownIssue || what === auditNotes.knownLoss);
+/** @param key the scenario's id, or what stands for it in a scenario without one */
+export function compactResult(result: ScenarioResult, key = result.id ?? ''): RecordedResult {
+  const { hash, releases, verdict, steps, knownIssues = [], observations, commit } = result;
+  const notes = observations.filter(({ what }) => what === auditNotes.knownIssue);
   const noted = [...new Set(notes.map(({ value }) => String(value)))];
-  const isLost = missedMessages(result) || notes.some(({ what }) => what === auditNotes.knownLoss);
+  const issuesOf = (isAudit: boolean) =>
+    new Set(steps.flatMap(({ kind, credit }) => ((kind === 'Hook') === isAudit ? (credit?.issues ?? []) : [])));
+  const inAudit = [...issuesOf(true).difference(issuesOf(false))];
+  const [{ answer, parts }, ending] = [lossOf(result), endingOf(result)];
   const isExplained = verdict === 'pass' || verdict === 'deviates';
   return {
-    scenario: id,
+    scenario: key,
+    ...(hash === undefined ? {} : { hash }),
+    ...(releases === undefined ? {} : { releases: [...releases] }),
     verdict,
+    steps: verdictOfSteps(result),
+    ...(ending === undefined ? {} : { ending }),
     ...(knownIssues.length === 0 ? {} : { issues: [...knownIssues] }),
+    ...(inAudit.length === 0 ? {} : { inAudit }),
     ...(noted.length === 0 ? {} : { noted }),
-    ...(isLost ? { lost: true } : {}),
+    ...(answer === 'no' ? {} : { loss: answer }),
+    ...(parts.length === 0 ? {} : { losses: [...parts] }),
     ...(isFlaky(result) ? { flaky: true } : {}),
     ...(verdict === 'fail' ? { failure: failureKey(result) } : {}),
     ...(isExplained ? {} : { reason: shortened(reasonOf(result), reasonLengthMax) }),
@@ -47,6 +59,6 @@ export function compactRun(report: RunReport, about: Pick<RecordedRun, 'release'
     seed,
     hardware,
     minutes: Math.round(durationMs / 60_000),
-    results: scenarios.map(compactResult),
+    results: withStableKeys(scenarios).map(([key, result]) => compactResult(result, key)),
   };
 }

@@ -1,9 +1,11 @@
 import path from 'node:path';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { markdownTable } from '../../base/text/table.ts';
-import { knownIssues } from '../../model/known-issues/known-issue.ts';
+import { type KnownIssue, knownIssues } from '../../model/known-issues/known-issue.ts';
+import { isResultOf, type RecordedResult } from '../../model/known-issues/recorded-results.ts';
+import { namesScenario } from '../report/credit.ts';
 import { type Requirement, readRequirements } from '../report/scenarios/requirements.ts';
-import { builtInScenarios } from '../report/scenarios/scenario-ids.ts';
+import { builtInScenarios, refersTo } from '../report/scenarios/scenario-ids.ts';
 import { markdownText } from '../report/text/markdown.ts';
 import { hasFailed, type PublishedRelease, rankOf, type Standing } from './standing.ts';
 import { scenariosFor, summaryTable } from './summary.ts';
@@ -29,7 +31,7 @@ const isOpen = ({ standings, notRun }: Cell) =>
 
 /** A row is listed in the first section that it fits. */
 const sections: readonly (readonly [title: string, fits: (row: Row) => boolean])[] = [
-  ['Acknowledged messages were lost', (row) => standingsIn(row).some(({ lost }) => lost)],
+  ['Acknowledged messages were lost', (row) => standingsIn(row).some(({ loss }) => loss === 'yes')],
   ['Failures that no known issue explains', (row) => standingsIn(row).some(({ verdict }) => verdict === 'fail')],
   ['Other known issues', (row) => standingsIn(row).some(hasFailed)],
   [
@@ -56,12 +58,12 @@ scenarios inject faults on purpose, and some use settings that trigger a known i
 
 ${summaryTable(published, 'en').join('\n')}
 
-A scenario is listed under every statement that it tests, with its worst recorded result. A failure in a scenario need not contradict
-the statement itself: the [final audit](results.md) of every scenario also checks all messages, and can find an unrelated issue.
-**~** marks a result that depends on timing, so the command may need several attempts. It runs the row's worst scenario; alone, a scenario
-always gets the restarts or failovers of the final audit. [Known issues](known-issues.md) has the workarounds.
+A scenario is listed under every statement that it tests, with the worst recorded result of its steps. What the [final audit](results.md)
+found afterwards is [listed apart](#the-final-audit). Old results do not say whether the steps or the audit failed; they count for no
+statement. Scenarios that run only servers of another release are left out. **~** marks a result that depends on timing, so the command
+may need several attempts. [Known issues](known-issues.md) has the workarounds.
 
-${[...tables, ...failuresOf(published), runsOf(published)].join('\n\n')}
+${[...tables, auditOf(published), ...failuresOf(published), runsOf(published)].join('\n\n')}
 `;
 }
 
@@ -71,12 +73,69 @@ function rowsOf(published: readonly PublishedRelease[]): Row[] {
   return statements.flatMap((statement) => {
     const own = builtInScenarios().filter(({ tags }) => tags.includes(`@${statement.id}`));
     const cells = applicable.map(([{ release, standings }, scenarios]) => {
-      const wanted = own.filter((scenario) => scenarios.has(scenario));
-      const found = wanted.flatMap(({ id }) => standings.get(id!) ?? []).sort((a, b) => rankOf(a) - rankOf(b));
-      return { release, standings: found, notRun: wanted.length - found.length };
+      const wanted = own.flatMap((scenario) => (scenarios.has(scenario) ? [standings.get(scenario.id!)] : []));
+      const found = wanted.filter((one) => one !== undefined);
+      const ofRelease = found.filter((one) => isResultOf(release, one)).map(ofSteps);
+      return {
+        release,
+        standings: ofRelease.sort((a, b) => rankOf(a) - rankOf(b)),
+        notRun: wanted.length - found.length,
+      };
     });
     return cells.some(({ standings, notRun }) => standings.length + notRun > 0) ? [{ statement, cells }] : [];
   });
+}
+
+/** The worst result of a scenario's steps. */
+function ofSteps(standing: Standing): Standing {
+  const { scenario, run, results, dependsOnTiming } = standing;
+  const views = results.map((result): Standing => {
+    const { steps = stepsOfOldResult(result), issues = [], inAudit = [], losses } = result;
+    const hasLoss = steps !== 'pass' && steps !== 'inconclusive' && (losses?.some(({ step }) => step) ?? true);
+    const own = steps === 'deviates' || steps === 'fail' ? issues.filter((id) => !inAudit.includes(id)) : [];
+    const loss = hasLoss ? result.loss : undefined;
+    return {
+      scenario,
+      run,
+      results,
+      verdict: steps,
+      issues: own,
+      loss,
+      dependsOnTiming: dependsOnTiming && own.length > 0,
+    };
+  });
+  return views.sort((a, b) => rankOf(a) - rankOf(b))[0]!;
+}
+
+/** An old failure belongs to the steps only if one of its issues is known to fail that scenario. */
+function stepsOfOldResult({ scenario: id, verdict, issues = [] }: RecordedResult): RecordedResult['verdict'] {
+  if (verdict !== 'deviates' && verdict !== 'fail') return verdict;
+  const failsSteps = ({ id: issue, shows = [], proof }: KnownIssue) =>
+    issues.includes(issue) && (shows.some((one) => namesScenario(one, { id })) || refersTo(proof?.scenario ?? '', id));
+  return knownIssues().some(failsSteps) ? verdict : 'inconclusive';
+}
+
+/** The failures that count for no statement, by cause. */
+function auditOf(published: readonly PublishedRelease[]): string {
+  const rows = published.flatMap(({ release, standings }) => {
+    const own = [...standings.values()].filter(
+      (one) => isResultOf(release, one) && hasFailed(one) && rankOf(ofSteps(one)) > rankOf(one),
+    );
+    const phaseOf = ({ steps }: Standing) => (steps === undefined ? 'steps or audit' : 'audit');
+    const groups = Map.groupBy(
+      own.sort((a, b) => rankOf(a) - rankOf(b)),
+      (one) => `${phaseOf(one)} ${resultText({ ...one, dependsOnTiming: false })}`,
+    );
+    return [...groups.values()].map(([first, ...rest]) => [
+      release,
+      resultText(first!),
+      phaseOf(first!),
+      String(rest.length + 1),
+      commandOf(first!),
+    ]);
+  });
+  const table = markdownTable(['Release', 'Result', 'Found by', 'Scenarios', 'One of them'], rows);
+  return `## The final audit\n\n${table.join('\n')}`;
 }
 
 function rowText(row: Row): string[] {
@@ -93,17 +152,16 @@ function cellText({ standings, notRun }: Cell): string {
 }
 
 function resultText(standing: Standing): string {
-  const { verdict, lost, issues = [], noted = [], dependsOnTiming } = standing;
+  const { verdict, loss, issues = [], dependsOnTiming } = standing;
   const words = {
     pass: 'passed',
     deviates: 'failed',
     fail: '**failed, unexplained**',
-    inconclusive: 'inconclusive',
+    inconclusive: 'no result',
     unsupported: 'not supported',
   };
-  const state = lost ? `**lost messages**${verdict === 'fail' ? ', unexplained' : ''}` : words[verdict];
-  const isLoss = (id: string) => knownIssues().some((issue) => issue.id === id && issue.harm === 'lost');
-  const causes = [...issues, ...(lost ? noted.filter(isLoss) : [])].map(issueLink);
+  const state = loss === 'yes' ? `**lost messages**${verdict === 'fail' ? ', unexplained' : ''}` : words[verdict];
+  const causes = issues.map(issueLink);
   return `${state}${causes.length === 0 ? '' : ` (${[...new Set(causes)].join(', ')})`}${dependsOnTiming ? ' ~' : ''}`;
 }
 
@@ -117,7 +175,7 @@ function commandOf({ scenario, run: { target, seed } }: Standing): string {
 
 function failuresOf(published: readonly PublishedRelease[]): string[] {
   const open = published
-    .flatMap(({ standings }) => [...standings.values()])
+    .flatMap(({ release, standings }) => [...standings.values()].filter((one) => isResultOf(release, one)))
     .filter(({ verdict }) => verdict === 'fail' || verdict === 'inconclusive')
     .sort((a, b) => rankOf(a) - rankOf(b));
   const rows = open.map((one) => [

@@ -1,5 +1,6 @@
 import { markdownTable } from '../../base/text/table.ts';
 import { parseTargets } from '../../lab/targets/targets.ts';
+import { isResultOf } from '../../model/known-issues/recorded-results.ts';
 import { builtInScenarios, type DefinedScenario } from '../report/scenarios/scenario-ids.ts';
 import { excludedTagsOf } from '../report/scenarios/excluded-scenarios.ts';
 import type { PublishedRelease } from './standing.ts';
@@ -20,18 +21,19 @@ const headings = {
     'Inconclusive',
     'Not supported',
     'Not run',
-    'Lost acknowledged messages',
+    'Of the failures, with lost messages',
   ],
-  zh: ['版本', '场景数', '通过', '已知缺陷', '原因不明的失败', '无结论', '不支持', '未运行', '丢失已确认消息的场景'],
+  zh: ['版本', '场景数', '通过', '已知缺陷', '原因不明的失败', '无结论', '不支持', '未运行', '失败场景中丢失消息的'],
 };
 
 /** The number of scenarios with each result, by release. */
 export function summaryTable(published: readonly PublishedRelease[], language: keyof typeof headings): string[] {
   const rows = published.map(({ release, standings }) => {
-    const results = scenariosFor(release).map(({ id }) => standings.get(id!));
+    const all = scenariosFor(release).map(({ id }) => standings.get(id!));
+    const results = all.filter((result) => result === undefined || isResultOf(release, result));
     const verdicts = ['pass', 'deviates', 'fail', 'inconclusive', 'unsupported', undefined];
     const counts = verdicts.map((verdict) => results.filter((result) => result?.verdict === verdict).length);
-    return [release, results.length, ...counts, results.filter((result) => result?.lost).length].map(String);
+    return [release, results.length, ...counts, results.filter((result) => result?.loss === 'yes').length].map(String);
   });
   return markdownTable(headings[language], rows);
 }

@@ -1,4 +1,5 @@
 import { isSameStep } from '../../lab/settings/former-steps.ts';
+import { isLossAmong, lossOf, lossText } from './loss.ts';
 import { failedStep } from './text/reason.ts';
 import { withStableKeys } from './scenarios/scenario-names.ts';
 import type { RunReport, ScenarioResult, Verdict } from './types.ts';
@@ -10,7 +11,9 @@ export interface RunComparison {
   readonly verdicts: readonly RunDifference<Verdict | null>[];
   readonly observed: readonly RunDifference<string>[];
   readonly durations: readonly RunDifference<number>[];
-  /** Whether a verdict got worse or a scenario is missing from the second run. */
+  /** Losses that the first run did not have, or had in another phase, or had much smaller. */
+  readonly losses: readonly RunDifference<string>[];
+  /** Whether there is such a loss, a verdict got worse, or a scenario is missing from the second run. */
   readonly worse: boolean;
 }
 
@@ -49,8 +52,10 @@ export function compareRuns(a: RunReport, b: RunReport): RunComparison {
   const verdicts = [...new Set([...before.keys(), ...after.keys()])]
     .map((key) => verdictChange(nameOf(key), before.get(key), after.get(key)))
     .filter(({ from, to }) => from !== to);
+  const losses = both.flatMap(({ name, from, to }) => lossChange(name, from, to));
   return {
     verdicts,
+    losses,
     observed: both.flatMap(({ name, from, to }) => [
       ...failureChange(name, from, to),
       ...observedChanges(name, from, to),
@@ -58,7 +63,7 @@ export function compareRuns(a: RunReport, b: RunReport): RunComparison {
     durations: both
       .filter(({ from, to }) => differs(from.durationMs, to.durationMs, durationFactor, durationLeastMs))
       .map(({ name, from, to }) => ({ scenario: name, what: 'ms', from: from.durationMs, to: to.durationMs })),
-    worse: verdicts.some(({ from, to }) => isWorse(from, to)),
+    worse: losses.length > 0 || verdicts.some(({ from, to }) => isWorse(from, to)),
   };
 }
 
@@ -67,12 +72,18 @@ function verdictChange(scenario: string, a?: ScenarioResult, b?: ScenarioResult)
   return b === undefined || b.verdict === 'pass' ? change : { ...change, reason: reasonOf(b) };
 }
 
+function lossChange(scenario: string, a: ScenarioResult, b: ScenarioResult): RunDifference<string>[] {
+  const [before, after] = [lossOf(a).parts, lossOf(b).parts];
+  if (after.every((part) => isLossAmong(part, before))) return [];
+  return [{ scenario, what: 'lost', from: lossText(before) || 'none', to: lossText(after) }];
+}
+
 function isWorse(from: Verdict | null, to: Verdict | null): boolean {
   if (from === null) return to === 'fail';
   return to === null || rank[to]! > rank[from]!;
 }
 
-export function renderComparison({ verdicts, observed, durations }: RunComparison): string {
+export function renderComparison({ verdicts, losses, observed, durations }: RunComparison): string {
   const worse = verdicts.filter(({ from, to }) => isWorse(from, to));
   const rest = verdicts.filter(({ from, to }) => !isWorse(from, to));
   const word = (verdict: Verdict | null) => (verdict === null ? 'not in this run' : verdictWords[verdict]);
@@ -80,8 +91,15 @@ export function renderComparison({ verdicts, observed, durations }: RunCompariso
     `  ${word(from)} -> ${word(to)}  ${scenario}${reason === undefined ? '' : `\n    ${reason}`}`;
   const part = (title: string, lines: readonly string[]) => (lines.length === 0 ? [] : ['', title, ...lines]);
   return [
-    answerOf(worse.length, verdicts.length + observed.length + durations.length),
+    answerOf(
+      new Set([...worse, ...losses].map(({ scenario }) => scenario)).size,
+      verdicts.length + observed.length + durations.length,
+    ),
     ...part('Worse', worse.map(result)),
+    ...part(
+      'More lost messages',
+      losses.map(({ scenario, from, to }) => `  ${from} -> ${to}  ${scenario}`),
+    ),
     ...part('Better, or new', rest.map(result)),
     ...part(
       'Changed observations',

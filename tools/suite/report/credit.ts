@@ -1,51 +1,92 @@
-// Credits a failure to known issues. Each part of it must be explained: every violation, in every step and in the final audit.
+// Credits failures to known issues. Each part must be explained: every violation and every lost message, in every step and in the
+// final audit.
 import { failureParts, type FailurePart, matchesPart } from '../../model/known-issues/signature.ts';
 import type { KnownIssue, IssueSymptom } from '../../model/known-issues/known-issue.ts';
 import { isLogged, type ProcessEvidence, settingsApply } from '../../lab/audit/issue-evidence.ts';
-import { isLoss } from '../../lab/check/checks.ts';
+import { isLoss, isSafetyViolation } from '../../lab/check/checks.ts';
 import { formerTextsOf, currentStepsOf } from '../../lab/settings/former-steps.ts';
+import { failedSteps } from './decide.ts';
 import { detailsOfStep } from './failure-details.ts';
+import { lostMessagesOf, lostThrough } from './lost-messages.ts';
 import { refersTo } from './scenarios/scenario-ids.ts';
-import type { ScenarioResult, StepResult } from './types.ts';
+import type { ScenarioResult, StepCredit, StepResult } from './types.ts';
+import { wasOverloaded } from './verdict-of-error.ts';
 
-/** The issues that explain a failed step, one per part of the failure. Null if any part is unexplained. */
-export function issuesExplaining<Issue extends KnownIssue>(
+interface Candidate {
+  readonly issue: KnownIssue;
+  readonly shown: IssueSymptom;
+}
+
+/** What known issues explain of each failed step. A step of which they explain nothing has no entry. */
+export function creditsOf(
+  scenario: Pick<ScenarioResult, 'id' | 'steps' | 'observations'>,
+  issues: readonly KnownIssue[],
+  processes: readonly ProcessEvidence[],
+): Map<StepResult, StepCredit> {
+  const symptoms = issues.flatMap((issue) => (issue.shows ?? []).map((shown) => ({ issue, shown })));
+  const namedFirst = symptoms.sort((a, b) => Number(!a.shown.scenarios) - Number(!b.shown.scenarios));
+  const candidatesFor = (part: FailurePart, step: StepResult) =>
+    namedFirst.filter((one) => matches(one, part, step, scenario, processes));
+
+  const steps = failedSteps(scenario.steps).map((step) => {
+    const parts = failureParts(detailsOfStep(step));
+    const losses = parts.filter(isLoss).map((part) => creditLoss(part, candidatesFor(part, step), processes));
+    return { step, losses, others: parts.filter((part) => !isLoss(part)) };
+  });
+  const losing = new Set(steps.flatMap(({ losses }) => losses.flatMap((loss) => loss.issues)));
+  const explains = ({ issue, shown }: Candidate) => shown.loses === undefined || losing.has(issue.id);
+
+  const credits = steps.map(({ step, losses, others }): [StepResult, StepCredit] => {
+    const causes = others.map((part) => candidatesFor(part, step).find(explains)?.issue.id);
+    const isExcused = (part: FailurePart) => wasOverloaded(scenario) && isLiveness(part);
+    const unexplainedMessages = losses.reduce((sum, loss) => sum + loss.unexplained, 0);
+    const credit = {
+      // Data loss comes first, because it matters most to the reader.
+      issues: [...new Set([...losses.flatMap((loss) => loss.issues), ...causes.flatMap((id) => id ?? [])])],
+      isComplete: unexplainedMessages === 0 && others.every((part, i) => causes[i] !== undefined || isExcused(part)),
+      ...(unexplainedMessages === 0 ? {} : { unexplainedMessages }),
+    };
+    return [step, credit];
+  });
+  return new Map(credits.filter(([, credit]) => credit.issues.length > 0));
+}
+
+function matches(
+  { issue, shown }: Candidate,
+  part: FailurePart,
   step: StepResult,
   scenario: Pick<ScenarioResult, 'id'>,
-  issues: readonly Issue[],
   processes: readonly ProcessEvidence[],
-): Issue[] | null {
-  const explains = (issue: Issue, shown: IssueSymptom, part: FailurePart) =>
+): boolean {
+  const hits = { ...issue.hits, settings: shown.settings ?? issue.hits.settings };
+  return (
     shown.failure.some((signature) => matchesPart(signature, part)) &&
     (shown.scenarios === undefined || namesScenario(shown, scenario)) &&
     (shown.steps === undefined || shown.steps.some((words) => namesStep(words, step.text))) &&
-    settingsApply(
-      { ...issue, hits: { ...issue.hits, settings: shown.settings ?? issue.hits.settings } },
-      part,
-      processes,
-    ) &&
-    hasEvidence(issue, shown, part);
+    settingsApply({ ...issue, hits }, part, processes) &&
+    (shown.log === undefined || isLogged(shown.log, part, processes))
+  );
+}
 
-  const hasEvidence = ({ proof }: Issue, { log, logged }: IssueSymptom, part: FailurePart) => {
-    if (part.check !== 'no-acknowledged-loss') return log === undefined || isLogged({ log, logged }, part, processes);
-    // Only the scenario that sets up an issue's trigger step by step needs no log line.
-    if (log === undefined) return proof !== undefined && refersTo(proof.scenario, scenario.id);
-    return part.origins !== undefined && isLogged({ log, logged }, part, processes);
-  };
+/** Credits each lost message to the first issue whose mechanism it fits. */
+function creditLoss(
+  part: FailurePart,
+  candidates: readonly Candidate[],
+  processes: readonly ProcessEvidence[],
+): { readonly issues: readonly string[]; readonly unexplained: number } {
+  const left = new Set(lostMessagesOf(part));
+  const unidentified = Math.max(0, (part.count ?? 1) - left.size);
+  const issues: string[] = [];
+  for (const { issue, shown } of candidates) {
+    const own = shown.loses === undefined ? [] : lostThrough(shown.loses, [...left], processes);
+    for (const message of own) left.delete(message);
+    if (own.length > 0) issues.push(issue.id);
+  }
+  return { issues, unexplained: left.size + unidentified };
+}
 
-  const issueOf = (part: FailurePart) => {
-    const find = (isNamed: boolean) =>
-      issues.find((issue) =>
-        issue.shows?.some((shown) => (shown.scenarios !== undefined) === isNamed && explains(issue, shown, part)),
-      );
-    return find(true) ?? find(false);
-  };
-
-  const parts = failureParts(detailsOfStep(step));
-  // List data loss first, because it matters most to the reader.
-  const isLost = ({ check, id }: FailurePart) => Number(check !== undefined && isLoss({ check, id }));
-  const found = parts.sort((a, b) => isLost(b) - isLost(a)).map(issueOf);
-  return found.every((issue) => issue !== undefined) ? found : null;
+function isLiveness({ check, dependsOnTiming }: FailurePart): boolean {
+  return check !== undefined && !isSafetyViolation({ check, dependsOnTiming });
 }
 
 export function namesScenario({ scenarios = [] }: IssueSymptom, { id }: Pick<ScenarioResult, 'id'>): boolean {

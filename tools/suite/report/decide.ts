@@ -3,6 +3,7 @@
 import { isLoss, isSafetyFailure, violationsIn } from '../../lab/check/checks.ts';
 import { detailsOf, detailsOfStep } from './failure-details.ts';
 import type { ScenarioResult, StepResult, Verdict } from './types.ts';
+import { serverExitOf } from './verdict-of-error.ts';
 
 type Failed = Pick<ScenarioResult, 'failure' | 'failureDetails'>;
 
@@ -28,12 +29,25 @@ export function failureFieldsOf({ status, message, failureDetails }: StepResult)
   return { failure, ...(failureDetails && { failureDetails }) };
 }
 
-/** Whether a run of a scenario ended with a safety violation. One such run is proof, whatever others show. */
-export function violatedSafety(run: Failed & Pick<ScenarioResult, 'verdict'>): boolean {
-  return run.verdict === 'fail' && isSafetyFailure(detailsOf(run));
+/** Whether known issues explain a failed step. An inconclusive step stays so, because its failure is not certain. */
+export function isExplained({ verdict = 'fail', credit }: StepResult): boolean {
+  return verdict === 'fail' && credit?.isComplete === true;
 }
 
-/** Whether any step found acknowledged messages missing, also where that was not certain. */
-export function missedMessages({ steps }: Pick<ScenarioResult, 'steps'>): boolean {
-  return failedSteps(steps).some((step) => violationsIn(detailsOfStep(step)).some(isLoss));
+/** The verdict of a scenario's own steps, without the final audit. Documented statements are judged by it. */
+export function verdictOfSteps({ verdict, steps }: Pick<ScenarioResult, 'verdict' | 'steps'>): Verdict {
+  const own = steps.filter(({ kind }) => kind !== 'Hook');
+  const failed = failedSteps(own);
+  if (failed.length > 0) return failed.every(isExplained) ? 'deviates' : verdict;
+  // The scenario's verdict stands if the steps did not all run, or if it does not come from the audit.
+  const isOfAudit = failedSteps(steps).length > 0 && own.length > 0 && own.every(({ status }) => status === 'PASSED');
+  return isOfAudit ? 'pass' : verdict;
+}
+
+/** Whether a run ended with a safety violation, a loss or the exit of a server. One such run is proof, whatever others show. */
+export function isProvenFailure(run: Failed & Pick<ScenarioResult, 'verdict'>): boolean {
+  if (run.verdict !== 'fail') return false;
+  const details = detailsOf(run);
+  const hasLoss = violationsIn(details).some((one) => isLoss(one) && one.dependsOnTiming !== true);
+  return hasLoss || isSafetyFailure(details) || serverExitOf(details) === 'by itself';
 }

@@ -49,9 +49,12 @@ export function withEvidence(result: ScenarioResult, runFolder: string, isRerun 
   if (found === null) return result;
   const cluster = readJson(path.join(found.folder, 'cluster.json')) as { asked?: readonly OverriddenSetting[] } | null;
   const recovery = readJson(path.join(found.folder, recoveryFile)) as ClientRecovery | null;
+  const started = found.timeline.flatMap((event) => (event.kind === 'process' ? (event.release ?? []) : []));
+  const releases = [...new Set(started)].sort();
   return {
     ...result,
     ...(recovery === null ? {} : { recovery }),
+    ...(releases.length === 0 ? {} : { releases }),
     evidence,
     ledger: ledgerSummary(found.attempts, countLines(path.join(found.folder, 'deliveries.jsonl'))),
     broken: found.violations.map(reportedViolation),

@@ -182,8 +182,8 @@ test('the tag of an issue is not enough to credit a failure to it', () => {
 });
 
 test('an issue that names the scenario takes precedence over one that matches by log line', () => {
-  const byLog = { ...issue, title: 'By log.', shows: [{ log: '', failure: [lost] }] };
-  const byStep = { ...issue, title: 'By step.', shows: [shown] };
+  const byLog = { ...issue, id: 'by-log', title: 'By log.', shows: [{ log: '', failure: [lost] }] };
+  const byStep = { ...issue, id: 'by-step', title: 'By step.', shows: [shown] };
   const told = (...known: readonly KnownIssue[]) =>
     applyKnownIssues([scenario('CTL-REG-01', 'fail', broken)], applicableIssues(known, tested), () => [
       broker(['a log']),

@@ -1,8 +1,9 @@
 import { lte, satisfies } from 'semver';
 import { type KnownIssue, knownIssues, releaseMayHaveIssue } from '../../model/known-issues/known-issue.ts';
 import type { ProcessEvidence } from '../../lab/audit/issue-evidence.ts';
-import { issuesExplaining, namesScenario } from './credit.ts';
-import { failedSteps, failureFieldsOf, worstVerdict } from './decide.ts';
+import { auditNotes } from '../../lab/audit/notes.ts';
+import { creditsOf, namesScenario } from './credit.ts';
+import { failedSteps, failureFieldsOf, isExplained, worstVerdict } from './decide.ts';
 import type { ScenarioResult } from './types.ts';
 import { tableLines } from '../../base/text/table.ts';
 
@@ -53,7 +54,7 @@ export function applyKnownIssues(
   issues: readonly ApplicableIssue[],
   processesOf: (result: ScenarioResult) => readonly ProcessEvidence[],
 ): ScenarioResult[] {
-  return results.map((result) => {
+  return results.map(withNotedLoss).map((result) => {
     if (result.verdict === 'pass') return withAbsentIssues(result, issues);
     return result.verdict === 'fail' && issues.length > 0 ? credited(result, issues, processesOf(result)) : result;
   });
@@ -64,19 +65,25 @@ function credited(
   issues: readonly ApplicableIssue[],
   processes: readonly ProcessEvidence[],
 ): ScenarioResult {
-  const failed = failedSteps(result.steps);
-  const causes = failed.map((step) =>
-    (step.verdict ?? 'fail') === 'fail' ? issuesExplaining(step, result, issues, processes) : null,
-  );
-  const all = [...new Set(causes.flatMap((own) => own ?? []))];
-  const [cause] = all;
-  if (cause === undefined) return result;
-  const ids = all.map(({ id }) => id);
-  const unexplained = failed.filter((_, i) => causes[i] === null);
+  const credits = creditsOf(result, issues, processes);
+  const knownIssues = [...new Set([...credits.values()].flatMap((credit) => credit.issues))];
+  if (knownIssues.length === 0) return result;
+  const steps = result.steps.map((step) => (credits.has(step) ? { ...step, credit: credits.get(step)! } : step));
+  const unexplained = failedSteps(steps).filter((step) => !isExplained(step));
   if (unexplained.length > 0)
-    return { ...result, verdict: worstVerdict(unexplained), ...failureFieldsOf(unexplained[0]!), knownIssues: ids };
-  const deviation = `${cause.title} (${cause.references[0]})`;
-  return { ...result, verdict: 'deviates', deviation, knownIssue: cause.id, knownIssues: ids };
+    return { ...result, steps, verdict: worstVerdict(unexplained), ...failureFieldsOf(unexplained[0]!), knownIssues };
+  return { ...result, steps, ...deviationOf(issues.find(({ id }) => id === knownIssues[0])!), knownIssues };
+}
+
+function deviationOf({ id, title, references }: KnownIssue) {
+  return { verdict: 'deviates', deviation: `${title} (${references[0]})`, knownIssue: id } as const;
+}
+
+/** Earlier versions let a scenario pass if a known issue had lost messages in its final audit. */
+export function withNotedLoss(result: ScenarioResult): ScenarioResult {
+  const noted = result.observations.find(({ what }) => what === auditNotes.knownLoss);
+  const issue = result.verdict === 'pass' && noted && knownIssues().find(({ id }) => id === noted.value);
+  return issue ? { ...result, ...deviationOf(issue), knownIssues: [issue.id] } : result;
 }
 
 /**

@@ -10,7 +10,18 @@ export interface FoundRun {
   readonly folder: string;
 }
 
-const shared = ['schema', 'target', 'guest', 'roles', 'labDefect', 'profile', 'seed', 'selection', 'versions'] as const;
+const shared = [
+  'schema',
+  'target',
+  'guest',
+  'roles',
+  'labDefect',
+  'failOn',
+  'profile',
+  'seed',
+  'selection',
+  'versions',
+] as const;
 
 /**
  * Merges the reports of a run's shards. Throws `SetupError` unless every shard is given exactly once, because a report

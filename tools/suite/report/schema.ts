@@ -1,5 +1,7 @@
 import { z } from 'zod';
-import { publishedChanges, reportSchema, verdicts } from './verdicts.ts';
+import { gateConditions, publishedChanges, reportSchema, verdicts } from './verdicts.ts';
+import { lossKinds } from '../../lab/check/checks.ts';
+import { endingNames } from '../../lab/settings/endings.ts';
 import { failureKinds } from '../../base/failure.ts';
 
 // The schema of `report.json`. The types in `types.ts` and `docs/report.schema.json` are derived from it.
@@ -51,9 +53,21 @@ const singleFailure = z.strictObject({
             'The violation is not certain, or the settings allow it under unusual timing. It counts as a liveness failure.',
           ),
         origins: z
-          .array(z.strictObject({ broker: z.string(), fromMs: z.number(), untilMs: z.number() }))
+          .array(
+            z.strictObject({
+              broker: z.string(),
+              fromMs: z.number(),
+              untilMs: z.number(),
+              sends: z
+                .array(z.tuple([z.number(), z.number()]))
+                .optional()
+                .describe('For a loss: when each message was sent and acknowledged.'),
+            }),
+          )
           .optional()
           .describe('Which brokers stored the affected messages, and when.'),
+        count: count.optional().describe('For a loss: how many messages or queues are affected.'),
+        keys: z.array(z.string()).optional().describe('For a loss without origins: the messages or queues.'),
       }),
     )
     .optional(),
@@ -88,6 +102,14 @@ export const step = z
     message: z.string().nullable(),
     failureDetails,
     verdict: verdict.optional(),
+    credit: z
+      .strictObject({
+        issues: z.array(z.string()),
+        isComplete: z.boolean().describe('The issues explain all of the failure that overload does not excuse.'),
+        unexplainedMessages: count.optional().describe('Lost messages that fit the mechanism of no issue.'),
+      })
+      .optional()
+      .describe('The known issues that explain this failure, or a part of it.'),
   })
   .meta({ id: 'step' });
 
@@ -127,8 +149,32 @@ const recovery = z.strictObject({
   routePollMs: z.number().describe('How often the client polls routes.'),
 });
 
+export const loss = z
+  .strictObject({
+    answer: z
+      .enum(['yes', 'no', 'unknown'])
+      .describe('unknown: messages were missing but may yet have appeared, or they were not checked.'),
+    parts: z.array(
+      z.strictObject({
+        kind: z.enum(lossKinds),
+        count: count.optional().describe('Messages, or queues. Absent in old reports.'),
+        step: z.int().min(1).optional().describe('The number of the step that found it. Absent for the final audit.'),
+        ending: z.enum(endingNames).optional().describe('The ending that had begun when the final audit found it.'),
+      }),
+    ),
+  })
+  .meta({ id: 'loss', description: 'Whether messages were lost that the settings protect. Absent in old reports.' });
+
 export const scenarioRun = z
-  .strictObject({ verdict, startedMs: z.number(), durationMs: ms, failure, failureDetails, evidence })
+  .strictObject({
+    verdict,
+    startedMs: z.number(),
+    durationMs: ms,
+    failure,
+    failureDetails,
+    evidence,
+    loss: loss.optional(),
+  })
   .meta({ id: 'run' });
 
 export const scenario = z
@@ -139,6 +185,15 @@ export const scenario = z
       .describe(
         'Stable id, from the tag @id:…; a row of an outline appends its own. Absent without that tag, and in older reports.',
       ),
+    hash: z
+      .string()
+      .optional()
+      .describe('Of its steps and tables, the files that they name, and the profile. Absent in older reports.'),
+    releases: z
+      .array(z.string())
+      .optional()
+      .describe('The Apache releases of the servers that it started; for other servers, their targets.'),
+    loss: loss.optional(),
     uri: z.string().describe("Feature file, relative to the project's folder."),
     line: count,
     feature: z.string(),
@@ -187,21 +242,26 @@ export const scenario = z
     commit: z.string().optional().describe('The commit of Switchlab that ran the scenario, if it ran from a checkout.'),
     published: z
       .strictObject({
-        release: z.string().describe('The Apache release with published results that is nearest to the tested build.'),
+        release: z
+          .string()
+          .describe(
+            'The Apache release with published results that is nearest to the tested build, or the target of `run`.',
+          ),
+        run: z.string().optional().describe('The run given with --baseline.'),
         verdict: verdict.nullable().describe('Its result. Null if it has none for this scenario.'),
         change: z
           .enum(publishedChanges)
           .describe(
-            'new-failure: it passed there, or failed differently. passed-this-time: it failed there, but not on every run. not-compared: one of the two has no result.',
+            'new-failure: it passed there, or failed differently. passed-this-time: it failed there, but not on every run. not-compared: one of the two has no result, the scenario was edited, or the baseline lacks the ending or the size of a loss.',
           ),
       })
       .optional()
-      .describe('The comparison with published results. Absent if the target is not derived from an Apache release.'),
+      .describe('The comparison with the baseline. Absent if there is none.'),
     runs: z
       .array(scenarioRun)
       .optional()
       .describe(
-        'Both runs of a scenario that ran again, alone. A safety violation in either run makes it fail. If only the first run failed a liveness check or missed messages, the scenario is flaky and its verdict inconclusive. The other fields of the scenario describe the run that decided.',
+        'Both runs of a scenario that ran again, alone. A safety violation, a loss or the exit of a server in either run makes it fail. If only the first run failed a liveness check, the scenario is flaky and its verdict inconclusive. The other fields of the scenario describe the run that decided.',
       ),
   })
   .meta({ id: 'scenario' });
@@ -232,9 +292,9 @@ export const report = z
     labDefect: z.string().optional().describe('Defect that was injected into the servers. Absent if there is none.'),
     fixes: z
       .array(z.string())
-      .readonly()
       .optional()
       .describe('Known issues whose fixes were applied to the servers. Absent if there are none.'),
+    failOn: z.array(z.enum(gateConditions)).optional().describe('The value of --fail-on.'),
     profile: z.string(),
     seed: z.int().min(1),
     selection: selection.describe('What the run was asked to test.'),

@@ -6,11 +6,7 @@ import type * as schema from './schema.ts';
 
 export { reportSchema, verdicts } from './verdicts.ts';
 
-type Frozen<T> = T extends readonly (infer Item)[]
-  ? readonly Frozen<Item>[]
-  : T extends object
-    ? { readonly [Key in keyof T]: Frozen<T[Key]> }
-    : T;
+type Frozen<T> = T extends object ? { readonly [Key in keyof T]: Frozen<T[Key]> } : T;
 type Of<Schema extends z.ZodType> = Frozen<z.infer<Schema>>;
 
 export type RunReport = Of<typeof schema.report>;
@@ -21,6 +17,8 @@ export type ScenarioResult = Of<typeof schema.scenario>;
 /** One of the two runs of a scenario that failed. */
 export type ScenarioRun = Of<typeof schema.scenarioRun>;
 export type StepResult = Of<typeof schema.step>;
+export type StepCredit = NonNullable<StepResult['credit']>;
+export type Loss = Of<typeof schema.loss>;
 export type LedgerSummary = Of<typeof schema.ledger>;
 /** One part of a run that was split: `2/4` is `{ index: 2, of: 4 }`. */
 export type Shard = Of<typeof schema.shard>;

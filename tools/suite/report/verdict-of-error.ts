@@ -30,15 +30,26 @@ export function verdictOfError(error: ThrownError | undefined): Verdict {
   return verdictsByClass[type] ?? (type === 'Error' && ofConnection.test(message) ? 'fail' : 'inconclusive');
 }
 
-/** The verdict of one failed step. Overload excuses a liveness failure, and never a safety violation. */
+/** The verdict of one failed step. Overload excuses a liveness failure, and never a safety violation or the exit of a server. */
 export function verdictOfFailure(
   error: ThrownError | undefined,
   details: FailureDetails | undefined,
   isOverloaded: boolean,
 ): Verdict {
   if (details !== undefined && isSafetyFailure(details)) return 'fail';
+  const exit = details && serverExitOf(details);
+  if (exit !== undefined) return exit === 'by itself' ? 'fail' : 'inconclusive';
   const verdict = verdictOfError(error);
   return verdict === 'fail' && isOverloaded ? 'inconclusive' : verdict;
+}
+
+/** How the kernel's out-of-memory killer ends a process, and how a start script reports that. */
+const killedBySystem: ReadonlySet<string | undefined> = new Set(['SIGKILL', 'exit code 137']);
+
+/** Why a server exited. Undefined for any other failure, including the exit of a client. */
+export function serverExitOf({ kind, fields }: FailureDetails): 'by itself' | 'by the system' | undefined {
+  if (kind !== 'process-exit' || fields?.process === undefined) return undefined;
+  return killedBySystem.has(fields.exit) ? 'by the system' : 'by itself';
 }
 
 /** Whether the machine was overloaded, which can cause client retries and leader changes without any fault. */

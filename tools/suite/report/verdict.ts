@@ -1,9 +1,9 @@
 import { counted } from '../../base/text/units.ts';
 import { shortened } from './text/readable-json.ts';
 import { auditRemarks } from './text/audit-remarks.ts';
-import { missedMessages, violatedSafety } from './decide.ts';
-import { auditNotes } from '../../lab/audit/notes.ts';
-import { severityRank, reasonFor } from './text/reason.ts';
+import { isProvenFailure } from './decide.ts';
+import { lossOf, lossText, mayHaveLost } from './loss.ts';
+import { failedStep, severityRank, reasonFor } from './text/reason.ts';
 import { type RunReport, type ScenarioResult, type Verdict, verdicts } from './types.ts';
 import { verdictWords } from './verdicts.ts';
 
@@ -41,10 +41,9 @@ function answerOf(scenarios: readonly ScenarioResult[]): string {
 }
 
 /** Sentences about lost messages that did not fail any scenario. */
-export function lossesOf(scenarios: readonly ScenarioResult[]): string[] {
-  const isNoted = ({ observations }: ScenarioResult) => observations.some(({ what }) => what === auditNotes.knownLoss);
-  const known = scenarios.filter((one) => isNoted(one) || (one.verdict === 'deviates' && missedMessages(one))).length;
-  const open = scenarios.filter((one) => one.verdict === 'inconclusive' && missedMessages(one)).length;
+function lossesOf(scenarios: readonly ScenarioResult[]): string[] {
+  const known = scenarios.filter((one) => one.verdict === 'deviates' && mayHaveLost(one)).length;
+  const open = scenarios.filter((one) => one.verdict === 'inconclusive' && mayHaveLost(one)).length;
   return [
     ...(known === 0 ? [] : [`${counted(known, 'scenario')} lost acknowledged messages through known issues.`]),
     ...(open === 0 ? [] : [`Acknowledged messages were missing in ${counted(open, 'inconclusive scenario')}.`]),
@@ -94,11 +93,11 @@ export function isFlaky({ verdict, runs }: ScenarioResult): boolean {
   return verdict === 'inconclusive' && runs?.[0]?.verdict === 'fail';
 }
 
-/** How often a safety violation occurred, if the scenario ran more than once. */
+/** How often a proven failure occurred, if the scenario ran more than once. */
 function frequencyOf(scenario: ScenarioResult): string {
   const { runs } = scenario;
-  if (runs === undefined || !violatedSafety(scenario)) return '';
-  return ` This occurred in ${runs.filter(violatedSafety).length} of ${runs.length} runs.`;
+  if (runs === undefined || !isProvenFailure(scenario)) return '';
+  return ` This occurred in ${runs.filter(isProvenFailure).length} of ${runs.length} runs.`;
 }
 
 export function verdictLabel(scenario: ScenarioResult): string {
@@ -111,5 +110,14 @@ const reasonLengthMax = 600;
 export function reasonOf(scenario: ScenarioResult): string {
   const found = reasonFor(scenario)?.text ?? '';
   const all = isFlaky(scenario) ? `It failed once, but not when rerun alone. The first time: ${found}` : found;
-  return shortened(all, reasonLengthMax) + frequencyOf(scenario);
+  return shortened(all, reasonLengthMax) + creditText(scenario) + frequencyOf(scenario);
+}
+
+/** How many messages known issues lost, or how many of a failure's lost messages they leave unexplained. */
+function creditText(scenario: ScenarioResult): string {
+  if (scenario.verdict === 'deviates')
+    return mayHaveLost(scenario) ? ` Lost: ${lossText(lossOf(scenario).parts)}.` : '';
+  const { issues = [], unexplainedMessages } = failedStep(scenario)?.credit ?? {};
+  if (unexplainedMessages === undefined) return '';
+  return ` Known issues (${issues.join(', ')}) do not explain ${unexplainedMessages} of the lost messages.`;
 }

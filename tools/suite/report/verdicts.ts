@@ -4,6 +4,10 @@ export const verdicts = ['pass', 'deviates', 'fail', 'inconclusive', 'unsupporte
 /** How a result compares with the published one. `schema.ts` documents each. */
 export const publishedChanges = ['new-failure', 'fixed', 'passed-this-time', 'unchanged', 'not-compared'] as const;
 
+/** The values of `--fail-on`. */
+export const gateConditions = ['new', 'loss'] as const;
+export type GateCondition = (typeof gateConditions)[number];
+
 export const reportSchema = 2;
 
 export const verdictWords: Readonly<Record<(typeof verdicts)[number], string>> = {

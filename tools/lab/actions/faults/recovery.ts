@@ -26,6 +26,7 @@ type OfServer = (trial: Trial, server: PlannedServer, sinceMs: number) => Promis
  * is ready.
  */
 export interface RecoveryVariant {
+  /** The function's name is the trait of the fault, from which endings are planned. */
   readonly change?: OfServer;
   readonly outcome?: OfServer;
 }
@@ -47,8 +48,8 @@ export const recoveryVariants: Readonly<Record<string, RecoveryVariant>> = {
   ' at another address': { change: move },
   ' without its data': { change: loseData },
   ' without their data': { change: loseData },
-  ' without its messages': { change: (trial, server) => loseStore(trial, server, ['brokerIdentity']) },
-  ' without its identity files': { change: (trial, server) => new IdentityFile(trial, server).lose() },
+  ' without its messages': { change: loseMessages },
+  ' without its identity files': { change: loseIdentity },
   ' with a peer missing in its file': { change: lackPeer },
   ' with diskMaxUsedSpaceRatio=90 added to its file': { change: addLine },
   ' with an empty file at the end of its commit log': { change: addEmptyLogFile },
@@ -142,4 +143,12 @@ async function lackPeer(trial: Trial, server: PlannedServer): Promise<void> {
 /** Appends a key that already occurs earlier in every broker's file. */
 function addLine({ cluster }: Trial, { process }: PlannedServer): void {
   appendFileSync(cluster.prepared(process).configFile, '\n# since today\ndiskMaxUsedSpaceRatio = 90\n');
+}
+
+async function loseMessages(trial: Trial, server: PlannedServer): Promise<void> {
+  await loseStore(trial, server, ['brokerIdentity']);
+}
+
+function loseIdentity(trial: Trial, server: PlannedServer): void {
+  new IdentityFile(trial, server).lose();
 }

@@ -51,9 +51,10 @@ test('lost messages have one origin for each broker and term', () => {
   const history = [record(1, 'broker-a-0'), record(10, 'broker-a-1'), record(20, 'broker-a-0')];
   const attempts = [attempt(8), attempt(12), attempt(15, 2), attempt(25), attempt(30)];
   const loss: Violation = { check: 'no-acknowledged-loss', text: '', rows: [], keys: ['k8', 'k12', 'k15', 'k25'] };
+  const sends = (...indexes: number[]) => indexes.map((i) => [attempts[i]!.sentMs, attempts[i]!.answeredMs]);
   assert.deepEqual(withOrigins([loss], { attempts, brokerAt }, history)[0]!.origins, [
-    { broker: 'broker-a-0', fromMs: 8, untilMs: 12 },
-    { broker: 'broker-a-1', fromMs: 15, untilMs: 15 },
-    { broker: 'broker-a-0', fromMs: 25, untilMs: 25 },
+    { broker: 'broker-a-0', fromMs: 8, untilMs: 12, sends: sends(0, 1) },
+    { broker: 'broker-a-1', fromMs: 15, untilMs: 15, sends: sends(2) },
+    { broker: 'broker-a-0', fromMs: 25, untilMs: 25, sends: sends(3) },
   ]);
 });

@@ -1,5 +1,6 @@
 import type { MessageOrigin } from '../../../base/failure.ts';
 import { type MessageEvidence, storedBy } from '../../check/checker.ts';
+import { isLoss } from '../../check/checks.ts';
 import type { SendAttempt, Violation } from '../../check/ledger.ts';
 import { type FaultName, faults } from '../../faults/faults.ts';
 import type { RecordEvent, Timed } from '../../run/timeline.ts';
@@ -7,12 +8,16 @@ import { masterTerms } from '../roles/master-terms.ts';
 
 type Sends = Pick<MessageEvidence, 'attempts' | 'brokerAt'>;
 
-/** Adds to each violation which brokers stored its messages, and when. A known issue's log line must match those. */
+/** Adds to each violation which brokers stored its messages, and when. Known issues are recognized by those times. */
 export function withOrigins(violations: readonly Violation[], sends: Sends, history: readonly Timed[]): Violation[] {
   return violations.map((violation) => {
     const keys = new Set(violation.keys);
-    const own = sends.attempts.filter(({ key, outcome }) => keys.has(key) && outcome !== 'refused');
-    return own.length === 0 ? violation : { ...violation, origins: originsOf(own, sends, history) };
+    const counts = ({ outcome }: SendAttempt) => (isLoss(violation) ? outcome === 'SEND_OK' : outcome !== 'refused');
+    const own = sends.attempts.filter((attempt) => keys.has(attempt.key) && counts(attempt));
+    if (own.length === 0) return violation;
+    const origins = originsOf(own, sends, history);
+    // Only a loss is explained message by message, so other violations omit the long list.
+    return { ...violation, origins: isLoss(violation) ? origins : origins.map(({ sends: _sends, ...rest }) => rest) };
   });
 }
 
@@ -24,13 +29,14 @@ function originsOf(attempts: readonly SendAttempt[], sends: Sends, history: read
     const atMs = answered.length > 0 ? attempt.answeredMs : attempt.sentMs;
     const begun = terms.filter(({ seenMs }) => seenMs <= atMs);
     const broker = storedBy(attempt, sends) ?? begun.at(-1)?.broker ?? attempt.brokerName;
-    return { broker, atMs, term: begun.findLastIndex((term) => term.broker === broker) };
+    return { attempt, broker, atMs, term: begun.findLastIndex((term) => term.broker === broker) };
   });
   const inOrder = stored.sort((a, b) => a.atMs - b.atMs);
   return [...Map.groupBy(inOrder, ({ broker, term }) => `${broker} ${term}`).values()].map((rows) => ({
     broker: rows[0]!.broker,
     fromMs: rows[0]!.atMs,
     untilMs: rows.at(-1)!.atMs,
+    sends: rows.map(({ attempt }) => [attempt.sentMs, attempt.answeredMs] as const),
   }));
 }
 

@@ -1,8 +1,9 @@
 // <run folder>/journal.ndjson: what is needed to resume a run, one JSON value per line.
 //
-//   {"part": {"request": …, "targetHash": …, "startedMs": …}}    a process began to work on the run
-//   {"result": …, "isRerun": false}                              a scenario ended
+//   {"part": {"request": …, "targetHash": …, "startedMs": …, "hashes": …}}    a process began to work on the run
+//   {"result": …, "isRerun": false}                                           a scenario ended
 //
+// A result is repeated, with its new line and title, when a resumed run finds that its scenario has moved.
 // Results are stored before known issues are applied. Lines are appended synchronously, so a killed run loses none.
 import { appendFileSync, existsSync, readFileSync, truncateSync } from 'node:fs';
 import path from 'node:path';
@@ -19,6 +20,8 @@ export interface RunPart {
   /** Changes when a target is rebuilt or edited. */
   readonly targetHash: string;
   readonly startedMs: number;
+  /** The hash of each scenario, by `locationKey`. Absent in old journals. */
+  readonly hashes?: Readonly<Record<string, string>>;
 }
 
 export interface JournalResult {
@@ -30,6 +33,7 @@ type Entry = { readonly part: RunPart } | JournalResult;
 
 export interface Journal {
   readonly first: RunPart;
+  readonly last: RunPart;
   readonly parts: number;
   readonly results: readonly JournalResult[];
   /** The time that the parts ran, up to the last result of each. */
@@ -56,6 +60,7 @@ export function readJournal(runFolder: string): Journal {
   }
   return {
     first: first.part,
+    last: entries.findLast((entry) => 'part' in entry)!.part,
     parts: spans.length,
     results: entries.filter((entry) => 'result' in entry),
     durationMs: Math.round(spans.reduce((sum, { fromMs, untilMs }) => sum + untilMs - fromMs, 0)),

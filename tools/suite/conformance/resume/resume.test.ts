@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { appendFileSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { withEnv } from '../../../base/with-env.fixture.ts';
@@ -18,6 +18,7 @@ const uri = 'features/a.feature';
 const resultAt = (line: number, verdict?: Verdict) => scenarioAt(uri, line, verdict);
 const definedAt = (line: number, ...texts: string[]) => ({
   ...resultAt(line),
+  hash: 'same',
   steps: texts.map((text) => ({ id: text, text, astNodeIds: [] })),
 });
 const part = (startedMs: number) => ({ part: { request: {} as ConformanceRequest, targetHash: 'same', startedMs } });
@@ -60,6 +61,41 @@ test('the result of a scenario that was edited since is not kept, and is counted
   await using held = await interruptedRun(folder.path, resultAt(1), resultAt(2), resultAt(3));
   const earlier = reopenRun(held, 'same', [definedAt(1), definedAt(2, 'a new step')]);
   assert.deepEqual([earlier.results.map(({ result }) => result.line), earlier.outdated], [[1], 2]);
+});
+
+test('a result is kept only while the hash of its scenario is the same', async () => {
+  await using folder = await temporaryFolder();
+  await using held = await interruptedRun(
+    folder.path,
+    { ...resultAt(1), hash: 'same' },
+    { ...resultAt(2), hash: 'old' },
+  );
+  const earlier = reopenRun(held, 'same', [definedAt(1), definedAt(2)]);
+  assert.deepEqual([earlier.results.map(({ result }) => result.line), earlier.outdated], [[1], 1]);
+});
+
+test('results and evidence follow scenarios that have changed places and titles', async () => {
+  await using folder = await temporaryFolder();
+  const before = [
+    { ...resultAt(1, 'fail'), id: 'a', hash: 'same' },
+    { ...resultAt(2), id: 'b', hash: 'same' },
+  ];
+  await using held = await interruptedRun(folder.path, ...before);
+  const logOf = (line: number) => path.join(held.path, evidenceFolder(resultAt(line)), 'broker-a-0.log');
+  for (const { line, id } of before) {
+    mkdirSync(path.dirname(logOf(line)), { recursive: true });
+    writeFileSync(logOf(line), id);
+  }
+  const after = [
+    { ...definedAt(2), id: 'a' },
+    { ...definedAt(1), id: 'b' },
+  ];
+  const resumed = () =>
+    reopenRun(held, 'same', after).results.map(({ result: { id, line, verdict } }) =>
+      [id, line, verdict, readFileSync(logOf(line), 'utf8')].join(),
+    );
+  const expected = ['a,2,fail,a', 'b,1,pass,b'];
+  assert.deepEqual([resumed(), resumed()], [expected, expected]);
 });
 
 test('a spoiled measurement is repeated, unless the scenario has failed', async () => {

@@ -10,12 +10,14 @@ import { evidenceFolder } from '../../../lab/run/evidence-folder.ts';
 import { locationKey } from '../../../lab/settings/endings.ts';
 import { absoluteTargets, isTargetFile, splitTargetList, type Targets } from '../../../lab/targets/targets.ts';
 import { hashOf, hashOfTarget } from '../../matrix/content-hash.ts';
-import { missedMessages, violatedSafety } from '../../report/decide.ts';
+import { isProvenFailure } from '../../report/decide.ts';
+import { mayHaveLost } from '../../report/loss.ts';
 import { messagesAgainFile, messagesFile, readScenarioResults } from '../../report/messages.ts';
-import type { DefinedScenario } from '../../report/scenarios/scenario-ids.ts';
+import type { NamedScenario } from '../../report/scenarios/scenario-names.ts';
 import type { ScenarioResult } from '../../report/types.ts';
+import type { DescribedScenario } from '../describe.ts';
 import { type ConformanceRequest, targetListsOf } from '../request.ts';
-import { appendToJournal, type JournalResult, readJournal, trimJournal } from './journal.ts';
+import { appendToJournal, type JournalResult, readJournal, type RunPart, trimJournal } from './journal.ts';
 
 /** What the earlier parts of a run leave to the next. */
 export interface EarlierParts {
@@ -25,6 +27,8 @@ export interface EarlierParts {
   readonly startedMs: number;
   readonly durationMs: number;
 }
+
+type Scenario = Pick<DescribedScenario, 'id' | 'uri' | 'line' | 'name' | 'steps' | 'hash'>;
 
 export function resumeCommand(run: string): string {
   return switchlabCommand('conformance', ['--resume', run, ...outputArguments()].map(shellQuoted).join(' '));
@@ -41,32 +45,64 @@ export function hashOfTargets(request: ConformanceRequest, { all }: Targets): st
  * Prepares the folder of an interrupted run for its next part. Throws `SetupError`, and changes nothing, if the run
  * cannot be resumed.
  */
-export function reopenRun(held: HeldFolder, targetHash: string, scenarios: readonly DefinedScenario[]): EarlierParts {
-  const { first, parts, results: recorded, durationMs } = readJournal(held.path);
+export function reopenRun(held: HeldFolder, targetHash: string, scenarios: readonly Scenario[]): EarlierParts {
+  const { first, last, parts, results: recorded, durationMs } = readJournal(held.path);
   if (first.targetHash !== targetHash)
     throw new SetupError('The target has changed since this run began, so its results do not apply. Start a new run.');
   // Deletes nothing, and marks the folder as in use by a run again.
   held.empty([], readdirSync(held.path));
   trimJournal(held.path);
-  const unfinished = unfinishedViolations(held.path, recorded);
+  const unfinished = unfinishedFailures(held.path, recorded, last);
   for (const entry of unfinished) appendToJournal(held.path, entry);
   for (const file of [messagesFile, messagesAgainFile].map((name) => path.join(held.path, name)))
     if (existsSync(file)) renameSync(file, file.replace(/\.ndjson$/, `-${parts}.ndjson`));
 
-  const byLocation = new Map(scenarios.map((scenario) => [locationKey(scenario), scenario]));
-  const all = [...recorded.filter(({ result }) => !needsNewMeasurement(result)), ...unfinished];
-  const results = all.filter(({ result }) => isResultOf(result, byLocation.get(locationKey(result))));
-  const kept = new Set(results.map(keyOf));
-  for (const result of scenarios)
-    for (const isRerun of [false, true]) {
-      // A scenario appends to its evidence, so what an interrupted attempt has left must go.
-      const folder = path.join(held.path, evidenceFolder(result, isRerun));
-      if (!kept.has(keyOf({ result, isRerun })) && existsSync(folder)) removeOwned(folder, { results: held.path });
-    }
-  const isKept = ({ id, uri, name }: ScenarioResult) =>
-    results.some(({ result }) => result.id === id && result.uri === uri && result.name === name);
-  const outdated = all.filter((entry) => !entry.isRerun && !kept.has(keyOf(entry)) && !isKept(entry.result)).length;
-  return { results, outdated, startedMs: first.startedMs, durationMs };
+  // A later entry replaces an earlier one of the same scenario.
+  const latest = [...new Map([...recorded, ...unfinished].map((entry) => [keyOf(entry), entry])).values()];
+  const all = latest.filter(({ result }) => !needsNewMeasurement(result));
+  const byIdentity = Map.groupBy(scenarios, identityOf);
+  const scenarioOf = (result: ScenarioResult) => {
+    const same = byIdentity.get(identityOf(result))?.filter((one) => isResultOf(result, one)) ?? [];
+    // Rows of an outline without an id can be alike in everything but their line.
+    return same.length === 1 ? same[0] : same.find((one) => locationKey(one) === locationKey(result));
+  };
+  const kept = all.flatMap((entry) => {
+    const scenario = scenarioOf(entry.result);
+    return scenario === undefined ? [] : [{ entry, scenario }];
+  });
+  const results = kept.map(({ entry: { result, isRerun }, scenario: { uri, line, name } }) => ({
+    result: { ...result, uri, line, name },
+    isRerun,
+  }));
+  const moves = kept.filter(({ entry, scenario }) => evidenceFolder(entry.result) !== evidenceFolder(scenario));
+  moveEvidence(
+    held.path,
+    moves.flatMap(({ entry, scenario }) => (entry.isRerun ? [] : [[entry.result, scenario] as const])),
+  );
+  for (const [i, one] of kept.entries()) if (moves.includes(one)) appendToJournal(held.path, results[i]!);
+
+  const finished = new Set(results.map(({ result, isRerun }) => evidenceFolder(result, isRerun)));
+  // A scenario appends to its evidence, so what an interrupted attempt has left must go.
+  for (const folder of scenarios.flatMap((one) => [evidenceFolder(one), evidenceFolder(one, true)]))
+    if (!finished.has(folder)) removeFolder(held.path, folder);
+  const current = new Set(results.map(({ result }) => identityOf(result)));
+  const stale = all.filter(({ result, isRerun }) => !isRerun && !current.has(identityOf(result)));
+  return { results, outdated: stale.length, startedMs: first.startedMs, durationMs };
+}
+
+/** Evidence folders are named after lines and titles. Two steps are needed, because one scenario may take the place of another. */
+function moveEvidence(runFolder: string, moves: readonly (readonly [from: NamedScenario, to: NamedScenario])[]): void {
+  const at = (scenario: NamedScenario) => path.join(runFolder, evidenceFolder(scenario));
+  const present = moves.filter(([from]) => existsSync(at(from)));
+  for (const [from] of present) renameSync(at(from), `${at(from)}-moving`);
+  for (const [from, to] of present) {
+    removeFolder(runFolder, evidenceFolder(to));
+    renameSync(`${at(from)}-moving`, at(to));
+  }
+}
+
+function removeFolder(runFolder: string, folder: string): void {
+  if (existsSync(path.join(runFolder, folder))) removeOwned(path.join(runFolder, folder), { results: runFolder });
 }
 
 /** Whether a scenario passed, but its measurement is useless. A resumed run repeats it. */
@@ -74,29 +110,34 @@ export function needsNewMeasurement({ verdict, observations }: ScenarioResult): 
   return verdict === 'pass' && observations.some(({ what }) => what === spoiledMeasurement);
 }
 
-/** Scenarios that had found a safety violation or missing messages when they were interrupted. A new attempt could hide that. */
-function unfinishedViolations(runFolder: string, recorded: readonly JournalResult[]): JournalResult[] {
+/** Scenarios that had found a proven failure or missing messages when they were interrupted. A new attempt could hide that. */
+function unfinishedFailures(
+  runFolder: string,
+  recorded: readonly JournalResult[],
+  { hashes }: RunPart,
+): JournalResult[] {
   const known = new Set(recorded.map(keyOf));
   const inFile = (file: string, isRerun: boolean) =>
-    readScenarioResults(path.join(runFolder, file)).map((result) => ({ result, isRerun }));
+    readScenarioResults(path.join(runFolder, file)).map((result) => ({
+      result: Object.assign(result, { hash: hashes?.[locationKey(result)] }),
+      isRerun,
+    }));
   return [...inFile(messagesFile, false), ...inFile(messagesAgainFile, true)].filter(
-    (entry) => !known.has(keyOf(entry)) && (violatedSafety(entry.result) || missedMessages(entry.result)),
+    (entry) => !known.has(keyOf(entry)) && (isProvenFailure(entry.result) || mayHaveLost(entry.result)),
   );
 }
 
-function keyOf({
-  result,
-  isRerun,
-}: {
-  readonly result: Pick<DefinedScenario, 'uri' | 'line'>;
-  readonly isRerun: boolean;
-}): string {
-  return `${locationKey(result)} ${isRerun}`;
+function identityOf({ id, uri, name }: NamedScenario): string {
+  return id ?? `${uri}: ${name}`;
 }
 
-/** Compares titles and step texts. An unfinished result has only the first steps. */
-function isResultOf({ name, steps, durationMs }: ScenarioResult, scenario: DefinedScenario | undefined): boolean {
-  if (scenario?.name !== name) return false;
+function keyOf({ result, isRerun }: JournalResult): string {
+  return [identityOf(result), result.hash, result.id === undefined ? result.line : '', isRerun].join(' ');
+}
+
+/** A result in an old journal has no hash, so only its step texts can be compared. An unfinished one has only the first steps. */
+function isResultOf({ hash, steps, durationMs }: ScenarioResult, scenario: Scenario): boolean {
+  if (hash !== undefined) return hash === scenario.hash;
   const texts = steps.filter(({ kind }) => kind !== 'Hook').map(({ text }) => text);
   const isComplete = texts.length === scenario.steps.length || durationMs === 0;
   return isComplete && texts.every((text, i) => text === scenario.steps[i]?.text);

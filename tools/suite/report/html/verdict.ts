@@ -1,7 +1,7 @@
 import { reportTitle, withTitles } from '../text/report-name.ts';
 import { replayRunCommand } from '../replay.ts';
 import { type RunReport, type Verdict, verdicts } from '../types.ts';
-import { lossesOf, overallVerdict, runRemarks, runSummary } from '../verdict.ts';
+import { overallVerdict, runRemarks, runSummary } from '../verdict.ts';
 import { badge, copyableCommand, factsList } from './text.ts';
 import { durationText } from '../../../base/text/units.ts';
 import { escape } from '../../../base/text/html.ts';
@@ -16,11 +16,11 @@ export function renderVerdict(report: RunReport): string {
   return `<header class="top ${colorOf(report)}"><h1>Conformance of ${escape(reportTitle(report))}</h1><p class="verdict">${escape(runSummary(report))}</p>${rest === '' ? '' : `<p class="rest">${escape(rest)}</p>`}<ul class="chips">${chips.join('')}<li><small>${escape(about)}</small></li></ul>${renderRun(report)}</header>`;
 }
 
-/** Known issues do not fail a run, but a run in which they failed scenarios or lost messages must not look green. */
+/** Known issues do not fail a run, but a run in which they failed scenarios must not look green. */
 function colorOf(report: RunReport): Verdict {
   const { scenarios } = report;
   const overall = overallVerdict(report);
-  const isAffected = scenarios.some(({ verdict }) => verdict === 'deviates') || lossesOf(scenarios).length > 0;
+  const isAffected = scenarios.some(({ verdict }) => verdict === 'deviates');
   return overall === 'pass' && isAffected ? 'deviates' : overall;
 }
 

@@ -1,3 +1,4 @@
+import { withStableKeys } from '../scenarios/scenario-names.ts';
 import { reportName } from '../text/report-name.ts';
 import type { RunReport, ScenarioResult } from '../types.ts';
 import { reasonOf, verdictLabel } from '../verdict.ts';
@@ -15,8 +16,9 @@ const escape = (text: string) =>
 
 const tags = { fail: 'failure', inconclusive: 'error', deviates: 'skipped', unsupported: 'skipped' } as const;
 
-function testCase(scenario: ScenarioResult): string {
-  const name = escape(`${scenario.name} [${scenario.requirements.join(' ')}] line ${scenario.line}`);
+/** @param key the name of the test case. It survives edits of the feature, so that CI systems keep its history. */
+function testCase([key, scenario]: readonly [string, ScenarioResult]): string {
+  const name = escape(key);
   const open = `    <testcase classname="${escape(scenario.feature)}" name="${name}" time="${(scenario.durationMs / 1000).toFixed(3)}"`;
   if (scenario.verdict === 'pass') return `${open}/>`;
   const text = escape(scenario.deviation ?? scenario.failure ?? '');
@@ -32,7 +34,7 @@ export function renderJUnit(report: RunReport): string {
     '<?xml version="1.0" encoding="UTF-8"?>',
     '<testsuites>',
     `  <testsuite name="${escape(`conformance ${reportName(report)}`)}" tests="${report.scenarios.length}" failures="${count('fail')}" errors="${count('inconclusive')}" skipped="${count('deviates') + count('unsupported')}" time="${(report.durationMs / 1000).toFixed(3)}">`,
-    ...report.scenarios.map(testCase),
+    ...withStableKeys(report.scenarios).map(testCase),
     '  </testsuite>',
     '</testsuites>',
     '',

@@ -1,10 +1,12 @@
 import type { Log, ReportingDescriptor, Result } from 'sarif';
+import { verdictOfSteps } from '../decide.ts';
 import { reportName } from '../text/report-name.ts';
 import type { RequirementFamily } from '../scenarios/requirements.ts';
 import type { RunReport, ScenarioResult } from '../types.ts';
 import { reasonOf } from '../verdict.ts';
 
 const withoutRequirement = { id: 'SCENARIO', shortDescription: { text: 'A scenario that belongs to no requirement' } };
+const finalAudit = { id: 'AUDIT', shortDescription: { text: 'The final audit of every scenario' } };
 
 /** SARIF 2.1.0, for code scanning: a rule per requirement, a result per requirement that a scenario did not meet. */
 export function renderSarif(report: RunReport, families: readonly RequirementFamily[]): string {
@@ -14,7 +16,7 @@ export function renderSarif(report: RunReport, families: readonly RequirementFam
   const rules = requirements.map(
     ({ id, text, page }): ReportingDescriptor => ({ id, shortDescription: { text }, properties: { page } }),
   );
-  if (used.has(withoutRequirement.id)) rules.push(withoutRequirement);
+  rules.push(...[withoutRequirement, finalAudit].filter(({ id }) => used.has(id)));
   const log: Log = {
     $schema: 'https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json',
     version: '2.1.0',
@@ -33,7 +35,8 @@ function resultsOf(scenario: ScenarioResult): Result[] {
   const { requirements, name, uri, line, deviation, verdict } = scenario;
   const broke = verdict === 'fail' || verdict === 'deviates';
   const text = `${name}: ${reasonOf(scenario)}`;
-  const ruleIds = requirements.length > 0 ? requirements : [withoutRequirement.id];
+  const own = requirements.length > 0 ? requirements : [withoutRequirement.id];
+  const ruleIds = verdictOfSteps(scenario) === 'pass' ? [finalAudit.id] : own;
   const file = uri.split('/').map(encodeURIComponent).join('/');
   return ruleIds.map((ruleId) => ({
     ruleId,

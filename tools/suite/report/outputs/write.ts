@@ -5,6 +5,7 @@ import { decodeText } from '../../../base/input/decoded.ts';
 import { observeCell, readCompatibilityTable } from '../compatibility.ts';
 import { renderAnnotations, renderStepSummary } from './github.ts';
 import { renderHtml } from '../html/page.ts';
+import { withNotedLoss } from '../known-issues.ts';
 import { renderJUnit } from './junit.ts';
 import { reportName } from '../text/report-name.ts';
 import { readRequirements } from '../scenarios/requirements.ts';
@@ -45,7 +46,7 @@ export function readReport(place: string): { readonly report: RunReport; readonl
         : `was written by another version of Switchlab (schema ${String(report.schema)})`;
     throw new SetupError(`${file} ${found}. Run the scenarios again to get a new one.`);
   }
-  return { report, folder: path.dirname(file) };
+  return { report: { ...report, scenarios: report.scenarios.map(withNotedLoss) }, folder: path.dirname(file) };
 }
 
 function parseReport(file: string): RunReport | null {

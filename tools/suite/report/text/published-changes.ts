@@ -1,7 +1,7 @@
 import { counted } from '../../../base/text/units.ts';
 import type { PublishedChange, RunReport, ScenarioResult } from '../types.ts';
 
-/** How a run differs from the published results of an Apache release. */
+/** How a run differs from its baseline. */
 export interface PublishedComparison {
   /** `Compared with the published results of 5.5.1: 1 new failure, 2 fixed, 300 unchanged.` */
   readonly summary: string;
@@ -12,13 +12,14 @@ export interface PublishedComparison {
 const titles: Readonly<Partial<Record<PublishedChange, string>>> = {
   'new-failure': 'New failures',
   fixed: 'Fixed',
-  'passed-this-time': 'Passed this time, but the published failure depends on timing',
+  'passed-this-time': 'Passed this time, but the earlier failure depends on timing',
 };
 
 /** Null if no scenario of the run was compared. */
 export function publishedComparison({ scenarios }: Pick<RunReport, 'scenarios'>): PublishedComparison | null {
-  const release = scenarios.find(({ published }) => published !== undefined)?.published?.release;
-  if (release === undefined) return null;
+  const baseline = scenarios.find(({ published }) => published !== undefined)?.published;
+  if (baseline === undefined) return null;
+  const name = baseline.run === undefined ? `the published results of ${baseline.release}` : `the run ${baseline.run}`;
   const withChange = (change: string) => scenarios.filter(({ published }) => published?.change === change);
   const ifAny = (change: PublishedChange, words: string) =>
     withChange(change).length === 0 ? [] : [`${withChange(change).length} ${words}`];
@@ -31,7 +32,7 @@ export function publishedComparison({ scenarios }: Pick<RunReport, 'scenarios'>)
   ];
   const groups = Object.entries(titles).map(([change, title]) => ({ title, scenarios: withChange(change) }));
   return {
-    summary: `Compared with the published results of ${release}: ${counts.join(', ')}.`,
+    summary: `Compared with ${name}: ${counts.join(', ')}.`,
     groups: groups.filter((group) => group.scenarios.length > 0),
   };
 }

@@ -1,0 +1,30 @@
+// The times of lines in a server's log.
+
+/** When a line was logged, in ms since the epoch. The two differ if the log has only whole seconds. */
+export interface LineTime {
+  readonly earliestMs: number;
+  readonly latestMs: number;
+}
+
+/**
+ * Times are compared modulo this, since every time zone offset is a multiple of it. Distributions log in GMT+8
+ * regardless of the machine's zone.
+ */
+const zoneStepMs = 15 * 60_000;
+const timeOfLine = /^(?:\d{3,4}-\d\d-\d\d[ T])?\d\d:(\d\d):(\d\d)(?:[.,](\d{3}))?/;
+
+/**
+ * The times of the lines in which matches of a regular expression begin. A match at the end of the log is at infinity.
+ * @param nearMs a time within seven minutes of the lines, which decides their time zone
+ */
+export function timesOfLines(pattern: string, log: string, nearMs: number): LineTime[] {
+  return [...log.matchAll(new RegExp(pattern, 'g'))].flatMap(({ index }) => {
+    if (index === log.length) return [{ earliestMs: Infinity, latestMs: Infinity }];
+    const time = timeOfLine.exec(log.slice(log.lastIndexOf('\n', index) + 1, index + 40));
+    if (time === null) return [];
+    const [, minutes, seconds, ms] = time;
+    const inHourMs = Number(minutes) * 60_000 + Number(seconds) * 1000 + Number(ms ?? 0);
+    const earliestMs = inHourMs + Math.round((nearMs - inHourMs) / zoneStepMs) * zoneStepMs;
+    return [{ earliestMs, latestMs: earliestMs + (ms === undefined ? 999 : 0) }];
+  });
+}

@@ -1,0 +1,69 @@
+// What decides the run of a scenario, read before it starts.
+import { globSync, readFileSync, statSync } from 'node:fs';
+import path from 'node:path';
+import { SetupError } from '../../base/errors.ts';
+import { inputLimits } from '../../base/input/input-limits.ts';
+import type { Profile } from '../../lab/settings/profile.ts';
+import type { StepTraits } from '../../lab/settings/step-traits.ts';
+import { readTopology, type Topology } from '../../lab/settings/topology.ts';
+import { readPlan } from '../../lab/upgrade/plan-file.ts';
+import { hashOf } from '../matrix/content-hash.ts';
+import type { DefinedScenario } from '../report/scenarios/scenario-ids.ts';
+
+export interface DescribedScenario extends DefinedScenario {
+  readonly traits: readonly StepTraits[];
+  /** Undefined if no step names a topology, or if it cannot be read. */
+  readonly topology: Topology | undefined;
+  /** Covers the steps with their tables, the files that they name, and the profile. Titles, lines and comments do not count. */
+  readonly hash: string;
+}
+
+/** The tags that change how a scenario runs. The others only select it. */
+const decidingTag = /^@(ending:|as-far-as-possible$)/;
+
+/** @param traits those of each scenario's steps */
+export function described(
+  scenarios: readonly DefinedScenario[],
+  traits: readonly (readonly StepTraits[])[],
+  profile: Profile,
+): DescribedScenario[] {
+  const [topologyOf, planOf, filesOf] = [once(readTopology), once(readPlan), once(hashOfFiles)];
+  return scenarios.map((scenario, i) => {
+    const own = traits[i]!;
+    const parts = own.find((one) => one.topology !== undefined)?.topology;
+    const topology = parts && topologyOf(...parts);
+    const steps = scenario.steps.map(({ text, argument }) => [text, argument]);
+    const named = own.map(
+      ({ plan, clusterFiles }) => (plan && planOf(plan)) ?? (clusterFiles && filesOf(clusterFiles)),
+    );
+    const tags = scenario.tags.filter((tag) => decidingTag.test(tag));
+    const hash = hashOf([JSON.stringify([steps, tags, topology, named.filter(Boolean), profile])]).slice(0, 12);
+    return { ...scenario, traits: own, topology, hash };
+  });
+}
+
+/** Caches a reader of files. An invalid file reads as undefined, and is reported by the step that names it. */
+function once<T>(read: (...names: string[]) => T): (...names: string[]) => T | undefined {
+  const known = new Map<string, T | undefined>();
+  return (...names) => {
+    const key = names.join('\n');
+    try {
+      if (!known.has(key)) known.set(key, read(...names));
+    } catch (thrown) {
+      if (!(thrown instanceof SetupError) && !(thrown instanceof Error && 'syscall' in thrown)) throw thrown;
+      known.set(key, undefined);
+    }
+    return known.get(key);
+  };
+}
+
+/** Files that are too large to be configuration, such as logs and stores, are left out. */
+function hashOfFiles(place: string): string {
+  const names = statSync(place).isDirectory() ? globSync('**/{*,.*}', { cwd: place }).sort() : [''];
+  const hashes = names.flatMap((name) => {
+    const stats = statSync(path.join(place, name), { throwIfNoEntry: false });
+    if (stats?.isFile() !== true || stats.size > inputLimits.settingsBytes) return [];
+    return hashOf([name, readFileSync(path.join(place, name), 'latin1')]);
+  });
+  return hashOf(hashes);
+}

@@ -1,0 +1,52 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { auditNotes } from '../../lab/audit/notes.ts';
+import { baselineOfRun, compared } from '../published/compare.ts';
+import { failedStepWith } from '../report/fixture/failed.ts';
+import { fixtureReport } from '../report/fixture/run.ts';
+import type { ScenarioResult } from '../report/types.ts';
+import { exitCodeOf, gateText } from './exit-code.ts';
+import { scenarioWith } from './scenario.fixture.ts';
+
+const passed = scenarioWith('x');
+const failed = scenarioWith('x', failedStepWith([{ check: 'contents' }]));
+const knownLoss = (count: number): ScenarioResult => ({
+  ...scenarioWith('x', failedStepWith([{ check: 'no-acknowledged-loss', count }])),
+  verdict: 'deviates',
+  knownIssues: ['lone-master-acknowledges'],
+});
+const comparedWith = (before: ScenarioResult, now: ScenarioResult) =>
+  compared([now], baselineOfRun(fixtureReport([before])));
+
+test('exit codes without --fail-on, and with new, loss and both', () => {
+  const unread = { what: auditNotes.notChecked, value: auditNotes.unreadMessages, text: '', atMs: 0 };
+  const other = { ...passed, id: 'other' };
+  const cases: [string, before: ScenarioResult, now: ScenarioResult, codes: number[]][] = [
+    ['a pass', passed, passed, [0, 0, 0, 0]],
+    ['a new failure', passed, failed, [1, 1, 1, 1]],
+    ['the same failure', failed, failed, [1, 0, 1, 0]],
+    ['a failure without a baseline', other, failed, [1, 1, 1, 1]],
+    ['a failure of an edited scenario', { ...failed, hash: 'a' }, { ...failed, hash: 'b' }, [1, 1, 1, 1]],
+    ['a new known loss', passed, knownLoss(5), [0, 1, 1, 1]],
+    ['the same known loss', knownLoss(5), knownLoss(9), [0, 0, 1, 1]],
+    ['a known loss that has grown', knownLoss(5), knownLoss(182), [0, 1, 1, 1]],
+    ['a known loss without a baseline', other, knownLoss(5), [0, 2, 1, 1]],
+    ['messages that were not checked', passed, { ...passed, observations: [unread] }, [0, 0, 2, 2]],
+    ['no result', passed, { ...passed, verdict: 'inconclusive' }, [2, 2, 2, 2]],
+  ];
+  const options = [undefined, ['new'], ['loss'], ['new', 'loss']] as const;
+  for (const [name, before, now, codes] of cases) {
+    const scenarios = comparedWith(before, now);
+    assert.deepEqual(
+      options.map((failOn) => exitCodeOf({ scenarios, failOn })),
+      codes,
+      name,
+    );
+  }
+});
+
+test('the last lines of a gated run name the scenarios that decided', () => {
+  const scenarios = comparedWith(passed, knownLoss(5));
+  assert.equal(gateText({ scenarios, failOn: ['new'] }), '--fail-on new: failed in 1 scenario (x). Exit code 1.');
+  assert.equal(gateText({ scenarios }), null);
+});

@@ -1,0 +1,47 @@
+import { counted } from '../../base/text/units.ts';
+import { isProvenFailure } from '../report/decide.ts';
+import { isInvalidScenario } from '../report/invalid-scenario.ts';
+import { lossOf } from '../report/loss.ts';
+import type { RunReport, ScenarioResult } from '../report/types.ts';
+
+type Results = Pick<RunReport, 'scenarios' | 'left' | 'failOn'>;
+
+export function exitCodeOf(report: Results): number {
+  const { scenarios, left = 0 } = report;
+  // A shard may be empty.
+  if (scenarios.length === 0) return 0;
+  const { failing, open } = judge(report);
+  if (failing.some((one) => isProvenFailure(one) || lossOf(one).answer === 'yes')) return 1;
+  // An invalid feature is a usage error, and may have affected the other results.
+  if (scenarios.some(isInvalidScenario)) return 3;
+  if (failing.length > 0) return 1;
+  // A run that tested nothing, or is incomplete, is not a success.
+  return left > 0 || open.length > 0 || scenarios.every(({ verdict }) => verdict === 'unsupported') ? 2 : 0;
+}
+
+/** Names the scenarios that decide the exit code under `--fail-on`. Null without that option. */
+export function gateText(report: Results): string | null {
+  if (report.failOn === undefined) return null;
+  const { failing, open } = judge(report);
+  const named = (some: readonly ScenarioResult[]) =>
+    `${counted(some.length, 'scenario')} (${some.map(({ id, name }) => id ?? name).join(', ')})`;
+  const code = exitCodeOf(report);
+  const unknown = open.length === 0 ? 'no answer, because the run is incomplete' : `no answer for ${named(open)}`;
+  const outcome = code === 0 ? 'passed' : code === 1 ? `failed in ${named(failing)}` : unknown;
+  return `--fail-on ${report.failOn.join(',')}: ${outcome}. Exit code ${code}.`;
+}
+
+/** The scenarios that fail the run, and those for which that is unknown. */
+function judge({ scenarios, failOn = [] }: Results): Record<'failing' | 'open', ScenarioResult[]> {
+  const [onNew, onLoss] = [failOn.includes('new'), failOn.includes('loss')];
+  const changeOf = ({ published }: ScenarioResult) => published?.change ?? 'not-compared';
+  const fails = (one: ScenarioResult) =>
+    (onLoss && lossOf(one).answer === 'yes') ||
+    (onNew && changeOf(one) === 'new-failure') ||
+    (one.verdict === 'fail' && !(onNew && changeOf(one) === 'unchanged'));
+  const isOpen = (one: ScenarioResult) =>
+    one.verdict === 'inconclusive' ||
+    (onLoss && lossOf(one).answer === 'unknown') ||
+    (onNew && one.verdict === 'deviates' && changeOf(one) === 'not-compared');
+  return { failing: scenarios.filter(fails), open: scenarios.filter(isOpen) };
+}

@@ -1,0 +1,89 @@
+// The one answer to "did this scenario lose messages?". Reports, retries, `--resume`, `--cluster`, comparisons and publishing read it.
+import { counted } from '../../base/text/units.ts';
+import { auditNotes } from '../../lab/audit/notes.ts';
+import { isSafetyViolation, lossKindOf, violationsIn } from '../../lab/check/checks.ts';
+import { type Ending, endingNames } from '../../lab/settings/endings.ts';
+import { failedSteps } from './decide.ts';
+import { detailsOfStep } from './failure-details.ts';
+import type { Loss, ScenarioResult } from './types.ts';
+import { wasOverloaded } from './verdict-of-error.ts';
+
+export type LossPart = Loss['parts'][number];
+type Result = Pick<ScenarioResult, 'verdict' | 'steps' | 'observations' | 'runs'>;
+
+/** Sizes of the same loss vary with timing, so only a loss beyond this factor and margin counts as larger. */
+const [growthFactor, growthMargin] = [3, 10];
+
+/** The loss of messages that the settings protect. If the scenario ran twice, a loss in either run counts. */
+export function lossOf(result: Result): Loss {
+  const all = [lossOfRun(result), ...(result.runs ?? []).flatMap(({ loss }) => loss ?? [])];
+  return all.find(({ answer }) => answer === 'yes') ?? all.find(({ parts }) => parts.length > 0) ?? all[0]!;
+}
+
+/** Whether messages were missing, also where their loss is not certain. */
+export function mayHaveLost(result: Result): boolean {
+  return lossOf(result).parts.length > 0;
+}
+
+function lossOfRun(result: Result): Loss {
+  const { verdict, steps, observations } = result;
+  const own = steps.filter(({ kind }) => kind !== 'Hook');
+  const ending = endingOf(result);
+  const inAudit = ending === undefined ? {} : { ending };
+  const found = failedSteps(steps).flatMap((step) =>
+    violationsIn(detailsOfStep(step)).flatMap((violation) => {
+      const kind = lossKindOf(violation);
+      if (kind === undefined) return [];
+      const { count, dependsOnTiming } = violation;
+      const hadTime = step.verdict !== 'inconclusive' && !wasOverloaded(result) && dependsOnTiming !== true;
+      const phase = step.kind === 'Hook' ? inAudit : { step: own.indexOf(step) + 1 };
+      const part: LossPart = { kind, ...(count === undefined ? {} : { count }), ...phase };
+      return [{ part, isCertain: hadTime || isSafetyViolation(violation) }];
+    }),
+  );
+  if (observations.some(({ what }) => what === auditNotes.knownLoss))
+    found.push({ part: { kind: 'scheduled', ...inAudit }, isCertain: true });
+  const parts = found.map(({ part }) => part);
+  if (found.some(({ isCertain }) => isCertain)) return { answer: 'yes', parts };
+  const isUnchecked =
+    verdict === 'inconclusive' || observations.some(({ value }) => value === auditNotes.unreadMessages);
+  return { answer: parts.length > 0 || isUnchecked ? 'unknown' : 'no', parts };
+}
+
+/** The last ending that the final audit began. */
+export function endingOf({ observations }: Pick<ScenarioResult, 'observations'>): Ending | undefined {
+  const begun = observations.findLast(({ what }) => what === auditNotes.ending);
+  return endingNames.find((name) => name === begun?.value);
+}
+
+/** Whether an earlier loss was of the same kind, in the same phase, and not much smaller. */
+export function isLossAmong({ kind, count = 0, step, ending }: LossPart, earlier: readonly LossPart[]): boolean {
+  return earlier.some(
+    (one) =>
+      one.kind === kind &&
+      one.ending === ending &&
+      // After a step has failed for another reason, it is the final audit that finds the loss.
+      (one.step === undefined || step === undefined || one.step === step) &&
+      count <= growthFactor * (one.count ?? Infinity) + growthMargin,
+  );
+}
+
+const kindWords: Readonly<Record<LossPart['kind'], readonly [one: string, several?: string]>> = {
+  message: ['message'],
+  timer: ['timer message'],
+  scheduled: ['timer or delayed message'],
+  transaction: ['committed message'],
+  pop: ['message of a POP consumer', 'messages of a POP consumer'],
+  queue: ["queue's messages", "queues' messages"],
+  delivery: ['skipped message'],
+};
+
+/** For example `182 messages in step 6`, or `3 timer messages in the ending "killed"`. */
+export function lossText(parts: readonly LossPart[]): string {
+  const texts = parts.map(({ kind, count, step, ending }) => {
+    const [one, several = `${one}s`] = kindWords[kind];
+    const audit = ending === undefined ? 'the final audit' : `the ending "${ending}"`;
+    return `${count === undefined ? several : counted(count, one, several)} in ${step === undefined ? audit : `step ${step}`}`;
+  });
+  return texts.join(', ');
+}

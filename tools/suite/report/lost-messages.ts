@@ -1,0 +1,75 @@
+// Decides for each lost message whether the mechanism of a known issue can have lost it.
+import type { MessageOrigin, ViolatedInvariant } from '../../base/failure.ts';
+import type { ProcessEvidence } from '../../lab/audit/issue-evidence.ts';
+import { type LineTime, timesOfLines } from '../../lab/audit/log-times.ts';
+import type { LogLine, LogPeriod, LossMechanism } from '../../model/known-issues/signature.ts';
+
+/** A message, or a queue, of a loss. It has either a key, or the broker that acknowledged it and the times of its send. */
+export interface LostMessage {
+  readonly key?: string;
+  readonly send?: { readonly origin: MessageOrigin; readonly sentMs: number; readonly answeredMs: number };
+}
+
+/** How long after a log line the change that it announces may take effect, or a response may arrive. */
+const lagMs = 100;
+
+/** Empty if the violation does not identify its messages. No known issue explains such a loss. */
+export function lostMessagesOf({ origins, keys = [] }: Pick<ViolatedInvariant, 'origins' | 'keys'>): LostMessage[] {
+  if (origins === undefined) return keys.map((key) => ({ key }));
+  return origins.flatMap((origin) => {
+    // Old results have only the first and the last acknowledgement.
+    const { fromMs, untilMs, sends = [[fromMs, fromMs] as const, [untilMs, untilMs] as const] } = origin;
+    return sends.map(([sentMs, answeredMs]) => ({ send: { origin, sentMs, answeredMs } }));
+  });
+}
+
+/** The messages that meet every condition of the mechanism. */
+export function lostThrough(
+  { namedBy, ...timing }: LossMechanism,
+  messages: readonly LostMessage[],
+  processes: readonly ProcessEvidence[],
+): LostMessage[] {
+  const named = namedBy === undefined ? messages : messages.filter(isNamedIn(namedBy, processes));
+  if (Object.keys(timing).length === 0) return [...named];
+  return [...Map.groupBy(named, ({ send }) => send?.origin)].flatMap(([origin, own]) =>
+    origin === undefined ? [] : own.filter(hasTiming(timing, origin, processes)),
+  );
+}
+
+function isNamedIn(pattern: string, processes: readonly ProcessEvidence[]): (message: LostMessage) => boolean {
+  const found = processes.flatMap(({ logs }) => logs()).flatMap((log) => log.match(new RegExp(pattern, 'g')) ?? []);
+  const text = found.join('\n');
+  return ({ key }) => key !== undefined && new RegExp(String.raw`(?<![\w-])${escaped(key)}(?![\w-])`).test(text);
+}
+
+function hasTiming(
+  { sent, acknowledged, inFlightAt = [] }: LossMechanism,
+  { broker, fromMs }: MessageOrigin,
+  processes: readonly ProcessEvidence[],
+): (message: LostMessage) => boolean {
+  const timesOf = (line: LogLine): LineTime[] => {
+    const isOwn = typeof line === 'string';
+    const logs = processes.filter(({ name }) => (name === broker) === isOwn).flatMap(({ logs }) => logs());
+    const times = logs.flatMap((log) => timesOfLines(isOwn ? line : line.elsewhere, log, fromMs));
+    return times.sort((a, b) => a.earliestMs - b.earliestMs);
+  };
+  const isIn = (period: LogPeriod | undefined): ((ms: number) => boolean) => {
+    if (period === undefined) return () => true;
+    const ends = timesOf(period.to);
+    const spans = timesOf(period.from).flatMap(({ earliestMs }) => {
+      const end = ends.find(({ latestMs }) => latestMs >= earliestMs);
+      return end === undefined ? [] : [{ earliestMs, latestMs: end.latestMs + lagMs }];
+    });
+    return (ms) => spans.some(({ earliestMs, latestMs }) => earliestMs <= ms && ms <= latestMs);
+  };
+  const [wasSentIn, wasAcknowledgedIn, lines] = [isIn(sent), isIn(acknowledged), inFlightAt.map(timesOf)];
+  return ({ send }) => {
+    const { sentMs, answeredMs } = send!;
+    const isInFlight = ({ earliestMs, latestMs }: LineTime) => sentMs <= latestMs + lagMs && earliestMs <= answeredMs;
+    return wasSentIn(sentMs) && wasAcknowledgedIn(answeredMs) && lines.every((times) => times.some(isInFlight));
+  };
+}
+
+function escaped(text: string): string {
+  return text.replaceAll(/[.*+?^${}()|[\]\\]/g, String.raw`\$&`);
+}
