@@ -82,7 +82,7 @@ function ownMessages(
 const subjectOf = ({ verb, number }: StoredStep) =>
   verb === 'stop' ? `the restart that begins with step ${number}` : `step ${number}`;
 
-function promptFor(action: Action): string {
+export function promptFor(action: Action): string {
   if (!('step' in action)) return 'Press Enter when the preparation is done, and the open decisions are made.';
   const { number } = action.step;
   if (action.kind === 'ask')

@@ -35,6 +35,15 @@ export interface FollowOptions {
   readonly quietMs?: number;
 }
 
+/** Any other line repeats the prompt: no poll can check a manual step, and the next step may stop a broker. */
+const answers: ReadonlyMap<string, boolean> = new Map([
+  ['', true],
+  ['y', true],
+  ['yes', true],
+  ['n', false],
+  ['no', false],
+]);
+
 /**
  * Polls a cluster until its upgrade is done, and tells the operator what to do next. Throws `SetupError` if the runbook
  * is for another cluster.
@@ -52,7 +61,10 @@ export async function follow(options: FollowOptions): Promise<UpgradeProgress> {
   let pause = new AbortController();
   tracker.isInteractive = options.keyboard !== undefined;
   options.keyboard?.on('line', (line: string) => {
-    if (tracker.answer(!/^\s*n/i.test(line))) pause.abort();
+    const [{ prompt }, isDone] = [tracker, answers.get(line.trim().toLowerCase())];
+    if (isDone !== undefined && tracker.answer(isDone)) pause.abort();
+    else if (prompt !== null)
+      say(Date.now(), { kind: 'waits', text: `Nothing was confirmed. ${prompt} To leave, press Ctrl-C.` });
   });
   options.keyboard?.on('close', () => (tracker.isInteractive = false));
   let previous: Snapshot | null = null;

@@ -3,6 +3,7 @@ import { allServers, brokerNamed, responds, type Snapshot } from '../../../model
 import { isStopped } from '../../../model/cluster/unreachable.ts';
 import type { StepsFile } from '../runbook/steps-file.ts';
 import { type Action, needsAnswer, type Wait } from './action.ts';
+import { promptFor } from './action-text.ts';
 import { currentSection } from './current-section.ts';
 import type { Completion, Decision, Situation } from './decision.ts';
 import { changesServerState, starts } from './expected-state.ts';
@@ -94,15 +95,20 @@ export class UpgradeTracker {
     return !this.isOver && this.#actions.at(-1)?.kind === 'finish';
   }
 
+  /** The prompt that is waiting for an answer; null if there is none. */
+  get prompt(): string | null {
+    const [action] = this.#actions;
+    return action === undefined || this.#isAnswered || !needsAnswer(action) ? null : promptFor(action);
+  }
+
   /**
    * Records the operator's answer to the last action. Returns false if no such answer was expected.
    * @param isDone false denies that a step was run
    */
   answer(isDone = true): boolean {
     const [action] = this.#actions;
-    if (action === undefined || this.#isAnswered || !needsAnswer(action) || (!isDone && action.kind !== 'ask'))
-      return false;
-    applyAnswer(this.#position, action, isDone);
+    if (this.prompt === null || (!isDone && action!.kind !== 'ask')) return false;
+    applyAnswer(this.#position, action!, isDone);
     return (this.#isAnswered = true);
   }
 
