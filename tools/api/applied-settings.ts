@@ -1,7 +1,7 @@
 import type { ClusterPlan } from '../lab/cluster/plan.ts';
 import { SetupError } from '../base/errors.ts';
 import type { Role } from '../lab/settings/role.ts';
-import { keyInFile, whyUnknownKey } from '../lab/settings/server-keys.ts';
+import { checkKey, keyInFile } from '../lab/settings/server-keys.ts';
 import { type Settings } from '../base/input/settings-file.ts';
 import type { StartRequest } from './operations.ts';
 import { serversNamed } from './server-names.ts';
@@ -27,9 +27,9 @@ export function assertSettingsApplied({ servers, processes }: ClusterPlan, { con
 
 function assertKeys(where: string, role: Role, settings: Settings, configs: readonly Settings[]): void {
   for (const [key, value] of Object.entries(settings)) {
+    const refusal = checkKey(role, key);
+    if (refusal !== null) throw new SetupError(`${where}.${key}: ${refusal}`);
     if (configs.some((config) => config[keyInFile(key)] === value)) continue;
-    const unknown = whyUnknownKey(role, key);
-    if (unknown !== null) throw new SetupError(`${where}.${key}: ${unknown}`);
     const why = configs.some((config) => keyInFile(key) in config)
       ? 'it determines how the servers of the cluster find each other'
       : 'the release of these servers does not have it';

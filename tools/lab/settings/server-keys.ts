@@ -1,5 +1,5 @@
 // The configuration keys that scenarios, topologies and profiles may set. A server ignores a key that it does not know, so a misspelled
-// one would leave a test passing without its setting.
+// one would leave a test passing without its setting. A key that resembles no real one is taken for that of a fork.
 import { brokerFileKeys } from '../../../reference-impl/config/broker.ts';
 import { controllerFileKeys } from '../../../reference-impl/config/controller.ts';
 import { type KeyTable, releaseHasKey } from '../../../reference-impl/config/key-table.ts';
@@ -7,10 +7,16 @@ import { namesrvFileKeys } from '../../../reference-impl/config/namesrv.ts';
 import { nearest } from '../../../reference-impl/config/nearest.ts';
 import { ScenarioError } from '../../base/errors.ts';
 import { type Settings, settings } from '../../base/input/settings-file.ts';
+import { printable } from '../../base/text/printable.ts';
 import { type Role, roles } from './role.ts';
 
-/** Marks a key that RocketMQ lacks, such as one of a fork. It is written to the server's file without this prefix, and without a check. */
+/** Marks a key that RocketMQ lacks, such as one of a fork. It is written to the server's file without this prefix, and without a warning. */
 const ownKeyPrefix = '+';
+
+/** A key that needs more edits than this to become a real key is not a typing mistake. */
+const typoEditsMax = 3;
+
+const warned = new Set<string>();
 
 const fileKeys: Record<Role, KeyTable> = {
   // A NameServer's file also configures its embedded controller.
@@ -19,19 +25,39 @@ const fileKeys: Record<Role, KeyTable> = {
   broker: brokerFileKeys,
 };
 
-/** Why no release accepts this key for the role, with a suggestion. Null if the key is valid. */
-export function whyUnknownKey(role: Role, key: string): string | null {
-  const isKeyOf = (one: Role) => Object.hasOwn(fileKeys[one], key);
-  if (key.startsWith(ownKeyPrefix) || isKeyOf(role)) return null;
-  const other = roles.findLast(isKeyOf);
-  const near = nearest(key, Object.keys(fileKeys[role]));
-  const hint = other !== undefined ? ` It is a ${other} key.` : near === undefined ? '' : ` Did you mean ${near}?`;
-  return `unknown ${role} key.${hint} To pass a key that RocketMQ does not have, write ${ownKeyPrefix}${key}.`;
+export function isKeyOfRole(role: Role, key: string): boolean {
+  return Object.hasOwn(fileKeys[role], key);
+}
+
+/**
+ * Returns why a key is refused: it is a near miss of a real key, or belongs to another role. Otherwise returns null, after a warning
+ * on standard error if RocketMQ does not have the key.
+ */
+export function checkKey(role: Role, key: string): string | null {
+  if (key.startsWith(ownKeyPrefix) || isKeyOfRole(role, key)) return null;
+  const known = Object.keys(fileKeys[role]);
+  const other = roles.findLast((one) => isKeyOfRole(one, key));
+  const typo = nearest(key, known, Math.min(typoEditsMax, Math.floor(key.length / 4)));
+  if (other !== undefined || typo !== undefined) {
+    const hint = other === undefined ? `Did you mean ${typo}?` : `It is a ${other} key.`;
+    return `unknown ${role} key. ${hint} To pass a key that RocketMQ does not have, write ${ownKeyPrefix}${key}.`;
+  }
+  const similar = nearest(key, known);
+  const hint = similar === undefined ? '' : ` Did you mean ${similar}?`;
+  warnOnce(
+    `Warning: no RocketMQ release has the ${role} key ${key}, so only a fork can use it.${hint} If it is intended, write ${ownKeyPrefix}${key}.`,
+  );
+  return null;
+}
+
+function warnOnce(text: string): void {
+  if (!warned.has(text)) console.error(printable(text));
+  warned.add(text);
 }
 
 export function assertKnownKeys(role: Role, given: Settings): void {
   for (const key of Object.keys(given)) {
-    const why = whyUnknownKey(role, key);
+    const why = checkKey(role, key);
     if (why !== null) throw new ScenarioError(`${key}: ${why}`);
   }
 }
@@ -39,7 +65,7 @@ export function assertKnownKeys(role: Role, given: Settings): void {
 export function settingsSchemaOf(role: Role): typeof settings {
   return settings.superRefine((given, context) => {
     for (const key of Object.keys(given)) {
-      const message = whyUnknownKey(role, key);
+      const message = checkKey(role, key);
       if (message !== null) context.addIssue({ code: 'custom', path: [key], message });
     }
   });
@@ -52,8 +78,9 @@ export function keyInFile(key: string): string {
 /** The settings as they are written for a server. One topology runs on old and new releases, so keys that its releases lack are omitted. */
 export function settingsForFile(role: Role, releases: readonly string[], given: Settings): Settings {
   const isTaken = (key: string) =>
-    key.startsWith(ownKeyPrefix) ||
-    (Object.hasOwn(fileKeys[role], key) && releases.some((release) => releaseHasKey(fileKeys[role][key]!, release)));
+    isKeyOfRole(role, key)
+      ? releases.some((release) => releaseHasKey(fileKeys[role][key]!, release))
+      : !roles.some((other) => isKeyOfRole(other, key));
   return Object.fromEntries(
     Object.entries(given).flatMap(([key, value]) => (isTaken(key) ? [[keyInFile(key), value]] : [])),
   );

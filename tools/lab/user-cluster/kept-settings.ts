@@ -5,7 +5,7 @@ import type { Settings } from '../../base/input/settings-file.ts';
 import type { ConfFile } from '../../model/deployment/conf-file.ts';
 import { keepAllMessagesSettings } from '../settings/keep-all-messages.ts';
 import type { Role } from '../settings/role.ts';
-import { whyUnknownKey } from '../settings/server-keys.ts';
+import { isKeyOfRole } from '../settings/server-keys.ts';
 
 const harmlessText = new Set(['controllerType', 'storeType', 'configManagerVersion', 'messageDelayLevel']);
 
@@ -28,7 +28,7 @@ export function keptSettings(file: ConfFile, role: Role): KeptSettings {
   const keys = [...new Set(file.facts.pairs.map(({ key }) => key))].filter((key) => !assigned.test(key));
   const isKept = (key: string) => {
     const kind = file.keys.get(key)?.spec.kind;
-    if (kind === undefined || whyUnknownKey(role, key) !== null) return false;
+    if (kind === undefined || !isKeyOfRole(role, key)) return false;
     if (unsuitable.test(key) || Object.hasOwn(keepAllMessagesSettings, key)) return false;
     return kind !== 'string' || harmlessText.has(key);
   };
