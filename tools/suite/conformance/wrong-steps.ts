@@ -1,6 +1,7 @@
 import { type ISupportCodeLibrary, runCucumber } from './cucumber.ts';
-import type { Envelope, Pickle } from '@cucumber/messages';
+import type { Envelope, GherkinDocument, Pickle } from '@cucumber/messages';
 import { switchlabCommand } from '../../base/text/own-command.ts';
+import { type DroppedLine, droppedLinesOf, droppedLineText } from './dropped-steps.ts';
 import { nearestStep } from './nearest-step.ts';
 import { sentencesOfFeatures } from './sentences.ts';
 import {
@@ -12,8 +13,10 @@ import {
 } from './step-library.ts';
 import { nullStream } from './silent.ts';
 
-/** A step in a feature file that matches no definition, or more than one. */
-export interface UnmatchedStep {
+/** A step in a feature file that matches no definition or more than one, or that Gherkin does not read as a step. */
+export type UnmatchedStep = Mismatch | (DroppedLine & { readonly uri: string });
+
+interface Mismatch {
   readonly uri: string;
   readonly line: number;
   readonly text: string;
@@ -23,7 +26,7 @@ export interface UnmatchedStep {
 }
 
 /**
- * Finds undefined and ambiguous steps in the selected scenarios with a dry run.
+ * Finds dropped, undefined and ambiguous steps in the selected scenarios with a dry run.
  * @param also receives the dry run's Cucumber messages too
  */
 export async function findUnmatchedSteps(
@@ -35,11 +38,17 @@ export async function findUnmatchedSteps(
   const pickles = new Map<string, Pickle>();
   const lines = new Map<string, number>();
   const found = new Map<string, UnmatchedStep>();
+  const sources = new Map<string, string>();
+  const scenarios = new Set<string>();
+  const documents: GherkinDocument[] = [];
   const listen = (envelope: Envelope) => {
     also(envelope);
-    const { gherkinDocument, pickle, testCase } = envelope;
+    const { source, gherkinDocument, pickle, testCase } = envelope;
+    if (source) sources.set(source.uri, source.data);
+    if (gherkinDocument) documents.push(gherkinDocument);
     if (gherkinDocument) for (const [id, line] of stepLines(gherkinDocument)) lines.set(id, line);
     if (pickle) pickles.set(pickle.id, pickle);
+    if (testCase) scenarios.add(pickles.get(testCase.pickleId)!.astNodeIds[0]!);
     for (const { pickleStepId, stepDefinitionIds = [] } of testCase?.testSteps ?? []) {
       if (pickleStepId === undefined || stepDefinitionIds.length === 1) continue;
       const { uri, steps: own } = pickles.get(testCase!.pickleId)!;
@@ -60,7 +69,13 @@ export async function findUnmatchedSteps(
   const configuration = await runConfigurationOf(selected);
   const dry = { ...configuration, support: library, runtime: { ...configuration.runtime, dryRun: true } };
   await runCucumber(dry, { ...cucumberEnvironment, stdout: nullStream() }, listen);
-  return [...found.values()];
+  const isStep = (text: string) => text !== '' && [...steps.values()].some(({ fits }) => fits(text));
+  const dropped = documents.flatMap(({ uri = '', feature }) =>
+    (feature ? droppedLinesOf(feature, sources.get(uri)!, isStep, scenarios) : []).map((one) =>
+      Object.assign({ uri }, one),
+    ),
+  );
+  return [...dropped, ...found.values()];
 }
 
 /**
@@ -86,9 +101,11 @@ function stepLines(node: object): (readonly [id: string, line: number])[] {
   });
 }
 
-export function renderUnmatchedStep({ uri, line, text, candidates, ambiguous }: UnmatchedStep): string {
+export function renderUnmatchedStep(wrong: UnmatchedStep): string {
+  const head = `${wrong.uri}:${wrong.line}: `;
+  if ('problem' in wrong) return head + droppedLineText(wrong);
+  const { text, candidates, ambiguous } = wrong;
   const places = candidates.map((step) => `  ${step.text}  (${step.uri}:${step.line})`);
-  const head = `${uri}:${line}: `;
   if (ambiguous) return [`${head}several steps match "${text}":`, ...places].join('\n');
   if (places.length === 0)
     return `${head}there is no step "${text}", and none is similar. All steps: ${switchlabCommand('list', 'steps')}`;
