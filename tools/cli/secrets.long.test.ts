@@ -13,7 +13,9 @@ const secret = 'unmistakable9secret';
 
 function filesWithSecret(folder: string): string[] {
   const files = readdirSync(folder, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
+  // The copies in `new-conf` are exact, and as secret as the originals.
   return files
+    .filter(({ parentPath }) => !parentPath.includes('new-conf'))
     .map(({ parentPath, name }) => path.join(parentPath, name))
     .filter((file) => readFileSync(file, 'latin1').includes(secret));
 }

@@ -98,6 +98,7 @@ export function hostPlatform(server: DeployedServer, launch: HostLaunch, context
   return {
     host,
     home,
+    releaseEdits: edits && [...edits, ...(inUnit === null ? [] : environmentEdits(launch, moved!))],
     sharing: context.joins
       ? []
       : onHost(context.servers, host).filter(

@@ -73,6 +73,7 @@ export function systemdPlatform(server: DeployedServer, given: HostLaunch, conte
   ];
   const platform: Platform = {
     ...base,
+    lastingEdits: editBetween(unit.path, unit.text, text),
     stop: () => [isAlone ? systemctl('stop', unit.name) : byHand('stop')],
     start: ({ isSwitched }) => [
       ...(context.joins ? [reload] : []),

@@ -193,7 +193,9 @@ test('updated configuration files keep their names and folders', async () => {
   writeNewConf(files, folder.path, String);
   assert.deepEqual(globSync('**/*.*', { cwd: folder.path }).toSorted(), [
     'mq1/broker-a.properties',
+    'mq1/start.sh',
     'mq2/broker-a-s.properties',
+    'mq2/start.sh',
   ]);
 });
 

@@ -41,9 +41,11 @@ export async function dryRunOf(
   return await dryRun([folder.path], more);
 }
 
-/** Returns the names of the outputs that contain a text, in UTF-8 or UTF-16. */
+/** Returns the names of the outputs that contain a text, in UTF-8 or UTF-16. The exact copies in `new-conf` do not count. */
 export function outputsWith({ printed, written }: DryRun, text: string): string[] {
-  const outputs = [['terminal', Buffer.from(printed)] as const, ...written];
+  const outputs = [['terminal', Buffer.from(printed)] as const, ...written].filter(
+    ([name]) => !name.startsWith('new-conf/'),
+  );
   return outputs.flatMap(([name, bytes]) =>
     bytes.toString('latin1').replaceAll('\0', '').includes(text) ? [name] : [],
   );

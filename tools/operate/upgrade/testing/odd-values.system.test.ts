@@ -63,7 +63,8 @@ test('hostile configuration values cannot inject commands or terminal escapes in
     assert.match(text, /\(5订单-ax\)/);
   }
   const files = readdirSync(results, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
-  const texts = files.map(({ parentPath, name }) => readFileSync(path.join(parentPath, name), 'utf8'));
+  const shared = files.filter(({ parentPath }) => !parentPath.includes('new-conf'));
+  const texts = shared.map(({ parentPath, name }) => readFileSync(path.join(parentPath, name), 'utf8'));
   assert.ok(![all, ...texts].some((text) => text.includes('hidden-word')));
 
   const commands = textOf('runbook.md')

@@ -37,10 +37,10 @@ export function fileChangesOf(files: PlannedFiles): FileChanges[] {
   const edit = (file: string, edits: readonly FileEdit[] | null = []) => {
     if (edits === null) of(file).isExact = false;
     for (const { file: edited, lines } of edits ?? [])
-      for (const { line, after } of lines) {
+      for (const { line, before, after } of lines) {
         const changes = of(edited);
         // If two servers edit the same line differently, neither edit contains the other, so the result is not exact.
-        changes.isExact &&= (changes.replaced.get(line) ?? after) === after;
+        changes.isExact &&= [before, after].includes(changes.replaced.get(line) ?? after);
         changes.replaced.set(line, after);
       }
   };
@@ -48,9 +48,10 @@ export function fileChangesOf(files: PlannedFiles): FileChanges[] {
     const server = serverOf(member);
     if (server === null || stepsOn(script, member).length === 0) continue;
     const workload = server.container?.workload;
-    if (workload !== undefined && workload.kind !== 'operator' && !member.joins) {
-      if (isUpgraded(script, member)) edit(workload.path, platformIn(member)!.releaseEdits);
-      edit(workload.path, platformIn(member)!.lastingEdits);
+    const startFile = (workload ?? server.file.facts.start)?.path;
+    if (startFile !== undefined && workload?.kind !== 'operator' && !member.joins) {
+      edit(startFile, platformIn(member)!.lastingEdits);
+      if (isUpgraded(script, member)) edit(startFile, platformIn(member)!.releaseEdits);
     }
     // A manifest is compared after the last step. A configuration is installed before its server starts.
     const linesOf =
@@ -122,6 +123,8 @@ export function changedLines(text: StoredText, changes: FileChanges): string[] |
   for (const { after, settings } of changes.added.values()) {
     const end = after === null ? lines.length : endOf(after.line, after.key);
     if (end === null) return null;
+    // In a script, the last setting can share its line with the quote that ends the configuration.
+    if (after !== null && /["']/.test(text.lines[end - 1]!) && !/["']/.test(after.value)) return null;
     const indent = after === null ? '' : /^[ \t]*/.exec(text.lines[after.line - 1]!)![0];
     const more = propertiesText(Object.fromEntries(settings)).replaceAll(/(.*)\n/g, `${indent}$1${text.lineEnd}`);
     const last = lines[end - 1] ?? '';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { globSync, readFileSync } from 'node:fs';
+import { globSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from '../../../../lab/machine/folders.ts';
@@ -24,6 +24,7 @@ async function written(files: Site, plan = 'fixed-roles', from?: string, to?: st
   return {
     notes: notes.join('\n').replaceAll(`${given}/`, ''),
     names,
+    modes: new Set(names.flatMap((name) => [next, path.join(next, name)]).map((place) => statSync(place).mode & 0o777)),
     bytes,
     text: (name: string) => String(bytes(name)),
   };
@@ -37,7 +38,10 @@ test('only changed files are written, with comments kept, replaced lines removed
   const { names, text, notes } = await written(pair('slaveReadEnable=\\\n  false\ndeleteWhen=04'));
   assert.deepEqual(names, ['s.conf']);
   assert.equal(text('s.conf'), broker(1, 'deleteWhen=04\nslaveReadEnable=true\n'));
-  assert.match(notes, /^The updated versions of your configuration files are in new\. Install [^\n]*$/);
+  assert.match(
+    notes,
+    /^The updated versions of your configuration files are in new\. Install [^\n]*\nnew is as secret as your own files/,
+  );
   assert.deepEqual((await written(pair('slaveReadEnable=true\n'))).names, []);
 });
 
@@ -50,14 +54,14 @@ test('the notes ask the user to replace ~ when a new setting refers to the home 
   };
   const { text, notes } = await written(files, 'elected-roles', '5.1.4');
   assert.match(text('namesrv.conf'), /^controllerStorePath=~\/DledgerController$/m);
-  assert.match(notes, /Replace ~ in them with the user's home folder\.$/);
+  assert.match(notes, /Replace ~ in them with the user's home folder\.$/m);
 });
 
 test('a Compose file gets the images and paths of the new release, and nothing else changes', async () => {
   const old = composeFiles['compose.yaml']!.replaceAll('/rocketmq/broker.conf', '/rocketmq/rocketmq-4.9.7/b.conf');
   const { notes, text } = await written({ ...composeFiles, 'compose.yaml': old });
   assert.equal(text('compose.yaml'), old.replaceAll('4.9.7', '5.3.3'));
-  assert.match(notes, /^The final versions of your Compose files are in new\. Compare/);
+  assert.match(notes, /^The final versions of the files that start your servers are in new\. Compare/);
 });
 
 const manifest = kubernetesFiles['mq.yaml']!.replaceAll('slaveReadEnable=true', 'slaveReadEnable=false');
@@ -65,7 +69,7 @@ const manifest = kubernetesFiles['mq.yaml']!.replaceAll('slaveReadEnable=true', 
 test('a manifest is copied with the settings in its ConfigMap changed, and no other file is written', async () => {
   const { notes, names, text } = await written({ 'mq.yaml': manifest });
   assert.deepEqual(names, ['mq.yaml']);
-  assert.match(notes, /^The final versions of your manifests are in new\. Compare/);
+  assert.match(notes, /^The final versions of the files that start your servers are in new\. Compare/);
   assert.match(text('mq.yaml'), /broker-a\.conf: \|\n(?: {4}.*\n)* {4}slaveReadEnable=false\n/);
   assert.match(
     text('mq.yaml'),
@@ -119,30 +123,36 @@ test('a file whose changes cannot all be applied automatically is listed but not
   }
 });
 
-test('a file that may contain a secret is listed, and neither copied nor masked', async () => {
+test('a file is copied exactly whatever it contains, and only its owner can read the copy', async () => {
   const compose = (more: string) => ({
     ...composeFiles,
     'compose.yaml': composeFiles['compose.yaml']!.replace('  broker-a:\n', `${more}\n  broker-a:\n`),
   });
-  const gbk = Buffer.concat([Buffer.from(`${broker(1)}# `), Buffer.from('c3dcc2eb', 'hex'), Buffer.from(' x\n')]);
-  const sites: Site[] = [
-    pair('initAuthenticationUser={"username":"a","password":"x"}\n'),
-    pair('ossSignature=x\n'),
-    pair('metricsGrpcExporterTarget=https://me:x@otel:4317\n'),
-    { ...pair(), 's.conf': gbk },
-    compose('    environment: { LICENCE: x }'),
-    compose('    environment: [JAVA_OPT_EXT=-Dagent.id=x]'),
-    compose('    healthcheck: { test: check -a x }'),
-    compose('  cache: { image: "redis:7" }'),
-    { 'mq.yaml': manifest.replace('data:\n', 'data:\n  db.ini: |\n    root=x\n') },
-  ];
-  for (const files of sites) {
-    const { names, notes } = await written(files);
-    assert.deepEqual(names, [], JSON.stringify(files));
-    assert.match(notes, /^These files have no updated copy, because they may contain secrets: \w+\.\w+\./);
+  for (const line of [
+    'initAuthenticationUser={"username":"a","password":"x"}\n',
+    'storePathConsumeQueue=/data/RocketMQ/consumequeue\n',
+    '# password: ask the platform team\n',
+  ]) {
+    const { text, modes } = await written(pair(line));
+    assert.equal(text('s.conf'), broker(1, `${line}slaveReadEnable=true\n`));
+    assert.deepEqual(modes, new Set([0o700, 0o600]));
   }
-  const secured = { 'mq.yaml': kubernetesFiles['mq.yaml']!.replaceAll('slaveReadEnable=', 'aclEnable=') };
-  assert.deepEqual((await written(secured, 'fixed-roles-to-users')).names, []);
+  for (const files of [compose('    environment: { LICENCE: x }'), compose('  dashboard: { image: "dashboard:1" }')])
+    assert.equal((await written(files)).text('compose.yaml'), files['compose.yaml'].replaceAll('4.9.7', '5.3.3'));
+});
+
+test('units and scripts are copied under their own names, with all of their edits', async () => {
+  const start = 'sh /opt/rocketmq-4.9.7/bin/mqbroker -c /etc';
+  const unit = `[Service]\nEnvironment=TOKEN=x\nTimeoutStopSec=30\nExecStart=/bin/${start}/m.conf\n`;
+  const script = `cat > /etc/s.conf <<EOF\n${broker(1)}EOF\n${start}/s.conf &\n`;
+  const { text } = await written({ 'm.conf': broker(0), 'm.service': unit, 's.sh': script });
+  assert.equal(text('m.service'), unit.replace('4.9.7', '5.3.3').replace('=30', '=600'));
+  assert.equal(text('s.sh'), script.replace('4.9.7', '5.3.3').replace('namesrvAddr', 'slaveReadEnable=true\n$&'));
+  const quoted = `echo "${broker(1)}deleteWhen=04" > /etc/s.conf\n${start}/s.conf &\n`;
+  assert.match(
+    (await written({ 'm.sh': `${start}/m.conf &\n`, 'm.conf': broker(0), 's.sh': quoted })).notes,
+    /no updated copy.*s\.sh/,
+  );
 });
 
 const crlf = (text: string) => text.replaceAll('\n', '\r\n');

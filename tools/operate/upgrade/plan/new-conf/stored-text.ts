@@ -8,8 +8,6 @@ export interface StoredText {
    */
   readonly lines: readonly string[];
   readonly lineEnd: string;
-  /** The decoded text. A file that is not Unicode is decoded as GBK. */
-  readonly readable: string;
   /** Takes a line that was edited as UTF-8, and restores the original bytes of its non-ASCII characters. */
   restored(edited: string, original: string): string;
   /** Encodes the lines in the file's original encoding, with its byte order mark. */
@@ -26,7 +24,6 @@ export function storedText(bytes: Buffer): StoredText {
   return {
     lines: text.match(/[^\r\n]*(?:\r\n?|\n)|[^\r\n]+/g) ?? [],
     lineEnd: /\r\n?|\n/.exec(text)?.[0] ?? '\n',
-    readable: isUnicode ? text : new TextDecoder('gbk').decode(bytes),
     restored(edited, original) {
       const runs = original.match(nonAscii) ?? [];
       return isUnicode ? edited : edited.replaceAll(nonAscii, (run) => runs.shift() ?? run);
