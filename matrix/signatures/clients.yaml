@@ -228,7 +228,7 @@
 
 - id: subscriptions-differ
   impact: degraded
-  transient: true
+  transient: expected
   fragments:
     - { text: 'the consumer''s subscription not exist', class: [PullMessageProcessor], releases: '>=4.9.3 <=5.5.0' }
     - text: 'subscription changed, group:'
@@ -254,7 +254,7 @@
 
 - id: group-offline
   impact: degraded
-  transient: true
+  transient: seen
   fragments:
     - { text: 'no consumer for this group', class: [ConsumerManageProcessor], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'Not found the consumer group connection', class: [DefaultMQAdminExtImpl], releases: '>=4.9.3 <=5.5.0' }
@@ -291,7 +291,7 @@
 
 - id: producer-group-offline
   impact: degraded
-  transient: true
+  transient: expected
   fragments:
     - text: 'the producer group['
       class: [AdminBrokerProcessor]
@@ -331,19 +331,28 @@
   confirm: broker.log quotes the expression.
 
 - id: consumer-offset-moved
-  impact: degraded
-  ambiguous: true
+  impact: data
   fragments:
     - { text: 'the pull request offset illegal', class: [DefaultMQPushConsumerImpl], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'The pull request offset illegal', class: [DefaultLitePullConsumerImpl], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'PULL_OFFSET_MOVED', class: [ResponseCode], releases: '>=4.9.3 <=5.5.0' }
+    - text: 'PULL_OFFSET_MOVED'
+      class: [ResponseCode]
+      releases: '>=4.9.3 <=5.5.0'
+      pattern: 'PULL_OFFSET_MOVED(?:.*requestOffset=(?<requested>\d+), newOffset=(?<corrected>\d+))?'
     - { text: 'fix the pull request offset', class: [DefaultMQPushConsumerImpl], releases: '>=4.9.3 <=5.5.0' }
-  cause: >-
-    A consumer's offset is outside its queue and was corrected. Messages expired before they were consumed, or the broker has a shorter
-    log than before.
-  remedy: >-
-    If the offset was too small, consume faster or raise fileReservedTime. If it was too large, find out why the broker lost messages.
-  confirm: Compare the offsets in the line with `mqadmin topicStatus`.
+  cause: A consumer's offset is outside its queue and was corrected.
+  candidates:
+    - id: moved-back
+      cause: >-
+        Possible data loss: the consumer had read up to {requested|its offset}, and was moved back to {corrected|an earlier one}. The broker
+        has a shorter log than before, as it can after a failover or a crash.
+      check: '`mqadmin topicStatus` shows where the queue ends. Look for an election or a restart just before the line.'
+      remedy: Find out which messages the broker lacks, and send them again. Other consumer groups may never have received them.
+      shownBy: [{ greater: [requested, corrected] }]
+    - id: expired
+      cause: Messages expired before they were consumed, and the consumer skipped them.
+      check: The consumer asked for an offset below the first one that `mqadmin topicStatus` shows.
+      remedy: Consume faster, or raise fileReservedTime.
   follows: [disk-cleanup]
 
 - id: consumer-offset-went-back
@@ -391,7 +400,7 @@
 
 - id: queue-locked
   impact: degraded
-  transient: true
+  transient: seen
   fragments:
     - { text: 'locked by other client', class: [RebalanceLockManager], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'because lock failed', class: [RebalanceImpl], releases: '>=4.9.3 <=5.5.0' }
@@ -411,7 +420,7 @@
 
 - id: reply-lost
   impact: degraded
-  transient: true
+  transient: seen
   fragments:
     - { text: 'push reply message fail', class: [ReplyMessageProcessor], releases: '>=4.9.3 <=5.5.0' }
   issue: replies-lost-after-reconnect
@@ -566,7 +575,7 @@
 
 - id: consumer-not-in-group
   impact: degraded
-  transient: true
+  transient: expected
   ambiguous: true
   fragments:
     - { text: 'not in cidAll', class: [AbstractAllocateMessageQueueStrategy, AllocateMachineRoomNearby], releases: '>=4.9.3 <=5.5.0' }

@@ -71,7 +71,7 @@
 
 - id: controllers-unreachable
   impact: outage
-  transient: true
+  transient: seen
   until: [controller-leader-known]
   fragments:
     - { text: 'maybe the controllers in ', class: [ReplicasManager], releases: '>=5.1.4 <=5.5.0' }
@@ -93,7 +93,7 @@
 
 - id: controller-unreachable
   impact: degraded
-  transient: true
+  transient: seen
   fragments:
     - text: 'scanAvailableControllerAddresses remove unconnected address'
       class: [ReplicasManager]
@@ -126,7 +126,7 @@
 
 - id: controller-not-leader
   impact: degraded
-  transient: true
+  transient: seen
   fragments:
     - { text: 'The controller is not in leader state', class: [DLedgerController], releases: '>=5.1.4 <=5.5.0' }
     - { text: 'Apply to none leader controller', class: [JRaftController], releases: '>=5.3.3 <=5.5.0' }
@@ -141,7 +141,7 @@
 
 - id: controller-cannot-commit
   impact: outage
-  transient: true
+  transient: expected
   ambiguous: true
   fragments:
     - { text: 'Failed to append entry to DLedger', class: [DLedgerController], releases: '>=5.1.4 <=5.5.0' }
@@ -169,7 +169,7 @@
 
 - id: broker-id-refused
   impact: degraded
-  transient: true
+  transient: expected
   fragments:
     - { text: 'Fail to apply brokerId', class: [ReplicasInfoManager], releases: '>=5.1.4 <=5.5.0' }
     - { text: 'fail to apply broker id', class: [ReplicasManager], releases: '>=5.1.4 <=5.5.0' }
@@ -199,7 +199,7 @@
 
 - id: group-unknown-to-controller
   impact: degraded
-  transient: true
+  transient: expected
   vague: true
   fragments:
     - { text: 'Broker metadata is not existed', class: [ReplicasInfoManager], releases: '>=5.1.4 <=5.5.0' }
@@ -212,7 +212,7 @@
 
 - id: no-electable-master
   impact: outage
-  transient: true
+  transient: seen
   fragments:
     - { text: 'failed to elect a new broker master', class: [ReplicasInfoManager], releases: '>=5.1.4 <=5.5.0' }
     - { text: 'Failed to elect a new master', class: [ReplicasInfoManager], releases: '>=5.1.4 <=5.5.0' }
@@ -233,7 +233,7 @@
 
 - id: broker-heartbeat-expired
   impact: degraded
-  transient: true
+  transient: seen
   ambiguous: true
   fragments:
     - text: 'The broker channel '
@@ -275,7 +275,7 @@
 
 - id: set-change-refused
   impact: degraded
-  transient: true
+  transient: seen
   fragments:
     - { text: 'Rejecting alter syncStateSet request because', class: [ReplicasInfoManager], releases: '>=5.1.4 <=5.5.0' }
   cause: >-
@@ -287,7 +287,7 @@
 
 - id: set-change-failed
   impact: degraded
-  transient: true
+  transient: seen
   vague: true
   fragments:
     - text: 'Error happen when change SyncStateSet'
@@ -309,7 +309,7 @@
 
 - id: broker-has-no-role
   impact: outage
-  transient: true
+  transient: seen
   vague: true
   until: [became-master, became-slave]
   fragments:
@@ -340,9 +340,21 @@
     - connect-failed
   see: [controller.log]
 
+- id: controller-rejects-poll
+  impact: degraded
+  transient: seen
+  fragments:
+    - text: '[OVERLOAD]system busy'
+      class: [NettyRemotingAbstract]
+      releases: '>=4.9.3 <=5.5.0'
+      pattern: "Failed to update controller metadata|Error happen when get broker \\S+'s metadata"
+  cause: A controller rejected a broker's periodic request, because it is shutting down or its request queue is full.
+  remedy: No action is needed if the controller was being stopped. Otherwise find out what blocks its threads.
+  confirm: The controller's log has "shutdown hook was invoked" at that time.
+
 - id: role-poll-failed
   impact: degraded
-  transient: true
+  transient: seen
   vague: true
   fragments:
     - { text: 'Error happen when get broker', class: [ReplicasManager], releases: '>=5.1.4 <=5.5.0' }

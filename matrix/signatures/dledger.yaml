@@ -53,7 +53,7 @@
 
 - id: dledger-no-majority
   impact: outage
-  transient: true
+  transient: seen
   until: [dledger-has-leader]
   fragments:
     - text: '[PARSE_VOTE_RESULT]'
@@ -70,7 +70,7 @@
 
 - id: dledger-stays-candidate
   impact: outage
-  transient: true
+  transient: seen
   until: [dledger-has-leader]
   fragments:
     - text: 'ledgerBegin='
@@ -102,7 +102,7 @@
 
 - id: dledger-member-without-role
   impact: degraded
-  transient: true
+  transient: expected
   vague: true
   fragments:
     - text: '#Cluster Name'
@@ -118,7 +118,7 @@
 
 - id: dledger-peer-unreachable
   impact: degraded
-  transient: true
+  transient: seen
   fragments:
     - { text: 'Send heartBeat request failed', class: [DLedgerRpcNettyService], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'Send vote request failed', class: [DLedgerRpcNettyService], releases: '>=4.9.3 <=5.5.0' }
@@ -140,7 +140,7 @@
 
 - id: dledger-heartbeat-timeout
   impact: degraded
-  transient: true
+  transient: seen
   ambiguous: true
   fragments:
     - text: '[HeartBeatTimeOut]'
@@ -200,7 +200,7 @@
 
 - id: dledger-no-quorum
   impact: outage
-  transient: true
+  transient: expected
   ambiguous: true
   fragments:
     - { text: 'WAIT_QUORUM_ACK_TIMEOUT', class: [DLedgerResponseCode], releases: '>=4.9.3 <=5.5.0' }
@@ -213,7 +213,7 @@
 
 - id: dledger-not-leader
   impact: degraded
-  transient: true
+  transient: expected
   fragments:
     - { text: 'LEADER_NOT_READY', class: [DLedgerResponseCode], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'LEADER_TRANSFERRING', class: [DLedgerResponseCode], releases: '>=4.9.3 <=5.5.0' }
@@ -237,7 +237,7 @@
 
 - id: dledger-logs-diverge
   impact: degraded
-  transient: true
+  transient: seen
   tolerated: 3
   fragments:
     - { text: 'INCONSISTENT_STATE', class: [DLedgerResponseCode], releases: '>=4.9.3 <=5.5.0' }
@@ -300,7 +300,7 @@
 
 - id: dledger-follower-empty
   impact: degraded
-  transient: true
+  transient: seen
   ambiguous: true
   fragments:
     - text: 'ledgerBegin='
@@ -316,7 +316,7 @@
 
 - id: dledger-push-throttled
   impact: degraded
-  transient: true
+  transient: expected
   fragments:
     - { text: 'Quota exhaust, will sleep', class: [DLedgerEntryPusher], releases: '>=4.9.3 <=5.5.0' }
   cause: The DLedger leader throttles a follower that is catching up, at peerPushQuota (20 MB/s by default).

@@ -45,7 +45,7 @@
 
 - id: slave-offset-mismatch
   impact: outage
-  transient: true
+  transient: seen
   ambiguous: true
   fragments:
     - text: 'master pushed offset not equal the max phy offset in slave'
@@ -65,6 +65,7 @@
 
 - id: slave-cannot-append
   impact: outage
+  transient: seen
   vague: true
   fragments:
     - { text: 'HAClient, dispatchReadRequest error', class: [DefaultHAClient, HAService], releases: '>=4.9.3 <=5.5.0' }
@@ -78,7 +79,7 @@
 
 - id: master-unreachable
   impact: outage
-  transient: true
+  transient: seen
   until: [connected-to-master, became-master]
   fragments:
     - text: 'HAClient connect to master'
@@ -101,7 +102,7 @@
 
 - id: master-address-unknown
   impact: outage
-  transient: true
+  transient: seen
   tolerated: 3
   until: [connected-to-master, became-master]
   fragments:
@@ -119,7 +120,7 @@
 
 - id: ha-connection-silent
   impact: degraded
-  transient: true
+  transient: seen
   ambiguous: true
   fragments:
     - { text: 'housekeeping, found this connection[', class: [AutoSwitchHAClient, HAConnection], releases: '>=4.9.3 <=5.5.0' }
@@ -132,7 +133,7 @@
 
 - id: ha-connection-closed
   impact: notice
-  transient: true
+  transient: seen
   fragments:
     - { text: 'processReadEvent error', class: [AutoSwitchHAConnection, HAConnection], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'processReadEvent exception', class: [DefaultHAConnection, HAConnection], releases: '>=4.9.3 <=5.5.0' }
@@ -155,7 +156,7 @@
 
 - id: slave-ack-timeout
   impact: degraded
-  transient: true
+  transient: seen
   ambiguous: true
   fragments:
     - { text: 'FLUSH_SLAVE_TIMEOUT', class: [SendStatus], releases: '>=4.9.3 <=5.5.0' }
@@ -169,7 +170,7 @@
 
 - id: slave-not-available
   impact: outage
-  transient: true
+  transient: expected
   fragments:
     - { text: 'SLAVE_NOT_AVAILABLE', class: [SendStatus], releases: '>=4.9.3 <=5.5.0' }
   cause: A SYNC_MASTER has no connected slave within the allowed lag, so the message is stored only on the master.
@@ -182,7 +183,7 @@
 
 - id: too-few-in-sync
   impact: outage
-  transient: true
+  transient: expected
   fragments:
     - { text: 'in-sync replicas not enough', class: [SendMessageProcessor], releases: '>=5.1.4 <=5.5.0' }
     - { text: 'IN_SYNC_REPLICAS_NOT_ENOUGH', class: [CommitLog], releases: '>=5.1.4 <=5.5.0' }
@@ -338,7 +339,7 @@
 
 - id: ha-protocol-mismatch
   impact: outage
-  transient: true
+  transient: seen
   ambiguous: true
   fragments:
     - { text: 'State not matched, masterState', class: [AutoSwitchHAClient], releases: '>=5.1.4 <=5.5.0' }
@@ -403,7 +404,7 @@
 
 - id: metadata-sync-failed
   impact: degraded
-  transient: true
+  transient: seen
   vague: true
   fragments:
     - { text: 'SyncTopicConfig Exception', class: [SlaveSynchronize], releases: '>=4.9.3 <=5.5.0' }
@@ -458,7 +459,7 @@
 
 - id: slave-lost-connection
   impact: notice
-  transient: true
+  transient: expected
   fragments:
     - { text: 'is still in syncStateSet, but has lost its connection', class: [AutoSwitchHAService], releases: '>=5.1.4 <=5.5.0' }
   cause: A slave in the SyncStateSet has disconnected. Consumers get no newer messages until it returns or is removed from the set.
@@ -467,7 +468,7 @@
 
 - id: slave-far-behind
   impact: degraded
-  transient: true
+  transient: expected
   fragments:
     - text: 'fall behind master'
       class: [BrokerController]
@@ -501,7 +502,7 @@
 
 - id: pre-online-failed
   impact: outage
-  transient: true
+  transient: expected
   fragments:
     - { text: 'Wait HA connection establish with', class: [HAConnectionStateNotificationService], releases: '>=5.1.4 <=5.5.0' }
     - { text: 'wait for handshake completion failed', class: [BrokerPreOnlineService], releases: '>=5.1.4 <=5.5.0' }
@@ -516,7 +517,7 @@
 
 - id: escape-failed
   impact: degraded
-  transient: true
+  transient: expected
   fragments:
     - { text: 'Put message failed, enableSlaveActingMaster', class: [EscapeBridge], releases: '>=5.1.4 <=5.5.0' }
     - { text: 'putMessageToRemoteBroker failed', class: [EscapeBridge], releases: '>=5.3.3 <=5.5.0' }

@@ -110,7 +110,7 @@
 
 - id: namesrv-unreachable
   impact: outage
-  transient: true
+  transient: seen
   until: [registered]
   fragments:
     - text: 'RemotingConnectException'
@@ -144,7 +144,7 @@
 
 - id: vip-port-unreachable
   impact: outage
-  transient: true
+  transient: seen
   fragments:
     - text: 'RemotingConnectException'
       class: [RemotingConnectException]
@@ -157,7 +157,7 @@
 
 - id: broker-unreachable
   impact: outage
-  transient: true
+  transient: seen
   fragments:
     - text: 'RemotingConnectException'
       class: [RemotingConnectException]
@@ -186,7 +186,7 @@
 
 - id: connect-failed
   impact: outage
-  transient: true
+  transient: seen
   vague: true
   fragments:
     - text: 'RemotingConnectException'
@@ -231,7 +231,7 @@
 
 - id: registration-failed
   impact: outage
-  transient: true
+  transient: seen
   vague: true
   until: [registered]
   fragments:
@@ -271,7 +271,7 @@
 
 - id: registration-conflict
   impact: outage
-  transient: true
+  transient: expected
   ambiguous: true
   fragments:
     - { text: 'Registering Broker conflicts with the existed one', class: [RouteInfoManager], releases: '>=5.3.3 <=5.5.0' }
@@ -284,7 +284,7 @@
 
 - id: broker-dropped-from-routes
   impact: outage
-  transient: true
+  transient: expected
   fragments:
     - { text: 'The broker channel expired,', class: [RouteInfoManager], releases: '>=4.9.3 <=5.5.0' }
   cause: A NameServer received no heartbeat from a broker for too long (2 minutes by default), and removed it from the routes.
@@ -309,7 +309,7 @@
 
 - id: no-route
   impact: outage
-  transient: true
+  transient: seen
   fragments:
     - text: 'No route info of this topic'
       class: [DefaultMQProducerImpl]
@@ -376,7 +376,7 @@
 
 - id: topic-missing-on-broker
   impact: outage
-  transient: true
+  transient: seen
   ambiguous: true
   fragments:
     - { text: 'not exist, apply first please', class: [AbstractSendMessageProcessor], releases: '>=4.9.3 <=5.5.0' }
@@ -396,7 +396,7 @@
 
 - id: no-master-in-route
   impact: outage
-  transient: true
+  transient: expected
   ambiguous: true
   fragments:
     - text: 'MQClientException'
@@ -415,7 +415,7 @@
 
 - id: request-timeout
   impact: degraded
-  transient: true
+  transient: seen
   vague: true
   fragments:
     - { text: 'RemotingTimeoutException', class: [RemotingTimeoutException], releases: '>=4.9.3 <=5.5.0' }
@@ -434,7 +434,7 @@
 
 - id: connection-lost
   impact: degraded
-  transient: true
+  transient: seen
   vague: true
   fragments:
     - { text: 'RemotingSendRequestException', class: [RemotingSendRequestException], releases: '>=4.9.3 <=5.5.0' }
@@ -475,7 +475,7 @@
 
 - id: connection-never-opened
   impact: outage
-  transient: true
+  transient: seen
   vague: true
   fragments:
     - text: 'closeChannel: close the connection to remote address'
@@ -566,7 +566,7 @@
 
 - id: client-cannot-reach-cluster
   impact: degraded
-  transient: true
+  transient: expected
   vague: true
   fragments:
     - { text: 'updateTopicRouteInfoFromNameServer Exception', class: [MQClientInstance], releases: '>=4.9.3 <=5.5.0' }
@@ -602,7 +602,7 @@
 
 - id: registration-incomplete
   impact: degraded
-  transient: true
+  transient: expected
   fragments:
     - { text: 'Can''t register topicConfigWrapper', class: [RouteInfoManager], releases: '>=5.1.4 <=5.5.0' }
     - { text: 'Couldn''t find any broker member from namesrv', class: [BrokerController], releases: '>=5.1.4 <=5.5.0' }
@@ -640,7 +640,7 @@
 
 - id: server-going-away
   impact: notice
-  transient: true
+  transient: expected
   fragments:
     - { text: 'Receive GO_AWAY', class: [NettyRemotingClient], releases: '>=5.3.3 <=5.5.0' }
   cause: The server is shutting down gracefully and asked the client to reconnect.

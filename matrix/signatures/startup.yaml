@@ -430,7 +430,7 @@
 - id: stopped-by-signal
   impact: outage
   vague: true
-  transient: true
+  transient: seen
   fragments:
     - { text: 'hook was invoked', class: [BrokerStartup, ShutdownHookThread], releases: '>=4.9.3 <=5.5.0' }
     - text: 'Try to shutdown service thread:'

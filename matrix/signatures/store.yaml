@@ -219,7 +219,7 @@
 - id: store-not-writable
   impact: outage
   vague: true
-  transient: true
+  transient: expected
   fragments:
     - { text: 'service not available now', class: [SendMessageProcessor], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'message store is not writeable', class: [HookUtils], releases: '>=5.1.4 <=5.5.0' }
@@ -254,7 +254,7 @@
 
 - id: store-fenced
   impact: outage
-  transient: true
+  transient: seen
   until: [became-master, became-slave]
   fragments:
     - text: 'message store is not writeable'
@@ -269,7 +269,7 @@
 
 - id: write-to-slave
   impact: outage
-  transient: true
+  transient: seen
   ambiguous: true
   fragments:
     - { text: 'message store is in slave mode, so putMessage is forbidden', class: [HookUtils], releases: '>=5.1.4 <=5.5.0' }
@@ -339,7 +339,7 @@
 
 - id: slow-store
   impact: degraded
-  transient: true
+  transient: seen
   fragments:
     - { text: 'putMessage in lock cost time(ms)', class: [CommitLog], releases: '>=4.9.3 <=5.5.0' }
     - { text: 'putMessages in lock cost time(ms)', class: [CommitLog], releases: '>=4.9.3 <=5.5.0' }
@@ -359,7 +359,7 @@
 
 - id: slow-send
   impact: degraded
-  transient: true
+  transient: seen
   vague: true
   fragments:
     - { text: 'CommitLog#putMessage cost', class: [DefaultMessageStore], releases: '>=5.1.4 <=5.5.0' }
@@ -372,7 +372,7 @@
 
 - id: page-cache-busy
   impact: degraded
-  transient: true
+  transient: expected
   fragments:
     - { text: '[PCBUSY_CLEAN_QUEUE]', class: [BrokerFastFailure], releases: '>=4.9.3 <=5.5.0' }
     - { text: '[PC_SYNCHRONIZED]', class: [SendMessageProcessor], releases: '>=4.9.3 <=5.5.0' }
@@ -598,7 +598,7 @@
 
 - id: read-outside-file
   impact: degraded
-  transient: true
+  transient: seen
   vague: true
   fragments:
     - { text: 'selectMappedBuffer request pos invalid', class: [DefaultMmapFile], releases: '>=4.9.3 <=5.5.0' }
@@ -628,7 +628,7 @@
 
 - id: delayed-delivery-failed
   impact: degraded
-  transient: true
+  transient: expected
   vague: true
   fragments:
     - { text: 'ScheduleMessageService, messageTimeup execute error', class: [ScheduleMessageService], releases: '>=4.9.3 <=4.9.7' }

@@ -6,10 +6,10 @@ import { Disturbances, settlingMs } from '../timeline/disturbances.ts';
 import type { LogLineSignature } from './signatures.ts';
 
 /**
- * - `side effect`: it occurred only around starts, stops and elections, and stopped.
+ * - `side effect`: healthy clusters were seen to log it, and it occurred only around starts, stops and elections, and stopped.
  * - `ended`: a later line of the same process shows that the fault is over.
  * - `settling`: it occurred only around starts, stops and elections, and the logs end too soon to tell whether it stops.
- * - `brief`: healthy clusters log it too, and the input does not show that it lasts.
+ * - `brief`: a healthy cluster may log it too, and the input does not show that it lasts.
  * - `open`: nothing speaks against it.
  */
 export type Course = 'side effect' | 'ended' | 'settling' | 'brief' | 'open';
@@ -54,7 +54,7 @@ export class Courses {
     const episodes = byCourse.get(found)!.sort((a, b) => (a.atMs ?? Number.MAX_VALUE) - (b.atMs ?? Number.MAX_VALUE));
     const [{ atMs, places, values }] = episodes as [Episode];
     const last = episodes.reduce((a, b) => ((b.lastMs ?? -Infinity) > (a.lastMs ?? -Infinity) ? b : a));
-    const isBrief = found === 'open' && signature.transient === true && !lasts(signature, episodes);
+    const isBrief = found === 'open' && signature.transient !== undefined && !lasts(signature, episodes);
     return {
       course: isBrief ? 'brief' : found,
       episodes,
@@ -71,12 +71,12 @@ export class Courses {
     const { atMs, lastMs } = episode;
     if (atMs === null || lastMs === null || signature.impact === 'notice') return 'open';
     const isEnded = this.#endOf(signature, episode) !== undefined;
-    const isNear = mayBeSideEffect(signature) && this.#disturbances.covers(atMs, lastMs);
-    if (isEnded)
-      return isNear || (signature.transient === true && lastMs - atMs <= settlingMs) ? 'side effect' : 'ended';
+    // That a failover causes a line does not make it harmless: some are the only trace of lost messages.
+    if (signature.transient !== 'seen') return isEnded ? 'ended' : 'open';
+    const isNear = this.#disturbances.covers(atMs, lastMs);
+    if (isEnded) return isNear || lastMs - atMs <= settlingMs ? 'side effect' : 'ended';
     if (!isNear) return 'open';
-    if (this.#hasStopped(signature, episode)) return 'side effect';
-    return signature.transient === true ? 'settling' : 'open';
+    return this.#hasStopped(signature, episode) ? 'side effect' : 'settling';
   }
 
   #hasStopped({ until, tolerated = 0 }: LogLineSignature, { process, atMs, lastMs, count }: Episode): boolean {
@@ -98,11 +98,6 @@ export class Courses {
       .filter(({ values: { address } }) => address === undefined || (values.address ?? address).includes(address))
       .find((mark) => mark.process === process && mark.atMs !== null && mark.atMs >= lastMs);
   }
-}
-
-/** A precise fault that stops a server or harms data counts whenever it occurs: it may be the reason for the restart. */
-function mayBeSideEffect({ impact, transient, vague }: LogLineSignature): boolean {
-  return transient === true || impact === 'degraded' || (impact === 'outage' && vague === true);
 }
 
 /** With `until`, the fault is known to have lasted through the pauses between the episodes of a process. */

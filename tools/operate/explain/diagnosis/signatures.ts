@@ -104,8 +104,12 @@ const signature = z.strictObject({
   lastResort: z.literal(true).optional(),
   /** The log files that contain the cause, if no signature in `follows` matches. */
   see: z.array(text).default([]),
-  /** True if healthy clusters log the line around a start, a stop or an election. It is likely only if it lasts. */
-  transient: z.literal(true).optional(),
+  /**
+   * Set if the line occurs briefly around a start, a stop or an election. It is then likely only if it lasts.
+   * - `seen`: a healthy cluster in golden/logs or golden/scenarios has logged it, which a test checks. Only such a line can be a harmless side effect.
+   * - `expected`: that follows only from the source code.
+   */
+  transient: z.enum(['seen', 'expected']).optional(),
   /** How often every healthy server logs a transient line while it starts. */
   tolerated: z.number().int().positive().optional(),
   /** The ids of the marks with which the same process shows that the fault is over. Default for `start`: a later start that succeeds. */

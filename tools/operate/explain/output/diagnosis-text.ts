@@ -12,7 +12,7 @@ const courseNotes: Partial<Record<Course, string>> = {
   'side effect': 'It occurred only around a start, a stop or an election, and then stopped.',
   settling:
     'Healthy clusters log this around a start, a stop or an election, and the logs end too soon to show whether it stops.',
-  brief: 'Healthy clusters log this for up to two minutes around a restart or an election. It matters if it continues.',
+  brief: 'A restart or an election can cause this for up to two minutes. It matters most if it continues.',
 };
 
 const row = (label: string, text: string) => `  ${label.padEnd(8)}${wrap(oneLine(text), width, quoteIndent)}`;

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { causeIds, explainText } from './text.fixture.ts';
+import { caseText, causeIds, explainText, logOf, verdicts } from './text.fixture.ts';
 
 test('the transaction check warning of a broker without transactions is not reported as an invalid offset', async () => {
   const found = async (status: string) =>
@@ -29,4 +29,23 @@ test('the stack trace that a controller prints while it starts on Java 17 is not
   assert.deepEqual(await found(method, 'org.apache.rocketmq.store.MappedFile.clean(MappedFile.java:91)'), [
     'java-modules',
   ]);
+});
+
+test('a consumer that a new master moves back is possible data loss', async () => {
+  const text = await caseText('consumer-moved-back', '5.3.3');
+  assert.match(
+    text,
+    /^Likely cause: .*Possible data loss: the consumer had read up to 9120, and was moved back to 8400/,
+  );
+  assert.doesNotMatch(text, /Harmless/);
+});
+
+test('an election does not make a line harmless that no healthy cluster was seen to log', async () => {
+  const election = '10:00:00 INFO Begin to change to master, brokerName:a, replicas:10.0.0.2:10911, new Epoch:4';
+  for (const [line, verdict] of [
+    ['ERROR build index error, stop building index', 'index-not-built: likely'],
+    ['WARN putMessage failed: FLUSH_DISK_TIMEOUT', 'flush-timeout: likely'],
+    ['WARN [PCBUSY_CLEAN_QUEUE]broker busy', 'page-cache-busy: possible'],
+  ])
+    assert.deepEqual(verdicts(await explainText(logOf(election, `10:00:17 ${line}`, '11:00:00 INFO tick'))), [verdict]);
 });

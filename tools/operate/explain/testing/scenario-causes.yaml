@@ -4,7 +4,8 @@
 
 acl-user-survives:
   injected: The master is killed, and a user without the permission sends. Then all servers are killed, and a broker is disconnected.
-  signatures: [auth-no-permission, broker-unreachable, master-unreachable, broker-heartbeat-expired, ha-connection-silent]
+  # Added: delayed-delivery-failed. The run found that the store refused timer messages at that moment (matrix/results/5.5.1.ndjson).
+  signatures: [auth-no-permission, broker-unreachable, master-unreachable, broker-heartbeat-expired, ha-connection-silent, delayed-delivery-failed]
 controller-default/controllerType: { injected: Nothing., signatures: [] }
 controller-loses-data:
   injected: A controller is killed and loses its data. The leading controller and the master are killed.
@@ -38,7 +39,9 @@ master-reelected:
   signatures: [broker-heartbeat-expired, no-electable-master, controller-unreachable, stopped-by-signal]
 next-leader-knows-replicas:
   injected: The leading controller is killed. Then a broker is disconnected, and the other and all controllers are killed.
-  signatures: [controller-unreachable, dledger-peer-unreachable, dledger-heartbeat-timeout, broker-heartbeat-expired, ha-connection-silent, broker-unreachable, master-unreachable]
+  # Added: registration-conflict, which the disconnected master causes when it registers again.
+  signatures:
+    [controller-unreachable, dledger-peer-unreachable, dledger-heartbeat-timeout, broker-heartbeat-expired, ha-connection-silent, broker-unreachable, master-unreachable, registration-conflict]
 no-role-refuses-sends: { injected: Both brokers have an empty controllerAddr., signatures: [controller-address-empty] }
 notifications-off:
   injected: The master is killed. Then all servers restart, and a broker is disconnected.
@@ -55,7 +58,9 @@ rollback-of-plan/rolling-restart: { injected: Both brokers restart twice., signa
 server-default/broker-syncBrokerMetadataPeriod: { injected: Nothing., signatures: [] }
 set-growth-response-lost:
   injected: The slave is killed. The master gets no answers from the controller, is cut off from the slave, and is killed.
-  signatures: [broker-unreachable, master-unreachable, controller-unreachable, set-change-failed, ha-connection-silent, slave-ack-timeout]
+  # Added: consumer-offset-moved/moved-back. The run found that consumers got messages that the new master lacks (matrix/results/5.5.1.ndjson).
+  signatures:
+    [broker-unreachable, master-unreachable, controller-unreachable, set-change-failed, ha-connection-silent, slave-ack-timeout, consumer-offset-moved/moved-back]
 set-shrink-sender/master-older-epoch:
   injected: A request to change the SyncStateSet has an old master epoch.
   signatures: [set-change-refused]

@@ -5,13 +5,15 @@ import { test } from 'node:test';
 import { brotliDecompressSync } from 'node:zlib';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import type { GoldenScenario } from '../../../dev/golden-logs/injections.ts';
+import { recordedRuns } from '../../../model/known-issues/recorded-results.ts';
 import { signatures } from '../diagnosis/signatures.ts';
-import type { Incident } from '../explain.ts';
+import { explain, type Incident } from '../explain.ts';
 import { scenarioCauses, wrongCauses } from './injected-causes.fixture.ts';
 import { explainFiles, verdicts } from './text.fixture.ts';
 
 const golden = path.join(projectRoot, 'golden/scenarios');
-const { scenarios } = JSON.parse(readFileSync(path.join(golden, 'injected.json'), 'utf8')) as {
+const { target, scenarios } = JSON.parse(readFileSync(path.join(golden, 'injected.json'), 'utf8')) as {
+  target: string;
   scenarios: GoldenScenario[];
 };
 
@@ -47,10 +49,36 @@ test('the same epoch with two start offsets shows that the master has resumed it
 });
 
 test('a consume queue that is out of step after a crash is a symptom, and not the likely cause', () => {
-  assert.deepEqual(verdicts(incidents.get('killed-after-truncation')!), ['queue-out-of-step: possible']);
+  assert.deepEqual(verdicts(incidents.get('killed-after-truncation')!), [
+    'queue-out-of-step: possible',
+    'consumer-offset-moved: likely',
+  ]);
 });
 
 test('a broker whose log ends before it names its group does not leave its replica alone', () => {
   const { otherFindings } = incidents.get('controller-default/controllerType')!;
   assert.ok(!otherFindings.some(({ rule }) => rule.id === 'D93'));
+});
+
+test('a signature is marked as seen in healthy clusters only if a clean failover, or a scenario that passed, has logged its text', async () => {
+  const results = recordedRuns().flatMap((run) => (run.target === target ? run.results : []));
+  const isHealthy = (id: string) => {
+    const own = results.filter(({ scenario }) => scenario === id);
+    return own.length > 0 && own.every(({ verdict, loss }) => verdict === 'pass' && loss === undefined);
+  };
+  const failovers = await Promise.all(
+    ['5.1.4', '5.3.3'].map((release) => explain([path.join(golden, '../logs', release)], null)),
+  );
+  const logged = [...failovers, ...[...incidents].flatMap(([id, incident]) => (isHealthy(id) ? [incident] : []))]
+    .flatMap(({ causes, notices }) => [causes, notices].flat())
+    .flatMap((root) => root.consequences.concat(root).map(({ signature }) => signature));
+  // Signatures with the same first text differ only in details of one line, such as the port of a failed connection.
+  const texts = new Set(logged.map(({ fragments }) => fragments[0]?.text));
+  const unseen = signatures().filter(
+    ({ transient, fragments }) => transient === 'seen' && !texts.has(fragments[0]!.text),
+  );
+  assert.deepEqual(
+    unseen.map(({ id }) => id),
+    [],
+  );
 });
