@@ -43,3 +43,13 @@ test('a dry run to a known release needs neither Java nor Maven', async (t) => {
   const { printed } = await dryRunOf({ 'broker.conf': complete }, { plan: 'fixed-roles', from: '4.9.7', to: '5.2.0' });
   assert.match(printed, /from apache:4\.9\.7 to apache:5\.2\.0/);
 });
+
+test('a newline in a path never begins a line of a dry run', async () => {
+  const start = 'sh /opt/rocketmq-4.9.7/bin/mqbroker -c /etc/broker.conf &\n';
+  const files = { 'a\n::error::b/broker.conf': complete, 'a\n::error::b/start.sh': start };
+  const { printed } = await dryRunOf(files, { plan: 'fixed-roles', changes: true });
+  assert.match(printed, /a⏎::error::b\/start\.sh:1 is release 4\.9\.7/);
+  assert.doesNotMatch(printed, /^\s*::error/m);
+  const twice = { 'a\n::error::b.conf': complete, 'c.conf': complete };
+  await assert.rejects(dryRunOf(twice), { message: /a⏎::error::b\.conf.* are both at / });
+});

@@ -30,10 +30,12 @@ export function readAsOneCluster(
     if (!(thrown instanceof SetupError)) throw thrown;
     if (clusters.length < 2) {
       const unread = leftOut.filter(({ isUnresolved }) => isUnresolved).slice(0, namedMost);
-      const message = [...misreadLines(clusters), ...unread.map(notCheckedText), thrown.message].join('\n');
+      const message = [...misreadLines(clusters), ...unread.map(notCheckedText), thrown.message]
+        .map(oneLine)
+        .join('\n');
       throw withLiveAlternative(new SetupError(message, { cause: thrown }));
     }
-    const lists = clusters.map(({ files }) => `  ${namesOf(files.map((file) => file.path))}`);
+    const lists = clusters.map(({ files }) => `  ${oneLine(namesOf(files.map((file) => file.path)))}`);
     throw new SetupError(
       `These files belong to ${clusters.length} clusters. Specify the files or the folder of just one.\n${lists.join('\n')}`,
       { cause: thrown },

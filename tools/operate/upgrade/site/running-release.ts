@@ -3,6 +3,7 @@ import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { parseOneTarget } from '../../../lab/targets/targets.ts';
 import type { Target } from '../../../lab/targets/target.ts';
 import { SetupError } from '../../../base/errors.ts';
+import { printable } from '../../../base/text/printable.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 
 /** The release assumed to be running when `--from` is not given. */
@@ -17,18 +18,23 @@ export interface RunningRelease {
  * differ, the oldest is used.
  */
 export function runningRelease(brokers: readonly ConfFile[]): RunningRelease {
-  const known = brokers.filter(({ facts }) => facts.versionGiven && (facts.workload ?? facts.start) !== undefined);
+  const known = brokers.filter(({ facts }) => facts.versionGiven);
   const [oldest] = known.toSorted((a, b) => compare(a.version, b.version));
   if (oldest === undefined) return { target: parseOneTarget('reference:old'), origin: null };
   const { version, release, facts } = oldest;
-  const { path, line } = facts.workload ?? facts.start!;
-  const source = facts.workload ? `The image of ${facts.workload.name}` : 'The broker started';
   const own = parseOneTarget(`reference:${release}`);
   const target = own.rocketmq === version ? own : { ...own, name: `${own.name} as ${version}`, rocketmq: version };
   return {
     target,
-    origin: `${source} in ${path}:${line} is release ${version}, so the upgrade starts from that release.`,
+    origin: printable(`${sourceOf(facts)} is release ${version}, so the upgrade starts from that release.`),
   };
+}
+
+function sourceOf({ workload, start, path }: ConfFile['facts']): string {
+  if (workload != null) return `The image of ${workload.name} in ${workload.path}:${workload.line}`;
+  return start === undefined
+    ? `The image of the containers that mount ${path}`
+    : `The broker started in ${start.path}:${start.line}`;
 }
 
 /** Marks the release that a rehearsal starts from if neither a file nor `--from` names one. */
