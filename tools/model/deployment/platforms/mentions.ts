@@ -14,6 +14,12 @@ export function namesServer(text: string): boolean {
   });
 }
 
+/** Whether a line, unless it is a comment, names the program of a broker or a controller, or computes the name of a program. */
+export function namesStatefulServer(text: string): boolean {
+  const stateful = /\bmq(broker|controller|\$)|\b(Broker|Controller)Startup\b/;
+  return text.split(/[\r\n]+/).some((line) => !/^\s*#/.test(line) && stateful.test(line));
+}
+
 /** Whether the text names Apache's binary archive, as a Dockerfile or playbook that installs it does. */
 export const namesDistribution = (text: string) => /rocketmq-all-\S+-bin-release/.test(text);
 

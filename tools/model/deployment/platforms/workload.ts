@@ -70,6 +70,8 @@ export interface Workload extends FileLocation {
   readonly imageAt?: FileLocation;
   /** The number of containers that share the configuration. */
   readonly replicas: number;
+  /** True if a variable decides that number, so that `replicas` is a guess. */
+  readonly isCountUnknown?: boolean;
   /** Ports that can be reached from outside of the containers' network. */
   readonly ports: readonly PublishedPort[];
   readonly mounts: readonly Mount[];
@@ -278,4 +280,15 @@ export interface LeftOut extends FileLocation {
   readonly why: string;
   /** True if the item may start servers, so that the files do not show which ones run, or what they read. */
   readonly isUnresolved?: true;
+  /** Set if the item is a container that may run a broker or a controller. */
+  readonly container?: UnreadContainer;
+}
+
+export interface UnreadContainer {
+  readonly name: string;
+  readonly replicas: number;
+  /** The release according to the image; null if unknown. */
+  readonly release: string | null;
+  /** The user's files and folders that it mounts. */
+  readonly sources: readonly string[];
 }

@@ -1,6 +1,7 @@
 import path from 'node:path';
 import { SetupError } from '../../../base/errors.ts';
 import { inputLimits } from '../../../base/input/input-limits.ts';
+import { isWithin } from '../../../base/paths/real-path.ts';
 import { remainderOf } from './accounting.ts';
 import { clustersOf } from '../clusters.ts';
 import { refuseAllDamaged } from './damaged-files.ts';
@@ -111,7 +112,7 @@ export function readDeployment(
   const marked = withCompletable(withRewrites(files, [...sources.scripts, ...rest.scripts]), unresolved);
   const { workloads, auxiliaryFiles } = sources;
   const deployment = new Deployment(
-    withFacts(request, marked),
+    withFacts(request, withReleaseOfMounts(marked, unresolved, request.base)),
     request.probes,
     workloads,
     auxiliaryFiles,
@@ -129,6 +130,17 @@ function withCompletable(files: readonly NamedFile[], unresolved: readonly LeftO
   return files.map((file) => {
     const reader = file.start ?? file.workload;
     return reader == null || places.has(`${reader.path}:${reader.line}`) ? { ...file, isCompletable: true } : file;
+  });
+}
+
+/** Gives a file that no known process reads the release of the unread containers that mount it, if they have the same one. */
+function withReleaseOfMounts(files: readonly NamedFile[], unresolved: readonly LeftOut[], base: string): NamedFile[] {
+  const containers = unresolved.flatMap(({ container }) => container ?? []);
+  return files.map((file) => {
+    if (file.release != null || file.workload != null) return file;
+    const mounts = (source: string) => isWithin(path.resolve(base, file.path), path.resolve(base, source));
+    const releases = new Set(containers.flatMap(({ sources, release }) => (sources.some(mounts) ? [release] : [])));
+    return releases.size === 1 ? { ...file, release: [...releases][0] } : file;
   });
 }
 

@@ -14,7 +14,10 @@ test('unsupported broker settings are rejected before anything starts, with the 
   await using folder = await temporaryFolder();
   const check = (line: string, from: string, to: string, overrides: Settings = {}) => {
     for (const i of [0, 1])
-      writeFileSync(path.join(folder.path, `b${i}.conf`), `brokerIP1=10.0.0.${i}\nnamesrvAddr=ns:9876\n${line}\n`);
+      writeFileSync(
+        path.join(folder.path, `b${i}.conf`),
+        `brokerIP1=10.0.0.${i}\nnamesrvAddr=ns:9876\n${line}\nbrokerName=b${i}\n`,
+      );
     const servers = sampleServers(['b0.conf', 'b1.conf'], { base: folder.path });
     const upgrade = { servers, from: parseOneTarget(from), to: parseOneTarget(to) };
     assertSettingsSupported(upgrade, overrides, from.startsWith('reference') ? real : null);

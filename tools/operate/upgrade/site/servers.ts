@@ -8,6 +8,7 @@ import { isJinjaName } from '../../../model/deployment/platforms/ansible/ansible
 import { SetupError } from '../../../base/errors.ts';
 import { type ServerContainer, splitIntoContainers, operatorManagedPods } from '../platforms/containers.ts';
 import { groupReplacedBy, noAddedServers } from './joining.ts';
+import { assertGroupsKnown, assertServersCounted } from './known-topology.ts';
 import { namesrvsOf } from '../../../model/deployment/namesrvs.ts';
 import type { DeployedServer } from './server.ts';
 import { controllersWithoutFile } from './controllers-without-file.ts';
@@ -33,6 +34,7 @@ export function serversOf(
   leftOut: readonly LeftOut[] = [],
 ): DeployedServer[] {
   assertContainersRead(given);
+  assertServersCounted(given, leftOut);
   if (given.brokers.length === 0) throw new SetupError('No broker was given: a rehearsal upgrades at least one group.');
   const together = given.files.find(({ reader }) => reader === 'container');
   if (together !== undefined)
@@ -41,6 +43,7 @@ export function serversOf(
     );
   const { deployment, containerOf: containersOfFiles } = splitIntoContainers(given);
   const { brokers, files } = deployment;
+  assertGroupsKnown(brokers);
   const operated = operatorManagedPods(given, 'namesrv');
   // Without `namesrvAddr`, use the NameServer pods, whose addresses the operator passes to its brokers.
   const hasNamesrvAddr = namesrvAddrs.length > 0 || brokers.some((broker) => broker.text('namesrvAddr') !== '');

@@ -39,7 +39,8 @@ test('a command is printed only if all of its inputs were read; otherwise a deci
     const images = newImage === null ? {} : { [site.image]: newImage };
     const planned = await runbookForFiles(filesOfSite(site), { images }).catch((thrown: unknown) => thrown as Error);
     if (planned instanceof Error) {
-      assert.ok(planned instanceof SetupError && hasContainers && !site.hasCommand, String(planned.stack));
+      const isUnknown = (hasContainers && !site.hasCommand) || site.hidden === 'brokerName';
+      assert.ok(planned instanceof SetupError && isUnknown, String(planned.stack));
       outcomes.add('refused');
       return;
     }

@@ -36,7 +36,7 @@ export function containerOf(service: ComposeService, project: ComposeProject, ar
     sharesNetwork,
     uses: usedBy(fields),
     subnets: subnetsOf(fields),
-    replicas: Number(fields.text('deploy', 'replicas') ?? fields.text('scale') ?? 1) || 1,
+    ...countOf(fields),
     user: fields.text('user'),
     hasInit: fields.text('init') === 'true',
     workingFolder: workingFolderOf(fields),
@@ -96,6 +96,11 @@ class Fields {
   fill(text: string) {
     return interpolate(text, this.project.variables);
   }
+}
+
+function countOf(fields: Fields): Pick<Container, 'replicas' | 'isCountUnknown'> {
+  const count = Number(fields.text('deploy', 'replicas') ?? fields.text('scale') ?? 1);
+  return { replicas: count || 1, ...(Number.isNaN(count) && { isCountUnknown: true }) };
 }
 
 function commandOf(fields: Fields): Container['command'] {

@@ -1,5 +1,5 @@
 import type { Container } from './container.ts';
-import { confOf } from './container-conf.ts';
+import { confOf, mountSourceOf } from './container-conf.ts';
 import { type ContainerProgram, homeOf, programIn } from './container-program.ts';
 import { commandsOfContainer } from './container-script.ts';
 import { guessedStart, unknownProgramIn } from '../unknown-program.ts';
@@ -30,14 +30,20 @@ export function readContainers(containers: readonly Container[], around: FileAcc
       ...found.flatMap(({ workload, conf }, i) =>
         conf === undefined || programs[i]!.program.isKnown ? [] : guessedStart(workload),
       ),
-      ...containers.flatMap((container) => (servers.has(container) ? [] : unknownProgram(container))),
+      ...containers.flatMap((container) => (servers.has(container) ? [] : unknownProgram(container, around))),
     ],
   };
 }
 
-function unknownProgram(container: Container): LeftOut[] {
+function unknownProgram(container: Container, around: FileAccess): LeftOut[] {
   const paths = container.mounts.flatMap(({ source, target }) => [source, target]);
-  return unknownProgramIn({ ...container, words: container.command?.words ?? [], paths });
+  const files = container.mounts.filter(({ kind }) => kind === 'file');
+  const scriptAt = (inContainer: string) => {
+    const source = mountSourceOf(files, inContainer)?.source;
+    return source === undefined ? null : around.text(source);
+  };
+  const sources = files.map(({ source }) => source);
+  return unknownProgramIn({ ...container, words: container.command?.words ?? [], paths, sources, scriptAt });
 }
 
 function leftOutOf(workloads: readonly Workload[]): ReaderResult['leftOut'] {
@@ -115,6 +121,7 @@ function findIn(
     name,
     role,
     replicas,
+    ...(container.isCountUnknown && { isCountUnknown: true }),
     ports,
     mounts: mounts.map((mount) => (mount.kind === 'file' ? withOwner(mount, around) : mount)),
     environment,

@@ -38,6 +38,8 @@ export interface Container extends FileLocation {
   readonly hasInit?: boolean;
   readonly workingFolder?: Workload['workingFolder'];
   readonly replicas: number;
+  /** See `Workload.isCountUnknown`. */
+  readonly isCountUnknown?: boolean;
   readonly user: string | null;
   readonly memory?: Pods['memory'];
 }

@@ -7,6 +7,8 @@ export interface PodTemplate {
   readonly metadata: YamlTree;
   readonly spec: YamlTree;
   readonly replicas: number;
+  /** See `Workload.isCountUnknown`. */
+  readonly isCountUnknown?: boolean;
   /** The line of `replicas`, or else of the resource. */
   readonly sizeLine: number;
   /** The pod names that are known in advance; empty for a Deployment. */
@@ -41,6 +43,7 @@ export function podsOf(resource: KubernetesResource): PodTemplate | null {
     metadata: template.at('metadata'),
     spec: template.at('spec'),
     replicas,
+    isCountUnknown: size.number === null && /[$%@{<]/.test(size.text ?? ''),
     sizeLine: size.exists ? size.line : tree.line,
     podNames: isNumbered ? Array.from({ length: Math.min(replicas, podsMax) }, (_, i) => `${name}-${first + i}`) : [],
   };

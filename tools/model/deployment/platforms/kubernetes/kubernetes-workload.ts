@@ -35,6 +35,7 @@ export function workloadOf(
     line: container.line,
     imageAt: { path: file, line: container.at('image').line },
     replicas: run.replicas,
+    ...(pods.isCountUnknown && { isCountUnknown: true }),
     ports: publishedPorts(container, services, file),
     mounts: mountsOf(container, pods),
     environment,

@@ -82,7 +82,7 @@ function readSet({ folder, resources }: AppliedSet, around: FileAccess): ReaderR
       ...containers.flatMap(({ run, workload, conf }) =>
         conf === null ? withoutText(run, workload) : run.program === null ? guessedStart(workload) : [],
       ),
-      ...templates.flatMap((pods) => unclear(pods, known)),
+      ...templates.flatMap((pods) => unclear(pods, known, maps)),
     ],
   };
 }
@@ -115,7 +115,14 @@ function readOperated(
   };
 }
 
-function unclear({ resource, spec }: PodTemplate, known: ReadonlySet<string>): ReaderResult['leftOut'] {
+function unclear(
+  { resource, spec, replicas }: PodTemplate,
+  known: ReadonlySet<string>,
+  maps: ConfigMaps,
+): ReaderResult['leftOut'] {
+  const scriptAt = (inContainer: string) =>
+    maps.all.flatMap(({ entries }) => entries).find(([name]) => `/${inContainer}`.endsWith(`/${name}`))?.[1].text ??
+    null;
   return spec.at('containers').items.flatMap((container) => {
     const place = { path: resource.path, line: container.line };
     if (known.has(placeId(place))) return [];
@@ -124,7 +131,7 @@ function unclear({ resource, spec }: PodTemplate, known: ReadonlySet<string>): R
     const paths = container.at('volumeMounts').items.map((mount) => mount.at('mountPath').text ?? '');
     // A sidecar shares the name of its pod's server.
     const name = spec.at('containers').items.length === 1 ? resource.name : (container.at('name').text ?? '');
-    return unknownProgramIn({ ...place, name, image, words, paths });
+    return unknownProgramIn({ ...place, name, image, words, paths, replicas, sources: [resource.path], scriptAt });
   });
 }
 

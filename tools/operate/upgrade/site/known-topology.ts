@@ -1,0 +1,61 @@
+// The order of the steps and the downtime depend on the groups, their sizes and their masters. A command with an unknown input can
+// be left to the operator, but a runbook cannot be written for a guessed topology.
+import { SetupError } from '../../../base/errors.ts';
+import type { ConfFile } from '../../../model/deployment/conf-file.ts';
+import { type Deployment, inControllerMode } from '../../../model/deployment/deployment.ts';
+import type { LeftOut } from '../../../model/deployment/platforms/workload.ts';
+
+/** Throws `SetupError` unless the files show how many brokers and controllers there are. */
+export function assertServersCounted({ files, workloads }: Deployment, leftOut: readonly LeftOut[]): void {
+  const scaled = workloads.find(({ role, isCountUnknown }) => isCountUnknown === true && role !== 'proxy');
+  if (scaled !== undefined)
+    throw new SetupError(
+      `${scaled.path}:${scaled.line}: how many containers does ${scaled.name} have? A variable decides that, so the steps cannot be written. Rehearse with a copy that has the number itself.`,
+    );
+  const unread = leftOut.filter(({ container }) => container !== undefined);
+  // With a configuration for each container, the topology is known, and the steps leave the containers to the operator.
+  const unplaced = files.filter(
+    ({ role, facts }) => (role === 'broker' || role === 'controller') && facts.workload == null,
+  );
+  if (unread.reduce((sum, { container }) => sum + container!.replicas, 0) <= unplaced.length) return;
+  const names = unread.map(({ container }) => container!.name).join(', ');
+  const releases = [...new Set(unread.flatMap(({ container }) => container!.release ?? []))];
+  throw new SetupError(
+    `${unread[0]!.path}:${unread[0]!.line}: which servers run in ${names}${releases.length === 0 ? '' : ` (release ${releases.join(', ')})`}? These files do not have a configuration for each container, so the steps cannot be written. Give each one a command such as "sh mqbroker -c /etc/broker.conf", and pass that file too. If a container runs no server, add its script.`,
+  );
+}
+
+/**
+ * Throws `SetupError` unless the files show the group of each broker, and its role if that is fixed. Two unknown values
+ * are not equal, even if the same text stands for both.
+ * @param brokers one file for each process
+ */
+export function assertGroupsKnown(brokers: readonly ConfFile[]): void {
+  if (brokers.length < 2) return;
+  const isUnnamed = ({ facts }: ConfFile) => !facts.pairs.some(({ key }) => key === 'brokerName');
+  const unnamed = brokers.filter(isUnnamed);
+  for (const file of brokers) {
+    const hasFixedRole = !inControllerMode(file) && !file.flag('enableDLegerCommitLog');
+    const keys = ['brokerName', 'enableControllerMode', ...(hasFixedRole ? ['brokerId', 'brokerRole'] : [])];
+    const open = keys.find((key) => isDecidedAtStart(file, key));
+    if (open !== undefined) {
+      const { path, line } = file.place(open);
+      throw new SetupError(
+        `${path}:${line}: ${open} gets its value when the broker starts, so the groups and the order of the steps are unknown. Pass the configuration that each broker actually runs with.`,
+      );
+    }
+    if (isUnnamed(file) && (unnamed.length > 1 || file.isUnresolved('brokerName')))
+      throw new SetupError(
+        `${file.path} does not set brokerName, so the groups and the order of the steps are unknown. Add the name that mqadmin clusterList shows to the file of each broker.`,
+      );
+  }
+}
+
+function isDecidedAtStart({ facts }: ConfFile, key: string): boolean {
+  const lines = facts.pairs.filter((pair) => pair.key === key);
+  const last = lines.at(-1);
+  if (last?.isUnresolved !== true) return false;
+  // The reader works out what a pod's script appends for that pod, but not which of several branches runs.
+  const appended = new Set(lines.flatMap(({ path, value }) => (path === undefined ? [] : [value])));
+  return facts.workload?.pods === undefined || appended.size !== 1 || /[$`]/.test(last.value);
+}
