@@ -3,13 +3,13 @@ harm: lost
 role: broker
 hits:
   modes: [controller]
-affected: '>=5.0.0 <=5.3.4'
+affected: '>=5.0.0 <=5.3.3'
 seen: [5.3.3]
-fixed: 5.4.0
+fixed: 5.3.4
 source:
   - org.apache.rocketmq.store.ConsumeQueue#truncateDirtyLogicFiles (sets the queue's highest log offset to the point of truncation)
   - org.apache.rocketmq.store.ConsumeQueue#putMessagePositionInfo (ignores a message below that offset as a repetition)
-  - org.apache.rocketmq.store.queue.ConsumeQueueStore#truncateDirty (in 5.4.0, leaves the queues alone if they end before that point)
+  - org.apache.rocketmq.store.queue.ConsumeQueueStore#truncateDirty (from 5.3.4 on, leaves the queues alone if they end before that point)
 avoid: null
 cause: >-
   A master adds only confirmed messages to its consume queues. If a slave has received messages but its confirmation is lost, and that slave
@@ -25,5 +25,5 @@ shows:
 audit:
   avoids: [disconnected-master]
 note: >-
-  Observed once, when the master was disconnected and later elected again. The range of releases was derived from the source; 5.3.4 was not
-  examined. The signature covers only a queue that was empty before.
+  Observed once, when the master was disconnected and later elected again. The range of releases was derived from the source.
+  The signature covers only a queue that was empty before.
