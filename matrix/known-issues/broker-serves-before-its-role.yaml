@@ -1,5 +1,6 @@
 title: A restarted broker accepts messages before the controllers assign its role, and discards them if it becomes a slave.
 harm: lost
+trigger: a replaced master restarts
 role: broker
 hits:
   modes: [controller]

@@ -1,5 +1,6 @@
 title: Slaves never copy consumer offsets, so after a failover, consumer groups consume many old messages again.
 harm: lost
+trigger: a master is replaced
 role: broker
 hits:
   modes: [controller, fixed-roles, dledger]

@@ -1,5 +1,6 @@
 title: A master that is cut off together with a slave delivers messages that the group later discards, and consumers then skip other messages.
 harm: lost
+trigger: a master and one slave are cut off from the others
 role: broker
 hits:
   modes: [controller]

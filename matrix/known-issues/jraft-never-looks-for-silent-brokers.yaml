@@ -13,6 +13,7 @@ source:
 avoid:
   text: Use DLedger controllers, which are the default.
   settings: { controllerType: DLedger }
+  proof: scan-interval/3000
 cause: >-
   The scan for silent brokers is meant to start some time after the first heartbeat. The comparison is reversed, so the scan stops at
   that time instead. These controllers then detect a failed broker only when its connection closes.

@@ -1,5 +1,6 @@
 title: Slaves do not copy the offsets of light message queues, so their consumers lose their progress in a failover.
 harm: lost
+trigger: a master is replaced
 role: broker
 hits:
   modes: [controller, fixed-roles]

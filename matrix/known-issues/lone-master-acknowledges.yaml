@@ -1,5 +1,6 @@
 title: A master that loses its last slave keeps acknowledging messages, which are lost if that slave becomes master.
 harm: lost
+trigger: a master is cut off from the network
 role: broker
 hits:
   modes: [controller]
@@ -13,9 +14,8 @@ source:
   - org.apache.rocketmq.store.ha.GroupTransferService#doWaitTransfer (waits for no slave when the local set has one member)
 avoid:
   text: >-
-    Set minInSyncReplicas=2 on every broker; a group of two brokers then refuses writes after a failover until its second replica is back,
-    so add a third replica. A master without slaves refuses new sends, but still acknowledges those that were already waiting when the
-    slave was lost (for at most slaveTimeout).
+    No setting is known to prevent the loss. minInSyncReplicas=2 on every broker limits it to the sends that were already waiting for a slave,
+    but a group of two brokers then refuses writes after a failover until its second replica is back, so add a third replica.
   settings: { minInSyncReplicas: 2 }
 cause: >-
   When a slave's connection closes, the master immediately removes that slave from its local SyncStateSet, without waiting for the

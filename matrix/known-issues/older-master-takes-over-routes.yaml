@@ -1,5 +1,6 @@
 title: A replaced master that cannot reach the controllers displaces the new master in the NameServers' routes, and receives its messages.
 harm: lost
+trigger: a master is cut off from the controllers
 role: broker
 hits:
   modes: [controller]

@@ -1,6 +1,6 @@
 import { valid } from 'semver';
 import { evidenceOf } from '../model/known-issues/evidence.ts';
-import { entersControllerMode, laterReleases } from '../operate/doctor/releases/better-release.ts';
+import { comparedReleases, entersControllerMode } from '../operate/doctor/releases/better-release.ts';
 import { leastHarmful } from '../operate/doctor/releases/ranking.ts';
 import { incompleteText, notCheckedLines } from '../operate/doctor/output/not-checked.ts';
 import { defaultVersion, readDeployment } from '../model/deployment/read/read-deployment.ts';
@@ -31,20 +31,22 @@ function releases(paths: readonly string[], { from, goal, hostsByFolder = false,
   const request = { base: userFolder(), paths, versions: [from], hostsByFolder, sample, ...nothing };
   const { deployment, leftOut } = withUnresolved(readDeployment(request));
   const migrates = goal === undefined ? entersControllerMode(deployment) : goal === 'controller-mode';
-  const later = laterReleases(migrates ? asControllerModeDeployment(deployment) : deployment, from);
-  if (later.length === 0) throw new SetupError(`Switchlab knows no release from ${from} on.`);
+  const compared = comparedReleases(migrates ? asControllerModeDeployment(deployment) : deployment, from);
+  if (compared.every(({ isOlder }) => isOlder === true))
+    throw new SetupError(`Switchlab knows no release from ${from} on.`);
   const columns = Math.max(60, process.stdout.isTTY ? process.stdout.columns : 120);
   const skipped = leftOut.length === 0 ? [] : ['', ...notCheckedLines(leftOut), incompleteText(leftOut.length)];
   const mode = migrates
     ? ['', 'This assumes that the cluster moves to controller mode. To keep its current mode, use --goal new-release.']
     : [];
-  if (!json) return [renderReleases(later, from, columns, all), ...mode, ...skipped].join('\n');
-  const best = leastHarmful(later)!;
-  const listed = later.map(({ version, hits, settings }) => {
+  if (!json) return [renderReleases(compared, from, columns, all), ...mode, ...skipped].join('\n');
+  const best = leastHarmful(compared)!;
+  const listed = compared.map(({ version, hits, settings }) => {
     const issues = hits.map(({ issue }) => ({
       id: issue.id,
       title: issue.title,
       harm: issue.harm,
+      trigger: issue.trigger ?? null,
       evidence: evidenceOf(issue).level,
     }));
     return { version, settings, issues };

@@ -24,6 +24,18 @@ export function evidenceOf(issue: KnownIssue, runs = recordedRuns()): Evidence {
   return { level: observed.length > 0 ? 'observed' : 'read', releases: observed };
 }
 
+/** Whether recorded runs show that the settings of the workaround prevent the harm. Without a run, they do not. */
+export function isWorkaroundProven({ id, avoid, affected }: KnownIssue, runs = recordedRuns()): boolean {
+  if (avoid?.proof === undefined) return false;
+  const results = runs
+    .flatMap((run) => (run.role === undefined && satisfies(run.release, affected) ? run.results : []))
+    .filter(({ scenario }) => scenario === avoid.proof);
+  return (
+    results.length > 0 &&
+    results.every((one) => one.verdict === 'pass' && one.loss === undefined && !showsIssue(one, id))
+  );
+}
+
 /** For example `reproduced on 5.3.3`. */
 export function evidenceText({ level, releases }: Evidence): string {
   return level === 'read' ? 'found in the source code, not reproduced' : `${level} on ${releases.join(', ')}`;

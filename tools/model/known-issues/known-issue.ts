@@ -81,6 +81,11 @@ const issueFile = z.strictObject({
   harm: z.enum(Object.keys(harmLevels) as [HarmLevel, ...HarmLevel[]]),
   /** True if affected clusters hit the issue in normal operation, without any rare timing. */
   always: z.boolean().optional(),
+  /**
+   * For a loss that needs no coincidence: the one ordinary failure that is enough, as a clause such as "a master is replaced".
+   * Such a loss outweighs all others in the advice on releases.
+   */
+  trigger: text.optional(),
   role: z.enum(['namesrv', 'controller', 'broker', 'proxy']),
   /** The conditions under which a cluster is affected. All must hold. */
   hits: z.strictObject({
@@ -104,11 +109,16 @@ const issueFile = z.strictObject({
   fixed: version.nullable(),
   /** The location in Apache's source code, and the evidence for the limits of `affected`. */
   source: z.array(text).min(1),
-  /** The workaround. `settings` are those with which the issue does no harm. */
+  /** The workaround. `settings` are those with which the issue does less harm, or none. */
   avoid: z
     .strictObject({
       text,
       settings: z.record(z.string(), scalar).optional(),
+      /**
+       * A scenario that provokes the issue with `settings`. The issue counts as prevented only if that scenario's recorded runs on
+       * affected releases passed.
+       */
+      proof: text.optional(),
       procedures: procedureReferences.optional(),
     })
     .nullable(),

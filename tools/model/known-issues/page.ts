@@ -27,9 +27,11 @@ npm run releases -- configs/samples/production --from 5.3.3
 \`\`\`
 
 The command recommends a release for these files and the settings to use with it, and names the issue that decided and what the choice
-costs. Issues that always occur weigh most. Next, a release with [published results](apache-results.md) is preferred, because few issues
+costs. Issues that always occur weigh most, and then a loss through one ordinary failure. Only these two can make an older release than
+yours the better one. Next, a release with [published results](apache-results.md) is preferred, because few issues
 have been observed on the others. Then come the observed issues by their harm. Those that were only read in the source break ties, and
-\`--all\` lists them. The [doctor](doctor.md) and \`rehearse\` use the same ranking. The doctor reports the issues that apply to a file. A [conformance run](results.md) expects these issues and reports them as *known issues*, not as
+\`--all\` lists them. A workaround takes an issue out of the ranking only if a recorded run shows that it prevents the harm.
+The [doctor](doctor.md) and \`rehearse\` use the same ranking. The doctor reports the issues that apply to a file. A [conformance run](results.md) expects these issues and reports them as *known issues*, not as
 failures. To test a release for the issues that have a \`CTL-REG\` id, run:
 
 \`\`\`sh

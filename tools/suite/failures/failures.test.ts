@@ -120,12 +120,12 @@ test('writes that continue without a majority of controllers get a warning', () 
   assert.deepEqual(rowOf(caseOf('leading controller killed'), passed, harmless).remedies, []);
 });
 
-test('a known issue of the release is named with the setting that avoids it', () => {
+test('a known issue of the release is named with its workaround', () => {
   const result = { ...passed, verdict: 'deviates', knownIssues: ['lone-master-acknowledges'] } as const;
   const { remedies } = rowOf(caseOf('master disconnected'), result, harmless);
   assert.match(
     remedies.join('\n'),
-    /^Known issue of this release: A master that loses its last slave .* Set minInSyncReplicas=2 [^\n]*$/,
+    /^Known issue of this release: A master that loses its last slave .* minInSyncReplicas=2 [^\n]*$/,
   );
 });
 

@@ -1,6 +1,6 @@
 import { titleWithEvidence } from '../../../model/known-issues/evidence.ts';
 import { type KnownIssue, workaroundText } from '../../../model/known-issues/known-issue.ts';
-import { type ReleaseHits, releaseText } from '../releases/better-release.ts';
+import { caveatsOf, type ReleaseHits, releaseText } from '../releases/better-release.ts';
 import {
   classOf,
   compareHarm,
@@ -38,16 +38,19 @@ export function renderReleases(
   const rival = [releases[0], present].find((one) => one !== undefined && one !== best);
   const always = new Set([best, present, releases[0]]);
   const ranked = releases.toSorted(compareHarm);
-  const others = ranked.filter((one) => !always.has(one)).slice(0, rowsMax - always.size);
+  const others = ranked.filter((one) => !always.has(one) && one.isOlder !== true).slice(0, rowsMax - always.size);
   const shown = ranked.filter((one) => listsAll || always.has(one) || others.includes(one));
   const text = (...lines: readonly string[]) =>
     lines.map((line) => wrap(line, columns, line.startsWith('- ') ? '  ' : ''));
   return [
-    ...text(answer, ...(rival === undefined ? [] : ['', ...reasonAndCost(best, rival)]), ''),
+    ...text(answer + caveatsOf(best, from), ...(rival === undefined ? [] : ['', ...reasonAndCost(best, rival)]), ''),
     ...table(shown, from),
     '',
     ...text(
-      '* your release. The leftmost column that differs decides. always: issues of normal operation. tested: has published results. unseen: only read in the source.',
+      '* your release. The leftmost column that differs decides. always: in normal operation. 1 fault: data loss through one ordinary failure. tested: has published results. unseen: only read in the source.',
+      ...(shown.some((one) => compareHarm(one, best) < 0)
+        ? ['An older release is recommended only for its score in "always" or "1 fault".']
+        : []),
       ...(listsAll ? issueLists(best, present) : ['Add --all to list every release and issue.']),
     ),
   ].join('\n');
@@ -96,7 +99,9 @@ function issueLists(best: ReleaseHits, present: ReleaseHits | undefined): string
     items.length === 0 ? [] : ['', title, ...items.map((item) => `- ${item}`)];
   return [
     ...list(
-      `Fixed since ${present?.version}:`,
+      best.isOlder === true
+        ? `Issues of ${present?.version} that ${best.version} lacks:`
+        : `Fixed since ${present?.version}:`,
       (before ?? []).filter((one) => !issues.includes(one)).map(titleWithEvidence),
     ),
     ...list(`Known issues of ${best.version}:`, issues.filter((one) => !isUnseen(one)).map(withWorkaround)),

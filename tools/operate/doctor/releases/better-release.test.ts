@@ -6,22 +6,22 @@ import { renderReleases } from '../output/render-releases.ts';
 import { rules } from '../rules/index.ts';
 import { broker, fixedBroker } from '../testing/cluster.fixture.ts';
 import { leastHarmful, scoresOf } from './ranking.ts';
-import { laterReleases, releaseAdvice, upgradeVerdict } from './better-release.ts';
+import { comparedReleases, laterReleases, releaseAdvice, upgradeVerdict } from './better-release.ts';
 
 const recommendation = /minInSyncReplicas ?= ?2/;
 const cost = /refuses writes after a failover until its second replica is back.* third replica/;
 
 const sentencesOf = (text: string) => text.split(/\.\s/).filter((sentence) => recommendation.test(sentence));
 
-function groupOf(size: number, learners = 0): Deployment {
-  const keys = (i: number) => ({ allAckInSyncStateSet: true, asyncLearner: i >= size });
+function groupOf(size: number, learners = 0, more = {}): Deployment {
+  const keys = (i: number) => ({ allAckInSyncStateSet: true, asyncLearner: i >= size, ...more });
   return new Deployment(Array.from({ length: size + learners }, (_, i) => broker(i, keys(i), { version: '5.3.3' })));
 }
 
 function recommendations(cluster: Deployment): string[] {
-  const [headline] = renderReleases(laterReleases(cluster, '5.3.3'), '5.3.3', 1000).split('\n');
-  const all = [headline!, releaseAdvice(cluster, '5.3.3'), upgradeVerdict(cluster, '5.5.1')].flatMap(sentencesOf);
-  assert.equal(all.length, 3);
+  const [headline] = renderReleases(laterReleases(cluster, '5.4.0'), '5.4.0', 1000).split('\n');
+  const all = [headline!, upgradeVerdict(cluster, '5.5.1')].flatMap(sentencesOf);
+  assert.equal(all.length, 2);
   return all;
 }
 
@@ -71,4 +71,22 @@ test('no release is better than the recommended one in a column without being wo
       assert.ok((differences.find((difference) => difference !== 0) ?? 1) > 0, other.version);
     }
   }
+});
+
+test('a loss through one failure outweighs rarer ones, even with a workaround that reduces it', () => {
+  for (const cluster of [groupOf(2), groupOf(3, 0, { minInSyncReplicas: 2 })]) {
+    const text = renderReleases(comparedReleases(cluster, '5.3.3'), '5.3.3', 1000);
+    assert.match(text, /^Stay with 5\.3\.3: [^]*\nWhy not 5\.5\.1: A master that loses its last slave/);
+    assert.match(releaseAdvice(cluster, '5.3.3'), /^No later release ranks better/);
+    assert.match(upgradeVerdict(cluster, '5.3.3'), /^No later release ranks better/);
+  }
+});
+
+test('an older release is recommended only if it avoids a grave issue, and has every setting that the files use', () => {
+  const best = (cluster: Deployment, from: string) => leastHarmful(comparedReleases(cluster, from))!.version;
+  assert.match(releaseAdvice(groupOf(2), '5.5.1'), /^Use 5\.3\.3: .* It is older than 5\.5\.1/);
+  assert.equal(best(groupOf(2), '5.3.4'), '5.3.4');
+  const withNewKey = groupOf(3, 0, { commitLogRecoverMaxNum: 99, minInSyncReplicas: 2 });
+  assert.equal(best(withNewKey, '5.5.1'), '5.5.1');
+  assert.match(releaseAdvice(withNewKey, '5.5.1'), /5\.5\.1 still loses data when a master is cut off/);
 });

@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { gte } from 'semver';
+import { gte, lt, major } from 'semver';
 import { tabledReleases } from '../../../../reference-impl/config/keys/tabled-releases.ts';
 import { switchlabCommand, shellQuoted } from '../../../base/text/own-command.ts';
 import { resolveUserPath, userFolder } from '../../../base/paths/user-folder.ts';
@@ -9,15 +9,17 @@ import { listedReleases } from '../../../model/known-issues/apache-releases.ts';
 import type { Deployment } from '../../../model/deployment/deployment.ts';
 import { twoReplicaCaveat } from '../analysis/pair-cost.ts';
 import { isServerAddress } from '../place-text.ts';
-import { asRelease, type IssueHit, issueHitsOf } from './known-issues.ts';
-import { classOf, compareHarm, issuesOnlyIn, leastHarmful } from './ranking.ts';
+import { asRelease, hasWorkaround, type IssueHit, issueHitsOf } from './known-issues.ts';
+import { classOf, compareHarm, issuesOnlyIn, leastHarmful, remainingIssues } from './ranking.ts';
 
 type Settings = NonNullable<NonNullable<KnownIssue['avoid']>['settings']>;
 
 export interface ReleaseHits {
   readonly version: string;
   readonly hits: readonly IssueHit[];
-  /** The settings that work around some of the issues. */
+  /** True if choosing it is not an upgrade. */
+  readonly isOlder?: boolean;
+  /** The settings that the files lack, and that prevent or reduce the harm of some issues. */
   readonly settings: Settings;
   /** The number of brokers that can be in sync in the smallest group in controller mode; Infinity without such a group. */
   readonly fewestReplicas: number;
@@ -31,13 +33,34 @@ export function laterReleases(deployment: Deployment, from: string): ReleaseHits
   const listed = listedReleases().filter((version) => gte(version, from));
   // The list omits old releases that are no longer recommended, but the user may still run one.
   const later = listed.includes(from) || !tabledReleases.includes(from) ? listed : [...listed, from];
+  return hitsOfReleases(deployment, later, from);
+}
+
+/**
+ * `laterReleases`, followed by the older releases of the same major version. One that ignores a setting of the files is omitted:
+ * it lacks the issues of a feature only because it lacks the feature.
+ */
+export function comparedReleases(deployment: Deployment, from: string): ReleaseHits[] {
+  const used = asRelease(deployment, from).files.map((file) =>
+    file.facts.pairs.flatMap(({ key }) => (file.changes(key) ? [key] : [])),
+  );
+  const hasAllKeys = (version: string) =>
+    asRelease(deployment, version).files.every(({ keys }, i) => used[i]!.every((key) => keys.has(key)));
+  const older = listedReleases().filter((one) => lt(one, from) && major(one) === major(from) && hasAllKeys(one));
+  return [...laterReleases(deployment, from), ...hitsOfReleases(deployment, older, from).map(asOlder)];
+}
+
+const asOlder = (release: ReleaseHits): ReleaseHits => ({ ...release, isOlder: true });
+
+function hitsOfReleases(deployment: Deployment, versions: readonly string[], from: string): ReleaseHits[] {
   const switches = deployment.controllerModeBrokers.length > 0;
   const fewestReplicas = fewestReplicasOf(deployment);
-  return later.flatMap((version) => {
+  return versions.flatMap((version) => {
     const read = asRelease(deployment, version, from);
     if (switches && read.controllerModeBrokers.length === 0) return [];
     const hits = issueHitsOf(read);
-    const settings = Object.assign({}, ...hits.map(({ issue }) => issue.avoid?.settings)) as Settings;
+    const open = hits.filter(({ issue, files }) => !files.every((file) => hasWorkaround(file, issue)));
+    const settings = Object.assign({}, ...open.map(({ issue }) => issue.avoid?.settings)) as Settings;
     return [{ version, hits, settings, fewestReplicas }];
   });
 }
@@ -58,6 +81,22 @@ export function releaseText({ version, settings, fewestReplicas }: ReleaseHits):
   return `${text} (${fewestReplicas === 1 ? `a single broker refuses all writes with that setting; ${twoReplicaCaveat}` : twoReplicaCaveat})`;
 }
 
+/** What a reader who is told to use this release must also know. Each sentence begins with a space. */
+export function caveatsOf(release: ReleaseHits, from: string | null = null): string {
+  const loss = remainingIssues(release).find((issue) => classOf(issue) === '1 fault');
+  const isDowngrade = from !== null && lt(release.version, from);
+  return [
+    isDowngrade
+      ? ` It is older than ${from}, and Switchlab has not tested a downgrade of stores that ${from} created.`
+      : '',
+    loss === undefined
+      ? ''
+      : ` ${release.version} still loses data when ${loss.trigger}: ${uncapitalized(titleWithEvidence(loss))}`,
+  ].join('');
+}
+
+const uncapitalized = (text: string) => text.replace(/^[A-Z](?![A-Z])/, (letter) => letter.toLowerCase());
+
 /** Whether the deployment has controllers that no broker uses yet, which indicates a migration to controller mode. */
 export function entersControllerMode({ controllers, brokers, controllerModeBrokers }: Deployment): boolean {
   return controllers.length > 0 && brokers.length > 0 && controllerModeBrokers.length === 0;
@@ -69,14 +108,14 @@ export function releaseAdvice(deployment: Deployment, version: string): string {
   // The right release then depends on the files after the migration, which only `releases` derives.
   if (entersControllerMode(deployment))
     return `${releasesCommand(deployment, version)} recommends a release for controller mode.`;
-  const later = laterReleases(deployment, version);
-  const [best, present] = [leastHarmful(later), later.find((one) => one.version === version)];
+  const all = comparedReleases(deployment, version);
+  const [best, present] = [leastHarmful(all), all.find((one) => one.version === version)];
   const otherMode = gte(version, '5.0.0')
     ? ''
     : ' Controller mode needs 5.x, and rehearse recommends a release for it.';
   if (best === undefined || present === undefined || compareHarm(best, present) >= 0)
-    return `No later release ranks better for this configuration.${otherMode} ${compared}`;
-  return `Use ${releaseText(best)}: it ranks best for this configuration. ${compared}`;
+    return `No later release ranks better for this configuration.${present ? caveatsOf(present) : ''}${otherMode} ${compared}`;
+  return `Use ${releaseText(best)}: it ranks best for this configuration.${caveatsOf(best, version)} ${compared}`;
 }
 
 export function releasesCommand(deployment: Deployment, version: string): string {
@@ -84,30 +123,42 @@ export function releasesCommand(deployment: Deployment, version: string): string
 }
 
 /**
- * Advises for or against upgrading to `version`. It advises against if a better one of `releases` avoids an issue that
- * always occurs, or that was observed to lose messages or to grant unauthorized access.
+ * Advises for or against upgrading to `version`. It advises against if a better release avoids an issue that always occurs, or
+ * that was observed to lose messages or to grant unauthorized access. Besides `releases`, the running release and older ones count.
  */
 export function upgradeVerdict(
   deployment: Deployment,
   version: string,
   releases: readonly ReleaseHits[] = laterReleases(deployment, version),
 ): string {
-  const [best, wanted] = [leastHarmful(releases), releases.find((one) => one.version === version)];
-  if (best === undefined || wanted === undefined) return `Switchlab has no data on the known issues of ${version}.`;
+  const from = deployment.files.find(({ facts }) => facts.from !== undefined)?.facts.from ?? null;
+  const wanted = releases.find((one) => one.version === version);
+  if (wanted === undefined) return `Switchlab has no data on the known issues of ${version}.`;
+  const best = leastHarmful([...releases, ...(from === null ? [] : alternativesTo(wanted, deployment, from))])!;
   const needs = Object.keys(wanted.settings).length === 0 ? '' : ` Use ${releaseText(wanted)}.`;
   if (compareHarm(best, wanted) >= 0)
-    return `No later release ranks better for this configuration than ${version}.${needs}`;
+    return `No later release ranks better for this configuration than ${version}.${needs}${caveatsOf(wanted)}`;
   const worst = issuesOnlyIn(wanted, best).find((issue) =>
-    ['always', 'data loss', 'security'].includes(classOf(issue)),
+    ['always', '1 fault', 'data loss', 'security'].includes(classOf(issue)),
   );
-  const advice = `Use ${releaseText(best)}.`;
+  const advice = `${best.version === from ? 'Stay with' : 'Use'} ${releaseText(best)}.${caveatsOf(best, from)}`;
   if (worst === undefined)
     return `${version} is acceptable, but ${best.version} ranks better for this configuration. ${advice}`;
-  const title = titleWithEvidence(worst);
-  const from = deployment.files.find(({ role }) => role === worst.role)?.facts.from;
-  const isNotNew = from != null && issueHitsOf(asRelease(deployment, from)).some(({ issue }) => issue === worst);
+  const title = uncapitalized(titleWithEvidence(worst));
+  const isNotNew = from !== null && issueHitsOf(asRelease(deployment, from)).some(({ issue }) => issue === worst);
   const already = isNotNew ? ` ${from}, which you run now, has this issue too.` : '';
-  return `Do not upgrade to ${version} with these files: ${title[0]!.toLowerCase()}${title.slice(1)}${already} ${advice}`;
+  // Where only a downgrade avoids the issue, the upgrade is still better than staying.
+  if (isNotNew && lt(best.version, from))
+    return `${version} does not fix this: ${title}${already} To avoid it, ${uncapitalized(advice)}`;
+  return `Do not upgrade to ${version} with these files: ${title}${already} ${advice}`;
+}
+
+/** The running release and older ones. Staying competes with the upgrades only if it avoids a grave issue of the wanted release. */
+function alternativesTo(wanted: ReleaseHits, deployment: Deployment, from: string): ReleaseHits[] {
+  if (!lt(from, wanted.version) || major(from) !== major(wanted.version)) return [];
+  return comparedReleases(deployment, from).filter((one) =>
+    one.version === from ? leastHarmful([wanted, asOlder(one)]) !== wanted : one.isOlder === true,
+  );
 }
 
 /** The folder suggested for saving a running cluster's settings. */

@@ -66,13 +66,13 @@ for (const issue of knownIssues().filter(({ hits }) => hits.during === undefined
   });
 }
 
-test('an issue is not reported if a setting prevents it', () => {
+test('an issue is still reported if a setting only reduces its harm', () => {
   const lone = (keys: Keys) =>
     issueHitsOf(new Deployment([0, 1].map((i) => broker(i, keys, { version: '5.5.1' })))).some(
       ({ issue }) => issue.id === 'lone-master-acknowledges',
     );
   assert.equal(lone({}), true);
-  assert.equal(lone({ minInSyncReplicas: 2 }), false);
+  assert.equal(lone({ minInSyncReplicas: 2 }), true);
 });
 
 test('a release older than the listed ones has its issues, and is compared with the others', () => {

@@ -1,5 +1,5 @@
 import { compare, lt, satisfies } from 'semver';
-import { evidenceOf } from '../../../model/known-issues/evidence.ts';
+import { evidenceOf, isWorkaroundProven } from '../../../model/known-issues/evidence.ts';
 import { harmLevels, type KnownIssue, knownIssues, type Mode } from '../../../model/known-issues/known-issue.ts';
 import { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { Deployment, inControllerMode } from '../../../model/deployment/deployment.ts';
@@ -68,17 +68,22 @@ function rangeTest(range: string): (version: string) => boolean {
 }
 
 function isHit(
-  { hits, avoid }: KnownIssue,
+  issue: KnownIssue,
   file: ConfFile,
   isAffected: (version: string) => boolean,
   modes: readonly Mode[],
 ): boolean {
+  const { hits } = issue;
   if (!isAffected(file.version) || !modes.some((mode) => hits.modes.includes(mode))) return false;
   const { from } = file.facts;
   // An upgrade issue applies only when coming from an unaffected release.
   if (hits.during === 'upgrade' && (from === undefined || isAffected(from))) return false;
-  const isAvoided = avoid?.settings !== undefined && holds(file, avoid.settings);
-  return holds(file, hits.settings) && !isAvoided;
+  return holds(file, hits.settings) && !(hasWorkaround(file, issue) && isWorkaroundProven(issue));
+}
+
+/** Whether the file has the settings of the issue's workaround, which may only reduce the harm. */
+export function hasWorkaround(file: ConfFile, { avoid }: KnownIssue): boolean {
+  return avoid?.settings !== undefined && holds(file, avoid.settings);
 }
 
 const preconditions = {

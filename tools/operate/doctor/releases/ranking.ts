@@ -1,19 +1,21 @@
 // The order in which releases are recommended. The table of `releases` shows exactly these scores, so the recommended
 // release has the better score in the first column that differs.
-import { evidenceOf } from '../../../model/known-issues/evidence.ts';
+import { evidenceOf, isWorkaroundProven } from '../../../model/known-issues/evidence.ts';
 import type { HarmLevel, KnownIssue } from '../../../model/known-issues/known-issue.ts';
 import { recordedRuns } from '../../../model/known-issues/recorded-results.ts';
 import type { IssueHit } from './known-issues.ts';
 
-/** The most serious first. */
-const issueClasses = ['always', 'data loss', 'security', 'corruption', 'outage', 'other', 'unseen'] as const;
+/** The most serious first. `1 fault` is a loss through one ordinary failure, and `data loss` one that needs a coincidence. */
+const graveClasses = ['always', '1 fault'] as const;
+const lesserClasses = ['data loss', 'security', 'corruption', 'outage', 'other', 'unseen'] as const;
+const issueClasses = [...graveClasses, ...lesserClasses] as const;
 export type IssueClass = (typeof issueClasses)[number];
 
 /**
  * `untested` is 1 for a release without published results. Issues are observed where the suite runs, so such a release
  * has fewer observed issues without being safer.
  */
-export const criteria = [issueClasses[0], 'untested', ...issueClasses.slice(1)] as const;
+export const criteria = [...graveClasses, 'untested', ...lesserClasses] as const;
 
 const classOfHarm: Readonly<Record<HarmLevel, IssueClass>> = {
   lost: 'data loss',
@@ -28,6 +30,8 @@ const classOfHarm: Readonly<Record<HarmLevel, IssueClass>> = {
 interface Ranked {
   readonly version: string;
   readonly hits: readonly IssueHit[];
+  /** True if choosing it is not an upgrade. */
+  readonly isOlder?: boolean;
 }
 
 const classes = new WeakMap<KnownIssue, IssueClass>();
@@ -38,14 +42,15 @@ const classes = new WeakMap<KnownIssue, IssueClass>();
  */
 export function classOf(issue: KnownIssue): IssueClass {
   if (issue.always === true) return 'always';
-  if (!classes.has(issue)) classes.set(issue, evidenceOf(issue).level === 'read' ? 'unseen' : classOfHarm[issue.harm]);
+  const observed = issue.trigger === undefined ? classOfHarm[issue.harm] : '1 fault';
+  if (!classes.has(issue)) classes.set(issue, evidenceOf(issue).level === 'read' ? 'unseen' : observed);
   return classes.get(issue)!;
 }
 
-/** The issues that remain once the recommended settings are applied, the most serious first. */
-function remainingIssues({ hits }: Ranked): KnownIssue[] {
+/** The issues that the recommended settings are not proven to prevent, the most serious first. */
+export function remainingIssues({ hits }: Ranked): KnownIssue[] {
   const rank = (issue: KnownIssue) => issueClasses.indexOf(classOf(issue));
-  const remaining = hits.map(({ issue }) => issue).filter(({ avoid }) => avoid?.settings === undefined);
+  const remaining = hits.map(({ issue }) => issue).filter((issue) => !isWorkaroundProven(issue));
   return remaining.sort((a, b) => rank(a) - rank(b));
 }
 
@@ -61,9 +66,15 @@ export function compareHarm(a: Ranked, b: Ranked): number {
   return ofA.map((count, i) => count - ofB[i]!).find((difference) => difference !== 0) ?? 0;
 }
 
-/** Ties go to the first, which is the newest in a list of `laterReleases`. */
+/**
+ * Ties go to the first, which is the newest in a list of `laterReleases`. An older release lacks fixes that are no known issue
+ * here, so it is chosen only to avoid a grave issue.
+ */
 export function leastHarmful<R extends Ranked>(releases: readonly R[]): R | undefined {
-  return releases.toSorted(compareHarm)[0];
+  const ranked = releases.toSorted(compareHarm);
+  const [best, later] = [ranked[0], ranked.find(({ isOlder }) => isOlder !== true)];
+  if (best === undefined || later === undefined) return best;
+  return graveClasses.some((name) => name === decidingCriterion(best, later)) ? best : later;
 }
 
 /** The issues that remain in one release but not in another, the most serious first. */

@@ -19,14 +19,14 @@ async function adviceFor(plan: string, to: string, more: readonly string[] = [])
 
 test('if no release is named, one is recommended for the upgraded cluster, with the command to rehearse it', async () => {
   const { advice, ownServer } = await adviceFor('cluster-to-controller-mode', 'reference:new', sampleControllers);
-  assert.match(advice!, /^Recommended release: 5\.5\.1 with minInSyncReplicas = 2\b/);
-  assert.match(ownServer!.command, /conf\/ --from apache:4\.9\.7 --to apache:5\.5\.1$/);
+  assert.match(advice!, /^Recommended release: 5\.3\.3\. /);
+  assert.match(ownServer!.command, /conf\/ --from apache:4\.9\.7 --to apache:5\.3\.3$/);
 });
 
 test('a named release is assessed for its known issues', async () => {
   assert.match((await adviceFor('fixed-roles', '5.3.3')).advice!, /^5\.3\.3 is acceptable, but 5\.5\.1 ranks better/);
   const migration = await adviceFor('cluster-to-controller-mode', '5.5.0', sampleControllers);
-  assert.match(migration.advice!, /^Do not upgrade to 5\.5\.0 .*consumer offsets.* Use 5\.5\.1/);
+  assert.match(migration.advice!, /^Do not upgrade to 5\.5\.0 .*consumer offsets.* Use 5\.3\.3/);
 });
 
 test('a rehearsal, the doctor and the releases command recommend the same release for the same files', async () => {
