@@ -3,6 +3,7 @@ import { distinct, type Instruction, textPart } from '../../../lab/upgrade/instr
 import type { PlannedFiles } from '../plan/new-files.ts';
 import { type TaskSection, platformIn, type PlatformTask, taskTitles } from '../platforms/platform.ts';
 import type { Upgrade } from '../plan/fit.ts';
+import { addedLossDangers } from './added-losses.ts';
 import { applicationRequirements } from './applications.ts';
 import { backupInstructions, dataLossDangers, storeQuestions } from './kept-data.ts';
 import { sharedSettingDangers } from '../plan/shared-settings.ts';
@@ -75,6 +76,7 @@ export function runbookSectionsOf(files: SectionsInput): RunbookSections {
   const ofPlatforms = touched.flatMap(({ platform, isSwitched }) => (isSwitched ? (platform.dangers ?? []) : []));
   return {
     dangers: [
+      ...addedLossDangers(files),
       ...new Set(ofPlatforms),
       ...dataLossDangers(files),
       ...sharedSettingDangers(files),

@@ -1,0 +1,51 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { dryRunOf } from '../testing/dry-run.fixture.ts';
+
+const warning = 'This upgrade adds a way to lose messages on 5.5.1, when a master is cut off from the network.';
+const controller = 'controllerDLegerPeers=n0-10.0.0.9:9878\ncontrollerDLegerSelfId=n0\ncontrollerStorePath=/c\n';
+const broker = (n: number, more: string) =>
+  `brokerName=a\nbrokerIP1=10.0.0.${n}\nnamesrvAddr=10.0.0.9:9876\nstorePathRootDir=/s\n${more}`;
+
+function elected(more: string): Record<string, string> {
+  const mode = `enableControllerMode=true\ncontrollerAddr=10.0.0.9:9878\nallAckInSyncStateSet=true\n${more}`;
+  const brokers = [1, 2, 3].map((n) => [`broker-${n}.conf`, broker(n, mode)] as const);
+  return { 'controller.conf': controller, ...Object.fromEntries(brokers) };
+}
+
+const fixed = {
+  'controller.conf': controller,
+  'm.conf': broker(1, 'brokerRole=SYNC_MASTER\n'),
+  's.conf': broker(2, 'brokerId=1\nbrokerRole=SLAVE\n'),
+};
+
+test('an upgrade that adds a loss says so first in every output, also with a partial workaround in the files', async () => {
+  for (const more of ['', 'minInSyncReplicas=2\n']) {
+    const { printed, written } = await dryRunOf(elected(more), { from: '5.3.3', to: '5.5.1' });
+    const verdictIn = (file: string) =>
+      String(written.get(file))
+        .split(/Verdict(?=\n|<\/h2)/)[1]!
+        .slice(0, 600);
+    const json = JSON.parse(printed.slice(printed.lastIndexOf('\n{'))) as { advice: string; notes: string[] };
+    const { warnings } = JSON.parse(String(written.get('steps.json'))) as { warnings: string[] };
+    const beginnings = [printed.split('\n').slice(0, 8).join(), verdictIn('runbook.md'), verdictIn('runbook.html')];
+    for (const text of [...beginnings, json.notes[0]!, warnings[0]!]) assert.ok(text.includes(warning), text);
+    assert.match(json.advice, /^Do not upgrade to 5\.5\.1 .* loses its last slave .* Stay with 5\.3\.3\.$/);
+  }
+});
+
+test('a move into controller mode is warned of its rare losses, but not advised against the least harmful release', async () => {
+  const printedFor = async (to: string) =>
+    (await dryRunOf(fixed, { from: '4.9.7', to, goal: 'controller-mode' })).printed;
+  const [good, bad] = [await printedFor('5.3.3'), await printedFor('5.5.1')];
+  assert.match(good, /^This upgrade adds \d+ ways to lose messages on 5\.3\.3 under rare conditions/m);
+  assert.doesNotMatch(good, /Do not upgrade|adds a way/);
+  assert.ok(bad.includes(warning));
+  assert.match(bad, /^Do not upgrade to 5\.5\.1 .* Use 5\.3\.3\.$/m);
+});
+
+test('an upgrade that keeps a loss adds none, and names the older release without it', async () => {
+  const { printed } = await dryRunOf(elected(''), { from: '5.5.0', to: '5.5.1' });
+  assert.doesNotMatch(printed, /Do not upgrade|This upgrade adds/);
+  assert.match(printed, /^5\.5\.1 does not fix this: .* use 5\.3\.3\. It is older than 5\.5\.0/m);
+});

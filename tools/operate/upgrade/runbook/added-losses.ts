@@ -1,0 +1,35 @@
+import { evidenceOf, titleWithEvidence } from '../../../model/known-issues/evidence.ts';
+import { type KnownIssue, workaroundText } from '../../../model/known-issues/known-issue.ts';
+import { counted } from '../../../base/text/units.ts';
+import { issueHitsOf } from '../../doctor/releases/known-issues.ts';
+import { deploymentsOf, type UserFiles } from './planned-deployments.ts';
+
+/**
+ * Returns warnings about the observed issues through which the upgraded cluster can lose messages, and the present one cannot.
+ * A rehearsal does not provoke them, so its result says nothing about them.
+ */
+export function addedLossDangers(files: UserFiles): string[] {
+  const { rocketmq } = files.to;
+  if (rocketmq === null || files.from.rocketmq === null) return [];
+  const { before, after } = deploymentsOf(files);
+  // `before` also has the servers that join later, on the new release.
+  const joining = new Set(
+    files.members.flatMap((member) => (member.joins ? (files.serverOf(member)?.file.path ?? []) : [])),
+  );
+  const running = before.with(before.files.filter(({ path }) => !joining.has(path)));
+  const present = new Set(issueHitsOf(running).map(({ issue }) => issue));
+  const added = issueHitsOf(after)
+    .map(({ issue }) => issue)
+    .filter((issue) => issue.harm === 'lost' && !present.has(issue) && evidenceOf(issue).level !== 'read');
+  const rare = added.filter((issue) => !isEasy(issue));
+  const easy = added.filter(isEasy).map((issue) => {
+    const when = issue.trigger === undefined ? 'in normal operation' : `when ${issue.trigger}`;
+    return `This upgrade adds a way to lose messages on ${rocketmq}, ${when}. ${titleWithEvidence(issue)} ${workaroundText(issue) ?? 'There is no workaround.'}`;
+  });
+  if (rare.length === 0) return easy;
+  const ways = `This upgrade adds ${counted(rare.length, 'way')} to lose messages on ${rocketmq} under rare conditions`;
+  const example = rare.length === 1 ? '.' : ', which the releases command lists with --all. For example:';
+  return [...easy, `${ways}${example} ${titleWithEvidence(rare[0]!)}`];
+}
+
+const isEasy = ({ always, trigger }: KnownIssue) => always === true || trigger !== undefined;
