@@ -1,11 +1,14 @@
 import { Given, Then, When } from '@cucumber/cucumber';
 import { StockTools } from '../tools/lab/stock-clients/mqadmin.ts';
+import { ProgramWorkload } from '../tools/lab/stock-clients/program/program-workload.ts';
+import { userProgramOf } from '../tools/lab/stock-clients/program/user-program.ts';
 import { prepareStockClient } from '../tools/lab/stock-clients/stock-client.ts';
 import { StockWorkload } from '../tools/lab/stock-clients/stock-workload.ts';
 import { after } from './support/after.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
 const afterClient = after('a producer and a consumer of … at work, and the loss of the master');
+const isProgram = ({ stockClient }: SwitchlabWorld) => userProgramOf(stockClient) !== null;
 
 Given('the client {stockClient}', async function (this: SwitchlabWorld, client: string) {
   await prepareStockClient(client);
@@ -23,16 +26,24 @@ When(
 );
 
 Given('the client of --client-target, if given, is at work', async function (this: SwitchlabWorld) {
-  if (this.stockClient !== null) await this.trial.with(StockWorkload).runHalf(this.stockClient);
+  if (this.stockClient === null) return;
+  if (isProgram(this)) await this.trial.with(ProgramWorkload).begin(this.stockClient);
+  else await this.trial.with(StockWorkload).runHalf(this.stockClient);
 });
 
 Then('the client of --client-target, if given, finds no route', async function (this: SwitchlabWorld) {
-  if (this.stockClient !== null) await this.trial.with(StockWorkload).assertNoRoute(this.stockClient);
+  if (this.stockClient === null) return;
+  const work = isProgram(this) ? this.trial.with(ProgramWorkload) : this.trial.with(StockWorkload);
+  await work.assertNoRoute(this.stockClient);
 });
 
 Then('that client {recovery}', afterClient, async function (this: SwitchlabWorld, recovery: 'goes on' | 'switches') {
   if (this.stockClient === null) return;
   const { lostMaster } = this.trial.faults;
+  if (isProgram(this)) {
+    if (recovery === 'switches') await this.trial.with(ProgramWorkload).assertRecovers(lostMaster);
+    return await this.trial.with(ProgramWorkload).check();
+  }
   const work = this.trial.with(StockWorkload);
   await (recovery === 'goes on' ? work.awaitEnd() : work.assertRecovers(lostMaster));
   await work.assertNoLoss(lostMaster.atMs);

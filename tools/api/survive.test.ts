@@ -66,7 +66,7 @@ test('survives names an acknowledged message that is lost', async () => {
   const lose = () => topic.texts.splice(2, 1);
   await assert.rejects(
     survives(topic, lose, (id) => topic.texts.push(id)),
-    /^Error: 1 of \d+ acknowledged messages are lost: [\w-]{36}\. .*allAckInSyncStateSet/,
+    /^Error: 1 of \d+ acknowledged messages are lost: [\w-]{36}\. Either .* or a broker/,
   );
   const silent = survives(
     new Topic(),

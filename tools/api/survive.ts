@@ -138,6 +138,6 @@ async function assertKept(
   const first = [...missing].slice(0, shownMax).join(', ');
   throw new Error(
     `${missing.size} of ${done.length} acknowledged messages are lost: ${first}. ` +
-      'A master waits for its slaves before it acknowledges a message only with allAckInSyncStateSet=true.',
+      'Either the work function ignored a failed send, or a broker lost them. `conformance --program` tells which.',
   );
 }

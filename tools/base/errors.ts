@@ -104,3 +104,8 @@ export class SetupError extends LabError {
 
 /** A run cannot start because of its releases. The same command works with another release. */
 export class UnfitRelease extends SetupError {}
+
+/** A user's client program does not start, or breaks the protocol. Like a mistake in a feature, this says nothing about the target. */
+export class ProgramError extends ScenarioError {
+  override name = 'ProgramError';
+}

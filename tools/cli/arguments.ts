@@ -35,3 +35,8 @@ export function parseGateConditions(text: string, earlier: readonly GateConditio
   if (conditions.length < new Set(given).size) throw new InvalidArgumentError('Use new, loss or new,loss.');
   return conditions;
 }
+
+export function nonNegativeInteger(text: string): number {
+  if (!/^\d{1,9}$/.test(text)) throw new InvalidArgumentError('must be 0 or a positive integer');
+  return Number(text);
+}

@@ -32,6 +32,8 @@ export const checkClasses = {
   'chosen-queue': 'safety',
   'retry-topic': 'safety',
   'retry-pause': 'safety',
+  'program-unconfirmed': 'safety',
+  'program-duplicates': 'safety',
 
   'epochs-equal': 'liveness',
   restart: 'liveness',
@@ -60,12 +62,25 @@ export const checkClasses = {
   replies: 'liveness',
   answers: 'liveness',
   undisturbed: 'liveness',
+  'program-outage': 'liveness',
 } as const satisfies Record<string, 'safety' | 'liveness'>;
 
 export type Check = keyof typeof checkClasses;
 
-/** What a loss can affect. `queue`: stored messages left their queue. `delivery`: consumers skipped stored messages. */
-export const lossKinds = ['message', 'timer', 'scheduled', 'transaction', 'pop', 'queue', 'delivery'] as const;
+/**
+ * What a loss can affect. `queue`: stored messages left their queue. `delivery`: consumers skipped stored messages. `unconfirmed`: a
+ * user's program took messages for acknowledged that were not.
+ */
+export const lossKinds = [
+  'message',
+  'timer',
+  'scheduled',
+  'transaction',
+  'pop',
+  'queue',
+  'delivery',
+  'unconfirmed',
+] as const;
 export type LossKind = (typeof lossKinds)[number];
 
 /** Checks that are violated when acknowledged messages are missing, whether or not that is certain yet. */
@@ -76,6 +91,7 @@ const lossChecks: ReadonlyMap<string, LossKind> = new Map<Check, LossKind>([
   ['timer-delivered', 'timer'],
   ['pop-delivered', 'pop'],
   ['no-skip', 'delivery'],
+  ['program-unconfirmed', 'unconfirmed'],
 ]);
 
 type Identified = Partial<Pick<ViolatedInvariant, 'check' | 'id'>>;

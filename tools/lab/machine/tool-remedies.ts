@@ -8,6 +8,8 @@ const packages = {
   javac: jdk,
   jar: jdk,
   mvn: 'Maven (Debian: maven)',
+  go: 'Go (Debian: golang-go)',
+  python3: 'Python with pip (Debian: python3-pip)',
   ip: 'ip (Debian: iproute2)',
   unshare: 'unshare (Debian: util-linux)',
   patch: 'patch (Debian: patch)',

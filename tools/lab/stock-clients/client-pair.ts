@@ -6,13 +6,16 @@ import { ConditionFailure } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
 import { type ClientProgram, startProgram, type StockClient } from './client-program.ts';
 import { namesrvAddressesForClient } from './namesrv-access.ts';
-import { parseAttemptLine, parseDeliveryLine } from './rows.ts';
-import { signingEnvironment } from './signing.ts';
+import { programEnvironment, type ProgramEvent, protocolReader } from './protocol.ts';
+import { attemptOf, deliveryOf } from './rows.ts';
+import { stockGroup } from './stock-topic.ts';
 import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
+
+type Environment = Readonly<Record<string, string>>;
 
 export interface ClientPairOptions {
   readonly cluster: Cluster;
-  /** The address of a Proxy, which the client gets instead of the NameServers. */
+  /** The address of a Proxy, for a gRPC client. */
   readonly endpoint?: string;
   readonly topic: string;
   readonly client: StockClient;
@@ -47,19 +50,17 @@ export class ClientPair implements AsyncDisposable {
 
   /** Resolves when both programs are running. The producer starts sending as soon as its client is ready. */
   async start(): Promise<void> {
-    const common = await this.#common();
-    const { topic } = this.#options;
-    this.#consumer = await this.#run('consumer', common, (line) => {
-      const row = parseDeliveryLine(line, topic);
-      this.#delivered.add(row.key);
-      this.ledger.delivered(row);
+    const env = await this.#environment();
+    this.#consumer = await this.#run('consumer', [], env, (event) => {
+      this.#delivered.add(event.id);
+      this.ledger.delivered(deliveryOf(event, this.#options.topic));
     });
-    await this.#startProducer(common);
+    await this.#startProducer(env);
   }
 
   /** Runs only the producer, until its first send succeeds or fails. Throws like `produced`. */
   async firstSend(): Promise<SendAttempt> {
-    await this.#startProducer(await this.#common());
+    await this.#startProducer(await this.#environment());
     const look = () => {
       this.#assertWell();
       return this.ledger.attempts[0] ?? null;
@@ -103,28 +104,33 @@ export class ClientPair implements AsyncDisposable {
     await this.#resources.disposeAsync();
   }
 
-  async #common(): Promise<string[]> {
+  async #environment(): Promise<Environment> {
     const { cluster, endpoint, topic } = this.#options;
-    return [endpoint ?? (await namesrvAddressesForClient(cluster, this.#resources)).join(';'), topic];
+    const namesrvAddr = (await namesrvAddressesForClient(cluster, this.#resources)).join(';');
+    return programEnvironment({ namesrvAddr, endpoint, topic, group: stockGroup, account: cluster.plan.account });
   }
 
-  async #startProducer(common: readonly string[]): Promise<void> {
+  async #startProducer(env: Environment): Promise<void> {
     const { topic, messages, perSecond } = this.#options;
-    this.#producer = await this.#run('producer', [...common, String(messages), String(perSecond)], (line) => {
-      const row = parseAttemptLine(line, topic);
-      if (row.outcome === 'SEND_OK') this.#acknowledged.add(row.key);
-      this.ledger.attempted(row);
+    this.#producer = await this.#run('producer', [String(messages), String(perSecond)], env, (event) => {
+      if (event.event === 'acknowledged') this.#acknowledged.add(event.id);
+      if (event.event !== 'sent') this.ledger.attempted(attemptOf(event, topic));
     });
   }
 
-  async #run(program: 'producer' | 'consumer', args: readonly string[], onLine: (line: string) => void) {
-    const { client, cluster, folder: evidence } = this.#options;
+  async #run(
+    program: 'producer' | 'consumer',
+    args: readonly string[],
+    environment: Environment,
+    onEvent: (event: ProgramEvent) => void,
+  ): Promise<ClientProgram> {
+    const { client, folder: evidence } = this.#options;
     const folder = path.join(evidence, program);
     const logFile = path.join(evidence, `${program}.log`);
     const title = `${program} of ${client.name}`;
     const line = await client.command(program, args, folder);
-    const env = { ...line.env, ...signingEnvironment(cluster.plan.account) };
-    return this.#resources.use(await startProgram({ ...line, env, title, folder, logFile }, onLine));
+    const run = { ...line, env: { ...line.env, ...environment }, title, folder, logFile };
+    return this.#resources.use(await startProgram(run, protocolReader(onEvent)));
   }
 
   #assertWell(): void {

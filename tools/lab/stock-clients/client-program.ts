@@ -1,10 +1,16 @@
+import { appendFileSync, writeFileSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
-import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
 import { execa } from 'execa';
+import { errorText } from '../../../reference-impl/base/errors.ts';
 import { ProcessExit } from '../../base/errors.ts';
+import { bytesText } from '../../base/text/units.ts';
 import { lastLines } from '../machine/processes.ts';
 import { processRegistry } from '../machine/process-registry.ts';
+
+const lineBytesMax = 64 * 1024;
+/** For standard output, and for standard error. */
+const outputBytesMax = 64 * 1024 * 1024;
 
 export interface ClientCommandLine {
   readonly command: string;
@@ -22,8 +28,7 @@ export interface StockClient {
   readonly routePollMs: number;
   /**
    * Writes the files that the program needs into `folder`, and returns its command line.
-   * @param args the NameServers joined by semicolons, and a topic. A producer also takes a message count and a rate per
-   * second.
+   * @param args for a producer, a message count and a rate per second
    */
   command(program: 'producer' | 'consumer', args: readonly string[], folder: string): Promise<ClientCommandLine>;
 }
@@ -35,11 +40,11 @@ export interface ProgramRun extends ClientCommandLine {
   readonly logFile: string;
 }
 
-/** A running client program. Disposal kills it. */
+/** A running client program. Disposal kills it and its child processes. */
 export interface ClientProgram extends AsyncDisposable {
   /** Resolves when the program has exited and all its output has been read. */
   readonly ended: Promise<void>;
-  /** Set if the program did not exit with code 0, or if `onLine` threw. */
+  /** Set if the program did not exit with code 0, if it printed too much, or if `onLine` threw. */
   readonly failure: ProcessExit | null;
 }
 
@@ -48,21 +53,35 @@ export async function startProgram(run: ProgramRun, onLine: (line: string) => vo
   const { title, command, args, env, folder, logFile } = run;
   const registry = await processRegistry();
   await mkdir(folder, { recursive: true });
+  writeFileSync(logFile, '');
+  // The program leads its own process group, so that a script can be killed with everything that it has started.
   const child = execa(command, args, {
     cwd: folder,
     env,
-    stdio: ['ignore', 'pipe', { file: logFile }],
+    stdin: 'ignore',
+    detached: true,
     buffer: false,
     reject: false,
   });
-  if (child.pid !== undefined) registry.add(child.pid);
+  if (child.pid !== undefined) registry.add(child.pid, true);
   let failure: ProcessExit | null = null;
-  const read = readLines(child.stdout, onLine).catch((thrown: unknown) => {
-    failure = new ProcessExit(`${title}: ${String(thrown)}`, { cause: thrown });
-    child.kill('SIGKILL');
-  });
+  let isDisposed = false;
+  const killGroup = () => {
+    try {
+      if (child.pid !== undefined) process.kill(-child.pid, 'SIGKILL');
+    } catch {
+      // The group has no process left.
+    }
+  };
+  // A process that outlives the program would keep the pipes open.
+  child.nodeChildProcess.once('exit', killGroup);
+  const stop = (thrown: unknown) => {
+    if (!isDisposed) failure ??= new ProcessExit(`${title} was stopped: ${errorText(thrown)}`, { cause: thrown });
+    killGroup();
+  };
+  const reads = [readLines(child.stdout, onLine).catch(stop), copyLog(child.stderr, logFile).catch(stop)];
   const watch = async () => {
-    const [{ exitCode, signal }] = await Promise.all([child, read]);
+    const [{ exitCode, signal }] = await Promise.all([child, Promise.all(reads)]);
     if (exitCode === 0) return;
     const how = signal ?? `exit code ${exitCode}`;
     failure ??= new ProcessExit(`${title} exited with ${how}:\n${lastLines(logFile)}`);
@@ -74,12 +93,36 @@ export async function startProgram(run: ProgramRun, onLine: (line: string) => vo
       return failure;
     },
     async [Symbol.asyncDispose]() {
-      child.kill('SIGKILL');
+      isDisposed = true;
+      killGroup();
+      for (const stream of [child.stdout, child.stderr]) stream.destroy();
       await ended;
     },
   };
 }
 
 async function readLines(stream: Readable, onLine: (line: string) => void): Promise<void> {
-  for await (const line of createInterface({ input: stream })) onLine(line);
+  let rest = '';
+  for await (const text of limited<string>(stream.setEncoding('utf8'), 'standard output')) {
+    const lines = (rest + text).split('\n');
+    rest = lines.pop()!;
+    for (const line of lines) onLine(line);
+    if (rest.length > lineBytesMax)
+      throw new Error(`it printed more than ${bytesText(lineBytesMax)} without a line break.`);
+  }
+  if (rest !== '') onLine(rest);
+}
+
+async function copyLog(stream: Readable, file: string): Promise<void> {
+  for await (const bytes of limited<Buffer>(stream, 'standard error')) appendFileSync(file, bytes);
+}
+
+async function* limited<Chunk extends string | Buffer>(stream: Readable, name: string): AsyncGenerator<Chunk> {
+  let total = 0;
+  for await (const chunk of stream as AsyncIterable<Chunk>) {
+    total += chunk.length;
+    if (total > outputBytesMax)
+      throw new Error(`it printed more than ${bytesText(outputBytesMax)} to ${name}. Print less.`);
+    yield chunk;
+  }
 }

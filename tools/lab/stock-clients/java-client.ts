@@ -93,7 +93,7 @@ export async function javaArguments(
 }
 
 /**
- * Logs warnings to standard error, because standard output is reserved for ledger rows. 5.x ships a relocated logback.
+ * Logs warnings to standard error, because standard output is reserved for the protocol. 5.x ships a relocated logback.
  */
 function logbackText(version: ClientVersion): string {
   const packages = version === '4.9.7' ? '' : 'org.apache.rocketmq.logging.';

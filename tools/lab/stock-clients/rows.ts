@@ -1,57 +1,40 @@
+// The stock programs add fields to their events, from which the lab builds complete ledger rows.
+import { z } from 'zod';
 import type { SendAttempt, Delivery, OutcomeKind } from '../check/ledger.ts';
+import type { ProgramEvent } from './protocol.ts';
 
-// Parses the output of java/StockProducer.java and java/StockConsumer.java. Columns are separated by tabs, and an empty
-// column has no value.
+/** A gRPC client is not told its queue or offset. */
+const unknownPlace = z.number().default(-1);
+const orNull = <T extends z.ZodType>(type: T) => type.nullable().default(null);
 
-const attemptColumns = 11;
-const deliveryColumns = 7;
+const sendFields = z.object({
+  attemptNo: z.number(),
+  brokerName: z.string().default(''),
+  queueId: unknownPlace,
+  sentMs: z.number(),
+  answeredMs: z.number(),
+  outcome: z.custom<OutcomeKind>((value) => typeof value === 'string'),
+  code: orNull(z.number()),
+  remark: orNull(z.string()),
+  queueOffset: orNull(z.number()),
+  offsetMsgId: orNull(z.string()),
+});
 
-export function parseAttemptLine(line: string, topic: string): SendAttempt {
-  const columns = split(line, attemptColumns);
-  const [key, attemptNo, brokerName, queueId, sentMs, answeredMs, outcome, code, queueOffset, offsetMsgId, remark] =
-    columns as [string, ...string[]];
-  return {
-    producer: 'stock-producer',
-    key,
-    attemptNo: Number(attemptNo),
-    topic,
-    brokerName: brokerName!,
-    queueId: Number(queueId),
-    sentMs: Number(sentMs),
-    answeredMs: Number(answeredMs),
-    outcome: outcome as OutcomeKind,
-    code: numberOrNull(code!),
-    remark: remark === '' ? null : remark!,
-    queueOffset: numberOrNull(queueOffset!),
-    offsetMsgId: offsetMsgId === '' ? null : offsetMsgId!,
-  };
+const deliveryFields = z.object({
+  brokerName: z.string().default(''),
+  /** The broker that stored the message. */
+  address: z.string().default(''),
+  queueId: unknownPlace,
+  queueOffset: unknownPlace,
+  physicalOffset: unknownPlace,
+  readMs: z.number(),
+});
+
+/** @param event `acknowledged` or `failed` */
+export function attemptOf(event: ProgramEvent, topic: string): SendAttempt {
+  return { producer: 'stock-producer', key: event.id, topic, ...sendFields.parse(event) };
 }
 
-/**
- * Parses the consumer's line for one delivery. `address` is the broker that stored the message. Throws on a malformed
- * line.
- */
-export function parseDeliveryLine(line: string, topic: string): Delivery {
-  const [key, brokerName, address, queueId, queueOffset, physicalOffset, readMs] = split(line, deliveryColumns);
-  return {
-    consumer: 'stock-consumer',
-    key: key!,
-    topic,
-    brokerName: brokerName!,
-    address: address!,
-    queueId: Number(queueId),
-    queueOffset: Number(queueOffset),
-    physicalOffset: Number(physicalOffset),
-    readMs: Number(readMs),
-  };
-}
-
-function split(line: string, count: number): string[] {
-  const columns = line.split('\t');
-  if (columns.length !== count) throw new Error(`A stock client printed a line that cannot be parsed: ${line}`);
-  return columns;
-}
-
-function numberOrNull(text: string): number | null {
-  return text === '' ? null : Number(text);
+export function deliveryOf(event: ProgramEvent, topic: string): Delivery {
+  return { consumer: 'stock-consumer', key: event.id, topic, ...deliveryFields.parse(event) };
 }

@@ -24,7 +24,7 @@ export function toolsNeededBy(name: string): readonly string[] {
 }
 
 export function stockClientVersions(name: string | null): Record<string, string> {
-  return name === null ? {} : { [`client ${name}`]: kinds[name]!.version };
+  return name === null || !Object.hasOwn(kinds, name) ? {} : { [`client ${name}`]: kinds[name]!.version };
 }
 
 /**

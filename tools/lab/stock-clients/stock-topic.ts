@@ -3,6 +3,7 @@ import type { Trial } from '../trial/trial.ts';
 import { until } from '../../base/waiting/until.ts';
 
 export const stockTopic = { topicName: 'StockTopic', readQueueNums: 4, writeQueueNums: 4, perm: 6 } as const;
+export const stockGroup = 'CG_STOCK';
 
 /**
  * Creates the topic. Waits until every NameServer has its route and every replica that may become master has the topic,

@@ -2,6 +2,7 @@ import type { RoleTargets } from '../../lab/settings/role.ts';
 import { SetupError } from '../../base/errors.ts';
 import { canHaveDefect, isApacheDefect } from '../../lab/targets/lab-defects.ts';
 import type { Targets } from '../../lab/targets/targets.ts';
+import { userProgramOf } from '../../lab/stock-clients/program/user-program.ts';
 import { withRegressionTags } from '../report/known-issues.ts';
 import type { Shard } from '../report/types.ts';
 import type { GateCondition } from '../report/verdicts.ts';
@@ -63,9 +64,11 @@ export async function assertValidRequest(request: ConformanceRequest, targets: T
     tags: typedTags(request),
     leftOut: leftOutOf(targets),
   });
-  if (client !== null && !(await selectScenarios(features, tags)).some(({ uri }) => uri === clientFeature))
+  const isForTable =
+    client !== null && (userProgramOf(client) === null || features.every((one) => one.startsWith('features')));
+  if (isForTable && !(await selectScenarios(features, tags)).some(({ uri }) => uri === clientFeature))
     throw new SetupError(
-      `--client-target ${client} is used only in ${clientFeature}, but no scenario there is selected.`,
+      `${userProgramOf(client) === null ? `--client-target ${client}` : '--program'} is used only in ${clientFeature}, but no scenario there is selected.`,
     );
   if (guest !== null && (await selectScenarios(features, `(${tags}) and @mixed`)).length === 0)
     throw new SetupError(`--guest ${guest} is used only in features/mixed, but no scenario there is selected.`);

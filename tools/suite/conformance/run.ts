@@ -6,6 +6,7 @@ import { prepareTargets } from '../../lab/cluster/prepare-targets.ts';
 import { untilAborted } from '../../lab/machine/interrupts.ts';
 import { reapOrphans } from '../../lab/machine/process-registry.ts';
 import { startLinkServer } from '../../lab/network/link-server.ts';
+import { withoutSecrets } from '../../base/secrets.ts';
 import { SetupError } from '../../base/errors.ts';
 import { readProfile } from '../../lab/settings/profile.ts';
 import type { RunSettings } from '../../lab/settings/run-settings.ts';
@@ -133,7 +134,7 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
       run,
       target,
       guest: planned.guest,
-      roles: { ...roles, ...(client === null ? {} : { client }) },
+      roles: { ...roles, ...(client === null ? {} : { client: withoutSecrets(client) }) },
       ...(Object.keys(targets.titles).length === 0 ? {} : { titles: targets.titles }),
       ...(labDefect === null ? {} : { labDefect }),
       ...(fixes === undefined ? {} : { fixes }),

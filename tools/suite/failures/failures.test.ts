@@ -10,7 +10,10 @@ import { featureOf } from './feature.ts';
 import { readInputCluster } from './input.ts';
 import { rowOf } from './rows.ts';
 import { withoutSecrets } from './secrets.ts';
-import { renderMarkdown } from './table.ts';
+import { type FailureTable, viewOfFailures } from './table.ts';
+import { renderMarkdown } from './view.ts';
+
+const markdownOf = (table: FailureTable) => renderMarkdown(viewOfFailures(table));
 
 const read = (name: string, sites: Sites = {}) =>
   readInputCluster({ path: path.join(projectRoot, 'configs', name), sites, hosts: [] }, null).topology;
@@ -94,7 +97,7 @@ test('a loss that the settings allow is shown as a loss, with the setting that p
   assert.deepEqual([row.loss, row.lostMessages, row.verdict], ['yes', 240, 'pass']);
   assert.match(row.remedies.join(), /Set allAckInSyncStateSet = true/);
   assert.match(
-    renderMarkdown({ cluster: 'conf', server: 'x', rows: [row], notes: [] }),
+    markdownOf({ cluster: 'conf', server: 'x', rows: [row], notes: [] }),
     /\| yes \| under 1 s \| YES: 240 \| 1 \|/,
   );
   assert.equal(rowOf(failure, passed, early).loss, 'possible');
@@ -110,7 +113,7 @@ test('the summary gives the worst result for each site, and never calls an unkno
     rowOf(caseOf('site east lost, master in west'), passed, harmless),
     rowOf(caseOf('site west lost, master in west'), passed, { ...harmless, wasOverloaded: true }),
   ];
-  const page = renderMarkdown({ cluster: 'conf', server: 'x', rows, notes: [] });
+  const page = markdownOf({ cluster: 'conf', server: 'x', rows, notes: [] });
   assert.match(page, /^- Loss of site east: writes stop; acknowledged messages can be lost\.$/m);
   assert.match(page, /^- Loss of site west: some results are unknown\.$/m);
 });
@@ -154,10 +157,7 @@ test('messages that a slow machine could not read in time are not a certain loss
 test('the summary does not call a failure survived if its scenario failed', () => {
   const result = { ...passed, verdict: 'fail', steps: [failedStepWith([{ check: 'contents' }])] } as const;
   const rows = [rowOf(caseOf('master killed'), result, harmless)];
-  assert.match(
-    renderMarkdown({ cluster: 'conf', server: 'x', rows, notes: [] }),
-    /failures: the server fails a check\./,
-  );
+  assert.match(markdownOf({ cluster: 'conf', server: 'x', rows, notes: [] }), /failure: the server fails a check\./);
 });
 
 test('the secrets of a topology reach neither the scenarios nor their plan', () => {

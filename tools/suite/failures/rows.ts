@@ -38,7 +38,7 @@ export function rowOf(failure: FailureCase, result: Result | undefined, outage: 
   const loss = lossCell(failure, result, outage);
   const verdict = result?.verdict ?? null;
   const isServerLoss = result !== undefined && lossOf(result).answer === 'yes';
-  const issues = knownIssues().filter(({ id }) => result?.knownIssues?.includes(id));
+  const issues = knownIssueRemarks(result);
   const isExplained = verdict === 'deviates' && issues.length > 0;
   return {
     failure: failure.title,
@@ -57,9 +57,7 @@ export function rowOf(failure: FailureCase, result: Result | undefined, outage: 
       ...(writesContinue === 'yes' ? lostMajority(failure) : []),
       ...(outage?.wasOverloaded ? [overload] : []),
       ...stopRemedies(failure, stoppedMs, outage?.failedOver ?? false),
-      ...issues.map(
-        (issue) => `Known issue of this release: ${issue.title} ${workaroundText(issue) ?? 'No setting prevents it.'}`,
-      ),
+      ...issues,
       ...(isServerLoss && !isExplained ? [serverLoss] : []),
       ...(isServerLoss || loss === 'no' || loss === 'unknown' ? [] : lossRemedies(failure, outage!)),
       ...(isServerLoss || isExplained || verdict === 'pass'
@@ -67,6 +65,14 @@ export function rowOf(failure: FailureCase, result: Result | undefined, outage: 
         : [verdict === null ? notRun : verdictRemarks[verdict]]),
     ],
   };
+}
+
+export function knownIssueRemarks(result: Result | undefined): string[] {
+  return knownIssues()
+    .filter(({ id }) => result?.knownIssues?.includes(id))
+    .map(
+      (issue) => `Known issue of this release: ${issue.title} ${workaroundText(issue) ?? 'No setting prevents it.'}`,
+    );
 }
 
 const serverLoss = 'The server lost messages that your settings protect. The report has the details.';

@@ -1,4 +1,4 @@
-// The folder of a run with `--cluster` also has:
+// The folder of a run with `--cluster` or `--program` also has:
 //
 //   topology-<group>.yaml, failures.feature    what is run; both can be edited and run again
 //   failure-plan.json                          a `FailurePlan`, from which a resumed run makes the table too
@@ -8,91 +8,180 @@ import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import { stringify } from 'yaml';
 import type { AsyncDisposableStack } from '../../base/disposable-stack.ts';
+import { SetupError } from '../../base/errors.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
-import { displayPath, resolveUserPath } from '../../base/paths/user-folder.ts';
+import { resolveUserPath } from '../../base/paths/user-folder.ts';
+import { quotableLine } from '../../base/secrets.ts';
 import { listText } from '../../base/text/list.ts';
+import { didYouMean } from '../../base/text/nearest.ts';
 import { oneLine } from '../../base/text/one-line.ts';
 import type { HeldFolder } from '../../lab/machine/held-folder.ts';
 import { readOutage } from '../../lab/run/outage.ts';
+import { readProgramResult } from '../../lab/run/program-result.ts';
 import { readProfile } from '../../lab/settings/profile.ts';
+import type { Topology } from '../../lab/settings/topology.ts';
+import { userProgramOf } from '../../lab/stock-clients/program/user-program.ts';
 import { parseTargets } from '../../lab/targets/targets.ts';
 import { holdRunFolder } from '../conformance/finish.ts';
 import type { ConformanceRequest } from '../conformance/request.ts';
 import { inputsOf, runNameOf } from '../conformance/run.ts';
 import { reportTitle } from '../report/text/report-name.ts';
-import type { RunReport } from '../report/types.ts';
+import type { RunReport, TableView } from '../report/types.ts';
 import { type FailureCase, failureCases, topologyOfGroup } from './cases.ts';
 import { featureOf, topologyFile } from './feature.ts';
 import { type ClusterInput, readInputCluster, withProfile } from './input.ts';
+import { programFailures, programFeature, type ProgramLimits, programTopology } from './program-cases.ts';
+import { programRowOf, viewOfProgram } from './program-table.ts';
 import { rowOf } from './rows.ts';
 import { withoutSecrets } from './secrets.ts';
-import { type FailureTable, renderMarkdown, renderTable } from './table.ts';
+import { viewOfFailures } from './table.ts';
+import { renderMarkdown } from './view.ts';
 
-interface FailurePlan {
-  readonly cluster: string;
-  readonly cases: readonly FailureCase[];
-  readonly notes: readonly string[];
+type FailurePlan = { readonly notes: readonly string[]; readonly caveat?: string } & (
+  | { readonly cluster: string; readonly cases: readonly FailureCase[] }
+  | { readonly program: string; readonly titles: readonly string[] }
+);
+
+export interface FailureOptions extends ProgramLimits {
+  /** Null only with a program, which then gets a default cluster. */
+  readonly cluster: ClusterInput | null;
+  /** The titles of the rows to run. Empty for all. */
+  readonly rows: readonly string[];
+}
+
+interface Generated {
+  readonly plan: FailurePlan;
+  readonly feature: string;
+  readonly groups: readonly string[];
 }
 
 const planFile = 'failure-plan.json';
 /** With real timeouts, a cluster of Switchlab's own server mostly waits. */
 const waitingClusters = Math.min(9, 3 * availableParallelism());
 
-/** Writes the scenarios for a user's cluster into a new run folder, and returns the request that runs them. Throws `SetupError`. */
+/** Writes the scenarios for a user's cluster or program into a new run folder, and returns the request that runs them. Throws `SetupError`. */
 export async function prepareFailureRun(
   asked: ConformanceRequest,
-  input: ClusterInput,
+  options: FailureOptions,
   held: AsyncDisposableStack,
 ): Promise<{ readonly request: ConformanceRequest; readonly folder: HeldFolder }> {
+  const { cluster: input } = options;
   const targets = parseTargets(asked.target, null, asked.roles);
-  const profile = readProfile(asked.profile ?? 'documented');
-  const read = withoutSecrets(readInputCluster(input, targets.of('broker', 'new').rocketmq));
+  const profile = readProfile(asked.profile ?? (input === null ? targets.defaultProfile : 'documented'));
+  const read =
+    input === null
+      ? { topology: programTopology, notes: [] }
+      : withoutSecrets(readInputCluster(input, targets.of('broker', 'new').rocketmq));
   const topology = withProfile(read.topology, profile);
-  const cases = failureCases(topology);
+  const program = userProgramOf(asked.client);
+  const { plan, feature, groups } =
+    program === null ? ofCluster(topology, input!.path, options) : ofProgram(topology, program.command, options);
   const isOwnServer = targets.all.every(({ isReference }) => isReference);
+  // A cluster with three controllers has seven JVMs or more, and a program may listen on a fixed port.
+  const parallel = program !== null ? 1 : isOwnServer ? waitingClusters : Math.ceil(availableParallelism() / 2);
   const request: ConformanceRequest = {
     ...asked,
     name: runNameOf(asked, targets, Date.now()),
     profile: profile.name,
-    // A cluster with three controllers has seven JVMs or more.
-    parallel: asked.parallel ?? (isOwnServer ? waitingClusters : Math.ceil(availableParallelism() / 2)),
+    parallel: asked.parallel ?? parallel,
+    // A second run would repeat a mistake in the program, which takes a minute to time out.
+    confirm: asked.confirm && program === null,
     skipsEndings: true,
     isGenerated: true,
   };
-  const folder = held.use(await holdRunFolder(request.name!, [...inputsOf(request), resolveUserPath(input.path)]));
+  const inputs = [...inputsOf(request), ...(input === null ? [] : [resolveUserPath(input.path)])];
+  const folder = held.use(await holdRunFolder(request.name!, inputs));
   const write = (name: string, text: string) => writeFileSync(path.join(folder.path, name), text);
-  const tested = new Set(cases.map(({ group }) => group));
-  for (const group of tested)
+  for (const group of groups)
     write(topologyFile(group), stringify(topologyOfGroup(topology, group), { aliasDuplicateObjects: false }));
-  write('failures.feature', featureOf(cases));
-  const others = topology.brokers.map(({ group }) => group).filter((group) => !tested.has(group));
-  const notes = [
-    Object.keys(profile.keys.broker).length === 0
-      ? 'Times were measured with your own timeouts.'
-      : `Timeouts were shortened by the profile ${profile.name}, so your cluster takes longer.`,
-    'The clients refresh their routes four times a second. A stock client can take up to 30 s longer to find a new master.',
-    ...(others.length === 0
-      ? []
-      : [`Not run, because a tested group has the same settings and placement: ${listText(others)}.`]),
-    ...read.notes,
-    ...(isOwnServer ? ["This server lacks the bugs of Apache's releases. Test yours with --target."] : []),
-  ];
-  write(planFile, JSON.stringify({ cluster: oneLine(input.path), cases, notes } satisfies FailurePlan));
+  write('failures.feature', feature);
+  const timeouts =
+    Object.keys(profile.keys.broker).length > 0
+      ? `Timeouts were shortened by the profile ${profile.name}, so your cluster takes longer.`
+      : `Times were measured with ${input === null ? "RocketMQ's default" : 'your own'} timeouts.`;
+  const caveat = isOwnServer ? "This server lacks the bugs of Apache's releases. Test yours with --target." : undefined;
+  write(
+    planFile,
+    JSON.stringify({ ...plan, notes: [timeouts, ...plan.notes, ...read.notes], caveat } satisfies FailurePlan),
+  );
   const features = [path.relative(projectRoot, path.join(folder.path, 'failures.feature'))];
   return { request: { ...request, features }, folder };
 }
 
-/** Writes and prints the table. Returns whether every cell is known. */
-export function reportFailures(report: RunReport, runFolder: string, print: (text: string) => void): boolean {
-  const { cluster, cases, notes } = JSON.parse(readFileSync(path.join(runFolder, planFile), 'utf8')) as FailurePlan;
-  const rows = cases.map((failure) => {
-    const result = report.scenarios.find(({ name }) => name === failure.title);
-    return rowOf(failure, result, result?.evidence ? readOutage(path.join(runFolder, result.evidence)) : null);
+function ofCluster(topology: Topology, place: string, { rows }: FailureOptions): Generated {
+  const all = failureCases(topology);
+  const titles = selected(
+    all.map(({ title }) => title),
+    rows,
+  );
+  const cases = all.filter(({ title }) => titles.includes(title));
+  const others = topology.brokers.map(({ group }) => group).filter((group) => all.every((one) => one.group !== group));
+  const notes = [
+    'The clients refresh their routes four times a second. A stock client can take up to 30 s longer to find a new master.',
+    ...(others.length === 0
+      ? []
+      : [`Not run, because a tested group has the same settings and placement: ${listText(others)}.`]),
+  ];
+  return {
+    plan: { cluster: oneLine(place), cases, notes },
+    feature: featureOf(cases),
+    groups: [...new Set(cases.map(({ group }) => group))],
+  };
+}
+
+function ofProgram({ brokers }: Topology, command: string, options: FailureOptions): Generated {
+  const { group, replicas } = brokers[0]!;
+  if (replicas === 1) throw new SetupError(`${group} has one replica, so it cannot fail over. Add a second.`);
+  const titles = selected(Object.keys(programFailures), options.rows);
+  const notes = brokers.length === 1 ? [] : [`Only the first group, ${group}, was run.`];
+  const program = oneLine(quotableLine(command));
+  return { plan: { program, titles, notes }, feature: programFeature(titles, group, options), groups: [group] };
+}
+
+function selected(titles: readonly string[], wanted: readonly string[]): string[] {
+  const stranger = wanted.find((title) => !titles.includes(title));
+  if (stranger !== undefined)
+    throw new SetupError(
+      `There is no row "${oneLine(stranger)}".${didYouMean(stranger, titles)} Rows:\n  ${titles.join('\n  ')}`,
+    );
+  return titles.filter((title) => wanted.length === 0 || wanted.includes(title));
+}
+
+/** Writes the table of a run into its folder. `isMeasured` says whether every cell is known. */
+export function writeFailureTable(
+  report: RunReport,
+  runFolder: string,
+): { readonly table: TableView; readonly isMeasured: boolean } {
+  const { caveat, ...plan } = JSON.parse(readFileSync(path.join(runFolder, planFile), 'utf8')) as FailurePlan;
+  const { values, view, isMeasured } = tableOf(plan, report, runFolder);
+  const table = { ...view, summary: view.summary.concat(caveat ?? []) };
+  const notes = values.notes.concat(caveat ?? []);
+  writeFileSync(path.join(runFolder, 'failures.md'), renderMarkdown(table));
+  writeFileSync(
+    path.join(runFolder, 'failures.json'),
+    `${JSON.stringify({ version: 1, ...values, notes }, null, 1)}\n`,
+  );
+  return { table, isMeasured };
+}
+
+function tableOf(plan: FailurePlan, report: RunReport, runFolder: string) {
+  const { notes } = plan;
+  const server = reportTitle({
+    ...report,
+    roles: Object.fromEntries(Object.entries(report.roles ?? {}).filter(([role]) => role !== 'client')),
   });
-  const table: FailureTable = { cluster, server: reportTitle(report), rows, notes };
-  const page = path.join(runFolder, 'failures.md');
-  writeFileSync(page, renderMarkdown(table));
-  writeFileSync(path.join(runFolder, 'failures.json'), `${JSON.stringify({ version: 1, ...table }, null, 1)}\n`);
-  print(`\n${renderTable(table)}\ntable: ${displayPath(page)}`);
-  return rows.every(({ writesContinue, loss }) => writesContinue !== 'unknown' && loss !== 'unknown');
+  const found = <T>(title: string, read: (folder: string) => T | null) => {
+    const result = report.scenarios.find(({ name }) => name === title);
+    return [result, result?.evidence ? read(path.join(runFolder, result.evidence)) : null] as const;
+  };
+  if ('program' in plan) {
+    const rows = plan.titles.map((title) => programRowOf(title, ...found(title, readProgramResult)));
+    const values = { program: plan.program, server, rows, notes };
+    const isMeasured = rows.every(({ result }) => result?.messages !== undefined && !result.wasOverloaded);
+    return { values, view: viewOfProgram(values), isMeasured };
+  }
+  const rows = plan.cases.map((failure) => rowOf(failure, ...found(failure.title, readOutage)));
+  const values = { cluster: plan.cluster, server, rows, notes };
+  const isMeasured = rows.every(({ writesContinue, loss }) => writesContinue !== 'unknown' && loss !== 'unknown');
+  return { values, view: viewOfFailures(values), isMeasured };
 }

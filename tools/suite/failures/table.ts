@@ -1,10 +1,9 @@
 import { listText } from '../../base/text/list.ts';
-import { markdownTable, tableLines } from '../../base/text/table.ts';
-import { secondsText } from '../../base/text/units.ts';
-import { wrap } from '../../base/text/wrap.ts';
+import { counted, secondsText } from '../../base/text/units.ts';
 import { gapMs } from '../../lab/check/writes.ts';
-import { markdownText } from '../report/text/markdown.ts';
+import type { TableView } from '../report/types.ts';
 import type { FailureRow } from './rows.ts';
+import { withRemarks } from './view.ts';
 
 export interface FailureTable {
   /** The path that the user gave. */
@@ -16,44 +15,33 @@ export interface FailureTable {
 }
 
 const heading = ['Failure', 'Writes continue', 'Writes stop for', 'Acknowledged messages lost', 'See'];
-const width = 116;
+const harmless = 'writes continue, and no acknowledged message is lost';
 
-export function renderTable(table: FailureTable): string {
-  const { cells, remarks } = layOut(table);
-  return [
-    titleOf(table),
-    summaryOf(table).join('\n'),
-    tableLines([heading, ...cells]).join('\n'),
-    remarks.map((text, i) => `${`${i + 1}.`.padEnd(4)}${wrap(text, width, '    ')}`).join('\n'),
-    table.notes.map((note) => wrap(note, width, '  ')).join('\n'),
-  ]
-    .filter((part) => part !== '')
-    .join('\n\n');
-}
-
-export function renderMarkdown(table: FailureTable): string {
-  const { cells, remarks } = layOut(table);
-  const parts = [
-    [`# ${markdownText(titleOf(table))}`],
-    summaryOf(table).map((line) => `- ${markdownText(line)}`),
-    markdownTable(
-      heading,
-      cells.map((row) => row.map(markdownText)),
+export function viewOfFailures(table: FailureTable): TableView {
+  const { cluster, server, rows, notes } = table;
+  const laidOut = rows.map((row) => ({
+    cells: [row.failure, writesText(row), stopText(row), lossText(row)],
+    remarks: row.remedies.concat(
+      row.alike.hosts.length === 0 ? [] : `The same failure as that of ${listText(row.alike.hosts)}.`,
     ),
-    remarks.map((text, i) => `${i + 1}. ${markdownText(text)}`),
-    table.notes.map((note) => `- ${markdownText(note)}`),
-  ];
-  return `${parts.flatMap((lines) => (lines.length === 0 ? [] : lines.join('\n'))).join('\n\n')}\n`;
-}
-
-function titleOf({ cluster, server }: FailureTable): string {
-  return `Failures of ${cluster}, on ${server}`;
+  }));
+  return {
+    title: `Failures of ${cluster}, on ${server}`,
+    summary: summaryOf(table),
+    isHarmless: worstOf(rows) === harmless,
+    heading,
+    ...withRemarks(
+      laidOut,
+      rows.flatMap(({ remedies }) => remedies),
+    ),
+    notes,
+  };
 }
 
 function summaryOf({ rows }: FailureTable): string[] {
   const bySite = Map.groupBy(rows, ({ lostSite }) => lostSite);
   const sites = [...bySite].flatMap(([site, own]) => (site === null ? [] : [`Loss of site ${site}: ${worstOf(own)}.`]));
-  return [`In the worst of ${rows.length} failures: ${worstOf(rows)}.`, ...sites];
+  return [`In the worst of ${counted(rows.length, 'failure')}: ${worstOf(rows)}.`, ...sites];
 }
 
 function worstOf(rows: readonly FailureRow[]): string {
@@ -69,27 +57,7 @@ function worstOf(rows: readonly FailureRow[]): string {
     (verdicts.has('fail') || verdicts.has('deviates')) && 'the server fails a check',
     (writes.has('unknown') || losses.has('unknown') || verdicts.has('inconclusive')) && 'some results are unknown',
   ].filter((harm) => harm !== false);
-  return harms.length === 0 ? 'writes continue, and no acknowledged message is lost' : harms.join('; ');
-}
-
-function layOut({ rows }: FailureTable): { cells: string[][]; remarks: string[] } {
-  const remarksOf = ({ remedies, alike: { hosts } }: FailureRow) => [
-    ...remedies,
-    ...(hosts.length === 0 ? [] : [`The same failure as that of ${listText(hosts)}.`]),
-  ];
-  const remarks = [...new Set([...rows.flatMap(({ remedies }) => remedies), ...rows.flatMap(remarksOf)])];
-  const numbers = (row: FailureRow) =>
-    remarksOf(row)
-      .map((text) => remarks.indexOf(text) + 1)
-      .sort((a, b) => a - b);
-  const cells = rows.map((row) => [
-    row.failure,
-    writesText(row),
-    stopText(row),
-    lossText(row),
-    numbers(row).join(', '),
-  ]);
-  return { cells, remarks };
+  return harms.length === 0 ? harmless : harms.join('; ');
 }
 
 function writesText({ writesContinue, writingSites }: FailureRow): string {

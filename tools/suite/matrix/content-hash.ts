@@ -4,6 +4,7 @@ import path from 'node:path';
 import { execaSync } from 'execa';
 import { parse } from 'yaml';
 import { isPackage, moduleExtension, projectRoot } from '../../base/paths/project-root.ts';
+import { userProgramOf } from '../../lab/stock-clients/program/user-program.ts';
 
 const table = 'features/compatibility/table.feature';
 /**
@@ -84,6 +85,8 @@ function templatesOf(file: string): string[] {
  * `go.mod`.
  */
 export function hashOfStockClient(name: string): string {
+  // The files of a user's program are unknown, so its results are never reused.
+  if (userProgramOf(name) !== null) return hashOf([name, String(performance.timeOrigin)]);
   return hashOf([name, name.startsWith('java:') ? javaHere() : '', ...sourceContents(['tools/lab/stock-clients/**'])]);
 }
 

@@ -141,5 +141,5 @@ export async function runMatrix(options: MatrixRun): Promise<Matrix> {
 }
 
 function folderOf({ name }: PlannedLineUp, index: number): string {
-  return `${index + 1}-${name.replaceAll(/[^\w.]+/g, '-')}`;
+  return `${index + 1}-${name.replaceAll(/[^\w.]+/g, '-').slice(0, 120)}`;
 }

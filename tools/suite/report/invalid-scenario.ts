@@ -3,11 +3,11 @@ import { detailsOf } from './failure-details.ts';
 
 /** Whether the steps of the feature did not fit together, which says nothing about the target. */
 export function isScenarioError({ type }: ThrownError): boolean {
-  return type === 'ScenarioError';
+  return type === 'ScenarioError' || type === 'ProgramError';
 }
 
-export function describeScenarioError({ message = '' }: ThrownError): string {
-  return `The feature is wrong: ${message}`;
+export function describeScenarioError({ type, message = '' }: ThrownError): string {
+  return type === 'ProgramError' ? message : `The feature is wrong: ${message}`;
 }
 
 /** Whether a scenario failed with a `ScenarioError`, which makes the run exit with code 3. */

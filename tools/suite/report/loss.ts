@@ -76,6 +76,7 @@ const kindWords: Readonly<Record<LossPart['kind'], readonly [one: string, severa
   pop: ['message of a POP consumer', 'messages of a POP consumer'],
   queue: ["queue's messages", "queues' messages"],
   delivery: ['skipped message'],
+  unconfirmed: ['unconfirmed message'],
 };
 
 /** For example `182 messages in step 6`, or `3 timer messages in the ending "killed"`. */

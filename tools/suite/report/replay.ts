@@ -1,4 +1,5 @@
 import { switchlabCommand, shellQuoted } from '../../base/text/own-command.ts';
+import { userProgramOf } from '../../lab/stock-clients/program/user-program.ts';
 import type { RunReport, ScenarioResult } from './types.ts';
 import { featureFileText } from './text/feature-file.ts';
 
@@ -21,9 +22,14 @@ export function replayRunCommand(report: RunReport): string {
   return switchlabCommand('conformance', `${options(report)}${tags}${part} ${features}`);
 }
 
-function options({ target, guest, roles, labDefect, profile, seed }: RunReport): string {
+function options({ target, guest, roles, labDefect, fixes, profile, seed }: RunReport): string {
   const beside = guest === null ? '' : ` --guest ${shellQuoted(guest)}`;
-  const ofRoles = Object.entries(roles ?? {}).map(([role, list]) => ` --${role}-target ${shellQuoted(list)}`);
+  const ofRoles = Object.entries(roles ?? {}).map(([role, list]) => {
+    const program = role === 'client' ? userProgramOf(list) : null;
+    if (program === null) return ` --${role}-target ${shellQuoted(list)}`;
+    return ` --program ${shellQuoted(program.command)}${program.usesGrpc ? ' --grpc' : ''}`;
+  });
   const defect = labDefect === undefined ? '' : ` --lab-defect ${labDefect}`;
-  return `--target ${shellQuoted(target)}${ofRoles.join('')}${beside}${defect} --profile ${shellQuoted(profile)} --seed ${seed}`;
+  const fixed = fixes === undefined ? '' : ` --fixes ${fixes.join(',')}`;
+  return `--target ${shellQuoted(target)}${ofRoles.join('')}${beside}${defect}${fixed} --profile ${shellQuoted(profile)} --seed ${seed}`;
 }

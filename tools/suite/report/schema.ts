@@ -146,7 +146,7 @@ const recovery = z.strictObject({
   fault: z.string().describe('What happened to the master: is killed'),
   sendMs: ms.describe('Time until another broker first acknowledged a message.'),
   deliveryMs: ms.describe('Time until a message from that broker was first delivered.'),
-  routePollMs: z.number().describe('How often the client polls routes.'),
+  routePollMs: z.number().optional().describe("How often the client polls routes. Absent for a user's program."),
 });
 
 export const loss = z
@@ -306,6 +306,18 @@ export const report = z
     scenarios: z
       .array(scenario)
       .describe('Sorted by feature file and line. Each row of an outline is a separate scenario.'),
+    table: z
+      .strictObject({
+        title: z.string(),
+        summary: z.array(z.string()),
+        isHarmless: z.boolean(),
+        heading: z.array(z.string()),
+        rows: z.array(z.array(z.string())).describe("The first cell is the scenario's name."),
+        remarks: z.array(z.string()).describe('The last column refers to these, counting from 1.'),
+        notes: z.array(z.string()),
+      })
+      .optional()
+      .describe('The table of a run with --cluster or --program, as text. failures.json has its values.'),
     left: count
       .optional()
       .describe(

@@ -18,6 +18,7 @@ export type ScenarioResult = Of<typeof schema.scenario>;
 export type ScenarioRun = Of<typeof schema.scenarioRun>;
 export type StepResult = Of<typeof schema.step>;
 export type StepCredit = NonNullable<StepResult['credit']>;
+export type TableView = NonNullable<RunReport['table']>;
 export type Loss = Of<typeof schema.loss>;
 export type LedgerSummary = Of<typeof schema.ledger>;
 /** One part of a run that was split: `2/4` is `{ index: 2, of: 4 }`. */

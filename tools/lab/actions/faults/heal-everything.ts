@@ -11,5 +11,5 @@ export async function healEverything(trial: Trial): Promise<void> {
   await mendServers(trial, trial.faults.open);
   await awaitGroupOnline(trial);
   // Wait for acknowledgements, not deliveries: lost messages are never delivered, and the next step checks for them.
-  await trial.traffic.awaitAcknowledged();
+  if (trial.hasTraffic) await trial.traffic.awaitAcknowledged();
 }

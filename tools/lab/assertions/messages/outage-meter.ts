@@ -97,7 +97,7 @@ export class OutageMeter {
 }
 
 /** When a silent master has been declared dead, and a silent slave has left the SyncStateSet. */
-function noticedAfterMs(trial: Trial): number {
+export function noticedAfterMs(trial: Trial): number {
   const master = brokerIntervalMs(trial, 'controllerHeartBeatTimeoutMills') + scanIntervalMs(trial);
   const slave =
     brokerIntervalMs(trial, 'haMaxTimeSlaveNotCatchup') + brokerIntervalMs(trial, 'checkSyncStateSetPeriod');
@@ -105,13 +105,13 @@ function noticedAfterMs(trial: Trial): number {
 }
 
 /** In the worst case the brokers must also find a new leading controller, and then poll it for their roles. */
-function recoveredAfterMs(trial: Trial): number {
+export function recoveredAfterMs(trial: Trial): number {
   const polls =
     brokerIntervalMs(trial, 'syncControllerMetadataPeriod') + brokerIntervalMs(trial, 'syncBrokerMetadataPeriod');
   return noticedAfterMs(trial) + leaderElectionMs + polls + trial.options.profile.slack.election;
 }
 
-/** Clients are lost with their site. If no site is left, all count, so that the result is not empty. */
+/** Clients are lost with their site. If every site is down, all sites are reported, so that the result is not empty. */
 function survivingSites(trial: Trial): readonly (string | null)[] {
   const { placement } = trial.cluster;
   if (placement.sites.length === 0) return [null];

@@ -1,10 +1,11 @@
-// Sends or consumes through the stock Go client. Result rows go to stdout, and the client's log to stderr.
+// Sends or consumes through the stock Go client, as docs/programs.md specifies. The client's log goes to stderr.
 //
-//	stock-client producer <NameServers> <topic> <number of messages> <messages per second>
-//	stock-client consumer <NameServers> <topic>
+//	stock-client producer <number of messages> <messages per second>
+//	stock-client consumer
 package main
 
 import (
+	"encoding/json"
 	"fmt"
 	"os"
 	"strconv"
@@ -17,11 +18,13 @@ import (
 
 func main() {
 	rlog.SetLogLevel("warn")
-	role, nameServers, topic := os.Args[1], strings.Split(os.Args[2], ";"), os.Args[3]
+	role, topic := os.Args[1], os.Getenv("SWITCHLAB_TOPIC")
+	nameServers := strings.Split(os.Getenv("SWITCHLAB_NAMESRV_ADDR"), ";")
+	printLine(fields{"protocol": 1})
 	var err error
 	switch role {
 	case "producer":
-		err = produce(nameServers, topic, number(os.Args[4]), number(os.Args[5]))
+		err = produce(nameServers, topic, number(os.Args[2]), number(os.Args[3]))
 	case "consumer":
 		err = consume(nameServers, topic)
 	default:
@@ -50,11 +53,13 @@ func wallMs() int64 {
 	return time.Now().UnixMilli()
 }
 
-// Prints the rows with a single write, so that lines of concurrent callers do not interleave.
-func printRows(rows ...[]string) {
-	var lines strings.Builder
-	for _, row := range rows {
-		lines.WriteString(strings.Join(row, "\t") + "\n")
+type fields map[string]any
+
+// Prints the line with a single write, so that lines of concurrent callers do not interleave.
+func printLine(line fields) {
+	text, err := json.Marshal(line)
+	if err != nil {
+		panic(err)
 	}
-	os.Stdout.WriteString(lines.String())
+	os.Stdout.Write(append(text, '\n'))
 }

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"regexp"
-	"strconv"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -29,7 +28,7 @@ var statusNames = map[primitive.SendStatus]string{
 }
 
 // Sends messages with unique keys at a constant rate, retrying each until it is acknowledged. The body equals the key.
-// Prints one row per call of SendSync, as java/StockProducer.java does.
+// Reports each call of SendSync as java/StockProducer.java does.
 func produce(nameServers []string, topic string, count, perSecond int) error {
 	client, err := rocketmq.NewProducer(
 		producer.WithCredentials(account()),
@@ -67,29 +66,33 @@ func produce(nameServers []string, topic string, count, perSecond int) error {
 // Calls SendSync once, including the client's internal retries, and reports whether the message was acknowledged.
 func send(client rocketmq.Producer, topic, key string, attempt int) bool {
 	message := primitive.NewMessage(topic, []byte(key)).WithKeys([]string{key})
-	sentMs := wallMs()
+	printLine(fields{"event": "sent", "id": key})
+	line := fields{"event": "failed", "id": key, "attemptNo": attempt, "sentMs": wallMs()}
+	defer printLine(line)
 	result, err := client.SendSync(context.Background(), message)
-	times := []string{strconv.FormatInt(sentMs, 10), strconv.FormatInt(wallMs(), 10)}
+	line["answeredMs"] = wallMs()
 	if err != nil {
 		remark := strings.Join(strings.Fields(err.Error()), " ")
-		printRows([]string{key, strconv.Itoa(attempt), "", "", times[0], times[1], outcomeOf(remark), codeOf(remark), "", "", remark})
+		line["outcome"], line["code"], line["remark"] = outcomeOf(remark), codeOf(remark), remark
 		return false
 	}
-	outcome := statusNames[result.Status]
-	queue := result.MessageQueue
-	printRows([]string{key, strconv.Itoa(attempt), queue.BrokerName, strconv.Itoa(queue.QueueId), times[0], times[1], outcome, "0",
-		strconv.FormatInt(result.QueueOffset, 10), result.OffsetMsgID, ""})
-	return outcome == "SEND_OK"
+	line["outcome"], line["code"] = statusNames[result.Status], 0
+	line["brokerName"], line["queueId"] = result.MessageQueue.BrokerName, result.MessageQueue.QueueId
+	line["queueOffset"], line["offsetMsgId"] = result.QueueOffset, result.OffsetMsgID
+	if result.Status == primitive.SendOK {
+		line["event"] = "acknowledged"
+	}
+	return result.Status == primitive.SendOK
 }
 
 // The client has no error types for a broker rejection or a missing route, so these errors are matched by their text.
 var answered = regexp.MustCompile(`^CODE: (-?\d+), DESC: `)
 
-func codeOf(remark string) string {
+func codeOf(remark string) any {
 	if match := answered.FindStringSubmatch(remark); match != nil {
-		return match[1]
+		return number(match[1])
 	}
-	return ""
+	return nil
 }
 
 func outcomeOf(remark string) string {

@@ -10,9 +10,7 @@ import org.apache.rocketmq.common.message.MessageExt;
 
 /**
  * Consumes a topic from its first message in a clustering group, until it is killed.
- * Prints one tab-separated line per delivered message: key, brokerName, storeHost, queueId, queueOffset, physicalOffset, readMs. If
- * the body differs from the key, it is appended to the key.
- * Arguments: NameServers, topic.
+ * Reports each delivered message with the fields of rows.ts. If the body differs from the key, it is appended to the id.
  */
 public final class StockConsumer {
   private static final int STARTS_MAX = 3;
@@ -21,7 +19,7 @@ public final class StockConsumer {
 
   public static void main(String[] args) throws Exception {
     for (int start = 1;; start++) {
-      DefaultMQPushConsumer consumer = consumer(args[0], args[1]);
+      DefaultMQPushConsumer consumer = consumer();
       try {
         consumer.start();
         return;
@@ -35,30 +33,26 @@ public final class StockConsumer {
     }
   }
 
-  private static DefaultMQPushConsumer consumer(String namesrvs, String topic) throws Exception {
+  private static DefaultMQPushConsumer consumer() throws Exception {
     DefaultMQPushConsumer consumer =
-        new DefaultMQPushConsumer("CG_STOCK", Signing.hook(), new AllocateMessageQueueAveragely());
-    consumer.setNamesrvAddr(namesrvs);
+        new DefaultMQPushConsumer(Protocol.GROUP, Signing.hook(), new AllocateMessageQueueAveragely());
+    consumer.setNamesrvAddr(Protocol.NAMESRV_ADDR);
     consumer.setPollNameServerInterval(Integer.getInteger("routePollMs"));
     consumer.setConsumeFromWhere(ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET);
     consumer.setConsumeMessageBatchMaxSize(32);
-    consumer.subscribe(topic, "*");
+    consumer.subscribe(Protocol.TOPIC, "*");
     consumer.registerMessageListener((MessageListenerConcurrently) StockConsumer::print);
     return consumer;
   }
 
   private static ConsumeConcurrentlyStatus print(List<MessageExt> messages, ConsumeConcurrentlyContext context) {
-    StringBuilder lines = new StringBuilder();
     for (MessageExt message : messages) {
       String host = message.getStoreHost().toString();
-      String columns = String.join("\t", keyOf(message), context.getMessageQueue().getBrokerName(),
-          host.substring(host.lastIndexOf('/') + 1), String.valueOf(message.getQueueId()),
-          String.valueOf(message.getQueueOffset()), String.valueOf(message.getCommitLogOffset()),
-          String.valueOf(System.currentTimeMillis()));
-      lines.append(columns).append('\n');
+      Protocol.print("processed", keyOf(message), "brokerName", context.getMessageQueue().getBrokerName(),
+          "address", host.substring(host.lastIndexOf('/') + 1), "queueId", message.getQueueId(),
+          "queueOffset", message.getQueueOffset(), "physicalOffset", message.getCommitLogOffset(),
+          "readMs", System.currentTimeMillis());
     }
-    System.out.print(lines);
-    System.out.flush();
     return ConsumeConcurrentlyStatus.CONSUME_SUCCESS;
   }
 

@@ -1,5 +1,4 @@
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -12,10 +11,9 @@ import org.apache.rocketmq.client.producer.SendResult;
 import org.apache.rocketmq.common.message.Message;
 
 /**
- * Sends messages with unique keys at a constant rate, retrying each until it is acknowledged. The body equals the key. Prints one
- * tab-separated line per call of send, with missing values left empty: key, attemptNo, brokerName, queueId, sentMs, answeredMs,
- * outcome, code, queueOffset, offsetMsgId, remark.
- * Arguments: NameServers, topic, number of messages, messages per second.
+ * Sends messages with unique keys at a constant rate, retrying each until it is acknowledged. The body equals the key. Reports each
+ * call of send with the fields of rows.ts.
+ * Arguments: number of messages, messages per second.
  */
 public final class StockProducer {
   private static final int THREADS = 32;
@@ -23,20 +21,18 @@ public final class StockProducer {
 
   private final DefaultMQProducer producer = new DefaultMQProducer("PG_STOCK", Signing.hook());
   private final AtomicInteger taken = new AtomicInteger();
-  private final String topic;
   private final int count;
   private final long nanosPerMessage;
 
-  private StockProducer(String namesrvAddr, String topic, int count, int perSecond) {
-    producer.setNamesrvAddr(namesrvAddr);
+  private StockProducer(int count, int perSecond) {
+    producer.setNamesrvAddr(Protocol.NAMESRV_ADDR);
     producer.setPollNameServerInterval(Integer.getInteger("routePollMs"));
-    this.topic = topic;
     this.count = count;
     this.nanosPerMessage = TimeUnit.SECONDS.toNanos(1) / perSecond;
   }
 
   public static void main(String[] args) throws Exception {
-    new StockProducer(args[0], args[1], Integer.parseInt(args[2]), Integer.parseInt(args[3])).run();
+    new StockProducer(Integer.parseInt(args[0]), Integer.parseInt(args[1])).run();
   }
 
   private void run() throws Exception {
@@ -55,7 +51,7 @@ public final class StockProducer {
   /** Warms up the route lookup. On a busy machine, loading its classes can take a cold JVM longer than the send timeout. */
   private void askForRoute() {
     try {
-      producer.fetchPublishMessageQueues(topic);
+      producer.fetchPublishMessageQueues(Protocol.TOPIC);
     } catch (MQClientException e) {
       // The topic has no route yet. The sends will report that.
     }
@@ -77,20 +73,24 @@ public final class StockProducer {
 
   /** Calls send once, including the client's internal retries, and returns whether the message was acknowledged. */
   private boolean send(String key, int attemptNo) throws InterruptedException {
-    Message message = new Message(topic, "", key, key.getBytes(StandardCharsets.UTF_8));
+    Message message = new Message(Protocol.TOPIC, "", key, key.getBytes(StandardCharsets.UTF_8));
+    Protocol.print("sent", key);
     long sentMs = System.currentTimeMillis();
     try {
       SendResult result = producer.send(message);
       String outcome = result.getSendStatus().name();
-      print(key, attemptNo, result.getMessageQueue().getBrokerName(), result.getMessageQueue().getQueueId(), sentMs,
-          System.currentTimeMillis(), outcome, 0, result.getQueueOffset(), result.getOffsetMsgId(), null);
-      return outcome.equals("SEND_OK");
+      boolean isAcknowledged = outcome.equals("SEND_OK");
+      Protocol.print(isAcknowledged ? "acknowledged" : "failed", key, "attemptNo", attemptNo, "sentMs", sentMs,
+          "answeredMs", System.currentTimeMillis(), "outcome", outcome, "code", 0,
+          "brokerName", result.getMessageQueue().getBrokerName(), "queueId", result.getMessageQueue().getQueueId(),
+          "queueOffset", result.getQueueOffset(), "offsetMsgId", result.getOffsetMsgId());
+      return isAcknowledged;
     } catch (InterruptedException e) {
       throw e;
     } catch (Exception e) {
       Integer code = codeOf(e);
-      print(key, attemptNo, null, null, sentMs, System.currentTimeMillis(), outcomeOf(code), code, null, null,
-          e.toString().replaceAll("\\s+", " "));
+      Protocol.print("failed", key, "attemptNo", attemptNo, "sentMs", sentMs, "answeredMs", System.currentTimeMillis(),
+          "outcome", outcomeOf(code), "code", code, "remark", e.toString().replaceAll("\\s+", " "));
       return false;
     }
   }
@@ -107,10 +107,5 @@ public final class StockProducer {
       return ((MQBrokerException) e).getResponseCode();
     }
     return e instanceof MQClientException ? ((MQClientException) e).getResponseCode() : null;
-  }
-
-  private static void print(Object... columns) {
-    String[] texts = Arrays.stream(columns).map(column -> column == null ? "" : column.toString()).toArray(String[]::new);
-    System.out.println(String.join("\t", texts));
   }
 }

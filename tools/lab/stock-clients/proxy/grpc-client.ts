@@ -7,14 +7,15 @@ import { grpcVersion } from '../feature-run.ts';
 import { javaArguments } from '../java-client.ts';
 
 const sourceFolder = path.join(import.meta.dirname, 'java');
+const protocolSource = path.join(import.meta.dirname, '../java/Protocol.java');
 const programs = { producer: 'GrpcProducer', consumer: 'GrpcConsumer' } as const;
 /** The client sends everything to the Proxy, which the lab lets refresh its routes this often. */
 const routePollMs = 1_000;
 
-/** Fetches the Java gRPC client and compiles its programs, which take the Proxy's address in place of the NameServers. */
+/** Fetches the Java gRPC client and compiles its programs. */
 export async function prepareGrpcClient(): Promise<StockClient> {
   const jars = path.join(await jarsOfArtifact({ artifact: 'rocketmq-client-java', version: grpcVersion }), '*');
-  const classes = await cachedJavaBuild('grpc', sourceFolder, [jars]);
+  const classes = await cachedJavaBuild('grpc', sourceFolder, [jars], [protocolSource]);
   return {
     name: `grpc-java:${grpcVersion}`,
     version: grpcVersion,

@@ -1,11 +1,8 @@
 import path from 'node:path';
-import { parseAddress } from '../../../../reference-impl/base/address.ts';
 import { ConditionFailure, Inconclusive, ScenarioError } from '../../../base/errors.ts';
 import { awaitGroupOnline } from '../../assertions/roles/group.ts';
 import { noAcknowledgedLoss, nothingInvented } from '../../check/messages.ts';
-import { installProxy, prepareProxy } from '../../cluster/apache-proxy.ts';
 import { faultText } from '../../cluster/fault-list.ts';
-import { reservePort } from '../../machine/ports.ts';
 import { writeRecovery } from '../../run/recovery.ts';
 import { assertNoViolations } from '../../run/violations.ts';
 import { drain } from '../../traffic/drain.ts';
@@ -13,12 +10,12 @@ import type { Trial } from '../../trial/trial.ts';
 import { duplicateCount } from '../checker.ts';
 import { ClientPair } from '../client-pair.ts';
 import type { StockClient } from '../client-program.ts';
-import { hostsOf } from '../hosts.ts';
 import { javaTools } from '../java-client.ts';
 import { prepareWithTools } from '../stock-client.ts';
 import { createStockTopic, stockTopic } from '../stock-topic.ts';
 import { prepareGrpcClient } from './grpc-client.ts';
-import { assertNamespaces, type IsolatedRun, startWithRetry } from './namespace.ts';
+import { assertNamespaces, type IsolatedRun } from './namespace.ts';
+import { plannedProxy, startProxy } from './trial-proxy.ts';
 
 const messages = 400;
 const perSecond = 40;
@@ -43,7 +40,7 @@ export class ProxyWorkload implements AsyncDisposable {
   async runHalf(): Promise<void> {
     const { cluster, hasTraffic, options } = this.#trial;
     const client = await prepareProxyClient();
-    const run = await this.#plannedProxy();
+    const run = await plannedProxy(this.#trial);
     const folder = hasTraffic ? path.join(options.evidenceFolder, 'stock-client') : options.evidenceFolder;
     const endpoint = `127.0.0.1:${run.port}`;
     const pair = new ClientPair({
@@ -58,7 +55,7 @@ export class ProxyWorkload implements AsyncDisposable {
     this.#work = { client, pair, run };
     await awaitGroupOnline(this.#trial);
     await createStockTopic(this.#trial);
-    await this.#startProxy(run);
+    this.#proxy = await startProxy(this.#trial, run);
     await pair.start();
     // A new POP consumer starts at the end of a queue that is no longer in memory, so it has to be working before the fault.
     await Promise.all([pair.produced(messages / 2), pair.receiving()]);
@@ -69,7 +66,7 @@ export class ProxyWorkload implements AsyncDisposable {
     this.#killedAtMs = Date.now();
     await this.#proxy?.[Symbol.asyncDispose]();
     this.#trial.observe('killed', true, 'the Proxy is killed');
-    await this.#startProxy({ ...run, logFile: run.logFile.replace(/\.log$/, '-restarted.log') });
+    this.#proxy = await startProxy(this.#trial, { ...run, logFile: run.logFile.replace(/\.log$/, '-restarted.log') });
   }
 
   /** Asserts that the remaining messages are acknowledged without intervention, and records the client's recovery time. */
@@ -114,34 +111,6 @@ export class ProxyWorkload implements AsyncDisposable {
   async [Symbol.asyncDispose](): Promise<void> {
     await this.#work?.pair[Symbol.asyncDispose]();
     await this.#proxy?.[Symbol.asyncDispose]();
-  }
-
-  /** The Proxy exits if a broker is slow to create its system topic, which happens on a busy machine. */
-  async #startProxy(run: IsolatedRun): Promise<void> {
-    const text = `the Proxy exited during startup and is started again: see ${path.basename(run.logFile)}`;
-    this.#proxy = await startWithRetry(run, () => this.#trial.observe('restarted', true, text));
-  }
-
-  async #plannedProxy(): Promise<IsolatedRun> {
-    const { cluster, options, replicas } = this.#trial;
-    const { isReference, rocketmq } = replicas[0]!.target;
-    const install = () => installProxy(isReference ? undefined : (rocketmq ?? undefined));
-    const installed = await prepareWithTools('The Proxy', javaTools, install);
-    const ports = { remotingListenPort: await reservePort(), grpcServerPort: await reservePort() };
-    const home = path.join(options.evidenceFolder, 'proxy');
-    const { command, args, env } = prepareProxy({
-      installed,
-      plan: cluster.plan,
-      ports,
-      home,
-      hosts: hostsOf(cluster),
-    });
-    const portOf = (address: string) => parseAddress(address).port;
-    const servers = cluster.plan.servers.filter(({ role }) => role !== 'controller');
-    const exits = new Map(servers.map(({ ports: [{ announced, listens }] }) => [portOf(announced), portOf(listens)]));
-    options.observe('proxy', installed.version, `the Proxy is that of Apache RocketMQ ${installed.version}`);
-    const logFile = path.join(options.evidenceFolder, 'proxy.log');
-    return { title: 'the Proxy', command, args, env, folder: home, logFile, port: ports.grpcServerPort, exits };
   }
 
   get #running() {

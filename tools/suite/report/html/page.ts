@@ -6,6 +6,7 @@ import { type RunReport, type ScenarioResult, verdicts } from '../types.ts';
 import { runSummary } from '../verdict.ts';
 import type { ExcerptBudget } from './failure.ts';
 import { renderAttention } from './attention.ts';
+import { renderFailureTable } from './failure-table.ts';
 import { renderMatrix } from './matrix.ts';
 import { renderRecoveries } from './recovery.ts';
 import { renderRequirements } from './requirement-list.ts';
@@ -30,7 +31,7 @@ export function renderHtml(report: RunReport, others: readonly RunReport[], runF
   // The content security policy allows no external resources, and no script except the page's own.
   const policy = `default-src 'none'; style-src 'unsafe-inline'; script-src 'sha256-${hash}'`;
   const recoveries = renderRecoveries(report.scenarios);
-  const title = `${runSummary(report)} ${reportTitle(report)}, Switchlab`;
+  const title = `${report.table?.summary[0] ?? runSummary(report)} ${reportTitle(report)}, Switchlab`;
   const matrix = renderMatrix(report, others);
   const requirements = renderRequirements(readRequirements(), report.scenarios);
   const attention = renderAttention(report);
@@ -38,7 +39,7 @@ export function renderHtml(report: RunReport, others: readonly RunReport[], runF
 <html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1"><meta http-equiv="Content-Security-Policy" content="${policy}"><title>${escape(title)}</title><style>${reportStyle}</style></head><body>
 <a class="skip" href="#scenarios">Skip to the scenarios</a>
 <nav aria-label="Parts of the report"><a href="#verdict">Result</a>${matrix === '' ? '' : '<a href="#compatibility">Compatibility</a>'}${recoveries === '' ? '' : '<a href="#recovery">Recovery</a>'}${requirements === '' ? '' : '<a href="#requirements">Requirements</a>'}<a href="#scenarios">Scenarios</a><button type="button" id="theme" hidden>Theme</button></nav>
-<main id="verdict">${renderVerdict(report)}${attention}
+<main id="verdict">${renderVerdict(report)}${report.table === undefined ? '' : renderFailureTable(report.table, report)}${attention}
 ${matrix}${recoveries}${requirements === '' ? '' : `<section aria-labelledby="requirements"><h2 id="requirements">Requirements that were tested</h2>${requirements}</section>`}
 <section aria-labelledby="scenarios"><h2 id="scenarios">Scenarios</h2>${renderFind(report)}${timelineKey}${renderScenarios(report, runFolder)}</section></main>
 <script>${reportScript}</script></body></html>

@@ -8,7 +8,9 @@ export function renderRecovery({ recovery }: ScenarioResult): string {
   if (recovery === undefined) return '';
   const { client, version, fault, sendMs, deliveryMs, routePollMs } = recovery;
   const times = `sends were acknowledged again after ${durationText(sendMs)}, and new messages delivered after ${durationText(deliveryMs)}`;
-  return `<p><b>Client ${escape(nameOf({ client, version }))}</b>, when the master ${escape(fault)}: ${times}. It polls the NameServers for routes every ${durationText(routePollMs)}.</p>`;
+  const polling =
+    routePollMs === undefined ? '' : ` It polls the NameServers for routes every ${durationText(routePollMs)}.`;
+  return `<p><b>Client ${escape(nameOf({ client, version }))}</b>, when the master ${escape(fault)}: ${times}.${polling}</p>`;
 }
 
 export function renderRecoveries(scenarios: readonly ScenarioResult[]): string {
@@ -16,7 +18,8 @@ export function renderRecoveries(scenarios: readonly ScenarioResult[]): string {
     const { recovery, verdict, name } = scenario;
     if (recovery === undefined) return [];
     const { fault, sendMs, deliveryMs, routePollMs } = recovery;
-    const cells = [nameOf(recovery), fault, durationText(sendMs), durationText(deliveryMs), durationText(routePollMs)];
+    const polling = routePollMs === undefined ? 'unknown' : durationText(routePollMs);
+    const cells = [nameOf(recovery), fault, durationText(sendMs), durationText(deliveryMs), polling];
     const link = `<a href="#${scenarioAnchor(scenario)}">${escape(name)}</a> ${badge(verdict)}`;
     return [`<tr>${cells.map((text) => `<td>${escape(text)}</td>`).join('')}<td>${link}</td></tr>`];
   });

@@ -7,7 +7,13 @@ import { durationText } from '../../../base/text/units.ts';
 import { escape } from '../../../base/text/html.ts';
 
 export function renderVerdict(report: RunReport): string {
-  const { profile, startedMs } = report;
+  const { profile, startedMs, table } = report;
+  // That the scenarios passed says nothing about the user's cluster, so a table leads with its own summary.
+  if (table !== undefined) {
+    const [first = '', ...others] = table.summary;
+    const rest = others.map((line) => `<p class="rest">${escape(line)}</p>`).join('');
+    return `<header class="top ${colorOf(report)}"><h1>${escape(table.title)}</h1><p class="verdict">${escape(first)}</p>${rest}${renderRun(report)}</header>`;
+  }
   const count = (verdict: Verdict) => report.scenarios.filter((scenario) => scenario.verdict === verdict).length;
   const counts = verdicts.filter((verdict) => verdict === 'pass' || count(verdict) > 0);
   const chips = counts.map((verdict) => `<li>${badge(verdict)} <b>${count(verdict)}</b></li>`);
@@ -20,7 +26,7 @@ export function renderVerdict(report: RunReport): string {
 function colorOf(report: RunReport): Verdict {
   const { scenarios } = report;
   const overall = overallVerdict(report);
-  const isAffected = scenarios.some(({ verdict }) => verdict === 'deviates');
+  const isAffected = scenarios.some(({ verdict }) => verdict === 'deviates') || report.table?.isHarmless === false;
   return overall === 'pass' && isAffected ? 'deviates' : overall;
 }
 

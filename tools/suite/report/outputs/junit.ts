@@ -1,6 +1,6 @@
 import { withStableKeys } from '../scenarios/scenario-names.ts';
 import { reportName } from '../text/report-name.ts';
-import type { RunReport, ScenarioResult } from '../types.ts';
+import type { RunReport, ScenarioResult, TableView } from '../types.ts';
 import { reasonOf, verdictLabel } from '../verdict.ts';
 
 // Characters that XML 1.0 cannot hold at all are dropped, the rest is escaped.
@@ -17,14 +17,18 @@ const escape = (text: string) =>
 const tags = { fail: 'failure', inconclusive: 'error', deviates: 'skipped', unsupported: 'skipped' } as const;
 
 /** @param key the name of the test case. It survives edits of the feature, so that CI systems keep its history. */
-function testCase([key, scenario]: readonly [string, ScenarioResult]): string {
+function testCase(key: string, scenario: ScenarioResult, table: TableView | undefined): string {
   const name = escape(key);
   const open = `    <testcase classname="${escape(scenario.feature)}" name="${name}" time="${(scenario.durationMs / 1000).toFixed(3)}"`;
-  if (scenario.verdict === 'pass') return `${open}/>`;
+  const cells = table?.rows
+    .find(([first]) => first === scenario.name)
+    ?.map((cell, i) => `${table.heading[i]}: ${cell}`);
+  const output = cells === undefined ? '' : `      <system-out>${escape(cells.slice(1, -1).join('\n'))}</system-out>\n`;
+  if (scenario.verdict === 'pass') return output === '' ? `${open}/>` : `${open}>\n${output}    </testcase>`;
   const text = escape(scenario.deviation ?? scenario.failure ?? '');
   const tag = tags[scenario.verdict];
   const message = `${verdictLabel(scenario)}: ${reasonOf(scenario)}`;
-  return `${open}>\n      <${tag} type="${scenario.verdict}" message="${escape(message)}">${text}</${tag}>\n    </testcase>`;
+  return `${open}>\n      <${tag} type="${scenario.verdict}" message="${escape(message)}">${text}</${tag}>\n${output}    </testcase>`;
 }
 
 /** `junit.xml`: one test case per outline row, made from our own results because Cucumber's loses the rows. */
@@ -34,7 +38,7 @@ export function renderJUnit(report: RunReport): string {
     '<?xml version="1.0" encoding="UTF-8"?>',
     '<testsuites>',
     `  <testsuite name="${escape(`conformance ${reportName(report)}`)}" tests="${report.scenarios.length}" failures="${count('fail')}" errors="${count('inconclusive')}" skipped="${count('deviates') + count('unsupported')}" time="${(report.durationMs / 1000).toFixed(3)}">`,
-    ...withStableKeys(report.scenarios).map(testCase),
+    ...withStableKeys(report.scenarios).map(([key, scenario]) => testCase(key, scenario, report.table)),
     '  </testsuite>',
     '</testsuites>',
     '',

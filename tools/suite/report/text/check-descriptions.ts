@@ -69,6 +69,12 @@ export const checkDescriptions: Readonly<Record<Check, readonly [expected: strin
     'popped messages are delivered again too early',
   ],
   'no-skip': ['consumers skip no message', 'consumers skip messages'],
+  'program-unconfirmed': [
+    'the program reports only messages that a broker has acknowledged',
+    'the program loses messages that no broker acknowledged',
+  ],
+  'program-duplicates': ['the program processes each message once', 'the program processes messages twice'],
+  'program-outage': ['the program resumes in time', 'the program stops for too long'],
   'controller-log': ['all running controllers have the same log', 'the logs of the controllers differ'],
   election: ['a master is elected only after a fault or on request', 'masters are elected repeatedly'],
   settings: ['brokers keep the settings that an operator changed', 'changed settings are lost'],

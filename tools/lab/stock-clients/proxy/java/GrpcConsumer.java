@@ -5,10 +5,7 @@ import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 import org.apache.rocketmq.client.apis.consumer.SimpleConsumer;
 import org.apache.rocketmq.client.apis.message.MessageView;
 
-/**
- * Receives and acknowledges the messages of a topic through the Proxy, until it is killed. Prints the columns of StockConsumer.
- * Arguments: the Proxy's address, topic.
- */
+/** Receives and acknowledges the messages of a topic through the Proxy, until it is killed. */
 public final class GrpcConsumer {
   private static final Duration AWAIT = Duration.ofSeconds(5);
   /** The shortest time that the Proxy allows. A message whose response was lost comes again after it. */
@@ -18,17 +15,17 @@ public final class GrpcConsumer {
 
   public static void main(String[] args) throws Exception {
     SimpleConsumer consumer = GrpcClients.started(() -> GrpcClients.PROVIDER.newSimpleConsumerBuilder()
-        .setClientConfiguration(GrpcClients.configuration(args[0])).setConsumerGroup("CG_GRPC").setAwaitDuration(AWAIT)
-        .setSubscriptionExpressions(Map.of(args[1], FilterExpression.SUB_ALL)).build());
+        .setClientConfiguration(GrpcClients.configuration()).setConsumerGroup(Protocol.GROUP).setAwaitDuration(AWAIT)
+        .setSubscriptionExpressions(Map.of(Protocol.TOPIC, FilterExpression.SUB_ALL)).build());
     for (;;) {
       try {
         for (MessageView message : consumer.receive(32, INVISIBLE)) {
           String key = StandardCharsets.UTF_8.decode(message.getBody()).toString();
-          GrpcClients.print(key, "", "", GrpcClients.UNKNOWN, GrpcClients.UNKNOWN, GrpcClients.UNKNOWN, GrpcClients.now());
+          Protocol.print("processed", key, "readMs", System.currentTimeMillis());
           consumer.ackAsync(message);
         }
       } catch (Exception e) {
-        System.err.println(GrpcClients.now() + " " + e);
+        System.err.println(System.currentTimeMillis() + " " + e);
         Thread.sleep(GrpcClients.PAUSE_AFTER_FAILURE_MS);
       }
     }

@@ -6,8 +6,8 @@ import org.apache.rocketmq.client.apis.message.Message;
 import org.apache.rocketmq.client.apis.producer.Producer;
 
 /**
- * Sends messages with unique keys through the Proxy, retrying each until it is acknowledged. Prints the columns of StockProducer.
- * Arguments: the Proxy's address, topic, number of messages, messages per second.
+ * Sends messages with unique keys through the Proxy, retrying each until it is acknowledged.
+ * Arguments: number of messages, messages per second.
  */
 public final class GrpcProducer {
   private static final int THREADS = 8;
@@ -15,16 +15,16 @@ public final class GrpcProducer {
   private GrpcProducer() {}
 
   public static void main(String[] args) throws Exception {
-    String topic = args[1];
+    String topic = Protocol.TOPIC;
     Producer producer = GrpcClients.started(() -> GrpcClients.PROVIDER.newProducerBuilder()
-        .setClientConfiguration(GrpcClients.configuration(args[0])).setTopics(topic).build());
+        .setClientConfiguration(GrpcClients.configuration()).setTopics(topic).build());
     // The first send loads classes in the client and the Proxy. Waiting for it keeps the others from piling up.
     sendUntilAcknowledged(producer, topic, "grpc-0");
     ExecutorService threads = Executors.newFixedThreadPool(THREADS);
-    for (int n = 1; n < Integer.parseInt(args[2]); n++) {
+    for (int n = 1; n < Integer.parseInt(args[0]); n++) {
       String key = "grpc-" + n;
       threads.submit(() -> sendUntilAcknowledged(producer, topic, key));
-      Thread.sleep(1000 / Integer.parseInt(args[3]));
+      Thread.sleep(1000 / Integer.parseInt(args[1]));
     }
     threads.shutdown();
     threads.awaitTermination(Long.MAX_VALUE, TimeUnit.NANOSECONDS); // the runner sets the deadline
@@ -35,17 +35,18 @@ public final class GrpcProducer {
     Message message = GrpcClients.PROVIDER.newMessageBuilder().setTopic(topic).setKeys(key)
         .setBody(key.getBytes(StandardCharsets.UTF_8)).build();
     for (int attemptNo = 1;; attemptNo++) {
-      String sentMs = GrpcClients.now();
-      String failure = "";
+      Protocol.print("sent", key);
+      long sentMs = System.currentTimeMillis();
+      String failure = null;
       try {
         producer.send(message);
       } catch (Exception e) {
         failure = e.toString().replaceAll("\\s+", " ");
       }
       // A failure does not show whether the Proxy had passed the message on.
-      GrpcClients.print(key, String.valueOf(attemptNo), "", GrpcClients.UNKNOWN, sentMs, GrpcClients.now(),
-          failure.isEmpty() ? "SEND_OK" : "unknown", "", "", "", failure);
-      if (failure.isEmpty()) {
+      Protocol.print(failure == null ? "acknowledged" : "failed", key, "attemptNo", attemptNo, "sentMs", sentMs,
+          "answeredMs", System.currentTimeMillis(), "outcome", failure == null ? "SEND_OK" : "unknown", "remark", failure);
+      if (failure == null) {
         return null;
       }
       Thread.sleep(GrpcClients.PAUSE_AFTER_FAILURE_MS);

@@ -1,0 +1,79 @@
+// Real clients as the user's program: the examples, and a Java service with one bug after the other.
+import assert from 'node:assert/strict';
+import { cpSync } from 'node:fs';
+import path from 'node:path';
+import { after, test } from 'node:test';
+import { execa } from 'execa';
+import { projectRoot } from '../base/paths/project-root.ts';
+import { shellQuoted } from '../base/text/own-command.ts';
+import { temporaryFolder } from '../lab/machine/folders.ts';
+import { skipWithout } from '../lab/machine/needs.fixture.ts';
+import { runTable } from './conformance-table.fixture.ts';
+
+const folder = await temporaryFolder();
+after(() => folder[Symbol.asyncDispose]());
+cpSync(path.join(projectRoot, 'examples/program'), folder.path, { recursive: true });
+const inExample = (language: string) => ({ cwd: path.join(folder.path, language) });
+const fixture = path.join(projectRoot, 'tools/lab/stock-clients/program/fixture');
+const withJava = { skip: await skipWithout('java', 'javac', 'mvn') };
+const classPath = ['classes', 'dependency/*'].map((part) => path.join(folder.path, 'java/target', part)).join(':');
+
+let built: Promise<unknown> | undefined;
+async function buildJava(): Promise<void> {
+  cpSync(path.join(fixture, 'Shop.java'), path.join(folder.path, 'java/src/main/java/Shop.java'));
+  await (built ??= execa('mvn', ['-B', '-q', 'compile', 'dependency:copy-dependencies'], inExample('java')));
+}
+
+/** The exit code and the findings of one row. */
+async function verdictOf(command: readonly string[], row: string, ...options: readonly string[]) {
+  const args = ['--program', command.map(shellQuoted).join(' '), '--row', row, ...options];
+  const { exitCode, all, rows } = await runTable(args, { SHOP_HOME: folder.path });
+  console.log(all);
+  return [exitCode, ...(rows[0]?.findings ?? [])];
+}
+
+const shop = (bug: string) => [process.execPath, path.join(fixture, 'shop.ts'), classPath, bug];
+
+const variants = {
+  none: [0],
+  'swallows-errors': [1, 'the program reports failed sends as acknowledged'],
+  'sends-twice': [1, 'the program sends messages twice'],
+  'consumer-drops': [1, 'the program skips stored messages'],
+};
+for (const target of ['reference', 'apache:5.3.3'])
+  for (const [bug, expected] of Object.entries(variants))
+    test(`the service with the bug "${bug}" gets its own verdict on ${target}`, withJava, async () => {
+      await buildJava();
+      assert.deepEqual(await verdictOf(shop(bug), 'master killed', '--target', target), expected);
+    });
+
+test('what a disconnected master of 5.5.1 loses is the fault of the server', withJava, async () => {
+  await buildJava();
+  const verdict = await verdictOf(shop('none'), 'master disconnected', '--target', 'apache:5.5.1', '--fail-on', 'loss');
+  assert.deepEqual(verdict.slice(0, 2), [1, 'the server loses acknowledged messages']);
+});
+
+test('the Java example loses nothing', withJava, async () => {
+  await buildJava();
+  assert.deepEqual(
+    await verdictOf(['java', `-Duser.home=${folder.path}`, '-cp', classPath, 'Orders'], 'NameServer lost'),
+    [0],
+  );
+});
+
+test('the Go example loses nothing', { skip: await skipWithout('go') }, async () => {
+  await execa('go', ['build', '-buildvcs=false', '-o', 'orders', '.'], inExample('go'));
+  assert.deepEqual(await verdictOf([path.join(folder.path, 'go/orders')], 'planned switch'), [0]);
+});
+
+test('the Python example loses nothing behind the Proxy', {
+  skip: await skipWithout('java', 'mvn', 'python3', 'unshare', 'ip'),
+}, async () => {
+  await execa(
+    'python3',
+    ['-m', 'pip', 'install', '--quiet', '--target', '.', '-r', 'requirements.txt'],
+    inExample('python'),
+  );
+  const command = ['env', `HOME=${folder.path}`, 'python3', path.join(folder.path, 'python/orders.py')];
+  assert.deepEqual(await verdictOf(command, 'master killed', '--grpc'), [0]);
+});

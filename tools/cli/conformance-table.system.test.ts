@@ -1,0 +1,88 @@
+import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { test } from 'node:test';
+import { onlyInFullRun } from '../../reference-impl/base/full-run.fixture.ts';
+import { shellQuoted } from '../base/text/own-command.ts';
+import { temporaryFolder } from '../lab/machine/folders.ts';
+import { runTable } from './conformance-table.fixture.ts';
+
+const orders = `${shellQuoted(process.execPath)} tools/lab/stock-clients/program/fixture/orders.ts`;
+
+test('--cluster leads its report with the table, and writes no secret of the topology', async () => {
+  await using folder = await temporaryFolder();
+  const topology = path.join(folder.path, 'cluster.yaml');
+  const config = '{ allAckInSyncStateSet: true, minInSyncReplicas: 1, +objectStoreSecretKey: EXAMPLE_SECRET }';
+  const group = `{ group: broker-a, release: new, roles: elected, replicas: 2, config: ${config} }`;
+  writeFileSync(topology, `namesrvs: [{ release: new, controller: true }]\nbrokers: [${group}]\n`);
+  const { exitCode, all, files } = await runTable([
+    '--cluster',
+    topology,
+    '--profile',
+    'compressed',
+    '--row',
+    'master killed',
+  ]);
+  assert.equal(exitCode, 0, all);
+  assert.match(all, /^master killed +yes +.* no\b/m);
+  assert.match(
+    files['report.html']!,
+    /class="verdict">In the worst of 1 failure: writes continue.*lacks the bugs of Apache/,
+  );
+  assert.doesNotMatch([all, ...Object.values(files)].join(), /EXAMPLE_SECRET/);
+});
+
+test('a correct program gets its row in the terminal, HTML, JSON and JUnit', async () => {
+  const { exitCode, all, files, rows } = await runTable(['--program', orders, '--row', 'master killed']);
+  assert.equal(exitCode, 0, all);
+  assert.match(all, /In 1 failure: every acknowledged message is stored and processed/);
+  assert.ok(rows[0]!.result!.messages!.acknowledged > 0);
+  assert.match(files['report.html']!, /<th scope="col">Never processed/);
+  assert.match(files['junit.xml']!, /name="program-master-killed"[^]*<system-out>Acknowledged: \d+\nLost: 0/);
+});
+
+test('an outage beyond --max-outage fails the run', onlyInFullRun, async () => {
+  const limits = ['--max-outage', '0s', '--max-duplicates', '100000'];
+  const { exitCode, all, rows } = await runTable(['--program', orders, '--row', 'master paused', ...limits]);
+  assert.equal(exitCode, 1, all);
+  assert.deepEqual(rows[0]!.findings, ['the program stops for too long', 'the program stops for too long']);
+});
+
+test('duplicates beyond --max-duplicates fail the run', onlyInFullRun, async () => {
+  const repeating = `${orders} | sed -u '/processed/p'`;
+  const { exitCode, all, rows } = await runTable([
+    '--program',
+    repeating,
+    '--row',
+    'planned switch',
+    '--max-duplicates',
+    '5',
+  ]);
+  assert.equal(exitCode, 1, all);
+  assert.deepEqual(rows[0]!.findings, ['more messages are processed twice than the limit allows']);
+});
+
+test('other output of a program is quoted as text, with exit code 3', onlyInFullRun, async () => {
+  const { exitCode, all, files } = await runTable([
+    '--program',
+    "echo '<script>x</script>'; sleep 600",
+    '--row',
+    'master killed',
+  ]);
+  assert.equal(exitCode, 3, all);
+  assert.match(all, /line 1 of its output is “<script>x/);
+  assert.doesNotMatch(files['report.html']!, /<script>x/);
+});
+
+test('a program fills its row of the compatibility table', onlyInFullRun, async () => {
+  const cells = ['table-controller-mode/old-namesrv-standalone-controller', 'table-no-controller/old-namesrv'];
+  const { exitCode, all, files } = await runTable([...cells, '--program', orders, '--no-endings']);
+  assert.equal(exitCode, 0, all);
+  assert.match(files['report.json']!, /"recovery": \{\s+"client": "program"/);
+});
+
+test('an unknown row is refused with the list of rows', async () => {
+  const { exitCode, all } = await runTable(['--program', orders, '--row', 'master kiled']);
+  assert.equal(exitCode, 3);
+  assert.match(all, /There is no row "master kiled"[^]*planned switch/);
+});

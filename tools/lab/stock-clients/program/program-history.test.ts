@@ -1,0 +1,89 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { encodeBatch } from '../../../../reference-impl/message/batch.ts';
+import { RequestCode, ResponseCode } from '../../../../reference-impl/remoting/codes.ts';
+import type { RemotingCommand } from '../../../../reference-impl/remoting/types.ts';
+import type { OutcomeKind } from '../../check/ledger.ts';
+import { fatesOf, longestGapMs, ProgramHistory } from './program-history.ts';
+import { SendTap, type TappedSend } from './send-tap.ts';
+
+const send = (id: string, outcome: OutcomeKind, queueOffset: number | null, sentMs = 200): TappedSend => ({
+  names: [id],
+  broker: 'broker-a-0',
+  sentMs,
+  answeredMs: sentMs + 5,
+  outcome,
+  queueId: 0,
+  queueOffset,
+  ...{ code: null, remark: null, offsetMsgId: null },
+});
+
+test("a missing message is the server's fault only if a broker answered SEND_OK", () => {
+  const history = new ProgramHistory();
+  const acknowledged = [
+    'kept',
+    'lost',
+    'timed-out',
+    'unreplicated',
+    'unsent',
+    'dropped',
+    'displaced',
+    'resent',
+    'retried',
+  ];
+  for (const id of [...acknowledged, 'failed', 'late']) history.add({ event: 'sent', id }, 0);
+  for (const id of acknowledged) history.add({ event: 'acknowledged', id }, 300);
+  history.add({ event: 'acknowledged', id: 'late' }, 2000);
+  for (const id of ['kept', 'lost', 'resent', 'resent', 'retried', 'retried'])
+    history.add({ event: 'processed', id }, 400);
+  const sends = [
+    send('kept', 'SEND_OK', 0),
+    send('lost', 'SEND_OK', 1),
+    send('timed-out', 'unknown', null),
+    send('unreplicated', 'FLUSH_SLAVE_TIMEOUT', 9),
+    send('resent', 'SEND_OK', 3, 10),
+    send('resent', 'SEND_OK', 4, 20),
+    send('retried', 'SEND_OK', 5),
+    send('retried', 'SEND_OK', 6, 250),
+  ];
+  const stored = ['kept', 'displaced', 'dropped', 'resent', 'resent', 'retried', 'retried'];
+  const log = stored.map((id, queueOffset) => ({ names: ['another key', id], queueId: 0, queueOffset }));
+  assert.deepEqual(fatesOf(history, sends, log, { faultMs: 100, endMs: 1000 }), {
+    acknowledged,
+    lostByServer: ['lost'],
+    unconfirmed: ['timed-out', 'unreplicated', 'unsent'],
+    unreplicated: ['unreplicated'],
+    unprocessed: ['dropped', 'displaced'],
+    displaced: ['displaced'],
+    duplicates: ['resent', 'retried'],
+    storedTwice: ['resent', 'retried'],
+    resent: ['resent'],
+  });
+  assert.throws(() => history.add({ event: 'acknowledged', id: 'new' }, 0), /without an earlier "sent"/);
+});
+
+test('the tap pairs each message of a batch with its response, and notices timer messages', () => {
+  const tap = new SendTap('T');
+  const see = tap.watch('broker-a-0');
+  const frame = (fields: object) => see({ flag: 0, opaque: 1, remark: null, body: null, ...fields } as RemotingCommand);
+  const header = { a: 'PG', b: 'T', c: 'TBW102', d: '4', e: '2', f: '0', g: '1', h: '0' };
+  const body = encodeBatch(['a', 'b'].map((id) => ({ flag: 0, body: Buffer.from(id), properties: '' })));
+  frame({ code: RequestCode.SEND_BATCH_MESSAGE, extFields: { ...header, m: 'true' }, body });
+  frame({
+    code: ResponseCode.FLUSH_SLAVE_TIMEOUT,
+    flag: 1,
+    extFields: { queueId: '2', queueOffset: '7', msgId: 'X,Y' },
+  });
+  assert.deepEqual(
+    tap.sends.map(({ names, outcome, queueOffset, offsetMsgId }) => [names, outcome, queueOffset, offsetMsgId].join()),
+    ['a,FLUSH_SLAVE_TIMEOUT,7,X', 'b,FLUSH_SLAVE_TIMEOUT,8,Y'],
+  );
+  assert.equal(tap.hasDeferred, false);
+  frame({ code: RequestCode.SEND_MESSAGE_V2, extFields: { ...header, i: 'DELAY\u00013' }, body });
+  assert.equal(tap.hasDeferred, true);
+});
+
+test('a stop lasts from the failure or the last message until the next one or the end', () => {
+  assert.equal(longestGapMs([5, 140, 150], 100, 160), 40);
+  assert.equal(longestGapMs([110], 100, 500), 390);
+});

@@ -1,0 +1,92 @@
+// Compares what a program reported with what the brokers answered and what the master has.
+import type { ProgramEvent } from '../protocol.ts';
+import type { TappedSend } from './send-tap.ts';
+
+export interface StoredPlace {
+  readonly names: readonly string[];
+  readonly queueId: number;
+  readonly queueOffset: number;
+}
+
+/** The ids that a program has reported, each with the times at which the lab read its lines. */
+export class ProgramHistory {
+  readonly sent = new Set<string>();
+  /** Only the first acknowledgement counts. */
+  readonly acknowledged = new Map<string, number>();
+  readonly processed = new Map<string, number[]>();
+
+  /** Throws if an id is acknowledged that was not sent. */
+  add({ event, id }: ProgramEvent, atMs: number): void {
+    if (event === 'sent') this.sent.add(id);
+    if (event === 'processed') (this.processed.get(id) ?? this.processed.set(id, []).get(id)!).push(atMs);
+    if (event !== 'acknowledged' || this.acknowledged.has(id)) return;
+    if (!this.sent.has(id))
+      throw new Error('it printed "acknowledged" for an id without an earlier "sent". Print both.');
+    this.acknowledged.set(id, atMs);
+  }
+
+  /** Groups messages by their id. Those that the program has not reported are left out. */
+  byId<Message extends Pick<StoredPlace, 'names'>>(messages: readonly Message[]): Map<string | undefined, Message[]> {
+    const grouped = Map.groupBy(messages, ({ names }) => names.find((name) => this.sent.has(name)));
+    grouped.delete(undefined);
+    return grouped;
+  }
+}
+
+/** What became of each message that the program reported as acknowledged. The lists hold ids. */
+export interface Fates {
+  readonly acknowledged: readonly string[];
+  readonly lostByServer: readonly string[];
+  readonly unconfirmed: readonly string[];
+  readonly unreplicated: readonly string[];
+  readonly unprocessed: readonly string[];
+  readonly displaced: readonly string[];
+  readonly duplicates: readonly string[];
+  readonly storedTwice: readonly string[];
+  readonly resent: readonly string[];
+}
+
+/** The lists have the meaning of the counts in `ProgramMessages`. Later acknowledgements than `endMs` do not count. */
+export function fatesOf(
+  history: ProgramHistory,
+  sends: readonly TappedSend[],
+  log: readonly StoredPlace[],
+  { faultMs, endMs }: { readonly faultMs: number; readonly endMs: number },
+): Fates {
+  const [sendsOf, placesOf] = [history.byId(sends), history.byId(log)];
+  const acknowledged = [...history.acknowledged].flatMap(([id, atMs]) => (atMs <= endMs ? [id] : []));
+  const confirmations = (id: string) => sendsOf.get(id)?.filter(({ outcome }) => outcome === 'SEND_OK') ?? [];
+  const missing = acknowledged.filter((id) => !placesOf.has(id));
+  const unconfirmed = missing.filter((id) => confirmations(id).length === 0);
+  const unprocessed = acknowledged.filter((id) => placesOf.has(id) && !history.processed.has(id));
+  const duplicates = acknowledged.filter((id) => (history.processed.get(id)?.length ?? 0) > 1);
+  const isResent = (id: string) => {
+    const [first] = confirmations(id);
+    const later = sendsOf.get(id)?.filter((send) => send !== first && send.sentMs < faultMs) ?? [];
+    return first !== undefined && later.some(({ sentMs }) => sentMs >= first.answeredMs);
+  };
+  // A consumer that has processed a message that is gone has also passed the message that now has its queue offset.
+  const vacated = [...sendsOf].flatMap(([id, own]) => (history.processed.has(id!) ? own : []));
+  const reused = new Set(vacated.map(placeName));
+  return {
+    acknowledged,
+    lostByServer: missing.filter((id) => confirmations(id).length > 0),
+    unconfirmed,
+    unreplicated: unconfirmed.filter((id) => sendsOf.get(id)?.some(({ queueOffset }) => queueOffset !== null)),
+    unprocessed,
+    displaced: unprocessed.filter((id) => placesOf.get(id)!.some((place) => reused.has(placeName(place)))),
+    duplicates,
+    storedTwice: duplicates.filter((id) => placesOf.get(id)!.length > 1),
+    resent: acknowledged.filter(isResent),
+  };
+}
+
+function placeName({ queueId, queueOffset }: Pick<TappedSend, 'queueId' | 'queueOffset'>): string {
+  return `${queueId}@${queueOffset}`;
+}
+
+/** The longest time without an event between two moments. */
+export function longestGapMs(times: readonly number[], fromMs: number, untilMs: number): number {
+  const all = [fromMs, ...times.filter((ms) => ms > fromMs && ms < untilMs).sort((a, b) => a - b), untilMs];
+  return all.reduce((longest, ms, i) => Math.max(longest, ms - (all[i - 1] ?? ms)), 0);
+}

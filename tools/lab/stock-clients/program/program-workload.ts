@@ -1,0 +1,274 @@
+import { setTimeout as delay } from 'node:timers/promises';
+import { ConditionFailure, Inconclusive, ProgramError, ScenarioError } from '../../../base/errors.ts';
+import { secondsText } from '../../../base/text/units.ts';
+import { LoadAwareDeadline, severeStretch } from '../../../base/waiting/load-aware-deadline.ts';
+import { starvation } from '../../../base/waiting/starvation.ts';
+import { noticedAfterMs, recoveredAfterMs } from '../../assertions/messages/outage-meter.ts';
+import { awaitGroupOnline } from '../../assertions/roles/group.ts';
+import { masterTerms } from '../../assertions/roles/master-terms.ts';
+import type { SendAttempt, Violation } from '../../check/ledger.ts';
+import { faultText, type InjectedFault } from '../../cluster/fault-list.ts';
+import { type ProgramResult, writeProgramResult } from '../../run/program-result.ts';
+import { writeRecovery } from '../../run/recovery.ts';
+import { assertNoViolations } from '../../run/violations.ts';
+import { drainAs } from '../../traffic/drain.ts';
+import { createLedger } from '../../traffic/ledger-files.ts';
+import type { Trial } from '../../trial/trial.ts';
+import { createStockTopic, stockGroup, stockTopic } from '../stock-topic.ts';
+import { type Fates, fatesOf, longestGapMs, type StoredPlace } from './program-history.ts';
+import { judgeMessages, outageViolations, type ProgramLimits } from './program-verdict.ts';
+import { RunningProgram } from './running-program.ts';
+import { namesOf } from './send-tap.ts';
+import { userProgramOf } from './user-program.ts';
+
+const { topicName: topic } = stockTopic;
+/** For a program to start and get its first acknowledgement, and then for its consumer to be assigned queues. */
+const [startMs, consumerStartMs] = [60_000, 30_000];
+/** A stock client refreshes its routes every 30 s, and a pull from a silent broker takes another 30 s to time out. */
+const clientRecoveryMs = 70_000;
+/** For a message that is in flight, or that a consumer has just received. */
+const settleMs = 3_000;
+const pollMs = 250;
+
+/** Why the program did not start in an earlier scenario of this thread. Later ones need not wait for the same timeout. */
+let startFailure: ProgramError | null = null;
+
+/** Puts a user's program through the failures of a scenario, and checks its messages. */
+export class ProgramWorkload implements AsyncDisposable {
+  readonly limits: ProgramLimits = {};
+  readonly #trial: Trial;
+  readonly #program = new RunningProgram();
+  /** When the program was at work, and the failure was about to begin. */
+  #faultMs: number | null = null;
+  #result: ProgramResult | null = null;
+
+  constructor(trial: Trial) {
+    this.#trial = trial;
+  }
+
+  /** Starts the program, and waits until it sends and consumes. A program that does not start makes the scenario invalid. */
+  async begin(client: string | null): Promise<void> {
+    if (startFailure !== null) throw startFailure;
+    await awaitGroupOnline(this.#trial);
+    await createStockTopic(this.#trial);
+    await this.#start(client);
+    const program = this.#program;
+    if (!(await this.#awaits(() => program.confirmedSince(0).length > 0, startMs))) throw this.#startFailure();
+    await this.#awaits(async () => program.history.processed.size > 0 || (await this.#hasConsumed()), consumerStartMs);
+    // The messages of this period show what the program does in a healthy cluster.
+    await this.#awaits(() => false, settleMs);
+    this.#faultMs = Date.now();
+  }
+
+  /** Observes until the program has sent and processed a new message after the servers noticed the failure, or must have. */
+  async measure(): Promise<void> {
+    const [trial, program, faultMs] = [this.#trial, this.#program, this.#failedMs];
+    const isConsuming = [...program.history.processed.values()].some(([firstMs]) => firstMs! < faultMs);
+    const fresh = () =>
+      program.confirmedSince(faultMs + noticedAfterMs(trial)).filter(({ broker }) => broker === this.#master);
+    const hasResumed = () => [fresh().length > 0, fresh().some((send) => program.hasProcessed(send))] as const;
+    await this.#awaits(() => hasResumed()[isConsuming ? 1 : 0], recoveredAfterMs(trial) + clientRecoveryMs);
+    const [endMs, [sends, consumes]] = [Date.now(), hasResumed()];
+    const { acknowledged, processed } = program.history;
+    const gapMs = (times: readonly number[]) => longestGapMs(times, faultMs, endMs);
+    this.#keep({
+      watchedMs: endMs - faultMs,
+      wasOverloaded: starvation.stretchIn(faultMs, endMs) >= severeStretch,
+      sending: { stoppedMs: gapMs([...acknowledged.values()]), hasResumed: sends },
+      consuming: isConsuming
+        ? { stoppedMs: gapMs([...processed.values()].map(([firstMs]) => firstMs!)), hasResumed: consumes }
+        : null,
+    });
+  }
+
+  /** Asserts that the program sends to the new master by itself, and records how long that took. */
+  async assertRecovers(lost: InjectedFault): Promise<void> {
+    await this.measure();
+    const { sending, consuming } = this.#result!;
+    if (!sending.hasResumed || consuming?.hasResumed === false)
+      throw new ConditionFailure(
+        `The program did not resume ${sending.hasResumed ? 'consuming' : 'sending'} after the failover.`,
+      );
+    const times = { sendMs: sending.stoppedMs, deliveryMs: consuming?.stoppedMs ?? 0 };
+    writeRecovery(
+      { client: 'program', version: '', fault: faultText(lost), ...times },
+      this.#trial.options.evidenceFolder,
+    );
+  }
+
+  /** Call this when the group is healthy again. Throws for a loss that the settings forbid, and for the program's own faults. */
+  async check(): Promise<void> {
+    const [trial, program, sinceMs] = [this.#trial, this.#program, Date.now()];
+    const { name: master } = await trial.listedMaster();
+    const fresh = () => program.confirmedSince(sinceMs).find(({ broker }) => broker === master);
+    const isSending = await this.#awaits(() => fresh() !== undefined, clientRecoveryMs);
+    const fates = await this.#settledFates();
+    const attempts = await this.#recordAttempts();
+    const { messages, violations } = judgeMessages(trial, fates, attempts, this.limits);
+    const stalled: Violation = {
+      check: 'program-outage',
+      text: 'the program sends nothing although the cluster is healthy again',
+      rows: [],
+    };
+    if (this.#result !== null) this.#keep({ ...this.#result, messages });
+    const ofOutage = this.#result === null ? [] : outageViolations(this.#result, this.limits);
+    assertNoViolations([...violations, ...ofOutage, ...(isSending ? [] : [stalled])], trial.options.evidenceFolder);
+  }
+
+  /** Asserts that the program reports no acknowledgement in a cluster without a route. It may exit instead. */
+  async assertNoRoute(client: string): Promise<void> {
+    await this.#start(client);
+    const { history } = this.#program;
+    const hasTried = () => history.sent.size > 0 || this.#program.exit !== null;
+    if (!(await polls(hasTried, startMs))) throw this.#startFailure();
+    if (await polls(() => history.acknowledged.size > 0, settleMs))
+      throw new ConditionFailure('The program reported an acknowledgement although the topic has no route.');
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.#program[Symbol.asyncDispose]();
+  }
+
+  async #start(client: string | null): Promise<void> {
+    const program = userProgramOf(client);
+    if (program === null) throw new ScenarioError('This step needs a program. Name its command with --program.');
+    await this.#program.start(this.#trial, program);
+  }
+
+  #startFailure(): Error {
+    const { history, tap, lastLog } = this.#program;
+    const within = `within ${secondsText(startMs, 0)}`;
+    if (starvation.stretchIn(Date.now() - startMs, Date.now()) >= severeStretch)
+      return new Inconclusive(`The program got no acknowledgement ${within}, on an overloaded machine.`);
+    const problems: (readonly [boolean, string])[] = [
+      [history.sent.size === 0, `printed no "sent" line ${within}. Flush standard output after each line`],
+      [tap.sends.length === 0, `sent nothing to the brokers ${within}. Use SWITCHLAB_NAMESRV_ADDR and SWITCHLAB_TOPIC`],
+      [
+        history.byId(tap.sends).size === 0,
+        "sent no message with a reported id. Make the id the message's key, or its whole body",
+      ],
+      [true, `printed "acknowledged" for no message that a broker acknowledged ${within}`],
+    ];
+    startFailure = new ProgramError(`The program ${problems.find(([applies]) => applies)![1]}.\n${lastLog}`.trim());
+    return startFailure;
+  }
+
+  /** Reads the master until every message is accounted for, or the program must have processed it. */
+  async #settledFates(): Promise<Fates> {
+    const { history, tap } = this.#program;
+    const period = { faultMs: this.#failedMs, endMs: Date.now() };
+    const look = async () => {
+      const log = await this.#readLog();
+      return { log, fates: fatesOf(history, tap.sends, log, period) };
+    };
+    await this.#awaits(() => false, settleMs);
+    const isSettled = async () => {
+      const { log, fates } = await look();
+      // A master serves its log in order, so an earlier message that is missing now will never appear.
+      const last = tap.sends.findLast(
+        ({ outcome, broker, answeredMs }) =>
+          outcome === 'SEND_OK' && broker === this.#master && answeredMs <= period.endMs,
+      );
+      const isComplete =
+        last === undefined ||
+        log.some(({ queueId, queueOffset }) => queueId === last.queueId && queueOffset >= last.queueOffset!);
+      const placesOf = history.byId(log);
+      return (
+        isComplete &&
+        (fates.unprocessed.length === 0 ||
+          (await this.#hasPassed(fates.unprocessed.flatMap((id) => placesOf.get(id)!))))
+      );
+    };
+    await this.#awaits(isSettled, clientRecoveryMs, 4 * pollMs);
+    if ((await look()).fates.unprocessed.length > 0) await this.#awaits(() => false, settleMs);
+    return (await look()).fates;
+  }
+
+  async #readLog(): Promise<StoredPlace[]> {
+    const { address } = await this.#trial.listedMaster();
+    const from = { topic, brokerName: this.#trial.group, address, consumer: 'verdict' };
+    return await drainAs(
+      (message) => ({ names: namesOf(message), queueId: message.queueId, queueOffset: message.queueOffset }),
+      this.#trial.operator,
+      from,
+    );
+  }
+
+  /** Whether the consumer group has committed offsets beyond these messages, and so will not get them. */
+  async #hasPassed(places: readonly StoredPlace[]): Promise<boolean> {
+    const offsets = await this.#groupOffsets();
+    return (
+      !this.#program.tap.hasRedeliveries &&
+      places.every(({ queueId, queueOffset }) => queueOffset < (offsets[queueId] ?? 0))
+    );
+  }
+
+  async #hasConsumed(): Promise<boolean> {
+    return !this.#program.tap.hasRedeliveries && Object.values(await this.#groupOffsets()).some((offset) => offset > 0);
+  }
+
+  async #groupOffsets(): Promise<Readonly<Record<number, number>>> {
+    const { address } = await this.#trial.listedMaster();
+    return (await this.#trial.operator.consumerOffsets(address))[`${topic}@${stockGroup}`] ?? {};
+  }
+
+  /** Writes the sends that reached the brokers into the evidence. */
+  async #recordAttempts(): Promise<readonly SendAttempt[]> {
+    const { history, tap } = this.#program;
+    await using ledger = createLedger(this.#trial.options.evidenceFolder);
+    for (const [key, sends] of history.byId(tap.sends))
+      for (const [i, { names: _names, broker: _broker, ...send }] of sends.entries())
+        ledger.attempted({
+          producer: 'program',
+          key: key!,
+          attemptNo: i + 1,
+          topic,
+          brokerName: this.#trial.group,
+          ...send,
+        });
+    return ledger.attempts;
+  }
+
+  /** Like `polls`, but throws if the program or a server has exited. */
+  async #awaits(holds: () => boolean | Promise<boolean>, deadlineMs: number, everyMs = pollMs): Promise<boolean> {
+    const look = async () => {
+      const { exit, tap } = this.#program;
+      this.#trial.cluster.assertNoUnexpectedExit();
+      if (tap.hasDeferred)
+        throw new ProgramError(
+          'The program sends transactional or delayed messages. Only ordinary ones are supported.',
+        );
+      // An exit that the failure has caused is a finding. Any other is a mistake in the program or its command.
+      if (exit !== null)
+        throw this.#faultMs === null || exit.cause !== undefined ? new ProgramError(exit.message) : exit;
+      return await holds();
+    };
+    return await polls(look, deadlineMs, everyMs);
+  }
+
+  #keep(result: ProgramResult): void {
+    this.#result = result;
+    writeProgramResult(this.#trial.options.evidenceFolder, result);
+  }
+
+  /** The newest master. With fixed roles, the first replica. */
+  get #master(): string {
+    const { cluster, group, replicas } = this.#trial;
+    return masterTerms(cluster.observer.history, group).at(-1)?.broker ?? replicas[0]!.name;
+  }
+
+  get #failedMs(): number {
+    if (this.#faultMs === null) throw new ScenarioError('This step needs a program, but no earlier step starts one.');
+    return this.#faultMs;
+  }
+}
+
+/** Whether a condition holds by a deadline. Missing the deadline is a measurement here, so it is no error. */
+async function polls(holds: () => boolean | Promise<boolean>, deadlineMs: number, everyMs = pollMs): Promise<boolean> {
+  const deadline = new LoadAwareDeadline(deadlineMs);
+  for (;;) {
+    if (await holds()) return true;
+    if (deadline.leftMs() <= 0) return false;
+    await delay(everyMs);
+  }
+}

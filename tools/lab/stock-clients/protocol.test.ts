@@ -1,0 +1,42 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { type ProgramEvent, protocolReader } from './protocol.ts';
+import { attemptOf } from './rows.ts';
+
+function eventsOf(...lines: readonly string[]): ProgramEvent[] {
+  const events: ProgramEvent[] = [];
+  lines.forEach(protocolReader((event) => events.push(event)));
+  return events;
+}
+
+const hello = '{"protocol":1}';
+
+test('a byte order mark, CRLF, blank lines, numeric ids and further fields are accepted', () => {
+  const events = eventsOf(
+    `\uFEFF${hello}\r`,
+    '',
+    '{"event":"sent","id":7}\r',
+    '{"event":"processed","id":"订单","by":"a"}',
+  );
+  assert.deepEqual(events, [
+    { event: 'sent', id: '7' },
+    { event: 'processed', id: '订单', by: 'a' },
+  ]);
+});
+
+test('any other line is refused with its number and a remedy, and without secrets or control characters', () => {
+  assert.throws(() => eventsOf(hello, 'SLF4J: no providers'), /line 2 .*“SLF4J: no providers”.*standard error/);
+  assert.throws(() => eventsOf('{"protocol":2}'), /first line must be \{"protocol":1\}/);
+  assert.throws(() => eventsOf(hello, '{"event":"acked","id":"a"}'), /sent, acknowledged, failed, processed/);
+  assert.throws(() => eventsOf(hello, '{"event":"sent"'), /line 2/);
+  assert.throws(
+    () => eventsOf('\u001b[31m password=hidden'),
+    ({ message }: Error) => !message.includes('\u001b') && !message.includes('hidden'),
+  );
+});
+
+test('a failed send of a stock program has no offset, and may have no response code', () => {
+  const line = '{"event":"failed","id":"k","attemptNo":1,"sentMs":1,"answeredMs":2,"outcome":"unknown","remark":"no"}';
+  const row = attemptOf(eventsOf(hello, line)[0]!, 'T');
+  assert.partialDeepStrictEqual(row, { key: 'k', outcome: 'unknown', queueOffset: null, code: null, remark: 'no' });
+});

@@ -1,0 +1,38 @@
+// Apache's Proxy in front of the cluster of a trial.
+import path from 'node:path';
+import { parseAddress } from '../../../../reference-impl/base/address.ts';
+import { installProxy, prepareProxy } from '../../cluster/apache-proxy.ts';
+import { reservePort } from '../../machine/ports.ts';
+import type { AddressMap } from '../../network/address-rewrite.ts';
+import type { Trial } from '../../trial/trial.ts';
+import { hostsOf } from '../hosts.ts';
+import { javaTools } from '../java-client.ts';
+import { prepareWithTools } from '../stock-client.ts';
+import { type IsolatedRun, startWithRetry } from './namespace.ts';
+
+/** @param detours where the Proxy connects in place of the announced addresses of brokers */
+export async function plannedProxy(
+  { cluster, options, replicas }: Trial,
+  detours: AddressMap = {},
+): Promise<IsolatedRun> {
+  const { isReference, rocketmq } = replicas[0]!.target;
+  const install = () => installProxy(isReference ? undefined : (rocketmq ?? undefined));
+  const installed = await prepareWithTools('The Proxy', javaTools, install);
+  const ports = { remotingListenPort: await reservePort(), grpcServerPort: await reservePort() };
+  const home = path.join(options.evidenceFolder, 'proxy');
+  const { command, args, env } = prepareProxy({ installed, plan: cluster.plan, ports, home, hosts: hostsOf(cluster) });
+  const portOf = (address: string) => parseAddress(address).port;
+  const servers = cluster.plan.servers.filter(({ role }) => role !== 'controller');
+  const exits = new Map(
+    servers.map(({ ports: [{ announced, listens }] }) => [portOf(announced), portOf(detours[announced] ?? listens)]),
+  );
+  options.observe('proxy', installed.version, `the Proxy is that of Apache RocketMQ ${installed.version}`);
+  const logFile = path.join(options.evidenceFolder, 'proxy.log');
+  return { title: 'the Proxy', command, args, env, folder: home, logFile, port: ports.grpcServerPort, exits };
+}
+
+/** The Proxy exits if a broker is slow to create its system topic, which happens on a busy machine. */
+export async function startProxy(trial: Trial, run: IsolatedRun): Promise<AsyncDisposable> {
+  const text = `the Proxy exited during startup and is started again: see ${path.basename(run.logFile)}`;
+  return await startWithRetry(run, () => trial.observe('restarted', true, text));
+}

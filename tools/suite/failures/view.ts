@@ -1,0 +1,43 @@
+// Prints the table of a run with `--cluster` or `--program`.
+import { markdownTable, tableLines } from '../../base/text/table.ts';
+import { wrap } from '../../base/text/wrap.ts';
+import { markdownText } from '../report/text/markdown.ts';
+import type { TableView } from '../report/types.ts';
+
+const width = 116;
+
+export function renderTable({ title, summary, heading, rows, remarks, notes }: TableView): string {
+  return [
+    title,
+    summary.map((line) => wrap(line, width, '  ')).join('\n'),
+    tableLines([heading, ...rows]).join('\n'),
+    remarks.map((text, i) => `${`${i + 1}.`.padEnd(4)}${wrap(text, width, '    ')}`).join('\n'),
+    notes.map((note) => wrap(note, width, '  ')).join('\n'),
+  ]
+    .filter((part) => part !== '')
+    .join('\n\n');
+}
+
+export function renderMarkdown({ title, summary, heading, rows, remarks, notes }: TableView): string {
+  const parts = [
+    [`# ${markdownText(title)}`],
+    summary.map((line) => `- ${markdownText(line)}`),
+    markdownTable(
+      heading,
+      rows.map((row) => row.map(markdownText)),
+    ),
+    remarks.map((text, i) => `${i + 1}. ${markdownText(text)}`),
+    notes.map((note) => `- ${markdownText(note)}`),
+  ];
+  return `${parts.flatMap((lines) => (lines.length === 0 ? [] : lines.join('\n'))).join('\n\n')}\n`;
+}
+
+/** Numbers the distinct remarks, and ends each row with the numbers of its own. @param first remarks that get the lowest numbers */
+export function withRemarks(
+  rows: readonly { readonly cells: readonly string[]; readonly remarks: readonly string[] }[],
+  first: readonly string[] = [],
+): Pick<TableView, 'rows' | 'remarks'> {
+  const remarks = [...new Set([...first, ...rows.flatMap((row) => row.remarks)])];
+  const numbers = (own: readonly string[]) => own.map((text) => remarks.indexOf(text) + 1).sort((a, b) => a - b);
+  return { rows: rows.map((row) => row.cells.concat(numbers(row.remarks).join(', '))), remarks };
+}
