@@ -67,7 +67,9 @@ function candidateOf(
   // After a controller fault, the new leader's elections must survive a restart too, and only `succession` tests that.
   const ending = pinned ?? (isElected && hit.includes('controller') ? 'succession' : possible[rank % possible.length]!);
   const setup = [groupKindOf(scenario), ...settingTraits(scenario, intervals)].map((trait) => `${ending} ${trait}`);
-  const traits = new Set(scenario.traits.some(({ hasTraffic }) => hasTraffic) ? [...setup, ...hit] : []);
+  // The gate must run the same steps with every seed, so its scenarios get only the endings that their tags name.
+  const isEligible = pinned !== undefined || !scenario.tags.includes('@gate');
+  const traits = new Set(isEligible && scenario.traits.some(({ hasTraffic }) => hasTraffic) ? [...setup, ...hit] : []);
   return { scenario, ending, rank, isPinned: pinned !== undefined, traits };
 }
 
