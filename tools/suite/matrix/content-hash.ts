@@ -21,7 +21,7 @@ const suiteFiles = [
   'tools/lab/!(stock-clients)/**',
   'tools/model/cluster/**',
   'tools/model/known-issues/**',
-  `tools/suite/report/{evidence,failure-details,known-issues,messages,types}${moduleExtension}`,
+  `tools/suite/report/{credit,decide,evidence,failure-details,known-issues,loss,lost-messages,messages,types}${moduleExtension}`,
   `tools/cli/conformance${moduleExtension}`,
   'tools/suite/conformance/**',
   'reference-impl/{base,config,remoting,message,client,admin}/**',
