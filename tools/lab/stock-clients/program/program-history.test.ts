@@ -15,7 +15,9 @@ const send = (id: string, outcome: OutcomeKind, queueOffset: number | null, sent
   outcome,
   queueId: 0,
   queueOffset,
-  ...{ code: null, remark: null, offsetMsgId: null },
+  code: null,
+  remark: null,
+  offsetMsgId: null,
 });
 
 test("a missing message is the server's fault only if a broker answered SEND_OK", () => {

@@ -91,7 +91,6 @@ export class SendTap {
     const given = decodeProperties(properties);
     this.hasDeferred ||= deferringProperties.some((name) => !['0', 'false'].includes(given.get(name) ?? '0'));
     const sentMs = Date.now();
-    const unanswered = { answeredMs: sentMs, code: null, remark: null, queueOffset: null, offsetMsgId: null };
     const sends = (batch ? decodeBatch(body) : [{ properties, body }]).map(
       (message): TappedSend => ({
         names: namesOf(message),
@@ -99,7 +98,11 @@ export class SendTap {
         sentMs,
         queueId,
         outcome: 'unknown',
-        ...unanswered,
+        answeredMs: sentMs,
+        code: null,
+        remark: null,
+        queueOffset: null,
+        offsetMsgId: null,
       }),
     );
     this.sends.push(...sends);
