@@ -2,6 +2,7 @@
 // one would leave a test passing without its setting. A key that resembles no real one is taken for that of a fork.
 import { brokerFileKeys } from '../../../reference-impl/config/broker.ts';
 import { controllerFileKeys } from '../../../reference-impl/config/controller.ts';
+import { convertValue } from '../../../reference-impl/config/convert.ts';
 import { type KeyTable, releaseHasKey } from '../../../reference-impl/config/key-table.ts';
 import { namesrvFileKeys } from '../../../reference-impl/config/namesrv.ts';
 import { nearest } from '../../../reference-impl/config/nearest.ts';
@@ -50,6 +51,18 @@ export function checkKey(role: Role, key: string): string | null {
   return null;
 }
 
+/** Returns why a value is refused, or null. A server silently replaces a value of the wrong type by the default, or by false. */
+function checkValue(role: Role, key: string, value: string): string | null {
+  if (!isKeyOfRole(role, key)) return null;
+  const spec = fileKeys[role][key]!;
+  const isValid =
+    spec.kind === 'boolean' ? /^(true|false)$/i.test(value) : convertValue(spec, value, 'new') !== undefined;
+  if (isValid) return null;
+  const wanted =
+    spec.kind === 'boolean' ? 'true or false' : (spec.words?.join(' or ') ?? `a number of type ${spec.kind}`);
+  return `must be ${wanted}. To pass another value, write ${ownKeyPrefix}${key}.`;
+}
+
 function warnOnce(text: string): void {
   if (!warned.has(text)) console.error(printable(text));
   warned.add(text);
@@ -64,8 +77,8 @@ export function assertKnownKeys(role: Role, given: Settings): void {
 
 export function settingsSchemaOf(role: Role): typeof settings {
   return settings.superRefine((given, context) => {
-    for (const key of Object.keys(given)) {
-      const message = checkKey(role, key);
+    for (const [key, value] of Object.entries(given)) {
+      const message = checkKey(role, key) ?? checkValue(role, key, String(value));
       if (message !== null) context.addIssue({ code: 'custom', path: [key], message });
     }
   });

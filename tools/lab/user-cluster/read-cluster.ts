@@ -40,6 +40,7 @@ export interface UserCluster {
 export function readUserCluster({ base, path, sites, hosts, release }: UserClusterRequest): UserCluster {
   const versions = release === null ? [] : [release];
   const { deployment, clusters, leftOut } = readDeployment({ base, paths: [path], hosts, versions });
+  for (const file of deployment.files) assertUnderstood(file);
   assertOneCluster(path, deployment, clusters.length);
   const namesrvs = placedNamesrvs(deployment);
   const controllers = placedControllers(deployment, deployment.controllers);
@@ -85,6 +86,20 @@ export function readUserCluster({ base, path, sites, hosts, release }: UserClust
   const unread = leftOut.map(({ path: file, line, why }) => `Not read: ${oneLine(`${file}:${line}: ${why}`)}.`);
   const unused = omitted.size === 0 ? [] : [`Settings that the lab does not use: ${[...omitted].sort().join(', ')}.`];
   return { topology, notes: [...unread, ...assumptionsAbout(all), ...unused] };
+}
+
+/** A file that RocketMQ would misread makes its server look like one of another cluster, so its defect is reported first. */
+function assertUnderstood(file: ConfFile): void {
+  const { pairs } = file.facts;
+  const known = pairs.filter(({ key }) => file.keys.has(key));
+  if (known.length === 0 && (pairs.length > 0 || file.role !== 'namesrv'))
+    throw new SetupError(
+      `${file.path} sets no key of a ${file.role}. If it is in UTF-16, save it as UTF-8; if it is empty or not in use, leave it out.`,
+    );
+  const quoted = known.find(({ value }) => /^(["']).*\1\s*$/.test(value));
+  if (quoted === undefined) return;
+  const { path, line } = file.place(quoted.key);
+  throw new SetupError(`${path}:${line} RocketMQ reads the quotes as part of the value of ${quoted.key}. Remove them.`);
 }
 
 function assertOneCluster(path: string, { brokers, controllerGroups }: Deployment, clusters: number): void {

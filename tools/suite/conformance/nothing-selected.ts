@@ -1,6 +1,9 @@
-import { existsSync, globSync, readFileSync } from 'node:fs';
+import { existsSync, globSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { SetupError, UnfitRelease } from '../../base/errors.ts';
+import { decodeText } from '../../base/input/decoded.ts';
+import { readInput } from '../../base/input/input-file.ts';
+import { inputLimits } from '../../base/input/input-limits.ts';
 import { switchlabCommand } from '../../base/text/own-command.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { didYouMean } from '../../base/text/nearest.ts';
@@ -20,6 +23,7 @@ interface Selection {
 /** Throws a `SetupError` if an argument selects no scenario, naming the argument and the likely correction. */
 export async function assertSelectsScenarios({ features, typed, tags, leftOut }: Selection): Promise<void> {
   for (const feature of features) assertThere(feature);
+  for (const file of features.flatMap(filesOf)) assertGherkinFile(file);
   for (const feature of features)
     if ((await selectScenarios([feature], null)).length === 0) throw await withoutScenario(feature);
   if ((await selectScenarios(features, tags)).length === 0) throw withoutTag(features, typed!);
@@ -43,6 +47,24 @@ function assertThere(feature: string): void {
   throw new SetupError(
     `${place}: no such file, folder or scenario id.${hint} All features: ${switchlabCommand('list', 'features')}`,
   );
+}
+
+/** The named file, or the files below the named folder that are meant as features. */
+function filesOf(feature: string): string[] {
+  const place = withoutLines(feature);
+  const found = statSync(path.resolve(projectRoot, place), { throwIfNoEntry: false });
+  if (found === undefined || path.basename(place).startsWith('@')) return [];
+  if (!found.isDirectory()) return [place];
+  const names = globSync('**/*.[Ff][Ee][Aa][Tt][Uu][Rr][Ee]', { cwd: path.resolve(projectRoot, place) });
+  return names.map((name) => path.join(place, name));
+}
+
+/** Cucumber skips or crashes on a file with another extension, and reads a file with CR line ends as one line. */
+function assertGherkinFile(file: string): void {
+  if (!/\.(feature|md)$/.test(file)) throw new SetupError(`${file}: rename the file so that it ends in .feature.`);
+  const content = readInput(path.resolve(projectRoot, file), inputLimits.deploymentBytes);
+  if (Buffer.isBuffer(content) && /\r(?!\n|$)/.test(decodeText(content)))
+    throw new SetupError(`${file} has CR line ends: save it with LF or CRLF.`);
 }
 
 async function withoutScenario(feature: string): Promise<SetupError> {

@@ -4,6 +4,7 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { SetupError } from '../../base/errors.ts';
+import { assertSelectsScenarios } from './nothing-selected.ts';
 import { selectScenarios } from './select-scenarios.ts';
 
 test("an invalid tag expression is rejected with the parser's message", async () => {
@@ -17,4 +18,21 @@ test('a feature file in UTF-16 is rejected with a message about its encoding', a
   const file = path.join(folder.path, 'wide.feature');
   writeFileSync(file, '\ufeffFeature: wide\n', 'utf16le');
   await assert.rejects(selectScenarios([file], null), /wide\.feature is in UTF-16: save it as UTF-8\.$/);
+});
+
+test('a feature that Cucumber would skip or misread is rejected, also in a folder', async () => {
+  const text = 'Feature: x\nScenario: y\nWhen the master is killed\n';
+  const cases = [
+    ['x.FEATURE', text, /x\.FEATURE: rename the file/],
+    ['x.feature', text.replaceAll('\n', '\r'), /x\.feature has CR line ends/],
+  ] as const;
+  for (const [name, content, message] of cases) {
+    await using folder = await temporaryFolder();
+    writeFileSync(path.join(folder.path, 'good.feature'), text.replaceAll('\n', '\r\n'));
+    const select = (place: string) =>
+      assertSelectsScenarios({ features: [path.join(folder.path, place)], typed: null, tags: null, leftOut: [] });
+    await select('.');
+    writeFileSync(path.join(folder.path, name), content);
+    for (const place of [name, '.']) await assert.rejects(select(place), message);
+  }
 });

@@ -1,3 +1,4 @@
+import { isMap, parseDocument } from 'yaml';
 import { SetupError } from '../../base/errors.ts';
 import { decodeText } from '../../base/input/decoded.ts';
 import { readInput } from '../../base/input/input-file.ts';
@@ -47,9 +48,12 @@ export function withProfile(topology: Topology, { keys }: Profile): Topology {
 
 /** Compose files and manifests are YAML too, but have none of a topology's keys at the top level. */
 function isTopologyFile(path: string): boolean {
-  if (!/\.ya?ml$/.test(path)) return false;
-  const content = readInput(resolveUserPath(path), inputLimits.settingsBytes);
-  return Buffer.isBuffer(content) && /^(namesrvs|brokers):/m.test(decodeText(content));
+  if (!/\.ya?ml$/i.test(path)) return false;
+  const content = readInput(resolveUserPath(path), inputLimits.deploymentBytes);
+  if (!Buffer.isBuffer(content)) return false;
+  // The parser tolerates syntax errors, which the reader of the topology then reports with their line.
+  const { contents } = parseDocument(decodeText(content), { uniqueKeys: false });
+  return isMap(contents) && (contents.has('namesrvs') || contents.has('brokers'));
 }
 
 function checked(path: string, cluster: UserCluster): UserCluster {

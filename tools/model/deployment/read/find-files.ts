@@ -90,6 +90,7 @@ class FolderSearch {
     try {
       target = entry.isSymbolicLink() ? statSync(place) : entry;
       if (target.isDirectory() && toolFolder.test(entry.name)) return this.#ignore(name, 'it belongs to a tool');
+      if (entry.name.startsWith('._')) return this.#ignore(name, 'it is metadata of macOS');
       if (!target.isDirectory() && !isOfInterest(entry.name)) {
         if (!target.isFile()) return this.#ignore(name, 'it is not a regular file');
         this.#input.others.push(name);

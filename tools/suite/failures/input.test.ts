@@ -1,0 +1,58 @@
+import assert from 'node:assert/strict';
+import { cpSync, mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { test } from 'node:test';
+import { projectRoot } from '../../base/paths/project-root.ts';
+import { readInputCluster } from './input.ts';
+
+const sample = path.join(projectRoot, 'configs/samples/production');
+const textOf = (name: string) => readFileSync(path.join(sample, name), 'utf8');
+
+/** Reads the sample with one file added or replaced. A YAML file is read alone. */
+function readWith(name: string, content: string | Buffer) {
+  using folder = mkdtempDisposableSync(path.join(tmpdir(), 'switchlab-test-'));
+  cpSync(sample, folder.path, { recursive: true });
+  writeFileSync(path.join(folder.path, name), content);
+  const place = /\.yaml$/i.test(name) ? path.join(folder.path, name) : folder.path;
+  return readInputCluster({ path: place, sites: {}, hosts: [] }, null).topology;
+}
+
+const topology = (group = 'replicas: 2') => `namesrvs: [{ release: new, controller: true }]
+brokers: [{ group: a, release: new, roles: elected, ${group} }]
+`;
+
+test('a damaged configuration file is named with its defect', () => {
+  const name = 'controller-1.conf';
+  const noKey = /controller-1\.conf sets no key of a controller/;
+  assert.throws(() => readWith(name, Buffer.from(`\ufeff${textOf(name)}`, 'utf16le')), noKey);
+  assert.throws(() => readWith(name, ''), noKey);
+  assert.throws(
+    () => readWith(name, textOf(name).replace(/(controllerDLegerPeers *= *)(.*)/, '$1"$2"')),
+    /controller-1\.conf:\d+ RocketMQ reads the quotes as part of the value of controllerDLegerPeers/,
+  );
+});
+
+test('the metadata that macOS adds to a copy is not a configuration', () => {
+  assert.deepEqual(readWith('._broker-a-0.conf', '\0\u0005\u0016\u0007Mac OS X'), readWith('notes.txt', ''));
+});
+
+test('a topology is recognized however its YAML is written', () => {
+  const plain = readWith('t.yaml', topology());
+  assert.deepEqual(readWith('t.YAML', topology()), plain);
+  assert.deepEqual(readWith('t.yaml', topology().replaceAll(/^/gm, '  ')), plain);
+  assert.deepEqual(readWith('t.yaml', topology().replaceAll(/^(\w+):/gm, '"$1":')), plain);
+  assert.throws(() => readWith('t.yaml', `${topology()}#${'x'.repeat(2 ** 20)}`), /larger than the limit of 1 MiB/);
+});
+
+test('values that a server would ignore, or that no machine can run, are refused', () => {
+  const refused = [
+    ['replicas: 2, config: { allAckInSyncStateSet: yes }', /allAckInSyncStateSet.* must be true or false/],
+    ['replicas: 2, config: { haMaxTimeSlaveNotCatchup: 15s }', /must be a number of type long/],
+    ['replicas: 2, config: { flushDiskType: sync_flush }', /must be ASYNC_FLUSH or SYNC_FLUSH/],
+    ['replicas: 2, hosts: [East-1, east-1]', /East-1 and east-1 differ only in case/],
+    ['replicas: 10911', /must be at most 32/],
+  ] as const;
+  for (const [group, message] of refused) assert.throws(() => readWith('t.yaml', topology(group)), message);
+  assert.ok(readWith('t.yaml', topology('replicas: 2, config: { +flushDiskType: LAZY }')));
+});
