@@ -21,6 +21,7 @@ cause: >-
   When a slave's connection closes, the master immediately removes that slave from its local SyncStateSet, without waiting for the
   controllers' response. With a set of one, it needs no acknowledgement from a slave, but the controllers may still elect that slave.
 references: [https://github.com/apache/rocketmq/pull/9897]
+introducedBy: 9897
 proof:
   scenario: disconnected-master-acknowledges-nothing
 shows:

@@ -16,7 +16,7 @@ avoid:
 cause: >-
   A send checks the broker's role twice. If the broker becomes a slave in between, the first check accepts the message, and the second
   concludes that no slave has to confirm it.
-references: [https://github.com/apache/rocketmq/issues/7017]
+references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.5.0/store/src/main/java/org/apache/rocketmq/store/CommitLog.java]
 proof:
   scenario: election-survives-leader
 shows:

@@ -17,6 +17,7 @@ cause: >-
   The timer tries three times, half a second apart, to write a due message to its topic. Then it logs "Message processing failed after 3
   retries" and continues with the next one.
 references: [https://github.com/apache/rocketmq/pull/8980]
+introducedBy: 8980
 shows:
   - loses:
       namedBy: 'Message processing failed after 3 retries.*'

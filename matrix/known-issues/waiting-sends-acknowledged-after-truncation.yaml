@@ -15,7 +15,7 @@ avoid:
 cause: >-
   A send waits until the slaves have reached its offset, and keeps waiting when its broker becomes a slave. If the broker is master again
   within slaveTimeout, slaves reach that offset with different messages, and the send is treated as replicated.
-references: [https://github.com/apache/rocketmq/issues/7017]
+references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.5.0/store/src/main/java/org/apache/rocketmq/store/ha/GroupTransferService.java]
 proof:
   scenario: master-returns-while-sends-wait
 shows:

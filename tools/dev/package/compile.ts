@@ -15,7 +15,7 @@ const data = [
   'package.json',
   'features/**/*.feature',
   'configs/**',
-  'matrix/**/*.{yaml,ndjson,btm}',
+  'matrix/**/*.{yaml,ndjson,btm,sed,sh}',
   'docs/report.schema.json',
   'tools/lab/stock-clients/{java,features,go,proxy/java}/**',
   'tools/suite/bench/java/**',

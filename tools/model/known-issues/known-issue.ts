@@ -129,6 +129,8 @@ const issueFile = z.strictObject({
   requirement: requirement.optional(),
   /** Number of the upstream report or fix, if the bug is one of those that the track record counts. */
   upstream: z.int().positive().optional(),
+  /** Number of the pull request that introduced the bug. */
+  introducedBy: z.int().positive().optional(),
   /** The scenario that reproduces the issue. */
   proof: z
     .strictObject({

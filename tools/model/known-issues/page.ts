@@ -1,9 +1,12 @@
 import path from 'node:path';
 import { projectRoot } from '../../base/paths/project-root.ts';
+import { markdownTable } from '../../base/text/table.ts';
 import { evidenceOf, evidenceText } from './evidence.ts';
 import { type HarmLevel, harmLevels, type KnownIssue, knownIssues, rangeText, workaroundText } from './known-issue.ts';
+import { upstreamStatus } from './upstream.ts';
 
 export const pageFile = path.join(projectRoot, 'docs/known-issues.md');
+export const suspectedIssuesFile = path.join(projectRoot, 'docs/suspected-issues.md');
 
 const modeNames = {
   controller: 'controller mode',
@@ -12,52 +15,90 @@ const modeNames = {
   single: 'single masters',
 } as const;
 
+/** Only read in the source, and not confirmed by an upstream report or a security advisory. */
+const isSuspected = (issue: KnownIssue) =>
+  evidenceOf(issue).level === 'read' && issue.upstream === undefined && !issue.references[0]!.includes('CVE-');
+
 export function knownIssuesPage(): string {
-  const kinds = (Object.keys(harmLevels) as HarmLevel[]).map((cost) => {
-    const rows = knownIssues().filter(({ harm }) => harm === cost);
-    return `## ${harmLevels[cost][0]!.toUpperCase()}${harmLevels[cost].slice(1)}\n\n| Releases | What happens | Applies to | Workaround | Evidence |\n|---|---|---|---|---|\n${rows.map(row).join('\n')}`;
-  });
+  const issues = knownIssues().filter((issue) => !isSuspected(issue));
   return `# Known issues of Apache RocketMQ
 
-Real releases do not always behave as documented. This page lists the known issues, the most serious first. To check your own
-configuration files, run:
+*Generated from \`matrix/known-issues\`.*
+
+These issues were seen on a real release, or are confirmed upstream. Those that were only read in the source are
+[listed apart](suspected-issues.md). Sections are ordered by harm. In each, the issues that occur always or through one ordinary failure
+come first, and open issues precede fixed ones. To find those that affect your files, and the release to run:
 
 \`\`\`sh
 npm run releases -- configs/samples/production --from 5.3.3
 \`\`\`
 
-The command recommends a release for these files and the settings to use with it, and names the issue that decided and what the choice
-costs. Issues that always occur weigh most, and then a loss through one ordinary failure. Only these two can make an older release than
-yours the better one. Next, a release with [published results](apache-results.md) is preferred, because few issues
-have been observed on the others. Then come the observed issues by their harm. Those that were only read in the source break ties, and
-\`--all\` lists them. A workaround takes an issue out of the ranking only if a recorded run shows that it prevents the harm.
-The [doctor](doctor.md) and \`rehearse\` use the same ranking. The doctor reports the issues that apply to a file. A [conformance run](results.md) expects these issues and reports them as *known issues*, not as
-failures. To test a release for the issues that have a \`CTL-REG\` id, run:
+The command names the issue that decided, and what the choice costs. Issues that always occur weigh most, and then a loss through one
+ordinary failure. Only these two can make an older release than yours the better one. Next, a release with
+[published results](apache-results.md) is preferred, because few issues have been observed on the others. Then come the observed issues by
+their harm. Suspected ones break ties, and \`--all\` lists them. A workaround takes an issue out of the ranking only if a recorded run shows
+that it prevents the harm. The [doctor](doctor.md) and \`rehearse\` use the same ranking.
 
-\`\`\`sh
-npm run conformance -- --tags @regression --target apache:5.3.3
-\`\`\`
+"Releases" lists the releases whose code has the issue. The issue's file has its cause and its location in the source. The
+[track record](track-record.md) lists the issues that you can reproduce with a command.
 
-"Releases" lists the releases whose code has the issue. Each issue has a file in \`matrix/known-issues\` with its cause, its location in the
-source, the releases on which it was observed, and its upstream report. The [track record](track-record.md) lists the issues that you can
-reproduce with a command.
-
-${kinds.join('\n\n')}
+${sectionsOf(issues, 'What happens', (issue) => [['Evidence', evidenceText(evidenceOf(issue))]])}
 `;
 }
 
-function row(issue: KnownIssue): string {
-  const { title, affected, fixed, hits, requirement, references, id } = issue;
+export function suspectedIssuesPage(): string {
+  return `# Suspected issues of Apache RocketMQ
+
+*Generated from \`matrix/known-issues\`.*
+
+Reading the source code suggests these issues. **Switchlab has seen none of them on a running server, so any of them may be a misreading.**
+The [known issues](known-issues.md) are those that were seen.
+
+${sectionsOf(knownIssues().filter(isSuspected), 'What we suspect', () => [])}
+`;
+}
+
+type Cells = (readonly [heading: string, text: string])[];
+
+function sectionsOf(issues: readonly KnownIssue[], subject: string, moreCells: (issue: KnownIssue) => Cells): string {
+  const rankOf = ({ always, trigger, fixed }: KnownIssue) =>
+    (always === true || trigger !== undefined ? 0 : 2) + (fixed === null ? 0 : 1);
+  const sections = (Object.keys(harmLevels) as HarmLevel[]).flatMap((level) => {
+    const rows = issues
+      .filter(({ harm }) => harm === level)
+      .sort((a, b) => rankOf(a) - rankOf(b))
+      .map((issue) => cellsOf(issue, subject).concat(moreCells(issue)));
+    if (rows.length === 0) return [];
+    const table = markdownTable(
+      rows[0]!.map(([heading]) => heading),
+      rows.map((cells) => cells.map(([, text]) => escaped(text))),
+    );
+    return [`## ${harmLevels[level][0]!.toUpperCase()}${harmLevels[level].slice(1)}\n\n${table.join('\n')}`];
+  });
+  return sections.join('\n\n');
+}
+
+function cellsOf(issue: KnownIssue, subject: string): Cells {
+  const { title, affected, fixed, hits, requirement, id } = issue;
   const isEverywhere = hits.modes.length === Object.keys(modeNames).length;
   const where = isEverywhere ? 'all modes' : hits.modes.map((mode) => modeNames[mode]).join(', ');
   const set = Object.entries(hits.settings).map(
     ([key, value]) => `\`${key}\` ${value === 'set' || value === 'unset' ? value : `= ${value}`}`,
   );
-  const releases = `${rangeText(affected)}${fixed === null ? '' : `; fixed in ${fixed}`}`;
-  const name = `[${requirement ?? id}](${references[0]})`;
-  return `| ${[releases, `${title} ${name}`, [where, ...set].join('; '), workaroundText(issue) ?? '', evidenceText(evidenceOf(issue))].map(cell).join(' | ')} |`;
+  return [
+    ['Releases', `${rangeText(affected)}${fixed === null ? '' : `; fixed in ${fixed}`}`],
+    [subject, `${title} ${issueLink(id, requirement)}`],
+    ['Applies to', [where, ...set].join('; ')],
+    ['Workaround', workaroundText(issue) ?? ''],
+    ['Upstream', upstreamStatus(issue)],
+  ];
 }
 
-function cell(text: string): string {
+/** A link from a generated page to the issue's file. */
+export function issueLink(id: string, text = id): string {
+  return `[${text}](../matrix/known-issues/${id}.yaml)`;
+}
+
+function escaped(text: string): string {
   return text.replaceAll('|', String.raw`\|`).replaceAll('<', String.raw`\<`);
 }

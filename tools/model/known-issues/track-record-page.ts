@@ -5,6 +5,7 @@ import { markdownTable } from '../../base/text/table.ts';
 import { evidenceOf, evidenceText } from './evidence.ts';
 import { type KnownIssue, knownIssues, rangeText } from './known-issue.ts';
 import { isFixedIn, type Proof, type ProofOutcome, proofsOf } from './track-record.ts';
+import { referenceLink } from './upstream.ts';
 
 export const trackRecordFile = path.join(projectRoot, 'docs/track-record.md');
 
@@ -42,8 +43,10 @@ export function trackRecordPage(): string {
   ]);
   return `# Track record
 
+*Generated from \`matrix/known-issues\` and \`matrix/results\`.*
+
 Switchlab reproduces **${reproduced} of ${selected}** selected bugs in failover, replication and recovery. For **${confirmed}** of them, the same scenario also passed on a
-release with the fix. Of the others, ${unfixed} have no fix, and ${reproduced - confirmed - unfixed} have a fix but no passing run.
+release with the fix. The others have no fix (${unfixed}), or a fix but no passing run (${reproduced - confirmed - unfixed}).
 
 Each selected bug was reported or fixed upstream, affects 5.0.0 or a later release, and is visible to a black-box test. The selection is
 model-labelled: a language model applied these criteria. A bug counts as reproduced when its scenario fails on a real release with the
@@ -89,13 +92,7 @@ function tally(runs: readonly Proof[], wanted: ProofOutcome): string {
   return parts.join('; ');
 }
 
-function bug({ title, upstream, references }: KnownIssue): string {
-  const link =
-    upstream === undefined
-      ? `[source](${references[0]})`
-      : `[#${upstream}](https://github.com/apache/rocketmq/issues/${upstream})`;
-  return `${title} ${link}`;
-}
+const bug = (issue: KnownIssue) => `${issue.title} ${referenceLink(issue)}`;
 
 function releases({ affected, fixed }: KnownIssue): string {
   return `${rangeText(affected)}${fixed === null ? ', not fixed' : `, fixed in ${fixed}`}`;

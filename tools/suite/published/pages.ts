@@ -1,12 +1,12 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { projectRoot } from '../../base/paths/project-root.ts';
-import { knownIssuesPage, pageFile } from '../../model/known-issues/page.ts';
+import { knownIssuesPage, pageFile, suspectedIssuesFile, suspectedIssuesPage } from '../../model/known-issues/page.ts';
 import { headlineFigures, trackRecordFile, trackRecordPage } from '../../model/known-issues/track-record-page.ts';
 import { proceduresFile, proceduresPage } from '../../model/procedures/page.ts';
 import { resultsPage, resultsPageFile } from './results-page.ts';
 import { publishedReleases } from './standing.ts';
-import { summaryTable } from './summary.ts';
+import { statementsPage, statementsPageFile } from './statements-page.ts';
 
 /** The text of each page that is wholly or partly generated from known issues, procedures and results, by file. */
 export function generatedPages(): Map<string, string> {
@@ -14,23 +14,23 @@ export function generatedPages(): Map<string, string> {
   const published = publishedReleases();
   return new Map([
     [pageFile, knownIssuesPage()],
+    [suspectedIssuesFile, suspectedIssuesPage()],
     [proceduresFile, proceduresPage()],
     [trackRecordFile, trackRecordPage()],
     [resultsPageFile, resultsPage(published)],
-    readmeWith('README.md', `${reproduced} of ${selected}`, confirmed, summaryTable(published, 'en')),
-    readmeWith('README.zh-CN.md', `${selected} 个中的 ${reproduced} 个`, confirmed, summaryTable(published, 'zh')),
+    [statementsPageFile, statementsPage(published)],
+    readmeWith('README.md', `${reproduced} of ${selected}`, confirmed),
+    readmeWith('README.zh-CN.md', `${selected} 个中的 ${reproduced} 个`, confirmed),
   ]);
 }
 
-/** Replaces the text of the link to the track record, the next number after it, and the table that follows a marker. */
-function readmeWith(readme: string, figure: string, confirmed: number, table: readonly string[]): [string, string] {
+/** Replaces the text of the link to the track record, and the next number after it. */
+function readmeWith(readme: string, figure: string, confirmed: number): [string, string] {
   const file = path.join(projectRoot, readme);
-  const text = readFileSync(file, 'utf8')
-    .replace(
-      /\[[^\]]+\](\(docs\/track-record\.md\)\D+)\d+/,
-      (_, between: string) => `[${figure}]${between}${confirmed}`,
-    )
-    .replace(/(?<=<!-- Generated from matrix\/results\. -->\n)(?:\|.*\n)*/, `${table.join('\n')}\n`);
+  const text = readFileSync(file, 'utf8').replace(
+    /\[[^\]]+\](\(docs\/track-record\.md\)\D+)\d+/,
+    (_, between: string) => `[${figure}]${between}${confirmed}`,
+  );
   return [file, text];
 }
 

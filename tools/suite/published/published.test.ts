@@ -10,6 +10,7 @@ import { changeOf, compared, publishedBaseline } from './compare.ts';
 import { publishableRun } from './publishable.ts';
 import { resultsPage } from './results-page.ts';
 import { publishedReleases } from './standing.ts';
+import { statementsPage } from './statements-page.ts';
 import { summaryTable } from './summary.ts';
 
 /** A known issue always fails this scenario on 5.5.0. */
@@ -122,7 +123,7 @@ test('only a run that a reader could repeat is published', () => {
 });
 
 test('the page lists data loss first with a command, and never counts a scenario without a result as passed', () => {
-  const page = resultsPage(publishedReleases([runOn('5.5.0', { ...always, loss: 'yes' })]));
+  const page = statementsPage(publishedReleases([runOn('5.5.0', { ...always, loss: 'yes' })]));
   const [, first] = page.split('\n## ');
   assert.match(
     first!,
@@ -177,9 +178,25 @@ test('no published result is a new failure against its own release, or passes wi
 
 test('a loss in the final audit is listed apart, and that of other servers is no result of the release', () => {
   const inAudit = { ...always, inAudit: always.issues, steps: 'pass', loss: 'yes', losses: [{ kind: 'message' }] };
-  const page = resultsPage(publishedReleases([runOn('5.5.0', inAudit)]));
+  const page = statementsPage(publishedReleases([runOn('5.5.0', inAudit)]));
   assert.doesNotMatch(page, /## Acknowledged messages were lost/);
   assert.match(page, /## The final audit\n[^#]*\*\*lost messages\*\*.*consumer-offsets-not-copied/);
-  const [, , figures] = summaryTable(publishedReleases([runOn('5.5.0', { ...inAudit, releases: ['4.9.7'] })]), 'en');
+  const [, , figures] = summaryTable(publishedReleases([runOn('5.5.0', { ...inAudit, releases: ['4.9.7'] })]));
   assert.match(figures!, /^\| 5\.5\.0 \| \d+ \| 0 \| 0 \|.* 0 \|$/);
+});
+
+test('the results page has one row for each cause, and names a loss that has none', () => {
+  const lone = { verdict: 'deviates', loss: 'yes', issues: ['lone-master-acknowledges', 'silent-slave-stalls-sends'] };
+  const results = [
+    { ...lone, scenario: 'master-replaced/killed' },
+    { ...lone, scenario: 'disconnected-master-acknowledges-nothing' },
+    { scenario: 'killed-after-truncation', verdict: 'fail', loss: 'yes' },
+  ];
+  const page = resultsPage(publishedReleases([...results.map((one) => runOn('5.5.1', one)), runOn('5.3.3', always)]));
+  const [, losses, others] = page.split('\n## ');
+  const rows = losses!.split('\n').filter((line) => line.startsWith('| A '));
+  assert.equal(rows.length, 1);
+  assert.match(rows[0]!, /\| 2 \| not affected \| `disconnected-master-acknowledges-nothing` \| not reported yet/);
+  assert.match(losses!, /`killed-after-truncation` on 5\.5\.1, which \*\*lost messages/);
+  assert.match(others!, /silent-slave-stalls-sends.* \| 2 \| not seen \|/);
 });

@@ -11,23 +11,20 @@ export function scenariosFor(release: string): DefinedScenario[] {
   return builtInScenarios().filter(({ tags }) => !tags.some((tag) => excluded.includes(tag)));
 }
 
-const headings = {
-  en: [
-    'Release',
-    'Scenarios',
-    'Passed',
-    'Known issue',
-    'Unexplained failure',
-    'Inconclusive',
-    'Not supported',
-    'Not run',
-    'Of the failures, with lost messages',
-  ],
-  zh: ['版本', '场景数', '通过', '已知缺陷', '原因不明的失败', '无结论', '不支持', '未运行', '失败场景中丢失消息的'],
-};
+const headings = [
+  'Release',
+  'Scenarios',
+  'Passed',
+  'Known issue',
+  'Unexplained failure',
+  'Inconclusive',
+  'Not supported',
+  'Not run',
+  'Of the failures, with lost messages',
+];
 
 /** The number of scenarios with each result, by release. */
-export function summaryTable(published: readonly PublishedRelease[], language: keyof typeof headings): string[] {
+export function summaryTable(published: readonly PublishedRelease[]): string[] {
   const rows = published.map(({ release, standings }) => {
     const all = scenariosFor(release).map(({ id }) => standings.get(id!));
     const results = all.filter((result) => result === undefined || isResultOf(release, result));
@@ -35,5 +32,5 @@ export function summaryTable(published: readonly PublishedRelease[], language: k
     const counts = verdicts.map((verdict) => results.filter((result) => result?.verdict === verdict).length);
     return [release, results.length, ...counts, results.filter((result) => result?.loss === 'yes').length].map(String);
   });
-  return markdownTable(headings[language], rows);
+  return markdownTable(headings, rows);
 }

@@ -1,0 +1,27 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { evidenceOf } from './evidence.ts';
+import { knownIssues } from './known-issue.ts';
+import { knownIssuesPage, suspectedIssuesPage } from './page.ts';
+import { upstreamStatus } from './upstream.ts';
+
+const statusOf = (id: string) => upstreamStatus(knownIssues().find((one) => one.id === id)!).replace(/\(.*/, '');
+
+test('a link says whether it leads to a report, a cause or a fix', () => {
+  assert.equal(statusOf('truncated-messages-come-back'), '[report #10666]');
+  assert.equal(statusOf('lone-master-acknowledges'), 'not reported yet; [introduced by #9897]');
+  assert.equal(statusOf('slaves-lost-together-stay-in-sync'), '[fix #9897]');
+  assert.equal(statusOf('waiting-sends-acknowledged-after-truncation'), 'not reported yet; [source code]');
+  assert.equal(statusOf('ended-transactions-checked-again'), '[related report #5574]');
+});
+
+test('an issue that was only read in the source is listed as suspected, and every issue on exactly one page', () => {
+  const pages = { known: knownIssuesPage(), suspected: suspectedIssuesPage() };
+  for (const issue of knownIssues()) {
+    const listedOn = Object.entries(pages).flatMap(([name, page]) =>
+      page.includes(`/${issue.id}.yaml`) ? [name] : [],
+    );
+    const isConfirmed = issue.upstream !== undefined || issue.id.startsWith('advisory-');
+    assert.deepEqual(listedOn, [evidenceOf(issue).level === 'read' && !isConfirmed ? 'suspected' : 'known'], issue.id);
+  }
+});

@@ -1,0 +1,27 @@
+// What Apache's tracker has about a known issue. A link is called a report or a fix only if the issue's file says so.
+import type { KnownIssue } from './known-issue.ts';
+
+type Links = Pick<KnownIssue, 'references' | 'upstream' | 'introducedBy' | 'fixed'>;
+
+/** The first reference as a Markdown link whose text says where it leads, such as "report #10666". */
+export function referenceLink(issue: Links): string {
+  const url = issue.references[0]!;
+  const number = /\/(?:issues|pull)\/(\d+)$/.exec(url)?.[1];
+  return `[${kindOf(url, issue)}${number === undefined ? '' : ` #${number}`}](${url})`;
+}
+
+/** Like `referenceLink`, and says if no report of an open issue is known. */
+export function upstreamStatus(issue: Links): string {
+  const isUnreported =
+    issue.fixed === null && issue.upstream === undefined && !issue.references.some((url) => url.includes('/issues/'));
+  return `${isUnreported ? 'not reported yet; ' : ''}${referenceLink(issue)}`;
+}
+
+function kindOf(url: string, { upstream, introducedBy, fixed }: Links): string {
+  if (url.endsWith(`/pull/${introducedBy}`)) return 'introduced by';
+  if (url.includes('CVE-')) return 'advisory';
+  if (url.includes('/issues/')) return upstream === undefined ? 'related report' : 'report';
+  if (!url.includes('/pull/')) return 'source code';
+  if (upstream === undefined) return 'related change';
+  return fixed === null ? 'pull request' : 'fix';
+}
