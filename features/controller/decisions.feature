@@ -72,9 +72,13 @@ Feature: Elections, and who may change the SyncStateSet
       Then the request gets the documented response code
 
       Examples:
+        | sender     | id     |
+        | the master | master |
+        | a slave    | slave  |
+
+      @gate
+      Examples:
         | sender                              | id                 |
-        | the master                          | master             |
-        | a slave                             | slave              |
         | a master of an older epoch          | master-older-epoch |
         | a master with an older SyncStateSet | master-older-set   |
 

@@ -18,9 +18,13 @@ Feature: Recovery of controller metadata
       And producers and consumers work
       And no acknowledged message is lost
 
+      @gate
+      Examples:
+        | controllers    | id         |
+        | one controller | controller |
+
       Examples:
         | controllers       | id                |
-        | one controller    | controller        |
         | three controllers | three-controllers |
 
   @CTL-DEP-04 @CTL-DEP-10

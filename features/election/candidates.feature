@@ -3,7 +3,7 @@ Feature: Which replica becomes master
   @CTL-CFG-06 @CTL-CFG-07
   Rule: By default only in-sync replicas are elected
 
-    @id:lagging-slave-not-elected
+    @id:lagging-slave-not-elected @gate
     Scenario: a slave that missed messages is not elected, although no other replica is left
       Given brokers that wait for every in-sync replica
       And a group under one controller, with traffic
@@ -62,6 +62,7 @@ Feature: Which replica becomes master
         | preferred | id     |
         | second    | second |
 
+      @gate
       Examples:
         | preferred | id    |
         | third     | third |
@@ -85,7 +86,7 @@ Feature: Which replica becomes master
         | preferred | id    |
         | third     | third |
 
-    @id:longer-log-beats-priority @quick
+    @id:longer-log-beats-priority @quick @gate
     Scenario: a replica with a longer log is elected before one with a better brokerElectionPriority
       Given brokers with the settings
         | inSyncReplicas                  | 2     |

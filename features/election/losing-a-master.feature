@@ -21,9 +21,13 @@ Feature: Loss of a master
         | fault           | id     |
         | is killed       | killed |
 
+      @gate
+      Examples:
+        | fault         | id         |
+        | is terminated | terminated |
+
       Examples:
         | fault           | id           |
-        | is terminated   | terminated   |
         | is paused       | paused       |
         | is disconnected | disconnected |
 
@@ -83,7 +87,7 @@ Feature: Loss of a master
       And at most one broker was master in each epoch
       And no acknowledged message is lost
 
-    @id:second-master-killed-early
+    @id:second-master-killed-early @gate
     Scenario: an old master that is not yet in sync is not elected when the new master is killed
       Given a group under one controller, with traffic
       And the master is killed

@@ -4,7 +4,7 @@ Feature: Acknowledgement of sends
   @CTL-BRK-19
   Rule: A send is refused while fewer than minInSyncReplicas are in sync
 
-    @id:min-in-sync-refuses
+    @id:min-in-sync-refuses @gate
     Scenario: sends are refused after a slave is killed, minInSyncReplicas=2
       Given brokers with the settings
         | minInSyncReplicas | 2 |
@@ -60,7 +60,7 @@ Feature: Acknowledgement of sends
   @CTL-BRK-14
   Rule: With allAckInSyncStateSet a send waits for every in-sync replica
 
-    @id:all-ack-waits-for-slave
+    @id:all-ack-waits-for-slave @gate
     Scenario: sends wait for a paused slave until it leaves the SyncStateSet
       Given brokers with the settings
         | allAckInSyncStateSet | true |
@@ -80,7 +80,7 @@ Feature: Acknowledgement of sends
   @CTL-DSN-12
   Rule: With allAckInSyncStateSet consumers get only what every in-sync replica has
 
-    @id:all-ack-withholds-delivery
+    @id:all-ack-withholds-delivery @gate
     Scenario: consumers get no message that a paused slave lacks
       Given brokers with the settings
         | allAckInSyncStateSet | true |
@@ -143,7 +143,7 @@ Feature: Acknowledgement of sends
         | false | false |
         | true  | true  |
 
-    @id:in-sync-replicas-majority
+    @id:in-sync-replicas-majority @gate
     Scenario: sends do not wait for a paused slave when two of three replicas are enough
       Given brokers with the settings
         | inSyncReplicas           | 2     |

@@ -4,7 +4,7 @@ Feature: Replication of consumer offsets
 
   @CTL-REG-21
   Rule: A new master has the committed offsets of consumer groups
-    @id:offsets-survive-failover @ending:succession @quick
+    @id:offsets-survive-failover @ending:succession @quick @gate
     Scenario: consumer offsets that slaves had time to copy survive a failover
       Given brokers that wait for every in-sync replica
       And a group under one controller, with traffic

@@ -18,7 +18,7 @@ Feature: Learners (asyncLearner)
       Then the learner stays outside the SyncStateSet
       And no acknowledged message is lost
 
-    @id:learner-not-elected
+    @id:learner-not-elected @gate
     Scenario: a learner does not replace the only master
       Given the second replica with asyncLearner=true
       And 2 replicas under an embedded controller, with traffic

@@ -6,6 +6,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { readNumberFile, sleepSync } from './lab-faults.ts';
 
 const pollMs = 10;
+const orders = ['hold', 'delay', 'fail'];
 
 let ordersFolder: string | null = null;
 
@@ -25,10 +26,16 @@ export async function failpointAsync(name: string): Promise<void> {
   for (const ms of waits(path.join(ordersFolder, name))) await delay(ms);
 }
 
+/** Whether the lab has given an order at this point. It spares a synchronous path the `await` of `failpointAsync`. */
+export function failpointIsActive(name: string): boolean {
+  const folder = ordersFolder;
+  return folder !== null && orders.some((order) => existsSync(path.join(folder, name, order)));
+}
+
 /** Executes a failpoint's order: throws for `fail`, and otherwise yields each time to wait, in ms. */
 function* waits(point: string): Generator<number> {
   const has = (order: string) => existsSync(path.join(point, order));
-  const order = ['hold', 'delay', 'fail'].find(has);
+  const order = orders.find(has);
   if (order === undefined) return;
   writeFileSync(`${point}.reached`, '');
   if (order === 'fail') throw new Error(`failpoint ${path.basename(point)}`);

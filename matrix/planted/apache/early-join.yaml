@@ -1,3 +1,3 @@
 harm: A slave that is far behind joins the SyncStateSet, and can be elected without the messages that it lacks.
 noticedBy:
-  - master-killed-as-slave-joins
+  - slave-far-behind

@@ -1,3 +1,3 @@
 harm: A replaced master accepts sends for another second, and the new master does not get them.
 noticedBy:
-  - operator-elects
+  - replaced-master-steps-down

@@ -1,3 +1,3 @@
 harm: A broker forgets its epochs when it restarts, and then cannot find the point at which to truncate its log.
 noticedBy:
-  - killed-mid-write
+  - slave-killed-before-append

@@ -1,3 +1,3 @@
 harm: A new master drops acknowledged messages whose confirmation had not reached it.
 noticedBy:
-  - master-replaced/killed
+  - unconfirmed-slave-elected

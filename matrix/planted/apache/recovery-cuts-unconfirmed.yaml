@@ -1,3 +1,3 @@
 harm: After a crash, a slave drops acknowledged messages whose confirmation had not reached it.
 noticedBy:
-  - killed-mid-write
+  - unconfirmed-slave-restarts

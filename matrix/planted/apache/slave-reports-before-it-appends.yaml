@@ -1,3 +1,3 @@
 harm: A slave that crashes loses the last messages that it has confirmed to the master.
 noticedBy:
-  - master-replaced/killed
+  - slave-killed-before-append

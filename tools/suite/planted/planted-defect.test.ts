@@ -4,6 +4,7 @@ import path from 'node:path';
 import { test } from 'node:test';
 import { assertSelectsScenarios } from '../conformance/nothing-selected.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
+import { apacheDefectNames } from '../../lab/targets/lab-defects.ts';
 import { featurePaths } from '../conformance/feature-paths.ts';
 import { builtInScenarios } from '../report/scenarios/scenario-ids.ts';
 import { applyDefect, plantedDefects } from './planted-defect.ts';
@@ -25,6 +26,16 @@ test('each planted defect applies to the current sources and names existing scen
   );
   const features = featurePaths(references);
   await assertSelectsScenarios({ features, typed: null, tags: null, leftOut: [] });
+});
+
+test('each defect of Apache RocketMQ has rules, and is detected by a scenario of the gate', () => {
+  const defects = plantedDefects([], 'apache');
+  assert.deepEqual(
+    defects.map(({ name }) => name),
+    apacheDefectNames,
+  );
+  const gate = builtInScenarios().flatMap(({ id, tags }) => (tags.includes('@gate') ? [id] : []));
+  for (const { name, noticedBy } of defects) for (const id of noticedBy) assert.ok(gate.includes(id), `${name}: ${id}`);
 });
 
 test('the requirements that a planted defect proves are tags of the features that detect it', () => {

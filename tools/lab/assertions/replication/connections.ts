@@ -1,4 +1,5 @@
 import type { HaStatus } from '../../../../reference-impl/client/broker-calls.ts';
+import type { SendOutcome } from '../../../../reference-impl/client/send-outcome.ts';
 import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
 import { ConditionFailure } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
@@ -22,14 +23,19 @@ export async function assertOnlySlavesConnected(trial: Trial): Promise<void> {
 }
 
 export async function assertBrokersRefuseSends(trial: Trial, servers: readonly PlannedServer[]): Promise<void> {
-  // Every broker has this topic from the start, so a refusal cannot be due to a missing topic.
-  const queue = { topic: 'BenchmarkTest', brokerName: trial.group, queueId: 0 };
   for (const server of servers) {
-    const message = { body: Buffer.from('x') };
-    const { outcome } = await trial.operator.send(addressOf(server), 'PG_stranger', queue, message);
+    const outcome = await probeSend(trial, server);
     const text = `${server.name} answers a send with ${outcome.kind}, ${outcome.code}: ${outcome.remark}`;
     trial.observe('refused', outcome.code ?? 0, text);
     if (outcome.kind !== 'refused')
       throw new ConditionFailure(text, { id: 'send-refused', fields: { outcome: outcome.kind } });
   }
+}
+
+/** Sends one message to a broker, whatever the routes say. The ledger does not record it. */
+export async function probeSend({ operator, group }: Trial, server: PlannedServer): Promise<SendOutcome> {
+  // Every broker has this topic from the start, so a refusal cannot be due to a missing topic.
+  const queue = { topic: 'BenchmarkTest', brokerName: group, queueId: 0 };
+  const { outcome } = await operator.send(addressOf(server), 'PG_stranger', queue, { body: Buffer.from('x') });
+  return outcome;
 }

@@ -1,0 +1,65 @@
+Feature: A master that is replaced while it runs
+  The old master steps down as soon as it learns of the election, and acknowledges nothing that its successor lacks.
+
+  @CTL-PAR-10 @CTL-DSN-14
+  Rule: A replaced master refuses sends when its successor accepts them
+
+    @id:replaced-master-steps-down @gate
+    Scenario: a master refuses sends right after an operator has elected its slave
+      Given brokers that wait for every in-sync replica
+      And a group under one controller, with traffic
+      And producers stop
+      When an operator elects the second replica
+      Then the first replica refuses sends 400 ms after the second replica accepts them
+      When the second replica is the master
+      And producers start again
+      Then every replica is in the SyncStateSet
+      And producers and consumers work
+      And all replicas have the same epochs and the same log
+      And no acknowledged message is lost
+
+    @id:idle-paused-master-steps-down @gate
+    Scenario: a master that is paused while nothing is sent is replaced, and follows its successor when it resumes
+      Given brokers that wait for every in-sync replica
+      And a group under one controller, with traffic
+      And producers stop
+      When the master is paused
+      Then the second replica is the master
+      When producers start again
+      And sends are acknowledged
+      Then the old master comes back as a slave
+      And at most one broker was master in each epoch
+      And all replicas have the same epochs and the same log
+      And no acknowledged message is lost
+
+  @CTL-PAR-10
+  Rule: A replaced master does not acknowledge the sends that it was processing
+
+    @id:replaced-while-storing
+    Scenario: no message is lost when a master is replaced between admitting a message and storing it
+      Given brokers with the settings
+        | allAckInSyncStateSet | true |
+      And a group under one controller, with traffic
+      And producers stop
+      And a patient producer that waits 30 s for each response
+      And the master is held before it stores an admitted message
+      When an operator elects the second replica
+      And the first replica is a slave
+      And the first replica comes back
+      And the patient producer stops
+      And producers start again
+      And sends are acknowledged
+      Then no acknowledged message is lost
+
+    @id:master-returns-while-sends-count-replicas
+    Scenario: no message is lost when a master is replaced while sends wait for two replicas and is elected again before they time out
+      Given brokers with the settings
+        | inSyncReplicas           | 2     |
+        | haMaxTimeSlaveNotCatchup | 60000 |
+        | haHousekeepingInterval   | 60000 |
+        | slaveTimeout             | 30000 |
+      And 2 replicas under an embedded controller, with traffic
+      And every replica has the topic of the producers
+      When sends wait for a slave that receives nothing
+      And an operator elects the slave, and then the old master again
+      Then no acknowledged message is lost

@@ -1,0 +1,18 @@
+import { Given, Then, When } from '@cucumber/cucumber';
+import { PatientProducer } from '../tools/lab/actions/clients/patient-producer.ts';
+import { after, afterTraffic } from './support/after.ts';
+import type { SwitchlabWorld } from './support/world.ts';
+
+const start = 'a patient producer that waits 30 s for each response';
+
+Given(start, afterTraffic, async function (this: SwitchlabWorld) {
+  await this.trial.with(PatientProducer).start();
+});
+
+Then('a waiting send of the patient producer is acknowledged', after(start), async function (this: SwitchlabWorld) {
+  await this.trial.with(PatientProducer).awaitAcknowledgedAfter(this.previousStepMs);
+});
+
+When('the patient producer stops', after(start), async function (this: SwitchlabWorld) {
+  await this.trial.with(PatientProducer).stop();
+});

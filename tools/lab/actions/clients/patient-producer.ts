@@ -1,0 +1,53 @@
+import { until } from '../../../base/waiting/until.ts';
+import { ScenarioError } from '../../../base/errors.ts';
+import { conclusiveStreak } from '../../check/sends.ts';
+import type { BackgroundProducer } from '../../traffic/background-producer.ts';
+import type { Trial } from '../../trial/trial.ts';
+
+const name = 'unhurried';
+const sendMsgTimeout = 30_000;
+/** Enough for the producer to keep sending until its first send times out. */
+const window = 2_000;
+
+/** A producer that still gets the responses to sends which a fault has held up. Its sends go into the trial's ledger. */
+export class PatientProducer implements AsyncDisposable {
+  readonly #trial: Trial;
+  #producer: BackgroundProducer | null = null;
+
+  constructor(trial: Trial) {
+    this.#trial = trial;
+  }
+
+  async start(): Promise<void> {
+    const producer = await this.#trial.traffic.startExtraProducer({ name, sendMsgTimeout, window });
+    this.#producer = producer;
+    await until(
+      'the patient producer gets acknowledgements',
+      () => producer.acknowledged,
+      (count) => count >= conclusiveStreak,
+      this.#trial.within('switch'),
+    );
+  }
+
+  /** Waits until a send that was waiting at `atMs` is acknowledged. */
+  async awaitAcknowledgedAfter(atMs: number): Promise<void> {
+    if (this.#producer === null) throw new ScenarioError('No earlier step starts a patient producer.');
+    const isAcknowledged = () =>
+      this.#trial.traffic.ledger.attempts.some(
+        ({ producer, outcome, sentMs, answeredMs }) =>
+          producer === name && outcome === 'SEND_OK' && sentMs < atMs && answeredMs >= atMs,
+      );
+    await until('a waiting send is acknowledged', isAcknowledged, Boolean, this.#trial.within('switch'));
+  }
+
+  /** Resolves when the sends in flight have ended. */
+  async stop(): Promise<void> {
+    const producer = this.#producer;
+    this.#producer = null;
+    await producer?.stop();
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.stop();
+  }
+}
