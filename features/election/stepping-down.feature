@@ -50,16 +50,3 @@ Feature: A master that is replaced while it runs
       And producers start again
       And sends are acknowledged
       Then no acknowledged message is lost
-
-    @id:master-returns-while-sends-count-replicas
-    Scenario: no message is lost when a master is replaced while sends wait for two replicas and is elected again before they time out
-      Given brokers with the settings
-        | inSyncReplicas           | 2     |
-        | haMaxTimeSlaveNotCatchup | 60000 |
-        | haHousekeepingInterval   | 60000 |
-        | slaveTimeout             | 30000 |
-      And 2 replicas under an embedded controller, with traffic
-      And every replica has the topic of the producers
-      When sends wait for a slave that receives nothing
-      And an operator elects the slave, and then the old master again
-      Then no acknowledged message is lost

@@ -39,7 +39,7 @@ Feature: Messages in transit when the master is lost
       And a patient producer that waits 30 s for each response
       And a slave is held before it appends copied bytes
       And the master writes 4 KiB
-      And the network from the master to the slave is cut
+      And replication to the slave is cut
       And the slave comes back
       And a waiting send of the patient producer is acknowledged
 

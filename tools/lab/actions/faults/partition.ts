@@ -47,6 +47,12 @@ export class Partition {
     await this.#inject();
   }
 
+  /** Drops what a master sends on the connections that its slave opened. The slave's reports still arrive. */
+  async cutReplication(master: PlannedServer, slave: PlannedServer): Promise<void> {
+    this.#add(slave, master, 'downstream');
+    await this.#inject();
+  }
+
   /** Partitions controllers and brokers in this shape, and waits longer than failure detection and an election take. */
   async form(shape: PartitionShape): Promise<void> {
     const { servers, areJoined } = partitionShapes[shape](this.#trial);
