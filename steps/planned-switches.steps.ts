@@ -5,10 +5,10 @@ import { after } from './support/after.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
 Then(
-  '{who} refuses sends {int} ms after {who} accepts them',
+  '{who} refuses sends {int} ms later',
   after('an operator elects …'),
-  async function (this: SwitchlabWorld, replaced: string, graceMs: number, successor: string) {
-    const [[one], [other]] = await Promise.all([serversOf(this.trial, replaced), serversOf(this.trial, successor)]);
-    await assertStepsDown(this.trial, one!, other!, graceMs);
+  async function (this: SwitchlabWorld, who: string, graceMs: number) {
+    const [replaced] = await serversOf(this.trial, who);
+    await assertStepsDown(this.trial, replaced!, graceMs);
   },
 );

@@ -2,7 +2,7 @@ Feature: A master that is replaced while it runs
   The old master steps down as soon as it learns of the election, and acknowledges nothing that its successor lacks.
 
   @CTL-PAR-10 @CTL-DSN-14
-  Rule: A replaced master refuses sends when its successor accepts them
+  Rule: A replaced master refuses sends as soon as it is notified
 
     @id:replaced-master-steps-down @gate
     Scenario: a master refuses sends right after an operator has elected its slave
@@ -10,11 +10,11 @@ Feature: A master that is replaced while it runs
       And a group under one controller, with traffic
       And producers stop
       When an operator elects the second replica
-      Then the first replica refuses sends 400 ms after the second replica accepts them
-      When the second replica is the master
-      And producers start again
-      Then every replica is in the SyncStateSet
-      And producers and consumers work
+      Then the first replica refuses sends 600 ms later
+      And the second replica is the master
+      When producers start again
+      Then producers and consumers work
+      And every replica is in the SyncStateSet
       And all replicas have the same epochs and the same log
       And no acknowledged message is lost
 

@@ -34,14 +34,14 @@ Feature: Timer messages in a failover
       And every timer message is delivered once, not before its time
 
     @id:timers-due-before-store-opens
-    Scenario: timer messages that are due before a restarted master accepts writes are delivered afterwards
+    Scenario: a timer message that is due before a restarted master accepts writes is delivered afterwards
       Given brokers with the settings
         | controllerHeartBeatTimeoutMills | 60000 |
       And the second replica starts later
       And a group under one controller
-      And timer messages, some of them due every second
-      When the master is terminated
-      And the old master starts and is held before it opens its store for writes for 5000 ms
+      And a timer message that is due in 5 s
+      When the master is killed
+      And the old master starts and is held before it opens its store for writes for 8000 ms
       Then every timer message is delivered once, not before its time
 
   Rule: A delay level beyond the last one counts as the last

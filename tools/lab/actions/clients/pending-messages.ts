@@ -24,7 +24,12 @@ import type { PendingOptions } from '../../traffic/pending-options.ts';
 import type { PendingTraffic } from '../../traffic/pending-traffic.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { repeatToNewMaster } from './repeated-requests.ts';
-import { sendFirstDelayedMessage, startForgetfulPopConsumer } from './single-messages.ts';
+import {
+  sendFirstDelayedMessage,
+  sendSingleTimerMessage,
+  singleTimerSeconds,
+  startForgetfulPopConsumer,
+} from './single-messages.ts';
 
 interface Begun {
   readonly traffic: PendingTraffic;
@@ -179,6 +184,14 @@ const kinds: readonly Kind[] = [
     topic: 'SwitchlabDelayed',
     ...single(sendFirstDelayedMessage, 'the first message of a delay level was delivered'),
     waits: () => ({ waitMs: 10_000, quietMs: 500 }),
+  },
+  {
+    begins: `a timer message that is due in ${singleTimerSeconds} s`,
+    ends: 'every timer message is delivered once, not before its time',
+    topic: 'SwitchlabSingleTimer',
+    since5: 'timer messages',
+    ...single(sendSingleTimerMessage, 'the timer message was delivered'),
+    waits: () => ({ waitMs: singleTimerSeconds * 1000, quietMs: 2_000 }),
   },
   {
     begins: 'a POP consumer that forgets its second message',

@@ -19,10 +19,24 @@ import type { Trial } from '../../trial/trial.ts';
 const level = { number: 2, delayMs: 5_000 };
 
 export async function sendFirstDelayedMessage(options: PendingOptions): Promise<PendingTraffic> {
+  return await sendOneDueAt(options, Date.now() + level.delayMs, { [PropertyName.DELAY]: String(level.number) });
+}
+
+export const singleTimerSeconds = 5;
+
+export async function sendSingleTimerMessage(options: PendingOptions): Promise<PendingTraffic> {
+  const dueMs = Date.now() + singleTimerSeconds * 1000;
+  return await sendOneDueAt(options, dueMs, { TIMER_DELIVER_MS: String(dueMs) });
+}
+
+async function sendOneDueAt(
+  options: PendingOptions,
+  dueMs: number,
+  properties: Readonly<Record<string, string>>,
+): Promise<PendingTraffic> {
   const producer = createProducer({ ...options.client, ...pendingIntervals, producerGroup: `PG_${options.topic}` });
   const key = `${options.run}-0`;
-  const dueMs = Date.now() + level.delayMs;
-  await send(producer, options.topic, key, { [PropertyName.DELAY]: String(level.number) });
+  await send(producer, options.topic, key, properties);
   const steps: readonly TimerStep[] = [{ what: 'sent', key, dueMs, atMs: Date.now(), outcome: 'SEND_OK' }];
   return {
     waiting: (log) => wantedTimers(steps).filter((wanted) => !log.some((row) => row.key === wanted)),

@@ -1,33 +1,30 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { ConditionFailure } from '../../../base/errors.ts';
-import { starvation } from '../../../base/waiting/starvation.ts';
-import { until } from '../../../base/waiting/until.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { probeSend } from '../replication/connections.ts';
 
+/** A notification takes less time than this many requests to the controller and to the broker. */
+const roundTrips = 3;
+
 /**
- * Asserts that a replaced master refuses a send `graceMs` after its successor has acknowledged one. The controllers
- * notify both at once, so measuring from the successor's change leaves out the time that the election takes.
+ * Asserts that a master which has just been replaced refuses a send after `graceMs`. The time is not stretched for a
+ * busy machine, which would hide a late step-down. It is extended only while the servers themselves respond slowly.
  */
-export async function assertStepsDown(
-  trial: Trial,
-  replaced: PlannedServer,
-  successor: PlannedServer,
-  graceMs: number,
-): Promise<void> {
-  await until(
-    `${successor.name} acknowledges a send`,
-    () => probeSend(trial, successor),
-    ({ kind }) => kind === 'SEND_OK',
-    { ...trial.within('switch'), pollMs: 10 },
-  );
-  const waitMs = Math.round(graceMs * starvation.stretch());
-  await delay(waitMs);
+export async function assertStepsDown(trial: Trial, replaced: PlannedServer, graceMs: number): Promise<void> {
+  const startedMs = Date.now();
+  const grace = delay(graceMs);
+  for (let i = 0; i < roundTrips; i++) {
+    await trial.record();
+    await trial.cluster.observer.epochs(replaced.name);
+  }
+  await grace;
+  const afterMs = Date.now() - startedMs;
   const { kind } = await probeSend(trial, replaced);
+  const text = `a send to ${replaced.name} ${afterMs} ms after its replacement ended with: ${kind}`;
+  trial.observe('step-down', afterMs, text);
   if (kind !== 'refused')
-    throw new ConditionFailure(
-      `${replaced.name} should refuse sends ${waitMs} ms after ${successor.name} began to accept them, but a send ended with ${kind}.`,
-      { id: 'replaced-master-steps-down' },
-    );
+    throw new ConditionFailure(`A replaced master should refuse sends, but ${text}.`, {
+      id: 'replaced-master-steps-down',
+    });
 }
