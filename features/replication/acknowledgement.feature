@@ -80,7 +80,7 @@ Feature: Acknowledgement of sends
   @CTL-DSN-12
   Rule: With allAckInSyncStateSet consumers get only what every in-sync replica has
 
-    @id:all-ack-withholds-delivery @gate
+    @id:all-ack-withholds-delivery @gate @ending:planned
     Scenario: consumers get no message that a paused slave lacks
       Given brokers with the settings
         | allAckInSyncStateSet | true |

@@ -18,14 +18,19 @@ cause: >-
   concludes that no slave has to confirm it.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.5.0/store/src/main/java/org/apache/rocketmq/store/CommitLog.java]
 proof:
-  scenario: election-survives-leader
+  scenario: replaced-while-storing
 shows:
+  # This scenario holds the message until the change of role is complete.
+  - scenarios: [replaced-while-storing]
+    steps: [no acknowledged message is lost]
+    loses:
+      inFlightAt: [Begin to change to slave]
+    failure:
+      - { kind: violation, check: [no-acknowledged-loss] }
   - loses:
       inFlightAt: [Begin to change to slave]
       acknowledged: { from: Begin to change to slave, to: Change ha to slave success }
     failure:
       - { kind: violation, check: [no-acknowledged-loss] }
       - { kind: timeout, id: [acknowledged-delivered] }
-note: >-
-  The loss was observed twice, each time one message that was acknowledged within 80 ms after the election. The cause was derived from
-  the source and is consistent with this, but was not observed directly.
+note: Without a failpoint, the loss was observed twice, each time one message that was acknowledged within 80 ms after the election.

@@ -15,9 +15,12 @@ avoid:
   text: Set timerEnableRetryUntilSuccess=true on every broker.
 cause: >-
   The timer tries three times, half a second apart, to write a due message to its topic. Then it logs "Message processing failed after 3
-  retries" and continues with the next one.
+  retries" and continues with the next one. A restarted broker that is elected by a notification starts its timer while its store is still
+  fenced, and logs "message store is not writeable".
 references: [https://github.com/apache/rocketmq/pull/8980]
 introducedBy: 8980
+proof:
+  scenario: timers-due-before-store-opens
 shows:
   - loses:
       namedBy: 'Message processing failed after 3 retries.*'
@@ -27,5 +30,5 @@ shows:
 audit:
   avoids: [timers-during-restart]
 note: >-
-  Observed after a clean restart and after all servers were killed, in the first seconds of the master's new epoch. The log does not say
-  why the store refused. The workaround was derived from the source and not tested.
+  Observed after a clean restart and after all servers were killed, in the first seconds of the master's new epoch. The workaround was
+  derived from the source and not tested.
