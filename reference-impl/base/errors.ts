@@ -1,6 +1,4 @@
-/**
- * The registry of user-facing error codes, each with its remedy. `errors.test.ts` checks that `docs/errors.md` matches.
- */
+/** The registry of user-facing error codes, each with its remedy. */
 export const errorHints = {
   CONFIG_FILE_MISSING: 'Check the path after -c.',
   CONFIG_FILE_UNREADABLE: 'Correct the file at the reported position, and check that this user may read it.',
@@ -23,7 +21,7 @@ export const errorHints = {
   PORT_IN_USE: 'Stop the process that holds the port, or choose another one.',
   STORE_LOCKED: 'Another process uses this store. Stop it, or set another storePathRootDir.',
   STORE_CORRUPT:
-    'Nothing was changed. Check the paths and file sizes in the configuration. For a damaged file, see docs/procedures.md.',
+    'Nothing was changed. Check the paths and file sizes in the configuration. For a damaged file, see docs/reference/procedures.md.',
   STORE_IS_DLEDGER:
     "A plain broker cannot read a DLedger store. Switchlab's convert command turns it into a plain store and keeps every message.",
   STORE_IS_PLAIN:

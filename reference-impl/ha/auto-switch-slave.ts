@@ -152,7 +152,7 @@ export class AutoSwitchSlave {
     if (cut === null) {
       this.#options.log.error(
         { own: own.epochs, master: epochs, epochFile: this.#options.storePathEpochFile },
-        'No epoch in common with the master: if that has all messages, see resync-replica in docs/procedures.md',
+        'No epoch in common with the master: if that has all messages, see resync-replica in docs/reference/procedures.md',
       );
       return session.link.close('no epoch in common');
     }
@@ -160,7 +160,7 @@ export class AutoSwitchSlave {
     if (cut < minPhyOffset) {
       this.#options.log.error(
         { cut, minPhyOffset },
-        'The log began behind what it has in common with the master: see resync-replica in docs/procedures.md',
+        'The log began behind what it has in common with the master: see resync-replica in docs/reference/procedures.md',
       );
       return session.link.close('the log begins too late');
     }

@@ -33,7 +33,9 @@ export class ClassicMasterLink {
         // An offset beyond the master's log would falsely acknowledge the messages that the master stores next.
         const end = store.writtenOffset;
         if (reported > end)
-          throw new Error(`the replica is ahead, ${reported} > ${end}: see resync-replica in docs/procedures.md`);
+          throw new Error(
+            `the replica is ahead, ${reported} > ${end}: see resync-replica in docs/reference/procedures.md`,
+          );
         this.ackOffset = reported;
         if (this.ackOffset >= 0) this.#acknowledged();
         changed(this);

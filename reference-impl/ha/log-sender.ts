@@ -45,7 +45,9 @@ export class LogSender {
   pump(): void {
     if (this.nextOffset >= this.#store.writtenOffset || this.#link.congested) return;
     if (this.nextOffset < this.#store.minPhyOffset)
-      return this.#link.close(`offset ${this.nextOffset} is deleted here: see resync-replica in docs/procedures.md`);
+      return this.#link.close(
+        `offset ${this.nextOffset} is deleted here: see resync-replica in docs/reference/procedures.md`,
+      );
     this.#link.batchWrites(() => {
       while (!this.#link.congested && this.#sendFrame());
     });

@@ -6,7 +6,7 @@ import { rulesPage, rulesPageFile } from './rules-page.ts';
 
 const page = rulesPage();
 
-test('docs/doctor-rules.md is up to date', () => {
+test('docs/reference/doctor-rules.md is up to date', () => {
   assert.ok(readFileSync(rulesPageFile, 'utf8') === page, 'regenerate it: node tools/cli/write-rules-page.ts');
 });
 

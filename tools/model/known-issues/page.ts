@@ -5,8 +5,8 @@ import { evidenceOf, evidenceText } from './evidence.ts';
 import { type HarmLevel, harmLevels, type KnownIssue, knownIssues, rangeText, workaroundText } from './known-issue.ts';
 import { upstreamStatus } from './upstream.ts';
 
-export const pageFile = path.join(projectRoot, 'docs/known-issues.md');
-export const suspectedIssuesFile = path.join(projectRoot, 'docs/suspected-issues.md');
+export const pageFile = path.join(projectRoot, 'docs/reference/known-issues.md');
+export const suspectedIssuesFile = path.join(projectRoot, 'docs/reference/suspected-issues.md');
 
 const modeNames = {
   controller: 'controller mode',
@@ -37,7 +37,7 @@ The command names the issue that decided, and what the choice costs. Issues that
 ordinary failure. Only these two can make an older release than yours the better one. Next, a release with
 [published results](apache-results.md) is preferred, because few issues have been observed on the others. Then come the observed issues by
 their harm. Suspected ones break ties, and \`--all\` lists them. A workaround takes an issue out of the ranking only if a recorded run shows
-that it prevents the harm. The [doctor](doctor.md) and \`rehearse\` use the same ranking.
+that it prevents the harm. The [doctor](../doctor.md) and \`rehearse\` use the same ranking.
 
 "Releases" lists the releases whose code has the issue. The issue's file has its cause and its location in the source. The
 [track record](track-record.md) lists the issues that you can reproduce with a command.
@@ -96,7 +96,7 @@ function cellsOf(issue: KnownIssue, subject: string): Cells {
 
 /** A link from a generated page to the issue's file. */
 export function issueLink(id: string, text = id): string {
-  return `[${text}](../matrix/known-issues/${id}.yaml)`;
+  return `[${text}](../../matrix/known-issues/${id}.yaml)`;
 }
 
 function escaped(text: string): string {

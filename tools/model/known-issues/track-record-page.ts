@@ -7,7 +7,7 @@ import { type KnownIssue, knownIssues, rangeText } from './known-issue.ts';
 import { isFixedIn, type Proof, type ProofOutcome, proofsOf } from './track-record.ts';
 import { referenceLink } from './upstream.ts';
 
-export const trackRecordFile = path.join(projectRoot, 'docs/track-record.md');
+export const trackRecordFile = path.join(projectRoot, 'docs/reference/track-record.md');
 
 const isReproduced = (issue: KnownIssue) => evidenceOf(issue).level === 'reproduced';
 const upstreamBugs = () => knownIssues().filter(({ upstream }) => upstream !== undefined);

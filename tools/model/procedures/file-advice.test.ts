@@ -26,7 +26,6 @@ const harmless = new Set([
   'tools/operate/convert/room.ts: or replace the old store',
   'tools/operate/doctor/rules/D95-tables/rule.ts: or empty table without a .bak',
   'docs/errors.md: or move the folder',
-  'docs/follow.md: or clear stores',
   'docs/upgrade.md: . Copy that folder',
 ]);
 
@@ -105,7 +104,7 @@ test('the search recognizes typical advice about files', () => {
 });
 
 test("the server's messages name only procedures that exist", () => {
-  const named = codeProse().flatMap(([, text]) => /see (\S+) in docs\/procedures\.md/.exec(text)?.[1] ?? []);
+  const named = codeProse().flatMap(([, text]) => /see (\S+) in docs\/reference\/procedures\.md/.exec(text)?.[1] ?? []);
   assert.ok(named.length > 0);
   for (const id of named) assert.ok((procedureIds as readonly string[]).includes(id), id);
 });

@@ -21,8 +21,11 @@ test('a procedure exists only for its tested modes, and its printed commands beg
 test('a remedy names the modes in which its procedure is tested, or says that the given mode has none', () => {
   const remedy = (mode: 'dledger' | 'fixed-roles' | null) =>
     withProcedures('Look.', { 'rebuild-queues': 'If so' }, { mode, release: null }).remedy;
-  assert.equal(remedy('fixed-roles'), 'Look. If so, follow the procedure rebuild-queues (docs/procedures.md).');
-  assert.match(remedy(null), /rebuild-queues \(docs\/procedures\.md, tested for fixed roles\)/);
+  assert.equal(
+    remedy('fixed-roles'),
+    'Look. If so, follow the procedure rebuild-queues (docs/reference/procedures.md).',
+  );
+  assert.match(remedy(null), /rebuild-queues \(docs\/reference\/procedures\.md, tested for fixed roles\)/);
   assert.equal(remedy('dledger'), 'Look. Switchlab has no tested repair of these files for DLedger mode.');
 });
 

@@ -2,7 +2,7 @@
 import { type Instructions, instructionsFor, modesText, type RepairScope } from './instructions.ts';
 import { type ProcedureId, procedureNamed, type ProcedureReferences, testedModes } from './procedure.ts';
 
-export const proceduresPageName = 'docs/procedures.md';
+export const proceduresPageName = 'docs/reference/procedures.md';
 
 export const controllerScope: RepairScope = { mode: 'controller', release: null };
 

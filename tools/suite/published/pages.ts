@@ -4,11 +4,12 @@ import { projectRoot } from '../../base/paths/project-root.ts';
 import { knownIssuesPage, pageFile, suspectedIssuesFile, suspectedIssuesPage } from '../../model/known-issues/page.ts';
 import { headlineFigures, trackRecordFile, trackRecordPage } from '../../model/known-issues/track-record-page.ts';
 import { proceduresFile, proceduresPage } from '../../model/procedures/page.ts';
+import { errorCodesFile, errorCodesPage } from './error-codes-page.ts';
 import { resultsPage, resultsPageFile } from './results-page.ts';
 import { publishedReleases } from './standing.ts';
 import { statementsPage, statementsPageFile } from './statements-page.ts';
 
-/** The text of each page that is wholly or partly generated from known issues, procedures and results, by file. */
+/** The text of each page that is wholly or partly generated from known issues, procedures, error codes and results, by file. */
 export function generatedPages(): Map<string, string> {
   const { reproduced, selected, confirmed } = headlineFigures();
   const published = publishedReleases();
@@ -16,6 +17,7 @@ export function generatedPages(): Map<string, string> {
     [pageFile, knownIssuesPage()],
     [suspectedIssuesFile, suspectedIssuesPage()],
     [proceduresFile, proceduresPage()],
+    [errorCodesFile, errorCodesPage()],
     [trackRecordFile, trackRecordPage()],
     [resultsPageFile, resultsPage(published)],
     [statementsPageFile, statementsPage(published)],
@@ -28,7 +30,7 @@ export function generatedPages(): Map<string, string> {
 function readmeWith(readme: string, figure: string, confirmed: number): [string, string] {
   const file = path.join(projectRoot, readme);
   const text = readFileSync(file, 'utf8').replace(
-    /\[[^\]]+\](\(docs\/track-record\.md\)\D+)\d+/,
+    /\[[^\]]+\](\(docs\/reference\/track-record\.md\)\D+)\d+/,
     (_, between: string) => `[${figure}]${between}${confirmed}`,
   );
   return [file, text];

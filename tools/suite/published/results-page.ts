@@ -11,7 +11,7 @@ import { markdownText } from '../report/text/markdown.ts';
 import { hasFailed, type PublishedRelease, rankOf, type Standing } from './standing.ts';
 import { summaryTable } from './summary.ts';
 
-export const resultsPageFile = path.join(projectRoot, 'docs/apache-results.md');
+export const resultsPageFile = path.join(projectRoot, 'docs/reference/apache-results.md');
 
 interface Cause {
   readonly issue: KnownIssue;
@@ -40,7 +40,7 @@ export function resultsPage(published: readonly PublishedRelease[]): string {
 
 *Generated from \`matrix/results\`.*
 
-This page shows why [scenarios](conformance.md) failed on Apache's releases. The scenarios inject faults on purpose, and one cause can fail
+This page shows why [scenarios](../conformance.md) failed on Apache's releases. The scenarios inject faults on purpose, and one cause can fail
 many of them, so the counts are neither failure rates nor numbers of bugs. [Results by statement](statements.md) has the details and the runs.
 
 ${summaryTable(published).join('\n')}
@@ -83,7 +83,7 @@ function scenarioOf({ issue: { proof }, failures }: Cause): string {
 
 function detailsLink({ id }: KnownIssue): string {
   const page = `causes/${id}.md`;
-  return existsSync(path.join(projectRoot, 'docs', page)) ? `[Analysis](${page})` : issueLink(id, 'Details');
+  return existsSync(path.join(projectRoot, 'docs', page)) ? `[Analysis](../${page})` : issueLink(id, 'Details');
 }
 
 function unexplainedOf(failures: readonly Standing[]): string {

@@ -11,7 +11,7 @@ import { markdownText } from '../report/text/markdown.ts';
 import { hasFailed, type PublishedRelease, rankOf, type Standing } from './standing.ts';
 import { scenariosFor } from './summary.ts';
 
-export const statementsPageFile = path.join(projectRoot, 'docs/statements.md');
+export const statementsPageFile = path.join(projectRoot, 'docs/reference/statements.md');
 
 /** The results of one statement's scenarios on one release. */
 interface Cell {
@@ -56,7 +56,7 @@ export function statementsPage(published: readonly PublishedRelease[]): string {
 
 This page has the [results of Apache's releases](apache-results.md) for each statement that the scenarios test.
 
-A scenario is listed under every statement that it tests, with the worst recorded result of its steps. What the [final audit](results.md)
+A scenario is listed under every statement that it tests, with the worst recorded result of its steps. What the [final audit](../results.md)
 found afterwards is [listed apart](#the-final-audit). Old results do not say whether the steps or the audit failed; they count for no
 statement. Scenarios that run only servers of another release are left out. **~** marks a result that depends on timing, so the command
 may need several attempts. [Known issues](known-issues.md) has the workarounds.

@@ -37,11 +37,11 @@ test('keys that the release does not support are not listed as ignored', () => {
 });
 
 test('each difference between the servers is a known issue, or by design', () => {
-  const page = readFileSync(path.join(projectRoot, 'docs/differences.md'), 'utf8');
+  const page = readFileSync(path.join(projectRoot, 'docs/development/differences.md'), 'utf8');
   const rows = page.split('\n').filter((line) => line.startsWith('| ') && !line.endsWith('| Code |'));
   const ids = new Set(knownIssues().map(({ id }) => id));
   const isAccounted = (row: string) => {
-    const linked = Array.from(row.matchAll(/\(\.\.\/matrix\/known-issues\/(.+?)\.yaml\)/g), ([, id]) => id!);
+    const linked = Array.from(row.matchAll(/\(\.\.\/\.\.\/matrix\/known-issues\/(.+?)\.yaml\)/g), ([, id]) => id!);
     return linked.length > 0 ? linked.every((id) => ids.has(id)) : row.includes('(by design)');
   };
   assert.ok(rows.length > 50);

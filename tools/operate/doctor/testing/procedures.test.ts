@@ -24,7 +24,7 @@ for (const [mode, file] of Object.entries(brokers))
   test(`a fix that moves a store prints the procedure for ${mode}`, () => {
     const cluster = new Deployment([file], []);
     const findings = diagnose(cluster).filter(({ rule }) => rule.id === 'D27');
-    assert.match(findings[0]!.about.remedy, /follow the procedure move-store \(docs\/procedures\.md\)\.$/);
+    assert.match(findings[0]!.about.remedy, /follow the procedure move-store \(docs\/reference\/procedures\.md\)\.$/);
     const text = renderText({ clusters: [cluster], leftOut: [] }, findings, references, {
       colour: false,
       columns: 200,

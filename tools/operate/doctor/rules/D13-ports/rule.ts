@@ -87,7 +87,7 @@ export const rule: Rule = {
       requirement: 'CTL-DEP-01',
       reason:
         'Two servers cannot listen on the same port. A broker uses three: listenPort, listenPort minus 2 and, by default, listenPort plus 1.',
-      proof: 'the process exits immediately: PORT_IN_USE in docs/errors.md',
+      proof: 'the process exits immediately: PORT_IN_USE in docs/reference/error-codes.md',
     },
     between: {
       severity: 'error',
@@ -99,7 +99,7 @@ export const rule: Rule = {
       requirement: 'CTL-DEP-01',
       reason:
         'Two servers cannot listen on the same port. A broker uses three: listenPort, listenPort - 2 and, by default, listenPort + 1.',
-      proof: 'the second process exits immediately: PORT_IN_USE in docs/errors.md',
+      proof: 'the second process exits immediately: PORT_IN_USE in docs/reference/error-codes.md',
     },
     neighbours: {
       severity: 'warning',
@@ -111,7 +111,7 @@ export const rule: Rule = {
       requirement: 'CTL-DEP-01',
       reason:
         'Two servers cannot listen on the same port. A broker uses three: listenPort, listenPort - 2 and, by default, listenPort + 1.',
-      proof: 'the second process exits immediately: PORT_IN_USE in docs/errors.md',
+      proof: 'the second process exits immediately: PORT_IN_USE in docs/reference/error-codes.md',
     },
     raft: {
       severity: 'error',

@@ -63,7 +63,7 @@ export const rule: Rule = {
       remedy: `Check whether the store has a DLedger folder, such as dledger-n0. If so, remove enableControllerMode until ${conversion} If not, remove enableDLegerCommitLog.`,
       requirement: 'CTL-UPG-05',
       reason: 'Controller mode cannot read a DLedger store that has not been converted.',
-      proof: 'the process exits immediately: MODES_EXCLUSIVE in docs/errors.md',
+      proof: 'the process exits immediately: MODES_EXCLUSIVE in docs/reference/error-codes.md',
     },
     'acting-master': {
       severity: 'warning',

@@ -147,7 +147,7 @@ export const rule: Rule = {
         "Check which broker's messages are in the folder. That broker keeps the folder, and the other needs its own.",
       requirement: 'CTL-ID-14',
       reason: 'A running broker holds an exclusive lock on its store.',
-      proof: 'the second process exits immediately: STORE_LOCKED in docs/errors.md',
+      proof: 'the second process exits immediately: STORE_LOCKED in docs/reference/error-codes.md',
     },
   },
   check(deployment) {
