@@ -4,7 +4,7 @@ import { type ConfFacts, ConfFile, type FactOrigin } from './conf-file.ts';
 import { type Deployment, isHostInferred } from './deployment.ts';
 import { javaOptions } from './platforms/docker/container-program.ts';
 import { isApacheImage, releaseOfImage } from './platforms/image.ts';
-import type { Mount, Workload } from './platforms/workload.ts';
+import type { Mount, PlacedLine, Workload } from './platforms/workload.ts';
 import { standInsFor } from './stand-ins.ts';
 
 export interface Assumption {
@@ -242,6 +242,25 @@ export function assumptionAbout(deployment: Deployment, key: string): Assumption
     alternatives: plausibleValues(first, key).map(withValue),
   };
 }
+
+/** A broker's own addresses. Any address is valid for them, and each host has a different one. */
+export const ownAddressKeys: ReadonlySet<string> = new Set(['brokerIP1', 'brokerIP2']);
+
+/** The deployment with invented values wherever `key` is unresolved: one value for all files, and one for each. */
+export function withInventedValues(deployment: Deployment, key: string): Deployment[] {
+  const values: ((index: number) => string)[] = ownAddressKeys.has(key)
+    ? [(i) => `198.18.${i >> 8}.${i & 255}`]
+    : [() => inventedValue, (i) => `${inventedValue}${i}`];
+  return values.map((valueOf) =>
+    changed(deployment, ({ facts }, i) => {
+      const isOpen = (pair: PlacedLine) => pair.key === key && pair.isUnresolved === true;
+      const invented = (pair: PlacedLine) => (isOpen(pair) ? { ...pair, value: valueOf(i) } : pair);
+      return facts.pairs.some(isOpen) ? { pairs: facts.pairs.map(invented) } : null;
+    }),
+  );
+}
+
+export const inventedValue = 'invented-value';
 
 /** Each function maps a file's index to a value, since a script may give all processes one value or each its own. */
 function plausibleValues(file: ConfFile, key: string): ((index: number) => string)[] {

@@ -49,6 +49,8 @@ export interface ConfFacts {
   readonly isPartial?: boolean;
   /** A command that may change the text before the process reads it. No value of such a file is certain. */
   readonly rewrittenAt?: FileLocation;
+  /** True if those commands only replace values, so that a missing key is worth a finding with an assumption. */
+  readonly addsNoKey?: boolean;
   /** True if the command that reads the file is unresolved. It may supply what the file lacks. */
   readonly isCompletable?: boolean;
   /** Values of a running server that are not in `pairs`: its file may set them, or they may be defaults. */

@@ -80,7 +80,7 @@ function runRules(deployment: Deployment, assumptionOf?: ReturnType<typeof assum
   const findings = rules.flatMap((rule) =>
     rule
       .check(deployment)
-      .filter(stands)
+      .filter((diagnostic) => stands(rule, diagnostic))
       .map((diagnostic) => findingOf(rule, diagnostic, assumptionOf?.(rule, diagnostic), said, deployment))
       .filter((finding) => finding.about.harm !== 'now' || lasts(finding, deployment)),
   );

@@ -1,32 +1,80 @@
-import { keysOfRole } from '../../model/deployment/conf-file.ts';
+import { inventedValue, ownAddressKeys, withInventedValues } from '../../model/deployment/assumptions.ts';
+import { type ConfFile, keysOfRole } from '../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../model/deployment/deployment.ts';
 import type { LeftOut } from '../../model/deployment/platforms/workload.ts';
 import type { DeploymentReading } from '../../model/deployment/read/read-deployment.ts';
 import { abridged } from './output/not-checked.ts';
-import type { Diagnostic } from './rule.ts';
+import type { Diagnostic, Rule } from './rule.ts';
 
 /**
- * Returns a filter for the diagnostics that hold regardless of unresolved values. It drops those that quote such a
- * value or are located at its line, unless no release has that line's key.
+ * Returns a filter for the diagnostics that hold regardless of unresolved values. One that quotes such a value, or is
+ * located at its line, stays only if its rule reports the same with other values.
  */
-export function independentOfUnresolved({ files }: Deployment): (diagnostic: Diagnostic) => boolean {
-  const open = files.flatMap((file) =>
-    file.facts.pairs.filter(({ isUnresolved }) => isUnresolved === true).map((pair) => ({ file, pair })),
-  );
+export function independentOfUnresolved(deployment: Deployment): (rule: Rule, diagnostic: Diagnostic) => boolean {
+  const { files } = deployment;
+  const open = files.flatMap(unresolvedValuesOf);
   // A finding about a missing key is located at the start of the configuration.
-  const beginnings = files
-    .filter(({ facts }) => facts.isPartial)
-    .map(({ path, facts }) => `${path}:${facts.begins ?? 1}`);
-  if (open.length + beginnings.length === 0) return () => true;
-  const placeOf = ({ file, pair }: (typeof open)[number]) => `${pair.path ?? file.path}:${pair.line}`;
-  const [known, unknown] = [true, false].map((isKnown) =>
-    open.filter(({ file, pair }) => Object.hasOwn(keysOfRole[file.role], pair.key) === isKnown),
+  const beginnings = new Set(
+    files
+      .filter(({ facts }) => facts.isPartial === true && facts.addsNoKey !== true)
+      .map(({ path, facts }) => `${path}:${facts.begins ?? 1}`),
   );
-  const values = [...new Set(open.map(({ pair }) => pair.value.trim()).filter((value) => value.length > 2))];
-  const [aboutValues, aboutKeys] = [new Set([...known!.map(placeOf), ...beginnings]), new Set(unknown!.map(placeOf))];
-  return ({ file, line, text }) => {
+  if (open.length + beginnings.size === 0) return () => true;
+  const byPlace = Map.groupBy(open, ({ place }) => place);
+  const quotable = new Map(open.filter(({ text }) => text.length > 2).map((one) => [`${one.key}=${one.text}`, one]));
+  const trialsOf = trialRunner(deployment);
+  return (rule, { case: caseName, file, line, text }) => {
     const place = `${file.path}:${line}`;
-    return aboutKeys.has(place) || (!aboutValues.has(place) && !values.some((value) => text.includes(value)));
+    const here = byPlace.get(place) ?? [];
+    if (here.some(({ isKnownKey }) => !isKnownKey)) return true;
+    // An invented list or number can be as wrong as the unresolved text, so it cannot confirm a finding about its own line.
+    if (beginnings.has(place) || here.some(({ key }) => !ownAddressKeys.has(key))) return false;
+    const quoted = [...quotable.values()].filter((one) => text.includes(one.text));
+    const isSame = (other: Diagnostic, value: UnresolvedValue) =>
+      other.case === caseName &&
+      `${other.file.path}:${other.line}` === place &&
+      (value.isLabel ? other.text.replaceAll(invented, () => value.text) : other.text) === text;
+    return [...here, ...quoted].every((value) =>
+      trialsOf(rule, value.key).every((found) => found.some((other) => isSame(other, value))),
+    );
+  };
+}
+
+interface UnresolvedValue {
+  readonly place: string;
+  readonly key: string;
+  readonly text: string;
+  readonly isKnownKey: boolean;
+  /** True for the name of a group in a file that a program edits. Findings quote it only to say which group they concern. */
+  readonly isLabel: boolean;
+}
+
+const invented = new RegExp(String.raw`${inventedValue}\d*`, 'g');
+
+function unresolvedValuesOf({ facts, role }: ConfFile): UnresolvedValue[] {
+  return facts.pairs
+    .filter(({ isUnresolved }) => isUnresolved === true)
+    .map(({ path = facts.path, line, key, value }) => ({
+      place: `${path}:${line}`,
+      key,
+      text: value.trim(),
+      isKnownKey: Object.hasOwn(keysOfRole[role], key),
+      isLabel: key === 'brokerName' && facts.addsNoKey === true,
+    }));
+}
+
+/** Returns a function that runs a rule with each invented value of a key, at most once. */
+function trialRunner(deployment: Deployment): (rule: Rule, key: string) => (readonly Diagnostic[])[] {
+  const trials = new Map<string, { deployments: Deployment[]; results: Map<Rule, (readonly Diagnostic[])[]> }>();
+  return (rule, key) => {
+    if (!trials.has(key)) trials.set(key, { deployments: withInventedValues(deployment, key), results: new Map() });
+    const { deployments, results } = trials.get(key)!;
+    if (!results.has(rule))
+      results.set(
+        rule,
+        deployments.map((other) => rule.check(other)),
+      );
+    return results.get(rule)!;
   };
 }
 

@@ -29,6 +29,10 @@ const byExtension: readonly (readonly [RegExp, string])[] = [
   [/\.(log|out)(\.[\w-]+)*$/i, 'a log: the command explain reads those'],
 ];
 
+/** What operators, editors and package managers append to a file's name, as in `broker.conf.bak20250301` or `up.sh~`. */
+const backupName =
+  /\.[a-z]+(~|[._-](bak|bk|backup|copy|old|orig|origin(al)?|saved?|swp|rpm(save|new|orig)|dpkg-[a-z]+|\d+)[\d._-]*)$/i;
+
 /**
  * Lists the files of `found` that are neither checked nor in `listed`.
  * @param found all files that were given, directly or in a folder
@@ -53,6 +57,8 @@ export function remainderOf(
     if (isScript ? followed.has(place) : used.has(place)) return { as: 'source' };
     const kind = byExtension.find(([pattern]) => pattern.test(name))?.[1];
     if (kind !== undefined) return { as: 'ignored', why: `it is ${kind}` };
+    if (backupName.test(name) && !sources.taken.has(place))
+      return { as: 'ignored', why: 'it is a backup copy that no command reads' };
     if (isConfName(name) && sources.taken.has(place))
       return { as: 'left out', why: 'a container mounts it, but no command is known to read it' };
     const text = input.preview(file);

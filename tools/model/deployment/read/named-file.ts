@@ -27,7 +27,17 @@ export interface FileOptions {
 /** A configuration as it was found, before the options of the command line apply. */
 export type NamedFile = Pick<
   ConfFacts,
-  'path' | 'role' | 'pairs' | 'within' | 'begins' | 'isPartial' | 'rewrittenAt' | 'isCompletable' | 'workload' | 'start'
+  | 'path'
+  | 'role'
+  | 'pairs'
+  | 'within'
+  | 'begins'
+  | 'isPartial'
+  | 'rewrittenAt'
+  | 'addsNoKey'
+  | 'isCompletable'
+  | 'workload'
+  | 'start'
 > & {
   /** The release according to the container's image. */
   readonly release?: string | null;

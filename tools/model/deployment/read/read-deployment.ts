@@ -12,7 +12,7 @@ import { isSourceName, readSources } from './read-sources.ts';
 import type { FoundConf, LeftOut, Workload } from '../platforms/workload.ts';
 import { type Ignored, InputFiles } from './input-files.ts';
 import { type FileOptions, type NamedFile, withFacts } from './named-file.ts';
-import { withRewrites } from './rewritten.ts';
+import { foldersAround, withRewrites } from './rewritten.ts';
 import { inferRole } from './roles.ts';
 import { oneLine } from '../../../base/text/one-line.ts';
 import { confIgnoredBy, ConfConsumers } from './unread.ts';
@@ -123,14 +123,30 @@ export function readDeployment(
   return { deployment, clusters: clustersIn(deployment), leftOut, sources: rest.sources, ignored: rest.ignored };
 }
 
-/** Marks the files whose own start command is unresolved, or that any unresolved command may read. */
+/** Marks the files whose own start command is unresolved, or that an unresolved command near them may read. */
 function withCompletable(files: readonly NamedFile[], unresolved: readonly LeftOut[]): readonly NamedFile[] {
   if (unresolved.length === 0) return files;
   const places = new Set(unresolved.map(({ path: file, line }) => `${file}:${line}`));
+  const byRole = Map.groupBy(files, ({ role }) => role);
+  const scopes = new Map([...byRole].map(([role, own]) => [role, foldersConcerned(unresolved, own)] as const));
   return files.map((file) => {
     const reader = file.start ?? file.workload;
-    return reader == null || places.has(`${reader.path}:${reader.line}`) ? { ...file, isCompletable: true } : file;
+    const isCompletable =
+      reader == null
+        ? foldersAround(file.path).some((folder) => scopes.get(file.role)!.has(folder))
+        : places.has(`${reader.path}:${reader.line}`);
+    return isCompletable ? { ...file, isCompletable } : file;
   });
+}
+
+/**
+ * For each unresolved item, the innermost folder that contains it and one of `files` that no known command reads. With a folder
+ * for each host, a script of one host thus leaves the files of the others certain.
+ */
+function foldersConcerned(unresolved: readonly LeftOut[], files: readonly NamedFile[]): Set<string> {
+  const unread = files.filter((file) => (file.start ?? file.workload) == null);
+  const folders = new Set(unread.flatMap((file) => foldersAround(file.path)));
+  return new Set(unresolved.flatMap((item) => foldersAround(item.path).find((one) => folders.has(one)) ?? []));
 }
 
 /** Gives a file that no known process reads the release of the unread containers that mount it, if they have the same one. */

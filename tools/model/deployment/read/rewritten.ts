@@ -1,6 +1,7 @@
 // Invariant: a value that passes through a program is never certain, however it is spelled. This module marks every
 // configuration that a command may change, on any platform; `assumptions.ts` qualifies the findings that depend on one.
 import path from 'node:path';
+import { keysOfRole } from '../conf-file.ts';
 import { programOf } from '../platforms/program.ts';
 import { mayName, type Rewrite, rewritesIn } from '../platforms/shell/rewrites.ts';
 import type { FileLocation, PlacedLine, Script } from '../platforms/workload.ts';
@@ -44,7 +45,15 @@ function rewritten(file: NamedFile, rewrites: readonly PlacedRewrite[]): NamedFi
     marker.test(value) || words.some((word) => word === key || value.includes(word));
   const pairs = file.pairs.map((pair) => (isReplaced(pair) ? { ...pair, isUnresolved: true } : pair));
   const isPartial = file.isPartial === true || rewrites.length > 0;
-  return { ...file, pairs, isPartial, rewrittenAt: { path: at.path, line: at.line } };
+  const keys = keysOfRole[file.role];
+  // A substitution adds a key only if it names the key, or replaces a line that sets none.
+  const addsNoKey =
+    file.isPartial !== true &&
+    file.rewrittenAt === undefined &&
+    rewrites.every(({ isSubstitution }) => isSubstitution) &&
+    words.every((word) => !Object.hasOwn(keys, word) || pairs.some(({ key }) => key === word)) &&
+    pairs.every(({ key }) => Object.hasOwn(keys, key));
+  return { ...file, pairs, isPartial, addsNoKey, rewrittenAt: { path: at.path, line: at.line } };
 }
 
 /** `${NAME}`, `$NAME`, `{{ name }}`, `__NAME__`, `@NAME@`, `<name>`. */
@@ -90,7 +99,7 @@ function nearestFiles(files: readonly NamedFile[]): (name: string, script: strin
 }
 
 /** The folders that contain a file, innermost first. */
-function foldersAround(file: string): string[] {
+export function foldersAround(file: string): string[] {
   const parts = path.resolve(file).split(path.sep);
   return parts.slice(1).map((_, i) => parts.slice(0, -1 - i).join(path.sep));
 }

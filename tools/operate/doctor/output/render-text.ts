@@ -15,9 +15,9 @@ import { oneLine } from '../../../base/text/one-line.ts';
 import { proceduresText } from '../../../model/procedures/instructions.ts';
 
 const colours = { error: 'red', warning: 'yellow', note: 'cyan' } as const;
-/** Further locations and consequences are only counted. */
+/** Further locations, and further notes below a finding, are only counted. */
 const placesShown = 5;
-const consequencesShown = 8;
+const notesShown = 8;
 
 export interface TextStyle {
   readonly colour: boolean;
@@ -34,11 +34,14 @@ export function renderText(
   style: TextStyle,
 ): string {
   const explained = new Set<string>();
-  const byCause = Map.groupBy(findings, ({ follows }) => follows);
-  const lines = (byCause.get(null) ?? []).flatMap((finding) =>
+  const byCause = Map.groupBy(findings, printedBelow);
+  const rank = (finding: Finding) =>
+    finding.about.harm === 'now' ? -1 : Math.min(...[finding, ...(byCause.get(finding) ?? [])].map(severityRank));
+  const roots = (byCause.get(null) ?? []).toSorted((a, b) => rank(a) - rank(b));
+  const lines = roots.flatMap((finding) =>
     renderFinding(finding, byCause.get(finding) ?? [], explained, references, style).concat(''),
   );
-  const procedures = (byCause.get(null) ?? []).flatMap((finding) => finding.procedures);
+  const procedures = roots.flatMap((finding) => finding.procedures);
   const unread = notCheckedLines(leftOut);
   // Not findings: these settings are valid, but a rehearsal on Switchlab's own server does not test them.
   const lacks = settingsIgnoredByOwnServer(clusters.flatMap(({ files, running }) => (running === null ? files : [])));
@@ -57,6 +60,14 @@ export function renderText(
     ...known,
     ...notRehearsed,
   ].join('\n');
+}
+
+const severityRank = ({ severity }: Finding) => severities.indexOf(severity);
+
+/** The remedy of a summary does not resolve its details, so one that is more severe is printed as a finding of its own. */
+function printedBelow(finding: Finding): Finding | null {
+  const { follows } = finding;
+  return follows?.about.summarizes === true && severityRank(finding) < severityRank(follows) ? null : follows;
 }
 
 /** A line about the release's known issues, which are not findings about the files. */
@@ -83,24 +94,24 @@ function renderFinding(
   style: TextStyle,
 ): string[] {
   const { rule, caseName, severity, text, about } = finding;
-  const label = paint(style, colours[severity], severity.padEnd(8));
+  const label = (own: Severity) => paint(style, colours[own], own.padEnd(8));
   const [first, ...others] = new Set(placesOf(finding).map(placeText));
   const row = (name: string, value: string) =>
     `${indent}${paint(style, 'dim', name.padEnd(6))} ${wrap(value, style.columns - 16, ' '.repeat(16))}`;
   const head = [
-    `${label} ${paint(style, 'bold', first!)}`,
+    `${label(severity)} ${paint(style, 'bold', first!)}`,
     `${indent}${wrap(`${rule.id}: ${text}`, style.columns - indent.length, indent)}`,
     ...(others.length === 0 ? [] : [row('also', abridged(others, placesShown))]),
   ];
-  const below = consequences.slice(0, consequencesShown).map(({ rule: { id }, text: wording, file, line }) => {
-    const isSamePlace = file === finding.file && line === finding.line;
-    return row(
-      '',
-      `${finding.about.summarizes === true ? 'This includes' : 'The same fix resolves'} finding ${id}${isSamePlace ? '' : ` at ${placeText({ path: file, line })}`}: ${wording}.`,
-    );
-  });
-  const hidden = consequences.length - below.length;
-  if (hidden > 0) below.push(row('', `and ${hidden} more: --format json lists them`));
+  const hidden = consequences.filter((one) => one.severity === 'note').slice(notesShown);
+  const below = consequences
+    .filter((one) => !hidden.includes(one))
+    .map(({ rule: { id }, severity: own, text: wording, file, line }) => {
+      const where = file === finding.file && line === finding.line ? '' : ` at ${placeText({ path: file, line })}`;
+      const sentence = `${about.summarizes === true ? 'This includes' : 'The same fix resolves'} finding ${id}${where}: ${wording}.`;
+      return `${label(own)} ${wrap(sentence, style.columns - indent.length, indent)}`;
+    });
+  if (hidden.length > 0) below.push(`${label('note')} and ${hidden.length} more: --format json lists them`);
   const kind = `${rule.id}/${caseName}: ${about.consequence} ${about.remedy}`;
   if (explained.has(kind)) return [...head, ...below];
   explained.add(kind);
@@ -109,9 +120,9 @@ function renderFinding(
     ...head,
     row('effect', about.consequence),
     row('fix', about.remedy),
-    ...below,
     row(basis.text === '' ? 'see' : 'why', basisText(basis)),
     ...(typeof about.proof === 'string' ? [] : [row('demo', demoText(references.scenario(about.proof)))]),
+    ...below,
   ];
 }
 

@@ -61,7 +61,9 @@ for (const folder of folders) {
     const { id } = rules[ruleFolders.indexOf(folder)]!;
     assert.ok(bad.findings.some(({ rule }) => rule === id));
     // Ignore the known issues (D19) that naming a release brings, except in D19's own sample.
-    const own = (findings: ReturnType<typeof read>) => findings.filter(({ rule }) => rule !== 'D19' || id === 'D19');
+    // The advice to leave DLedger mode is no mistake either.
+    const own = (findings: ReturnType<typeof read>) =>
+      findings.filter((one) => (one.rule !== 'D19' || id === 'D19') && `${one.rule}/${one.case}` !== 'D26/leave');
     const expected = bad.findings.toSorted((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1));
     assert.deepEqual(own(read(path.join(samples, folder, 'bad'), optionsOf(bad.arguments))), expected);
     const nearMiss = expectedOf(`${folder}/near-miss`);

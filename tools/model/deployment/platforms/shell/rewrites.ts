@@ -12,6 +12,8 @@ export interface Rewrite {
   readonly words: readonly string[];
   /** True if it only prints text that the script contains, which `writtenFiles` reads. */
   readonly isLiteral: boolean;
+  /** True if it is a `sed` that only replaces text. */
+  readonly isSubstitution: boolean;
   /** True if it runs a script, which may change any file. */
   readonly isOpaque: boolean;
 }
@@ -32,7 +34,8 @@ export function rewritesIn(commands: readonly ShellCommand[]): Rewrite[] {
     const opaque = pipeline.some(isOpaque);
     if (names.length === 0 && !opaque) return [];
     const words = pipeline.flatMap((command) => (isInert(command) || isStart(command) ? [] : wordsIn(command)));
-    return [{ line: pipeline[0]!.line, names, words, isLiteral: pipeline.every(isPrinter), isOpaque: opaque }];
+    const [isLiteral, isSubstitution] = [pipeline.every(isPrinter), pipeline.every(substitutes)];
+    return [{ line: pipeline[0]!.line, names, words, isLiteral, isSubstitution, isOpaque: opaque }];
   });
 }
 
@@ -82,6 +85,15 @@ function isStart(command: ShellCommand): boolean {
 function isPrinter(command: ShellCommand): boolean {
   const name = programName(command);
   return /^(echo|printf|tee)$/.test(name) || (name === 'cat' && (command.input !== null || command.isPiped));
+}
+
+function substitutes(command: ShellCommand): boolean {
+  const rest = textsOf(command).slice(1);
+  const isSubstitution = (text: string) => /^s[/|#@:,!]/.test(text);
+  const scripts = rest.filter((text, i) => rest[i - 1] === '-e' || isSubstitution(text));
+  return (
+    /^g?sed$/.test(programName(command)) && !rest.includes('-f') && scripts.length > 0 && scripts.every(isSubstitution)
+  );
 }
 
 function namesIn(command: ShellCommand, pipeline: readonly ShellCommand[]): string[] {

@@ -2,6 +2,7 @@ import { commaList, isJRaft, memberAddresses } from '../../../../model/deploymen
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { hasEmbeddedController } from '../../../../model/deployment/deployment.ts';
 import { parseEndpoint, isLoopback } from '../../../../model/deployment/host.ts';
+import { peersWithoutContainer } from '../../analysis/peer-containers.ts';
 import { raftGroupInconsistencies } from '../../analysis/raft-group.ts';
 import { raftKeys } from '../../../../model/deployment/raft-members.ts';
 import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
@@ -83,6 +84,17 @@ export const rule: Rule = {
       requirement: 'CTL-CFG-03',
       proof: { scenario: 'controller-lacks-peer' },
     },
+    container: {
+      severity: 'error',
+      harm: 'start',
+      finds: 'a member that the peer list has under the name of another container, or of none',
+      consequence:
+        'The other controllers cannot reach that member. If they are no majority without it, they elect no leader.',
+      remedy:
+        "List each member under the name of its own container, in every member's peer list and in controllerAddr.",
+      requirement: 'CTL-CFG-03',
+      proof: 'no scenario runs containers',
+    },
     'self-id-twice': {
       severity: 'error',
       finds: 'two members with the same self id',
@@ -110,9 +122,10 @@ export const rule: Rule = {
       proof: { scenario: 'failover-after-controller-loss' },
     },
   },
-  check: ({ controllers, controllerGroups }) => [
+  check: ({ controllers, controllerGroups, workloads }) => [
     ...controllers.flatMap(alone),
     ...controllerGroups.flatMap(raftGroupInconsistencies),
+    ...controllerGroups.flatMap((files) => peersWithoutContainer(files, workloads)),
     ...controllerGroups.flatMap(([first]) => size(first!)),
   ],
 };

@@ -43,7 +43,8 @@ function announced(broker: ConfFile, deployment: Deployment) {
   const [first, second] = given;
   if (first?.key !== 'brokerIP1' || second !== undefined || isLoopback(first.host)) return [];
   if (!isReplicated(broker, deployment)) return [];
-  return [diagnosticAt('ha-unset', broker, 'brokerIP1', `brokerIP1 = ${first.host}, but brokerIP2 is not set`)];
+  const value = broker.isUnresolved('brokerIP1') ? 'is set' : `= ${first.host}`;
+  return [diagnosticAt('ha-unset', broker, 'brokerIP1', `brokerIP1 ${value}, but brokerIP2 is not set`)];
 }
 
 /** Merges all `ha-unset` diagnostics into one, since brokerIP2 is usually missing from every file. */

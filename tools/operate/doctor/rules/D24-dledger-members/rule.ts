@@ -3,6 +3,7 @@ import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import { dledgerGroups } from '../../../../model/deployment/dledger-groups.ts';
 import { isLoopback } from '../../../../model/deployment/host.ts';
 import { listenPort } from '../../../../model/deployment/ports.ts';
+import { peersWithoutContainer } from '../../analysis/peer-containers.ts';
 import { raftGroupInconsistencies } from '../../analysis/raft-group.ts';
 import { membersOf } from '../../../../model/deployment/raft-members.ts';
 import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
@@ -175,6 +176,17 @@ export const rule: Rule = {
       reason: 'Members find each other only through this list.',
       proof: noScenario,
     },
+    container: {
+      severity: 'error',
+      harm: 'start',
+      finds: 'a member that dLegerPeers lists under the name of another container, or of none',
+      consequence:
+        'The other members cannot reach that member. If they are no majority without it, the group has no leader and accepts no messages.',
+      remedy: "List each member under the name of its own container, in every member's dLegerPeers.",
+      link,
+      reason: 'Members find each other only through this list, and each listens only on the port of its own entry.',
+      proof: 'no scenario runs containers',
+    },
     loopback: {
       severity: 'error',
       harm: 'start',
@@ -212,6 +224,7 @@ export const rule: Rule = {
       ...groups.flatMap(alone),
       ...groups.flat().flatMap(incomplete),
       ...groups.flatMap(raftGroupInconsistencies),
+      ...groups.flatMap((files) => peersWithoutContainer(files, deployment.workloads)),
       ...groups.flatMap((files) => loopback(files, deployment)),
       ...groups.flatMap(size),
     ];

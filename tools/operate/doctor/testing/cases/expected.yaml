@@ -297,3 +297,14 @@
   cause: '"broker-main" and "broker-copy" store their messages in the same folder'
   do: 'needs its own'
   unchecked: ['the image decides what nameserver reads', 'assumed to read', 'assumed to read']
+
+# Findings that caution must not hide.
+peers-name-no-container:
+  at: ['n0.conf:5']
+  cause: 'n0 runs in log0, but is listed at log1.* log3, and no container has that name'
+  do: 'its own container'
+finding-lost-to-sed:
+  at: ['master.conf:4']
+  cause: 'brokerIP2 is not set \(assuming that .*up\.sh:3 does not change'
+  do: 'Set brokerIP2'
+  unchecked: ['up\.sh: .* not among these files']
