@@ -72,16 +72,16 @@
   fragments:
     - { text: 'Parse Resource format error', class: [Permission], releases: '>=4.9.3 <=5.1.4' }
     - { text: 'Parse resource permission', class: [Permission], releases: '>=4.9.3 <=5.1.4' }
-    - { text: 'examine scope Exception', class: [AclUtils], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'examine scope Exception', class: [AclUtils], releases: '>=4.9.3 <=5.5.1' }
     - { text: 'Netaddress examine Exception', class: [RemoteAddressStrategyFactory], releases: '>=4.9.3 <=4.9.7' }
     - text: 'org.yaml.snakeyaml'
       origin: library
       pattern: 'Exception[^]*(?:AclUtils|PlainPermission)'
     - text: 'PlainPermissionManager.load'
       class: [PlainPermissionManager]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
       pattern: 'ClassCastException|NullPointerException|JSONException'
-    - { text: 'AclUtils.getYamlDataObject', class: [AclUtils], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'AclUtils.getYamlDataObject', class: [AclUtils], releases: '>=4.9.3 <=5.5.1' }
   cause: 'plain_acl.yml or tools.yml has an entry that cannot be parsed: YAML syntax, a permission or an allow-list address.'
   remedy: Correct the entry. Permissions are written as topicA=PUB|SUB, and keys that consist of digits need quotes.
   confirm: Run the doctor on the file. It reports the line.
@@ -116,7 +116,7 @@
   impact: outage
   ambiguous: true
   fragments:
-    - { text: 'CAL_SIGNATURE_FAILED', class: [AclSigner], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'CAL_SIGNATURE_FAILED', class: [AclSigner], releases: '>=4.9.3 <=5.5.1' }
     - { text: 'Algorithm HmacSHA1 not available', origin: java }
   cause: >-
     The client cannot compute a signature. The secretKey is empty, or the script's java.ext.dirs hides the JDK's cryptography provider.
@@ -126,9 +126,9 @@
 - id: auth-no-provider
   impact: start
   fragments:
-    - { text: 'MetadataProvider is not configured', class: [AclAuthorizationHandler], releases: '>=5.3.3 <=5.5.0' }
-    - { text: 'Failed to load the authentication', class: [AuthenticationFactory], releases: '>=5.3.3 <=5.5.0' }
-    - { text: 'Failed to load the authorization', class: [AuthorizationFactory], releases: '>=5.3.3 <=5.5.0' }
+    - { text: 'MetadataProvider is not configured', class: [AclAuthorizationHandler], releases: '>=5.3.3 <=5.5.1' }
+    - { text: 'Failed to load the authentication', class: [AuthenticationFactory], releases: '>=5.3.3 <=5.5.1' }
+    - { text: 'Failed to load the authorization', class: [AuthorizationFactory], releases: '>=5.3.3 <=5.5.1' }
   cause: Authentication or authorization is enabled, but its provider class is not set or cannot be loaded.
   remedy: >-
     Set authenticationMetadataProvider and authorizationMetadataProvider to the Local…MetadataProvider classes, with their full package
@@ -142,7 +142,7 @@
   fragments:
     - text: 'AuthorizationFactory.getStrategy'
       class: [AuthorizationFactory]
-      releases: '>=5.3.3 <=5.5.0'
+      releases: '>=5.3.3 <=5.5.1'
       pattern: 'ClassNotFoundException|NullPointerException'
   issue: broker-exits-on-authentication-strategy
   confirm: The file has authenticationStrategy and no authorizationStrategy.
@@ -150,10 +150,10 @@
 - id: auth-first-user
   impact: start
   fragments:
-    - { text: 'Init authentication user error', class: [AuthenticationMetadataManagerImpl], releases: '>=5.3.3 <=5.5.0' }
+    - { text: 'Init authentication user error', class: [AuthenticationMetadataManagerImpl], releases: '>=5.3.3 <=5.5.1' }
     - text: 'Init inner client authentication credentials error'
       class: [AuthenticationMetadataManagerImpl]
-      releases: '>=5.3.3 <=5.5.0'
+      releases: '>=5.3.3 <=5.5.1'
   cause: The broker could not create the user defined by initAuthenticationUser or innerClientAuthenticationCredentials.
   remedy: >-
     Write each as JSON on one line, the first with username and password, the second with accessKey and secretKey, and configure a metadata
@@ -165,7 +165,7 @@
 - id: auth-no-user
   impact: outage
   fragments:
-    - { text: 'username cannot be null', class: [DefaultAuthenticationHandler], releases: '>=5.3.3 <=5.5.0' }
+    - { text: 'username cannot be null', class: [DefaultAuthenticationHandler], releases: '>=5.3.3 <=5.5.1' }
   cause: The server requires authentication, and the request had no credentials.
   remedy: >-
     Give the client credentials, mqadmin an account in conf/tools.yml, and brokers and proxies innerClientAuthenticationCredentials.
@@ -177,11 +177,11 @@
   fragments:
     - text: ' is not found.'
       class: [TimerMessageStore]
-      releases: '>=5.1.4 <=5.5.0'
+      releases: '>=5.1.4 <=5.5.1'
       pattern: 'User:(?<user>\S+) is not found'
     - text: ' is disabled.'
       class: [DefaultAuthenticationHandler]
-      releases: '>=5.3.3 <=5.5.0'
+      releases: '>=5.3.3 <=5.5.1'
       pattern: 'User:(?<user>\S+) is disabled'
   cause: The user {user|of the request} does not exist on this broker, or is disabled. Each broker has its own users.
   remedy: Create or enable the user on every broker with `mqadmin createUser` or `updateUser`.
@@ -191,7 +191,7 @@
 - id: auth-bad-signature
   impact: outage
   fragments:
-    - { text: 'check signature failed.', class: [DefaultAuthenticationHandler], releases: '>=5.3.3 <=5.5.0' }
+    - { text: 'check signature failed.', class: [DefaultAuthenticationHandler], releases: '>=5.3.3 <=5.5.1' }
   cause: The password that signed the request is not the one that the broker has for this user.
   remedy: Correct the client's secretKey, or set the password with `mqadmin updateUser` on every broker.
   confirm: Try the same user with mqadmin.
@@ -200,7 +200,7 @@
 - id: auth-no-permission
   impact: outage
   fragments:
-    - { text: 'has no permission to access', class: [AclAuthorizationHandler], releases: '>=5.3.3 <=5.5.0' }
+    - { text: 'has no permission to access', class: [AclAuthorizationHandler], releases: '>=5.3.3 <=5.5.1' }
   cause: The user has no policy that allows this action on this resource from its address.
   remedy: Grant it with `mqadmin createAcl` or `updateAcl`. A consumer needs Sub on both its topic and its group.
   confirm: Run `mqadmin getAcl -s User:<name>`.
@@ -210,7 +210,7 @@
   fragments:
     - text: 'establish an insecure connection while this server is running in SSL enforcing mode'
       class: [NettyRemotingServer]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
   cause: A client connected without TLS to a server that enforces it.
   remedy: Enable TLS (-Dtls.enable=true) in the client, including brokers and mqadmin, or run the server with -Dtls.server.mode=permissive.
   confirm: The server's command line has tls.server.mode=enforcing.
@@ -219,8 +219,8 @@
 - id: tls-disabled
   impact: outage
   fragments:
-    - { text: 'while this server is running in SSL disabled mode', class: [NettyRemotingServer], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'in SSL disabled mode doesn''t support ssl client', class: [NettyRemotingServer], releases: '>=5.1.4 <=5.5.0' }
+    - { text: 'while this server is running in SSL disabled mode', class: [NettyRemotingServer], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'in SSL disabled mode doesn''t support ssl client', class: [NettyRemotingServer], releases: '>=5.1.4 <=5.5.1' }
     - { text: 'NotSslRecordException', origin: library }
   cause: One side uses TLS and the other does not.
   remedy: 'Use the same mode on both: -Dtls.server.mode on the server, and tls.enable or enableSsl in the client.'
@@ -231,7 +231,7 @@
   impact: start
   fragments:
     - { text: 'Failed to create SSLContext', class: [NettyRemotingClient], releases: '>=4.9.3 <=5.3.3' }
-    - { text: 'Failed to create SslContext', class: [NettyRemotingClient], releases: '5.5.0' }
+    - { text: 'Failed to create SslContext', class: [NettyRemotingClient], releases: '>=5.5.0 <=5.5.1' }
     - { text: 'but sslContext is null', class: [NettyRemotingServer], releases: '>=4.9.3 <=5.3.3' }
     - { text: 'does not contain valid private key', origin: library }
     - { text: 'does not contain valid certificates', origin: library }

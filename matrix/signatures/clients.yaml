@@ -4,14 +4,15 @@
   impact: outage
   vague: true
   fragments:
-    - { text: 'sendDefaultImpl call timeout', class: [DefaultMQProducerImpl], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'sendKernelImpl call timeout', class: [DefaultMQProducerImpl], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'sendSelectImpl call timeout', class: [DefaultMQProducerImpl], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'sendMessage call timeout', class: [MQClientAPIImpl], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'DEFAULT ASYNC send call timeout', class: [DefaultMQProducerImpl], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'sendDefaultImpl call timeout', class: [DefaultMQProducerImpl], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'sendKernelImpl call timeout', class: [DefaultMQProducerImpl], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'sendSelectImpl call timeout', class: [DefaultMQProducerImpl], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'sendMessage call timeout', class: [MQClientAPIImpl], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'DEFAULT ASYNC send call timeout', class: [DefaultMQProducerImpl], releases: '>=4.9.3 <=5.5.1' }
   cause: No broker responded within the producer's sendMsgTimeout (3 s by default).
   candidates:
     - id: unreachable
+      unreachable: true
       cause: The producer cannot reach the address that the broker announces.
       check: Every send fails, and so does a connection from the producer's host to the address in `mqadmin clusterList`.
       remedy: Set brokerIP1 to an address that the producer can reach, and open the broker's ports.
@@ -23,38 +24,14 @@
   follows: [broker-unreachable, vip-port-unreachable, namesrv-unreachable, slow-store, connect-failed]
   see: [rocketmq_client.log]
 
-- id: send-retries-failed
-  impact: outage
-  vague: true
-  fragments:
-    - { text: '] times, still failed', class: [DefaultMQProducerImpl], releases: '>=4.9.3 <=5.5.0' }
-  cause: Every attempt to send a message failed.
-  remedy: Fix the error in the "Caused by" line of this stack trace.
-  confirm: rocketmq_client.log records each attempt with its broker.
-  follows:
-    - broker-unreachable
-    - vip-port-unreachable
-    - disk-marked-full
-    - store-not-writable
-    - page-cache-busy
-    - send-queue-timeout
-    - too-few-in-sync
-    - no-master-in-route
-    - topic-missing-on-broker
-    - write-forbidden
-    - acl-no-key
-    - connect-failed
-    - request-timeout
-    - connection-lost
-
 - id: client-overloaded
   impact: degraded
   fragments:
-    - { text: 'invokeAsyncImpl invoke too fast', class: [NettyRemotingAbstract], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'invokeOnewayImpl invoke too fast', class: [NettyRemotingAbstract], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'invokeAsyncImpl tryAcquire semaphore timeout', class: [NettyRemotingAbstract], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'send message tryAcquire semaphoreAsync', class: [DefaultMQProducerImpl], releases: '>=5.1.4 <=5.5.0' }
-    - { text: 'executor rejected', class: [DefaultMQProducerImpl], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'invokeAsyncImpl invoke too fast', class: [NettyRemotingAbstract], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'invokeOnewayImpl invoke too fast', class: [NettyRemotingAbstract], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'invokeAsyncImpl tryAcquire semaphore timeout', class: [NettyRemotingAbstract], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'send message tryAcquire semaphoreAsync', class: [DefaultMQProducerImpl], releases: '>=5.1.4 <=5.5.1' }
+    - { text: 'executor rejected', class: [DefaultMQProducerImpl], releases: '>=4.9.3 <=5.5.1' }
   cause: The client has more asynchronous requests in flight than it allows, because it sends faster than the broker responds.
   remedy: Limit the rate of sends or wait for callbacks, and check why the broker is slow.
   confirm: Read the broker's watermark.log and store.log for that time.
@@ -63,37 +40,42 @@
 - id: message-too-large
   impact: outage
   fragments:
-    - { text: 'the message body size over max value', class: [Validators], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'message body size exceeded', class: [DLedgerCommitLog], releases: '>=4.9.7 <=5.5.0' }
-    - { text: 'message size exceeded', class: [DLedgerCommitLog], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'the message body size over max value', class: [Validators], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'message body size exceeded', class: [DLedgerCommitLog], releases: '>=4.9.7 <=5.5.1' }
+    - { text: 'message size exceeded', class: [DLedgerCommitLog], releases: '>=4.9.3 <=5.5.1' }
     - text: 'the message is illegal, maybe msg body or properties length not matched'
       class: [SendMessageProcessor]
-      releases: '>=4.9.3 <=5.5.0'
-    - { text: 'message properties length too long', class: [DLedgerCommitLog], releases: '>=4.9.3 <=5.5.0' }
+      releases: '>=4.9.3 <=5.5.1'
+    - { text: 'message properties length too long', class: [DLedgerCommitLog], releases: '>=4.9.3 <=5.5.1' }
     - { text: 'message body cannot exceed the max', class: [SendMessageActivity], releases: '5.3.3' }
-  cause: 'A message exceeds a limit: 4 MiB for the body or batch by default (maxMessageSize), 32 KiB for its properties.'
-  remedy: Send smaller messages, or raise maxMessageSize in the producer, the broker and the proxy.
-  confirm: Log the size of the body and the properties before the send.
-
-- id: message-empty
-  impact: outage
-  fragments:
-    - { text: 'the message body is null', class: [Validators], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'the message body length is zero', class: [Validators], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'message body cannot be empty', class: [SendMessageActivity], releases: '5.3.3' }
-  cause: The producer was given a message without a body.
-  remedy: Give each message a body of at least one byte.
-  confirm: The stack trace shows the call in the application.
+  cause: A message was refused.
+  candidates:
+    - id: batch-to-dledger
+      cause: Before 4.8.0, a broker in DLedger mode refuses every batch with this text, whatever its size.
+      check: The producer sends a collection of messages, and a single message of the same size is accepted.
+      remedy: Send the messages one by one, or upgrade the brokers to 4.8.0 or later.
+      ruledOutBy:
+        - release: '>=4.8.0'
+          because: this release accepts batches in DLedger mode
+        - settings: { broker.enableDLegerCommitLog: 'false' }
+          because: the brokers are not in DLedger mode
+    - id: too-large
+      cause: 'It exceeds a limit: 4 MiB for the body or batch by default (maxMessageSize), 32 KiB for its properties.'
+      check: Log the size of the body and the properties before the send.
+      remedy: Send smaller messages, or raise maxMessageSize in the producer, the broker and the proxy.
+      shownBy:
+        - entry: 'size over max value|size exceeded|length too long|cannot exceed the max'
+        - release: '>=4.8.0'
 
 - id: name-invalid
   impact: outage
   fragments:
-    - { text: 'contains illegal characters, allowing only', class: [TopicValidator], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'is longer than topic max length', class: [TopicValidator], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'The specified topic is blank', class: [TopicValidator], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'the specified group is blank', class: [Validators], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'is conflict with system topic', class: [Validators], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'Group can not equal', class: [DefaultMQProducerImpl], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'contains illegal characters, allowing only', class: [TopicValidator], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'is longer than topic max length', class: [TopicValidator], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'The specified topic is blank', class: [TopicValidator], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'the specified group is blank', class: [Validators], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'is conflict with system topic', class: [Validators], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'Group can not equal', class: [DefaultMQProducerImpl], releases: '>=4.9.3 <=5.5.1' }
   cause: A topic or group name is empty, reserved or too long, or has a character other than letters, digits, _, -, % and |.
   remedy: Use a valid name. Look for a dot, a space or an unresolved placeholder.
   confirm: The message quotes the name.
@@ -101,9 +83,9 @@
 - id: write-forbidden
   impact: outage
   fragments:
-    - { text: 'sending message is forbidden', class: [AbstractSendMessageProcessor], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'Sending message to topic[', class: [Validators], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'sending transaction message is forbidden', class: [SendMessageProcessor], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'sending message is forbidden', class: [AbstractSendMessageProcessor], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'Sending message to topic[', class: [Validators], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'sending transaction message is forbidden', class: [SendMessageProcessor], releases: '>=4.9.3 <=5.5.1' }
   cause: The broker or the topic does not allow these writes.
   candidates:
     - id: broker
@@ -141,11 +123,11 @@
   impact: outage
   ambiguous: true
   fragments:
-    - { text: 'pulling message is forbidden', class: [PullMessageProcessor], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'subscription group no permission', class: [PullMessageProcessor], releases: '>=4.9.3 <=5.5.0' }
-    - { text: '] pop message is forbidden', class: [PopMessageProcessor], releases: '>=5.1.4 <=5.5.0' }
-    - { text: '] is forbidden for topic[', class: [PullMessageProcessor], releases: '>=5.1.4 <=5.5.0' }
-    - { text: 'can not consume by broadcast way', class: [PullMessageProcessor], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'pulling message is forbidden', class: [PullMessageProcessor], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'subscription group no permission', class: [PullMessageProcessor], releases: '>=4.9.3 <=5.5.1' }
+    - { text: '] pop message is forbidden', class: [PopMessageProcessor], releases: '>=5.1.4 <=5.5.1' }
+    - { text: '] is forbidden for topic[', class: [PullMessageProcessor], releases: '>=5.1.4 <=5.5.1' }
+    - { text: 'can not consume by broadcast way', class: [PullMessageProcessor], releases: '>=4.9.3 <=5.5.1' }
   cause: >-
     The broker, the topic or the consumer group does not allow this kind of reading. Dead-letter topics of older releases are write-only.
   remedy: Set perm = 6 on the topic and the broker, and enable consumption for the group with `mqadmin updateSubGroup`.
@@ -158,7 +140,7 @@
   fragments:
     - text: '] is illegal, '
       class: [AbstractSendMessageProcessor]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
       pattern: 'queueId\[\d+\] is illegal'
   cause: >-
     The client used a queue that this broker does not have for the topic. The number of queues was lowered, or differs between master and
@@ -169,10 +151,10 @@
 - id: timer-message-refused
   impact: outage
   fragments:
-    - { text: 'timer message illegal, the delay time', class: [SendMessageProcessor], releases: '>=5.1.4 <=5.5.0' }
-    - { text: 'accurate timer message is not enabled', class: [SendMessageProcessor], releases: '>=5.1.4 <=5.5.0' }
-    - { text: 'timer message is under flow control', class: [SendMessageProcessor], releases: '>=5.1.4 <=5.5.0' }
-    - { text: 'because timerWheelEnable is false', class: [PopMessageProcessor], releases: '>=5.1.4 <=5.5.0' }
+    - { text: 'timer message illegal, the delay time', class: [SendMessageProcessor], releases: '>=5.1.4 <=5.5.1' }
+    - { text: 'accurate timer message is not enabled', class: [SendMessageProcessor], releases: '>=5.1.4 <=5.5.1' }
+    - { text: 'timer message is under flow control', class: [SendMessageProcessor], releases: '>=5.1.4 <=5.5.1' }
+    - { text: 'because timerWheelEnable is false', class: [PopMessageProcessor], releases: '>=5.1.4 <=5.5.1' }
     - { text: 'the max delay time of message is too large', class: [SendMessageActivity], releases: '5.3.3' }
   cause: The broker refused a request that needs its timer.
   candidates:
@@ -199,7 +181,7 @@
 - id: client-group-twice
   impact: outage
   fragments:
-    - { text: 'has been created before, specify another name please', class: [DefaultMQProducerImpl], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'has been created before, specify another name please', class: [DefaultMQProducerImpl], releases: '>=4.9.3 <=5.5.1' }
   cause: One process started two producers or consumers with the same group and instance name.
   remedy: Share one client per group, or give each client its own group or instanceName.
   confirm: Look for a second start() with that group, for example in a bean that is created twice.
@@ -207,8 +189,8 @@
 - id: client-not-running
   impact: outage
   fragments:
-    - { text: 'service state not OK', class: [DefaultMQAdminExtImpl], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'The consumer is not in running status', class: [DefaultMQPullConsumerImpl], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'service state not OK', class: [DefaultMQAdminExtImpl], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'The consumer is not in running status', class: [DefaultMQPullConsumerImpl], releases: '>=4.9.3 <=5.5.1' }
   cause: The client was used before start() or after shutdown(), or was started twice. The state in the message says which.
   remedy: Start each client once, use it until the application exits, and look for an earlier exception from start().
   confirm: CREATE_JUST means not started, START_FAILED a failed start, SHUTDOWN_ALREADY a shutdown.
@@ -217,10 +199,10 @@
 - id: group-not-created
   impact: outage
   fragments:
-    - { text: 'subscription group not exist', class: [SendMessageProcessor], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'subscription group not exist', class: [SendMessageProcessor], releases: '>=4.9.3 <=5.5.1' }
     - text: 'subscription group ['
       class: [PullMessageProcessor]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
       pattern: 'subscription group \[.*\] does not exist'
   cause: The consumer group does not exist on this broker, and the broker does not create groups automatically.
   remedy: Create it with `mqadmin updateSubGroup -c <cluster> -g <group>`.
@@ -230,10 +212,10 @@
   impact: degraded
   transient: expected
   fragments:
-    - { text: 'the consumer''s subscription not exist', class: [PullMessageProcessor], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'the consumer''s subscription not exist', class: [PullMessageProcessor], releases: '>=4.9.3 <=5.5.1' }
     - text: 'subscription changed, group:'
       class: [ConsumerGroupInfo]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
       pattern: 'remove topic'
   cause: >-
     Consumers of one group subscribe to different topics, so each heartbeat replaces the others' subscriptions and some queues are not
@@ -243,10 +225,11 @@
 
 - id: subscription-outdated
   impact: notice
+  transient: expected
   fragments:
-    - { text: 'the consumer''s subscription not latest', class: [PullMessageProcessor], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'subscription is not latest', class: [PullMessageProcessor], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'the consumer''s group info not exist', class: [PullMessageProcessor], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'the consumer''s subscription not latest', class: [PullMessageProcessor], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'subscription is not latest', class: [PullMessageProcessor], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'the consumer''s group info not exist', class: [PullMessageProcessor], releases: '>=4.9.3 <=5.5.1' }
   cause: A consumer pulled before the broker had its latest heartbeat. That is normal when consumers or brokers start.
   remedy: No action is needed if it stops within 30 s. Otherwise check that all consumers of the group have the same subscription.
   confirm: '`mqadmin consumerProgress -g <group>` advances.'
@@ -256,16 +239,16 @@
   impact: degraded
   transient: seen
   fragments:
-    - { text: 'no consumer for this group', class: [ConsumerManageProcessor], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'Not found the consumer group connection', class: [DefaultMQAdminExtImpl], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'Not found the consumer group consume stats', class: [DefaultMQAdminExtImpl], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'no consumer for this group', class: [ConsumerManageProcessor], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'Not found the consumer group connection', class: [DefaultMQAdminExtImpl], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'Not found the consumer group consume stats', class: [DefaultMQAdminExtImpl], releases: '>=4.9.3 <=5.5.1' }
     - text: 'the consumer group['
       class: [AdminBrokerProcessor]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
       pattern: 'the consumer group\[.*\] not online'
-    - { text: 'get consumer id list failed', class: [RebalanceImpl], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'getConsumerIdListByGroup exception', class: [MQClientInstance], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'getConsumerGroupInfo failed', class: [ConsumerManageProcessor], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'get consumer id list failed', class: [RebalanceImpl], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'getConsumerIdListByGroup exception', class: [MQClientInstance], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'getConsumerGroupInfo failed', class: [ConsumerManageProcessor], releases: '>=4.9.3 <=5.5.1' }
   cause: The broker knows no connected consumer of this group, or no progress.
   candidates:
     - id: not-running
@@ -283,7 +266,7 @@
   fragments:
     - text: 'Not found the consumer group consume stats'
       class: [DefaultMQAdminExtImpl]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
       pattern: 'under the broadcast mode'
   cause: The consumers of this group are connected and broadcast. They keep their offsets themselves, so the broker has no progress to show.
   remedy: No action is needed.
@@ -295,10 +278,10 @@
   fragments:
     - text: 'the producer group['
       class: [AdminBrokerProcessor]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
       pattern: 'the producer group\[.*\] not exist'
-    - { text: 'Not found the producer group connection', class: [DefaultMQAdminExtImpl], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'Check transaction failed, channel', class: [AbstractTransactionalMessageCheckListener], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'Not found the producer group connection', class: [DefaultMQAdminExtImpl], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'Check transaction failed, channel', class: [AbstractTransactionalMessageCheckListener], releases: '>=4.9.3 <=5.5.1' }
   cause: No producer of this group is connected to the broker, so the broker cannot list the group or check its open transactions.
   remedy: Keep a producer of that group running. It connects to a broker with its first send.
   confirm: Run `mqadmin producerConnection -g <group> -t <topic>`.
@@ -306,7 +289,7 @@
 - id: transaction-abandoned
   impact: data
   fragments:
-    - { text: 'has been checked too many times', class: [DefaultTransactionalMessageCheckListener], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'has been checked too many times', class: [DefaultTransactionalMessageCheckListener], releases: '>=4.9.3 <=5.5.1' }
   cause: A transactional message stayed undecided through all checks, and the broker discarded it.
   remedy: Make checkLocalTransaction return a decision, and keep a producer of the group running.
   confirm: The message is in the topic TRANS_CHECK_MAX_TIME_TOPIC.
@@ -315,7 +298,7 @@
 - id: sql-filter-off
   impact: outage
   fragments:
-    - { text: 'The broker does not support consumer to filter message by', class: [ClientManageProcessor], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'The broker does not support consumer to filter message by', class: [ClientManageProcessor], releases: '>=4.9.3 <=5.5.1' }
   cause: The consumer filters by SQL92, but SQL92 filtering is disabled on the broker.
   remedy: Set enablePropertyFilter = true on every broker, and restart them.
   confirm: '`mqadmin getBrokerConfig` shows the setting.'
@@ -323,9 +306,9 @@
 - id: filter-invalid
   impact: outage
   fragments:
-    - { text: 'parse the consumer''s subscription failed', class: [PullMessageProcessor], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'but failed to compile expression', class: [ClientManageProcessor], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'consumer filter data is not exist', class: [PullMessageProcessor], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'parse the consumer''s subscription failed', class: [PullMessageProcessor], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'but failed to compile expression', class: [ClientManageProcessor], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'consumer filter data is not exist', class: [PullMessageProcessor], releases: '>=4.9.3 <=5.5.1' }
   cause: The broker cannot parse the consumer's filter expression.
   remedy: 'Correct the expression: tags are separated by ||, and SQL92 strings are in single quotes.'
   confirm: broker.log quotes the expression.
@@ -333,13 +316,13 @@
 - id: consumer-offset-moved
   impact: data
   fragments:
-    - { text: 'the pull request offset illegal', class: [DefaultMQPushConsumerImpl], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'The pull request offset illegal', class: [DefaultLitePullConsumerImpl], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'the pull request offset illegal', class: [DefaultMQPushConsumerImpl], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'The pull request offset illegal', class: [DefaultLitePullConsumerImpl], releases: '>=4.9.3 <=5.5.1' }
     - text: 'PULL_OFFSET_MOVED'
       class: [ResponseCode]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
       pattern: 'PULL_OFFSET_MOVED(?:.*requestOffset=(?<requested>\d+), newOffset=(?<corrected>\d+))?'
-    - { text: 'fix the pull request offset', class: [DefaultMQPushConsumerImpl], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'fix the pull request offset', class: [DefaultMQPushConsumerImpl], releases: '>=4.9.3 <=5.5.1' }
   cause: A consumer's offset is outside its queue and was corrected.
   candidates:
     - id: moved-back
@@ -353,12 +336,15 @@
       cause: Messages expired before they were consumed, and the consumer skipped them.
       check: The consumer asked for an offset below the first one that `mqadmin topicStatus` shows.
       remedy: Consume faster, or raise fileReservedTime.
+      shownBy: [{ greater: [corrected, requested] }]
   follows: [disk-cleanup]
 
 - id: consumer-offset-went-back
   impact: notice
+  seenHealthy: true
+  transient: expected
   fragments:
-    - { text: 'update consumer offset less than store', class: [ConsumerOffsetManager], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'update consumer offset less than store', class: [ConsumerOffsetManager], releases: '>=4.9.3 <=5.5.1' }
   cause: >-
     A consumer committed a lower offset than the broker had stored, for example after a rebalance or a reset. Some messages are delivered
     again.
@@ -368,8 +354,8 @@
 - id: no-offset-yet
   impact: notice
   fragments:
-    - { text: 'this group consumer boot first', class: [ConsumerManageProcessor], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'maybe this group boot first', class: [ConsumerManageProcessor], releases: '>=5.1.4 <=5.5.0' }
+    - { text: 'this group consumer boot first', class: [ConsumerManageProcessor], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'maybe this group boot first', class: [ConsumerManageProcessor], releases: '>=5.1.4 <=5.5.1' }
   cause: The broker has no offset for this group and queue yet, so the consumer starts at the position set by consumeFromWhere.
   remedy: No action is needed for a new group.
   confirm: '`mqadmin consumerProgress -g <group>` shows offsets after the first commit.'
@@ -377,7 +363,7 @@
 - id: consumer-slow
   impact: degraded
   fragments:
-    - { text: 'so do flow control', class: [DefaultMQPushConsumerImpl], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'so do flow control', class: [DefaultMQPushConsumerImpl], releases: '>=4.9.3 <=5.5.1' }
   cause: >-
     The consumer pauses pulling because it has too many unprocessed messages: the listener is slower than the producers, or one message
     blocks it.
@@ -388,10 +374,10 @@
 - id: listener-failed
   impact: degraded
   fragments:
-    - { text: 'consumeMessage exception', class: [ConsumeMessageConcurrentlyService], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'consumeMessage return null', class: [ConsumeMessageConcurrentlyService], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'consumeMessage Orderly return not OK', class: [ConsumeMessageOrderlyService], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'the message consume failed, drop it', class: [ConsumeMessageConcurrentlyService], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'consumeMessage exception', class: [ConsumeMessageConcurrentlyService], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'consumeMessage return null', class: [ConsumeMessageConcurrentlyService], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'consumeMessage Orderly return not OK', class: [ConsumeMessageOrderlyService], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'the message consume failed, drop it', class: [ConsumeMessageConcurrentlyService], releases: '>=4.9.3 <=5.5.1' }
   cause: >-
     The application's message listener threw an exception or reported a failure. In clustering mode the message is retried, and finally
     moved to the dead-letter topic.
@@ -402,10 +388,10 @@
   impact: degraded
   transient: seen
   fragments:
-    - { text: 'locked by other client', class: [RebalanceLockManager], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'because lock failed', class: [RebalanceImpl], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'the message queue not locked, so consume later', class: [ConsumeMessageOrderlyService], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'the message queue locked Failed', class: [RebalanceImpl], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'locked by other client', class: [RebalanceLockManager], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'because lock failed', class: [RebalanceImpl], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'the message queue not locked, so consume later', class: [ConsumeMessageOrderlyService], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'the message queue locked Failed', class: [RebalanceImpl], releases: '>=4.9.3 <=5.5.1' }
   cause: An orderly consumer waits for a queue whose lock another client holds. After a crash, that lock expires in 60 s.
   remedy: Wait for a minute. If it persists, check for a consumer that hangs, and for duplicate client ids.
   confirm: '`mqadmin consumerStatus -g <group>` shows which consumer holds the queue.'
@@ -413,7 +399,7 @@
 - id: local-offsets-damaged
   impact: outage
   fragments:
-    - { text: 'readLocalOffset Exception', class: [LocalFileOffsetStore], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'readLocalOffset Exception', class: [LocalFileOffsetStore], releases: '>=4.9.3 <=5.5.1' }
   cause: A broadcasting consumer cannot parse its local offset file.
   remedy: Move offsets.json and its .bak out of ~/.rocketmq_offsets. The consumer then starts at the position set by consumeFromWhere.
   confirm: The file is empty or is not valid JSON.
@@ -422,26 +408,16 @@
   impact: degraded
   transient: seen
   fragments:
-    - { text: 'push reply message fail', class: [ReplyMessageProcessor], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'push reply message fail', class: [ReplyMessageProcessor], releases: '>=4.9.3 <=5.5.1' }
   issue: replies-lost-after-reconnect
   confirm: The requester had reconnected to the broker before.
-
-- id: reply-timeout
-  impact: degraded
-  fragments:
-    - { text: 'but wait reply message timeout', class: [DefaultMQProducerImpl], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'request timeout, no reply message', class: [RequestFutureHolder], releases: '>=4.9.3 <=5.5.0' }
-  cause: The request was stored, but no reply came in time.
-  remedy: Check that a consumer runs and sends the reply with MessageUtil.createReplyMessage, or raise the timeout.
-  confirm: '`mqadmin consumerProgress` shows whether the request was consumed.'
-  follows: [reply-lost]
 
 - id: message-not-found
   impact: degraded
   ambiguous: true
   fragments:
-    - { text: 'finished, but no message', class: [MQAdminImpl], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'look message by offset failed', class: [AbstractSendMessageProcessor, SendMessageProcessor], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'finished, but no message', class: [MQAdminImpl], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'look message by offset failed', class: [AbstractSendMessageProcessor, SendMessageProcessor], releases: '>=4.9.3 <=5.5.1' }
   cause: The broker has no message with this id or key. It has expired, the index lacks it, or the id refers to another broker.
   remedy: >-
     Query with the topic and the other kind of id (queryMsgById takes the offset id, queryMsgByUniqueKey the client's), or by queue
@@ -451,8 +427,8 @@
 - id: cluster-name-unknown
   impact: outage
   fragments:
-    - { text: 'Make sure the specified clusterName exists', class: [CommandUtil], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'Not found broker, maybe key is wrong', class: [MQAdminImpl], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'Make sure the specified clusterName exists', class: [CommandUtil], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'Not found broker, maybe key is wrong', class: [MQAdminImpl], releases: '>=4.9.3 <=5.5.1' }
   cause: The NameServer has no broker under this cluster or broker name.
   remedy: Use a name that `mqadmin clusterList` prints. If it prints none, start the broker with -n <NameServer>.
   confirm: Run `mqadmin clusterList -n <NameServer>`.
@@ -461,8 +437,8 @@
 - id: admin-on-slave
   impact: degraded
   fragments:
-    - { text: 'from slave broker,', class: [AdminBrokerProcessor], releases: '>=4.9.7 <=5.5.0' }
-    - { text: 'Can not reset offset in slave broker', class: [AdminBrokerProcessor], releases: '>=5.1.4 <=5.5.0' }
+    - { text: 'from slave broker,', class: [AdminBrokerProcessor], releases: '>=4.9.7 <=5.5.1' }
+    - { text: 'Can not reset offset in slave broker', class: [AdminBrokerProcessor], releases: '>=5.1.4 <=5.5.1' }
   cause: The command changes data, and was sent to a slave.
   remedy: Send it to the master, or use -c <cluster>.
   confirm: '`mqadmin clusterList` shows the master with BID 0.'
@@ -470,7 +446,7 @@
 - id: setting-protected
   impact: degraded
   fragments:
-    - { text: 'Can not update config in black list', class: [AdminBrokerProcessor], releases: '>=5.3.3 <=5.5.0' }
+    - { text: 'Can not update config in black list', class: [AdminBrokerProcessor], releases: '>=5.3.3 <=5.5.1' }
   cause: This setting cannot be changed over the network.
   remedy: Change it in the configuration file, and restart the server.
   confirm: The key is a path, or is listed in configBlackList.
@@ -550,36 +526,13 @@
   follows: [foreign-protocol, tls-disabled, tls-handshake, no-route, name-not-resolved, auth-no-user, auth-bad-signature]
   see: [proxy.log]
 
-- id: client-setting-invalid
-  impact: outage
-  fragments:
-    - { text: ' Out of range [', class: [DefaultMQPushConsumerImpl], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'is larger than consumeThreadMax', class: [DefaultMQPushConsumerImpl], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'consumeTimestamp is invalid', class: [DefaultMQPushConsumerImpl], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'messageListener is null', class: [DefaultMQPushConsumerImpl], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'TransactionListener is null', class: [TransactionMQProducer], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'sendMessageInTransaction not implement', class: [DefaultMQProducer], releases: '>=4.9.3 <=5.5.0' }
-  cause: The client does not start or send, because the setting mentioned in the error is missing or out of range.
-  remedy: Correct that setting in the application. Transactions need a TransactionMQProducer with a listener.
-  confirm: The stack trace shows the call in the application.
-
-- id: batch-invalid
-  impact: outage
-  fragments:
-    - { text: 'is not supported for batching', class: [MessageBatch], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'of the messages in one batch should', class: [MessageBatch], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'batch request does not support retry group', class: [SendMessageProcessor], releases: '>=5.1.4 <=5.5.0' }
-  cause: The messages of a batch must all have the same topic and no delay.
-  remedy: Send delayed messages one by one, and make one batch for each topic.
-  confirm: The "Caused by" line states which rule was violated.
-
 - id: consumer-not-in-group
   impact: degraded
   transient: expected
   ambiguous: true
   fragments:
-    - { text: 'not in cidAll', class: [AbstractAllocateMessageQueueStrategy, AllocateMachineRoomNearby], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'but clientId is not the same one', class: [ConsumerGroupInfo], releases: '>=5.1.4 <=5.5.0' }
+    - { text: 'not in cidAll', class: [AbstractAllocateMessageQueueStrategy, AllocateMachineRoomNearby], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'but clientId is not the same one', class: [ConsumerGroupInfo], releases: '>=5.1.4 <=5.5.1' }
   cause: >-
     A consumer is missing from the broker's member list for its group, or shares its id with another, so queues are assigned incorrectly.
     Containers on the host network can have identical client ids.
@@ -589,8 +542,8 @@
 - id: pop-unacknowledged
   impact: degraded
   fragments:
-    - { text: 'Too much msgs unacked, then stop popping', class: [PopMessageProcessor], releases: '>=5.3.3 <=5.5.0' }
-    - { text: 'the messages waiting to ack exceeds the threshold', class: [DefaultMQPushConsumerImpl], releases: '>=5.1.4 <=5.5.0' }
+    - { text: 'Too much msgs unacked, then stop popping', class: [PopMessageProcessor], releases: '>=5.3.3 <=5.5.1' }
+    - { text: 'the messages waiting to ack exceeds the threshold', class: [DefaultMQPushConsumerImpl], releases: '>=5.1.4 <=5.5.1' }
   cause: A POP consumer has too many unacknowledged messages, so it gets no more.
   remedy: Acknowledge every message, and process them faster or in smaller batches.
   confirm: '`mqadmin consumerProgress -g <group>` shows the messages in flight.'
@@ -600,12 +553,12 @@
   impact: degraded
   ambiguous: true
   fragments:
-    - { text: 'illegal offset read', class: [TransactionalMessageServiceImpl], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'Find prepared transaction message failed', class: [TransactionalMessageServiceImpl], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'illegal offset read', class: [TransactionalMessageServiceImpl], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'Find prepared transaction message failed', class: [TransactionalMessageServiceImpl], releases: '>=4.9.3 <=5.5.1' }
     # With NO_NEW_MSG, a broker logs this at every check, even if no transaction was ever sent.
     - text: 'The miss op offset='
       class: [TransactionalMessageServiceImpl]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
       pattern: 'is (?:illegal|empty)'
   cause: >-
     The broker cannot find a half message or its commit or rollback record. Either they expired, or this broker is not the one that stored
@@ -619,7 +572,7 @@
   fragments:
     - text: 'MQBrokerException'
       class: [MQBrokerException]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
       pattern: 'The stats <.*> not exist'
   cause: The broker has no statistics for this topic or group, because it has had no traffic since the broker started.
   remedy: No action is needed. Dashboards and exporters log this for idle topics.
@@ -628,47 +581,7 @@
 - id: topic-has-no-queues
   impact: degraded
   fragments:
-    - { text: 'Not found the topic stats info', class: [DefaultMQAdminExtImpl], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'Not found the topic stats info', class: [DefaultMQAdminExtImpl], releases: '>=4.9.3 <=5.5.1' }
   cause: The topic has a route, but none of its brokers returned a queue for it.
   remedy: Give the topic at least one write queue with `mqadmin updateTopic`, on brokers that are running.
   confirm: '`mqadmin topicRoute -t <topic>` shows writeQueueNums and the addresses of each broker group.'
-
-- id: admin-command-failed
-  impact: outage
-  vague: true
-  fragments:
-    - { text: 'SubCommandException', class: [SubCommandException], releases: '>=4.9.3 <=5.5.0' }
-  cause: An mqadmin command failed.
-  remedy: Fix the error in the "Caused by" line. If there is none, check -n and run the command with -h.
-  confirm: '`mqadmin clusterList -n <NameServer>` works from the same shell.'
-  follows:
-    - namesrv-not-set
-    - namesrv-unreachable
-    - address-malformed
-    - broker-unreachable
-    - vip-port-unreachable
-    - no-route
-    - no-route-for-system-topic
-    - cluster-name-unknown
-    - group-offline
-    - broadcast-group-has-no-progress
-    - topic-has-no-queues
-    - producer-group-offline
-    - message-not-found
-    - admin-on-slave
-    - setting-protected
-    - request-not-supported
-    - not-controller-mode
-    - controller-not-leader
-    - acl-signing-unavailable
-    - acl-no-key
-    - acl-unknown-key
-    - acl-bad-signature
-    - acl-needs-admin
-    - auth-no-user
-    - auth-unknown-user
-    - auth-bad-signature
-    - auth-no-permission
-    - name-invalid
-    - connect-failed
-    - request-timeout

@@ -5,7 +5,7 @@
   fragments:
     - text: 'DLedgerCommitLog.<init>'
       class: [DLedgerCommitLog]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
       pattern: 'NullPointerException|IndexOutOfBounds|NumberFormatException|fail to init self address'
   cause: 'The broker cannot find its own DLedger address: dLegerSelfId is not in dLegerPeers, or that list is missing or malformed.'
   remedy: Write dLegerPeers as n0-host:port;n1-host:port;n2-host:port, and set dLegerSelfId to one of these ids.
@@ -16,7 +16,7 @@
   impact: start
   vague: true
   fragments:
-    - { text: 'fail to init self address', class: [DLedgerConfig], releases: '>=4.9.7 <=5.5.0' }
+    - { text: 'fail to init self address', class: [DLedgerConfig], releases: '>=4.9.7 <=5.5.1' }
   cause: The id of this DLedger member is not in its peer list.
   remedy: Set the self id to one of the ids in the peer list.
   confirm: Compare the two keys in the file passed with -c.
@@ -28,7 +28,7 @@
   fragments:
     - text: 'DLedgerRoleChangeHandler'
       class: [DLedgerRoleChangeHandler]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
       pattern: 'NumberFormatException'
     - text: 'BrokerController.changeToSlave'
       class: [BrokerController]
@@ -41,9 +41,9 @@
 - id: dledger-groups-differ
   impact: outage
   fragments:
-    - { text: 'UNKNOWN_GROUP', class: [DLedgerResponseCode], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'UNKNOWN_MEMBER', class: [DLedgerResponseCode], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'UNEXPECTED_MEMBER', class: [DLedgerResponseCode], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'UNKNOWN_GROUP', class: [DLedgerResponseCode], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'UNKNOWN_MEMBER', class: [DLedgerResponseCode], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'UNEXPECTED_MEMBER', class: [DLedgerResponseCode], releases: '>=4.9.3 <=5.5.1' }
   cause: >-
     A DLedger member got a request for another group or member id. The members have different group names or peer lists, or two have the
     same id.
@@ -58,7 +58,7 @@
   fragments:
     - text: '[PARSE_VOTE_RESULT]'
       class: [DLedgerLeaderElector]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
       pattern: 'memberNum=(?<members>[2-9]) allNum=\d+ acceptedNum=(?<votes>[01]) notReadyTermNum=0 biggerLedgerNum=0 alreadyHasLeader=false'
   cause: >-
     A DLedger member stood for election and got {votes|too few} of {members|the} votes. Without a majority there is no leader, and therefore
@@ -75,7 +75,7 @@
   fragments:
     - text: 'ledgerBegin='
       class: [DLedgerEntryPusher]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
       pattern: '\[(?<member>[^\]]+)\]\[CANDIDATE\] term=(?<term>\d+)'
   cause: The DLedger member {member|that logs this} is a candidate, and copies nothing while it stays one.
   candidates:
@@ -119,19 +119,20 @@
 - id: dledger-peer-unreachable
   impact: degraded
   transient: seen
+  unreachable: true
   fragments:
-    - { text: 'Send heartBeat request failed', class: [DLedgerRpcNettyService], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'Send vote request failed', class: [DLedgerRpcNettyService], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'Send push request failed', class: [DLedgerRpcNettyService], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'HeartBeat request time out', class: [DLedgerRpcNettyService], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'Vote request time out', class: [DLedgerRpcNettyService], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'heartbeat response failed', class: [DLedgerLeaderElector], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'vote response failed', class: [DLedgerLeaderElector], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'Send heartBeat request failed', class: [DLedgerRpcNettyService], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'Send vote request failed', class: [DLedgerRpcNettyService], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'Send push request failed', class: [DLedgerRpcNettyService], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'HeartBeat request time out', class: [DLedgerRpcNettyService], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'Vote request time out', class: [DLedgerRpcNettyService], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'heartbeat response failed', class: [DLedgerLeaderElector], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'vote response failed', class: [DLedgerLeaderElector], releases: '>=4.9.3 <=5.5.1' }
     - text: 'Get error response code'
       class: [DLedgerEntryPusher]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
       pattern: 'NETWORK_ERROR|TIMEOUT'
-    - { text: 'NETWORK_ERROR', class: [DLedgerResponseCode], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'NETWORK_ERROR', class: [DLedgerResponseCode], releases: '>=4.9.3 <=5.5.1' }
   cause: A DLedger member cannot reach another one.
   remedy: Start that member, or open its port from the peer list.
   confirm: Connect from this host to the address of the remoteId in the line.
@@ -145,7 +146,7 @@
   fragments:
     - text: '[HeartBeatTimeOut]'
       class: [DLedgerLeaderElector]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
       pattern: '\[(?<member>[^\]]+)\]\[HeartBeatTimeOut\].*lastLeader=(?<leader>\S+)'
   cause: >-
     The DLedger member {member|that logs this} got no heartbeat from the leader {leader|of its group}, and started an election. The leader
@@ -158,7 +159,7 @@
   fragments:
     - text: 'and is decided to be transferee'
       class: [DLedgerServer]
-      releases: '>=4.9.7 <=5.5.0'
+      releases: '>=4.9.7 <=5.5.1'
       pattern: 'preferredLeaderId = (?<member>[^\s,]+)'
   cause: >-
     The DLedger leader handed over to {member|another member}, because that is the preferredLeaderId and is online and up to date again.
@@ -168,10 +169,11 @@
 
 - id: dledger-preferred-absent
   impact: notice
+  transient: expected
   fragments:
     - text: 'preferredLeaderId = '
       class: [DLedgerServer]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
       pattern: 'preferredLeaderId = (?<member>\S+) (?:is not online|transferee fall behind)'
   cause: The preferred leader {member|of the group} was offline or behind, so another member led meanwhile.
   remedy: Start that member if it should lead.
@@ -181,17 +183,19 @@
 - id: dledger-preferred-unknown
   impact: degraded
   fragments:
-    - { text: 'is not a peer member', class: [DLedgerServer], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'is not a peer member', class: [DLedgerServer], releases: '>=4.9.3 <=5.5.1' }
   cause: The preferred leader, or the target of a handover, is not in the peer list.
   confirm: Compare preferredLeaderId with dLegerPeers.
   rules: [D24/preferred]
 
 - id: dledger-role-change
   impact: notice
+  seenHealthy: true
+  transient: expected
   fragments:
     - text: '[ChangeRoleToFollower]'
       class: [DLedgerLeaderElector]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
       pattern: '\[(?<member>[^\]]+)\]\[ChangeRoleToFollower\].*leaderId: (?<leader>\S+)'
   cause: The DLedger member {member|that logs this} became a follower of {leader|another member}.
   remedy: No action is needed unless it happens often. The preceding lines give the reason.
@@ -203,9 +207,9 @@
   transient: expected
   ambiguous: true
   fragments:
-    - { text: 'WAIT_QUORUM_ACK_TIMEOUT', class: [DLedgerResponseCode], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'LEADER_PENDING_FULL', class: [DLedgerResponseCode], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'Retry to push entry', class: [DLedgerEntryPusher], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'WAIT_QUORUM_ACK_TIMEOUT', class: [DLedgerResponseCode], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'LEADER_PENDING_FULL', class: [DLedgerResponseCode], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'Retry to push entry', class: [DLedgerEntryPusher], releases: '>=4.9.3 <=5.5.1' }
   cause: The DLedger leader does not get a majority to acknowledge its entries in time, because followers are down, slow or far behind.
   remedy: Bring the followers back, and check their disks and the network.
   confirm: The leader's "watermarks" line in broker_default.log shows the progress of each member.
@@ -215,8 +219,8 @@
   impact: degraded
   transient: expected
   fragments:
-    - { text: 'LEADER_NOT_READY', class: [DLedgerResponseCode], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'LEADER_TRANSFERRING', class: [DLedgerResponseCode], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'LEADER_NOT_READY', class: [DLedgerResponseCode], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'LEADER_TRANSFERRING', class: [DLedgerResponseCode], releases: '>=4.9.3 <=5.5.1' }
     - { text: 'name=NOT_LEADER', origin: library }
   cause: A write reached a DLedger member that is not, or not yet, the leader.
   remedy: Let producers retry. If it persists, check that the group has a leader.
@@ -229,7 +233,7 @@
     - { text: 'name=DISK_FULL', origin: library }
     - text: 'Clean space count='
       class: [DLedgerMmapFileStore]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
       pattern: 'diskFull=true'
   cause: DLedger refuses to append because its disk is more than 90% full.
   confirm: Run `df -h` for the DLedger store on every member.
@@ -240,13 +244,13 @@
   transient: seen
   tolerated: 3
   fragments:
-    - { text: 'INCONSISTENT_STATE', class: [DLedgerResponseCode], releases: '>=4.9.3 <=5.5.0' }
-    - { text: '[HandleDoCompare]', class: [DLedgerEntryPusher], releases: '>=4.9.3 <=5.5.0' }
-    - { text: '[HandleDoTruncate]', class: [DLedgerEntryPusher], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'INCONSISTENT_STATE', class: [DLedgerResponseCode], releases: '>=4.9.3 <=5.5.1' }
+    - { text: '[HandleDoCompare]', class: [DLedgerEntryPusher], releases: '>=4.9.3 <=5.5.1' }
+    - { text: '[HandleDoTruncate]', class: [DLedgerEntryPusher], releases: '>=4.9.3 <=5.5.1' }
     - { text: '[HandleDoAppend]', class: [DLedgerEntryPusher], releases: '>=4.9.7 <=5.3.3' }
-    - { text: '[PushFastForward]', class: [DLedgerEntryPusher], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'INDEX_OUT_OF_RANGE', class: [DLedgerResponseCode], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'INDEX_LESS_THAN_LOCAL_BEGIN', class: [DLedgerResponseCode], releases: '>=4.9.3 <=5.5.0' }
+    - { text: '[PushFastForward]', class: [DLedgerEntryPusher], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'INDEX_OUT_OF_RANGE', class: [DLedgerResponseCode], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'INDEX_LESS_THAN_LOCAL_BEGIN', class: [DLedgerResponseCode], releases: '>=4.9.3 <=5.5.1' }
   cause: >-
     A DLedger follower's log does not match the entries that the leader sends. After an election, the members compare their logs and repair
     this automatically.
@@ -260,7 +264,7 @@
 - id: dledger-truncated
   impact: notice
   fragments:
-    - { text: 'this is usually happened on the old leader', class: [DLedgerMmapFileStore], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'this is usually happened on the old leader', class: [DLedgerMmapFileStore], releases: '>=4.9.3 <=5.5.1' }
   cause: A former DLedger leader dropped entries that no majority had confirmed. They were never acknowledged.
   remedy: No action is needed.
   confirm: An election precedes the line.
@@ -268,13 +272,13 @@
 - id: dledger-store-damaged
   impact: start
   fragments:
-    - { text: 'Load file failed, this usually indicates fatal error', class: [DLedgerMmapFileStore], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'file order failed before recovery', class: [DLedgerMmapFileStore], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'file order failed after recovery', class: [DLedgerMmapFileStore], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'The processOffset is too small', class: [DLedgerMmapFileStore], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'recheck get null entry', class: [DLedgerMmapFileStore], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'Get null data for', class: [DLedgerMmapFileStore], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'Get null index for', class: [DLedgerMmapFileStore], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'Load file failed, this usually indicates fatal error', class: [DLedgerMmapFileStore], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'file order failed before recovery', class: [DLedgerMmapFileStore], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'file order failed after recovery', class: [DLedgerMmapFileStore], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'The processOffset is too small', class: [DLedgerMmapFileStore], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'recheck get null entry', class: [DLedgerMmapFileStore], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'Get null data for', class: [DLedgerMmapFileStore], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'Get null index for', class: [DLedgerMmapFileStore], releases: '>=4.9.3 <=5.5.1' }
   cause: The DLedger files of this member are damaged or incomplete, for example after a power loss or a manual deletion.
   remedy: Check the disk of this member.
   procedures:
@@ -286,10 +290,10 @@
 - id: dledger-role-not-applied
   impact: outage
   fragments:
-    - { text: '[MONITOR]Failed handling broker role change', class: [DLedgerRoleChangeHandler], releases: '>=4.9.3 <=5.5.0' }
+    - { text: '[MONITOR]Failed handling broker role change', class: [DLedgerRoleChangeHandler], releases: '>=4.9.3 <=5.5.1' }
     - text: 'Finish handling broker role change succ='
       class: [DLedgerRoleChangeHandler]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
       pattern: 'succ=false'
   cause: >-
     DLedger changed this member's role, but the broker has not applied the change. A new leader first has to commit and dispatch its whole
@@ -305,7 +309,7 @@
   fragments:
     - text: 'ledgerBegin='
       class: [DLedgerEntryPusher]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
       pattern: '\[LEADER\].* ledgerEnd=[1-9]\d* .*"(?<member>[^"]+)":-1\b'
   cause: >-
     The DLedger leader has received no acknowledgement from the member {member|whose watermark is -1} in this term. That member is down or
@@ -318,7 +322,7 @@
   impact: degraded
   transient: expected
   fragments:
-    - { text: 'Quota exhaust, will sleep', class: [DLedgerEntryPusher], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'Quota exhaust, will sleep', class: [DLedgerEntryPusher], releases: '>=4.9.3 <=5.5.1' }
   cause: The DLedger leader throttles a follower that is catching up, at peerPushQuota (20 MB/s by default).
   remedy: Wait. The follower catches up only if messages arrive more slowly than that.
   confirm: Its index in the "watermarks" line approaches ledgerEnd.

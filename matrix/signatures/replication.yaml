@@ -9,11 +9,11 @@
       pattern: 'slave\[/?(?<peer>[^\]]*)\] request offset=-?\d{16}'
     - text: '] request offset '
       class: [DefaultHAConnection, HAConnection]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
       pattern: 'slave\[/?(?<peer>[^\]]*)\] request offset -?\d{16}'
     - text: 'fall behind master'
       class: [BrokerController]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
       pattern: '[Ss]lave fall behind master:? -\d{16}'
   cause: >-
     A program other than a slave, {peer|such as a health check, a scanner or a client}, wrote to the HA port, and the master interpreted the
@@ -31,7 +31,7 @@
       pattern: 'slave\[/?(?<slave>[^\]]*):\d+\] request offset=\d{1,15}\b'
     - text: 'fall behind master'
       class: [BrokerController]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
       pattern: '[Ss]lave fall behind master:? -\d{1,15} ?bytes'
   cause: >-
     The slave {slave|of this broker} has a longer log than its master, which lost or changed its store. The slave replicates nothing, but a
@@ -46,32 +46,50 @@
 - id: slave-offset-mismatch
   impact: outage
   transient: seen
-  ambiguous: true
   fragments:
     - text: 'master pushed offset not equal the max phy offset in slave'
       class: [AutoSwitchHAClient, HAService]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
       pattern: 'SLAVE: (?<slave>\d+) MASTER: (?<master>\d+)'
     - text: 'master pushed offset not equal the max phy offset in slave'
       class: [AutoSwitchHAClient, HAService]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
   cause: >-
     The slave's log ends at {slave|one offset}, but the master sent from {master|another}. The slave drops the connection and requests data
     again from the end of its own log.
-  remedy: No action is needed if it happened once. If the line repeats, the two logs differ or the master has deleted what the slave needs.
-  procedures:
-    resync-replica: In that case
-  confirm: Compare commitLogMinOffset and commitLogMaxOffset of both in `mqadmin brokerStatus`.
+  candidates:
+    - id: once
+      cause: One transfer was out of step, and the next connection corrected that.
+      check: The line does not repeat, and the slave's commitLogMaxOffset in `mqadmin brokerStatus` grows.
+      remedy: No action is needed.
+      ruledOutBy:
+        - repeats: true
+          because: the line repeats
+    - id: deleted
+      cause: The master has deleted the part of its log that the slave needs.
+      check: The master's commitLogMinOffset in `mqadmin brokerStatus` is above the end of the slave's log.
+      remedy: The slave cannot catch up by itself.
+      procedures:
+        resync-replica: If the line repeats
+      ruledOutBy:
+        - greater: [slave, master]
+          because: the master sent from an offset that the slave already has
+    - id: logs-differ
+      cause: The two logs differ.
+      check: Compare commitLogMinOffset and commitLogMaxOffset of both in `mqadmin brokerStatus`.
+      remedy: Check that the master has all acknowledged messages.
+      procedures:
+        resync-replica: If it has, and the line repeats
 
 - id: slave-cannot-append
   impact: outage
   transient: seen
   vague: true
   fragments:
-    - { text: 'HAClient, dispatchReadRequest error', class: [DefaultHAClient, HAService], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'failed to append data to commitLog', class: [DefaultMessageStore], releases: '>=5.1.4 <=5.5.0' }
+    - { text: 'HAClient, dispatchReadRequest error', class: [DefaultHAClient, HAService], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'failed to append data to commitLog', class: [DefaultMessageStore], releases: '>=5.1.4 <=5.5.1' }
     - { text: 'appendToPhyQueue failed', class: [DefaultMessageStore], releases: '>=4.9.3 <=4.9.7' }
-    - { text: 'appendData getLastMappedFile error', class: [CommitLog], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'appendData getLastMappedFile error', class: [CommitLog], releases: '>=4.9.3 <=5.5.1' }
   cause: The slave could not append what its master sent.
   remedy: Check the slave's disk, and that mappedFileSizeCommitLog is the same on both.
   confirm: The line before this one in the slave's store.log has the reason.
@@ -81,18 +99,21 @@
   impact: outage
   transient: seen
   until: [connected-to-master, became-master]
+  unreachable: true
   fragments:
     - text: 'HAClient connect to master'
       class: [AutoSwitchHAClient]
-      releases: '>=5.1.4 <=5.5.0'
+      releases: '>=5.1.4 <=5.5.1'
       pattern: 'connect to master (?!null)(?<master>\S+) failed'
   cause: The slave cannot connect to the HA port of its master ({master|address unknown}), so it replicates nothing.
   candidates:
     - id: down
+      unreachable: true
       cause: The master is stopped.
       check: '`ss -ltn` on the master''s host does not list the port.'
       remedy: Start the master.
     - id: wrong-address
+      unreachable: true
       cause: The master announces an address that the slave cannot reach, or its HA port is blocked.
       check: The port is open on the master's host, but a connection from the slave's host to the address in the line fails.
       remedy: >-
@@ -108,7 +129,7 @@
   fragments:
     - text: 'HAClient connect to master'
       class: [AutoSwitchHAClient]
-      releases: '>=5.1.4 <=5.5.0'
+      releases: '>=5.1.4 <=5.5.1'
       pattern: 'connect to master null failed'
   cause: >-
     The slave has not been told the address of a master, so it replicates nothing. No master with its brokerName is registered at its
@@ -121,28 +142,48 @@
 - id: ha-connection-silent
   impact: degraded
   transient: seen
-  ambiguous: true
   fragments:
-    - { text: 'housekeeping, found this connection[', class: [AutoSwitchHAClient, HAConnection], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'master not response some time', class: [AutoSwitchHAClient, HAService], releases: '>=4.9.3 <=5.5.0' }
-  cause: >-
-    A replication connection was silent for longer than haHousekeepingInterval and was closed: the other broker was paused or overloaded,
-    or the network dropped packets.
-  remedy: Check the other broker and the network. haSendHeartbeatInterval must be well below haHousekeepingInterval.
-  confirm: The other broker's logs or GC log have a gap at that time.
+    - { text: 'housekeeping, found this connection[', class: [AutoSwitchHAClient, HAConnection], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'master not response some time', class: [AutoSwitchHAClient, HAService], releases: '>=4.9.3 <=5.5.1' }
+  cause: A replication connection was silent for longer than haHousekeepingInterval, and was closed.
+  candidates:
+    - id: idle-slave
+      cause: Up to 4.5.1, a slave that receives no messages sends no heartbeats, so its master drops it every 20 s.
+      check: The slave runs 4.5.1 or older, and the line appears only while no messages are sent.
+      remedy: Upgrade the slave to 4.5.2 or later. Until then, it reconnects by itself.
+      ruledOutBy:
+        - release: '>=4.5.2'
+          because: slaves of this release send heartbeats while they are idle
+        - entry: 'HAClient|AutoSwitch|master not response'
+          because: that defect makes only a master with a fixed role log the line
+      shownBy:
+        - release: '<4.5.2'
+          repeats: true
+    - id: paused
+      cause: The other broker was paused or overloaded, or the network dropped packets.
+      check: The other broker's logs or GC log have a gap at that time.
+      remedy: Check the other broker and the network.
+    - id: rare-heartbeats
+      cause: haSendHeartbeatInterval is not well below haHousekeepingInterval.
+      check: '`mqadmin getBrokerConfig` shows both settings. Compare those of the two brokers.'
+      remedy: Restore the defaults, 5000 and 20000.
+      ruledOutBy:
+        - settings: { broker.haSendHeartbeatInterval: '5000', broker.haHousekeepingInterval: '20000' }
+          because: both settings have their defaults
 
 - id: ha-connection-closed
   impact: notice
   transient: seen
+  seenHealthy: true
   fragments:
-    - { text: 'processReadEvent error', class: [AutoSwitchHAConnection, HAConnection], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'processReadEvent exception', class: [DefaultHAConnection, HAConnection], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'processReadEvent error', class: [AutoSwitchHAConnection, HAConnection], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'processReadEvent exception', class: [DefaultHAConnection, HAConnection], releases: '>=4.9.3 <=5.5.1' }
     - text: 'read socket['
       class: [DefaultHAConnection, HAConnection]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
       pattern: 'read socket\[.*\] < 0'
-    - { text: 'report max offset to master failed', class: [AutoSwitchHAClient], releases: '>=5.1.4 <=5.5.0' }
-    - { text: 'reportSlaveMaxOffset', class: [AutoSwitchHAClient, HAService], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'report max offset to master failed', class: [AutoSwitchHAClient], releases: '>=5.1.4 <=5.5.1' }
+    - { text: 'reportSlaveMaxOffset', class: [AutoSwitchHAClient, HAService], releases: '>=4.9.3 <=5.5.1' }
     - text: 'IOException: Broken pipe'
       origin: java
       pattern: 'WriteSocketService'
@@ -159,8 +200,9 @@
   transient: seen
   ambiguous: true
   fragments:
-    - { text: 'FLUSH_SLAVE_TIMEOUT', class: [SendStatus], releases: '>=4.9.3 <=5.5.0' }
-    - { text: ' to slave timeout, ', class: [GroupTransferService], releases: '>=5.1.4 <=5.5.0' }
+    - { text: 'FLUSH_SLAVE_TIMEOUT', class: [SendStatus], releases: '>=4.9.3 <=5.5.1' }
+    - { text: ' to slave timeout, ', class: [GroupTransferService], releases: '>=5.1.4 <=5.5.1' }
+    - { text: 'do sync transfer other node, wait return, but failed', class: [CommitLog], releases: '>=4.5.1 <=4.9.0' }
   cause: The master stored a message, but a slave did not acknowledge it in time. The slave is slow, far behind or disconnected.
   remedy: Check the slave's disk and the network, and that inSyncReplicas is not above the number of running replicas.
   confirm: '`mqadmin haStatus` (5.x), or "fall behind master" in the master''s broker.log, shows the lag.'
@@ -172,7 +214,7 @@
   impact: outage
   transient: expected
   fragments:
-    - { text: 'SLAVE_NOT_AVAILABLE', class: [SendStatus], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'SLAVE_NOT_AVAILABLE', class: [SendStatus], releases: '>=4.9.3 <=5.5.1' }
   cause: A SYNC_MASTER has no connected slave within the allowed lag, so the message is stored only on the master.
   remedy: >-
     Start a slave with the same brokerName, and let it reach brokerIP2 of the master on the HA port (listenPort + 1). Without a slave, use
@@ -185,8 +227,8 @@
   impact: outage
   transient: expected
   fragments:
-    - { text: 'in-sync replicas not enough', class: [SendMessageProcessor], releases: '>=5.1.4 <=5.5.0' }
-    - { text: 'IN_SYNC_REPLICAS_NOT_ENOUGH', class: [CommitLog], releases: '>=5.1.4 <=5.5.0' }
+    - { text: 'in-sync replicas not enough', class: [SendMessageProcessor], releases: '>=5.1.4 <=5.5.1' }
+    - { text: 'IN_SYNC_REPLICAS_NOT_ENOUGH', class: [CommitLog], releases: '>=5.1.4 <=5.5.1' }
   cause: The master refuses messages because fewer replicas are in sync than minInSyncReplicas or inSyncReplicas requires.
   remedy: Bring the missing replica back, or lower the setting if you accept fewer copies.
   confirm: Run `mqadmin getSyncStateSet` in controller mode, otherwise `mqadmin haStatus`.
@@ -196,7 +238,7 @@
 - id: ha-flow-control
   impact: degraded
   fragments:
-    - { text: 'Trigger HA flow control', class: [AutoSwitchHAConnection], releases: '>=5.1.4 <=5.5.0' }
+    - { text: 'Trigger HA flow control', class: [AutoSwitchHAConnection], releases: '>=5.1.4 <=5.5.1' }
   cause: Replication is throttled by maxHaTransferByteInSecond.
   remedy: Raise the limit, or disable haFlowControlEnable, if slaves fall behind.
   confirm: The line shows the limit and the current speed.
@@ -204,14 +246,14 @@
 - id: epoch-entry-missing
   impact: outage
   fragments:
-    - { text: 'Failed to find epochEntry with epoch', class: [AutoSwitchHAConnection], releases: '>=5.1.4 <=5.5.0' }
+    - { text: 'Failed to find epochEntry with epoch', class: [AutoSwitchHAConnection], releases: '>=5.1.4 <=5.5.1' }
   issue: reelected-master-loses-its-slaves
   confirm: '`mqadmin getBrokerEpoch` shows that the slave lacks the master''s latest epoch.'
 
 - id: slave-before-first-epoch
   impact: outage
   fragments:
-    - { text: 'Failed to find an epochEntry to match nextTransferFromWhere', class: [AutoSwitchHAConnection], releases: '>=5.1.4 <=5.5.0' }
+    - { text: 'Failed to find an epochEntry to match nextTransferFromWhere', class: [AutoSwitchHAConnection], releases: '>=5.1.4 <=5.5.1' }
   issue: late-slave-never-joins-after-upgrade
   confirm: "`mqadmin getBrokerEpoch` shows that the offset in the line is below the start of the master's first epoch."
 
@@ -220,7 +262,7 @@
   fragments:
     - text: 'Error when ha client process read request'
       class: [AutoSwitchHAClient]
-      releases: '>=5.1.4 <=5.5.0'
+      releases: '>=5.1.4 <=5.5.1'
       pattern: 'NegativeArraySizeException'
   issue: slave-stays-with-former-master
   confirm: "`mqadmin haStatus` on the slave shows an address that is not the current master's."
@@ -229,7 +271,7 @@
 - id: no-common-epoch
   impact: outage
   fragments:
-    - { text: 'Failed to find a consistent point between masterEpoch', class: [AutoSwitchHAClient], releases: '>=5.1.4 <=5.5.0' }
+    - { text: 'Failed to find a consistent point between masterEpoch', class: [AutoSwitchHAClient], releases: '>=5.1.4 <=5.5.1' }
   cause: The slave and its master have no epoch in common, so the slave cannot tell where their logs diverge, and stays out of the SyncStateSet.
   candidates:
     - id: resumed-epoch
@@ -261,9 +303,9 @@
 - id: truncation-failed
   impact: outage
   fragments:
-    - { text: 'truncate log failed in handshake state', class: [AutoSwitchHAClient], releases: '>=5.1.4 <=5.5.0' }
-    - { text: 'Failed to truncate slave log to', class: [AutoSwitchHAClient], releases: '>=5.1.4 <=5.5.0' }
-    - { text: 'is not align, truncate failed', class: [DefaultMessageStore], releases: '>=5.1.4 <=5.5.0' }
+    - { text: 'truncate log failed in handshake state', class: [AutoSwitchHAClient], releases: '>=5.1.4 <=5.5.1' }
+    - { text: 'Failed to truncate slave log to', class: [AutoSwitchHAClient], releases: '>=5.1.4 <=5.5.1' }
+    - { text: 'is not align, truncate failed', class: [DefaultMessageStore], releases: '>=5.1.4 <=5.5.1' }
   cause: The slave could not truncate its log to the point that it shares with the master, so it does not replicate.
   remedy: Check that the master has all acknowledged messages.
   procedures:
@@ -279,9 +321,9 @@
   fragments:
     - text: '< lastEpoch '
       class: [AutoSwitchHAService]
-      releases: '>=5.1.4 <=5.5.0'
+      releases: '>=5.1.4 <=5.5.1'
       pattern: 'newMasterEpoch (?<new>\d+) < lastEpoch (?<last>\d+)'
-    - { text: '< lastEpoch ', class: [AutoSwitchHAService], releases: '>=5.1.4 <=5.5.0' }
+    - { text: '< lastEpoch ', class: [AutoSwitchHAService], releases: '>=5.1.4 <=5.5.1' }
   cause: >-
     The controllers announce an epoch ({new|see the line}) below the last one ({last|see the line}) in the broker's store, so the broker
     refuses its role. The controllers have lost their data, or the store comes from another group.
@@ -290,10 +332,11 @@
 
 - id: epoch-without-messages
   impact: notice
+  seenHealthy: true
   fragments:
     - text: 'is not bigger than lastEntry'
       class: [EpochFileCache]
-      releases: '>=5.1.4 <=5.5.0'
+      releases: '>=5.1.4 <=5.5.1'
       pattern: 'epoch=(\d+), startOffset=(\d+),.*lastEntry EpochEntry\{epoch=(?!\1,)\d+, startOffset=\2,'
   cause: >-
     No message was stored between two elections, so the broker did not record the new epoch. That is harmful only if the former master
@@ -303,10 +346,12 @@
 
 - id: epoch-known
   impact: notice
+  seenHealthy: true
+  transient: expected
   fragments:
     - text: 'is not bigger than lastEntry'
       class: [EpochFileCache]
-      releases: '>=5.1.4 <=5.5.0'
+      releases: '>=5.1.4 <=5.5.1'
       pattern: 'epoch=(\d+),.*lastEntry EpochEntry\{epoch=\1,'
   cause: The slave received an epoch that it already has, for example after it reconnects.
   remedy: No action is needed.
@@ -317,7 +362,7 @@
   fragments:
     - text: 'CheckpointFile.read'
       class: [CheckpointFile]
-      releases: '>=5.1.4 <=5.5.0'
+      releases: '>=5.1.4 <=5.5.1'
       pattern: 'NumberFormatException[^]*EpochFileCache'
   issue: emptied-epoch-file-stops-broker
   confirm: epochFileCheckpoint in the store is empty.
@@ -325,8 +370,8 @@
 - id: epoch-file-unusable
   impact: start
   fragments:
-    - { text: 'Error happen when init epoch entries from epochFile', class: [EpochFileCache], releases: '>=5.1.4 <=5.5.0' }
-    - { text: 'Error happen when flush epochEntries', class: [EpochFileCache], releases: '>=5.1.4 <=5.5.0' }
+    - { text: 'Error happen when init epoch entries from epochFile', class: [EpochFileCache], releases: '>=5.1.4 <=5.5.1' }
+    - { text: 'Error happen when flush epochEntries', class: [EpochFileCache], releases: '>=5.1.4 <=5.5.1' }
   cause: The broker cannot read or write its epoch file.
   remedy: Point storePathEpochFile at a file, not a folder, that the broker can write.
   procedures:
@@ -342,8 +387,8 @@
   transient: seen
   ambiguous: true
   fragments:
-    - { text: 'State not matched, masterState', class: [AutoSwitchHAClient], releases: '>=5.1.4 <=5.5.0' }
-    - { text: 'Current state illegal', class: [AutoSwitchHAConnection], releases: '>=5.1.4 <=5.5.0' }
+    - { text: 'State not matched, masterState', class: [AutoSwitchHAClient], releases: '>=5.1.4 <=5.5.1' }
+    - { text: 'Current state illegal', class: [AutoSwitchHAConnection], releases: '>=5.1.4 <=5.5.1' }
   cause: >-
     Master and slave disagree about the state of their replication connection. A single occurrence around a role change is harmless.
     Otherwise only one of them is in controller mode, or something else writes to the HA port.
@@ -356,7 +401,7 @@
   fragments:
     - text: 'SyncConsumerOffset Exception'
       class: [SlaveSynchronize]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
       pattern: 'not support unquoted name'
   issue: consumer-offsets-not-copied
   confirm: consumerOffset.json of a slave does not change while consumers work.
@@ -367,18 +412,18 @@
     # 5.0.0 and 5.1.0 log the failed request for the checkpoint with the text of another task.
     - text: 'SyncSubscriptionGroup Exception'
       class: [SlaveSynchronize]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
       pattern: 'The checkpoint is null'
     - text: 'syncTimerCheckPoint Exception'
       class: [SlaveSynchronize]
-      releases: '>=5.1.4 <=5.5.0'
+      releases: '>=5.1.4 <=5.5.1'
       pattern: 'The checkpoint is null'
     - text: 'SyncTimerMetrics Exception'
       class: [SlaveSynchronize]
-      releases: '>=5.1.4 <=5.5.0'
+      releases: '>=5.1.4 <=5.5.1'
       pattern: 'The timer message store is null'
-    - { text: 'checkpoint is null', class: [AdminBrokerProcessor], releases: '>=5.1.4 <=5.5.0' }
-    - { text: 'The timer message store is null', class: [AdminBrokerProcessor], releases: '>=5.1.4 <=5.5.0' }
+    - { text: 'checkpoint is null', class: [AdminBrokerProcessor], releases: '>=5.1.4 <=5.5.1' }
+    - { text: 'The timer message store is null', class: [AdminBrokerProcessor], releases: '>=5.1.4 <=5.5.1' }
   cause: >-
     The master has timerWheelEnable = false, and a slave keeps asking for the state of its timer. Topics, groups and offsets are still
     copied.
@@ -407,24 +452,33 @@
   transient: seen
   vague: true
   fragments:
-    - { text: 'SyncTopicConfig Exception', class: [SlaveSynchronize], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'SyncConsumerOffset Exception', class: [SlaveSynchronize], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'SyncDelayOffset Exception', class: [SlaveSynchronize], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'SyncSubscriptionGroup Exception', class: [SlaveSynchronize], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'SyncMessageRequestMode Exception', class: [SlaveSynchronize], releases: '>=5.1.4 <=5.5.0' }
-    - { text: 'syncTimerCheckPoint Exception', class: [SlaveSynchronize], releases: '>=5.1.4 <=5.5.0' }
-    - { text: 'SyncTimerMetrics Exception', class: [SlaveSynchronize], releases: '>=5.1.4 <=5.5.0' }
+    - { text: 'SyncTopicConfig Exception', class: [SlaveSynchronize], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'SyncConsumerOffset Exception', class: [SlaveSynchronize], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'SyncDelayOffset Exception', class: [SlaveSynchronize], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'SyncSubscriptionGroup Exception', class: [SlaveSynchronize], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'SyncMessageRequestMode Exception', class: [SlaveSynchronize], releases: '>=5.1.4 <=5.5.1' }
+    - { text: 'syncTimerCheckPoint Exception', class: [SlaveSynchronize], releases: '>=5.1.4 <=5.5.1' }
+    - { text: 'SyncTimerMetrics Exception', class: [SlaveSynchronize], releases: '>=5.1.4 <=5.5.1' }
   cause: A request with which the slave copies its master's metadata failed. After a failover, that table would be out of date.
   candidates:
     - id: unreachable
-      cause: The slave cannot reach the master, or gets no answer in time.
+      unreachable: true
+      cause: The slave cannot reach the master.
       check: Connect to the address in the line from the slave's host, and to the port 2 below it.
       remedy: Start the master, and let the slave reach its brokerIP1 and listenPort.
       ruledOutBy:
-        - entry: 'CODE: \d+ +DESC'
-          because: the master answered the request
+        - entry: 'wait response on the channel'
+          because: the request was sent on an open connection
       shownBy:
-        - entry: 'Remoting(?:Connect|Timeout|SendRequest)Exception'
+        - entry: 'RemotingConnectException'
+    - id: late
+      unreachable: true
+      cause: The master is overloaded or paused, and does not respond in time.
+      check: The exception below the line is a RemotingTimeoutException.
+      remedy: Look at the load, the GC log and the kernel log of the master.
+      ruledOutBy:
+        - entry: 'RemotingConnectException'
+          because: the slave could not connect
     - id: denied
       cause: The master has access control enabled, and refuses the slave.
       check: The exception below the line mentions an account or a permission.
@@ -461,7 +515,7 @@
   impact: notice
   transient: expected
   fragments:
-    - { text: 'is still in syncStateSet, but has lost its connection', class: [AutoSwitchHAService], releases: '>=5.1.4 <=5.5.0' }
+    - { text: 'is still in syncStateSet, but has lost its connection', class: [AutoSwitchHAService], releases: '>=5.1.4 <=5.5.1' }
   cause: A slave in the SyncStateSet has disconnected. Consumers get no newer messages until it returns or is removed from the set.
   remedy: No action is needed if the slave restarts. Otherwise check it, and that the master reaches the controllers.
   confirm: '`mqadmin getSyncStateSet` shows that the set shrinks.'
@@ -472,7 +526,7 @@
   fragments:
     - text: 'fall behind master'
       class: [BrokerController]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
       pattern: '[Ss]lave fall behind master:? (?<bytes>[1-9]\d{8,14}) ?bytes'
   cause: The master reports that its slave is {bytes|very many} bytes behind.
   candidates:
@@ -504,9 +558,9 @@
   impact: outage
   transient: expected
   fragments:
-    - { text: 'Wait HA connection establish with', class: [HAConnectionStateNotificationService], releases: '>=5.1.4 <=5.5.0' }
-    - { text: 'wait for handshake completion failed', class: [BrokerPreOnlineService], releases: '>=5.1.4 <=5.5.0' }
-    - { text: 'Broker preOnline error', class: [BrokerPreOnlineService], releases: '>=5.1.4 <=5.5.0' }
+    - { text: 'Wait HA connection establish with', class: [HAConnectionStateNotificationService], releases: '>=5.1.4 <=5.5.1' }
+    - { text: 'wait for handshake completion failed', class: [BrokerPreOnlineService], releases: '>=5.1.4 <=5.5.1' }
+    - { text: 'Broker preOnline error', class: [BrokerPreOnlineService], releases: '>=5.1.4 <=5.5.1' }
   cause: >-
     With enableSlaveActingMaster, a returning broker first synchronizes with the broker that acted as master in its place. That failed, so
     it stays offline.
@@ -519,9 +573,9 @@
   impact: degraded
   transient: expected
   fragments:
-    - { text: 'Put message failed, enableSlaveActingMaster', class: [EscapeBridge], releases: '>=5.1.4 <=5.5.0' }
-    - { text: 'putMessageToRemoteBroker failed', class: [EscapeBridge], releases: '>=5.3.3 <=5.5.0' }
-    - { text: 'Escaping failed! cost', class: [EscapeBridge], releases: '>=5.1.4 <=5.5.0' }
+    - { text: 'Put message failed, enableSlaveActingMaster', class: [EscapeBridge], releases: '>=5.1.4 <=5.5.1' }
+    - { text: 'putMessageToRemoteBroker failed', class: [EscapeBridge], releases: '>=5.3.3 <=5.5.1' }
+    - { text: 'Escaping failed! cost', class: [EscapeBridge], releases: '>=5.1.4 <=5.5.1' }
   cause: A broker that is not a master had to store a delayed, transactional or retried message, and found no other master to send it to.
   remedy: Bring the master back, or set enableRemoteEscape = true and create the topic on another broker group.
   confirm: '`mqadmin topicRoute` shows a writable master for the topic.'
@@ -531,7 +585,7 @@
   fragments:
     - text: 'AutoSwitchHAService.maybeShrinkSyncStateSet'
       class: [AutoSwitchHAService]
-      releases: '>=5.1.4 <=5.5.0'
+      releases: '>=5.1.4 <=5.5.1'
       pattern: 'ConcurrentModificationException'
   issue: slave-check-ends-for-good
   confirm: '`mqadmin getSyncStateSet` still lists a slave that is gone.'
@@ -541,11 +595,11 @@
   fragments:
     - text: 'delete topic config OK'
       class: [TopicConfigManager]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
       pattern: 'topic: (?:TopicConfig \[topicName=)?(?:SELF_TEST_TOPIC|OFFSET_MOVED_EVENT|SCHEDULE_TOPIC_XXXX)\b'
     - text: 'delete subscription group OK'
       class: [SubscriptionGroupManager]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
       pattern: 'groupName=(?:TOOLS_CONSUMER|SELF_TEST_C_GROUP)\b'
   issue: slaves-recreate-all-topics
   confirm: A slave logs the deletion of every topic, including the system topics, every few seconds.

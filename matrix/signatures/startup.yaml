@@ -5,10 +5,10 @@
   fragments:
     - text: 'variable in your environment to match the location of the RocketMQ installation'
       class: [BrokerStartup]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
     - text: 'variable in your environment!'
       class: [ControllerStartup]
-      releases: '>=5.1.4 <=5.5.0'
+      releases: '>=5.1.4 <=5.5.1'
       pattern: 'ROCKETMQ_HOME'
   cause: ROCKETMQ_HOME is not set. The process was started without the scripts in bin, or on Windows, where they need the variable.
   remedy: Set ROCKETMQ_HOME to the folder that contains bin and conf, in the environment of the process.
@@ -112,6 +112,7 @@
 
 - id: hessian-reflection-denied
   impact: notice
+  seenHealthy: true
   fragments:
     - { text: 'InaccessibleObjectException', origin: java, pattern: 'java\.lang\.StackTraceElement\.\w+ accessible' }
     - { text: 'does not "opens', origin: java, pattern: 'java\.lang\.StackTraceElement\.\w+ accessible' }
@@ -258,24 +259,14 @@
   confirm: Search the configuration and the command line for the number.
   rules: [D77/port]
 
-- id: bind-failed
-  impact: start
-  vague: true
-  fragments:
-    - { text: 'Failed to bind to', class: [NettyRemotingServer], releases: '>=5.1.4 <=5.5.0' }
-  cause: The server could not listen on its port.
-  remedy: Fix the error in the "Caused by" line of this stack trace. Usually the port is in use.
-  confirm: '`ss -ltnp` shows which process uses the port.'
-  follows: [port-in-use, address-not-local, port-out-of-range]
-
 - id: own-host-name
   impact: start
   fragments:
-    - { text: 'Failed to obtain the host name', class: [BrokerIdentity, BrokerConfig], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'java.net.InetAddress.getLocalHost()', class: [IOUtils], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'Failed to obtain the host name', class: [BrokerIdentity, BrokerConfig], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'java.net.InetAddress.getLocalHost()', class: [IOUtils], releases: '>=4.9.3 <=5.5.1' }
     - { text: 'InetAddress.getLocalHost(', origin: java }
-    - { text: 'Can not get local ip', class: [UtilAll], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'Failed to obtain local address', class: [NetworkUtil, RemotingUtil], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'Can not get local ip', class: [UtilAll], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'Failed to obtain local address', class: [NetworkUtil, RemotingUtil], releases: '>=4.9.3 <=5.5.1' }
   cause: The host's own name does not resolve, or the host has no usable network address.
   remedy: Add the host name to /etc/hosts, and set brokerIP1 and brokerName explicitly.
   confirm: '`getent hosts $(hostname)` prints nothing.'
@@ -285,7 +276,7 @@
   fragments:
     - text: 'The Name Server Address['
       class: [BrokerStartup]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
       pattern: 'Address\[[^\]]*:\d+\s+[;\]]'
   cause: The NameServer address has a space after a port. The broker cannot parse the port, and exits.
   remedy: Remove the space from namesrvAddr, -n or NAMESRV_ADDR. It is often at the end of the line.
@@ -297,7 +288,7 @@
   fragments:
     - text: 'The Name Server Address['
       class: [BrokerStartup]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
       pattern: 'Address\[(?<address>[^\]]*)\]'
   cause: The NameServer address {address|of the broker} is not a list of host:port separated by semicolons, so the broker exits.
   remedy: Write namesrvAddr, -n or NAMESRV_ADDR as host:9876;host:9876, in quotes on a command line.
@@ -307,7 +298,7 @@
 - id: slave-id
   impact: start
   fragments:
-    - { text: 'Slave''s brokerId must be > 0', class: [BrokerStartup], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'Slave''s brokerId must be > 0', class: [BrokerStartup], releases: '>=4.9.3 <=5.5.1' }
   cause: The broker has brokerRole = SLAVE and a brokerId that is not above 0, so it exits.
   confirm: Check brokerRole and brokerId in the file passed with -c.
   rules: [D8/slave-id, D26/slave]
@@ -315,7 +306,7 @@
 - id: two-modes
   impact: start
   fragments:
-    - { text: 'enableControllerMode and enableDLegerCommitLog cannot both be true', class: [BrokerStartup], releases: '>=5.1.4 <=5.5.0' }
+    - { text: 'enableControllerMode and enableDLegerCommitLog cannot both be true', class: [BrokerStartup], releases: '>=5.1.4 <=5.5.1' }
   cause: The broker has both controller mode and the DLedger commit log enabled, so it exits.
   confirm: Look for both keys in the file passed with -c.
   rules: [D16/two-modes]
@@ -323,7 +314,7 @@
 - id: delay-levels
   impact: start
   fragments:
-    - { text: 'parse message delay level failed', class: [DefaultMessageStore], releases: '>=5.1.4 <=5.5.0' }
+    - { text: 'parse message delay level failed', class: [DefaultMessageStore], releases: '>=5.1.4 <=5.5.1' }
     - { text: 'parseDelayLevel exception', class: [ScheduleMessageService], releases: '>=4.9.3 <=4.9.7' }
     - { text: 'parse delay level failed', class: [ProxyConfig], releases: '5.3.3' }
   cause: messageDelayLevel cannot be parsed.
@@ -333,7 +324,7 @@
 - id: store-plugin
   impact: start
   fragments:
-    - { text: 'Initialize plugin''s class', class: [MessageStoreFactory], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'Initialize plugin''s class', class: [MessageStoreFactory], releases: '>=4.9.3 <=5.5.1' }
   cause: The class in messageStorePlugIn cannot be loaded or fails to start. The classes of the tiered store were renamed in 5.3.0.
   remedy: Specify a class that exists in this release, and fix the error in the "Caused by" line.
   confirm: Look for the class in the jars in lib.
@@ -432,10 +423,10 @@
   vague: true
   transient: seen
   fragments:
-    - { text: 'hook was invoked', class: [BrokerStartup, ShutdownHookThread], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'hook was invoked', class: [BrokerStartup, ShutdownHookThread], releases: '>=4.9.3 <=5.5.1' }
     - text: 'Try to shutdown service thread:'
       class: [ServiceThread]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
       pattern: '\b(?:ShutdownHook|Thread-\d+) - Try to shutdown service thread:(?:AllocateMappedFile|PullRequestHold|TransactionalMessageCheck)'
   cause: >-
     The server shut down gracefully, normally on a signal: mqshutdown (which stops all brokers of the host), kill, a container or unit that
@@ -444,18 +435,19 @@
     If it was not stopped on purpose, run it as a service, or with nohup or setsid, and check liveness probes and scripts that call
     mqshutdown.
   confirm: Compare the time with `last`, `journalctl` or `kubectl get events`.
-  follows: [store-not-loaded, port-in-use, store-locked, bind-failed]
+  follows: [store-not-loaded, port-in-use, store-locked]
 
 - id: started-on-console
   impact: notice
+  seenHealthy: true
   fragments:
     - text: 'The Name Server boot success'
       class: [NamesrvStartup]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
       pattern: '(?:^|\n)The Name Server'
     - text: 'boot success. serializeType='
       class: [BrokerStartup]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
       pattern: '(?:^|\n)The broker\[[^,]*, (?<address>[^\]]*)\]'
   cause: The server started. This is its standard output, which does not show later errors.
   remedy: If clients fail, read the server's log files. Clients must be able to reach {address|the address that a broker announces}.
@@ -463,10 +455,11 @@
 
 - id: library-warning
   impact: notice
+  seenHealthy: true
   fragments:
     - { text: 'Unknown channel option', origin: library }
     - { text: 'An illegal reflective access operation', origin: java }
-    - { text: 'Failed to parse configuration to enable ACL', class: [AclUtils], releases: '>=5.1.4 <=5.5.0' }
+    - { text: 'Failed to parse configuration to enable ACL', class: [AclUtils], releases: '>=5.1.4 <=5.5.1' }
     - { text: 'acl isn''t be enabled', class: [AclUtils], releases: '>=4.9.3 <=4.9.7' }
   cause: A library or tool warns about an option that it does not use. Working installations log the same.
   remedy: No action is needed. If something fails, the reason is in another line.

@@ -5,7 +5,7 @@
   fragments:
     - text: 'length not matched message store config value'
       class: [MappedFileQueue]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
       pattern: '(?<file>\S*consumequeue\S*)\s+(?<size>\d+) length'
   cause: >-
     The broker does not start (exit code 253): the queue file {file|that the line names} has {size|another number of} bytes, and the broker
@@ -24,9 +24,9 @@
   fragments:
     - text: 'length not matched message store config value'
       class: [MappedFileQueue]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
       pattern: '(?<file>\S+)\s+(?<size>\d+) length'
-    - { text: 'length not matched message store config value', class: [MappedFileQueue], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'length not matched message store config value', class: [MappedFileQueue], releases: '>=4.9.3 <=5.5.1' }
   cause: >-
     The broker does not start: the store file {file|that the line names} has {size|another number of} bytes, and the broker is configured
     for a different size. The setting changed, or the file was truncated by a full disk or a copy.
@@ -42,7 +42,7 @@
 - id: store-locked
   impact: start
   fragments:
-    - { text: 'MQ already started', class: [DefaultMessageStore], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'MQ already started', class: [DefaultMessageStore], releases: '>=4.9.3 <=5.5.1' }
   cause: 'Another broker holds the lock of this store: the broker is already running, or two brokers have the same storePathRootDir.'
   remedy: >-
     Stop the other process, or give each broker of the host a storePathRootDir and storePathCommitLog of its own. Deleting the lock file
@@ -53,7 +53,7 @@
 - id: rocksdb-locked
   impact: start
   fragments:
-    - { text: 'Failed to load rocksdb for auth_', class: [LocalAuthenticationMetadataProvider], releases: '>=5.3.3 <=5.5.0' }
+    - { text: 'Failed to load rocksdb for auth_', class: [LocalAuthenticationMetadataProvider], releases: '>=5.3.3 <=5.5.1' }
     - { text: 'While lock file', origin: library }
     - { text: 'lock hold by current process', origin: library }
   cause: A RocksDB folder cannot be opened, usually because another broker or proxy with the same folder holds its lock.
@@ -66,7 +66,7 @@
   fragments:
     - text: 'failed, and try to load backup file'
       class: [ConfigManager]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
       pattern: 'load (?<file>\S+) failed'
     - { text: 'ConfigManager.loadBak', origin: java }
   cause: >-
@@ -89,7 +89,7 @@
   fragments:
     - text: 'ConsumeQueue.correctMinOffset'
       class: [ConsumeQueue]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
       pattern: 'IllegalArgumentException'
   issue: empty-queue-file-stops-start
   confirm: The last file of a queue in consumequeue has only zeros.
@@ -97,7 +97,7 @@
 - id: queue-type
   impact: start
   fragments:
-    - { text: 'The queue type of topic:', class: [ConsumeQueueStore], releases: '>=5.1.4 <=5.5.0' }
+    - { text: 'The queue type of topic:', class: [ConsumeQueueStore], releases: '>=5.1.4 <=5.5.1' }
   cause: The store has a queue whose type does not match the topic's attributes in topics.json, so the broker does not start.
   remedy: Find out where this topics.json came from.
   procedures:
@@ -110,20 +110,20 @@
   fragments:
     - text: 'Try to shutdown service thread:'
       class: [ServiceThread]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
       pattern: '\bmain - Try to shutdown service thread:AllocateMappedFileService'
     - text: 'load consume queue '
       class: [ConsumeQueue]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
       pattern: 'load consume queue \S+ Failed'
     - text: 'load commit log '
       class: [CommitLog]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
       pattern: 'load commit log Failed'
-    - { text: 'BrokerController#initialize: unexpected error', class: [BrokerController], releases: '>=5.1.4 <=5.5.0' }
+    - { text: 'BrokerController#initialize: unexpected error', class: [BrokerController], releases: '>=5.1.4 <=5.5.1' }
     - text: 'Failed to initialize'
       class: [BrokerController, RocksDBConfigToJsonCommand]
-      releases: '4.9.3 || 4.9.7 || 5.5.0'
+      releases: '4.9.3 || 4.9.7 || 5.5.0 || 5.5.1'
       pattern: '- Failed to initialize\s*\n'
   cause: The broker aborted its startup and exited, because it could not load its store or the tables in it.
   remedy: Read the last warning or error before this time in store.log, and fix the problem that it reports.
@@ -153,13 +153,13 @@
   fragments:
     - text: 'BrokerController.shutdown'
       class: [BrokerController]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
       pattern: 'NullPointerException[^]*BrokerStartup\.(?:createBrokerController|main)'
     # The top of that stack trace. Java 14 and later add the message.
     - { text: 'getMessageStore()" is null', origin: java }
     - text: 'ScheduleMessageService.configFilePath'
       class: [ScheduleMessageService]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
       pattern: 'NullPointerException'
   cause: The broker failed to start, and then failed again while it shut down. This NullPointerException hides the reason.
   candidates:
@@ -195,10 +195,10 @@
 - id: disk-marked-full
   impact: outage
   fragments:
-    - { text: ', so mark disk full', class: [DefaultMessageStore], releases: '>=4.9.3 <=5.5.0' }
+    - { text: ', so mark disk full', class: [DefaultMessageStore], releases: '>=4.9.3 <=5.5.1' }
     - text: 'service not available now'
       class: [SendMessageProcessor]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
       pattern: 'CL:\s+(?<used>0\.9\d|1\.0\d)'
   cause: The disk of the store is more than 90% full, so the broker refuses messages. Other data on the same partition counts too.
   confirm: Run `df -h` for the store. The broker accepts messages again automatically once there is free space.
@@ -207,8 +207,8 @@
 - id: disk-cleanup
   impact: degraded
   fragments:
-    - { text: 'disk maybe full soon, so reclaim space', class: [DefaultMessageStore], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'disk space will be full soon, but delete file failed', class: [DefaultMessageStore], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'disk maybe full soon, so reclaim space', class: [DefaultMessageStore], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'disk space will be full soon, but delete file failed', class: [DefaultMessageStore], releases: '>=4.9.3 <=5.5.1' }
   cause: >-
     The disk of the store is above diskMaxUsedSpaceRatio. At 85% and above, the broker deletes old messages whether or not they were
     consumed.
@@ -221,8 +221,8 @@
   vague: true
   transient: expected
   fragments:
-    - { text: 'service not available now', class: [SendMessageProcessor], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'message store is not writeable', class: [HookUtils], releases: '>=5.1.4 <=5.5.0' }
+    - { text: 'service not available now', class: [SendMessageProcessor], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'message store is not writeable', class: [HookUtils], releases: '>=5.1.4 <=5.5.1' }
     - { text: 'the message store is not writable', class: [DefaultMessageStore], releases: '>=4.9.3 <=4.9.7' }
   cause: The broker refuses messages.
   candidates:
@@ -233,6 +233,10 @@
       ruledOutBy:
         - entry: 'CL: +(?:0\.[0-7]|-1)\S* +CQ: +(?:0\.[0-7]|-1)\S* +INDEX: +(?:0\.[0-7]|-1)'
           because: the message shows that the disk has room
+        - entry: 'putMessage is forbidden (?:4|8|12)\b'
+          because: the flags in the line do not include that of a full disk
+      shownBy:
+        - entry: 'putMessage is forbidden 16\b'
     - id: not-master
       cause: It is a slave, or a DLedger member that is not the leader.
       check: '`mqadmin clusterList` shows a BID other than 0 for its address.'
@@ -248,6 +252,8 @@
       cause: A write to a queue or index file failed, and the broker has blocked its store.
       check: Its store.log has an error about that file before the first refusal.
       remedy: Fix that error, and restart the broker.
+      shownBy:
+        - entry: 'putMessage is forbidden (?:4|8|12)\b'
   rules: [D57/full]
   follows: [disk-marked-full, disk-has-no-space, write-to-slave, map-failed, dledger-disk-full, dledger-no-quorum]
   see: [store.log]
@@ -259,7 +265,7 @@
   fragments:
     - text: 'message store is not writeable'
       class: [HookUtils]
-      releases: '>=5.1.4 <=5.5.0'
+      releases: '>=5.1.4 <=5.5.1'
       pattern: 'is forbidden 32\b'
   cause: The broker is in controller mode and has not been given a role since it started, so it refuses messages.
   remedy: Check that the controllers have a leader, and that the broker reaches them.
@@ -272,11 +278,11 @@
   transient: seen
   ambiguous: true
   fragments:
-    - { text: 'message store is in slave mode, so putMessage is forbidden', class: [HookUtils], releases: '>=5.1.4 <=5.5.0' }
+    - { text: 'message store is in slave mode, so putMessage is forbidden', class: [HookUtils], releases: '>=5.1.4 <=5.5.1' }
     - { text: 'broke role is slave, so putMessage is forbidden', class: [DefaultMessageStore], releases: '>=4.9.3 <=4.9.7' }
     - text: 'Message store is slave mode, so end transaction is forbidden'
       class: [EndTransactionProcessor]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
   cause: A slave was asked to store messages. Clients had an old route after a failover, or a slave is registered with brokerId 0.
   remedy: Wait 30 s for clients to refresh their routes. If it continues, correct brokerRole and brokerId.
   confirm: '`mqadmin clusterList` shows which broker has BID 0.'
@@ -287,7 +293,7 @@
   fragments:
     - { text: 'OutOfMemoryError: Map failed', origin: java }
     - { text: 'IOException: Map failed', origin: java }
-    - { text: 'Failed to map file', class: [DefaultMappedFile, MappedFile], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'Failed to map file', class: [DefaultMappedFile, MappedFile], releases: '>=4.9.3 <=5.5.1' }
   cause: A store file could not be mapped into memory.
   candidates:
     - id: map-count
@@ -303,12 +309,12 @@
   impact: outage
   vague: true
   fragments:
-    - { text: 'create mapped file failed, server is busy or broken', class: [SendMessageProcessor], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'create mapped file1 error', class: [CommitLog], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'create mapped file2 error', class: [CommitLog], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'Create mapped file1 error', class: [CommitLog], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'create mmap timeout', class: [AllocateMappedFileService], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'Failed to create file', class: [DefaultMappedFile, MappedFile], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'create mapped file failed, server is busy or broken', class: [SendMessageProcessor], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'create mapped file1 error', class: [CommitLog], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'create mapped file2 error', class: [CommitLog], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'Create mapped file1 error', class: [CommitLog], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'create mmap timeout', class: [AllocateMappedFileService], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'Failed to create file', class: [DefaultMappedFile, MappedFile], releases: '>=4.9.3 <=5.5.1' }
   cause: The broker could not create the next file of its commit log in time.
   remedy: >-
     Check that the store is writable and has room for a file of 1 GB, and that there is enough memory. store.log has the exception.
@@ -319,8 +325,8 @@
 - id: store-pool-empty
   impact: outage
   fragments:
-    - { text: 'TransientStorePool is not enough', class: [AllocateMappedFileService], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'TransientStorePool only remain', class: [TransientStorePool], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'TransientStorePool is not enough', class: [AllocateMappedFileService], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'TransientStorePool only remain', class: [TransientStorePool], releases: '>=4.9.3 <=5.5.1' }
   cause: The buffers of transientStorePoolEnable are exhausted, so the broker refuses messages as busy.
   remedy: Raise transientStorePoolSize if there is memory for it, or disable the pool. Check whether the disk keeps up.
   confirm: 'Each buffer is as large as a commit log file: compare their total with free memory.'
@@ -329,8 +335,8 @@
 - id: disk-write-failed
   impact: data
   fragments:
-    - { text: 'Error occurred when force data to disk', class: [DefaultMmapFile], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'Error occurred when commit data to FileChannel', class: [DefaultMappedFile, MappedFile], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'Error occurred when force data to disk', class: [DefaultMmapFile], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'Error occurred when commit data to FileChannel', class: [DefaultMappedFile, MappedFile], releases: '>=4.9.3 <=5.5.1' }
     - { text: 'Input/output error', origin: java }
   cause: The operating system reported an error for a store file, so recent messages may not be on disk.
   remedy: Move traffic to another broker, and check the disk or the network file system before you use this broker again.
@@ -341,15 +347,15 @@
   impact: degraded
   transient: seen
   fragments:
-    - { text: 'putMessage in lock cost time(ms)', class: [CommitLog], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'putMessages in lock cost time(ms)', class: [CommitLog], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'putMessage in lock cost time(ms)', class: [CommitLog], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'putMessages in lock cost time(ms)', class: [CommitLog], releases: '>=4.9.3 <=5.5.1' }
     - text: 'create mappedFile spent time(ms)'
       class: [AllocateMappedFileService]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
       pattern: 'time\(ms\) \d{4}'
     - text: 'Flush data to disk costs'
       class: [CommitLog]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
       pattern: 'costs \d{4}'
   cause: >-
     Single writes to the store took half a second or more: a slow or busy disk, swapping, memory reclaim, or a pause of the garbage
@@ -362,22 +368,41 @@
   transient: seen
   vague: true
   fragments:
-    - { text: 'CommitLog#putMessage cost', class: [DefaultMessageStore], releases: '>=5.1.4 <=5.5.0' }
-    - { text: 'not in lock elapsed time(ms)', class: [DefaultMessageStore], releases: '>=4.9.3 <=4.9.7' }
-    - { text: 'not in lock eclipse time(ms)', class: [DefaultMessageStore], releases: '>=5.1.4 <=5.5.0' }
-  cause: Storing a message took more than half a second, including the wait for the disk and for replicas.
-  remedy: Check the disk, the replicas and the pauses of the garbage collector.
-  confirm: Check `iostat -x 1` and the GC log at these times, on this broker and on its replicas.
+    - text: 'CommitLog#putMessage cost'
+      class: [DefaultMessageStore]
+      releases: '>=5.1.4 <=5.5.1'
+      pattern: 'putMessage cost(?: (?<ms>\d+))?'
+    - text: 'not in lock elapsed time(ms)'
+      class: [DefaultMessageStore]
+      releases: '>=4.9.3 <=4.9.7'
+      pattern: 'time\(ms\)(?:=(?<ms>\d+))?'
+    - text: 'not in lock eclipse time(ms)'
+      class: [DefaultMessageStore]
+      releases: '>=5.1.4 <=5.5.1'
+      pattern: 'time\(ms\)(?:=(?<ms>\d+))?'
+  cause: Storing a message took {ms|more than 500} ms, including the wait for the disk and for replicas.
+  candidates:
+    - id: timed-out
+      cause: The broker waited in vain for a slave, or for the disk with SYNC_FLUSH. By default it gives up after 3 or 5 s.
+      check: The lines have nearly the same duration, and producers get FLUSH_SLAVE_TIMEOUT or FLUSH_DISK_TIMEOUT.
+      remedy: For FLUSH_SLAVE_TIMEOUT, check the slave and the network. Otherwise check the disk.
+      ruledOutBy:
+        - greater: [3000, ms]
+          because: the wait was shorter than the default timeouts
+    - id: slow
+      cause: The disk or a replica was slow, or the garbage collector paused the broker.
+      check: Check `iostat -x 1` and the GC log at these times, on this broker and on its replicas.
+      remedy: Remove the cause of the delay.
   follows: [slow-store, slave-ack-timeout, flush-timeout, dledger-no-quorum]
 
 - id: page-cache-busy
   impact: degraded
   transient: expected
   fragments:
-    - { text: '[PCBUSY_CLEAN_QUEUE]', class: [BrokerFastFailure], releases: '>=4.9.3 <=5.5.0' }
-    - { text: '[PC_SYNCHRONIZED]', class: [SendMessageProcessor], releases: '>=4.9.3 <=5.5.0' }
-    - { text: '[REJECTREQUEST]', class: [NettyRemotingAbstract], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'OS page cache busy', class: [EndTransactionProcessor], releases: '>=4.9.3 <=5.5.0' }
+    - { text: '[PCBUSY_CLEAN_QUEUE]', class: [BrokerFastFailure], releases: '>=4.9.3 <=5.5.1' }
+    - { text: '[PC_SYNCHRONIZED]', class: [SendMessageProcessor], releases: '>=4.9.3 <=5.5.1' }
+    - { text: '[REJECTREQUEST]', class: [NettyRemotingAbstract], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'OS page cache busy', class: [EndTransactionProcessor], releases: '>=4.9.3 <=5.5.1' }
   cause: The broker rejects sends as busy.
   candidates:
     - id: slow-write
@@ -412,7 +437,7 @@
 - id: send-queue-timeout
   impact: degraded
   fragments:
-    - { text: '[TIMEOUT_CLEAN_QUEUE]', class: [BrokerFastFailure], releases: '>=4.9.3 <=5.5.0' }
+    - { text: '[TIMEOUT_CLEAN_QUEUE]', class: [BrokerFastFailure], releases: '>=4.9.3 <=5.5.1' }
   cause: >-
     Requests waited in the broker's queue for longer than allowed (waitTimeMillsInSendQueue, 200 ms for sends) and were rejected: the
     broker writes more slowly than they arrive.
@@ -425,8 +450,8 @@
 - id: thread-pool-full
   impact: degraded
   fragments:
-    - { text: '[OVERLOAD]system busy', class: [NettyRemotingAbstract], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'too many requests and system thread pool busy', class: [NettyRemotingAbstract], releases: '>=4.9.3 <=5.5.0' }
+    - { text: '[OVERLOAD]system busy', class: [NettyRemotingAbstract], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'too many requests and system thread pool busy', class: [NettyRemotingAbstract], releases: '>=4.9.3 <=5.5.1' }
   cause: One of the server's thread pool queues is full, so the server rejects requests.
   remedy: Find out what blocks the threads before you enlarge the pool, and lower the request rate or add servers.
   confirm: watermark.log shows which queue is full, and `jstack <pid>` shows what its threads are waiting for.
@@ -435,8 +460,8 @@
 - id: flush-timeout
   impact: degraded
   fragments:
-    - { text: 'FLUSH_DISK_TIMEOUT', class: [SendStatus], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'do groupcommit, wait for flush failed', class: [CommitLog], releases: '>=5.1.4 <=5.5.0' }
+    - { text: 'FLUSH_DISK_TIMEOUT', class: [SendStatus], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'do groupcommit, wait for flush failed', class: [CommitLog], releases: '>=5.1.4 <=5.5.1' }
   cause: >-
     With SYNC_FLUSH, the disk did not confirm a write within syncFlushTimeout. The message is stored, but may not survive a power loss.
   remedy: Use a disk with faster fsync, or ASYNC_FLUSH with synchronous replication.
@@ -446,21 +471,44 @@
 - id: record-damaged
   impact: data
   fragments:
-    - { text: 'CRC check failed. bodyCRC', class: [CommitLog], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'failed to check message CRC', class: [CommitLog], releases: '>=5.3.3 <=5.5.0' }
+    - { text: 'CRC check failed. bodyCRC', class: [CommitLog], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'failed to check message CRC', class: [CommitLog], releases: '>=5.3.3 <=5.5.1' }
     - text: 'found a illegal magic code 0x'
       class: [CommitLog]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
       pattern: 'code 0x(?!0\b)'
-    - { text: '[BUG]read total count not equals msg total size', class: [CommitLog], releases: '>=4.9.3 <=5.5.0' }
-  cause: A record in the commit log is damaged. Recovery truncates the log there, so later messages on this broker are dropped.
+    - { text: '[BUG]read total count not equals msg total size', class: [CommitLog], releases: '>=4.9.3 <=5.5.1' }
+  cause: A record in the commit log cannot be read.
   candidates:
+    - id: slave-stuck
+      cause: >-
+        The broker is running, and as a slave it does not skip the record: it has stopped building its queues, and serves nothing newer. Its
+        log has probably diverged from that of a master which lost its last messages in a crash.
+      check: The thread is ReputMessageService, the line repeats, and dispatchBehindBytes in `mqadmin brokerStatus` grows.
+      remedy: Save the messages that only the slave has.
+      procedures:
+        resync-replica: After that
+      ruledOutBy:
+        - entry: '\bmain - '
+          because: the broker logged the line during its recovery
+        - settings: { broker.enableDLegerCommitLog: 'true' }
+          because: a broker in DLedger mode skips such a record
+        - entry: 'CRC|read total count'
+          because: only a wrong magic code stops the queues
+      shownBy:
+        - entry: 'ReputMessageService'
+          repeats: true
+        - entry: 'ReputMessageService'
+          settings: { broker.brokerRole: SLAVE, broker.brokerId: '[1-9]\d*' }
     - id: unfinished-write
-      cause: The broker was killed or lost power during its last write.
+      cause: The broker was killed or lost power during its last write. Recovery truncates the log there.
       check: store.log has "last shutdown abnormally" just before the line, and the log ends where that of a replica does.
       remedy: No action is needed if a replica has the message, or if it was never acknowledged.
+      ruledOutBy:
+        - entry: 'ReputMessageService'
+          because: that thread runs only after the recovery
     - id: damaged-file
-      cause: The disk or a copy damaged the file.
+      cause: The disk or a copy damaged the file. A recovery that reaches the record drops all later messages on this broker.
       check: '`mqadmin brokerStatus` shows a higher commitLogMaxOffset on a replica.'
       remedy: Check the disk.
       procedures:
@@ -470,10 +518,10 @@
   impact: data
   ambiguous: true
   fragments:
-    - { text: '[BUG]logic queue order maybe wrong', class: [ConsumeQueue], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'consume queue repeatedly, expectLogicOffset', class: [ConsumeQueue], releases: '>=4.9.3 <=5.5.0' }
-    - { text: '[BUG]consume queue can not write', class: [ConsumeQueue], releases: '>=4.9.3 <=5.5.0' }
-    - { text: '[TooSmallCqOffset]', class: [DefaultMessageStore], releases: '>=4.9.3 <=5.5.0' }
+    - { text: '[BUG]logic queue order maybe wrong', class: [ConsumeQueue], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'consume queue repeatedly, expectLogicOffset', class: [ConsumeQueue], releases: '>=4.9.3 <=5.5.1' }
+    - { text: '[BUG]consume queue can not write', class: [ConsumeQueue], releases: '>=4.9.3 <=5.5.1' }
+    - { text: '[TooSmallCqOffset]', class: [DefaultMessageStore], releases: '>=4.9.3 <=5.5.1' }
   cause: >-
     A consume queue does not match the commit log, for example after a crash or a truncation, or because files were deleted or copied
     separately. Consumers can miss messages or get them twice.
@@ -489,7 +537,7 @@
 - id: store-files-have-gap
   impact: data
   fragments:
-    - { text: '[BUG]The mappedFile queue''s data is damaged', class: [MappedFileQueue], releases: '>=4.9.3 <=5.5.0' }
+    - { text: '[BUG]The mappedFile queue''s data is damaged', class: [MappedFileQueue], releases: '>=4.9.3 <=5.5.1' }
   cause: 'The files of the commit log or a queue are not consecutive: one in the middle was deleted, or files of two stores were mixed.'
   remedy: Check in the line whether the gap is in a consume queue or in the commit log.
   procedures:
@@ -499,22 +547,35 @@
 
 - id: offset-outside-files
   impact: degraded
-  ambiguous: true
   fragments:
-    - { text: 'Offset not matched. Request offset', class: [MappedFileQueue], releases: '>=4.9.3 <=5.5.0' }
-  cause: >-
-    The broker was asked for an offset that is in none of its files. They expired or were deleted, or a consumer or slave has the offset
-    of another store.
-  remedy: If it does not stop, and a consumer requests the offset, reset the offset of its group.
-  procedures:
-    resync-replica: If a slave requests it
-  confirm: Compare the requested offset with firstOffset and lastOffset in the line.
+    - text: 'Offset not matched. Request offset'
+      class: [MappedFileQueue]
+      releases: '>=4.9.3 <=5.5.1'
+      pattern: 'Request offset(?:: (?<requested>-?\d+), firstOffset: (?<first>\d+), lastOffset: (?<last>\d+))?'
+  cause: The broker was asked for an offset that is in none of its files.
+  candidates:
+    - id: deleted
+      cause: The file with that offset has expired or was deleted.
+      check: The requested offset is below firstOffset in the line.
+      remedy: If it does not stop, and a consumer requests the offset, reset the offset of its group.
+      procedures:
+        resync-replica: If a slave requests it
+      ruledOutBy:
+        - greater: [requested, first]
+          because: the requested offset is above the first one
+    - id: beyond-the-end
+      cause: The log has lost its end, or a consumer or slave has the offset of another store.
+      check: The requested offset is above lastOffset in the line.
+      remedy: Find out why this broker has less. The one that asks may have the only copy of some messages.
+      ruledOutBy:
+        - greater: [first, requested]
+          because: the requested offset is below the first one
   follows: [slave-ahead-of-master, ha-port-stranger, store-files-have-gap]
 
 - id: dispatch-too-late
   impact: data
   fragments:
-    - { text: 'is smaller than minPyOffset', class: [DefaultMessageStore], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'is smaller than minPyOffset', class: [DefaultMessageStore], releases: '>=4.9.3 <=5.5.1' }
   cause: Files of the commit log were deleted before their messages were dispatched to the consume queues, so consumers never receive them.
   remedy: Give the store more disk space or a longer fileReservedTime, and find out why dispatching is slow.
   confirm: '"Dispatch task fall behind" in broker.log has large values.'
@@ -522,10 +583,12 @@
 
 - id: unclean-shutdown
   impact: notice
+  seenHealthy: true
+  transient: expected
   fragments:
     - text: 'last shutdown '
       class: [DefaultMessageStore]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
       pattern: 'last shutdown abnormally'
   cause: >-
     The broker had not shut down cleanly before this start: it was killed, it crashed, or the host went down. It recovers its store
@@ -535,20 +598,23 @@
 
 - id: recovery-found-end
   impact: notice
+  seenHealthy: true
+  transient: expected
   fragments:
     - text: 'found a illegal magic code 0x'
       class: [CommitLog]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
       pattern: 'code 0x0\b'
-    - { text: 'truncate dirty logic files', class: [DLedgerCommitLog], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'truncate dirty logic files', class: [DLedgerCommitLog], releases: '>=4.9.3 <=5.5.1' }
   cause: Recovery found the end of the commit log, and trimmed the queues to it. Ordinary restarts log this.
   remedy: No action is needed.
   confirm: The broker then logs "boot success".
 
 - id: empty-commit-log
   impact: notice
+  seenHealthy: true
   fragments:
-    - { text: 'The commitlog files are deleted, and delete the consume queue files', class: [CommitLog], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'The commitlog files are deleted, and delete the consume queue files', class: [CommitLog], releases: '>=4.9.3 <=5.5.1' }
   cause: The broker started without a commit log, and deleted any queues that it had. That is normal for a new store only.
   remedy: If this broker should have messages, stop it and correct storePathCommitLog or the mounted volume.
   confirm: The commitlog folder that the broker uses is empty.
@@ -556,8 +622,9 @@
 
 - id: store-folder-not-there
   impact: notice
+  seenHealthy: true
   fragments:
-    - { text: 'Error when measuring disk space usage, file doesn''t exist', class: [UtilAll], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'Error when measuring disk space usage, file doesn''t exist', class: [UtilAll], releases: '>=4.9.3 <=5.5.1' }
   cause: >-
     The broker checks the disk usage of a store folder that does not exist. Some releases create it only with the first message. In DLedger
     mode, 4.7.1 and 4.8.0 keep checking commitlog although the messages are in dledger-<id>/data.
@@ -566,12 +633,13 @@
 
 - id: default-services
   impact: notice
+  seenHealthy: true
   fragments:
-    - { text: 'No resource file with name', class: [ServiceProvider], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'Load default HA Service', class: [DefaultMessageStore], releases: '>=5.1.4 <=5.5.0' }
-    - { text: 'Load AutoSwitch HA Service', class: [DefaultMessageStore], releases: '>=5.1.4 <=5.5.0' }
-    - { text: 'Load default transaction message hook service', class: [BrokerController], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'Load default discard message hook service', class: [BrokerController], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'No resource file with name', class: [ServiceProvider], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'Load default HA Service', class: [DefaultMessageStore], releases: '>=5.1.4 <=5.5.1' }
+    - { text: 'Load AutoSwitch HA Service', class: [DefaultMessageStore], releases: '>=5.1.4 <=5.5.1' }
+    - { text: 'Load default transaction message hook service', class: [BrokerController], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'Load default discard message hook service', class: [BrokerController], releases: '>=4.9.3 <=5.5.1' }
   cause: No plug-in is installed, so the broker uses its built-in service. Every start logs this.
   remedy: No action is needed. If the broker fails, the reason is in another line.
   confirm: Healthy brokers log the same.
@@ -582,7 +650,7 @@
   fragments:
     - text: 'fall behind commit log'
       class: [BrokerController]
-      releases: '>=5.1.4 <=5.5.0'
+      releases: '>=5.1.4 <=5.5.1'
       pattern: 'commit log (?<bytes>[1-9]\d{7,}) ?bytes'
     - text: 'dispatch behind commit log'
       class: [BrokerController]
@@ -601,8 +669,8 @@
   transient: seen
   vague: true
   fragments:
-    - { text: 'selectMappedBuffer request pos invalid', class: [DefaultMmapFile], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'findMappedFileByOffset Exception', class: [MappedFileQueue], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'selectMappedBuffer request pos invalid', class: [DefaultMmapFile], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'findMappedFileByOffset Exception', class: [MappedFileQueue], releases: '>=4.9.3 <=5.5.1' }
   cause: >-
     The broker was asked to read beyond the written part of a store file. The log was truncated or lost its end, while a queue, an index or
     a slave still refers to the old offset.
@@ -617,8 +685,8 @@
   impact: degraded
   ambiguous: true
   fragments:
-    - { text: 'schedule CQ offset invalid', class: [ScheduleMessageService], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'correct delay offset [', class: [ScheduleMessageService], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'schedule CQ offset invalid', class: [ScheduleMessageService], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'correct delay offset [', class: [ScheduleMessageService], releases: '>=4.9.3 <=5.5.1' }
   cause: >-
     The progress of delayed messages in config/delayOffset.json does not match their queue, because messages expired or the file comes from
     another store. Delayed messages can be skipped or repeated.
@@ -632,9 +700,9 @@
   vague: true
   fragments:
     - { text: 'ScheduleMessageService, messageTimeup execute error', class: [ScheduleMessageService], releases: '>=4.9.3 <=4.9.7' }
-    - { text: 'ScheduleMessageService, messageTimeUp execute error', class: [ScheduleMessageService], releases: '>=5.1.4 <=5.5.0' }
-    - { text: 'ScheduleMessageService put message failed', class: [ScheduleMessageService], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'ScheduleMessageService onException', class: [ScheduleMessageService], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'ScheduleMessageService, messageTimeUp execute error', class: [ScheduleMessageService], releases: '>=5.1.4 <=5.5.1' }
+    - { text: 'ScheduleMessageService put message failed', class: [ScheduleMessageService], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'ScheduleMessageService onException', class: [ScheduleMessageService], releases: '>=4.9.3 <=5.5.1' }
   cause: The broker could not store a delayed message that was due. It retries, and later messages of that level wait.
   remedy: Fix the problem that prevents the broker from storing messages. The status or exception in the line identifies it.
   confirm: delayOffset.json does not advance.
@@ -643,8 +711,8 @@
 - id: index-not-built
   impact: degraded
   fragments:
-    - { text: 'build index error, stop building index', class: [IndexService], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'Mark index file cannot build flag', class: [IndexService], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'build index error, stop building index', class: [IndexService], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'Mark index file cannot build flag', class: [IndexService], releases: '>=4.9.3 <=5.5.1' }
   cause: The broker could not create an index file. Queries by key miss new messages, and the broker refuses writes.
   remedy: Check the space and permissions of the index folder, then restart the broker.
   confirm: Run `df -h` and `ls -ld` for the index folder.
@@ -653,8 +721,8 @@
 - id: file-not-deleted
   impact: degraded
   fragments:
-    - { text: 'destroy mapped file[REF:', class: [DefaultMmapFile], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'the mappedFile re delete failed', class: [MappedFileQueue], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'destroy mapped file[REF:', class: [DefaultMmapFile], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'the mappedFile re delete failed', class: [MappedFileQueue], releases: '>=4.9.3 <=5.5.1' }
   cause: An expired store file is still in use, usually by a slow read, so its deletion is postponed.
   remedy: No action is needed unless the disk fills up. In that case, look for a consumer or slave that hangs, or restart the broker.
   confirm: The file is gone some minutes later.
@@ -664,36 +732,23 @@
   fragments:
     - text: 'persist file '
       class: [ConfigManager, RocksDBConfigToJsonCommand]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
       pattern: 'persist file \S+ exception'
-    - { text: 'persist string2File error', class: [Configuration], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'failed to persist config file of', class: [BrokerController], releases: '>=5.1.4 <=5.5.0' }
+    - { text: 'persist string2File error', class: [Configuration], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'failed to persist config file of', class: [BrokerController], releases: '>=5.1.4 <=5.5.1' }
   cause: The server could not write a table or its configuration file, so changes to topics, offsets or settings are lost at its next start.
   remedy: Make the file and its folder writable for the server. A file that is mounted individually into a container cannot be replaced.
   confirm: The exception below the line names the file.
   follows: [permission-denied, disk-has-no-space]
 
-- id: rocksdb-failed
-  impact: outage
-  vague: true
-  fragments:
-    - { text: 'RocksDBException', origin: library }
-    - { text: 'reload rocksdb Failed', class: [AbstractRocksDBStorage], releases: '>=5.1.4 <=5.5.0' }
-    - { text: 'Failed to build consume queue in RocksDB', class: [RocksGroupCommitService], releases: '>=5.3.3 <=5.5.0' }
-  cause: RocksDB, which holds queues, tables or users of this broker, reported an error.
-  remedy: >-
-    Fix the problem that the exception reports, usually with the disk or the limit of open files. Switchlab has no tested repair for a
-    corrupt RocksDB folder.
-  confirm: The file LOG in that RocksDB folder has the details.
-  rules: [D69]
-  follows: [rocksdb-locked, disk-has-no-space, open-files-limit, permission-denied, native-library]
-
 - id: shutting-down
   impact: notice
+  seenHealthy: true
+  transient: expected
   fragments:
-    - { text: 'message store has shutdown', class: [DefaultMessageStore], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'possibly by shutdown', class: [AllocateMappedFileService], releases: '>=4.9.3 <=5.5.0' }
-    - { text: 'this may caused by shutdown', class: [FlushDiskWatcher], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'message store has shutdown', class: [DefaultMessageStore], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'possibly by shutdown', class: [AllocateMappedFileService], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'this may caused by shutdown', class: [FlushDiskWatcher], releases: '>=4.9.3 <=5.5.1' }
   cause: The broker was shutting down, and refused or interrupted work in progress.
   remedy: No action is needed if it was stopped on purpose. Otherwise look for the first error before these lines.
   confirm: broker.log has "Shutdown hook was invoked" if a signal stopped it.

@@ -3,13 +3,13 @@
 
 - id: started
   fragments:
-    - { text: 'boot success. serializeType=', class: [BrokerStartup], releases: '>=4.9.3 <=5.5.0' }
+    - { text: 'boot success. serializeType=', class: [BrokerStartup], releases: '>=4.9.3 <=5.5.1' }
 
 - id: registered
   fragments:
     - text: 'Registering current broker to name server completed'
       class: [BrokerOuterAPI]
-      releases: '>=5.1.4 <=5.5.0'
+      releases: '>=5.1.4 <=5.5.1'
       pattern: 'TargetHost=(?<address>\S+)'
     - text: ']to name server '
       class: [BrokerOuterAPI]
@@ -20,28 +20,28 @@
   fragments:
     - text: 'HAClient connect to master'
       class: [AutoSwitchHAClient]
-      releases: '>=5.1.4 <=5.5.0'
+      releases: '>=5.1.4 <=5.5.1'
       pattern: 'connect to master \S+ *(?:\n|$)'
 
 - id: became-master
   fragments:
-    - { text: 'Begin to change to master', class: [ReplicasManager], releases: '>=5.1.4 <=5.5.0' }
+    - { text: 'Begin to change to master', class: [ReplicasManager], releases: '>=5.1.4 <=5.5.1' }
 
 - id: became-slave
   fragments:
-    - { text: 'Begin to change to slave', class: [ReplicasManager], releases: '>=5.1.4 <=5.5.0' }
+    - { text: 'Begin to change to slave', class: [ReplicasManager], releases: '>=5.1.4 <=5.5.1' }
 
 - id: controller-leader-known
   fragments:
-    - { text: 'Update controller leader address to', class: [ReplicasManager], releases: '>=5.1.4 <=5.5.0' }
+    - { text: 'Update controller leader address to', class: [ReplicasManager], releases: '>=5.1.4 <=5.5.1' }
 
 - id: dledger-has-leader
   fragments:
-    - { text: '[ChangeRoleToLeader]', class: [DLedgerLeaderElector], releases: '>=4.9.3 <=5.5.0' }
-    - { text: '[ChangeRoleToFollower]', class: [DLedgerLeaderElector], releases: '>=4.9.3 <=5.5.0' }
+    - { text: '[ChangeRoleToLeader]', class: [DLedgerLeaderElector], releases: '>=4.9.3 <=5.5.1' }
+    - { text: '[ChangeRoleToFollower]', class: [DLedgerLeaderElector], releases: '>=4.9.3 <=5.5.1' }
     - text: 'ledgerBegin='
       class: [DLedgerEntryPusher]
-      releases: '>=4.9.3 <=5.5.0'
+      releases: '>=4.9.3 <=5.5.1'
       pattern: '\]\[(?:LEADER|FOLLOWER)\] term='
 
 - id: dledger-vote-refused-for-log

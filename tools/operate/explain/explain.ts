@@ -7,6 +7,7 @@ import { oneLine } from '../../base/text/one-line.ts';
 import type { Finding } from '../doctor/diagnose.ts';
 import { type Diagnosis, issueOf, withAdvice } from './diagnosis/advice.ts';
 import { rankCauses, type RootCause } from './diagnosis/causes.ts';
+import { type Unchecked, uncheckedInput } from './diagnosis/coverage.ts';
 import { Matcher } from './diagnosis/matcher.ts';
 import { missingLogs, whereLogsAre } from './diagnosis/missing-logs.ts';
 import { type LogLineSignature, marks, signatures } from './diagnosis/signatures.ts';
@@ -29,6 +30,8 @@ export interface Incident
   /** Warnings about the settings that belong to none of the causes. */
   readonly otherWarnings: readonly Finding[];
   readonly missingLogs: readonly string[];
+  /** Set if no signature was checked on the release or on a client of the input. */
+  readonly unchecked: Unchecked | null;
   /** Entries that no signature explains, the most frequent first. */
   readonly errors: readonly Occurrences[];
   readonly warnings: readonly Occurrences[];
@@ -60,6 +63,7 @@ export async function explain(paths: readonly string[], version: string | null =
     otherFindings: unused.filter(({ severity }) => severity === 'error'),
     otherWarnings: unused.filter(({ severity }) => severity === 'warning'),
     missingLogs: missingLogs(causes, timeline, evidence),
+    unchecked: uncheckedInput(state.scope.release, evidence.hasOtherClient),
     errors: byCount(unexplained.ERROR),
     warnings: byCount(unexplained.WARN),
     problems,

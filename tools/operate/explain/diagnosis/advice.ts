@@ -5,7 +5,7 @@ import type { RepairScope } from '../../../model/procedures/instructions.ts';
 import { type Remedy, withProcedures } from '../../../model/procedures/references.ts';
 import type { RootCause } from './causes.ts';
 import type { LogLineSignature } from './signatures.ts';
-import type { Symptom } from './symptom.ts';
+import { isOverruledByResponse, type Symptom } from './symptom.ts';
 
 export interface Diagnosis extends RootCause, Remedy {
   readonly confirm: string;
@@ -37,8 +37,14 @@ const noneLeft = {
   confirm: 'Look for errors at the same time in the logs of the other servers.',
 };
 
+const answered = {
+  remedy: 'The server responded, so it is running and can be reached. Fix the problem that its response states.',
+  confirm: 'Read the log of that server at the same time.',
+};
+
 export async function withAdvice(cause: RootCause, { mode, release }: RepairScope): Promise<Diagnosis> {
   const { signature, verdict, findings, certainty } = cause;
+  if (isOverruledByResponse(cause)) return { ...cause, ...answered, procedures: [], options: [] };
   const { values } = verdict;
   const scope = { mode: signature.mode ?? mode, release };
   const options = verdict.candidates.map(({ id, cause: text, check, remedy, procedures }) =>

@@ -11,6 +11,8 @@ export interface Verdict {
   readonly candidates: readonly CauseCandidate[];
   /** The only candidate that the input establishes. Being the last one left is not enough: the list may be incomplete. */
   readonly shown: CauseCandidate | null;
+  /** The condition that establishes `shown`. */
+  readonly establishedBy: EvidenceCondition | null;
   readonly ruledOut: readonly { readonly candidate: CauseCandidate; readonly because: string }[];
   /** The values of the match, and of the marks that the conditions name. */
   readonly values: Readonly<Record<string, string>>;
@@ -25,8 +27,10 @@ export function verdictOn({ candidates }: LogLineSignature, match: SignatureMatc
   const named = candidates
     .flatMap(({ ruledOutBy, shownBy }) => [...ruledOutBy, ...shownBy])
     .flatMap(({ seen }) => seen ?? []);
-  const values = Object.assign({}, ...named.map((id) => ownMark(id)?.values), match.values) as Verdict['values'];
-  const holds = ({ entry, log, release, settings = {}, same, seen, anywhere, greater }: EvidenceCondition) =>
+  const ofMarks = Object.assign({}, ...named.map((id) => ownMark(id)?.values)) as Verdict['values'];
+  const values = { ...ofMarks, ...match.values };
+  const valuesOfEach = match.episodes.map((episode): Verdict['values'] => Object.assign({}, ofMarks, episode.values));
+  const holds = ({ entry, log, release, settings = {}, same, seen, anywhere, greater, repeats }: EvidenceCondition) =>
     (entry === undefined || match.episodes.every(({ inEveryEntry }) => inEveryEntry.has(entry))) &&
     (log === undefined || match.episodes.every(({ process }) => isProcessOf(process, log))) &&
     (release === undefined || (known.scope.release !== null && satisfies(known.scope.release, release))) &&
@@ -34,10 +38,12 @@ export function verdictOn({ candidates }: LogLineSignature, match: SignatureMatc
     (same === undefined || areSame(same.map((key) => settingValues(key, known)))) &&
     (seen === undefined || ownMark(seen) !== undefined) &&
     (anywhere === undefined || marksOf(anywhere).length > 0) &&
-    (greater === undefined || Number(values[greater[0]]) > Number(values[greater[1]]));
+    (repeats === undefined || match.isRepeating) &&
+    (greater === undefined || valuesOfEach.every((own) => numberOf(greater[0], own) > numberOf(greater[1], own)));
 
   const ruledOut = candidates.flatMap((candidate) => {
-    const because = candidate.ruledOutBy.find(holds)?.because;
+    const isRefuted = candidate.unreachable === true && match.isAnswered;
+    const because = isRefuted ? 'the server responded' : candidate.ruledOutBy.find(holds)?.because;
     return because === undefined ? [] : [{ candidate, because }];
   });
   const left = candidates.filter((one) => !ruledOut.some(({ candidate }) => candidate === one));
@@ -45,9 +51,15 @@ export function verdictOn({ candidates }: LogLineSignature, match: SignatureMatc
   return {
     candidates: shown.length > 0 ? shown : left,
     shown: shown.length === 1 ? shown[0]! : null,
+    establishedBy: shown.length === 1 ? shown[0]!.shownBy.find(holds)! : null,
     ruledOut,
     values,
   };
+}
+
+/** NaN if the input does not have the value, so that no comparison holds. */
+function numberOf(operand: string | number, values: Verdict['values']): number {
+  return typeof operand === 'number' ? operand : Number(values[operand]);
 }
 
 /** The values of a key such as `broker.brokerRole` on the servers for which the input shows it. */

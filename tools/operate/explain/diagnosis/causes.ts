@@ -4,13 +4,14 @@ import type { ClusterState } from '../state/cluster-state.ts';
 import { settlingMs } from '../timeline/disturbances.ts';
 import type { LogTimeline } from '../timeline/timeline.ts';
 import { verdictOn } from './candidates.ts';
+import { uncheckedMatch } from './coverage.ts';
 import { Courses } from './course.ts';
 import { impacts } from './signatures.ts';
-import { type Symptom, tableSymptom } from './symptom.ts';
+import { isOverruledByResponse, type Symptom, tableSymptom } from './symptom.ts';
 
 /**
  * - `likely`: the input supports one cause.
- * - `possible`: it allows several, does not show the reason, or could come from a healthy cluster.
+ * - `possible`: it allows several, does not show the reason, could come from a healthy cluster, or is from an unchecked release or client.
  * - `ended`: a later line shows that the fault is over.
  */
 export type Certainty = 'likely' | 'possible' | 'ended' | 'harmless';
@@ -39,7 +40,8 @@ export function rankCauses(evidence: LogEvidence, timeline: LogTimeline, state: 
   const logged = [...bySide.values()].flatMap((own) => withConsequences(own, state.findings));
   const hasMasters = timeline.groups.some(({ terms, fixed }) => terms.length > 0 || fixed !== null);
   const isMinor = (one: Symptom) =>
-    isHarmless(one) || (hasMasters && one.match.course === 'settling' && one.signature.impact === 'degraded');
+    isHarmless(one) ||
+    (hasMasters && one.match.course === 'settling' && !outlastsElection(one) && one.signature.impact === 'degraded');
   const isNotice = (root: RootCause) => isMinor(root) && root.consequences.every(isMinor);
   const printed = state.inTables.map(
     (found): RootCause => ({ ...tableSymptom(found), certainty: 'possible', consequences: [], findings: [] }),
@@ -63,12 +65,19 @@ function symptomsOf(evidence: LogEvidence, timeline: LogTimeline, { servers, sco
     .filter(([signature]) => !hasMore || signature.lastResort !== true)
     .map(([signature, { all }]) => {
       const match = courses.matchOf(signature, all);
-      return { signature, match, verdict: verdictOn(signature, match, { marks, servers, scope }) };
+      const verdict = verdictOn(signature, match, { marks, servers, scope });
+      return { signature, match, verdict, unchecked: uncheckedMatch(signature, match, verdict, scope.release) };
     });
 }
 
+/** The healthy clusters in golden/scenarios repeat a line for up to a minute after a restart or an election. */
+function outlastsElection({ match: { isRepeating, episodes } }: Symptom): boolean {
+  return isRepeating && episodes.some(({ atMs, lastMs }) => lastMs! - atMs! > 60_000);
+}
+
 function isHarmless({ signature, match, verdict }: Symptom): boolean {
-  return signature.impact === 'notice' || match.course === 'side effect' || verdict.shown?.harmless === true;
+  const isNotice = signature.impact === 'notice' && !match.isRepeating;
+  return isNotice || match.course === 'side effect' || verdict.shown?.harmless === true;
 }
 
 function withConsequences(symptoms: readonly Symptom[], all: readonly Finding[]): RootCause[] {
@@ -80,7 +89,8 @@ function withConsequences(symptoms: readonly Symptom[], all: readonly Finding[])
   return Array.from(
     Map.groupBy(symptoms, (symptom) => rootOf(symptom)),
     ([root, own]) => {
-      const findings = isHarmless(root) && root.signature.impact !== 'notice' ? [] : findingsOf(root, all);
+      const hasOtherReason = isOverruledByResponse(root) || (isHarmless(root) && root.signature.impact !== 'notice');
+      const findings = hasOtherReason ? [] : findingsOf(root, all);
       const consequences = own.filter((symptom) => symptom !== root);
       return { ...root, certainty: certaintyOf(root, findings), consequences, findings };
     },
@@ -89,14 +99,28 @@ function withConsequences(symptoms: readonly Symptom[], all: readonly Finding[])
 
 /** The exception below a line gives its reason, whatever else the logs contain. */
 function possibleCausesOf({ signature, match }: Symptom, byId: ReadonlyMap<string, Symptom>): Symptom[] {
-  const known = (ids: readonly string[]) => ids.flatMap((id) => byId.get(id) ?? []);
+  const known = (ids: readonly string[]) =>
+    ids.flatMap((id) => byId.get(id) ?? []).filter((one) => !match.isAnswered || !isSilence(one));
   const usual = known(signature.follows);
   // A failed start is followed by exceptions of its own, which hide the reason.
-  if (signature.vague !== true || signature.impact === 'start') return usual;
+  if (signature.impact === 'start' || (signature.vague !== true && signature.unreachable !== true)) return usual;
+  // One entry is one finding, even if the exception below the line is vague too.
+  const below = known(match.episodes[0]!.below ?? []).filter(
+    (one) =>
+      !isHarmless(one) &&
+      !one.signature.follows.includes(signature.id) &&
+      match.episodes.every((episode) => episode.below?.includes(one.signature.id)),
+  );
+  if (signature.vague !== true) return [...usual, ...below.filter((one) => one.signature.vague !== true)];
   if (match.episodes.every(({ hasUnknownReason }) => hasUnknownReason)) return [];
   const nested = known([...new Set(match.episodes.flatMap(({ beside }) => [...beside]))]);
   const precise = nested.filter((one) => one.signature.vague !== true && !isHarmless(one));
-  return [...usual.filter((one) => precise.includes(one)), ...precise, ...usual];
+  return [...usual.filter((one) => precise.includes(one)), ...precise, ...below, ...usual];
+}
+
+/** Whether the symptom is that a server did not respond. */
+function isSilence({ signature, match }: Symptom): boolean {
+  return signature.unreachable === true && !match.isAnswered;
 }
 
 /** A wrong setting is logged once at startup but has lasting effects, so a cause has no end unless a line shows one. */
@@ -127,6 +151,7 @@ function certaintyOf(symptom: Symptom, findings: readonly Finding[]): Certainty 
   if (isHarmless(symptom)) return 'harmless';
   if (match.course === 'ended') return 'ended';
   if (isConfirmed(symptom, findings) && match.course !== 'settling') return 'likely';
+  if (symptom.unchecked !== null || signature.impact === 'notice' || isOverruledByResponse(symptom)) return 'possible';
   const hasOneReason =
     signature.candidates.length > 0 ? verdict.shown !== null : !signature.vague && !signature.ambiguous;
   return hasOneReason && match.course === 'open' ? 'likely' : 'possible';
@@ -138,6 +163,7 @@ function byLikelihood(a: RootCause, b: RootCause): number {
     Number(root.certainty === 'ended'),
     Number(root.match.course === 'settling'),
     Number(!isConfirmed(root, root.findings)),
+    Number(root.signature.impact === 'notice'),
     Number(root.signature.vague === true && root.verdict.shown === null),
     Math.min(...[root, ...root.consequences].map(({ signature }) => impacts.indexOf(signature.impact))),
     -root.consequences.length,

@@ -1,7 +1,8 @@
 // What the time of a symptom and the lines after it say: whether it is a side effect, is over, or lasts.
 import type { Episode } from '../input/episodes.ts';
 import type { LogEvidence, MarkLine } from '../input/evidence.ts';
-import type { Occurrences } from '../input/quote.ts';
+import type { Occurrences, QuotedLine } from '../input/quote.ts';
+import { reasonKind } from '../input/reasons.ts';
 import { Disturbances, settlingMs } from '../timeline/disturbances.ts';
 import type { LogLineSignature } from './signatures.ts';
 
@@ -20,6 +21,12 @@ export interface SignatureMatch extends Occurrences {
   readonly episodes: readonly Episode[];
   /** The values of the earliest entry. */
   readonly values: Readonly<Record<string, string>>;
+  /** The exceptions and responses of later entries, one of each kind that `places` lacks. */
+  readonly laterReasons: readonly QuotedLine[];
+  /** True if the server that was asked responded in every episode. */
+  readonly isAnswered: boolean;
+  /** True if the line is too frequent to be dismissed as one that healthy clusters log. */
+  readonly isRepeating: boolean;
   /** The line that shows that the fault is over; null unless `course` is `ended`. */
   readonly endedBy: MarkLine | null;
 }
@@ -31,6 +38,11 @@ const quietMs = 5 * 60_000;
 /** A symptom has not stopped if it is still being logged at the end, this often, and this long after the last recovery. */
 const recurringMin = 5;
 const recurringMs = 10_000;
+/** A line repeats if it returns this often after a pause. */
+const returnsMin = 3;
+/** A broker retries its start every 5 s, so a higher number shows that the fault has outlasted an election. */
+const settlingAttempts = settlingMs / 5000;
+const laterReasonsMax = 5;
 
 export class Courses {
   readonly #evidence: LogEvidence;
@@ -55,16 +67,33 @@ export class Courses {
     const [{ atMs, places, values }] = episodes as [Episode];
     const last = episodes.reduce((a, b) => ((b.lastMs ?? -Infinity) > (a.lastMs ?? -Infinity) ? b : a));
     const isBrief = found === 'open' && signature.transient !== undefined && !lasts(signature, episodes);
+    const count = episodes.reduce((sum, episode) => sum + episode.count, 0);
     return {
       course: isBrief ? 'brief' : found,
       episodes,
-      count: episodes.reduce((sum, { count }) => sum + count, 0),
+      count,
       atMs,
       lastMs: last.lastMs,
       places,
       values,
+      laterReasons: reasonsBeyond(places, episodes),
+      isAnswered: episodes.every(({ reply }) => reply === 'answered'),
+      isRepeating: found !== 'side effect' && this.#repeats(signature, episodes),
       endedBy: found === 'ended' ? this.#endOf(signature, last)! : null,
     };
+  }
+
+  #repeats(signature: LogLineSignature, episodes: readonly Episode[]): boolean {
+    // Healthy clusters log many notices all day, so only one that should be brief can repeat too long.
+    if (signature.impact === 'notice') {
+      const undisturbed = episodes.filter(
+        ({ atMs, lastMs }) => atMs !== null && !this.#disturbances.covers(atMs, lastMs!),
+      );
+      return signature.transient !== undefined && lasts(signature, undisturbed);
+    }
+    const byProcess = [...Map.groupBy(episodes, ({ process, values }) => `${process} ${values.address}`).values()];
+    const isFrequent = ({ count, attempts }: Episode) => Math.max(count, attempts) >= recurringMin;
+    return episodes.some(isFrequent) || byProcess.some(({ length }) => length >= returnsMin);
   }
 
   #courseOf(signature: LogLineSignature, episode: Episode): Exclude<Course, 'brief'> {
@@ -72,7 +101,7 @@ export class Courses {
     if (atMs === null || lastMs === null || signature.impact === 'notice') return 'open';
     const isEnded = this.#endOf(signature, episode) !== undefined;
     // That a failover causes a line does not make it harmless: some are the only trace of lost messages.
-    if (signature.transient !== 'seen') return isEnded ? 'ended' : 'open';
+    if (signature.transient !== 'seen' || episode.attempts > settlingAttempts) return isEnded ? 'ended' : 'open';
     const isNear = this.#disturbances.covers(atMs, lastMs);
     if (isEnded) return isNear || lastMs - atMs <= settlingMs ? 'side effect' : 'ended';
     if (!isNear) return 'open';
@@ -100,8 +129,18 @@ export class Courses {
   }
 }
 
+function reasonsBeyond(quoted: readonly QuotedLine[], episodes: readonly Episode[]): QuotedLine[] {
+  const byKind = Map.groupBy(
+    episodes.flatMap(({ reasons }) => Array.from(reasons.values())),
+    ({ text }) => reasonKind(text),
+  );
+  for (const { text } of quoted) byKind.delete(reasonKind(text));
+  return Array.from(byKind.values(), ([first]) => first!).slice(0, laterReasonsMax);
+}
+
 /** With `until`, the fault is known to have lasted through the pauses between the episodes of a process. */
 function lasts({ until }: LogLineSignature, episodes: readonly Episode[]): boolean {
+  if (episodes.some(({ attempts }) => attempts > settlingAttempts)) return true;
   const timed = episodes.filter(({ atMs }) => atMs !== null);
   const stretches =
     until === undefined ? timed.map((one) => [one]) : [...Map.groupBy(timed, ({ process }) => process).values()];

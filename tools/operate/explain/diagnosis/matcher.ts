@@ -1,4 +1,4 @@
-import { fragmentMin, isSignature, type LogLineSignature, type LogMark } from './signatures.ts';
+import { fragmentMin, isSignature, type LogFragment, type LogLineSignature, type LogMark } from './signatures.ts';
 
 export interface FragmentHit {
   readonly text: string;
@@ -10,6 +10,7 @@ export interface FragmentHit {
 
 interface Owner<T> {
   readonly owner: T;
+  readonly fragment: LogFragment;
   readonly pattern: RegExp | undefined;
 }
 
@@ -46,8 +47,9 @@ export class Matcher {
 
   constructor(catalogue: readonly (LogLineSignature | LogMark)[]) {
     const all = catalogue.flatMap((owner) =>
-      owner.fragments.map(({ text, pattern }) => {
-        return { text, owner, pattern: pattern === undefined ? undefined : new RegExp(pattern) };
+      owner.fragments.map((fragment) => {
+        const { text, pattern } = fragment;
+        return { text, owner, fragment, pattern: pattern === undefined ? undefined : new RegExp(pattern) };
       }),
     );
     // The most specific first: known issues, patterns of precise faults, other patterns, the bare fragment.
@@ -60,7 +62,9 @@ export class Matcher {
             ? 2
             : 1;
     const samples = [...Map.groupBy(all, ({ text }) => text)].flatMap(([text, same]) => {
-      const signatures = same.flatMap(({ owner, pattern }) => (isSignature(owner) ? [{ owner, pattern }] : []));
+      const signatures = same.flatMap(({ owner, fragment, pattern }) =>
+        isSignature(owner) ? [{ owner, fragment, pattern }] : [],
+      );
       const marks = same.filter(({ owner }) => !isSignature(owner));
       const hit = { text, signatures: signatures.sort((a, b) => order(a) - order(b)), marks };
       return Array.from({ length: stride }, (_, offset) => ({ hit, offset, hash: hashAt(bytesOf(text), offset) }));

@@ -1,5 +1,5 @@
 // matrix/signatures/<area>.yaml: the log lines, exceptions and response remarks that show a fault.
-// testing/signatures*.test.ts check their references, and each fragment against the cached jars of 4.9.3, 4.9.7, 5.1.4, 5.3.3 and 5.5.0.
+// testing/signatures*.test.ts check their references, and each fragment against the cached jars of 4.9.3, 4.9.7, 5.1.4, 5.3.3, 5.5.0 and 5.5.1.
 // evidence/marks.yaml has lines that show no fault, but end one or tell its causes apart.
 // A line that is an event of the timeline belongs in timeline/event-lines.ts instead.
 import { globSync } from 'node:fs';
@@ -26,7 +26,7 @@ const fragment = z.strictObject({
   text: z.string().min(fragmentMin),
   /** The simple names of the Java classes that contain the text. */
   class: z.array(text).optional(),
-  /** The releases in which the text was verified. Matching does not depend on the release. */
+  /** The releases in which the text was verified. It matches in others too, but the output then says so. */
   releases: releases.optional(),
   /** Instead of a class and releases, for text that is not in RocketMQ's jars. */
   origin: z.enum(['java', 'library', 'script', 'client']).optional(),
@@ -39,6 +39,8 @@ const fragment = z.strictObject({
 
 /** A key of all servers of a role, such as `broker.brokerRole`. */
 const setting = z.string().regex(new RegExp(String.raw`^(${roles.join('|')})\.\w+$`));
+
+const operand = z.union([z.number(), text]);
 
 /** A condition holds if the input proves all of its parts. A part about which the input says nothing does not hold. */
 const condition = z.strictObject({
@@ -55,8 +57,10 @@ const condition = z.strictObject({
   seen: id.optional(),
   /** The id of a mark anywhere in the input. */
   anywhere: id.optional(),
-  /** The names of two values, of which the first is the greater number. */
-  greater: z.tuple([text, text]).optional(),
+  /** Two numbers or names of values, of which the first is the greater. */
+  greater: z.tuple([operand, operand]).optional(),
+  /** The line repeats: see `SignatureMatch.isRepeating`. */
+  repeats: z.literal(true).optional(),
 });
 
 /** One of several causes that produce the same line. */
@@ -68,6 +72,8 @@ const candidate = z.strictObject({
   remedy: text,
   procedures: procedureReferences.optional(),
   harmless: z.literal(true).optional(),
+  /** True if the cause is that the server which was asked is not running, not reachable or silent. A response rules it out. */
+  unreachable: z.literal(true).optional(),
   /** Any one of these conditions refutes the cause. `because` is printed. */
   ruledOutBy: z.array(condition.extend({ because: text })).default([]),
   /** Any one of these conditions establishes the cause, unless it is ruled out. */
@@ -87,6 +93,8 @@ const signature = z.strictObject({
   candidates: z.array(candidate).default([]),
   /** True if `cause` names several reasons that nothing in the input tells apart. It is then never called likely. */
   ambiguous: z.literal(true).optional(),
+  /** True if the signature means that a server gave no response. It then explains no line that has one. */
+  unreachable: z.literal(true).optional(),
   /** Default: the remedy of `issue`, or of the first of `rules`. */
   remedy: text.optional(),
   /** Repairs from matrix/procedures.yaml. Changes to a store's files must be given here, not in `remedy`. */
@@ -105,11 +113,14 @@ const signature = z.strictObject({
   /** The log files that contain the cause, if no signature in `follows` matches. */
   see: z.array(text).default([]),
   /**
-   * Set if the line occurs briefly around a start, a stop or an election. It is then likely only if it lasts.
+   * Set if the line occurs briefly around a start, a stop or an election. It is then likely only if it lasts. A `notice`
+   * that lasts is no longer harmless.
    * - `seen`: a healthy cluster in golden/logs or golden/scenarios has logged it, which a test checks. Only such a line can be a harmless side effect.
    * - `expected`: that follows only from the source code.
    */
   transient: z.enum(['seen', 'expected']).optional(),
+  /** Set on a `notice` that a healthy cluster in golden/ has logged, which a test checks. Others are only probably harmless. */
+  seenHealthy: z.literal(true).optional(),
   /** How often every healthy server logs a transient line while it starts. */
   tolerated: z.number().int().positive().optional(),
   /** The ids of the marks with which the same process shows that the fault is over. Default for `start`: a later start that succeeds. */
@@ -121,6 +132,7 @@ const signature = z.strictObject({
 });
 
 export type LogLineSignature = Readonly<z.output<typeof signature>>;
+export type LogFragment = Readonly<z.output<typeof fragment>>;
 export type LogMark = Readonly<z.output<typeof mark>>;
 export type CauseCandidate = Readonly<z.output<typeof candidate>>;
 export type EvidenceCondition = Readonly<z.output<typeof condition>>;

@@ -1,5 +1,7 @@
+import { responseText } from '../input/reasons.ts';
 import type { TableFinding } from '../state/cluster-state.ts';
 import type { Verdict } from './candidates.ts';
+import type { Unchecked } from './coverage.ts';
 import type { SignatureMatch } from './course.ts';
 import type { LogLineSignature } from './signatures.ts';
 
@@ -7,6 +9,15 @@ export interface Symptom {
   readonly signature: LogLineSignature;
   readonly match: SignatureMatch;
   readonly verdict: Verdict;
+  /** Set if the signature was not checked on the release or client that wrote the line. */
+  readonly unchecked: Unchecked | null;
+}
+
+/** Whether a response contradicts the signature's own advice, or gives the reason that a vague line only guesses at. */
+export function isOverruledByResponse({ signature, match }: Symptom): boolean {
+  if (!match.isAnswered || signature.candidates.length > 0) return false;
+  const isBelow = !match.places.every(({ text }) => responseText.test(text));
+  return signature.unreachable === true || (signature.vague === true && isBelow);
 }
 
 /** Presents what the doctor found in a table like a log line. It is vague, so that a line with the reason comes first. */
@@ -27,7 +38,20 @@ export function tableSymptom({ finding: { rule, caseName, severity, text, about 
       follows: [],
       see: [],
     },
-    match: { course: 'open', episodes: [], count: 1, atMs: null, lastMs: null, places, values: {}, endedBy: null },
-    verdict: { candidates: [], shown: null, ruledOut: [], values: {} },
+    match: {
+      course: 'open',
+      episodes: [],
+      count: 1,
+      atMs: null,
+      lastMs: null,
+      places,
+      values: {},
+      laterReasons: [],
+      isAnswered: false,
+      isRepeating: false,
+      endedBy: null,
+    },
+    verdict: { candidates: [], shown: null, establishedBy: null, ruledOut: [], values: {} },
+    unchecked: null,
   };
 }

@@ -1,9 +1,10 @@
 import type { FragmentHit, FragmentOccurrence } from '../diagnosis/matcher.ts';
-import type { LogLineSignature, LogMark } from '../diagnosis/signatures.ts';
-import { Episodes } from './episodes.ts';
+import type { LogFragment, LogLineSignature, LogMark } from '../diagnosis/signatures.ts';
+import { type Episode, Episodes } from './episodes.ts';
 import type { LogEvidence, MarkLine } from './evidence.ts';
-import { exceptionLine, type Level } from './line-format.ts';
+import type { Level } from './line-format.ts';
 import { detachedCopy, placeOf, type Occurrences, type QuotedLine } from './quote.ts';
+import { isOfOtherClient, isReason, reasonKind, releaseIn, responseText } from './reasons.ts';
 
 /** The most lines in one entry. Further lines start a new entry. */
 const linesMax = 300;
@@ -11,6 +12,16 @@ const linesMax = 300;
 const matchedMax = 4000;
 /** The most kinds of unexplained entries that are tracked per log level, and the most lines kept of one mark. */
 const kindsMax = 500;
+/** The most kinds of exceptions and responses that are kept of one episode. */
+const reasonsMax = 8;
+const retryNumber = /\bretry ?(?:times|count) ?[:=] ?(\d{1,9})\b/i;
+
+interface FragmentMatch {
+  /** The index of the line that has the fragment. */
+  readonly index: number;
+  readonly fragment: LogFragment;
+  readonly found: RegExpExecArray | undefined;
+}
 
 /** The current log entry: a line and its stack trace. One instance is reused for all entries of a stream. */
 export class LogEntry {
@@ -42,9 +53,19 @@ export class LogEntry {
 
   /** Whether a line that names an exception belongs to this entry, and does not begin a stack trace of its own. */
   takesException(line: string): boolean {
+    if (this.#length === 0) return false;
     return (
-      (this.#length === 1 && this.#headerLength > 0) || (this.#length > 0 && /^\s*(Caused by|Suppressed):/.test(line))
+      (this.#length === 1 && this.#headerLength > 0) || /^\s*(Caused by|Suppressed):/.test(line) || this.#lacksReason()
     );
+  }
+
+  /** Whether the last line reports a failure without its reason. Pasted lines have no header that marks an entry. */
+  #lacksReason(): boolean {
+    const last = this.#hits.at(-1);
+    if (last === undefined || last.index !== this.#length - 1 || this.#reasons().length > 0) return false;
+    const isFailure = ({ vague, unreachable, impact }: LogLineSignature) =>
+      impact !== 'start' && (vague === true || unreachable === true);
+    return last.hit.signatures.every(({ owner }) => isFailure(owner)) && last.hit.signatures.length > 0;
   }
 
   add(line: string, number: number, hits: readonly FragmentOccurrence[]): void {
@@ -64,17 +85,17 @@ export class LogEntry {
   /** Records the matching signatures and marks, and returns whether a signature explains the entry. */
   #recordMatches(): boolean {
     const text = this.#length === 1 ? this.#lines[0]! : this.#lines.slice(0, this.#length).join('\n');
-    const matched = new Map<LogLineSignature, { index: number; found: RegExpExecArray | undefined }>();
+    const matched = new Map<LogLineSignature, FragmentMatch>();
     let isExplained = false;
     for (const { hit, index } of this.#hits) {
       for (const { owner, pattern } of hit.marks) {
         const found = pattern?.exec(text);
         if (found !== null) this.#recordMark(owner, index, found);
       }
-      for (const { owner: signature, pattern } of hit.signatures) {
+      for (const { owner: signature, fragment, pattern } of hit.signatures) {
         const found = pattern?.exec(text);
         if (found === null) continue;
-        if (!matched.has(signature)) matched.set(signature, { index, found });
+        if (!matched.has(signature)) matched.set(signature, { index, fragment, found });
         // A vague exception deep in a stack trace does not explain an unknown message above it.
         isExplained ||= index === 0 || signature.vague !== true;
         // A conditional signature may be dropped later, so the next one must count the entry too.
@@ -82,18 +103,43 @@ export class LogEntry {
       }
     }
     this.#hits = [];
-    for (const [signature, { index, found }] of matched) {
+    const reasons = matched.size === 0 ? [] : this.#reasons();
+    for (const [signature, { index, fragment, found }] of matched) {
       const episodes = this.#evidence.matches.get(signature) ?? new Episodes(signature);
       this.#evidence.matches.set(signature, episodes);
-      const episode = episodes.at(this.#process, found?.groups?.address, this.#atMs);
+      const episode = episodes.at(this.#process, found?.groups?.address, this.#atMs, fragment);
       const row = found?.groups?.row === undefined ? index : lineIndexAt(text, found.index + found[0].length);
-      if (this.#count(episode, row)) episode.values = valuesOf(found);
+      if (this.#count(episode, row)) {
+        const release = releaseIn(text);
+        episode.values = valuesOf(found);
+        episode.fragment = fragment;
+        episode.release = release === null ? null : detachedCopy(release);
+        episode.isOtherClient = isOfOtherClient(text);
+      }
+      episode.attempts = Math.max(episode.attempts, Number(retryNumber.exec(this.#lines[index]!)?.[1] ?? 0));
+      // A response that reports a failed connection, as that of a proxy can, does not come from the server that is missing.
+      this.#recordReasons(episode, reasons, signature.unreachable === true ? index + 1 : index);
+      const below = [...matched].flatMap(([{ id }, other]) => (other.index > index ? [id] : []));
+      episode.below = episode.below?.filter((id) => below.includes(id)) ?? below;
       for (const other of matched.keys()) if (other !== signature) episode.beside.add(other.id);
-      episode.hasUnknownReason &&= matched.size === 1 && this.#innermostException() > index;
+      episode.hasUnknownReason &&= matched.size === 1 && (reasons.at(-1) ?? -1) > index;
       for (const [source, pattern] of episode.inEveryEntry)
         if (!pattern.test(text)) episode.inEveryEntry.delete(source);
     }
     return isExplained;
+  }
+
+  /** @param from the first line on which a response shows that the server answered */
+  #recordReasons(episode: Episode, indexes: readonly number[], from: number): void {
+    const innermost = indexes.at(-1);
+    if (innermost === undefined) return;
+    const isAnswered = indexes.some((index) => index >= from && responseText.test(this.#lines[index]!));
+    episode.reply = isAnswered && episode.reply !== 'unanswered' ? 'answered' : 'unanswered';
+    for (const index of indexes) {
+      const kind = reasonKind(this.#message(index));
+      if (episode.reasons.size < reasonsMax && !episode.reasons.has(kind))
+        episode.reasons.set(detachedCopy(kind), this.#placeOf(index));
+    }
   }
 
   #recordMark({ id }: LogMark, index: number, found: RegExpExecArray | undefined): void {
@@ -114,6 +160,7 @@ export class LogEntry {
     let seen = kinds.get(kind);
     if (seen === undefined) {
       if (kinds.size === kindsMax) return;
+      this.#evidence.hasOtherClient ||= this.#lines.slice(0, this.#length).some(isOfOtherClient);
       kinds.set(detachedCopy(kind), (seen = { count: 0, atMs: null, lastMs: null, places: [] }));
     }
     this.#count(seen, 0);
@@ -131,20 +178,26 @@ export class LogEntry {
     return isEarliest;
   }
 
-  /** The line that matched, and the innermost exception of the entry. */
+  /** The line that matched, and the entry's reasons. */
   #quote(index: number): QuotedLine[] {
-    const indexes = [...new Set([index, this.#innermostException()])].filter((i) => i >= 0).sort((a, b) => a - b);
-    return indexes.map((i) => this.#placeOf(i));
+    return [...new Set([index, ...this.#reasons()])].sort((a, b) => a - b).map((i) => this.#placeOf(i));
   }
 
-  #innermostException(): number {
-    return this.#lines
-      .slice(0, this.#length)
-      .findLastIndex((line) => !line.startsWith('\t') && exceptionLine.test(line));
+  /** The indexes of the entry's last response and of its innermost exception, in ascending order. */
+  #reasons(): number[] {
+    const lines = this.#lines.slice(0, this.#length);
+    const innermost = lines.findLastIndex(isReason);
+    if (innermost < 0) return [];
+    const response = lines.findLastIndex((line) => responseText.test(line));
+    return response < 0 || response >= innermost ? [innermost] : [response, innermost];
+  }
+
+  #message(index: number): string {
+    return this.#lines[index]!.slice(index === 0 ? this.#headerLength : 0);
   }
 
   #placeOf(index: number): QuotedLine {
-    return placeOf(this.#file, this.#numbers[index]!, this.#lines[index]!.slice(index === 0 ? this.#headerLength : 0));
+    return placeOf(this.#file, this.#numbers[index]!, this.#message(index));
   }
 }
 

@@ -1,11 +1,23 @@
-import { entryPatternsOf, type LogLineSignature } from '../diagnosis/signatures.ts';
-import { detachedCopy, type Occurrences } from './quote.ts';
+import { entryPatternsOf, type LogFragment, type LogLineSignature } from '../diagnosis/signatures.ts';
+import { detachedCopy, type Occurrences, type QuotedLine } from './quote.ts';
 
 /** Occurrences of a signature that one process logged about one address, without a long pause. */
 export interface Episode extends Occurrences {
   readonly process: string;
   /** Named groups of the signature's pattern, in the earliest entry. */
   values: Readonly<Record<string, string>>;
+  /** The fragment that the earliest entry matched, and what that entry shows about its writer. */
+  fragment: LogFragment;
+  release: string | null;
+  isOtherClient: boolean;
+  /** The highest number of a retry that an entry states. */
+  attempts: number;
+  /** One line of each kind of exception or response in the entries. */
+  readonly reasons: Map<string, QuotedLine>;
+  /** `answered`: an entry has a response, and none has an exception without one. Null if no entry has either. */
+  reply: 'answered' | 'unanswered' | null;
+  /** The ids of the signatures that every entry has below the matching line; null before the first entry. */
+  below: readonly string[] | null;
   /** The ids of other signatures in the same entries, such as that of a nested exception. */
   readonly beside: Set<string>;
   /** True if every entry has an exception below the matching line, and no signature knows it. */
@@ -30,19 +42,26 @@ export class Episodes {
   }
 
   /** Returns the episode to which an entry belongs. Entries without a time have episodes of their own. */
-  at(process: string, address: string | undefined, atMs: number | null): Episode {
+  at(process: string, address: string | undefined, atMs: number | null, fragment: LogFragment): Episode {
     const key = `${process}\n${address ?? ''}\n${atMs === null}`;
     const latest = this.#latest.get(key);
     if (latest !== undefined && (atMs === null || (atMs >= latest.atMs! - pauseMs && atMs <= latest.lastMs! + pauseMs)))
       return latest;
     if (this.all.length === episodesMax) return latest ?? this.all.at(-1)!;
-    const episode = {
+    const episode: Episode = {
       count: 0,
       atMs: null,
       lastMs: null,
       places: [],
       process,
       values: {},
+      fragment,
+      release: null,
+      isOtherClient: false,
+      attempts: 0,
+      reasons: new Map(),
+      reply: null,
+      below: null,
       beside: new Set<string>(),
       hasUnknownReason: true,
       inEveryEntry: new Map(this.#patterns),

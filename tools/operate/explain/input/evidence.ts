@@ -49,6 +49,8 @@ export class LogEvidence {
   readonly skipped: string[] = [];
   /** Files without a single log entry, exception or signature. */
   readonly unrecognized: string[] = [];
+  /** True if an entry that matches no signature comes from a client other than Apache's Java remoting client. */
+  hasOtherClient = false;
   recognizedFiles = 0;
   /** The number of logs, excluding archives, without any line. */
   emptyFiles = 0;

@@ -22,7 +22,7 @@ const behindUnknownPrefix = new RegExp(`^.{1,120}?${release}`);
 const ofLab = /^(\d\d:\d\d:\d\d\.\d{3}) (DEBUG|INFO|WARN|ERROR) \S+ /;
 /** Matches a log level anywhere, for an application's logger or a line pasted without its timestamp. */
 const anyLevel =
-  /(?:^|[\s[|])(DEBUG|INFO|WARN|ERROR|FATAL|SEVERE)(?:ING)?(?:[\s\]:|]|$)|\blevel=(info|warn|error|fatal)/;
+  /(?:^|[\s[|])(DEBUG|INFO|WARN|ERROR|FATAL|SEVERE)(?:ING)?(?:[\s\]:|]|$)|\blevel=(debug|info|warn|error|fatal)(?:ing)?\b/;
 const anyTime = new RegExp(dateTime);
 const headerMax = 140;
 

@@ -3,10 +3,10 @@ import { wrap } from '../../../base/text/wrap.ts';
 import { harmLevels, rangeText } from '../../../model/known-issues/known-issue.ts';
 import type { Finding } from '../../doctor/diagnose.ts';
 import { causeText, type Diagnosis, filledIn, issueOf } from '../diagnosis/advice.ts';
-import type { Symptom } from '../diagnosis/symptom.ts';
+import { isOverruledByResponse, type Symptom } from '../diagnosis/symptom.ts';
 import type { Course } from '../diagnosis/course.ts';
 import type { QuotedLine } from '../input/quote.ts';
-import { occurrencesText, quoteIndent, quoteLogLines, width } from './layout.ts';
+import { linesOf, occurrencesText, quoteIndent, quoteLogLines, uncheckedText, width } from './layout.ts';
 
 const courseNotes: Partial<Record<Course, string>> = {
   'side effect': 'It occurred only around a start, a stop or an election, and then stopped.',
@@ -18,12 +18,12 @@ const courseNotes: Partial<Record<Course, string>> = {
 const row = (label: string, text: string) => `  ${label.padEnd(8)}${wrap(oneLine(text), width, quoteIndent)}`;
 
 export function diagnosisText(diagnosis: Diagnosis, rank: number): string {
-  const { signature, match, consequences, findings, certainty } = diagnosis;
+  const { signature, match, consequences, findings, certainty, unchecked } = diagnosis;
   const issue = issueOf(signature);
-  const note = certainty === 'likely' ? undefined : courseNotes[match.course];
+  const note = certainty === 'likely' ? undefined : noteOn(diagnosis);
   return [
     wrap(`${titleOf(diagnosis, rank)}: ${oneLine(causeText(diagnosis))}`, width + quoteIndent.length, '  '),
-    row('seen', occurrencesText(match)) + quoteLogLines(match.places),
+    row('seen', occurrencesText(match)) + quoteLogLines(linesOf(match)),
     ...(note === undefined ? [] : [row('note', note)]),
     ...(match.endedBy === null ? [] : [row('over', 'as a later line shows') + quoteLogLines([match.endedBy.place])]),
     ...findings.map((finding) => row('config', findingText(finding))),
@@ -37,21 +37,44 @@ export function diagnosisText(diagnosis: Diagnosis, rank: number): string {
         ]),
     ...consequences.map((symptom) => row('effect', causeText(symptom)) + quoteLogLines(newPlaces(symptom, diagnosis))),
     ...adviceRows(diagnosis),
+    ...(unchecked === null ? [] : [row('limit', uncheckedText(unchecked, 'This signature was'))]),
   ].join('\n');
 }
 
-function titleOf({ certainty, options, signature, verdict }: Diagnosis, rank: number): string {
-  if (certainty === 'harmless') return 'Harmless';
+function noteOn({ signature, match, consequences }: Diagnosis): string | undefined {
+  if (signature.impact === 'notice') {
+    if (match.isRepeating)
+      return 'It continued for more than two minutes, and no start, stop or election explains that.';
+    return signature.seenHealthy
+      ? undefined
+      : "That follows from the source code. Switchlab's logs of healthy clusters do not have the line.";
+  }
+  const isUndecided = match.course === 'settling' || match.course === 'brief';
+  if (isUndecided && match.isRepeating) return 'It repeats, and the logs do not show that it has stopped for good.';
+  const hasLastingEffect = consequences.some((effect) => effect.match.isRepeating);
+  return isUndecided && hasLastingEffect ? 'Its effect repeats.' : courseNotes[match.course];
+}
+
+/** Whether nothing but the source code, or the logs of other releases, says that the line is harmless. */
+export function isOnlyProbablyHarmless({ signature, unchecked }: Symptom): boolean {
+  return unchecked !== null || (signature.impact === 'notice' && signature.seenHealthy !== true);
+}
+
+function titleOf(diagnosis: Diagnosis, rank: number): string {
+  const { certainty, options, signature, verdict } = diagnosis;
+  if (certainty === 'harmless') return isOnlyProbablyHarmless(diagnosis) ? 'Probably harmless' : 'Harmless';
   if (certainty === 'ended') return 'Earlier problem';
   if (certainty === 'likely') return rank === 0 ? 'Likely cause' : 'Also found';
   const isUndecided = options.length > 0 || (signature.vague === true && verdict.shown === null);
   return isUndecided || signature.ambiguous === true ? 'Symptom' : 'Possible cause';
 }
 
-function adviceRows({ signature, verdict, findings, options, remedy, confirm, certainty }: Diagnosis): string[] {
+function adviceRows(diagnosis: Diagnosis): string[] {
+  const { signature, verdict, findings, options, remedy, confirm, certainty } = diagnosis;
   const rules = [...new Set(signature.rules.map((rule) => rule.split('/')[0]))].join(', ');
   const isFromDoctor = findings.length > 0 || signature.fragments.length === 0;
-  const doctor = rules === '' || isFromDoctor || verdict.shown !== null ? '' : `The doctor checks for it (${rules}).`;
+  const hasReason = verdict.shown !== null || isOverruledByResponse(diagnosis);
+  const doctor = rules === '' || isFromDoctor || hasReason ? '' : `The doctor checks for it (${rules}).`;
   const ruledOut = (verdict.shown === null && certainty !== 'likely' ? verdict.ruledOut : []).map(
     ({ candidate, because }) =>
       row('not', `${filledIn(candidate.cause, verdict.values)} Ruled out, because ${because}.`),
@@ -70,8 +93,8 @@ function adviceRows({ signature, verdict, findings, options, remedy, confirm, ce
 }
 
 function newPlaces({ match }: Symptom, cause: Symptom): QuotedLine[] {
-  return match.places.filter(
-    (one) => !cause.match.places.some(({ file, line }) => file === one.file && line === one.line),
+  return linesOf(match).filter(
+    (one) => !linesOf(cause.match).some(({ file, line }) => file === one.file && line === one.line),
   );
 }
 

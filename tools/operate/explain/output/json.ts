@@ -53,6 +53,7 @@ export function incidentJson(incident: Incident) {
         : [{ id: issue.id, title: issue.title, references: issue.references, ...occurrences(match) }];
     }),
     clocks: clocks.map(({ source, aheadMs }) => ({ logs: source, aheadMs })),
+    unchecked: incident.unchecked,
     missingLogs: incident.missingLogs,
     notRead: [...incident.problems, ...incident.unrecognized, ...incident.skipped],
     unknownErrors: incident.errors.map(occurrences),
@@ -62,7 +63,8 @@ export function incidentJson(incident: Incident) {
 
 function symptom(found: Symptom) {
   const { id, impact } = found.signature;
-  return { id, impact, text: causeText(found), ...occurrences(found.match) };
+  const { match, unchecked } = found;
+  return { id, impact, text: causeText(found), ...occurrences(match), laterReasons: match.laterReasons, unchecked };
 }
 
 function finding({ rule, caseName, file, line, text }: Finding) {

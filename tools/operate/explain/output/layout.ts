@@ -1,6 +1,9 @@
 import { oneLine } from '../../../base/text/one-line.ts';
+import { checkedReleases, type Unchecked } from '../diagnosis/coverage.ts';
+import type { SignatureMatch } from '../diagnosis/course.ts';
 import type { LogEvidence } from '../input/evidence.ts';
 import type { Occurrences, QuotedLine } from '../input/quote.ts';
+import { isReason } from '../input/reasons.ts';
 import { clockTimeText, dateText } from '../timeline/cluster-logs.ts';
 
 export const width = 110;
@@ -11,9 +14,23 @@ export const quoteIndent = ' '.repeat(10);
 export function quoteLogLines(places: readonly QuotedLine[]): string {
   const lines = places.map(({ file, line, text }) => {
     const shown = oneLine(text);
-    return `\n${quoteIndent}${oneLine(file)}:${line}  ${shown.length > shownMax ? `${shown.slice(0, shownMax)} …` : shown}`;
+    // The end of an exception or a response often has the reason.
+    const isCut = shown.length > shownMax && !isReason(shown);
+    return `\n${quoteIndent}${oneLine(file)}:${line}  ${isCut ? `${shown.slice(0, shownMax)} …` : shown}`;
   });
   return [...new Set(lines)].join('');
+}
+
+export const linesOf = ({ places, laterReasons }: SignatureMatch): QuotedLine[] => [...places, ...laterReasons];
+
+/** @param subject what was not checked, such as `This signature` */
+export function uncheckedText({ release, isOtherClient }: Unchecked, subject: string): string {
+  const { oldest, newest } = checkedReleases;
+  const outside = [...(release === null ? [] : [`release ${release}`]), ...(isOtherClient ? ['this client'] : [])];
+  return (
+    `${subject} not checked on ${outside.join(' or ')}, so there may be other causes. ` +
+    `Switchlab knows Apache's servers and Java remoting client, from ${oldest} to ${newest} at most.`
+  );
 }
 
 export function occurrencesText({ count, atMs, lastMs }: Occurrences): string {

@@ -7,9 +7,10 @@ import type { Symptom } from '../diagnosis/symptom.ts';
 import { whereLogsAre } from '../diagnosis/missing-logs.ts';
 import type { Incident } from '../explain.ts';
 import type { Occurrences, QuotedLine } from '../input/quote.ts';
+import { isReason } from '../input/reasons.ts';
 import { hasOutage } from '../timeline/timeline.ts';
-import { diagnosisText, findingText } from './diagnosis-text.ts';
-import { occurrencesText, quoteLogLines, section, unreadLines, width } from './layout.ts';
+import { diagnosisText, findingText, isOnlyProbablyHarmless } from './diagnosis-text.ts';
+import { linesOf, occurrencesText, quoteLogLines, section, uncheckedText, unreadLines, width } from './layout.ts';
 import { groupSummary, timelineSections } from './timeline-text.ts';
 
 const detailedMax = 3;
@@ -18,7 +19,7 @@ const frequentMax = 5;
 const noticeMax = 90;
 
 export function incidentText(incident: Incident): string {
-  const { causes, groups, missingLogs, notices, otherLosses } = incident;
+  const { causes, groups, missingLogs, notices, otherLosses, unchecked } = incident;
   const hasAnswer = causes.length + groups.length + otherLosses.length > 0;
   const isAnswered = causes.length > 0 || groups.some(hasOutage);
   const noAnswer = incident.recognizedFiles === 0 ? 'The input has no log lines.' : 'No line matches a known cause.';
@@ -27,16 +28,22 @@ export function incidentText(incident: Incident): string {
   const summary = [...groups.map(groupSummary), ...zoneLines(incident)].join('\n');
   // A failover is a fact, and comes before guesses.
   const isSummaryFirst = groups.some(hasOutage) && causes[0]?.certainty !== 'likely';
+  const isLimitStated = unchecked === null || detailed.some((cause) => cause.unchecked !== null);
+  const byEvidence = Map.groupBy(notices, isOnlyProbablyHarmless);
+  const noticesSection = (title: string, isProbable: boolean) =>
+    section(title, (byEvidence.get(isProbable) ?? []).map(isAnswered ? noticeLine : symptomText));
   const parts = [
     hasAnswer ? '' : noAnswer,
     isSummaryFirst ? summary : '',
     ...detailed.map(diagnosisText),
+    isLimitStated ? '' : wrap(uncheckedText(unchecked, 'The signatures were'), width, ''),
     ...proceduresText(procedures, width),
     section('Less likely causes (--json includes their remedies)', causes.slice(detailedMax).map(symptomText)),
     isSummaryFirst ? '' : summary,
     settingsSection(incident),
     ...timelineSections(incident),
-    section('Harmless, or side effects of restarts and failovers', notices.map(isAnswered ? noticeLine : symptomText)),
+    noticesSection('Harmless, or side effects of restarts and failovers', false),
+    noticesSection('Probably harmless', true),
     section(
       'Missing logs',
       missingLogs.length === 0 ? [] : [...missingLogs.map(oneLine), wrap(whereLogsAre, width, '  ')],
@@ -58,12 +65,15 @@ function settingsSection({ causes, groups, otherFindings, otherWarnings }: Incid
 
 function symptomText(symptom: Symptom): string {
   const text = `${oneLine(causeText(symptom))} (${occurrencesText(symptom.match)})`;
-  return wrap(text, width, '    ') + quoteLogLines(symptom.match.places.slice(0, 1));
+  return wrap(text, width, '    ') + quoteLogLines(linesOf(symptom.match));
 }
 
-function noticeLine({ match: { count, places } }: Symptom): string {
-  const [{ file, line, text }] = places as [QuotedLine];
-  return oneLine(`${file}:${line}  ${text.slice(0, noticeMax)}${count === 1 ? '' : ` (${count} times)`}`);
+function noticeLine({ match }: Symptom): string {
+  const [{ file, line, text }, ...below] = linesOf(match) as [QuotedLine, ...QuotedLine[]];
+  const shown = isReason(text) ? text : text.slice(0, noticeMax);
+  return (
+    oneLine(`${file}:${line}  ${shown}${match.count === 1 ? '' : ` (${match.count} times)`}`) + quoteLogLines(below)
+  );
 }
 
 /** Describes the time zone that the log format implies. Log lines do not state their zone. */

@@ -36,7 +36,7 @@ test("a slave whose commit log is longer than its master's is reported with its 
 test('a handover to the preferred DLedger leader is reported as harmless', async () => {
   assert.match(
     await caseText('dledger-hands-over'),
-    /^Harmless: .* handed over to n0, .*Nothing failed.* 11:20:14 .* n1 became a follower.*UTC\+8/,
+    /^Probably harmless: .* handed over to n0, .*Nothing failed.* 11:20:14 .* n1 became a follower.*UTC\+8/,
   );
 });
 

@@ -56,13 +56,15 @@ const answer = (text: string) => `org.apache.rocketmq.client.exception.MQBrokerE
 
 test('an answer of the master below a line rules out the network and access control', async () => {
   const incident = await explainText(syncFailed(answer('1  DESC: something new')));
-  assert.deepEqual(candidatesOf(incident), { open: ['failed'], out: ['unreachable', 'denied'] });
+  assert.deepEqual(candidatesOf(incident), { open: ['failed'], out: ['unreachable', 'late', 'denied'] });
   assert.deepEqual(verdicts(incident), ['metadata-sync-failed: possible']);
 });
 
 test('a cause is ruled out only if every occurrence rules it out', async () => {
-  const incident = await explainText(syncFailed(answer('1  DESC: something new')) + syncFailed(''));
-  assert.deepEqual(candidatesOf(incident), { open: ['unreachable', 'denied', 'failed'], out: [] });
+  const incident = await explainText(
+    syncFailed(answer('1  DESC: something new')) + syncFailed('java.io.IOException: x'),
+  );
+  assert.deepEqual(candidatesOf(incident), { open: ['unreachable', 'late', 'denied', 'failed'], out: [] });
 });
 
 test('a line is not the effect of another fault if the exception below it gives a different reason', async () => {
@@ -126,6 +128,9 @@ test('no single line is called a likely cause if it has several causes, or if he
 });
 
 test('a broadcasting group is not called offline, and a topic without queues is not called idle', async () => {
-  assert.match(await caseText('broadcast-group'), /^Harmless: The consumers of this group are connected and broadcast/);
+  assert.match(
+    await caseText('broadcast-group'),
+    /^Probably harmless: The consumers of this group are connected and broadcast/,
+  );
   assert.deepEqual(causeIds(await explainText('Not found the topic stats info')), ['topic-has-no-queues']);
 });

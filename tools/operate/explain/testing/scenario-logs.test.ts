@@ -67,7 +67,9 @@ test('a signature is marked as seen in healthy clusters only if a clean failover
     return own.length > 0 && own.every(({ verdict, loss }) => verdict === 'pass' && loss === undefined);
   };
   const failovers = await Promise.all(
-    ['5.1.4', '5.3.3'].map((release) => explain([path.join(golden, '../logs', release)], null)),
+    ['4.9.7', '4.9.7-dledger', '5.1.4', '5.3.3'].map((release) =>
+      explain([path.join(golden, '../logs', release)], null),
+    ),
   );
   const logged = [...failovers, ...[...incidents].flatMap(([id, incident]) => (isHealthy(id) ? [incident] : []))]
     .flatMap(({ causes, notices }) => [causes, notices].flat())
@@ -77,6 +79,7 @@ test('a signature is marked as seen in healthy clusters only if a clean failover
   const unseen = signatures().filter(
     ({ transient, fragments }) => transient === 'seen' && !texts.has(fragments[0]!.text),
   );
+  unseen.push(...signatures().filter((one) => one.seenHealthy === true && !logged.includes(one)));
   assert.deepEqual(
     unseen.map(({ id }) => id),
     [],

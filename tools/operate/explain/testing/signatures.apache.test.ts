@@ -6,12 +6,13 @@ import { test } from 'node:test';
 import { satisfies } from 'semver';
 import { installApache } from '../../../lab/targets/apache-installation.ts';
 import { jarsOfArtifact } from '../../../lab/targets/apache-library.ts';
+import { checkedReleases } from '../diagnosis/coverage.ts';
 import { marks, signatures } from '../diagnosis/signatures.ts';
 import { zipMembers } from '../input/archives.ts';
 import { skipWithout } from '../../../lab/machine/needs.fixture.ts';
 
 /** The releases that the ranges in `matrix/signatures` were verified with. */
-const verified = ['4.9.3', '4.9.7', '5.1.4', '5.3.3', '5.5.0'];
+const verified = [checkedReleases.oldest, '4.9.7', '5.1.4', '5.3.3', '5.5.0', checkedReleases.newest];
 /** The only release whose proxy is checked. */
 const withProxy = '5.3.3';
 

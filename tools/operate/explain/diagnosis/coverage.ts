@@ -1,0 +1,45 @@
+// Whether a log comes from a release and a client for which the causes of a signature were collected.
+import { gtr, satisfies } from 'semver';
+import type { Verdict } from './candidates.ts';
+import type { SignatureMatch } from './course.ts';
+import type { LogLineSignature } from './signatures.ts';
+
+/** The oldest and the newest release that `testing/signatures.apache.test.ts` checks. */
+export const checkedReleases = { oldest: '4.9.3', newest: '5.5.1' } as const;
+const checkedRange = `>=${checkedReleases.oldest} <=${checkedReleases.newest}`;
+
+export interface Unchecked {
+  /** The release that wrote the log, if the signature was not checked on it. */
+  readonly release: string | null;
+  /** True if a client other than Apache's Java remoting client wrote the log. */
+  readonly isOtherClient: boolean;
+}
+
+/** What puts the input as a whole outside of all signatures; null if nothing does. */
+export function uncheckedInput(release: string | null, isOtherClient: boolean): Unchecked | null {
+  const isOutside = release !== null && !satisfies(release, checkedRange);
+  return isOutside || isOtherClient ? { release: isOutside ? release : null, isOtherClient } : null;
+}
+
+/**
+ * What puts a match outside of its signature; null if nothing does.
+ * @param given the release of the cluster. A stack trace can show that its writer has another one.
+ */
+export function uncheckedMatch(
+  signature: LogLineSignature,
+  { episodes }: SignatureMatch,
+  { establishedBy }: Verdict,
+  given: string | null,
+): Unchecked | null {
+  // A known issue, and a cause that is limited to past releases, were looked up in the releases that they name.
+  const isOfPastRelease = establishedBy?.release !== undefined && gtr(checkedReleases.newest, establishedBy.release);
+  if (signature.issue !== undefined || isOfPastRelease) return null;
+  // The messages of Java and of the operating system mean the same in every release.
+  const own = episodes.filter(({ fragment }) => fragment.origin !== 'java');
+  const [release = null] = own.flatMap(({ fragment: { releases = checkedRange }, release: logged }) => {
+    const one = logged ?? given;
+    return one === null || (satisfies(one, releases) && satisfies(one, checkedRange)) ? [] : [one];
+  });
+  const isOtherClient = own.some((episode) => episode.isOtherClient || episode.fragment.origin === 'client');
+  return release !== null || isOtherClient ? { release, isOtherClient } : null;
+}
