@@ -1,3 +1,3 @@
 harm: A former master keeps messages that the new master lacks, so the replicas have different logs.
 noticedBy:
-  - killed-mid-write
+  - slave-killed-before-append
