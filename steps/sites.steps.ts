@@ -20,7 +20,7 @@ import { startGroup } from './support/groups.ts';
 import { faultOf, faultOn, traits } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
-/** A mistake in a file that a step names makes the scenario invalid. */
+/** Calls `read`, and converts an error in a user's file into a `ScenarioError`, which marks the scenario as invalid. */
 function ofUser<T>(read: () => T): T {
   try {
     return read();

@@ -96,7 +96,7 @@ public class LoneMaster {
       try {
         if (producer.send(new Message(QUEUE.getTopic(), body.getBytes())).getSendStatus() == SendStatus.SEND_OK) acknowledged.add(body);
       } catch (Exception notAcknowledged) {
-        // Such a message need not be stored.
+        // A failed send is not acknowledged, so its message may be missing later.
       }
     }
     return acknowledged.size() - before;

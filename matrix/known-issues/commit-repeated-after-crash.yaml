@@ -18,7 +18,7 @@ shows:
   - scenarios: [transactions-restart]
     steps: [every transaction ends once]
     failure:
-      # A commit that the broker has acknowledged was not interrupted.
+      # The issue affects only commits that the crash interrupted, so no acknowledged commit may be among them.
       - { kind: violation, check: [committed-once], fields: { acknowledgedCommits: '0' } }
     sometimes: true
 note: Observed once, with fixed roles, for the commit that was in progress when the master was killed.

@@ -16,7 +16,7 @@ cause: >-
   concludes that there are none, and redelivers the messages.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/processor/PopReviveService.java]
 shows:
-  # Checkpoints were processed shortly before the master gave up on the slave.
+  # The log must show that POP checkpoints were processed shortly before the master closed the slave's connection.
   - scenarios: [pending-slave-hangs]
     steps: [every message is consumed once]
     log: 'ck listSize=[1-9](?:.*\n){1,100}?.*ha housekeeping, found this connection'

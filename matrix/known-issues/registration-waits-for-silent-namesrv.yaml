@@ -17,7 +17,7 @@ cause: >-
   NameServer when the broker is elected, its registration as master starts only after that one has timed out.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/BrokerController.java]
 shows:
-  # The broker has become master, and has not registered since.
+  # The log must show that the broker became master, and has not registered with the NameServers since.
   - scenarios: [three-sites-master-isolated]
     steps: [can write]
     log: 'Change ha to master success, newMasterEpoch:[2-9](?![^]*Registering current broker to name server completed)'

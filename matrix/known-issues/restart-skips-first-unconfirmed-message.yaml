@@ -18,7 +18,7 @@ cause: >-
   belongs to the same queue, that queue then refuses the skipped one.
 references: [https://github.com/apache/rocketmq/pull/8915]
 shows:
-  # Recovery pads a new queue whose first entry does not have the queue offset 0.
+  # The log line shows recovery padding a new consume queue whose first entry has a queue offset above 0.
   - loses:
       namedBy: 'fill pre blank space .*(?=\n(?:.*\n){0,4}.*recover physics file end)'
     failure:

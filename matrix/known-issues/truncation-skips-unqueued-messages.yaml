@@ -17,7 +17,7 @@ cause: >-
   before it that were still waiting are never added. They remain in the commit log.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/store/src/main/java/org/apache/rocketmq/store/ConsumeQueue.java]
 shows:
-  # A queue is padded when its first message has been ignored.
+  # The log lines show the broker padding a new consume queue after it has ignored the queue's first message.
   - loses:
       namedBy: 'build consume queue repeatedly .*\n.* mkdir OK\n.*fill pre blank space .*'
     failure:

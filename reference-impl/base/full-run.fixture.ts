@@ -1,4 +1,5 @@
-// `npm test` leaves out slow tests of what another test in their file already exercises. The other test commands set this variable.
+// `npm test` skips slow tests whose code is already covered by another test in the same file. The other test commands
+// set this variable to run them.
 const isAll = process.env.SWITCHLAB_TESTS === 'all';
 
 export const onlyInTestAll = 'only in npm run test:all';

@@ -14,7 +14,10 @@ export function faultOn(on: FaultTrait['on'], what: string): StepTraits {
   return { faults: [{ on, what }] };
 }
 
-/** @param whos values of `{who}` */
+/**
+ * The traits of a step that injects the fault `what`.
+ * @param whos the affected servers, as values of the step parameter `{who}`
+ */
 export function faultOf(what: string, ...whos: readonly string[]): StepTraits {
   return { faults: whos.map((who) => ({ on: kindOfServers(who), what })) };
 }

@@ -6,7 +6,7 @@ import { type Settings } from '../base/input/settings-file.ts';
 import type { StartRequest } from './operations.ts';
 import { serversNamed } from './server-names.ts';
 
-/** Throws `SetupError` if a requested setting reaches no server of the plan with the requested value. */
+/** Throws `SetupError` if a setting in the request is not applied to any planned server with the requested value. */
 export function assertSettingsApplied({ servers, processes }: ClusterPlan, { config, configOf }: StartRequest): void {
   const configured = (name: string) => processes.find((process) => process.name === name)!.config;
   for (const [role, settings] of Object.entries(config) as [Role, Settings][]) {

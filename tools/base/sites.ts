@@ -5,7 +5,7 @@ import { oneLine } from './text/one-line.ts';
 /** The hosts of each site, or patterns for them. A site without hosts has only clients. */
 export type Sites = Readonly<Record<string, readonly string[]>>;
 
-/** A site's name is also part of the name of its producer group. */
+/** Site names are restricted, because they become part of producer group names. */
 export const siteName = /^[A-Za-z0-9][\w-]*$/;
 
 export const siteOption = [
@@ -36,10 +36,10 @@ export function splitHosts(list: string): string[] {
 }
 
 /**
- * Replaces patterns by the hosts that they match. `*` stands for any text. Throws `SetupError` unless every pattern matches,
- * and every host is in exactly one site. No sites at all are valid.
- * @param needed each host with its other names, which are the files of its servers
- * @param optional further hosts, which need no site
+ * Expands the host patterns of each site, in which `*` matches any text. Throws `SetupError` unless every pattern
+ * matches and every host is in exactly one site. An empty set of sites is valid.
+ * @param needed the hosts that must be in a site, each with its aliases (the configuration files of its servers)
+ * @param optional hosts that may be in a site
  */
 export function resolveSites(patterns: Sites, needed: NamedHosts, optional: NamedHosts = new Map()): Sites {
   const all = [...new Set([...needed.keys(), ...optional.keys()])];

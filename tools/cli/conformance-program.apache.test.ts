@@ -1,4 +1,4 @@
-// Real clients as the user's program: the examples, and a Java service with one bug after the other.
+// Tests `--program` with real clients: the example programs, and a Java service with one planted bug at a time.
 import assert from 'node:assert/strict';
 import { cpSync } from 'node:fs';
 import path from 'node:path';
@@ -24,7 +24,7 @@ async function buildJava(): Promise<void> {
   await (built ??= execa('mvn', ['-B', '-q', 'compile', 'dependency:copy-dependencies'], inExample('java')));
 }
 
-/** The exit code and the findings of one row. */
+/** Runs one row of the failure table with a program, and returns the exit code followed by the row's findings. */
 async function verdictOf(command: readonly string[], row: string, ...options: readonly string[]) {
   const args = ['--program', command.map(shellQuoted).join(' '), '--row', row, ...options];
   const { exitCode, all, rows } = await runTable(args, { SHOP_HOME: folder.path });

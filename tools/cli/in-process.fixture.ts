@@ -4,7 +4,7 @@ import { projectRoot } from '../base/paths/project-root.ts';
 
 export interface CommandResult {
   readonly exitCode: number;
-  /** Both without the final newline, as execa returns them. */
+  /** `stdout` and `stderr` have no final newline, as with execa. */
   readonly stdout: string;
   readonly stderr: string;
 }
@@ -32,7 +32,7 @@ export async function runInProcess(
   };
   for (const name of ['stdout', 'stderr'] as const) {
     const write = process[name].write.bind(process[name]);
-    // The test runner sends its own events as buffers.
+    // Capture only strings. Buffers are the test runner's own events, and must pass through.
     replace(process[name], 'write', (chunk: string | Uint8Array) =>
       typeof chunk === 'string' ? Boolean((output[name] += chunk)) : write(chunk),
     );

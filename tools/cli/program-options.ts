@@ -22,7 +22,7 @@ export const grpcOption = new Option(
   "with --program: start Apache's Proxy, for a program with a gRPC client",
 );
 
-/** The program as the name of a client. Null if none was given. */
+/** Encodes the `--program` options as a client name. Returns null if no program was given. */
 export function programClient({ program: command, grpc }: ProgramOptions): string | null {
   if (command === undefined && grpc) throw new SetupError('--grpc needs --program.');
   return command === undefined ? null : clientNameOf({ command, usesGrpc: grpc ?? false });

@@ -1,4 +1,4 @@
-# Two sites. East has two of the three controllers, so the cluster depends on it.
+# Two sites. East has two of the three controllers, so no election is possible without it.
 namesrvs:
   - { release: new, controller: true, host: east-1 }
   - { release: new, controller: true, host: west-1 }

@@ -20,7 +20,7 @@ export interface Job {
   readonly args: (resultFile: string) => readonly string[];
   /** Added to the environment. `undefined` removes a variable. */
   readonly env?: Readonly<Record<string, string | undefined>>;
-  /** Its share of the cluster budget; `Infinity` runs it alone. A job that only computes counts as one cluster. */
+  /** How much of the cluster budget the job uses; `Infinity` runs it alone. A job that starts no cluster counts as 1. */
   readonly clusters: number;
   /** Timeout after which the job is killed. Default: 15. */
   readonly minutes?: number;

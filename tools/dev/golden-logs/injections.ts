@@ -5,21 +5,21 @@ export interface GoldenScenario {
   readonly id: string;
   /** The name of the archive. */
   readonly logs: string;
-  /** Deliberate mistakes in the configuration appear only here. */
+  /** The scenario's step texts. They are the only record of deliberate configuration mistakes, which `injected` omits. */
   readonly steps: readonly string[];
   readonly injected: readonly Injection[];
 }
 
 export interface Injection {
-  /** In the time zone of the logs: `2026-12-27 20:17:23`. */
+  /** The time of the injection, in the time zone of the logs: `2026-12-27 20:17:23`. */
   readonly at: string;
-  /** For a link, both of its ends; for an operator's request, the group. */
+  /** The affected servers: both ends of a link, or the group for an operator's request. */
   readonly servers: readonly string[];
   /** A name from the table of faults, a signal, the state of a link, or `request`. */
   readonly what: string;
 }
 
-/** Omits the end of the timeline, where the lab kills all servers. */
+/** Extracts the injected faults from a timeline, except the final kill of all servers during cleanup. */
 export function injectionsIn(timeline: readonly Timed[]): Injection[] {
   const end = timeline.findLastIndex((event) => event.kind !== 'process' || !event.what.includes('SIGKILL'));
   return timeline.slice(0, end + 1).flatMap((event): Injection[] => {

@@ -5,7 +5,7 @@ import { SetupError } from '../../base/errors.ts';
 import { maskSecrets } from '../../base/secrets.ts';
 import { localTimeText } from './injections.ts';
 
-/** Of the entries that differ only in their numbers, these many are kept. After that, one per `intervalMs`, and the last. */
+/** Of log entries that differ only in their numbers, the first 20 are kept, then one per `intervalMs`, and the last one. */
 const keptOfKind = 20;
 const intervalMs = 5000;
 const dayMs = 24 * 60 * 60 * 1000;

@@ -40,12 +40,12 @@ async function archiveOf(folder: string, startedMs: number): Promise<Buffer> {
       publishable(readFileSync(path.join(folder, name), 'utf8'), folder, startedMs),
     );
   archive.finalize();
-  // Every start lists the same settings again, too far apart for the window of gzip.
+  // Brotli is used because every server start logs the same settings, and the repeats are too far apart for gzip's window.
   const params = { [constants.BROTLI_PARAM_QUALITY]: 9 };
   return brotliCompressSync(await buffer(archive as AsyncIterable<Buffer>), { params });
 }
 
-/** The first attempt of each scenario, with its evidence folder. Of several runs that have it, the last one counts. */
+/** The first attempt of each scenario, with its evidence folder. If several runs include a scenario, the last run is used. */
 function attemptsIn(runs: readonly string[], target: string): Map<string, { folder: string; startedMs: number }> {
   return new Map(
     runs.flatMap((run) => {
@@ -74,7 +74,7 @@ async function writeScenarioLogs(runs: readonly string[]): Promise<void> {
   for (const id of shuffled([...all.keys()]).filter((one) => planned.has(one))) {
     if (scenarios.length + unfinished.length === drawn) break;
     const attempt = attempts.get(id);
-    // It keeps its place, so that the draw does not depend on how far the runs have come.
+    // A scenario that has not run yet still counts toward the sample, so that the sample does not depend on the runs' progress.
     if (attempt === undefined) {
       unfinished.push(id);
       continue;

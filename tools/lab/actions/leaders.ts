@@ -23,8 +23,8 @@ export async function moveMasterInto(trial: Trial, phrase: string): Promise<void
 }
 
 /**
- * Apache's releases confuse two epochs if the first has no message, which is not the state of a cluster in production. Every broker has a
- * topic with the name of its group.
+ * Writes a message before the master is moved, because Apache's releases confuse two epochs if the first is empty,
+ * which is not typical of production. It uses the topic named after the group, which every broker has.
  */
 async function storeOneMessage(trial: Trial): Promise<void> {
   const queue = { topic: trial.group, brokerName: trial.group, queueId: 0 };
@@ -34,7 +34,10 @@ async function storeOneMessage(trial: Trial): Promise<void> {
   await awaitCaughtUp(trial);
 }
 
-/** Controllers elect their leader at random. It changes places with a controller in the host or site that has the same settings. */
+/**
+ * Puts the leading controller into a host or site. The leader is elected at random, so it swaps its placement with a
+ * controller there that has the same settings.
+ */
 export async function moveLeaderInto(trial: Trial, phrase: string): Promise<void> {
   const { name, servers } = areaOf(trial, phrase);
   const { placement } = trial.cluster;

@@ -49,7 +49,7 @@ export function settingsApply(
   processes: readonly ProcessEvidence[],
 ): boolean {
   const brokers = processes.filter(({ name }) => roleOf(name) === 'broker');
-  // An upgrade rewrites the files, so they show only the mode in which it ended.
+  // Skip the mode check for issues that occur during an upgrade, because the rewritten files show only the final mode.
   const isInMode = (one: ProcessEvidence) => one.settings.flatMap(modesOf).some((mode) => hits.modes.includes(mode));
   if (hits.during === undefined && !brokers.some(isInMode)) return false;
   const has = (one: ProcessEvidence) => hasSettings(one, hits.settings);
@@ -60,8 +60,9 @@ export function settingsApply(
 }
 
 /**
- * Whether the line was logged: by each broker that stored affected messages when it stored the first of them, by the process that
- * exited, or else by any server.
+ * Whether the logs contain an issue's line. If messages are affected, each broker that stored them must have logged it
+ * around the time of its first one. If a process exited, that process must have logged it. Otherwise any server's log
+ * counts.
  */
 export function isLogged(pattern: string, part: Part, processes: readonly ProcessEvidence[]): boolean {
   const logsOf = (name?: string) =>

@@ -1,13 +1,13 @@
 // The times of lines in a server's log.
 
-/** When a line was logged, in ms since the epoch. The two differ if the log has only whole seconds. */
+/** Bounds on the time at which a line was logged, in ms since the epoch. They differ if the log has only whole seconds. */
 export interface LineTime {
   readonly earliestMs: number;
   readonly latestMs: number;
 }
 
 /**
- * Times are compared modulo this, since every time zone offset is a multiple of it. Distributions log in GMT+8
+ * Times are compared modulo 15 minutes, which cancels any time zone offset. Apache's distributions log in GMT+8
  * regardless of the machine's zone.
  */
 const zoneStepMs = 15 * 60_000;

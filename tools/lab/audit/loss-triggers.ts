@@ -1,6 +1,9 @@
 import type { EndingTrigger } from '../../model/known-issues/known-issue.ts';
 
-/** Whether an ending must leave a trigger out. Ask only where it would otherwise be used, because a yes is reported. */
+/**
+ * Whether an ending must avoid the trigger of a known issue. Every true result is reported, so call it only just before
+ * the trigger would be used.
+ */
 export type AvoidsTrigger = (trigger: EndingTrigger) => boolean;
 
 export const triggerTexts: Readonly<Record<EndingTrigger, string>> = {

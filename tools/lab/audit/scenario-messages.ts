@@ -19,7 +19,7 @@ type Found = Pick<LedgerResult, 'violations' | 'overload'>;
 export class ScenarioMessages {
   readonly #trial: Trial;
   readonly #check: LedgerCheck;
-  /** Every protected message was found at this time. A later failover does not excuse their loss. */
+  /** The time at which all protected messages were verified to be replicated. No later failover may lose them. */
   #verifiedMs = Infinity;
 
   constructor(trial: Trial) {
@@ -87,7 +87,7 @@ export class ScenarioMessages {
     return without(ledgerEvidence(this.#trial, windows), ({ key }) => this.#check.settled.has(key));
   }
 
-  /** Leaves out the messages that the settings let the master delete, or never copy. */
+  /** Returns the evidence without the messages before the start of the master's log, which it may have deleted or never copied. */
   async #retained(master: PlannedServer): Promise<MessageEvidence> {
     if (!logStartsMayDiffer(this.#trial)) return this.#unsettled();
     const { minOffset } = await logEnds(this.#trial, master);

@@ -68,8 +68,8 @@ export const checkClasses = {
 export type Check = keyof typeof checkClasses;
 
 /**
- * What a loss can affect. `queue`: stored messages left their queue. `delivery`: consumers skipped stored messages. `unconfirmed`: a
- * user's program took messages for acknowledged that were not.
+ * The kinds of loss. `queue`: stored messages are missing from their queue. `delivery`: consumers skipped stored
+ * messages. `unconfirmed`: a user's program treated unacknowledged messages as acknowledged.
  */
 export const lossKinds = [
   'message',

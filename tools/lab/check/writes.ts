@@ -2,7 +2,7 @@ import type { SendAttempt } from './ledger.ts';
 
 type Send = Pick<SendAttempt, 'sentMs' | 'answeredMs' | 'outcome'>;
 
-/** How the writes of some producers fared between a fault and the end of the observation. */
+/** The availability of writes for some producers, from a fault to the end of the observation. */
 export interface WriteRecord {
   /** Whether acknowledgements were flowing at the end. */
   readonly isWriting: boolean;
@@ -10,7 +10,7 @@ export interface WriteRecord {
   readonly stoppedMs: number;
 }
 
-/** Acknowledgements flow if there has been no gap longer than `gapMs` for `steadyMs`. */
+/** Writes count as working if, for `steadyMs`, no gap between acknowledgements was longer than `gapMs`. */
 export const steadyMs = 3_000;
 export const gapMs = 1_000;
 

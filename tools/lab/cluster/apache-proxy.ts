@@ -34,7 +34,7 @@ const javaOptions = [
   '-XX:+UseSerialGC',
   '-XX:TieredStopAtLevel=1',
   '-Xshare:auto',
-  // The file of these counters is named after the pid, which is not unique in a namespace.
+  // The JVM names its performance counter file after the pid, which is not unique across pid namespaces.
   '-XX:-UsePerfData',
   // Java 8 does not know the module options below.
   '-XX:+IgnoreUnrecognizedVMOptions',

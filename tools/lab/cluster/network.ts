@@ -28,7 +28,7 @@ export class Network {
     this.allLinks = [...serverLinks, ...clientLinks];
   }
 
-  /** Leads the clients of a site through their links, or directly to the servers if the run has no link server. */
+  /** The addresses that the clients of a site connect to: their link proxies, or the servers themselves if the run has no link server. */
   addressBookOf(site: string): AddressBook {
     const own = this.#plan.clientLinks.filter(({ from }) => from.site === site);
     const entries = own.map(

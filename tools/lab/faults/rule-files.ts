@@ -33,7 +33,7 @@ const packagesOf: Readonly<Record<Role, RegExp>> = {
   broker: /^org\.apache\.rocketmq\.(broker|store)\./,
 };
 
-/** The roles whose servers must load a rule file. The others are spared the slower start. */
+/** The roles whose servers must load a rule file. Other roles run without it, because Byteman slows down startup. */
 export function rolesOfRules(file: string): Role[] {
   const owners = clausesOf(file, '(?:CLASS|INTERFACE)').map((name) => roles.find((one) => packagesOf[one].test(name)));
   return roles.filter((role) => owners.some((owner) => owner === undefined || owner === role));

@@ -1,4 +1,4 @@
-// <evidence folder>/outage.json: an `Outage`. It is written when the outage has been measured, and again when losses have been counted.
+// <evidence folder>/outage.json holds an `Outage`. It is written after the outage is measured, and again after losses are counted.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { WriteRecord } from '../check/writes.ts';
@@ -6,9 +6,9 @@ import type { WriteRecord } from '../check/writes.ts';
 export interface Outage {
   /** How long the writes were observed after the fault. */
   readonly watchedMs: number;
-  /** Whether this machine was overloaded meanwhile. Writes then stop, and servers time out, without any failure. */
+  /** Whether this machine was overloaded during the measurement. Overload alone can stop writes and cause timeouts. */
   readonly wasOverloaded: boolean;
-  /** One entry for each site that still has running servers or never had any. Without sites, one entry for all clients. */
+  /** One entry for each site, except those whose servers are all down. Without sites, one entry for all clients. */
   readonly clients: readonly (WriteRecord & { readonly site: string | null })[];
   /** Whether another replica became master. */
   readonly failedOver: boolean;
@@ -20,7 +20,7 @@ export interface Outage {
   readonly messages?: { readonly acknowledged: number; readonly lost: number };
 }
 
-/** The name of the observation that an outage was measured on an overloaded machine. */
+/** The name of the observation that marks an outage as measured on an overloaded machine. */
 export const spoiledMeasurement = 'spoiled measurement';
 
 const outageFile = 'outage.json';

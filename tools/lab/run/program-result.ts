@@ -1,8 +1,8 @@
-// <evidence folder>/program.json: a `ProgramResult`. It is written when the outage has been measured, and again with the messages.
+// <evidence folder>/program.json holds a `ProgramResult`. It is written after the outage is measured, and again with the message counts.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 
-/** How sending or consuming fared between a failure and the end of the observation. */
+/** The interruption of sending or consuming, from a failure to the end of the observation. */
 export interface Interruption {
   /** The longest time without a message. */
   readonly stoppedMs: number;
@@ -12,22 +12,22 @@ export interface Interruption {
 /** Counts of the messages that the program reported as acknowledged. */
 export interface ProgramMessages {
   readonly acknowledged: number;
-  /** A broker answered SEND_OK, and the master does not have them. */
+  /** Messages that a broker answered with SEND_OK, but that the master does not have. */
   readonly lostByServer: number;
-  /** The setting that allows all of those losses. Null if there are none, or if the settings forbid one. */
+  /** The setting that allows all losses in `lostByServer`. Null if there are none, or if the settings forbid any of them. */
   readonly allowedBy: 'allAckInSyncStateSet' | 'enableElectUncleanMaster' | null;
-  /** No broker answered SEND_OK, and the master does not have them. */
+  /** Messages that no broker answered with SEND_OK, and that the master does not have. */
   readonly unconfirmed: number;
-  /** Of those, how many a broker answered with a status such as FLUSH_SLAVE_TIMEOUT. */
+  /** The part of `unconfirmed` that a broker answered with a status such as FLUSH_SLAVE_TIMEOUT. */
   readonly unreplicated: number;
-  /** The master has them, and the program never processed them. */
+  /** Messages that the master has, but that the program never processed. */
   readonly unprocessed: number;
-  /** Of those, how many have a queue offset that the former master had used for a message that is gone. */
+  /** The part of `unprocessed` whose queue offset the former master had used for a message that was lost. */
   readonly displaced: number;
   readonly duplicates: number;
-  /** Of those, how many the master has more than once. */
+  /** The part of `duplicates` that the master has stored more than once. */
   readonly storedTwice: number;
-  /** How many were sent again before the failure, although a broker had answered SEND_OK. */
+  /** Messages that were sent again before the failure, although a broker had answered SEND_OK. */
   readonly resent: number;
 }
 

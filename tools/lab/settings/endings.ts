@@ -16,7 +16,7 @@ export interface AssignedEnding {
   readonly awaitsOffsetFlush: boolean;
 }
 
-/** A campaign reruns its schedules under other titles while it shrinks them, so all of them get the same endings. */
+/** All campaign schedules get the same endings, because shrinking reruns a schedule under other titles and must reproduce its result. */
 export const campaignEndings: readonly AssignedEnding[] = [
   { ending: 'succession', awaitsOffsetFlush: false },
   { ending: 'killed', awaitsOffsetFlush: false },

@@ -10,7 +10,7 @@ export interface PlacedProcess {
   /** Null unless it is a broker. */
   readonly group: string | null;
   readonly config: Settings;
-  /** Equal for processes that differ only in their names and places. */
+  /** Identifies interchangeable processes: those with the same roles, release and settings. */
   readonly kind: string;
   readonly host: string;
   /** Null if the topology has no sites. */
@@ -64,7 +64,7 @@ export class Placement {
     return this.#processes.get(process)!;
   }
 
-  /** Lets two processes of the same kind change places. All run on one machine, so no server can tell. */
+  /** Swaps the hosts and sites of two processes of the same kind. Placement is only simulated, so the servers are unaffected. */
   swap(one: string, other: string): void {
     const [first, second] = [this.of(one), this.of(other)];
     this.#processes.set(one, { ...second, name: one });

@@ -1,5 +1,5 @@
-// The configuration keys that scenarios, topologies and profiles may set. A server ignores a key that it does not know, so a misspelled
-// one would leave a test passing without its setting. A key that resembles no real one is taken for that of a fork.
+// Validates the configuration keys in scenarios, topologies and profiles. A server ignores unknown keys, so a test with
+// a misspelled key would pass without its setting. A key that resembles no real key is assumed to belong to a fork.
 import { brokerFileKeys } from '../../../reference-impl/config/broker.ts';
 import { controllerFileKeys } from '../../../reference-impl/config/controller.ts';
 import { convertValue } from '../../../reference-impl/config/convert.ts';
@@ -14,7 +14,7 @@ import { type Role, roles } from './role.ts';
 /** Marks a key that RocketMQ lacks, such as one of a fork. It is written to the server's file without this prefix, and without a warning. */
 const ownKeyPrefix = '+';
 
-/** A key that needs more edits than this to become a real key is not a typing mistake. */
+/** The largest edit distance from a real key at which an unknown key counts as a typo. */
 const typoEditsMax = 3;
 
 const warned = new Set<string>();

@@ -1,6 +1,6 @@
 import type { Settings } from '../../base/input/settings-file.ts';
 
-/** What a step contributes to its scenario. Endings are planned, and results are identified, from this before anything runs. */
+/** What a step declares about its scenario. Traits are read before the run, to plan endings and to compute the scenario's hash. */
 export interface StepTraits {
   /** The parts of the topology that the step starts: names in `configs/topologies`, or the path of a file. */
   readonly topology?: readonly string[];

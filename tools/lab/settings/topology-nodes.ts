@@ -3,7 +3,7 @@ import type { Settings } from '../../base/input/settings-file.ts';
 import type { Sites } from '../../base/sites.ts';
 
 interface OnHost {
-  /** Servers with the same host fail together. By default each process has its own, named after it. */
+  /** Servers on the same host fail together. By default, each process has its own host, named after the process. */
   readonly host?: string;
 }
 
@@ -47,6 +47,6 @@ export interface Topology {
   readonly namesrvs: readonly NamesrvNode[];
   readonly controllers: readonly ControllerNode[];
   readonly brokers: readonly TopologyGroup[];
-  /** If there are any, each host is in one of them. */
+  /** If sites are defined, each host belongs to exactly one. */
   readonly sites?: Sites;
 }

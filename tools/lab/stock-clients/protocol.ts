@@ -38,7 +38,7 @@ export function programEnvironment({
 }: ProgramSetup): Record<string, string> {
   return {
     SWITCHLAB_NAMESRV_ADDR: namesrvAddr,
-    // Stock clients read this variable, which the user's shell may have set to a production cluster.
+    // Override NAMESRV_ADDR: stock clients read it, and the user's shell may have set it to a production cluster.
     NAMESRV_ADDR: namesrvAddr,
     ...(endpoint === undefined ? {} : { SWITCHLAB_ENDPOINT: endpoint }),
     SWITCHLAB_TOPIC: topic,

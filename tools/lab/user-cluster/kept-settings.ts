@@ -1,5 +1,6 @@
-// Which of a user's settings a lab cluster keeps. Free text can be an address, a path, a class or a secret, so that the lab would
-// reach the user's servers or files. It is therefore left out by its type, and not by a list that a new release could outdate.
+// Selects the user's settings that a lab cluster keeps. A free-text value can be an address, path, class or secret,
+// through which the lab could reach the user's servers or files. Such values are omitted by type, because a list of
+// keys would miss those of new releases.
 import { SetupError } from '../../base/errors.ts';
 import type { Settings } from '../../base/input/settings-file.ts';
 import type { ConfFile } from '../../model/deployment/conf-file.ts';
@@ -42,7 +43,7 @@ export function keptSettings(file: ConfFile, role: Role): KeptSettings {
   const kept = keys.filter((key) => isKept(key) && file.given(key) !== undefined);
   return {
     config: Object.fromEntries(kept.map((key) => [key, file.text(key)])),
-    // Only keys of RocketMQ are named: any other text in the file could be a secret.
+    // Report only known RocketMQ keys, because any other text in the file could be a secret.
     omitted: keys.filter((key) => file.keys.has(key) && !kept.includes(key)),
   };
 }

@@ -5,7 +5,10 @@ import type { Topology } from '../settings/topology.ts';
 
 const waitedFor = ['controllerHeartBeatTimeoutMills', 'haMaxTimeSlaveNotCatchup', 'checkSyncStateSetPeriod'];
 
-/** The profile that changes no setting. Its deadlines grow by what the cluster's timeouts exceed RocketMQ's defaults. */
+/**
+ * Returns the `documented` profile, which changes no setting. Its deadlines are extended where the cluster's timeouts
+ * exceed RocketMQ's defaults.
+ */
 export function withOwnTimeouts({ accessControl }: Profile, topology: Topology): Profile {
   const profile = readProfile('documented');
   const defaults = defaultsOf('broker');

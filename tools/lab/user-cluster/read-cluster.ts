@@ -32,7 +32,7 @@ export interface UserClusterRequest {
 
 export interface UserCluster {
   readonly topology: Topology;
-  /** Sentences on what the lab's cluster lacks, or had to assume. */
+  /** Notes for the user on what the lab's cluster omits, and on what had to be assumed. */
   readonly notes: readonly string[];
 }
 
@@ -55,7 +55,7 @@ export function readUserCluster({ base, path, sites, hosts, release }: UserClust
     for (const key of kept.omitted) omitted.add(key);
     return kept.config;
   };
-  // A member without a file is presumably configured like the others.
+  // Controllers without a file are assumed to have the settings of the first controller.
   const [typical] = deployment.controllers;
   const carriers = carriersOf(controllers, namesrvs, typical);
   const names = groupNames(groups.map(({ name }) => name));
@@ -88,7 +88,9 @@ export function readUserCluster({ base, path, sites, hosts, release }: UserClust
   return { topology, notes: [...unread, ...assumptionsAbout(all), ...unused] };
 }
 
-/** A file that RocketMQ would misread makes its server look like one of another cluster, so its defect is reported first. */
+/**
+ * Throws if RocketMQ would misread the file. This is checked first, because its server would otherwise seem to belong to another cluster.
+ */
 function assertUnderstood(file: ConfFile): void {
   const { pairs } = file.facts;
   const known = pairs.filter(({ key }) => file.keys.has(key));
@@ -155,7 +157,7 @@ function carriersOf(
 type Replica = Required<Pick<Topology['controllers'][number], 'host' | 'config'>>;
 
 function groupOf(group: string, given: readonly Replica[]): TopologyGroup {
-  // The first replica starts before the others, and a learner has to wait for a master.
+  // Sort learners last: the first replica starts before the others, and a learner cannot start without a master.
   const replicas = given.toSorted((a, b) => Number(isOn(a.config.asyncLearner)) - Number(isOn(b.config.asyncLearner)));
   const shared = Object.entries(replicas[0]!.config).filter(([key, value]) =>
     replicas.every(({ config }) => config[key] === value),
@@ -176,7 +178,7 @@ function groupOf(group: string, given: readonly Replica[]): TopologyGroup {
   };
 }
 
-/** The lab derives file names, host names and roles from the name of a group. Other names get a number instead. */
+/** Replaces unsuitable group names with `group-<number>`, because the lab derives file names, host names and roles from them. */
 function groupNames(names: readonly string[]): string[] {
   const isUsable = (name: string) =>
     /^(?!namesrv|controller|clients|group-\d)[A-Za-z][\w-]{0,50}$/.test(name) &&
@@ -184,7 +186,7 @@ function groupNames(names: readonly string[]): string[] {
   return names.map((name, i) => (isUsable(name) ? name : `group-${i + 1}`));
 }
 
-/** Steps put a host in double quotes. */
+/** Makes a host name safe for step texts, which enclose it in double quotes. */
 function hostName(host: string): string {
   return oneLine(host).replaceAll('"', "'");
 }

@@ -1,4 +1,5 @@
-// The servers of a deployment with their hosts. A file can stand for several pods, and a server that others list can lack a file.
+// Assigns the servers of a deployment to hosts. One file can configure several pods, and a server may be known only
+// from other servers' files.
 import path from 'node:path';
 import { splitAddresses } from '../../../reference-impl/base/address.ts';
 import type { ConfFile } from './conf-file.ts';
@@ -7,7 +8,7 @@ import type { ConfiguredGroup, Deployment } from './deployment.ts';
 import { normalizedAddress, normalizedHost, parseEndpoint } from './host.ts';
 
 export interface PlacedServer {
-  /** The path of its file, if nothing names the host. */
+  /** The host name or, if that is unknown, the path of the server's file. */
   readonly host: string;
   readonly isHostKnown: boolean;
   /** Null for a server that only other files mention. */
@@ -18,7 +19,10 @@ export function placedReplicas(deployment: Deployment, { replicas }: ConfiguredG
   return [...Map.groupBy(replicas, (file) => file)].flatMap(([file, { length }]) => podsOf(deployment, file, length));
 }
 
-/** Every member of a group of controllers. @param files the group's files; with none, the brokers' `controllerAddr` counts */
+/**
+ * Returns every member of a controller group.
+ * @param files the group's files; if there are none, the members are taken from the brokers' `controllerAddr`
+ */
 export function placedControllers(deployment: Deployment, files: readonly ConfFile[]): PlacedServer[] {
   const [first] = files;
   const listed = first === undefined ? dialledControllers(deployment) : memberAddresses(first);
@@ -45,7 +49,7 @@ export function podsOf(deployment: Deployment, file: ConfFile, count = podCount(
   }));
 }
 
-/** Each host with the paths and names of its files, by which a site may name it too. */
+/** Maps each host to the paths and base names of its files, which `--site` accepts as aliases for the host. */
 export function hostsWithFiles(servers: readonly PlacedServer[]): Map<string, string[]> {
   const namesOf = ({ file }: PlacedServer) => (file === null ? [] : [file.path, path.basename(file.path)]);
   return new Map([...Map.groupBy(servers, ({ host }) => host)].map(([host, own]) => [host, own.flatMap(namesOf)]));
@@ -55,7 +59,10 @@ function podCount({ facts }: ConfFile): number {
   return Math.max(1, facts.workload?.replicas ?? 1);
 }
 
-/** A name that is looked up in DNS stands for an unknown number of controllers. */
+/**
+ * The controllers in the brokers' `controllerAddr`. Brokers that use DNS lookup are skipped, because one name can
+ * resolve to any number of them.
+ */
 function dialledControllers({ controllerModeBrokers }: Deployment): string[] {
   const listing = controllerModeBrokers.filter((broker) => !broker.flag('fetchControllerAddrByDnsLookup'));
   return listing.flatMap((broker) => splitAddresses(broker.text('controllerAddr')));

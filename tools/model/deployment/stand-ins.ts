@@ -1,6 +1,6 @@
-// Invariant: nothing is an error for being absent while a start command is unresolved. The rules know nothing of it:
-// they run again on a deployment that has every server that its files call for, and what they no longer report there
-// was about an absence.
+// Invariant: a missing server is not reported as an error while a start command is unresolved. The rules need no code
+// for this. They run a second time with stand-ins for all servers that the files refer to, and a finding that
+// disappears was caused by a missing server.
 import { splitAddresses } from '../../../reference-impl/base/address.ts';
 import { type ConfFacts, ConfFile } from './conf-file.ts';
 import { memberAddresses } from './controllers.ts';
@@ -8,7 +8,7 @@ import { type ConfiguredGroup, type Deployment, inControllerMode } from './deplo
 import { isFixedMaster, isFixedSlave } from './fixed-roles.ts';
 import { normalizedAddress, parseEndpoint } from './host.ts';
 
-/** More than any setting can sensibly ask for. */
+/** An upper limit on the replicas of a group, above any realistic setting. */
 const replicasMax = 8;
 
 /** The NameServers, controllers and replicas that the brokers refer to, or that would complete their groups. */
@@ -24,7 +24,7 @@ export function standInsFor(deployment: Deployment): ConfFile[] {
 }
 
 interface StandIn extends Pick<ConfFacts, 'role'> {
-  /** The broker whose release it has. A replica also has its settings. */
+  /** The broker whose release is assumed for this server. A replica also inherits its settings. */
   readonly like: ConfFile;
   readonly settings: Readonly<Record<string, string>>;
   readonly host?: string;

@@ -11,9 +11,12 @@ import { newestFirst } from './apache-releases.ts';
 import { knownIssues } from './known-issue.ts';
 
 const runLine = z.strictObject({
-  /** `suite`: with the final audit, for the results page. `proof`: one issue's scenario without endings, for the track record. */
+  /**
+   * `suite`: a run with the final audit, for the results page. `proof`: a run of one issue's scenario without endings,
+   * for the track record.
+   */
   purpose: z.enum(['suite', 'proof']),
-  /** The oldest proofs have only a date, and none of the optional fields. */
+  /** The start time. The oldest `proof` runs have only a date, and none of the optional fields. */
   started: z.union([z.iso.datetime(), z.iso.date()]),
   /** The value of `--target`. */
   target: z.string().optional(),
@@ -28,11 +31,11 @@ const runLine = z.strictObject({
 const verdict = z.enum(['pass', 'deviates', 'fail', 'inconclusive', 'unsupported']);
 
 const resultLine = z.strictObject({
-  /** The id of a scenario. The oldest proofs name an outline for all of its rows. */
+  /** The id of a scenario. The oldest `proof` runs use the id of an outline for all of its rows. */
   scenario: z.string(),
-  /** Of everything that decides the scenario's run. Old results lack it, and also `steps`, `ending`, `losses` and `inAudit`. */
+  /** The hash of the scenario's steps, files and profile. Old results lack it, as well as `steps`, `ending`, `losses` and `inAudit`. */
   hash: z.string().optional(),
-  /** The releases of the servers that ran. If absent, they include that of the file. */
+  /** The releases of the servers that ran. If absent, the release in the file's name is assumed to be among them. */
   releases: z.array(z.string()).optional(),
   verdict,
   /** The verdict of the steps, without the final audit. */
@@ -46,7 +49,7 @@ const resultLine = z.strictObject({
   noted: z.array(z.string()).optional(),
   /** Whether acknowledged messages were lost. Absent for no. */
   loss: z.enum(['yes', 'unknown']).optional(),
-  /** What was missing, and which step or ending found it. With neither, the final audit did. */
+  /** What was lost, and the step or ending that detected it. If neither is given, the final audit detected it. */
   losses: z
     .array(
       z.strictObject({
@@ -57,11 +60,11 @@ const resultLine = z.strictObject({
       }),
     )
     .optional(),
-  /** It failed, but not when it was rerun alone. */
+  /** The scenario failed, but not when it was rerun alone. */
   flaky: z.literal(true).optional(),
   /** For a failure that no known issue explains: its kind, and the checks or the wait that failed. */
   failure: z.string().optional(),
-  /** Why it failed, or has no result. */
+  /** Why the scenario failed, or has no result. */
   reason: z.string().optional(),
   /** The commit of Switchlab. */
   commit: z.string().optional(),
@@ -69,7 +72,10 @@ const resultLine = z.strictObject({
 
 export type RecordedResult = z.output<typeof resultLine>;
 
-/** Old results have `lost` in place of `loss`, and passed if only the final audit had lost messages through a known issue. */
+/**
+ * Converts old results. They have `lost` instead of `loss`, and count as passed if only the final audit found a loss
+ * that a known issue explains.
+ */
 function readResult({ lost, ...line }: { readonly lost?: unknown }): RecordedResult {
   const result = resultLine.parse(line);
   if (lost !== true) return result;

@@ -1,4 +1,4 @@
-// What Apache's tracker has about a known issue. A link is called a report or a fix only if the issue's file says so.
+// Links from a known issue to Apache's issue tracker. A link is labelled as a report or a fix only if the issue's file says so.
 import type { KnownIssue } from './known-issue.ts';
 
 type Links = Pick<KnownIssue, 'references' | 'upstream' | 'introducedBy' | 'fixed'>;
@@ -10,7 +10,7 @@ export function referenceLink(issue: Links): string {
   return `[${kindOf(url, issue)}${number === undefined ? '' : ` #${number}`}](${url})`;
 }
 
-/** Like `referenceLink`, and says if no report of an open issue is known. */
+/** Like `referenceLink`, but adds "not reported yet" if the issue is unfixed and has no known upstream report. */
 export function upstreamStatus(issue: Links): string {
   const isUnreported =
     issue.fixed === null && issue.upstream === undefined && !issue.references.some((url) => url.includes('/issues/'));

@@ -9,7 +9,7 @@ export function scopeAt(path: string, { brokers, controllers }: Deployment): Rep
   return scopeOf(own.length > 0 ? own : brokers);
 }
 
-/** The mode and the release that these servers share. A release that the doctor only assumes is unknown. */
+/** The mode and the release that these servers have in common. An assumed release counts as unknown. */
 export function scopeOf(files: readonly ConfFile[]): RepairScope {
   return {
     mode: shared(files.map(modeOf)),

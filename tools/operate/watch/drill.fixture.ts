@@ -12,8 +12,8 @@ import { watch } from './watch.ts';
 const deadlineMs = 60_000;
 
 /**
- * Loses acknowledged messages on a real cluster while `watch --probe` runs: the master acknowledges while its slave is frozen, and
- * both are killed. A consumer that knows nothing of the probe's ledger counts what is left.
+ * Causes a loss of acknowledged messages on a real cluster while `watch --probe` runs: the master acknowledges while
+ * its slave is paused, and then both are killed. An independent consumer counts the remaining messages.
  */
 export async function assertDrillFindsLoss(target: string): Promise<void> {
   const broker = { allAckInSyncStateSet: false, haMaxTimeSlaveNotCatchup: 600_000, haHousekeepingInterval: 600_000 };
@@ -46,11 +46,11 @@ export async function assertDrillFindsLoss(target: string): Promise<void> {
   try {
     for await (const _ of cluster.consume('Orders', { group: 'first' })) break;
     await cluster.freeze(slave);
-    // Nothing shows these sends: without the slave's confirmation they are not readable.
+    // Sleep instead of polling: these sends are not readable without the slave's confirmation, so they cannot be observed.
     await delay(5000);
     await cluster.kill(master);
     await cluster.kill(slave);
-    // Wait for the outage, which could otherwise fall between two sends.
+    // Wait until the probe has noticed the outage, which could otherwise fall between two sends.
     await sendingWorks(false);
     await cluster.start(slave);
     await sendingWorks(true);

@@ -41,7 +41,7 @@ const reasons = {
 
 const retryMs = 500;
 
-/** @param patienceMs how long to retry while the fate of a message is undecided */
+/** @param patienceMs how long to retry while it is unclear whether a message is lost or only late */
 export async function readBack(
   group: string,
   ledger: SendLedger,
@@ -77,7 +77,7 @@ async function checkQueue(
   access: GroupAccess,
   untilMs: number,
 ): Promise<QueueResult> {
-  // After a loss the offsets of a queue are used again, so the first send need not have the lowest.
+  // Queue offsets are reused after a loss, so the first send may not have the lowest offset.
   const fromOffset = sends.reduce((lowest, { queueOffset }) => Math.min(lowest, queueOffset), Infinity);
   let result: QueueResult | null = null;
   let hasSent = false;
@@ -90,7 +90,7 @@ async function checkQueue(
       return result ?? { lost: [], duplicated: 0, unchecked: new Map([[errorText(thrown), sends.length]]) };
     }
     if (isLastAttempt || !result.unchecked.has(reasons.unreadable)) return result;
-    // Only a later message that is readable shows that a missing one is not merely late.
+    // Send one more message. Once it is readable, any earlier message that is missing is lost rather than late.
     if (!hasSent) await access.send(queueId).catch(() => undefined);
     hasSent = true;
   }
@@ -103,9 +103,9 @@ async function readQueue(
   access: GroupAccess,
 ): Promise<QueueContents> {
   const copies = new Map<number, number>();
-  // The first pull fixes the end, so that other producers cannot prolong the reading.
+  // Read only up to the end offset of the first pull, so that other producers cannot prolong the read.
   const { minOffset, maxOffset } = await access.pull(queueId, fromOffset);
-  // A queue that was cut short continues below `fromOffset`, and its last message may be a later one.
+  // A truncated queue may end below `fromOffset`. Read at least its last message, which may have been sent after the loss.
   let offset = Math.max(minOffset, Math.min(fromOffset, maxOffset - 1));
   while (offset < maxOffset) {
     const { messages, nextBeginOffset } = await access.pull(queueId, offset);

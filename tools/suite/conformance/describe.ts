@@ -1,4 +1,4 @@
-// What decides the run of a scenario, read before it starts.
+// Derives each scenario's topology, traits and hash before it runs.
 import { globSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { SetupError } from '../../base/errors.ts';
@@ -14,14 +14,14 @@ export interface DescribedScenario extends DefinedScenario {
   readonly traits: readonly StepTraits[];
   /** Undefined if no step names a topology, or if it cannot be read. */
   readonly topology: Topology | undefined;
-  /** Covers the steps with their tables, the files that they name, and the profile. Titles, lines and comments do not count. */
+  /** A hash of the steps with their tables, the files that they name, and the profile. Titles, line numbers and comments are excluded. */
   readonly hash: string;
 }
 
 /** The tags that change how a scenario runs. The others only select it. */
 const decidingTag = /^@(ending:|as-far-as-possible$)/;
 
-/** @param traits those of each scenario's steps */
+/** @param traits the traits of each scenario's steps */
 export function described(
   scenarios: readonly DefinedScenario[],
   traits: readonly (readonly StepTraits[])[],

@@ -13,7 +13,7 @@ export interface DroppedLine {
 type Section = Feature | Rule | Background | Scenario;
 
 /**
- * Finds the first line of each description that was meant to run, and the other scenarios that have no steps.
+ * Finds description lines that were probably meant as steps or scenarios (the first in each description), and scenarios without steps.
  * @param source the text of the feature file
  * @param isStep whether a text matches a step definition
  * @param selected the ids of the scenarios to check
@@ -34,7 +34,7 @@ export function droppedLinesOf(
     const described = section.description.split('\n').map((line) => line.trim());
     const text = described.find((line, i) => {
       const [hasKeyword, rest] = [beginsStep(line), line.replace(/^[^\s:]*:?\s*/, '')];
-      // Prose can have a keyword at the start of a wrapped line, so elsewhere the line must also match a definition.
+      // Prose can wrap so that a line begins with a keyword. Except on a scenario's first line, the text must therefore also match a step.
       if ('steps' in section) return (hasKeyword && i === 0) || isStep(rest) || isStep(line);
       return (hasKeyword && isStep(rest)) || (isTitle(line) && described.slice(i + 1).some(beginsStep));
     });

@@ -18,7 +18,7 @@ interface Candidate {
 
 /**
  * Assigns endings to scenarios, keyed by `locationKey`. A scenario that runs alone always gets one.
- * @param intervals the keys that the profile sets too. They change only timing, so they do not count as traits.
+ * @param intervals the setting keys that the profile also sets. They change only timing, so they do not count as traits.
  */
 export function planEndings(
   selected: readonly DescribedScenario[],
@@ -30,7 +30,7 @@ export function planEndings(
     .sort((a, b) => a.rank - b.rank);
   const flushed = new Set<string>();
   const assigned = (candidates.length === 1 ? candidates : cover(candidates)).map(({ scenario, ending }) => {
-    // Waiting for the flush of consumer offsets takes up to 17 s, so only one scenario of each kind does.
+    // Waiting for consumer offsets to be flushed takes up to 17 s, so only one scenario of each kind waits.
     const trait = `${ending} ${groupKindOf(scenario)} ${faultTraits(scenario).includes('master')}`;
     const awaitsOffsetFlush = !flushed.has(trait);
     flushed.add(trait);
@@ -102,7 +102,7 @@ function settingTraits({ traits }: DescribedScenario, intervals: ReadonlySet<str
     .map(([key, value]) => (/^(true|false|[A-Z_]+)$/.test(String(value)) ? `${key}=${value}` : key));
 }
 
-/** Two traits for each fault: what it affects, and that with the fault. */
+/** Returns two traits for each fault: its target alone, and its target combined with the kind of fault. */
 function faultTraits({ traits }: DescribedScenario): string[] {
   return traits.flatMap(({ faults = [] }) => faults).flatMap(({ on, what }) => [on, `${on} ${what}`]);
 }

@@ -31,7 +31,7 @@ export function gateText(report: Results): string | null {
   return `--fail-on ${report.failOn.join(',')}: ${outcome}. Exit code ${code}.`;
 }
 
-/** The scenarios that fail the run, and those for which that is unknown. */
+/** Returns the scenarios that fail the run (`failing`), and those whose effect on it is undecided (`open`). */
 function judge({ scenarios, failOn = [] }: Results): Record<'failing' | 'open', ScenarioResult[]> {
   const [onNew, onLoss] = [failOn.includes('new'), failOn.includes('loss')];
   const changeOf = ({ published }: ScenarioResult) => published?.change ?? 'not-compared';

@@ -61,7 +61,7 @@ const otherFailures: readonly Failure[] = [
   { type: 'Unsupported', details: { kind: 'error', message: 'too old' } },
 ];
 
-/** Which broker logs the lines of `lone-master-acknowledges` and when, and whether the issue's setting is on. */
+/** The simulated evidence for `lone-master-acknowledges`: which broker logs its lines and when, and whether its setting is on. */
 interface Evidence {
   readonly broker: string;
   readonly afterSeconds: number;

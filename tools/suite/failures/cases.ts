@@ -1,4 +1,4 @@
-// Derives the failures to test from a topology. Groups do not depend on each other, so each case runs only one, beside all
+// Derives the failures to test from a topology. Broker groups are independent, so each case runs one group with all
 // NameServers and controllers. Cases that differ only in the names of hosts and groups are run once.
 import { isOn, type Settings } from '../../base/input/settings-file.ts';
 import { type PlacedProcess, placedProcesses } from '../../lab/settings/placement.ts';
@@ -7,7 +7,7 @@ import type { Topology } from '../../lab/settings/topology.ts';
 
 export type FailureKind = 'killed' | 'paused' | 'disconnected' | 'lost' | 'isolated';
 
-/** The servers that are on one side of a failure. */
+/** The numbers of servers in the failed part of the cluster, or in the rest. */
 export interface Side {
   readonly namesrvs: number;
   readonly controllers: number;
@@ -22,7 +22,7 @@ export interface FailureCase {
   readonly area: { readonly kind: 'host' | 'site'; readonly name: string } | null;
   /** The group that is run. */
   readonly group: string;
-  /** The other hosts and groups for which the case stands. */
+  /** The other hosts and groups that are equivalent, and are therefore covered by this case. */
   readonly alike: { readonly hosts: readonly string[]; readonly groups: readonly string[] };
   readonly hasMaster: boolean;
   readonly failed: Side;
@@ -160,7 +160,7 @@ function siteCases(processes: readonly PlacedProcess[], sites: readonly string[]
   const lost = used.flatMap((site) => casesOf(site, 'lost', `site ${site} lost`));
   if (sites.length < 2) return lost;
   if (sites.length > 2) return [...lost, ...used.flatMap((site) => casesOf(site, 'isolated', `site ${site} isolated`))];
-  // Isolating either of two sites is the same failure. It is worse if the leading controller is with the minority.
+  // With two sites, isolating either one is the same failure. Test the worse case, with the leading controller in the minority site.
   const [smaller] = used.toSorted((a, b) => sideOf(inSite(a)).controllers - sideOf(inSite(b)).controllers);
   return [...lost, ...casesOf(smaller!, 'isolated', `link between ${sites.join(' and ')} cut`)];
 }
@@ -171,13 +171,16 @@ function mastersFor(processes: readonly PlacedProcess[], hit: readonly PlacedPro
   return [...electable(hit).slice(0, 1), ...outside.slice(0, 1)];
 }
 
-/** The worst case has the leading controller in the failed area. It can be put there if all controllers are alike. */
+/**
+ * Returns the step that puts the leading controller into the failed area, which is the worst case. That is possible
+ * only if all controllers have the same settings.
+ */
 function leaderSteps(processes: readonly PlacedProcess[], hit: readonly PlacedProcess[], where: string): string[] {
   const areAlike = new Set(withRole(processes, 'controller').map(({ kind }) => kind)).size === 1;
   return areAlike && withRole(hit, 'controller').length > 0 ? [`the leading controller is ${where}`] : [];
 }
 
-/** The title of a site's case names the sites that matter. In the other cases, none does. */
+/** Returns a key that is equal for equivalent cases. Host names are ignored; site names matter, and are included through the title. */
 function signatureOf({ title, area, master, hit }: Draft, processes: readonly PlacedProcess[]): string {
   const stateOf = (one: PlacedProcess) => [one.kind, one === master, hit.includes(one)].join();
   return JSON.stringify([area?.kind === 'host' ? 'host' : title, processes.map(stateOf).sort()]);

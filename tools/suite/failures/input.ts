@@ -27,7 +27,7 @@ export function readInputCluster(input: ClusterInput, release: string | null): U
   return checked(path, { topology: readTopology(path), notes: [] });
 }
 
-/** Replaces the cluster's own timeouts by those that the profile sets. A mix of both could time out a healthy server. */
+/** Removes the cluster's own values of the keys that the profile sets. A mix of both sets of timeouts could time out a healthy server. */
 export function withProfile(topology: Topology, { keys }: Profile): Topology {
   const without = (config: Settings, set: Settings) =>
     Object.fromEntries(Object.entries(config).filter(([key]) => !Object.hasOwn(set, key)));

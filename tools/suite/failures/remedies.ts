@@ -1,11 +1,11 @@
-// The setting or placement that explains a bad cell of the table. The cells are measured; these texts never change them.
+// Advice on the setting or placement that causes a bad result in the failure table. It never changes the measured results.
 import { isOn } from '../../base/input/settings-file.ts';
 import { counted } from '../../base/text/units.ts';
 import type { Outage } from '../../lab/run/outage.ts';
 import { defaultsOf } from '../../lab/settings/overridden-settings.ts';
 import type { FailureCase, Side } from './cases.ts';
 
-/** A stop up to the send timeout of stock clients needs no remedy. */
+/** An interruption of writes that is no longer than the send timeout of stock clients needs no remedy. */
 const harmlessStopMs = 3_000;
 
 export function writeRemedies(failure: FailureCase, writes: 'no' | 'partly'): string[] {

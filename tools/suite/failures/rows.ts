@@ -17,11 +17,11 @@ export interface FailureRow {
   /** The longest time without an acknowledgement among the clients that can write. Null if there are none. */
   readonly stoppedMs: number | null;
   readonly watchedMs: number | null;
-  /** `stranded`: some exist only on the failed servers. `possible`: the settings allow a loss that did not occur. */
+  /** `stranded`: some messages exist only on the failed servers. `possible`: the settings allow a loss, but none occurred. */
   readonly loss: 'yes' | 'stranded' | 'possible' | 'no' | 'unknown';
   /** How many messages are lost or stranded, if they were counted. */
   readonly lostMessages: number | null;
-  /** The scenario's verdict about the server. A loss that the settings allow passes. Null if it has not run. */
+  /** The scenario's verdict; null if it has not run. A loss that the settings allow does not fail the scenario. */
   readonly verdict: Verdict | null;
   readonly remedies: readonly string[];
 }
@@ -85,7 +85,7 @@ const verdictRemarks: Readonly<Record<Exclude<Verdict, 'pass'>, string>> = {
   unsupported: 'The tested server or this machine does not support the scenario. The report says why.',
 };
 
-/** Adds the losses that the settings allow to the scenario's answer, which covers those that they forbid. */
+/** Returns the table's loss cell. The scenario reports only losses that the settings forbid, so the allowed ones are added here. */
 function lossCell(failure: FailureCase, result: Result | undefined, outage: Outage | null): FailureRow['loss'] {
   if (result !== undefined && mayHaveLost(result)) return lossOf(result).answer;
   if ((outage?.messages?.lost ?? 0) > 0) return 'yes';

@@ -1,7 +1,7 @@
 // The folder of a run with `--cluster` or `--program` also has:
 //
 //   topology-<group>.yaml, failures.feature    what is run; both can be edited and run again
-//   failure-plan.json                          a `FailurePlan`, from which a resumed run makes the table too
+//   failure-plan.json                          a `FailurePlan`, which lets a resumed run build the table
 //   failures.md, failures.json                 the table
 import { readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
@@ -43,7 +43,7 @@ type FailurePlan = { readonly notes: readonly string[]; readonly caveat?: string
 );
 
 export interface FailureOptions extends ProgramLimits {
-  /** Null only with a program, which then gets a default cluster. */
+  /** Null if only `--program` was given. The program then runs against a default cluster. */
   readonly cluster: ClusterInput | null;
   /** The titles of the rows to run. Empty for all. */
   readonly rows: readonly string[];
@@ -56,7 +56,7 @@ interface Generated {
 }
 
 const planFile = 'failure-plan.json';
-/** With real timeouts, a cluster of Switchlab's own server mostly waits. */
+/** The number of parallel clusters of Switchlab's own server. Several fit on a core, because they mostly wait for timeouts. */
 const waitingClusters = Math.min(9, 3 * availableParallelism());
 
 /** Writes the scenarios for a user's cluster or program into a new run folder, and returns the request that runs them. Throws `SetupError`. */
@@ -77,14 +77,14 @@ export async function prepareFailureRun(
   const { plan, feature, groups } =
     program === null ? ofCluster(topology, input!.path, options) : ofProgram(topology, program.command, options);
   const isOwnServer = targets.all.every(({ isReference }) => isReference);
-  // A cluster with three controllers has seven JVMs or more, and a program may listen on a fixed port.
+  // Limit parallel runs: an Apache cluster with three controllers has at least seven JVMs, and a program may listen on a fixed port.
   const parallel = program !== null ? 1 : isOwnServer ? waitingClusters : Math.ceil(availableParallelism() / 2);
   const request: ConformanceRequest = {
     ...asked,
     name: runNameOf(asked, targets, Date.now()),
     profile: profile.name,
     parallel: asked.parallel ?? parallel,
-    // A second run would repeat a mistake in the program, which takes a minute to time out.
+    // Do not rerun failures of a program: a bug in it would only repeat, and takes a minute to time out.
     confirm: asked.confirm && program === null,
     skipsEndings: true,
     isGenerated: true,

@@ -47,7 +47,7 @@ function summaryOf({ rows }: FailureTable): string[] {
 function worstOf(rows: readonly FailureRow[]): string {
   const writes = new Set(rows.map(({ writesContinue }) => writesContinue));
   const losses = new Set(rows.map(({ loss }) => loss));
-  // A row that lost messages has failed for that reason, which the summary names already.
+  // Ignore the verdicts of rows that lost messages, because the summary already reports the loss.
   const verdicts = new Set(rows.flatMap(({ loss, verdict }) => (loss === 'yes' ? [] : [verdict])));
   const harms = [
     writes.has('no') ? 'writes stop' : writes.has('partly') && 'writes stop in some sites',

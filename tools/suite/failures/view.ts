@@ -32,7 +32,10 @@ export function renderMarkdown({ title, summary, heading, rows, remarks, notes }
   return `${parts.flatMap((lines) => (lines.length === 0 ? [] : lines.join('\n'))).join('\n\n')}\n`;
 }
 
-/** Numbers the distinct remarks, and ends each row with the numbers of its own. @param first remarks that get the lowest numbers */
+/**
+ * Numbers the distinct remarks like footnotes, and appends to each row the numbers of its remarks.
+ * @param first remarks that get the lowest numbers
+ */
 export function withRemarks(
   rows: readonly { readonly cells: readonly string[]; readonly remarks: readonly string[] }[],
   first: readonly string[] = [],

@@ -1,4 +1,4 @@
-// The source edits in `matrix/fixes` are compiled, and put before the classes of the release.
+// Tests the source edits in `matrix/fixes` by compiling them and putting them first on the release's class path.
 import assert from 'node:assert/strict';
 import { cpSync, globSync, readdirSync, symlinkSync } from 'node:fs';
 import path from 'node:path';
@@ -42,7 +42,7 @@ test('the Java reproduction loses messages on 5.5.1, and none with the edit', {
   const options = { cwd: folder.path, reject: false, all: true } as const;
   await execa('mvn', ['-B', '-q', 'dependency:copy-dependencies', '-DoutputDirectory=lib'], { cwd: folder.path });
   await compile('lone-master-acknowledges', path.join(folder.path, 'lib'), path.join(folder.path, 'fixed'));
-  // The program uses RocketMQ's default ports, so it gets a network of its own.
+  // The program uses RocketMQ's default ports, so it runs in its own network namespace.
   const run = (classes: string) =>
     execa('unshare', ['-rn', 'sh', '-c', `ip link set lo up && java -cp 'lib/*' LoneMaster.java ${classes}`], options);
   const [stock, fixed] = await Promise.all([run(''), run('fixed')]);

@@ -46,7 +46,7 @@ export function compared(results: readonly ScenarioResult[], baseline: Baseline 
   });
 }
 
-/** The one with the fewest releases in between. Of two equally near, the older. */
+/** Returns the published release that is closest to `version` in the list of releases. A tie goes to the older one. */
 function nearestTo(version: string, published: readonly PublishedRelease[]): PublishedRelease | undefined {
   const order = newestFirst([...new Set([version, ...listedReleases(), ...published.map(({ release }) => release)])]);
   const distance = ({ release }: PublishedRelease) =>
@@ -61,12 +61,12 @@ export function changeOf(before: Standing | undefined, now: RecordedResult): Pub
   if (before === undefined || earlier.length === 0 || !isDecided(now)) return 'not-compared';
   if (!hasFailed(now)) {
     if (!earlier.some(hasFailed)) return 'unchanged';
-    // A failure in an ending is not fixed by a run that had another ending.
+    // A failure in an ending counts as fixed only if this run had the same ending.
     const isRepeated = earlier.some((one) => hasFailed(one) && (one.steps !== 'pass' || one.ending === now.ending));
     return before.dependsOnTiming || !isRepeated ? 'passed-this-time' : 'fixed';
   }
   if (now.verdict === 'fail' && earlier.every(({ failure }) => failure !== now.failure)) return 'new-failure';
-  // Which known issues the final audit meets depends on its ending and on timing. Its losses are compared below.
+  // Ignore the known issues of the final audit, which vary with the ending and with timing. The audit's losses are compared below.
   const inSteps = now.issues?.filter((id) => !now.inAudit?.includes(id)) ?? [];
   if (inSteps.some((id) => earlier.every(({ issues }) => !issues?.includes(id)))) return 'new-failure';
   const changes = new Set(lossChanges(earlier, now));

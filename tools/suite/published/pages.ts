@@ -26,7 +26,7 @@ export function generatedPages(): Map<string, string> {
   ]);
 }
 
-/** Replaces the text of the link to the track record, and the next number after it. */
+/** Updates two figures in a README: the text of the link to the track record, and the first number after that link. */
 function readmeWith(readme: string, figure: string, confirmed: number): [string, string] {
   const file = path.join(projectRoot, readme);
   const text = readFileSync(file, 'utf8').replace(

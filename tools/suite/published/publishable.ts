@@ -4,7 +4,7 @@ import type { RecordedRun } from '../../model/known-issues/recorded-results.ts';
 import type { RunReport } from '../report/types.ts';
 import { compactRun } from './record.ts';
 
-/** A run in the form in which it is published. Throws `SetupError` unless a reader of the results page could repeat it. */
+/** Converts a report into a published run. Throws `SetupError` if readers of the results page could not reproduce the run. */
 export function publishableRun(report: RunReport, skippedEndings: boolean): RecordedRun {
   const { run, target, guest, roles = {}, profile, scenarios } = report;
   const refuse = (why: string) => new SetupError(`${run} cannot be published: ${why}.`);

@@ -12,7 +12,7 @@ import { isFlaky, reasonOf } from '../report/verdict.ts';
 
 const reasonLengthMax = 300;
 
-/** @param key the scenario's id, or what stands for it in a scenario without one */
+/** @param key the scenario's id, or a substitute key if it has none */
 export function compactResult(result: ScenarioResult, key = result.id ?? ''): RecordedResult {
   const { hash, releases, verdict, steps, knownIssues = [], observations, commit } = result;
   const notes = observations.filter(({ what }) => what === auditNotes.knownIssue);

@@ -74,7 +74,7 @@ function countsOf({ issue, failures }: Cause, releases: readonly string[]): stri
   });
 }
 
-/** The issue's own scenario if it failed, and otherwise the one with the worst result. */
+/** The scenario to cite for an issue: its proof scenario if that failed, and otherwise the one with the worst result. */
 function scenarioOf({ issue: { proof }, failures }: Cause): string {
   const all = failures.flat().sort((a, b) => rankOf(a) - rankOf(b));
   const own = proof && all.find(({ scenario }) => refersTo(proof.scenario, scenario));

@@ -22,7 +22,7 @@ export interface PublishedRelease {
 
 const worstFirst = ['fail', 'deviates', 'pass', 'inconclusive', 'unsupported'] as const;
 
-/** Lower is worse. Data loss comes first, and a result that decides nothing comes last. */
+/** Orders results by severity; lower is worse. Data loss comes first, and inconclusive and unsupported results come last. */
 export function rankOf({ verdict, loss }: Pick<RecordedResult, 'verdict' | 'loss'>): number {
   return worstFirst.indexOf(verdict) + (loss === 'yes' ? 0 : worstFirst.length);
 }
@@ -56,7 +56,7 @@ function standingOf(results: readonly (RecordedResult & { readonly run: Recorded
   };
 }
 
-/** Whether known issues fail the scenario only now and then. One that always fails it settles the result. */
+/** Whether known issues fail the scenario only intermittently. False if any of them always fails it. */
 function dependsOnRace({ scenario: id, issues = [], inAudit = [] }: RecordedResult): boolean {
   const applicable = knownIssues().filter((issue) => issues.includes(issue.id) && !inAudit.includes(issue.id));
   const naming = applicable.flatMap(({ shows = [] }) => shows.filter((shown) => namesScenario(shown, { id })));

@@ -105,7 +105,10 @@ function ofSteps(standing: Standing): Standing {
   return views.sort((a, b) => rankOf(a) - rankOf(b))[0]!;
 }
 
-/** An old failure belongs to the steps only if one of its issues is known to fail that scenario. */
+/**
+ * Infers the verdict of the steps for an old result that lacks one. A failure is attributed to the steps only if one of
+ * its issues is known to fail that scenario.
+ */
 function stepsOfOldResult({ scenario: id, verdict, issues = [] }: RecordedResult): RecordedResult['verdict'] {
   if (verdict !== 'deviates' && verdict !== 'fail') return verdict;
   const failsSteps = ({ id: issue, shows = [], proof }: KnownIssue) =>
@@ -113,7 +116,7 @@ function stepsOfOldResult({ scenario: id, verdict, issues = [] }: RecordedResult
   return knownIssues().some(failsSteps) ? verdict : 'inconclusive';
 }
 
-/** The failures that count for no statement, by cause. */
+/** Lists, by cause, the failures that are not attributed to a scenario's steps, and so count against no documented statement. */
 function auditOf(published: readonly PublishedRelease[]): string {
   const rows = published.flatMap(({ release, standings }) => {
     const own = [...standings.values()].filter(

@@ -18,7 +18,7 @@ const textOf = ({ steps }: DefinedScenario) =>
 const sets = (scenario: DefinedScenario, [key, value]: [string, unknown]) =>
   textOf(scenario).includes(`${key}=${String(value)}`);
 
-/** Why the scenario in `avoid.proof` does not show that the workaround prevents the issue. */
+/** Returns the reasons, if any, why the scenario in `avoid.proof` fails to prove that the workaround prevents the issue. */
 function objectionsTo(issue: KnownIssue): string[] {
   const { id, role, avoid, proof } = issue;
   const [trial] = scenariosWithId(avoid!.proof!) as [DefinedScenario];

@@ -1,5 +1,5 @@
-// Credits failures to known issues. Each part must be explained: every violation and every lost message, in every step and in the
-// final audit.
+// Attributes failures to known issues. A failure counts as explained only if every violation and every lost message is,
+// in all steps and in the final audit.
 import { failureParts, type FailurePart, matchesPart } from '../../model/known-issues/signature.ts';
 import type { KnownIssue, IssueSymptom } from '../../model/known-issues/known-issue.ts';
 import { isLogged, type ProcessEvidence, settingsApply } from '../../lab/audit/issue-evidence.ts';
@@ -17,7 +17,7 @@ interface Candidate {
   readonly shown: IssueSymptom;
 }
 
-/** What known issues explain of each failed step. A step of which they explain nothing has no entry. */
+/** For each failed step, the known issues that explain all or part of its failure. Wholly unexplained steps have no entry. */
 export function creditsOf(
   scenario: Pick<ScenarioResult, 'id' | 'steps' | 'observations'>,
   issues: readonly KnownIssue[],
@@ -93,7 +93,7 @@ export function namesScenario({ scenarios = [] }: IssueSymptom, { id }: Pick<Sce
   return scenarios.some((reference) => refersTo(reference, id));
 }
 
-/** Whether the words are in the text of a step, in a text that it had in an earlier version, or in the steps that replace it. */
+/** Whether `words` occur in a step's text, in one of its former texts, or in the current steps that replace it. */
 export function namesStep(words: string, text: string): boolean {
   return [text, ...formerTextsOf(text), ...currentStepsOf(text)].some((one) => one.includes(words));
 }

@@ -9,7 +9,9 @@ type Failed = Pick<ScenarioResult, 'failure' | 'failureDetails'>;
 
 const worstFirst: readonly Verdict[] = ['fail', 'inconclusive', 'unsupported'];
 
-/** The steps and hooks that did not pass, the decisive one first: lost messages, other safety violations, an exit, then in order. */
+/**
+ * The steps and hooks that did not pass, most serious first: lost messages, other safety violations, server exits, then the rest in order.
+ */
 export function failedSteps(steps: readonly StepResult[]): StepResult[] {
   const rank = (step: StepResult) => {
     const details = detailsOfStep(step);
@@ -29,7 +31,7 @@ export function failureFieldsOf({ status, message, failureDetails }: StepResult)
   return { failure, ...(failureDetails && { failureDetails }) };
 }
 
-/** Whether known issues explain a failed step. An inconclusive step stays so, because its failure is not certain. */
+/** Whether known issues explain a failed step. An inconclusive step is never explained, because its failure is not certain. */
 export function isExplained({ verdict = 'fail', credit }: StepResult): boolean {
   return verdict === 'fail' && credit?.isComplete === true;
 }
@@ -39,12 +41,12 @@ export function verdictOfSteps({ verdict, steps }: Pick<ScenarioResult, 'verdict
   const own = steps.filter(({ kind }) => kind !== 'Hook');
   const failed = failedSteps(own);
   if (failed.length > 0) return failed.every(isExplained) ? 'deviates' : verdict;
-  // The scenario's verdict stands if the steps did not all run, or if it does not come from the audit.
+  // The steps count as passed only if all of them ran and the failure came from the audit. Otherwise the scenario's verdict applies.
   const isOfAudit = failedSteps(steps).length > 0 && own.length > 0 && own.every(({ status }) => status === 'PASSED');
   return isOfAudit ? 'pass' : verdict;
 }
 
-/** Whether a run ended with a safety violation, a loss or the exit of a server. One such run is proof, whatever others show. */
+/** Whether a run ended with a safety violation, a loss or an unexpected server exit. Such a failure counts even if a rerun passes. */
 export function isProvenFailure(run: Failed & Pick<ScenarioResult, 'verdict'>): boolean {
   if (run.verdict !== 'fail') return false;
   const details = detailsOf(run);

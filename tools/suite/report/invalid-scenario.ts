@@ -1,7 +1,7 @@
 import type { ScenarioResult, ThrownError } from './types.ts';
 import { detailsOf } from './failure-details.ts';
 
-/** Whether the steps of the feature did not fit together, which says nothing about the target. */
+/** Whether the error is a mistake in the scenario or in the user's program, which says nothing about the target. */
 export function isScenarioError({ type }: ThrownError): boolean {
   return type === 'ScenarioError' || type === 'ProgramError';
 }

@@ -1,4 +1,4 @@
-// The one answer to "did this scenario lose messages?". Reports, retries, `--resume`, `--cluster`, comparisons and publishing read it.
+// Decides whether a scenario lost messages. Reports, retries, `--resume`, `--cluster`, comparisons and publishing all use this module.
 import { counted } from '../../base/text/units.ts';
 import { auditNotes } from '../../lab/audit/notes.ts';
 import { isSafetyViolation, lossKindOf, violationsIn } from '../../lab/check/checks.ts';
@@ -11,7 +11,7 @@ import { wasOverloaded } from './verdict-of-error.ts';
 export type LossPart = Loss['parts'][number];
 type Result = Pick<ScenarioResult, 'verdict' | 'steps' | 'observations' | 'runs'>;
 
-/** Sizes of the same loss vary with timing, so only a loss beyond this factor and margin counts as larger. */
+/** The size of a loss varies with timing, so a loss counts as larger only if it exceeds the earlier one by this factor and margin. */
 const [growthFactor, growthMargin] = [3, 10];
 
 /** The loss of messages that the settings protect. If the scenario ran twice, a loss in either run counts. */
@@ -20,7 +20,7 @@ export function lossOf(result: Result): Loss {
   return all.find(({ answer }) => answer === 'yes') ?? all.find(({ parts }) => parts.length > 0) ?? all[0]!;
 }
 
-/** Whether messages were missing, also where their loss is not certain. */
+/** Whether messages were missing, even if their loss is not certain. */
 export function mayHaveLost(result: Result): boolean {
   return lossOf(result).parts.length > 0;
 }
@@ -62,7 +62,7 @@ export function isLossAmong({ kind, count = 0, step, ending }: LossPart, earlier
     (one) =>
       one.kind === kind &&
       one.ending === ending &&
-      // After a step has failed for another reason, it is the final audit that finds the loss.
+      // A loss without a step matches any step, because the final audit detects the loss if a step fails for another reason first.
       (one.step === undefined || step === undefined || one.step === step) &&
       count <= growthFactor * (one.count ?? Infinity) + growthMargin,
   );

@@ -4,7 +4,7 @@ import type { ProcessEvidence } from '../../lab/audit/issue-evidence.ts';
 import { type LineTime, timesOfLines } from '../../lab/audit/log-times.ts';
 import type { LogLine, LogPeriod, LossMechanism } from '../../model/known-issues/signature.ts';
 
-/** A message, or a queue, of a loss. It has either a key, or the broker that acknowledged it and the times of its send. */
+/** A lost message or queue. It is identified either by a key, or by the broker that acknowledged it and the times of its send. */
 export interface LostMessage {
   readonly key?: string;
   readonly send?: { readonly origin: MessageOrigin; readonly sentMs: number; readonly answeredMs: number };
@@ -13,7 +13,7 @@ export interface LostMessage {
 /** How long after a log line the change that it announces may take effect, or a response may arrive. */
 const lagMs = 100;
 
-/** Empty if the violation does not identify its messages. No known issue explains such a loss. */
+/** Lists the messages of a loss. Empty if the violation does not identify them, in which case no known issue can explain the loss. */
 export function lostMessagesOf({ origins, keys = [] }: Pick<ViolatedInvariant, 'origins' | 'keys'>): LostMessage[] {
   if (origins === undefined) return keys.map((key) => ({ key }));
   return origins.flatMap((origin) => {

@@ -6,10 +6,10 @@ import type { Trial } from '../../trial/trial.ts';
 
 const name = 'unhurried';
 const sendMsgTimeout = 30_000;
-/** Enough for the producer to keep sending until its first send times out. */
+/** The limit of sends in flight. It is high enough for the producer to keep sending until its first send times out. */
 const window = 2_000;
 
-/** A producer that still gets the responses to sends which a fault has held up. Its sends go into the trial's ledger. */
+/** A producer with a long send timeout, so that it receives responses that a fault has delayed. The ledger records its sends. */
 export class PatientProducer implements AsyncDisposable {
   readonly #trial: Trial;
   #producer: BackgroundProducer | null = null;

@@ -7,7 +7,7 @@ import { UnreplicatedWrites } from '../faults/unreplicated-writes.ts';
 import { elect, MasterChanges } from '../master-changes.ts';
 import { Partition } from '../faults/partition.ts';
 
-/** Longer than two failovers take. */
+/** The send timeout must outlast two failovers. */
 const sendMsgTimeout = 30_000;
 
 /** Sends that wait for a slave while their master is replaced. They come from an extra producer with a long timeout. */

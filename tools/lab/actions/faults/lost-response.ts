@@ -16,8 +16,8 @@ const unheardMs = 2_500;
  */
 const dialMs = 5_000;
 /**
- * The first attempt starts at once. Each later one cuts off the master this much earlier before the slave's expected
- * reconnect.
+ * The first attempt starts at once. Each retry blocks the responses to the master this much earlier, relative to the
+ * slave's expected reconnect.
  */
 const earlierMs = 700;
 const triesMax = 8;

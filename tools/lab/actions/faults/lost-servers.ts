@@ -18,7 +18,7 @@ export class LostServers {
     for (const server of await injectFaultIntoAll(this.#trial, [who], 'paused')) this.#lost.add(server);
   }
 
-  /** Kills those of the servers that are lost, so that they come back with a restart. */
+  /** Kills those of `servers` that are paused as lost, so that recovery restarts them instead of resuming them. */
   async end(servers: readonly PlannedServer[]): Promise<void> {
     const ending = [...this.#lost].filter(({ process }) => servers.some((server) => server.process === process));
     for (const server of ending) this.#lost.delete(server);

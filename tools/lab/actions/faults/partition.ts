@@ -32,8 +32,8 @@ export class Partition {
   }
 
   /**
-   * Drops everything that `from` sends to `to`, both requests and responses. The reverse direction stays open. A cut
-   * from the controllers is noticed late, so the step then waits for the profile's quiet period.
+   * Drops everything that `from` sends to `to`, both requests and responses. The reverse direction stays open. Brokers
+   * are slow to notice missing traffic from the controllers, so such a cut also waits for the profile's quiet period.
    */
   async cut(from: string, to: string): Promise<void> {
     await this.#trial.with(ControllerRecord).rememberBeforeFault();
@@ -67,7 +67,7 @@ export class Partition {
   }
 
   /**
-   * Affects all traffic between two sites, that of their clients too.
+   * Cuts or slows all traffic between two sites, including that of their clients.
    * @param latencyMs the delay in each direction, or null to cut the link
    */
   async separate(one: string, other: string, latencyMs: number | null): Promise<void> {
@@ -84,7 +84,7 @@ export class Partition {
 
   async heal(): Promise<void> {
     const cut = [...this.#cut.values()].map(({ link }) => link);
-    // A server that comes back heals its own links.
+    // Skip links between sites that are already healed, as happens when one of their servers recovers.
     const links = [...cut, ...[...this.#betweenSites].filter(({ fault }) => fault !== 'none')];
     if (links.length === 0) return;
     await Promise.all(links.map((link) => link.heal()));
@@ -93,7 +93,7 @@ export class Partition {
     this.#betweenSites.clear();
   }
 
-  /** Bytes travel upstream on the link that their sender opened, downstream on the one that their receiver opened. */
+  /** Blocks one direction of traffic: upstream on the link that the sender opened, and downstream on the one that the receiver opened. */
   #hold(sender: PlannedServer, receiver: PlannedServer): void {
     this.#add(sender, receiver, 'upstream');
     this.#add(receiver, sender, 'downstream');

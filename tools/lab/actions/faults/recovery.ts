@@ -26,7 +26,7 @@ type OfServer = (trial: Trial, server: PlannedServer, sinceMs: number) => Promis
  * is ready.
  */
 export interface RecoveryVariant {
-  /** The function's name is the trait of the fault, from which endings are planned. */
+  /** The name of this function is used as the step's fault trait when endings are planned. */
   readonly change?: OfServer;
   readonly outcome?: OfServer;
 }

@@ -12,8 +12,9 @@ import { logFolder } from '../replication/replica-logs.ts';
 type Placed = Pick<SendAttempt | Delivery, 'key' | 'queueId' | 'queueOffset'>;
 
 /**
- * The keys of the missing messages that waiting cannot bring back: their queue was read beyond their offset, or the commit log lacks
- * them. Empty if the broker that was read may have been replaced. Call it after the producers have stopped.
+ * Returns the keys of the missing messages that are certainly lost: their queue was read beyond their offset, or the
+ * commit log lacks them. Returns none if the broker that was read may no longer be master. Call it after the producers
+ * have stopped.
  */
 export async function certainlyMissing(
   trial: Trial,
@@ -28,7 +29,7 @@ export async function certainlyMissing(
   return new Set(missing.filter(isGone).map(({ key }) => key));
 }
 
-/** The keys in the commit log of a broker. Null if its files need not have everything that it stores, or have another format. */
+/** The message keys in a broker's commit log files. Null if the files may be incomplete (transient store pool) or are in DLedger format. */
 export function storedKeys(trial: Trial, server: PlannedServer): Set<string> | null {
   const { transientStorePoolEnable, enableDLegerCommitLog } = trial.cluster.configOf(server);
   const folder = logFolder(trial, server);
@@ -36,7 +37,7 @@ export function storedKeys(trial: Trial, server: PlannedServer): Set<string> | n
   return keysInCommitLog(folder, trial.traffic.topic);
 }
 
-/** A NameServer can list a master that has been replaced. Such a broker lacks the messages of its successor. */
+/** Whether a broker is still the master. A NameServer can list a replaced master, which lacks the messages of its successor. */
 export async function isCurrentMaster(trial: Trial, name: string): Promise<boolean> {
   const { cluster, group, controllers, isElected } = trial;
   if (!isElected) return true;

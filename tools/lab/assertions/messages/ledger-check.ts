@@ -13,13 +13,10 @@ export interface LedgerResult extends CheckResult {
   readonly overload?: Inconclusive;
 }
 
-/**
- * The checks whose violations are certain from any read, regardless of which broker served it and of what else is
- * missing.
- */
+/** The checks whose violations are certain, whichever broker was read and even if the read was incomplete. */
 const inAnyRead: ReadonlySet<string> = new Set(['contents', 'nothing-invented', 'filter-position']);
 
-/** Compares the ledger of a trial with what its brokers have. Remembers the result, so that the final audit repeats nothing. */
+/** Compares a trial's ledger with the messages on its brokers. Remembers what it has checked, so that the final audit can skip that. */
 export class LedgerCheck {
   /** Keys of the messages that earlier checks have reported or accepted as lost. */
   readonly settled = new Set<string>();
@@ -70,8 +67,7 @@ export class LedgerCheck {
   }
 
   /**
-   * The violations that remain if replication may take arbitrarily long, and every message that could still become
-   * readable does.
+   * Returns the violations that timing cannot explain. They remain even if replication is arbitrarily slow and all late messages arrive.
    */
   async #certainViolations(
     evidence: MessageEvidence,

@@ -16,14 +16,14 @@ export function withOrigins(violations: readonly Violation[], sends: Sends, hist
     const own = sends.attempts.filter((attempt) => keys.has(attempt.key) && counts(attempt));
     if (own.length === 0) return violation;
     const origins = originsOf(own, sends, history);
-    // Only a loss is explained message by message, so other violations omit the long list.
+    // Only losses are matched to known issues message by message, so other violations omit the long list of sends.
     return { ...violation, origins: isLoss(violation) ? origins : origins.map(({ sends: _sends, ...rest }) => rest) };
   });
 }
 
 function originsOf(attempts: readonly SendAttempt[], sends: Sends, history: readonly Timed[]): MessageOrigin[] {
   const terms = masterTerms(history, attempts[0]!.brokerName);
-  // A send without a response does not say who stored it, or when.
+  // Prefer sends with a response, because the others do not show which broker stored the message, or when.
   const answered = attempts.filter((attempt) => storedBy(attempt, sends) !== undefined);
   const stored = (answered.length > 0 ? answered : attempts).map((attempt) => {
     const atMs = answered.length > 0 ? attempt.answeredMs : attempt.sentMs;

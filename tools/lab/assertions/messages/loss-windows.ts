@@ -36,12 +36,12 @@ function durabilityOf(trial: Trial): Durability {
   };
 }
 
-/** The loss windows if the servers meet their timeouts. */
+/** The periods in which the settings allow a loss, assuming that the servers meet their timeouts. */
 export function allowedLossWindows(trial: Trial): LossWindow[] {
   return lossWindows(trial.cluster.observer.history, durabilityOf(trial));
 }
 
-/** The loss windows if replication and flushes can be arbitrarily late. No overload excuses a loss outside them. */
+/** The loss windows if replication and flushes can be arbitrarily slow. Overload cannot explain a loss outside them. */
 export function lossWindowsUnderAnyTiming(trial: Trial): LossWindow[] {
   return lossWindows(trial.cluster.observer.history, { ...durabilityOf(trial), lagMs: Infinity });
 }
@@ -112,7 +112,7 @@ function failoverWindow(
 ): LossWindow {
   const { broker } = term;
   const { broker: successor, seenMs: replacedMs } = later[0]!;
-  // The failover is seen late, so an outage that ended shortly before can be its cause.
+  // The lab observes a failover with a delay, so an outage that ended shortly before may have caused it.
   const own = outages.filter(
     ({ servers, fromMs, untilMs }) => servers.includes(broker) && fromMs <= replacedMs && untilMs + lagMs > replacedMs,
   );
@@ -136,7 +136,7 @@ function failoverWindow(
   return { broker, afterMs: behindMs - lagMs, untilMs: Math.min(hasEnded ? exitMs : learnedMs, electedAgainMs) };
 }
 
-/** When a replica that won an unclean election had left the SyncStateSet. Infinity if it was a member. */
+/** The time at which the winner of an unclean election had left the SyncStateSet. Infinity if it was still a member. */
 function outOfSyncSince(history: readonly Timed[], group: string, { broker, seenMs }: MasterTerm): number {
   const records = history.filter((event) => event.kind === 'record').filter((record) => record.group === group);
   const before = records.filter(({ atMs, master }) => atMs < seenMs && master !== null);

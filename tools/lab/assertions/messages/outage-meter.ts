@@ -18,10 +18,10 @@ import { LedgerCheck } from './ledger-check.ts';
 import { acknowledgesEarly, allowedLossWindows } from './loss-windows.ts';
 import { lastFaultMs, sendsFrom } from './site-writes.ts';
 
-/** The window holds more sends than can time out at once, so that those to a silent master do not hold up the others. */
+/** `window` exceeds the number of sends that can be waiting for a timeout, so that sends to an unresponsive master block no others. */
 const pace: Pace = { rate: 20, window: 128, pollNameServerInterval: 250, tickMs: 100 };
 const pollMs = 500;
-/** For controllers with DLedger's default timeouts to elect a leader, also after a split vote. */
+/** The time that controllers with DLedger's default timeouts need to elect a leader, allowing for a split vote. */
 const leaderElectionMs = 15_000;
 
 /** Measures what a failure does to writes and to acknowledged messages, and expects no particular result. */
@@ -41,7 +41,7 @@ export class OutageMeter {
     await awaitTopicOnReplicas(this.#trial);
   }
 
-  /** Observes at least until the servers must have noticed the last fault, and at most until they must have recovered. */
+  /** Measures the outage. The observation lasts at least `noticedAfterMs` and at most `recoveredAfterMs` from the last fault. */
   async measure(): Promise<void> {
     const trial = this.#trial;
     const faultMs = lastFaultMs(trial);
@@ -96,7 +96,7 @@ export class OutageMeter {
   }
 }
 
-/** When a silent master has been declared dead, and a silent slave has left the SyncStateSet. */
+/** The time after a fault by which an unresponsive master is declared dead, or an unresponsive slave has left the SyncStateSet. */
 export function noticedAfterMs(trial: Trial): number {
   const master = brokerIntervalMs(trial, 'controllerHeartBeatTimeoutMills') + scanIntervalMs(trial);
   const slave =
@@ -104,14 +104,20 @@ export function noticedAfterMs(trial: Trial): number {
   return Math.max(master, slave) + steadyMs;
 }
 
-/** In the worst case the brokers must also find a new leading controller, and then poll it for their roles. */
+/**
+ * The time after a fault by which the cluster must have recovered. In the worst case, the controllers elect a new
+ * leader, and the brokers must find it and poll it for their roles.
+ */
 export function recoveredAfterMs(trial: Trial): number {
   const polls =
     brokerIntervalMs(trial, 'syncControllerMetadataPeriod') + brokerIntervalMs(trial, 'syncBrokerMetadataPeriod');
   return noticedAfterMs(trial) + leaderElectionMs + polls + trial.options.profile.slack.election;
 }
 
-/** Clients are lost with their site. If every site is down, all sites are reported, so that the result is not empty. */
+/**
+ * The sites whose clients are measured. Clients fail with their site, but if every site is down, all are returned so
+ * that the result is not empty.
+ */
 function survivingSites(trial: Trial): readonly (string | null)[] {
   const { placement } = trial.cluster;
   if (placement.sites.length === 0) return [null];

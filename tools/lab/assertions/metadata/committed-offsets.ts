@@ -6,7 +6,7 @@ import { assertNoViolations } from '../../run/violations.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { faultFreePeriodsOf } from '../messages/fault-free-periods.ts';
 
-/** Commits come twice a second, and the last one before a fault is a little older than the fault. */
+/** A margin for the age of the last offset commit before a fault. Consumers commit twice a second. */
 const commitSlackMs = 2_000;
 
 /**

@@ -4,7 +4,7 @@ import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { probeSend } from '../replication/connections.ts';
 
-/** A notification takes less time than this many requests to the controller and to the broker. */
+/** The number of round trips to the controller and the broker that is sure to take longer than a role notification. */
 const roundTrips = 3;
 
 /**

@@ -3,10 +3,7 @@ import type { Trial } from '../../trial/trial.ts';
 import { awaitFailover } from './masters.ts';
 import { syncStateSetNames } from './sync-state-set.ts';
 
-/**
- * Waits for a failover if the SyncStateSet has another running member. For a master failure that races with a change of
- * the set.
- */
+/** Waits for a failover if the SyncStateSet has another running member. Used when the master fails while the set is changing. */
 export async function awaitFailoverIfPossible(trial: Trial): Promise<void> {
   const { server: lost } = trial.faults.lostMaster;
   const members = await until(

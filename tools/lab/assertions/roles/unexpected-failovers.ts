@@ -5,15 +5,13 @@ import { starvation } from '../../../base/waiting/starvation.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { failoverText } from '../../../base/failure.ts';
 
-/**
- * Starvation within this time before a failover can have caused it through missed heartbeats, even with the slowest
- * profile.
- */
+/** CPU starvation this long before a failover may have caused it through missed heartbeats, even with the slowest profile. */
 const causeMs = 20_000;
 
 /**
- * Attributes a liveness failure to a failover that no step asked for, if one came before. On a starved machine the result is then
- * inconclusive; otherwise the failover itself is the failure. A safety violation stands on its own.
+ * Attributes a liveness failure to an earlier unexpected failover, if there was one. On an overloaded machine the
+ * result is then inconclusive; otherwise the failover is reported as the failure. Safety violations are returned
+ * unchanged.
  */
 export function attributeToFailover(thrown: unknown, trial: Trial): unknown {
   if (!(thrown instanceof ConditionFailure || thrown instanceof NotYet)) return thrown;
@@ -30,7 +28,10 @@ export function assertNoUnexpectedFailover({ cluster, group }: Trial): void {
   }
 }
 
-/** @param later what a step threw after the failover */
+/**
+ * Builds the error for an unexpected failover.
+ * @param later the error that a step threw after the failover
+ */
 export function failoverFailure(
   { from, to, masterEpoch, atMs }: MasterSwitch,
   later?: ConditionFailure | NotYet,

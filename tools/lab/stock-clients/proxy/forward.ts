@@ -6,7 +6,7 @@ export type SocketEnd = number | string;
 
 const optionsOf = (end: SocketEnd) => (typeof end === 'number' ? { host: '127.0.0.1', port: end } : { path: end });
 
-/** Joins each connection to `from` with a new one to `to`. Disposal closes them all. */
+/** Forwards each connection on `from` to `to`. Disposal closes all connections. */
 export async function forward(from: SocketEnd, to: SocketEnd): Promise<AsyncDisposable> {
   const open = new Set<Socket>();
   const join = (one: Socket, other: Socket) => {

@@ -9,7 +9,7 @@ import { javaArguments } from '../java-client.ts';
 const sourceFolder = path.join(import.meta.dirname, 'java');
 const protocolSource = path.join(import.meta.dirname, '../java/Protocol.java');
 const programs = { producer: 'GrpcProducer', consumer: 'GrpcConsumer' } as const;
-/** The client sends everything to the Proxy, which the lab lets refresh its routes this often. */
+/** The interval at which the lab's Proxy refreshes its routes. The gRPC client sends everything through the Proxy. */
 const routePollMs = 1_000;
 
 /** Fetches the Java gRPC client and compiles its programs. */

@@ -18,13 +18,13 @@ export interface NamespaceOrder extends Pick<ProgramRun, 'command' | 'args'> {
 export interface IsolatedRun extends ProgramRun {
   /** The port on which the server can be reached from outside. */
   readonly port: number;
-  /** The ports that the server can connect to, each with the port outside that it leads to. */
+  /** Maps each port that the server can connect to inside the namespace to its destination port outside. */
   readonly exits: ReadonlyMap<number, number>;
 }
 
 /** With a pid namespace, killing `unshare` kills every process in it. */
 const unshare = ['--net', '--map-root-user', '--pid', '--fork', '--kill-child'];
-/** It has this module's extension: .ts in a checkout, .js in the package. */
+/** The helper program has the same extension as this module: .ts in a checkout, .js in the package. */
 const program = fileURLToPath(new URL(`./namespace-program${path.extname(import.meta.url)}`, import.meta.url));
 const startDeadline = { deadlineMs: 90_000 };
 

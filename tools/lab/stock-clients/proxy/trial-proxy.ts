@@ -10,7 +10,7 @@ import { javaTools } from '../java-client.ts';
 import { prepareWithTools } from '../stock-client.ts';
 import { type IsolatedRun, startWithRetry } from './namespace.ts';
 
-/** @param detours where the Proxy connects in place of the announced addresses of brokers */
+/** @param detours addresses that the Proxy connects to instead of the brokers' announced addresses */
 export async function plannedProxy(
   { cluster, options, replicas }: Trial,
   detours: AddressMap = {},
@@ -31,7 +31,7 @@ export async function plannedProxy(
   return { title: 'the Proxy', command, args, env, folder: home, logFile, port: ports.grpcServerPort, exits };
 }
 
-/** The Proxy exits if a broker is slow to create its system topic, which happens on a busy machine. */
+/** Starts the Proxy with one retry, because it exits if a broker is slow to create its system topic, as happens on a busy machine. */
 export async function startProxy(trial: Trial, run: IsolatedRun): Promise<AsyncDisposable> {
   const text = `the Proxy exited during startup and is started again: see ${path.basename(run.logFile)}`;
   return await startWithRetry(run, () => trial.observe('restarted', true, text));

@@ -51,7 +51,8 @@ const isVerb = (verb: InstructionContext['verb']) => (use: Use) => use.context.v
 const isEdit = ({ verb, changes }: InstructionContext) => (verb === 'set' || verb === 'unset') && changes.length > 0;
 
 /**
- * Moves the edits before the stop. Rolling back the start is also a stop, so the reverse edits are moved before that.
+ * Moves the configuration edits before the stop. The rollback of the start also stops the server, so the reverse edits
+ * are moved before that rollback.
  */
 function editBeforeStop(steps: Step[], stop: number, between: readonly Use[], start: number): void {
   const edits = between.flatMap(({ index, context }) => (isEdit(context) || context.verb === 'upgrade' ? [index] : []));

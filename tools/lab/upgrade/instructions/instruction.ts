@@ -13,7 +13,8 @@ const commandPart = z.strictObject({
   /** Working folder, as a path on the host. */
   folder: z.string().optional(),
   /**
-   * If `folder` is unknown: the command runs in the host folder of this file, named as it was given to the rehearsal.
+   * Used if `folder` is unknown: the command runs in the folder that contains this file on the host. The file is named
+   * by the path that was given to the rehearsal.
    */
   beside: z.string().optional(),
   env: z.record(z.string(), z.string()).optional(),

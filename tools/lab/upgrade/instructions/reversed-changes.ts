@@ -1,4 +1,4 @@
-/** Null means absent. */
+/** A change of a setting's value. Null means that the key is absent. */
 export interface ValueChange {
   readonly from: string | null;
   readonly to: string | null;

@@ -1,11 +1,11 @@
-// Servers that read one configuration get a setting with the first of them, and must keep it until that one is rolled
-// back. Otherwise a server that is still on the new release would restart without it.
+// If several servers share a configuration, a setting is added when the first of them is upgraded, and must stay until
+// that server is rolled back. Otherwise a server that is still on the new release would restart without it.
 
 import type { StepContexts } from './delivered-settings.ts';
 import { type Instruction, textPart } from './instruction.ts';
 import type { InstructionContext } from './instruction-context.ts';
 
-/** A new release needs these keys to keep the guarantees of the old one, which loses no message with them. */
+/** Keys that the new release needs to keep the old release's guarantees, and that are safe to leave set on the old release. */
 const safeOnOldRelease = new Set([
   'inSyncReplicas',
   'totalReplicas',
@@ -19,7 +19,7 @@ interface Step {
 }
 
 /**
- * Leaves the undoing of a shared setting to the rollback of the first step that has made it.
+ * Defers the removal of a shared setting to the rollback of the first step that set it.
  * @param contexts one entry per step
  */
 export function withSharedSettingsKept<S extends Step>(script: readonly S[], contexts: readonly StepContexts[]): S[] {
@@ -33,7 +33,7 @@ export function withSharedSettingsKept<S extends Step>(script: readonly S[], con
   });
 }
 
-/** Identifies a change that has to be kept; null for any other. */
+/** Returns a key that identifies a change of shared settings whose rollback is deferred; null for any other change. */
 function sharedChangeOf({ verb, changes, operations, state }: InstructionContext): string | null {
   const isKept = verb === 'set' && operations.sharesConf && changes.every(({ key }) => safeOnOldRelease.has(key));
   return isKept && changes.length > 0 ? JSON.stringify([operations.conf(state.isSwitched), changes]) : null;

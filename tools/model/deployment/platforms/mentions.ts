@@ -1,5 +1,5 @@
-// Recognizes text that is about a RocketMQ server, in any language. It tells whether something that no reader follows
-// matters; nothing is ever derived from such text.
+// Recognizes text that mentions a RocketMQ server, in any file format. It only decides whether input that no reader
+// understands is relevant; no facts are derived from such text.
 import { isRocketMqImage, isToolImage } from './image.ts';
 
 const program = /\bmq(broker|brokercontainer|namesrv|controller|proxy)\b|\b(Broker|Namesrv|Controller|Proxy)Startup\b/;

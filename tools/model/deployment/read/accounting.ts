@@ -1,5 +1,6 @@
-// Invariant: every input file is checked, or listed with the reason why not. The readers need not cooperate: this
-// module compares the files that were found with those that their results refer to, and lists the rest.
+// Invariant: every input file is either checked, or listed with the reason why it was not. This does not depend on the
+// readers: the module compares the files that were found with those that the readers' results refer to, and lists the
+// rest.
 import path from 'node:path';
 import { namesDistribution, namesServer, namesServerSetting } from '../platforms/mentions.ts';
 import { flattened, isDistributionScript } from '../platforms/shell/commands.ts';
@@ -15,7 +16,7 @@ export interface Remainder {
   readonly sources: readonly string[];
   readonly leftOut: readonly LeftOut[];
   readonly ignored: readonly Ignored[];
-  /** The remaining files that may change a configuration. Those in other languages are read as shell too. */
+  /** The remaining files that may change a configuration. All are parsed as shell scripts, whatever their language. */
   readonly scripts: readonly Script[];
 }
 
@@ -109,7 +110,7 @@ type Verdict = (
 
 function isAboutServers(name: string, text: string, confNames: ReadonlySet<string>): boolean {
   if (namesServer(text)) return true;
-  // Reports and stores are JSON, and quote both settings and file names.
+  // Ignore JSON files: reports and store files quote settings and file names, but deploy nothing.
   if (/\.json(\.bak)?$/.test(name)) return false;
   const code = text.replaceAll(/^[^\S\n]*#.*/gm, '');
   if (!isScriptName(name) && namesDistribution(code)) return true;
@@ -121,7 +122,7 @@ function placesIn({
   starts = [],
   auxiliaryFiles = [],
 }: Sources): (Partial<FileLocation> | null | undefined)[] {
-  // The containers of a network share these lists.
+  // The containers of one network share the same list object, so the set removes the duplicates.
   const shared = new Set(workloads.map(({ docker, pods }) => docker?.clients ?? pods?.idleServices ?? []));
   return [
     ...auxiliaryFiles,

@@ -1,4 +1,4 @@
-// Invariant: a value that passes through a program is never certain, however it is spelled. This module marks every
+// Invariant: a configuration value that a program may rewrite is never treated as certain. This module marks every
 // configuration that a command may change, on any platform; `assumptions.ts` qualifies the findings that depend on one.
 import path from 'node:path';
 import { keysOfRole } from '../conf-file.ts';
@@ -19,7 +19,7 @@ export function withRewrites(files: readonly NamedFile[], scripts: readonly Scri
       const { workload } = script;
       const search = workload === undefined ? nearest : nearestTemplates;
       const own = workload === undefined ? [] : (byWorkload.get(workload) ?? []);
-      // A container changes its own configuration, or a template that no process reads as it is.
+      // A container's script can change only that container's configuration, or a template that no process reads directly.
       const changed = [
         ...rewrite.names.flatMap((name) => search(name, script.path)),
         ...own.filter((file) => rewrite.isOpaque || rewrite.names.some((name) => isNamed(file, name))),
@@ -46,7 +46,7 @@ function rewritten(file: NamedFile, rewrites: readonly PlacedRewrite[]): NamedFi
   const pairs = file.pairs.map((pair) => (isReplaced(pair) ? { ...pair, isUnresolved: true } : pair));
   const isPartial = file.isPartial === true || rewrites.length > 0;
   const keys = keysOfRole[file.role];
-  // A substitution adds a key only if it names the key, or replaces a line that sets none.
+  // A `sed` substitution can add a key only if the command names that key, or if it replaces a line that is not a setting.
   const addsNoKey =
     file.isPartial !== true &&
     file.rewrittenAt === undefined &&
@@ -61,7 +61,7 @@ const marker = /\$\{?\w|\{\{|__\w+__|@\w+@|<[\w-]+>/;
 
 const names = new WeakMap<NamedFile, readonly string[]>();
 
-/** Whether `written` may be the file's name here, in its ConfigMap, or where its process reads it. */
+/** Whether `written` may refer to the file: by its local name, its name in a ConfigMap, or the path at which its process reads it. */
 function isNamed(file: NamedFile, written: string): boolean {
   if (!names.has(file)) {
     const { within, start, workload } = file;

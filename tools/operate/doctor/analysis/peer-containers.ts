@@ -17,7 +17,7 @@ interface Member {
 export function peersWithoutContainer(files: readonly ConfFile[], workloads: readonly Workload[]): Diagnostic[] {
   const members = files.flatMap(memberOf);
   const [first] = members;
-  // A duplicate id is reported separately, and hides which entry a container was meant to have.
+  // Skip groups with a duplicate id: that is reported separately, and makes it unclear which entry belongs to which container.
   if (first === undefined || new Set(members.map(({ entry }) => entry.id)).size < members.length) return [];
   const misplaced = members.filter((member) => isMisplaced(member, members, workloads));
   const vacant = members.length === files.length ? vacantEntries(first, members) : [];
@@ -50,25 +50,25 @@ function isMisplaced(member: Member, members: readonly Member[], workloads: read
   if (workloads.some((other) => isNeighbour(member, other) && isNamed(other, entry.host))) return true;
   const near = members.filter((other) => other === member || isNeighbour(member, other.workload));
   if (near.length < 2 || !isUnknownName(entry.host, member, workloads)) return false;
-  // The name may be that of the Docker host, if the port is published. One host does not have a name for each member.
+  // If the port is published, the name may be that of the Docker host. That is unlikely if every member has a different name.
   const isPublished = docker.hasUnresolvedPorts || workload.ports.some(({ published }) => published === entry.port);
   const hosts = new Set(near.map((other) => other.entry.host));
   return !isPublished || (near.length === membersOf(file).length && hosts.size === near.length);
 }
 
-/** The entries that no container claims or is named after, in a list whose other entries are names of containers. */
+/** Returns the peer entries that match no container by id or by name, provided that all other entries are container names. */
 function vacantEntries(first: Member, members: readonly Member[]): Peer[] {
   const isByName = members.every(
     (one) => isNamed(one.workload, one.entry.host) && (one === first || isNeighbour(first, one.workload)),
   );
   if (members.length < 2 || !isByName || first.docker.compose === undefined) return [];
-  // A member on another machine could reach these only through published ports.
+  // If the peer ports are published, the remaining members may run on another machine.
   if (members.some(({ workload, entry }) => workload.ports.some(({ target }) => target === entry.port))) return [];
   const claimed = new Set(members.map(({ entry }) => entry.id));
   return membersOf(first.file).filter(({ id, host }) => !claimed.has(id) && isUnknownName(host, first, []));
 }
 
-/** Compose also names a container `<project>-<service>-<number>`. */
+/** Whether `host` is a name of the container, including the name `<project>-<service>-<number>` that Compose generates. */
 function isNamed({ name, docker }: Workload, host: string): boolean {
   const wanted = normalizedHost(host);
   const stem = /^(.+)[-_]\d+$/.exec(wanted)?.[1] ?? '';
@@ -83,7 +83,7 @@ function isNeighbour({ workload, docker }: Member, other: Workload): boolean {
   );
 }
 
-/** Whether only Docker could resolve the name, and does not. */
+/** Whether `host` is a bare name, which only Docker's DNS could resolve, and no container has that name. */
 function isUnknownName(host: string, { docker: { neighbours } }: Member, workloads: readonly Workload[]): boolean {
   if (neighbours === null || /[.:]/.test(host) || isLoopback(host)) return false;
   const isListed = neighbours.some((name) => name.toLowerCase() === normalizedHost(host) || name.includes('$'));

@@ -5,15 +5,15 @@ import type { HarmLevel, KnownIssue } from '../../../model/known-issues/known-is
 import { recordedRuns } from '../../../model/known-issues/recorded-results.ts';
 import type { IssueHit } from './known-issues.ts';
 
-/** The most serious first. `1 fault` is a loss through one ordinary failure, and `data loss` one that needs a coincidence. */
+/** Issue classes, the most serious first. `1 fault` is a loss after one ordinary failure; `data loss` needs several events to coincide. */
 const graveClasses = ['always', '1 fault'] as const;
 const lesserClasses = ['data loss', 'security', 'corruption', 'outage', 'other', 'unseen'] as const;
 const issueClasses = [...graveClasses, ...lesserClasses] as const;
 export type IssueClass = (typeof issueClasses)[number];
 
 /**
- * `untested` is 1 for a release without published results. Issues are observed where the suite runs, so such a release
- * has fewer observed issues without being safer.
+ * `untested` is 1 for a release without published results. Without this criterion, such a release would rank higher
+ * only because fewer issues have been observed on it.
  */
 export const criteria = [...graveClasses, 'untested', ...lesserClasses] as const;
 
@@ -30,15 +30,15 @@ const classOfHarm: Readonly<Record<HarmLevel, IssueClass>> = {
 interface Ranked {
   readonly version: string;
   readonly hits: readonly IssueHit[];
-  /** True if choosing it is not an upgrade. */
+  /** True if the release is not newer than the user's current one, so that choosing it is not an upgrade. */
   readonly isOlder?: boolean;
 }
 
 const classes = new WeakMap<KnownIssue, IssueClass>();
 
 /**
- * An issue that always occurs rules a release out, even if it was only read in the source. Any other such issue only
- * breaks ties.
+ * Classifies an issue for ranking. An issue that was only found in the source code is `unseen`, and merely breaks ties,
+ * unless it always occurs.
  */
 export function classOf(issue: KnownIssue): IssueClass {
   if (issue.always === true) return 'always';
@@ -67,8 +67,8 @@ export function compareHarm(a: Ranked, b: Ranked): number {
 }
 
 /**
- * Ties go to the first, which is the newest in a list of `laterReleases`. An older release lacks fixes that are no known issue
- * here, so it is chosen only to avoid a grave issue.
+ * Returns the best release. Ties go to the first, which is the newest in a list from `laterReleases`. An older release
+ * also lacks fixes that Switchlab does not track, so it is chosen only to avoid an issue in `graveClasses`.
  */
 export function leastHarmful<R extends Ranked>(releases: readonly R[]): R | undefined {
   const ranked = releases.toSorted(compareHarm);

@@ -78,7 +78,7 @@ test('warnings about a release are printed as warnings, before the notes', () =>
 });
 
 test('every error and warning that the summary counts is printed with its severity', () => {
-  // Only a cluster with several findings can have one below another.
+  // Only cases with several findings matter here, because the output can nest one finding under another.
   for (const { bad, probes } of cases.filter(({ finds }) => finds.length > 1)) {
     const cluster = new Deployment(bad, probes);
     const findings = diagnose(cluster);

@@ -64,7 +64,7 @@ const known = ['brokerIP1=10.0.0.1', 'namesrvAddr=10.0.0.1:9876', 'controllerAdd
 const startBroker = 'sh mqbroker -c a.conf &';
 const image = 'apache/rocketmq:5.3.3';
 
-/** Deployments that lack something, by the error that they get if nothing else can start a server. */
+/** Deployments with a missing server, keyed by the error that is reported if no other file can start that server. */
 const lacking: Readonly<Record<string, Files>> = {
   'D19/no-controller': { 'a.conf': lines(...elected, ...known), 'run.sh': lines('sh mqnamesrv &', startBroker) },
   'D17/min-above': { 'a.conf': lines(...elected, ...known, 'minInSyncReplicas=3'), 'run.sh': lines(startBroker) },

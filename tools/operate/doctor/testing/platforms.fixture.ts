@@ -7,7 +7,7 @@ interface Server {
   /** The name and text of its configuration. */
   readonly name: string;
   readonly text: string;
-  /** Shell commands that run before it starts, given the path of the configuration. */
+  /** Shell commands that run before the server starts, given the path of its configuration. */
   readonly before?: (file: string) => string;
 }
 
@@ -43,7 +43,7 @@ function pod(server: Server, script: string, initScript = 'true'): Files {
   return { 'mq.yaml': resources.join('\n---\n') };
 }
 
-/** The files that start one server, for each way to do so that the doctor follows. */
+/** For each platform that the doctor understands, the files that start one server. */
 export const platforms: Readonly<Record<string, (server: Server) => Files>> = {
   script: (server) => ({ [`conf/${server.name}`]: server.text, 'up.sh': start(server, `conf/${server.name}`) }),
   'script that writes the file': (server) => ({
@@ -76,7 +76,7 @@ export const platforms: Readonly<Record<string, (server: Server) => Files>> = {
     pod(server, `sh mq${server.role} -c /etc/mq/${server.name}`, prepare(server, `/etc/mq/${server.name}`)),
 };
 
-/** Files that start a server in a way that the doctor does not follow. */
+/** Files that start a server in a way that the doctor cannot analyze. */
 export const foreignStarts: readonly string[] = [
   'FROM apache/rocketmq:5.3.3\nCMD ["./own"]\n',
   '[program:mq]\ncommand=/opt/bin/mqcontroller\n',

@@ -7,14 +7,14 @@ import type { SignatureMatch } from './course.ts';
 import type { CauseCandidate, EvidenceCondition, LogLineSignature } from './signatures.ts';
 
 export interface Verdict {
-  /** The candidates that remain: those that the input establishes or, if there is none, all that it does not refute. */
+  /** The remaining causes: those that the input confirms or, if it confirms none, all that it does not rule out. */
   readonly candidates: readonly CauseCandidate[];
-  /** The only candidate that the input establishes. Being the last one left is not enough: the list may be incomplete. */
+  /** The cause, if the input confirms exactly one. Ruling out all others is not enough, because the list may be incomplete. */
   readonly shown: CauseCandidate | null;
   /** The condition that establishes `shown`. */
   readonly establishedBy: EvidenceCondition | null;
   readonly ruledOut: readonly { readonly candidate: CauseCandidate; readonly because: string }[];
-  /** The values of the match, and of the marks that the conditions name. */
+  /** The values captured from the matching line, and from the marks that the conditions refer to. */
   readonly values: Readonly<Record<string, string>>;
 }
 

@@ -1,4 +1,4 @@
-// What the time of a symptom and the lines after it say: whether it is a side effect, is over, or lasts.
+// Classifies a symptom by its timing and by later log lines: as a harmless side effect, as ended, or as ongoing.
 import type { Episode } from '../input/episodes.ts';
 import type { LogEvidence, MarkLine } from '../input/evidence.ts';
 import type { Occurrences, QuotedLine } from '../input/quote.ts';
@@ -7,21 +7,21 @@ import { Disturbances, settlingMs } from '../timeline/disturbances.ts';
 import type { LogLineSignature } from './signatures.ts';
 
 /**
- * - `side effect`: healthy clusters were seen to log it, and it occurred only around starts, stops and elections, and stopped.
+ * - `side effect`: healthy clusters log it too, it occurred only around starts, stops and elections, and it has stopped.
  * - `ended`: a later line of the same process shows that the fault is over.
  * - `settling`: it occurred only around starts, stops and elections, and the logs end too soon to tell whether it stops.
  * - `brief`: a healthy cluster may log it too, and the input does not show that it lasts.
- * - `open`: nothing speaks against it.
+ * - `open`: nothing shows that it is harmless or has ended.
  */
 export type Course = 'side effect' | 'ended' | 'settling' | 'brief' | 'open';
 
-/** The episodes of a signature that determine its course, taken together. */
+/** The combined episodes of a signature that have its most serious course. */
 export interface SignatureMatch extends Occurrences {
   readonly course: Course;
   readonly episodes: readonly Episode[];
-  /** The values of the earliest entry. */
+  /** The values captured from the earliest log entry. */
   readonly values: Readonly<Record<string, string>>;
-  /** The exceptions and responses of later entries, one of each kind that `places` lacks. */
+  /** One example of each kind of exception or response in later entries, unless `places` already quotes that kind. */
   readonly laterReasons: readonly QuotedLine[];
   /** True if the server that was asked responded in every episode. */
   readonly isAnswered: boolean;
@@ -35,12 +35,15 @@ export interface SignatureMatch extends Occurrences {
 const routeRefreshMs = 30_000;
 /** A symptom has stopped if the logs continue this long without it. */
 const quietMs = 5 * 60_000;
-/** A symptom has not stopped if it is still being logged at the end, this often, and this long after the last recovery. */
+/**
+ * A symptom is ongoing if it still recurs at the end of the logs, has at least `recurringMin` entries, and has
+ * continued for `recurringMs` after the last recovery.
+ */
 const recurringMin = 5;
 const recurringMs = 10_000;
-/** A line repeats if it returns this often after a pause. */
+/** A line counts as repeating if one process logs it in this many separate episodes. */
 const returnsMin = 3;
-/** A broker retries its start every 5 s, so a higher number shows that the fault has outlasted an election. */
+/** A broker retries its start every 5 s, so more attempts than this mean that the fault has lasted longer than `settlingMs`. */
 const settlingAttempts = settlingMs / 5000;
 const laterReasonsMax = 5;
 
@@ -48,7 +51,7 @@ export class Courses {
   readonly #evidence: LogEvidence;
   readonly #disturbances: Disturbances;
   readonly #endMs: number;
-  /** By process, when it last began to start. */
+  /** The time at which each process last began to start. */
   readonly #beganMs = new Map<string, number>();
 
   constructor(evidence: LogEvidence) {
@@ -59,7 +62,7 @@ export class Courses {
     this.#endMs = [...evidence.activity.values()].reduce((max, { lastMs }) => Math.max(max, lastMs), -Infinity);
   }
 
-  /** Keeps only the episodes with the most serious course, so that a fault is not quoted by a line from an orderly restart. */
+  /** Keeps only the episodes with the most serious course, so that the line quoted for a fault does not come from a clean restart. */
   matchOf(signature: LogLineSignature, all: readonly Episode[]): SignatureMatch {
     const byCourse = Map.groupBy(all, (episode) => this.#courseOf(signature, episode));
     const found = (['open', 'settling', 'ended', 'side effect'] as const).find((one) => byCourse.has(one))!;
@@ -84,7 +87,7 @@ export class Courses {
   }
 
   #repeats(signature: LogLineSignature, episodes: readonly Episode[]): boolean {
-    // Healthy clusters log many notices all day, so only one that should be brief can repeat too long.
+    // Healthy clusters log many notices all day, so a notice counts as repeating only if it should be transient but persists.
     if (signature.impact === 'notice') {
       const undisturbed = episodes.filter(
         ({ atMs, lastMs }) => atMs !== null && !this.#disturbances.covers(atMs, lastMs!),
@@ -100,7 +103,7 @@ export class Courses {
     const { atMs, lastMs } = episode;
     if (atMs === null || lastMs === null || signature.impact === 'notice') return 'open';
     const isEnded = this.#endOf(signature, episode) !== undefined;
-    // That a failover causes a line does not make it harmless: some are the only trace of lost messages.
+    // A line near a failover is harmless only if healthy clusters log it too, because some such lines are the only sign of lost messages.
     if (signature.transient !== 'seen' || episode.attempts > settlingAttempts) return isEnded ? 'ended' : 'open';
     const isNear = this.#disturbances.covers(atMs, lastMs);
     if (isEnded) return isNear || lastMs - atMs <= settlingMs ? 'side effect' : 'ended';
@@ -111,7 +114,7 @@ export class Courses {
   #hasStopped({ until, tolerated = 0 }: LogLineSignature, { process, atMs, lastMs, count }: Episode): boolean {
     const [lengthMs, sinceMs] = [lastMs! - atMs!, this.#endMs - lastMs!];
     if (sinceMs >= quietMs || count <= tolerated) return true;
-    // Without the line that ends the fault, a restart of the same process may only have repeated it.
+    // If the signature has an `until` line, the process's own restart is no proof of recovery: the fault may have recurred.
     const lastRecoveryMs = this.#disturbances.lastRecoveryMs(until === undefined ? null : process);
     const isRecurring = count >= recurringMin && lastMs! - Math.max(atMs!, lastRecoveryMs) >= recurringMs;
     if (isRecurring && sinceMs <= (2 * lengthMs) / (count - 1) + 1000) return false;
@@ -120,7 +123,7 @@ export class Courses {
 
   #endOf({ impact, until }: LogLineSignature, { process, lastMs, values }: Episode): MarkLine | undefined {
     if (lastMs === null) return undefined;
-    // A server that completes the same start in spite of the fault still has it.
+    // A startup fault ends only with a later start. A server that completes the same start despite the fault still has it.
     const isStartedAgain = impact === 'start' && (this.#beganMs.get(process) ?? -Infinity) > lastMs;
     return (until ?? (isStartedAgain ? ['started'] : []))
       .flatMap((id) => Array.from(this.#evidence.marks.get(id)?.values() ?? []))
@@ -138,7 +141,7 @@ function reasonsBeyond(quoted: readonly QuotedLine[], episodes: readonly Episode
   return Array.from(byKind.values(), ([first]) => first!).slice(0, laterReasonsMax);
 }
 
-/** With `until`, the fault is known to have lasted through the pauses between the episodes of a process. */
+/** Whether a fault lasted longer than `settlingMs`. If the signature has `until`, the pauses between a process's episodes count too. */
 function lasts({ until }: LogLineSignature, episodes: readonly Episode[]): boolean {
   if (episodes.some(({ attempts }) => attempts > settlingAttempts)) return true;
   const timed = episodes.filter(({ atMs }) => atMs !== null);

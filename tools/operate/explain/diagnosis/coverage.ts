@@ -1,4 +1,4 @@
-// Whether a log comes from a release and a client for which the causes of a signature were collected.
+// Decides whether a log comes from a release and a client that a signature was checked on.
 import { gtr, satisfies } from 'semver';
 import type { Verdict } from './candidates.ts';
 import type { SignatureMatch } from './course.ts';
@@ -15,15 +15,15 @@ export interface Unchecked {
   readonly isOtherClient: boolean;
 }
 
-/** What puts the input as a whole outside of all signatures; null if nothing does. */
+/** Returns the input's release or client if no signature was checked on it; otherwise null. */
 export function uncheckedInput(release: string | null, isOtherClient: boolean): Unchecked | null {
   const isOutside = release !== null && !satisfies(release, checkedRange);
   return isOutside || isOtherClient ? { release: isOutside ? release : null, isOtherClient } : null;
 }
 
 /**
- * What puts a match outside of its signature; null if nothing does.
- * @param given the release of the cluster. A stack trace can show that its writer has another one.
+ * Returns the release or client of a match if its signature was not checked on it; otherwise null.
+ * @param given the release of the cluster; a release in a stack trace takes precedence
  */
 export function uncheckedMatch(
   signature: LogLineSignature,
@@ -31,7 +31,7 @@ export function uncheckedMatch(
   { establishedBy }: Verdict,
   given: string | null,
 ): Unchecked | null {
-  // A known issue, and a cause that is limited to past releases, were looked up in the releases that they name.
+  // Known issues, and causes that are limited to past releases, were verified on the releases that they name.
   const isOfPastRelease = establishedBy?.release !== undefined && gtr(checkedReleases.newest, establishedBy.release);
   if (signature.issue !== undefined || isOfPastRelease) return null;
   // The messages of Java and of the operating system mean the same in every release.

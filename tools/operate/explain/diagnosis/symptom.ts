@@ -13,14 +13,16 @@ export interface Symptom {
   readonly unchecked: Unchecked | null;
 }
 
-/** Whether a response contradicts the signature's own advice, or gives the reason that a vague line only guesses at. */
+/** Whether a server's response replaces the signature's advice: it disproves "unreachable", or gives the reason that a vague line lacks. */
 export function isOverruledByResponse({ signature, match }: Symptom): boolean {
   if (!match.isAnswered || signature.candidates.length > 0) return false;
   const isBelow = !match.places.every(({ text }) => responseText.test(text));
   return signature.unreachable === true || (signature.vague === true && isBelow);
 }
 
-/** Presents what the doctor found in a table like a log line. It is vague, so that a line with the reason comes first. */
+/**
+ * Converts a doctor finding in mqadmin output into a symptom. It is marked as vague, so that log lines with a specific reason rank higher.
+ */
 export function tableSymptom({ finding: { rule, caseName, severity, text, about }, places }: TableFinding): Symptom {
   const id = `${rule.id}/${caseName}`;
   return {

@@ -12,7 +12,7 @@ export interface ListedBroker {
   readonly brokerId: number;
   readonly address: string;
   readonly release: string | null;
-  /** True if the column of the release is empty, because the broker did not return its status. */
+  /** True if the version column is empty, because the broker did not return its status. */
   readonly isSilent: boolean;
   /** The used fraction of the commit log's disk. */
   readonly space: string | null;
@@ -33,7 +33,7 @@ export interface PrintedRecord {
   readonly place: QuotedLine;
 }
 
-/** If the input has a table twice, the one that is read last is kept. */
+/** The mqadmin tables found in the input. If a table occurs twice, the one that is read last is kept. */
 export class AdminTables {
   clusterList: { readonly brokers: ListedBroker[]; readonly place: QuotedLine } | null = null;
   /** By `brokerName`. */
@@ -67,7 +67,7 @@ export function releaseNamed(name: string | undefined): string | null {
   );
 }
 
-/** Collects the tables in the lines of one writer. */
+/** Collects the mqadmin tables in the output of one process. */
 export class TableReader {
   readonly #file: string;
   readonly #tables: AdminTables;
@@ -127,7 +127,7 @@ export class TableReader {
     if (name === undefined || values.size + (peers?.length ?? 0) > rowsMax) return false;
     if (name === 'Peer') peers?.push(value!);
     else if (!values.has(name)) values.set(name, value!);
-    // getBrokerEpoch prints #brokerName too, but not this value.
+    // Register the record only at #MasterBrokerId, because the output of getBrokerEpoch also begins with #brokerName.
     if (name === 'MasterBrokerId' && replicas !== undefined && this.#tables.syncStateSets.size < rowsMax)
       this.#tables.syncStateSets.set(values.get('brokerName')!, { values, replicas, place: heading });
     return true;

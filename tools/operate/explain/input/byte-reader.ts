@@ -44,7 +44,7 @@ export class ByteReader {
 export async function decompressed(reader: ByteReader): Promise<ByteReader> {
   const [first, second] = await reader.peek(2);
   if (first !== 0x1f || second !== 0x8b) return reader;
-  // An error of the source destroys the transform, so the consumer sees it.
+  // The callback can ignore errors: `pipeline` destroys the gunzip stream with the error, so its reader gets it.
   return new ByteReader(pipeline(reader.rest(), createGunzip({ chunkSize: chunkBytes }), () => undefined));
 }
 

@@ -6,29 +6,29 @@ export interface Episode extends Occurrences {
   readonly process: string;
   /** Named groups of the signature's pattern, in the earliest entry. */
   values: Readonly<Record<string, string>>;
-  /** The fragment that the earliest entry matched, and what that entry shows about its writer. */
+  /** The fragment that the earliest entry matched. `release` and `isOtherClient` describe the program that logged that entry. */
   fragment: LogFragment;
   release: string | null;
   isOtherClient: boolean;
-  /** The highest number of a retry that an entry states. */
+  /** The highest retry count that any entry reports. */
   attempts: number;
   /** One line of each kind of exception or response in the entries. */
   readonly reasons: Map<string, QuotedLine>;
-  /** `answered`: an entry has a response, and none has an exception without one. Null if no entry has either. */
+  /** `answered` if some entry quotes a server's response, and none has an exception without a response. Null if no entry has either. */
   reply: 'answered' | 'unanswered' | null;
-  /** The ids of the signatures that every entry has below the matching line; null before the first entry. */
+  /** The ids of the signatures that match below the matching line in every entry; null before the first entry. */
   below: readonly string[] | null;
   /** The ids of other signatures in the same entries, such as that of a nested exception. */
   readonly beside: Set<string>;
-  /** True if every entry has an exception below the matching line, and no signature knows it. */
+  /** True if every entry has an exception below the matching line that no signature recognizes. */
   hasUnknownReason: boolean;
-  /** Those of the candidates' `entry` expressions that all entries match. */
+  /** The `entry` patterns of the candidate causes that match every entry. */
   readonly inEveryEntry: Map<string, RegExp>;
 }
 
-/** The slowest of the servers' periodic checks runs once a minute. */
+/** A gap longer than this starts a new episode. It exceeds the servers' slowest periodic check, which runs once a minute. */
 const pauseMs = 90_000;
-/** Further occurrences extend the episodes that exist, so that memory does not grow with the log. */
+/** Beyond this limit, occurrences are added to existing episodes, so that memory does not grow with the log. */
 const episodesMax = 2000;
 
 /** All occurrences of one signature. */

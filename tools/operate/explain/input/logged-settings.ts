@@ -6,7 +6,7 @@ import { detachedCopy } from './quote.ts';
 export interface LoggedSettings {
   readonly file: string;
   readonly atMs: number | null;
-  /** By the name of the Java field. Logs can lack any of them. */
+  /** The values, keyed by Java field name. A log may lack any of them. */
   readonly fields: Map<string, { readonly value: string; readonly line: number }>;
 }
 
@@ -26,7 +26,10 @@ export function keyOfField(field: string): string {
   return allKeys.has(field) ? field : field.replace(/^is([A-Z])/, (_, first: string) => first.toLowerCase());
 }
 
-/** The role that knows the most of the keys; null if they fit several. NameServers know a controller's keys, and proxies some of a broker's. */
+/**
+ * Guesses the server's role from the number of keys that each role knows; null for a tie. The roles overlap:
+ * NameServers know a controller's keys, and proxies some of a broker's.
+ */
 export function roleOf({ fields }: LoggedSettings): Role | null {
   const known = (role: Role) =>
     [...fields.keys()].filter((field) => keysByRole.get(role)!.has(keyOfField(field))).length;
@@ -37,7 +40,7 @@ export function roleOf({ fields }: LoggedSettings): Role | null {
   return best.length === 1 ? best[0]! : null;
 }
 
-/** Collects the settings in the lines of one writer. Of several starts, the latest is kept. */
+/** Collects the settings that one process logged. If it started several times, those of the latest start are kept. */
 export class SettingsReader {
   readonly #file: string;
   readonly #process: string;

@@ -9,7 +9,7 @@ export function isReason(line: string): boolean {
   return !line.startsWith('\t') && (exceptionLine.test(line) || responseText.test(line));
 }
 
-/** Equal for lines that differ only in addresses, offsets and times. The code of a response counts. */
+/** Normalizes a line, so that lines that differ only in addresses, offsets and times are equal. Response codes are preserved. */
 export function reasonKind(line: string): string {
   return line
     .slice(0, 300)

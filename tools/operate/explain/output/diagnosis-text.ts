@@ -55,7 +55,7 @@ function noteOn({ signature, match, consequences }: Diagnosis): string | undefin
   return isUndecided && hasLastingEffect ? 'Its effect repeats.' : courseNotes[match.course];
 }
 
-/** Whether nothing but the source code, or the logs of other releases, says that the line is harmless. */
+/** Whether the line is considered harmless only from the source code or from logs of other releases. */
 export function isOnlyProbablyHarmless({ signature, unchecked }: Symptom): boolean {
   return unchecked !== null || (signature.impact === 'notice' && signature.seenHealthy !== true);
 }

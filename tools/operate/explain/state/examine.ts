@@ -55,10 +55,10 @@ function configuredClusters(
   }
 }
 
-/** D6 is about keys that a release does not know, which a server never lists. Logs do not show a file of accounts. */
+/** Rules that logged settings cannot decide: a server never logs the unknown keys that D6 checks, nor the contents of its accounts file. */
 export const undecidable = ['D6', 'D63/no-accounts'];
 
-/** Only the findings that hold whatever the logs omit. */
+/** Returns the doctor's findings in the logged settings, except those that depend on information that the logs may lack. */
 function loggedFindings(files: readonly ConfFile[], settings: LogEvidence['settings']): Finding[] {
   if (files.length === 0) return [];
   const inLog = (server: string, line: number) => {
@@ -70,7 +70,7 @@ function loggedFindings(files: readonly ConfFile[], settings: LogEvidence['setti
     return { ...finding, file, line, places: [] };
   };
   const isUndecidable = (one: Finding) => undecidable.includes(one.rule.id) || undecidable.includes(kindOf(one));
-  // Nobody passes the logs of every server, so others may run, as beside an unresolved start command.
+  // The logs rarely cover every server, so declare an unresolved start command. The doctor then reports no server as missing.
   const unresolvedStarts = [{ path: files[0]!.path, line: 1 }];
   const certain = diagnose(new Deployment(files, [], [], [], null, [], unresolvedStarts)).filter(
     ({ assumption, follows, about }) => assumption === null && follows === null && about.harm !== 'release',

@@ -1,4 +1,4 @@
-// Turns the settings that servers logged into the files that the doctor's rules read, as `doctor --live` does with their responses.
+// Converts logged settings into configuration files for the doctor's rules, as `doctor --live` does with settings read from servers.
 import { keysAt } from '../../../../reference-impl/config/keys-at.ts';
 import { tabledReleases } from '../../../../reference-impl/config/keys/tabled-releases.ts';
 import { emptySnapshot, noBrokerState, type Snapshot } from '../../../model/cluster/snapshot.ts';
@@ -9,7 +9,7 @@ import { confOf, type RunningFile, runningFiles } from '../../doctor/live/runnin
 import type { LogEvidence } from '../input/evidence.ts';
 import { keyOfField, type LoggedSettings, roleOf } from '../input/logged-settings.ts';
 
-/** A key of each configuration class that a server lists. */
+/** One key from each configuration class that a server logs at startup. If one is missing, the log is an excerpt. */
 const anchors: Partial<Record<Role, readonly string[]>> = {
   broker: ['brokerIP1', 'listenPort', 'brokerRole'],
   namesrv: ['kvConfigPath', 'listenPort'],
@@ -17,17 +17,20 @@ const anchors: Partial<Record<Role, readonly string[]>> = {
 };
 /** Brokers do not list the settings of ACL 2.0. */
 const neverListed = ['authenticationEnabled', 'authorizationEnabled'];
-/** A list that lacks more keys than this is an excerpt, in which no absent key has a known value. */
+/** If more keys than this are missing, the log is an excerpt, and all missing keys count as unknown. */
 const missingMax = 12;
-/** The doctor drops findings at the line of an unknown value, so those values and the file's start get lines that no log has. */
+/**
+ * The line number for the start of a file. The doctor drops findings on the line of an unknown value, so the start and
+ * the unknown values use line numbers that no log has.
+ */
 const begins = 0;
 
-/** Each file has the name of its server as its path, and the lines of the log as its lines. */
+/** Returns one file for each server. Its path is the server's name, and its line numbers are those of the log. */
 export function loggedFiles(
   { settings, facts }: Pick<LogEvidence, 'settings' | 'facts'>,
   release: string | null,
 ): ConfFile[] {
-  // Since 5.0.0, the list lacks the broker's name, cluster and id. The name is in the line that ends the start.
+  // Since 5.0.0, the logged settings lack the broker's name, cluster and id. The name is taken from the "boot success" line.
   const names = new Map(
     facts.flatMap(({ what, process, words }) => (what === 'started' ? [[process, words.group!]] : [])),
   );
@@ -40,7 +43,7 @@ export function loggedFiles(
   });
 }
 
-/** A whole list identifies its release by its keys. An excerpt is read as the newest release that has its keys. */
+/** Returns the newest release that has all keys of an excerpt. Null for a complete list, whose keys identify the release exactly. */
 function releaseOfExcerpt(role: Role, { fields }: LoggedSettings): string | null {
   if (anchors[role]?.every((key) => fields.has(key)) !== false) return null;
   const keys = Array.from(fields.keys(), keyOfField);

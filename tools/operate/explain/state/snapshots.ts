@@ -1,4 +1,4 @@
-// Builds the `Snapshot` that `doctor --live` would have read from the tables of mqadmin. What they do not show stays null.
+// Converts mqadmin output into the `Snapshot` that `doctor --live` would have read. Values that the output lacks stay null.
 import {
   type BrokerSnapshot,
   type ControllerSnapshot,
@@ -17,7 +17,7 @@ export interface PrintedState {
   readonly places: ReadonlyMap<string, QuotedLine>;
 }
 
-/** The tables do not say which server answered. */
+/** A placeholder name, because mqadmin does not print which NameServer answered. */
 const namesrvName = 'the NameServer';
 
 const server = (address: string) => ({ name: address, address, release: null, unreachable: null, settings: null });
@@ -77,7 +77,7 @@ function namesrvsOf({ clusterList }: AdminTables, places: Map<string, QuotedLine
   return [{ ...server(namesrvName), role: 'namesrv', groups: new Map(groups) }];
 }
 
-/** One controller's view stands for all of its peers. Output that was cut before the leader shows nothing. */
+/** Applies one controller's response to all of its peers. Returns nothing if the output was truncated before the leader's address. */
 function controllersOf({ controllers }: AdminTables, places: Map<string, QuotedLine>): ControllerSnapshot[] {
   if (controllers === null || !controllers.values.has('ControllerLeaderAddress')) return [];
   const { values, peers, place } = controllers;
@@ -94,7 +94,7 @@ function controllersOf({ controllers }: AdminTables, places: Map<string, QuotedL
   });
 }
 
-/** A record that lacks members of its SyncStateSet was cut, and shows nothing. */
+/** Ignores a record that lists fewer replicas than its SyncStateSet has, because the output was truncated. */
 function recordsOf({ syncStateSets }: AdminTables): Snapshot['records'] {
   const whole = [...syncStateSets].filter(
     ([, { values, replicas }]) => replicas.length >= Number(values.get('SyncStateSetNums')),

@@ -1,4 +1,4 @@
-// Decides whether what `explain` says about a scenario of golden/scenarios names something that happened in it.
+// Checks the causes that `explain` reports for a scenario in golden/scenarios against the faults that were injected.
 import path from 'node:path';
 import { z } from 'zod';
 import { readYaml } from '../../../base/input/yaml-file.ts';
@@ -21,7 +21,7 @@ const takesAway = new RegExp(`${ends.source}|${silences.source}`);
 const byElection: Partial<Record<ElectionCause, RegExp>> = { ended: ends, silent: takesAway, asked: /^request/ };
 const beforeElectionMs = 2 * 60_000;
 
-/** A sentence for each wrong statement: the first cause, and the reason for each failover. */
+/** Describes each wrong claim of `explain`. Its top cause and its reason for each failover are checked. */
 export function wrongCauses(incident: Incident, scenario: GoldenScenario): string[] {
   return [...wrongFirstCause(incident, scenario), ...wrongReasons(incident, scenario)];
 }

@@ -5,7 +5,7 @@ import { firstIndex } from './time-search.ts';
 
 /** Connections fail and routes are out of date for up to this long before and after a start, a stop or an election. */
 export const settlingMs = 2 * 60_000;
-/** A starting server writes a few lines before the one that identifies the start. They lie within this time. */
+/** A starting server logs a few lines before the one that marks its start, at most this much earlier. */
 const startingMs = 5000;
 
 /** Events after which the cluster has settled in new roles. */
@@ -21,11 +21,11 @@ interface Span {
   toMs: number;
 }
 
-/** Times are as logged. The margin of `settlingMs` covers ordinary clock skew. */
+/** The disturbed periods in a set of logs. Timestamps are not corrected, because `settlingMs` covers ordinary clock skew. */
 export class Disturbances {
   /** Sorted and disjoint. */
   readonly #spans: Span[] = [];
-  /** By process, the latest recovery that it logged. */
+  /** The time of the latest recovery that each process logged. */
   readonly #recoveredMs = new Map<string, number>();
 
   constructor({ facts, activity }: Pick<LogEvidence, 'facts' | 'activity'>) {

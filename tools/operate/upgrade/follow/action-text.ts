@@ -23,7 +23,7 @@ interface Context {
 type Of<Kind> = Action & { readonly kind: Kind };
 
 const next = (text: string): OperatorMessage => ({ kind: 'next', text });
-/** An instruction is printed once, although it covers fewer servers while the operator works through it. */
+/** Marks an instruction to be printed only once, although its list of servers shrinks as the operator works through it. */
 const once = (message: OperatorMessage, topic: string): OperatorMessage => ({ ...message, topic, isOnce: true });
 
 /** @param previous the action that precedes this one in the same poll */
@@ -159,7 +159,7 @@ function waitLines(action: Wait, context: Context): OperatorMessage[] {
     ...(phase === 'during' ? [stepLine({ step, servers: step.servers }, undefined, context)] : []),
     ...problems,
     ...(unmet.length === 0 ? [] : [{ kind: 'waits', text: `${prefix}: ${reasonsText(unmet)}.`, topic } as const]),
-    // A problem has its own remedy, which the general advice after a long wait would contradict.
+    // Omit the general advice for long waits if there is a specific problem, because it could contradict that problem's remedy.
     ...remediesFor(unmet, problems.length > 0 ? 0 : waitedMs, resync),
   ];
 }

@@ -2,7 +2,7 @@ import type { StoredStep } from './expected-state.ts';
 import type { OperatorMessage } from './operator-message.ts';
 import { isManualStep, type RequirementResult } from './step-conditions.ts';
 
-/** Why the operator has to leave the order of the runbook. */
+/** Why the operator has to deviate from the runbook's order. */
 export type Cause =
   /** The server should be running at this point. */
   | { readonly kind: 'stopped' }
@@ -10,7 +10,7 @@ export type Cause =
   | { readonly kind: 'early' }
   /** These conditions cannot come true before the step is undone. */
   | { readonly kind: 'unmet'; readonly unmet: readonly RequirementResult[] }
-  /** The server was started without these steps, or they need a state that a later step has ended. */
+  /** The server was started without these steps, or the steps can no longer be run because a later step has changed the state. */
   | { readonly kind: 'missed'; readonly steps: readonly StoredStep[] }
   /** The runbook needs another replica as master. */
   | { readonly kind: 'roles'; readonly master: string };
@@ -25,20 +25,20 @@ export type Action =
   /** Do the runbook's preparation, and confirm it. */
   | { readonly kind: 'prepare' }
   | Run
-  /** Say whether a step was run, which the cluster does not show. */
+  /** Confirm whether a step was run, because the cluster's state does not show it. */
   | (OnStep & { readonly kind: 'ask' })
   /** Run the rollback of an edit, a store operation or a change of permission. */
   | (OnStep & { readonly kind: 'undo'; readonly cause: Cause })
-  /** Start or stop servers, and change nothing else. `step` is the one whose effect this ends or restores. */
+  /** Start or stop servers without any other change. `step` is the step whose effect this undoes or restores. */
   | (OnStep & { readonly kind: 'start' | 'stop'; readonly cause: Cause })
   | Wait
   | { readonly kind: 'finish' };
 
 export interface Run extends OnStep {
   readonly kind: 'run';
-  /** The preconditions that the operator has to check, and those that are given up because there is no way back. */
+  /** The preconditions that the operator must check by hand, and those that are waived because the point of no return has passed. */
   readonly verify: readonly RequirementResult[];
-  /** The servers that have messages which their new master lacks. The procedure resync-replica saves these first. */
+  /** The servers with messages that their new master lacks. The procedure resync-replica saves those messages first. */
   readonly resync: readonly string[];
 }
 

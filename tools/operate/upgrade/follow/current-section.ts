@@ -24,8 +24,8 @@ export function currentSection(position: Position, now: Snapshot): Section | und
 }
 
 /**
- * Plans restart the master last, to have only one failover. If `first` would restart the present master, returns the
- * section that does the same for one of its slaves.
+ * Plans restart the master last, so that only one failover occurs. If `first` would restart the current master, returns
+ * the equivalent section for one of its slaves.
  */
 function slaveSection(
   position: Position,
@@ -52,7 +52,7 @@ function restartedBy({ outline }: Position, section: Section): Track | undefined
   return isRestart && outline.track(name).group !== null ? outline.track(name) : undefined;
 }
 
-/** The group whose running master this server is. */
+/** Returns the server's group if the server is that group's running master; otherwise null. */
 export function groupLedBy(name: string, now: Snapshot): string | null {
   const broker = brokerNamed(now, name);
   return responds(broker) && groupOf(now, broker!.brokerName).master === broker ? broker!.brokerName : null;

@@ -15,7 +15,7 @@ export interface Situation {
   problemsAfter(step: StoredStep): OperatorMessage[];
 }
 
-/** A step that needs nothing more. `results` are the conditions that do not hold, or that only the operator can verify. */
+/** The decision that a step is complete. `results` lists the conditions that do not hold, or that only the operator can verify. */
 export interface Completion {
   readonly kind: 'complete';
   readonly step: StoredStep;
@@ -32,7 +32,7 @@ export function wait(
   return { kind: 'wait', step, phase, unmet, problems: [] };
 }
 
-/** Waits for servers that are known not to meet a condition. */
+/** Returns the action that waits for servers to meet a condition that they are known not to meet yet. */
 export function waitFor(
   situation: Situation,
   step: StoredStep,

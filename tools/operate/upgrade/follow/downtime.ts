@@ -12,9 +12,9 @@ import type { StepsFile } from '../runbook/steps-file.ts';
 import type { StoredStep } from './expected-state.ts';
 
 /**
- * Says what a step is about to interrupt. The running brokers decide that, because roles and settings can differ from
- * those of the rehearsal.
- * @param servers those on which the step still has to be run
+ * Describes the downtime that a step is about to cause. It is derived from the running brokers, because roles and
+ * settings can differ from those in the rehearsal.
+ * @param servers the servers on which the step still has to be run
  */
 export function downtimeNotices(
   runbook: StepsFile,

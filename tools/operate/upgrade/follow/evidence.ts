@@ -1,4 +1,4 @@
-// What the release and the settings of a running server prove about the steps before its start.
+// Infers from a running server's release and settings which steps were run before it started.
 import type { ServerSnapshot } from '../../../model/cluster/snapshot.ts';
 import { isFrozen, type StoredStep } from './expected-state.ts';
 import type { Restart, Track } from './outline.ts';
@@ -40,14 +40,14 @@ export function evidenceOf(step: StoredStep, track: Track, { release, settings }
   return reported.length > 0 && reported.every(({ key, value }) => isSame(settings.get(key), value));
 }
 
-/** The first edit that a running server shows, although it belongs to a later start than `start`. */
+/** Returns the first edit that is already in effect on a running server, although it is planned for a later restart than `start`. */
 export function earlyEdit(track: Track, start: StoredStep, server: ServerSnapshot): StoredStep | undefined {
   return track.restarts
     .flatMap((restart) => (restart.start.number > start.number ? restart.work : []))
     .find((step) => (step.verb === 'set' && evidenceOf(step, track, server) === true) || hasLostSetting(step, server));
 }
 
-/** Whether a restart may not show at all. Apache's controllers report no release, and only brokers are asked for settings. */
+/** Whether a restart may be undetectable. Apache's controllers report no release, and only brokers are asked for their settings. */
 export function leavesNoTrace(track: Track, { work }: Restart): boolean {
   const shows = (step: StoredStep) =>
     canShow(step, track) && (track.role === 'broker' || (track.role === 'namesrv' && step.verb === 'upgrade'));
@@ -55,8 +55,8 @@ export function leavesNoTrace(track: Track, { work }: Restart): boolean {
 }
 
 /**
- * Whether a step can leave a trace in what a server reports. The removal of a key cannot: a broker reports a default,
- * or the role that the controllers have assigned.
+ * Whether a step's effect is visible in what a server reports. The removal of a key is not, because a broker then
+ * reports the default, or the role that the controllers have assigned.
  */
 function canShow({ verb, number, release, settings = [] }: StoredStep, track: Track): boolean {
   if (verb === 'set') return settings.some(({ server }) => server === track.name);
@@ -68,7 +68,10 @@ const releasesOf = ({ release, restarts }: Track) => [release, ...restarts.map((
 
 const isSame = (reported: string | undefined, value: string) => reported?.trim().toLowerCase() === value.toLowerCase();
 
-/** Whether a server on its old release lacks a setting that the step removes. A slave without its role is a second master. */
+/**
+ * Whether a server on its old release already lacks a setting that the step removes. A slave without its `brokerRole`
+ * becomes a second master.
+ */
 function hasLostSetting({ verb, settings: removed = [] }: StoredStep, { name, settings }: ServerSnapshot): boolean {
   return (
     verb === 'unset' &&

@@ -27,7 +27,9 @@ const notice = (text: string): OperatorMessage => ({ kind: 'waits', text });
 /** Turns what the tracker has found and decided into messages. Nothing here affects a decision. */
 export class Narrator {
   readonly #position: Position;
-  /** The messages that applied to the previous snapshot, by topic, as they were last printed. Null before the first. */
+  /**
+   * The messages for the previous snapshot, keyed by topic, with the text and time of their last printing. Null before the first snapshot.
+   */
   #printed: Map<string, { readonly text: string; readonly atMs: number }> | null = null;
   /** For each broker, the group that it was master of when it last responded. */
   readonly #led = new Map<string, string | null>();
@@ -36,7 +38,7 @@ export class Narrator {
     this.#position = position;
   }
 
-  /** What the operator must know before any step. Every run of `follow` begins with it. */
+  /** The notices that `follow` prints once at startup, before any step. */
   opening(isUntouched: boolean): OperatorMessage[] {
     if (this.#printed !== null) return [];
     const { runbook } = this.#position.outline;
@@ -59,7 +61,7 @@ export class Narrator {
   }
 
   /**
-   * Reports the changes that the operator was not told to make, and then where each group stands.
+   * Reports the changes that the operator was not told to make, followed by the state of each group.
    * @param before the actions of the previous poll
    */
   changes(changes: readonly Change[], before: readonly Action[], next: Action, now: Snapshot): OperatorMessage[] {
@@ -102,7 +104,7 @@ export class Narrator {
     return isManualStep(step) && checks.length === 0 ? [] : [done];
   }
 
-  /** Drops the messages that have applied since they were last printed. */
+  /** Filters out the messages that are already printed. A message whose text has changed is printed again after `repeatMs`. */
   unprinted(lines: readonly OperatorMessage[], atMs: number): OperatorMessage[] {
     const [before, printed] = [this.#printed, new Map<string, { readonly text: string; readonly atMs: number }>()];
     this.#printed = printed;
@@ -129,7 +131,7 @@ export class Narrator {
   }
 
   #runText(step: StoredStep | undefined, before: Action | undefined): string[] {
-    // A broker that cannot save its configuration accepts writes again after any restart.
+    // Do not report `allow writes`: a broker that cannot save its configuration accepts writes again after any restart.
     if (step === undefined || step.verb === 'allow writes') return [];
     const position = this.#position;
     const isWaiting = before?.kind === 'wait' && before.phase !== 'unclear' && before.step.number <= step.number;
@@ -137,7 +139,7 @@ export class Narrator {
     const earlier = position.outline
       .sectionOf(step)
       .filter((one) => one.number < step.number && changesServerState(one));
-    // Kubernetes starts a deleted pod at once.
+    // Kubernetes recreates a deleted pod at once, so such a start is not the operator's mistake.
     const isRecreated = isWaiting && starts(step) && before.step.verb === 'stop' && before.phase === 'after';
     if (unmet.length > 0 && !isRecreated)
       return [`Step ${step.number} was run too early: ${reasonsText(unmet)}. follow --back prints its rollback.`];

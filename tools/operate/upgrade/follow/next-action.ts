@@ -20,13 +20,13 @@ export function nextAction(situation: Situation, section: Section | undefined): 
   if (undoing !== undefined) return undoing;
   if (own.kind === 'complete') return own;
   const stop = stopIncomplete(situation);
-  // The answer decides whether the step that the operator has gone on to was early.
+  // Ask before undoing anything, because the answer decides whether the operator's later step was run too early.
   const question = own.kind === 'ask' && stop === undefined ? own : undefined;
   const decision = startFailed(situation) ?? question ?? undoElsewhere(situation, section) ?? stop ?? own;
   return awaitClarity(situation, decision) ?? decision;
 }
 
-/** Once the operator has been told to undo a stop, that stands until the server responds, even if the reason has passed. */
+/** Repeats an instruction to undo a stop until the server responds, even if the reason for it no longer applies. */
 function keepUndoing(situation: Situation, current: Section | undefined, own: Decision): Decision | undefined {
   const { position, now } = situation;
   for (const track of position.outline.tracks) {
@@ -62,7 +62,7 @@ function awaitClarity(situation: Situation, decision: Decision): Decision | unde
 
 const startOrder = { controller: 0, namesrv: 1, broker: 2 };
 
-/** Starts a server that has stopped although no later step stops it. Brokers need the others, and slaves their master. */
+/** Starts a server that has stopped unexpectedly. Brokers come last, in runbook order, because they need the other servers. */
 function startFailed({ position, now }: Situation): Decision | undefined {
   const [first] = position.outline.tracks
     .filter((track) => position.runs(track) && isDown(position, track, now))

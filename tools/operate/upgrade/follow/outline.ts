@@ -6,7 +6,7 @@ import { changesServerState, isEdit, starts, type StoredStep, usesStore } from '
 export interface Restart {
   /** Null for the first start of a server that the upgrade adds. */
   readonly stop: StoredStep | null;
-  /** The edits and store operations of its section that take effect with this start. */
+  /** The edits and store operations in the same section that take effect with this start. */
   readonly work: readonly StoredStep[];
   readonly start: StoredStep;
   /** The release that the server runs afterwards; null if unknown. */
@@ -48,12 +48,12 @@ export class Outline {
     return this.#byStep[number - 1]!;
   }
 
-  /** The servers on which a step has something to do. A start does nothing on a server that an earlier step has started. */
+  /** The servers that a step acts on. A start step excludes servers that an earlier step has already started. */
   serversOf(step: StoredStep): readonly string[] {
     return starts(step) ? step.servers.filter((name) => this.track(name).steps.includes(step)) : step.servers;
   }
 
-  /** Whether a section stops every replica of a group that has several, so that none is meant to take over. */
+  /** Whether a section stops all replicas of a replicated group, in which case no failover is intended. */
   stopsWholeGroup(section: Section, group: string | null): boolean {
     const replicas = this.tracks.filter((track) => group !== null && track.group === group);
     const isStopped = ({ name }: Track) =>
@@ -84,7 +84,7 @@ function stepsOn({ name, runs }: StepsFile['servers'][number], all: readonly Sto
   });
 }
 
-/** A section ends with its stage, or where the stage begins again for the next server. */
+/** Splits the steps into sections. A new section begins with each stage, and each time a stage repeats for the next server. */
 function sectionsOf(steps: readonly StoredStep[], servers: readonly Server[]): Section[] {
   const sections: StoredStep[][] = [];
   const roleOf = (step: StoredStep) => servers.find(({ name }) => name === step.servers[0])!.role;
@@ -100,7 +100,7 @@ function sectionsOf(steps: readonly StoredStep[], servers: readonly Server[]): S
   return sections;
 }
 
-/** Whether a server is stopped or closed for writes just before `step`, and a later step ends that. */
+/** Whether a server is stopped or read-only just before `step`, and a later step restores its service. */
 function isInterruptedAt({ steps }: Server, step: StoredStep): boolean {
   const changes = steps.filter(changesServerState);
   const isBetween = (begins: string, ends: string) =>

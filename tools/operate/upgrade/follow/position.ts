@@ -11,8 +11,8 @@ interface StepState {
 }
 
 /**
- * Where an upgrade stands: for each step, the servers on which it is in effect. `reconcile` corrects it from every
- * snapshot, so it is only relied on for what no snapshot shows. The fields are described in `progress.ts`.
+ * The progress of an upgrade: for each step, the servers on which it is in effect. `reconcile` corrects it from every
+ * snapshot, so the stored state matters only for what snapshots cannot show. The fields are described in `progress.ts`.
  */
 export class Position {
   readonly outline: Outline;
@@ -49,7 +49,7 @@ export class Position {
     return { steps, current: this.current?.[0]!.number ?? null, accepted, isPrepared, processes, logEnds };
   }
 
-  /** The number of the last step up to which all are complete. */
+  /** The number of consecutive complete steps at the start of the runbook. */
   get done(): number {
     const open = this.#steps.findIndex(({ isComplete }) => !isComplete);
     return open === -1 ? this.#steps.length : open;
@@ -59,7 +59,7 @@ export class Position {
     return new Position(this.outline, { done: this.done, position: this.stored });
   }
 
-  /** Whether a step is in effect on the server, or without a name, on any server. */
+  /** Whether a step is in effect on the named server or, if `name` is omitted, on any server. */
   hasRun(step: StoredStep, name?: string): boolean {
     const { ran } = this.#of(step);
     return name === undefined ? ran.size > 0 : ran.has(name);
@@ -97,7 +97,7 @@ export class Position {
     return section.every((step) => this.isComplete(step));
   }
 
-  /** Whether a step has no rollback. A stop without one is still harmless as long as no earlier step has changed the cluster. */
+  /** Whether a step cannot be rolled back. A stop without a rollback counts only after an earlier section has changed the cluster. */
   isIrreversible(step: StoredStep): boolean {
     if (step.noReturn === null) return false;
     const isEarlier = (section: Section) => section.at(-1)!.number < step.number;
@@ -106,7 +106,7 @@ export class Position {
     );
   }
 
-  /** The last planned start of a server that has happened. */
+  /** The latest of a server's planned restarts that has been carried out. */
   restartOf({ name, restarts }: Track): Restart | undefined {
     return restarts.findLast(({ start }) => this.hasRun(start, name));
   }
@@ -134,7 +134,10 @@ export class Position {
     this.#of(step).missed.add(name);
   }
 
-  /** @param isDue the step is known not to have been run, and so neither has the rest of its section */
+  /**
+   * Records that a step was shown to the operator.
+   * @param isDue true if the step is known not to have been run, which then also holds for the rest of its section
+   */
   markShown(step: StoredStep, isDue: boolean): void {
     this.#of(step).isShown = true;
     if (!isDue || !changesServerState(step)) return;
@@ -160,7 +163,7 @@ export class Position {
     own.isComplete = false;
   }
 
-  /** Records that a step is no longer in effect on a server. What the section has checked since then is void too. */
+  /** Records that a step is no longer in effect on a server. This also invalidates the section's later checks. */
   undo(step: StoredStep, name: string): void {
     if (this.hasRun(step, name)) this.accepted = Math.min(this.accepted, step.number - 1);
     this.forget(step, name);
@@ -176,7 +179,7 @@ export class Position {
   }
 }
 
-/** The position that a step number stands for: that of `--done`, or of a progress file from an older version. */
+/** Builds a position from a step number, as given by `--done` or by a progress file from an older version. */
 function positionAfter(
   outline: Outline,
   { done, executed = 0 }: Pick<UpgradeProgress, 'done' | 'executed'>,

@@ -19,7 +19,7 @@ import {
 import type { Restart, Track } from './outline.ts';
 import type { Position } from './position.ts';
 
-/** A step that has taken effect on a server since the last poll, or the earliest step that has ceased to. */
+/** A step that has taken effect on a server since the last poll, or the earliest step that is no longer in effect on it. */
 export interface Change {
   readonly kind: 'run' | 'undone';
   readonly step: StoredStep;
@@ -27,14 +27,15 @@ export interface Change {
 }
 
 /**
- * Corrects the position from a snapshot, server by server. It depends on the present state, not on having seen each
- * transition. A server that neither responds nor has stopped changes nothing.
+ * Corrects the position from a snapshot, server by server. Only the current state is used, so missed transitions do not
+ * matter. A server that neither responds nor has stopped is skipped.
  * @param watched the servers that have responded since `follow` was started
  */
 export function reconcile(position: Position, now: Snapshot, watched: ReadonlySet<string>): Change[] {
   const { tracks } = position.outline;
   const changes: Change[] = [];
-  // A NameServer's position says whether it answers for a controller, and running servers say why a broker has stopped.
+  // Order: running servers, controllers, stopped servers. The NameServers' progress shows whether a controller is
+  // embedded, and that of the running servers shows whether a broker's stop was planned.
   const rank = (track: Track) => (track.role === 'controller' ? 1 : isDown(position, track, now) ? 2 : 0);
   for (const track of tracks.toSorted((a, b) => rank(a) - rank(b))) {
     const server = serverNamed(now, track.name);
@@ -50,10 +51,13 @@ export function reconcile(position: Position, now: Snapshot, watched: ReadonlySe
   return [...changes, ...undoLastStarts(position, now)];
 }
 
-/** Whether a step is the start of a server that `follow` has known to be stopped, with nothing left to do before it. */
+/** Whether `follow` has already told the operator to run this start step, in which case no earlier step can have been missed. */
 const isAnnounced = (position: Position, step: StoredStep) => starts(step) && position.isShown(step);
 
-/** A step was run unseen, so any earlier one may have been, and after a stop, so may the work up to the start. */
+/**
+ * Handles a step that was run while `follow` was not watching. Earlier pending steps may have been run too, so they are
+ * marked as uncertain. After a stop, the same applies to the work before the next start.
+ */
 function markGap(position: Position, found: StoredStep): void {
   const { runbook, tracks } = position.outline;
   const work = tracks.flatMap(({ restarts }) => restarts.flatMap((one) => (one.stop === found ? one.work : [])));
@@ -68,7 +72,9 @@ export function isDown(position: Position, track: Track, now: Snapshot): boolean
   return server !== undefined && (isStopped(server) || isEmbedded(position, track));
 }
 
-/** Whether a controller that moves into or out of a NameServer is inside it, so that the NameServer answers at its address. */
+/**
+ * Whether a controller that the plan moves is currently embedded in a NameServer. A response at its address then comes from the NameServer.
+ */
 function isEmbedded(position: Position, { role, steps }: Track): boolean {
   if (role !== 'controller' || steps.length !== 1) return false;
   const { outline } = position;
@@ -101,8 +107,8 @@ function whenStopped(position: Position, track: Track, now: Snapshot, isWatched:
 }
 
 /**
- * A server that was found stopped shows no release. If it is restarted more than once, assumes that it has been through
- * the restarts that the other servers are past, and returns the last of these.
+ * Infers the progress of a stopped server, which reports no release. If the plan restarts it several times, it is
+ * assumed to have completed the same restarts as the other servers. Returns the last of those.
  */
 function skipPassedRestarts(position: Position, { name, restarts }: Track): Restart | undefined {
   const { outline } = position;
@@ -160,7 +166,7 @@ function whenRunning(position: Position, track: Track, server: ServerSnapshot, n
   const restart = restarts[current];
   if (restart === undefined || position.isComplete(restart.start)) position.logEnds.delete(name);
   if (restart !== undefined && verdicts[current] === 'mixed') markEvidence(position, track, restart, server);
-  // Nothing shows whether this process still has the changes, so the operator is asked again.
+  // The server has restarted and does not reveal whether it kept the changes, so the operator is asked again.
   if (restart !== undefined && verdicts[current] === 'unknown' && hasRestarted && position.isComplete(restart.start))
     for (const step of restart.work) position.forget(step, name);
   if (!wasStopped) return [];
@@ -171,7 +177,7 @@ function whenRunning(position: Position, track: Track, server: ServerSnapshot, n
   );
   undoStaleStores(position, stop);
   const changes = undoFrom(position, track, stop);
-  // An edit that has had no effect on this server may or may not be in effect on those that are still stopped.
+  // The edit had no effect on this server, so its state is uncertain on the servers that are still stopped.
   for (const step of attempted.filter(isEdit))
     for (const other of stoppedAmong(position, step)) {
       position.markMissed(step, other);
@@ -184,8 +190,8 @@ const stoppedAmong = (position: Position, { servers }: StoredStep) =>
   servers.filter((name) => !position.runs(position.outline.track(name)));
 
 /**
- * A server has run in the middle of a section, and may have stored more. Copies of a store, and the emptying of a
- * controller's, then have to be repeated.
+ * Marks store operations as undone after a server has run in the middle of a section. It may have written more data, so
+ * copying a store, or emptying a controller's store, must be repeated.
  */
 function undoStaleStores(position: Position, within: StoredStep): void {
   const { outline } = position;
@@ -198,13 +204,13 @@ function undoStaleStores(position: Position, within: StoredStep): void {
     for (const name of step.servers.filter(isStale)) position.undo(step, name);
 }
 
-/** Whether a restart that leaves no trace is the planned one, and not the recovery from a failure or an early stop. */
+/** Whether a restart without visible changes is the planned one, rather than a recovery from a failure or from an early stop. */
 function isInTurn(position: Position, { stop, start }: Restart, name: string): boolean {
   if (stop === null) return true;
   if (position.isMissed(start, name)) return false;
   const section = position.outline.sectionOf(start);
   const earlier = section.filter((step) => step.number <= stop.number && changesServerState(step));
-  // The stop itself can fall between two polls.
+  // The server's own stop may not have been observed, because it can fall between two polls.
   const isRun = (step: StoredStep) => position.pending(step).every((one) => step === stop && one === name);
   return section === position.current && earlier.every(isRun);
 }
@@ -235,8 +241,8 @@ function markEvidence(position: Position, track: Track, { work }: Restart, serve
 }
 
 /**
- * Handles a server that runs as it did before a planned restart. A rollback goes through the steps in reverse order, so
- * later restarts of other servers may be undone too. The operator is asked again about those that leave no trace.
+ * Handles a server that is back in its state before a planned restart. A rollback undoes steps in reverse order, so
+ * later restarts of other servers may be undone too. The operator is asked again about those that cannot be detected.
  */
 function rollBack(position: Position, track: Track, { stop, work }: Restart): Change[] {
   for (const other of position.outline.tracks)
@@ -252,7 +258,7 @@ function undoFrom(position: Position, { name, steps }: Track, first: StoredStep)
   return [{ kind: 'undone', step: first, server: name }];
 }
 
-/** Compares a switch with the steps that change it while this process runs. */
+/** Compares a run-time setting, such as the write permission, with the steps that change it on the running process. */
 function switchChanges(
   { isOn, after }: LiveSwitch,
   position: Position,

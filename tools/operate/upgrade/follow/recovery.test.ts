@@ -13,7 +13,7 @@ import { type SimulatedSite, siteFor, siteOf } from './simulation/sites.fixture.
 
 const servers = sampleServers(['two-hosts-with-accounts', 'new-controllers'], { base: casesFolder });
 const orders = await siteOf(servers, 'cluster-to-controller-mode', ['4.9.7', '5.3.1']);
-/** Its brokers run 5.x when they enter controller mode, so the master is not frozen. */
+/** In this plan, the brokers already run 5.x when they enter controller mode, so the master is not frozen. */
 const staged = await siteOf(servers, 'accounts-to-controller-mode', ['4.9.7', '5.3.3']);
 const [master, slave] = ['broker-a', 'broker-a-s'];
 
@@ -21,7 +21,7 @@ const stepOf = (verb: string, name: string, { runbook, script } = orders) =>
   script[runbook.steps.findIndex((step) => step.verb === verb && step.servers.includes(name))]!;
 const [forbid, stopMaster] = [stepOf('forbid writes', master), stepOf('stop', master)];
 
-/** Obeys `follow` up to a step. `printed` returns the transcript since then. */
+/** Simulates an operator who follows the instructions until `done` steps are complete. `printed` returns the output after that point. */
 function after(done: number, site: SimulatedSite = orders) {
   const run = new SimulatedRun(site, referenceOf(site), true);
   run.obeyUntil(() => run.tracker.done >= done && run.transcript.at(-1)!.includes(' > '));

@@ -11,8 +11,8 @@ import { awaited, commitOf, isOvertaken, isPassed, postconditions, preconditions
 import { blocks, isHopeless, isManualStep, type RequirementResult, stoppedCandidates } from './step-conditions.ts';
 
 /**
- * Decides about the first step of a section that is not complete. If a later step has been run, the gap is closed
- * forward after a start, and otherwise by undoing the later step.
+ * Decides what to do for a section's first incomplete step. If a later start has already been run, the upgrade
+ * continues and catches up on the skipped step. Any other later step is undone first.
  */
 export function withinSection(situation: Situation, section: Section): Decision {
   const { position } = situation;
@@ -43,7 +43,7 @@ function change(situation: Situation, step: StoredStep, pending: readonly string
   const silent = (names: readonly string[]) => names.filter((name) => !responds(serverNamed(now, name)));
   if (step.verb === 'stop' && silent(servers).length > 0)
     return waitFor(situation, step, 'unclear', 'stopped', silent(servers));
-  // No service is given up while another server may have failed. Writes are allowed again regardless.
+  // Take no server out of service while another one may have failed. `allow writes` needs only its own servers to respond.
   const others =
     step.verb === 'allow writes' ? servers : outline.tracks.flatMap((one) => (position.runs(one) ? one.name : []));
   if (silent(others).length > 0) return waitFor(situation, step, 'before', 'serves', silent(others));
@@ -61,9 +61,9 @@ function undoEarly(position: Position, step: StoredStep): Decision | undefined {
 }
 
 /**
- * Whether a step may have been run while `follow` was not running, without a trace: a change of permission on a broker
- * that has stopped since, or a restart that changes nothing visible. Repeating such a restart can do harm, because it
- * may include emptying a store.
+ * Whether a step may have been run undetectably while `follow` was not running: a change of permission on a broker that
+ * has stopped since, or a restart without visible changes. Repeating such a restart can do harm, because it may include
+ * emptying a store.
  */
 function cannotBeSeen(position: Position, step: StoredStep, pending: readonly string[]): boolean {
   const isHidden = (track: Track) =>
@@ -78,8 +78,8 @@ function cannotBeSeen(position: Position, step: StoredStep, pending: readonly st
 }
 
 /**
- * The steps for a group that stops as a whole name its master. If the controllers have elected another one, a failover
- * has to restore the roles while that is still possible.
+ * Requests a failover if the controllers have elected another master than the runbook expects. The steps that stop a
+ * whole group name its master, so the roles must be restored before they begin.
  */
 function restoreRoles(situation: Situation, current: Section): Decision | undefined {
   const { position, now } = situation;
@@ -151,7 +151,9 @@ function verify(situation: Situation, step: StoredStep): Decision {
   return blockedBy(situation, step, 'after', results) ?? { kind: 'complete', step, results: results.filter(isOpen) };
 }
 
-/** Waits for conditions that can still come true, and otherwise looks for a way back. Undefined if nothing blocks. */
+/**
+ * Handles unmet conditions: waits if they can still be met, and otherwise tries to undo a step. Undefined if no condition blocks the step.
+ */
 function blockedBy(
   situation: Situation,
   step: StoredStep,
@@ -162,7 +164,7 @@ function blockedBy(
   const { outline } = position;
   const section = outline.sectionOf(step);
   const isCommitted = commitOf(position, section) !== undefined;
-  // Past the point of no return, a slave with a shorter log is copied again after its start.
+  // Past the point of no return, unequal logs no longer block: a slave with a shorter log is resynchronized after it starts.
   const isWaived = (result: RequirementResult) =>
     (isCommitted && result.condition === 'aligned' && isHopeless(result)) || isStranded(position, section, result);
   const unmet = results.filter((result) => blocks(result) && !isWaived(result));
@@ -170,7 +172,7 @@ function blockedBy(
   if (!unmet.some(isHopeless)) return wait(step, phase, unmet);
   if (!isCommitted && section.some((one) => one.verb === 'stop' && position.hasRun(one)))
     return undoLast(position, section, { kind: 'unmet', unmet: unmet.filter(isHopeless) });
-  // After a rollback, the controllers' record of the earlier attempt can name only a replica that starts later.
+  // After a rollback, the controllers keep their earlier record, and may be able to elect only a replica that starts later. Start it now.
   const candidates = step.groups.flatMap((group) => stoppedCandidates(now, group)).map(({ name }) => name);
   for (const later of section.filter(starts)) {
     const servers = position.pending(later).filter((name) => candidates.includes(name));

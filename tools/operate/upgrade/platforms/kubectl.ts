@@ -6,7 +6,7 @@ export function kubectl({ container }: DeployedServer, ...args: string[]): Comma
   return command(null, ['kubectl', ...(namespace === null ? [] : ['-n', namespace]), ...args]);
 }
 
-/** A server's ConfigMap may be in a separate file. */
+/** Runs `kubectl` on a server's manifests, including that of its ConfigMap, which may be a separate file. */
 export function kubectlOnManifests(server: DeployedServer, verb: 'apply' | 'diff'): CommandPart {
   const { container, file } = server;
   const manifests = new Set([...(/\.ya?ml$/.test(file.path) ? [file.path] : []), container!.workload.path]);

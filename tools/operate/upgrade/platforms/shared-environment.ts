@@ -27,8 +27,9 @@ export function environmentEdits(launch: HostLaunch, moved: HostLaunch) {
 }
 
 /**
- * Returns the start files with the new `ROCKETMQ_HOME` in the unit and the environment files unchanged; null if that is
- * not all that they change. It has to be in `ExecStart`, because an `EnvironmentFile` overrides `Environment`.
+ * Returns the start files with the new `ROCKETMQ_HOME` in the systemd unit, leaving the environment files unchanged.
+ * Null if those files need other changes too. The variable is set in `ExecStart`, because an `EnvironmentFile`
+ * overrides `Environment`.
  */
 export function withHomeInUnit(launch: HostLaunch, moved: HostLaunch, home: string): SourceText[] | null {
   const isOnlyHome = environmentEdits(launch, moved).every(({ lines }) =>

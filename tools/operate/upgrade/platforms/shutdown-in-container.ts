@@ -4,7 +4,7 @@ import { isApacheImage } from '../../../model/deployment/platforms/image.ts';
 import type { DeployedServer } from '../site/server.ts';
 import { imageIn } from './images.ts';
 
-/** Stands for the folder of `mqshutdown` where the files do not show it. */
+/** The placeholder for the folder of `mqshutdown`, used if the user's files do not show it. */
 export const binFolderPlaceholder = "<RocketMQ's bin folder in the container>";
 
 /**
@@ -30,12 +30,12 @@ export function binFolderOf({ container, role }: DeployedServer, isSwitched: boo
   const words = (workload.command?.words ?? []).flatMap((word) => word.split(/[\s;&|]+/));
   const at = words.findIndex((word) => path.posix.basename(word) === `mq${role}`);
   const program = words[at];
-  // A program that no shell is given may come from the PATH.
+  // A bare program name that is not an argument of `sh` may be found through the PATH, so its folder is unknown.
   if (program === undefined || (!program.includes('/') && !/(^|\/)(ba)?sh$/.test(words[at - 1] ?? ''))) return null;
   const cd = words.slice(0, at).lastIndexOf('cd');
   const isRelative = !/^[/$]/.test(program);
   const folder = path.posix.join(cd !== -1 && isRelative ? words[cd + 1]! : '', path.posix.dirname(program));
   const isLiteral = /^(\$\{?ROCKETMQ_HOME\}?)?[\w./-]*$/.test(folder);
-  // Only the new image knows what became of a folder that is named after the release.
+  // A folder name that contains a version is unknown after the switch to the new image.
   return isLiteral && !(isSwitched && /\d+\.\d+\.\d+/.test(folder)) ? folder : null;
 }

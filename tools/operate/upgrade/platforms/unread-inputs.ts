@@ -1,5 +1,5 @@
-// Every input of a command that the user's files and options may fail to provide. A rehearsal can run with a guess, but
-// an operator must not: `withhold-guesses.ts` keeps a command with such an input from being printed as one.
+// Lists the values that runbook commands need but the user's files and options may lack. A rehearsal can use a guess,
+// but an operator must not, so `withhold-guesses.ts` turns such commands into manual steps.
 
 import { shellQuoted } from '../../../base/text/own-command.ts';
 import { parseAddress } from '../../../model/deployment/host.ts';
@@ -91,7 +91,7 @@ function address({ name, file, container, address: guess, isHostKnown }: Deploye
   ];
 }
 
-/** Without `brokerName`, a broker names its group after its host. */
+/** Reports a missing `brokerName`. The broker then uses its host name, which the files do not show. */
 function group({ role, file, group: guess, name }: DeployedServer): UnreadInput[] {
   if (role !== 'broker' || file.facts.pairs.some(({ key }) => key === 'brokerName')) return [];
   const question = `What is the brokerName of ${name}? ${file.path} does not set it. Add the name that mqadmin clusterList shows, and rehearse again.`;
@@ -122,7 +122,7 @@ function controllerFile({ role, hasFile, container }: DeployedServer): UnreadInp
   return [{ question }];
 }
 
-/** A shell would expand `~` to the home folder of the operator, who may not be the server's user. */
+/** Reports a default store path under `~`. A shell would expand that to the operator's home folder, which may not be the server's. */
 function homeFolder(server: DeployedServer, { commandValues }: PlatformContext): UnreadInput[] {
   const { role, file, container, controllerAddress } = server;
   const key = role === 'broker' ? 'storePathRootDir' : 'controllerStorePath';

@@ -4,9 +4,9 @@ import { confPlaceOf, type Platform } from './platform.ts';
 import { mqadminPlaceholder } from './unread-inputs.ts';
 
 /**
- * Returns the platform for a server that may run in a container that no file describes. It has no commands: after
- * `mqshutdown` in a container, its platform would start the old image again.
- * @param neighbour the platform of another server in a container, whose `mqadmin` reaches this one too
+ * Returns the platform for a server that may run in a container that no file describes. It offers no commands, because
+ * after `mqshutdown` the container runtime would start the old image again.
+ * @param neighbour the platform of another containerized server, whose `mqadmin` can reach this one too
  */
 export function unseenContainerPlatform(server: DeployedServer, neighbour: Platform | null): Platform {
   const { role, name, hasFile } = server;

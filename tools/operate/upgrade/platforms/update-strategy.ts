@@ -5,8 +5,8 @@ import { kubectl } from './kubectl.ts';
 import type { PlatformTask } from './platform.ts';
 
 /**
- * Returns the tasks that keep Kubernetes from restarting all pods of a StatefulSet when its template changes, and their
- * edits of the manifest: null if those are left to the operator.
+ * Returns the tasks and manifest edits that keep Kubernetes from restarting all pods of a StatefulSet when its template
+ * changes. `edits` is null if the operator must make them by hand.
  */
 export function onDeleteStrategy(server: DeployedServer): { tasks: PlatformTask[]; edits: FileEdit[] | null } {
   const { owner, strategy } = server.container!.workload.pods!;

@@ -7,16 +7,16 @@ import type { UnreadInput } from './platform.ts';
 export type WithholdGuesses = (parts: readonly InstructionPart[]) => InstructionPart[];
 
 /**
- * Returns the function through which all instructions of a runbook pass. It turns each command that depends on an
- * unread input into work by hand, with a placeholder for that input.
- * @param inputs those of all servers, since a command on one server can name any other
+ * Returns a filter for all instructions of a runbook. It turns each command that depends on a guessed value into a
+ * manual step, with a placeholder for that value.
+ * @param inputs the unknown values of all servers, because a command for one server can refer to any other
  */
 export function withholdingGuesses(inputs: readonly UnreadInput[]): WithholdGuesses {
   const shown = inputs.flatMap(({ placeholder, guess }) => (placeholder === undefined ? [] : [{ placeholder, guess }]));
   if (shown.length === 0) return (parts) => [...parts];
   const placeholderOf = new Map(shown.map(({ placeholder, guess }) => [guess ?? placeholder, placeholder]));
   const texts = [...placeholderOf.keys()].toSorted((a, b) => b.length - a.length).map(escapeRegExp);
-  // A value begins an argument, an item of a list, an assignment, or the path in `host:path`.
+  // Match a guessed value only at the start of an argument, a list item, an assigned value, or the path in `host:path`.
   const unread = new RegExp(String.raw`(?<=^|[\s;=:])(?:${texts.join('|')})(?![\w-])`, 'g');
 
   const withheld = (part: CommandPart): InstructionPart => {
@@ -39,7 +39,7 @@ export function withholdingGuesses(inputs: readonly UnreadInput[]): WithholdGues
   return (parts) => parts.map((part) => (part.kind === 'command' ? withheld(part) : part));
 }
 
-/** Returns the function that all platforms of a site share. */
+/** Returns the site's `withholdingGuesses` filter, which all of its platforms share. */
 export function withholdGuessesOf({ members }: Pick<PlannedFiles, 'members'>): WithholdGuesses {
   return members[0]?.operations?.withholdGuesses ?? ((parts) => [...parts]);
 }

@@ -5,14 +5,14 @@ import { issueHitsOf } from '../../doctor/releases/known-issues.ts';
 import { deploymentsOf, type UserFiles } from './planned-deployments.ts';
 
 /**
- * Returns warnings about the observed issues through which the upgraded cluster can lose messages, and the present one cannot.
- * A rehearsal does not provoke them, so its result says nothing about them.
+ * Warns about observed known issues that can lose messages after the upgrade but not before it. A rehearsal does not
+ * trigger them, so passing it does not rule them out.
  */
 export function addedLossDangers(files: UserFiles): string[] {
   const { rocketmq } = files.to;
   if (rocketmq === null || files.from.rocketmq === null) return [];
   const { before, after } = deploymentsOf(files);
-  // `before` also has the servers that join later, on the new release.
+  // Exclude the servers that the plan adds: `before` includes them, already on the new release.
   const joining = new Set(
     files.members.flatMap((member) => (member.joins ? (files.serverOf(member)?.file.path ?? []) : [])),
   );

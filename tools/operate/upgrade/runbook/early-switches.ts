@@ -7,8 +7,8 @@ import { platformIn } from '../platforms/platform.ts';
 import { confIdOf } from '../site/shared-conf.ts';
 
 /**
- * Returns a decision for the brokers that get the new release with an earlier server, because one line names the
- * release of both. An unplanned restart then upgrades them out of order.
+ * Returns a decision for the operator if one line sets the release of several servers. Changing it for the first server
+ * also affects the others, so an unplanned restart would upgrade them out of order.
  */
 export function earlySwitchDecisions({ members, script, serverOf }: PlannedFiles): string[] {
   const memberOf = new Map(members.map((member) => [serverOf(member), member]));

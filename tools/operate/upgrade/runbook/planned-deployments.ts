@@ -13,9 +13,9 @@ export interface UserFiles extends PlannedFiles, Pick<Upgrade, 'from' | 'to'> {
   readonly auxiliaryFiles?: readonly AuxiliaryFile[] | undefined;
 }
 
-/** The user's cluster before the first step and after the last, each as its releases read it. */
+/** The user's deployment before the first step and after the last, each interpreted by the releases that run at that time. */
 export function deploymentsOf({ members, from, to, script, serverOf, auxiliaryFiles }: UserFiles) {
-  // After a rehearsal, an upgraded process has the new release as its target.
+  // `prepared.target` is already the new release after a rehearsal, so upgraded members use `from` instead.
   const begins = (member: SiteMember) =>
     member.joins ? to : isUpgraded(script, member) ? from : member.prepared.target;
   const given = members.flatMap((member) => {

@@ -1,4 +1,4 @@
-// Checks before a stop that a plan does not name. The rehearsal knows these facts, and an operator has to look them up.
+// Checks that the runbook adds before a stop. The plan omits them because a rehearsal knows these facts, but an operator must look them up.
 
 import type { Masters, ScriptStep } from '../../../lab/upgrade/script.ts';
 import { roleModeOf } from '../../../lab/upgrade/site.ts';
@@ -14,7 +14,10 @@ export function checksBeforeStop(
   return [...notMaster(step, script, masters, build), ...lastComparison(step, script, build)];
 }
 
-/** A rolling upgrade restarts the master last, and an election may have chosen another one than the rehearsal. */
+/**
+ * Checks that the server to be stopped is not the master. A rolling upgrade restarts the master last, and the real
+ * cluster may have elected a different master than the rehearsal did.
+ */
 function notMaster(step: ScriptStep, script: readonly ScriptStep[], masters: Masters, build: StepCheckBuilder) {
   const [member, ...others] = step.members;
   const [master, mode] = [masters.get(member!.group!), roleModeOf(member!.settings ?? {})];

@@ -1,5 +1,6 @@
-// The order of the steps and the downtime depend on the groups, their sizes and their masters. A command with an unknown input can
-// be left to the operator, but a runbook cannot be written for a guessed topology.
+// Refuses files that do not show the topology. The order of the steps and the downtime depend on the groups, their
+// sizes and their masters. An unknown value in a command can be left to the operator, but the topology cannot be
+// guessed.
 import { SetupError } from '../../../base/errors.ts';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { type Deployment, inControllerMode } from '../../../model/deployment/deployment.ts';
@@ -13,7 +14,7 @@ export function assertServersCounted({ files, workloads }: Deployment, leftOut: 
       `${scaled.path}:${scaled.line}: how many containers does ${scaled.name} have? A variable decides that, so the steps cannot be written. Rehearse with a copy that has the number itself.`,
     );
   const unread = leftOut.filter(({ container }) => container !== undefined);
-  // With a configuration for each container, the topology is known, and the steps leave the containers to the operator.
+  // Unrecognized containers are acceptable if there is a configuration for each: the topology is then known, and their steps are manual.
   const unplaced = files.filter(
     ({ role, facts }) => (role === 'broker' || role === 'controller') && facts.workload == null,
   );
@@ -55,7 +56,7 @@ function isDecidedAtStart({ facts }: ConfFile, key: string): boolean {
   const lines = facts.pairs.filter((pair) => pair.key === key);
   const last = lines.at(-1);
   if (last?.isUnresolved !== true) return false;
-  // The reader works out what a pod's script appends for that pod, but not which of several branches runs.
+  // The reader can evaluate what a pod's script appends for each pod, but cannot tell which of several branches runs.
   const appended = new Set(lines.flatMap(({ path, value }) => (path === undefined ? [] : [value])));
   return facts.workload?.pods === undefined || appended.size !== 1 || /[$`]/.test(last.value);
 }

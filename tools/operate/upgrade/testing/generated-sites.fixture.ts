@@ -1,7 +1,9 @@
 import { fc } from '../../../../reference-impl/base/fast-check.fixture.ts';
 import type { Files } from './planned.fixture.ts';
 
-/** A master and a slave whose files each show or hide one input of the runbook's commands. */
+/**
+ * A generated deployment of a master and a slave. Each field decides whether the files provide one value that the runbook's commands need.
+ */
 export interface GeneratedSite {
   readonly platform: 'compose' | 'docker run' | 'kubernetes' | 'script' | 'configurations';
   readonly image: string;

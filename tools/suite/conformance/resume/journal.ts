@@ -36,7 +36,7 @@ export interface Journal {
   readonly last: RunPart;
   readonly parts: number;
   readonly results: readonly JournalResult[];
-  /** The time that the parts ran, up to the last result of each. */
+  /** The total running time of all parts, each counted up to its last result. */
   readonly durationMs: number;
 }
 

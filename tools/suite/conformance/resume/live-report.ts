@@ -1,7 +1,7 @@
 const minIntervalMs = 5_000;
-/** One slow write, such as on a cold disk cache, must not leave the report out of date for long. */
+/** Caps the interval, so that one slow write, such as on a cold disk cache, does not leave the report out of date for long. */
 const maxIntervalMs = 5 * 60_000;
-/** Writing a report takes longer as the run grows. It may use one part in this many of the run's time. */
+/** Writing the report takes longer as the run grows, so it is limited to 1/100 of the run's time. */
 const shareOfTime = 100;
 
 /** Rewrites the report of a run in progress after results have arrived, until it is disposed. */
@@ -24,7 +24,7 @@ export class LiveReport implements Disposable {
     try {
       this.#write();
     } catch {
-      // The run must go on. The final report is written the same way, and reports the error.
+      // Ignore the error so that the run continues. Writing the final report will fail in the same way, and report it.
     }
     const endedMs = Date.now();
     const intervalMs = Math.max(minIntervalMs, (endedMs - beganMs) * shareOfTime);

@@ -19,10 +19,10 @@ import type { DescribedScenario } from '../describe.ts';
 import { type ConformanceRequest, targetListsOf } from '../request.ts';
 import { appendToJournal, type JournalResult, readJournal, type RunPart, trimJournal } from './journal.ts';
 
-/** What the earlier parts of a run leave to the next. */
+/** The results and times that a resumed run takes over from its earlier parts. */
 export interface EarlierParts {
   readonly results: readonly JournalResult[];
-  /** How many scenarios have a result that is not kept, because they have been edited or removed since. */
+  /** The number of results that were discarded because their scenarios have been edited or removed. */
   readonly outdated: number;
   readonly startedMs: number;
   readonly durationMs: number;
@@ -34,7 +34,7 @@ export function resumeCommand(run: string): string {
   return switchlabCommand('conformance', ['--resume', run, ...outputArguments()].map(shellQuoted).join(' '));
 }
 
-/** Identifies the software under test. Switchlab's own server counts by name, like the rest of Switchlab's code. */
+/** Identifies the software under test. Switchlab's own server is identified by name only, so editing it does not prevent a resume. */
 export function hashOfTargets(request: ConformanceRequest, { all }: Targets): string {
   const files = targetListsOf(request).map(absoluteTargets).flatMap(splitTargetList).filter(isTargetFile);
   const names = all.map(({ name }) => name);
@@ -63,7 +63,7 @@ export function reopenRun(held: HeldFolder, targetHash: string, scenarios: reado
   const byIdentity = Map.groupBy(scenarios, identityOf);
   const scenarioOf = (result: ScenarioResult) => {
     const same = byIdentity.get(identityOf(result))?.filter((one) => isResultOf(result, one)) ?? [];
-    // Rows of an outline without an id can be alike in everything but their line.
+    // Rows of an outline without an id may differ only in their line numbers.
     return same.length === 1 ? same[0] : same.find((one) => locationKey(one) === locationKey(result));
   };
   const kept = all.flatMap((entry) => {
@@ -82,7 +82,7 @@ export function reopenRun(held: HeldFolder, targetHash: string, scenarios: reado
   for (const [i, one] of kept.entries()) if (moves.includes(one)) appendToJournal(held.path, results[i]!);
 
   const finished = new Set(results.map(({ result, isRerun }) => evidenceFolder(result, isRerun)));
-  // A scenario appends to its evidence, so what an interrupted attempt has left must go.
+  // Remove the evidence of interrupted attempts, because a scenario appends to its evidence files.
   for (const folder of scenarios.flatMap((one) => [evidenceFolder(one), evidenceFolder(one, true)]))
     if (!finished.has(folder)) removeFolder(held.path, folder);
   const current = new Set(results.map(({ result }) => identityOf(result)));
@@ -90,7 +90,10 @@ export function reopenRun(held: HeldFolder, targetHash: string, scenarios: reado
   return { results, outdated: stale.length, startedMs: first.startedMs, durationMs };
 }
 
-/** Evidence folders are named after lines and titles. Two steps are needed, because one scenario may take the place of another. */
+/**
+ * Renames the evidence folders of scenarios whose line or title has changed. It uses temporary names, because one
+ * scenario may take the place of another.
+ */
 function moveEvidence(runFolder: string, moves: readonly (readonly [from: NamedScenario, to: NamedScenario])[]): void {
   const at = (scenario: NamedScenario) => path.join(runFolder, evidenceFolder(scenario));
   const present = moves.filter(([from]) => existsSync(at(from)));
@@ -105,12 +108,14 @@ function removeFolder(runFolder: string, folder: string): void {
   if (existsSync(path.join(runFolder, folder))) removeOwned(path.join(runFolder, folder), { results: runFolder });
 }
 
-/** Whether a scenario passed, but its measurement is useless. A resumed run repeats it. */
+/** Whether a scenario passed but was measured on an overloaded machine. A resumed run repeats it. */
 export function needsNewMeasurement({ verdict, observations }: ScenarioResult): boolean {
   return verdict === 'pass' && observations.some(({ what }) => what === spoiledMeasurement);
 }
 
-/** Scenarios that had found a proven failure or missing messages when they were interrupted. A new attempt could hide that. */
+/**
+ * Returns results for interrupted scenarios that had already found a proven failure or missing messages. A rerun could pass and hide that.
+ */
 function unfinishedFailures(
   runFolder: string,
   recorded: readonly JournalResult[],
@@ -135,7 +140,10 @@ function keyOf({ result, isRerun }: JournalResult): string {
   return [identityOf(result), result.hash, result.id === undefined ? result.line : '', isRerun].join(' ');
 }
 
-/** A result in an old journal has no hash, so only its step texts can be compared. An unfinished one has only the first steps. */
+/**
+ * Whether a result belongs to the scenario as it is now. Old results have no hash, so their step texts are compared; an
+ * unfinished result has only the first steps.
+ */
 function isResultOf({ hash, steps, durationMs }: ScenarioResult, scenario: Scenario): boolean {
   if (hash !== undefined) return hash === scenario.hash;
   const texts = steps.filter(({ kind }) => kind !== 'Hook').map(({ text }) => text);

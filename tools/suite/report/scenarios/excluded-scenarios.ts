@@ -31,7 +31,7 @@ export function leftOutOf(targets: Targets): ExcludedScenarios[] {
   return all.filter((one) => one !== false);
 }
 
-/** For targets without a guest, where every exclusion is `not <tag>`: those tags. */
+/** The tags that a run excludes. The targets must have no guest, so that every exclusion has the form `not <tag>`. */
 export function excludedTagsOf(targets: Targets): string[] {
   return leftOutOf(targets).map(({ tags }) => tags.replace(/^not /, ''));
 }

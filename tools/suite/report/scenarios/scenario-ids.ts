@@ -36,7 +36,10 @@ function rowId({ examples }: Scenario, rowNode: string): string {
   return rows[index]!.name ?? String(index + 1);
 }
 
-/** Throws on text that is not Gherkin. @param uri relative to the project's folder */
+/**
+ * Parses a feature file, and throws if it is not valid Gherkin.
+ * @param uri the path, relative to the project's folder
+ */
 export function scenariosOfFile(uri: string): DefinedScenario[] {
   const newId = IdGenerator.incrementing();
   const parser = new Parser(new AstBuilder(newId), new GherkinClassicTokenMatcher());

@@ -44,7 +44,7 @@ export function severityRank({ broken }: { readonly broken: readonly { readonly 
   return Math.min(Object.keys(checkDescriptions).length, ...ranks);
 }
 
-/** The first safety violation of the step that decided, or else its first violation. */
+/** The first safety violation of the step that decided the verdict, or else that step's first violation. */
 export function decisiveViolation(scenario: ScenarioResult): ScenarioResult['broken'][number] | undefined {
   const { broken, failureDetails, steps } = scenario;
   const own = failureDetails === undefined ? [] : violationsIn(failureDetails);
@@ -59,7 +59,7 @@ function ofViolation(scenario: ScenarioResult, first: ScenarioResult['broken'][n
   const data = broken.map(({ text }) => text).join('\n');
   if (verdict !== 'fail') return { symptom: null, expected: null, seen, text: withFullStop(capitalized(seen)), data };
   const [expected, symptom] = checkDescriptions[first.check as Check] ?? [`the check “${first.check}” passes`, seen];
-  // A check of the message history covers the whole scenario, so it does not show which action did the harm.
+  // A safety check covers the whole message history, so any action may have caused the violation, and all are listed.
   const when = whenOf(scenario, isSafetyViolation(first) ? 'all' : 'last');
   return { symptom: symptom + when, expected, seen, text: expectedBut(expected + when, seen + exampleOf(first)), data };
 }
@@ -85,8 +85,8 @@ function ofStep({ kind, text: step }: StepResult, failure: FailureDetails, when:
 }
 
 /**
- * The clause ` when …` for the audit phase of the failure, or else the actions before it. `When` steps are in the
- * present tense, so they fit unchanged.
+ * Builds the clause ` when …` from the audit phase of the failure, or else from the preceding actions. `When` steps are
+ * in the present tense, so they fit unchanged.
  */
 function whenOf(scenario: ScenarioResult, which: 'all' | 'last' = 'last'): string {
   const { steps } = scenario;
@@ -111,7 +111,7 @@ function exampleOf(violation: ScenarioResult['broken'][number]): string {
   return example === '' || example.length > valueLengthMax ? '' : ` (${others.length > 0 ? 'first: ' : ''}${example})`;
 }
 
-/** Summaries are worded for several rows, so a count of one is left out. */
+/** Summarizes a violation, using the singular wording if it has only one row. */
 function whatBroke(violation: ScenarioResult['broken'][number]): string {
   const { summary, singular } = violationParts(violation);
   return singular ?? summary;

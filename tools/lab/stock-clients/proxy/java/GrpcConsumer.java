@@ -8,7 +8,7 @@ import org.apache.rocketmq.client.apis.message.MessageView;
 /** Receives and acknowledges the messages of a topic through the Proxy, until it is killed. */
 public final class GrpcConsumer {
   private static final Duration AWAIT = Duration.ofSeconds(5);
-  /** The shortest time that the Proxy allows. A message whose response was lost comes again after it. */
+  /** The shortest invisible time that the Proxy allows. A message whose response was lost is redelivered after this time. */
   private static final Duration INVISIBLE = Duration.ofSeconds(10);
 
   private GrpcConsumer() {}

@@ -43,7 +43,7 @@ public final class GrpcProducer {
       } catch (Exception e) {
         failure = e.toString().replaceAll("\\s+", " ");
       }
-      // A failure does not show whether the Proxy had passed the message on.
+      // The outcome of a failed send is unknown, because the Proxy may already have forwarded the message.
       Protocol.print(failure == null ? "acknowledged" : "failed", key, "attemptNo", attemptNo, "sentMs", sentMs,
           "answeredMs", System.currentTimeMillis(), "outcome", failure == null ? "SEND_OK" : "unknown", "remark", failure);
       if (failure == null) {

@@ -1,5 +1,5 @@
-// Classifies shell commands without interpreting them. The lists name the commands that are known to be harmless, so
-// a program that is missing from them makes the doctor less certain, never more.
+// Classifies shell commands without interpreting them. The lists name commands that are known to be harmless, so an
+// unlisted program can only make the doctor's findings less certain.
 import path from 'node:path';
 import { namesServer } from '../mentions.ts';
 import { readShell, type ShellCommand } from './shell-text.ts';
@@ -22,7 +22,9 @@ const demoScript = /^(play|fast-try[\w-]*)\.(sh|cmd)$/;
 const programScript =
   /^(run(broker|server)[\w-]*|tools|os|mq(admin|shutdown|broker|brokercontainer|namesrv|controller|proxy))(\.(sh|cmd|numanode\d))?$/;
 
-/** Whether a file is from `bin` of the distribution. Users give their own scripts the same names, but not the licence. */
+/**
+ * Whether a file is one of the distribution's `bin` scripts. Users' scripts can have the same names, so the licence header is checked too.
+ */
 export function isDistributionScript(file: string, text: string): boolean {
   const name = path.basename(file);
   return demoScript.test(name) || (programScript.test(name) && text.includes('Licensed to the Apache Software'));
@@ -69,7 +71,7 @@ export function isOpaque(command: ShellCommand): boolean {
   return /[$`]/.test(name) || (isScript && !programScript.test(name) && name !== 'docker-entrypoint.sh');
 }
 
-/** Whether a command may start a server by means that no reader follows, as `screen`, `xargs` or `java` do. */
+/** Whether a command may start a server in a way that the doctor cannot analyze, such as through `screen`, `xargs` or `java`. */
 export function mayStartServer(command: ShellCommand): boolean {
   const { words, input } = command;
   // A here-document may be a unit, a manifest or a script for another host.

@@ -43,7 +43,7 @@ export function rewritesIn(commands: readonly ShellCommand[]): Rewrite[] {
 export function mayName(written: string, name: string): boolean {
   if (written === name) return true;
   const pieces = written.split(/\$\([^)]*\)|\$\{[^}]*\}|\$\w+|[*?]/);
-  // A bare variable is more often a number or a host than this file.
+  // A name that is only a variable does not match, because it is more often a number or a host than a file.
   if (pieces.length === 1 || (written !== '*' && pieces.every((piece) => piece === ''))) return false;
   let at = 0;
   for (const piece of pieces) {
@@ -105,11 +105,11 @@ function namesIn(command: ShellCommand, pipeline: readonly ShellCommand[]): stri
     const [source, target = ''] = operands.slice(-2).map((text) => path.posix.basename(text));
     return source === target ? [] : [target];
   }
-  // `cat template | sed … > copy` reads the template on behalf of the whole pipeline.
+  // In `cat template | sed … > copy`, the template is the pipeline's input, although `cat` itself changes nothing.
   const feeds = name === 'cat' && (outputs.length > 0 || !pipeline.every(isInert));
   if (isInert(command) && !feeds) return outputs;
   const paths = [...operands, command.inputFile ?? ''].flatMap((text) => text.split(/[\s=:,"'[\]()]+/));
-  // A lone `*` is a pattern of `case`, or a field of a schedule.
+  // Ignore a lone `*`, which is a `case` pattern or a cron field rather than a file name.
   return [...outputs, ...paths.filter((text) => text !== '*').map((text) => path.posix.basename(text))];
 }
 

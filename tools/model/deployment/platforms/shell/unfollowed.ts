@@ -23,7 +23,7 @@ export function unfollowedIn(
   const other = flattened(commands)
     .filter((command) => !linesOf(command).some((line) => followed.has(line)))
     .find((command) => mayStartServer(command) || (isOpaque(command) && !scripts.has(programName(command))));
-  // A start whose variable file name matches given files has one process for each of them.
+  // If the file name in a start command has a variable and matches given files, the command counts as one process per file.
   const counted = new Set(
     confs.flatMap(({ start, within }) => (within === null && start?.conf?.includes('$') ? [start] : [])),
   );

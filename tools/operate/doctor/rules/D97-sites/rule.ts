@@ -16,7 +16,7 @@ function fullest(servers: readonly PlacedServer[], sites: Sites): [site: string 
 function controllers(deployment: Deployment, files: readonly ConfFile[], sites: Sites): Diagnostic[] {
   const members = placedControllers(deployment, files);
   const [site, count] = fullest(members, sites);
-  // With exactly half, the other sites have no majority either.
+  // A site with exactly half of the controllers is reported too, because the other sites have no majority without it.
   if (site === null || count * 2 < members.length) return [];
   const text = `site ${site} has ${count} of the ${members.length} controllers`;
   const [file] = files;

@@ -12,7 +12,7 @@ export interface SimulatedCase {
   readonly name: string;
   /** Whether the case needs the operator's answers, or a manual step that is offered on its own. */
   readonly needsTerminal?: boolean;
-  /** Leads the run up to the fault, and injects it. The operator then obeys `follow` to the end. */
+  /** Advances the run to the point of the fault, and injects it. The simulated operator then follows the instructions to the end. */
   inject(run: SimulatedRun): void;
 }
 
@@ -34,7 +34,7 @@ export function casesFor(site: SimulatedSite): SimulatedCase[] {
   ];
 }
 
-/** Whether a server that restarts later shows that an edit is missing. Nothing can reveal a false confirmation of others. */
+/** Whether a later restart of the server reveals that this edit is missing. For other edits, a false confirmation is undetectable. */
 function leavesTrace({ action, members, number }: ScriptStep, { script }: SimulatedSite): boolean {
   const [member] = members;
   if (
@@ -63,7 +63,7 @@ function mistakes(step: ScriptStep, site: SimulatedSite): SimulatedCase[] {
     inject(run) {
       until(run, done);
       run.blunder(() => work(run));
-      // After its last step, follow is run again once the servers are up.
+      // If `follow` has already exited, wait one more tick, so that the servers are up when it is run again.
       run.idle(run.tracker.isOver ? 2 : 1);
     },
   });
@@ -72,7 +72,7 @@ function mistakes(step: ScriptStep, site: SimulatedSite): SimulatedCase[] {
   };
   const isVisible = changesProcess(step) || leavesTrace(step, site);
   const isEdit = !changesProcess(step);
-  // No poll shows an edit for a later restart before an earlier restart has applied it.
+  // An edit that is meant for a later restart stays invisible until an earlier restart has applied it.
   const isReadEarly =
     isEdit &&
     site.script
@@ -144,12 +144,12 @@ function rollbacks(step: ScriptStep, { script }: SimulatedSite): SimulatedCase[]
 }
 
 const failures: readonly Unreachable[] = [{ kind: 'timeout' }, { kind: 'no-route', detail: 'connect EHOSTUNREACH' }];
-/** Longer than `follow` waits before it gives advice. */
+/** The length of an outage. It exceeds the time that `follow` waits before it gives advice. */
 const outageTicks = 15;
 
 function incidents(step: ScriptStep, site: SimulatedSite): SimulatedCase[] {
   const { members, runbook, script } = site;
-  /** Servers outside the runbook are somebody else's to restart. */
+  /** Kills servers. Those outside the runbook restart by themselves, because `follow` gives no instructions for them. */
   const kill = (run: SimulatedRun, servers: readonly ModelServer[]) => {
     for (const server of servers.filter(({ process }) => process !== null)) {
       server.process = null;
@@ -157,7 +157,7 @@ function incidents(step: ScriptStep, site: SimulatedSite): SimulatedCase[] {
         run.after(outageTicks, () => run.cluster.start(server));
     }
   };
-  // The same address answers before and after a controller has moved, so only `--done` can tell that it has.
+  // A moved controller keeps its address, so `follow` cannot detect the move and must be resumed with `--done`.
   const resumed = (progress: UpgradeProgress, done: number) =>
     site.plan.start.controllersMove ? progressAfter(progress, done) : progress;
   const groups = [...new Set(members.flatMap(({ group }) => group ?? []))];
@@ -178,7 +178,7 @@ function incidents(step: ScriptStep, site: SimulatedSite): SimulatedCase[] {
           run.cluster.server(name).cutOff = failure;
           run.after(outageTicks, () => (run.cluster.server(name).cutOff = null));
         },
-        // A NameServer or controller that vanishes in its turn and comes back looks like a restarted container.
+        // A NameServer or controller that is briefly unreachable when its restart is due looks like a restarted container.
         failure.kind === 'no-route' && member.role !== 'broker' && !leavesTraces(site, { members: [member] }),
       ]);
     }

@@ -1,5 +1,5 @@
-// What an upgrade must avoid and must achieve, in terms of the model alone. A plan allows the hazards that occur when
-// its steps are run in order, such as the outage that it announces, and forbids all others.
+// Defines the harmful states and the goal of an upgrade, using only the model. A hazard is allowed if it also occurs
+// when the plan's steps are run in order, such as a planned outage. All other hazards are forbidden.
 import { ModelCluster } from './cluster.fixture.ts';
 import type { ModelServer } from './server.fixture.ts';
 import { nameOf, type SimulatedSite } from './sites.fixture.ts';
@@ -38,8 +38,8 @@ function canElect(cluster: ModelCluster, group: string, running: readonly ModelS
 }
 
 /**
- * The acknowledged messages that are gone. They must be in their master's log, or without a master, in any store. A plan
- * that waits for consumers to drain a group needs to keep only the unread ones.
+ * Returns the acknowledged messages that are missing from their master's log or, if there is no master, from every
+ * store. If the plan waits for consumers to drain a group, consumed messages may be missing.
  */
 export function lostMessages(cluster: ModelCluster, { script }: SimulatedSite): number[] {
   const isDrained = script.some(({ action }) => action.verb === 'wait' && action.of === 'drained');
@@ -93,7 +93,7 @@ export function referenceOf(site: SimulatedSite): Reference {
     for (let i = 0; i < settlingTicks; i++, cluster.advance())
       for (const hazard of hazardsOf(cluster)) allowed.add(hazard);
   }
-  // A plan may leave a slave behind. Whoever follows `follow` must not.
+  // The plan alone may leave a slave behind, but an upgrade guided by `follow` must end with every slave in sync.
   const after = stateOf(cluster).map((line) => line.replace(', behind;', ', in sync;'));
   return { allowed, before, after, losesMessages: lostMessages(cluster, site).length > 0 };
 }

@@ -24,7 +24,7 @@ export interface Process {
   isRegistered: boolean;
   /** The master process that it replicates from. */
   source: Process | null;
-  /** Producers keep sending until they have refreshed their routes. */
+  /** The last tick at which producers still send to this broker, because they have not refreshed their routes yet. */
   writtenUntilTick: number;
 }
 
@@ -41,9 +41,9 @@ export class ModelServer {
   process: Process | null = null;
   store = emptyStore();
   backup: Store | null = null;
-  /** It has appended delayed messages as a fixed-role master on the new release. */
+  /** True if the broker has appended delayed messages as a fixed-role master on the new release. */
   hasRunUnswitched = false;
-  /** How requests from the operator's machine fail. Other servers still reach it. */
+  /** How requests from the operator's machine fail; null if they succeed. Other servers can reach this server either way. */
   cutOff: Unreachable | null = null;
 
   constructor(member: SiteMember, release: string) {
@@ -67,7 +67,7 @@ export class ModelServer {
     return this.process?.settings.get('brokerRole') === 'SLAVE' && this.process.role === 'master';
   }
 
-  /** `updateBrokerConfig`, after which the operator restores the file. */
+  /** Models `updateBrokerConfig` for `brokerRole`. The file is unchanged, because the operator restores it afterwards. */
   setRole(role: string): void {
     this.process?.settings.set('brokerRole', role);
   }
@@ -100,7 +100,7 @@ export class ModelServer {
     this.process = { release: this.installed, settings, mode, bootTick: tick, ...state };
   }
 
-  /** `updateBrokerConfig`, which also writes the value to the file. */
+  /** Models `updateBrokerConfig` for `brokerPermission`, which also writes the value to the file. */
   setPermission(value: '4' | '6', tick: number): void {
     if (this.process === null) return;
     if (this.isWritable) this.process.writtenUntilTick = tick + 2;

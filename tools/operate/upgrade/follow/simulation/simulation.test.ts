@@ -15,7 +15,7 @@ test('every plan has a simulated site, and is followed to the end without a devi
     const run = new SimulatedRun(site, reference, true);
     run.obeyUntil();
     run.assertComplete();
-    // Some plans show what a shorter log leads to.
+    // Skip the plans that deliberately demonstrate a shorter log or a loss.
     const isSound = ![...reference.allowed].some((hazard) => hazard.endsWith(shorterLog)) && !reference.losesMessages;
     if (isSound) assert.deepEqual(run.tracker.progress.events, [], plan);
   }

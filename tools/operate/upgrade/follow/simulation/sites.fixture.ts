@@ -20,11 +20,11 @@ import { sampleServers } from '../../testing/samples.fixture.ts';
 
 export interface SiteSize {
   readonly groups: number;
-  /** The plan's own minimum applies if it is higher. */
+  /** Replicas per group. If the plan requires more, its minimum is used. */
   readonly replicas: number;
 }
 
-/** A plan for one site. The model and the operator use only `members` and `script`, and `follow` only `runbook`. */
+/** A plan applied to one site. The model and the simulated operator use only `members` and `script`; `follow` uses only `runbook`. */
 export interface SimulatedSite {
   readonly plan: UpgradePlan;
   readonly from: string;
@@ -36,7 +36,7 @@ export interface SimulatedSite {
 
 export const nameOf = ({ labels, name }: SiteMember): string => labels.name ?? name;
 
-/** Builds a site from the starting point that a plan declares, so a new plan needs no entry here. Throws if it does not fit. */
+/** Builds a site from the plan's declared initial state, so that new plans need no code here. Throws if the plan does not fit the size. */
 export async function siteFor(planName: string, size: SiteSize): Promise<SimulatedSite> {
   const plan = readPlan(planName);
   const files = filesFor(plan, size);

@@ -53,7 +53,7 @@ export function fileChangesOf(files: PlannedFiles): FileChanges[] {
       edit(startFile, platformIn(member)!.lastingEdits);
       if (isUpgraded(script, member)) edit(startFile, platformIn(member)!.releaseEdits);
     }
-    // A manifest is compared after the last step. A configuration is installed before its server starts.
+    // Use the final settings for a Kubernetes manifest, which is compared after the last step, and those of the last start for other files.
     const linesOf =
       workload?.pods !== undefined && server.file.facts.within != null ? confLinesAfterPlan : confLinesAtLastStart;
     const { removed, added } = differences(server.file.facts.pairs, linesOf(script, member, server.file));

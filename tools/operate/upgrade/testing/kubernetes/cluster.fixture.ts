@@ -1,5 +1,5 @@
-// A Kubernetes cluster on which runbooks are typed. `kubectl`, the API server and the controllers are real. The kubelet
-// is ours, and starts Switchlab's own server for each pod.
+// A Kubernetes cluster for running runbooks. `kubectl`, the API server and the controllers are real. The kubelet is
+// simulated, and starts Switchlab's own server for each pod.
 
 import path from 'node:path';
 import { AsyncDisposableStack } from '../../../../base/disposable-stack.ts';
@@ -20,7 +20,7 @@ import { assertNoBrokerRestarts, installOperator, operatorStatefulSets } from '.
 const deadline = { deadlineMs: 60_000 };
 
 interface Server extends PodServer {
-  /** As of the start of the test. */
+  /** The workload as it was at the start of the test. */
   readonly workload: Workload;
   readonly index: number;
 }
@@ -60,7 +60,7 @@ async function serversOf(manifests: readonly string[], volumes: PodVolumes, file
       }),
     ),
   );
-  // All addresses come first, because the configurations refer to each other.
+  // Assign all addresses first, because the configurations refer to each other.
   const hosts: string[] = [];
   for (const { workload, service } of pods) hosts.push(await publishPod(service, workload, contents.flat(), files));
   return new Map<string, Server>(

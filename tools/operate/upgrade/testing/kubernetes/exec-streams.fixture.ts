@@ -47,7 +47,10 @@ function result([status, stdout, stderr]: readonly number[], run: () => string):
 
 const last = (stream: number, text: string) => frame(stream, fin, Buffer.from(text));
 
-/** The header blocks of a connection form one zlib stream. Each of these has no headers. */
+/**
+ * Builds a SYN_REPLY with an empty header block. All header blocks of a connection form one zlib stream, so only the
+ * first has a zlib header.
+ */
 function reply(stream: number, isFirst: boolean): Buffer {
   const id = Buffer.alloc(4);
   id.writeUInt32BE(stream);

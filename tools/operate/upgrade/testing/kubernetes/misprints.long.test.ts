@@ -9,7 +9,7 @@ const withoutNamespace: Misprint = (part) => [
   part.kind === 'command' && part.argv.includes('delete') ? { ...part, argv: part.argv.toSpliced(1, 2) } : part,
 ];
 
-/** Each row: the fault, the site, the change of the runbook, and the failure. */
+/** Each row has a description of the fault, the site, the change to the runbook, and the expected failure. */
 const faults = [
   [
     'keeps the old image in the manifest',

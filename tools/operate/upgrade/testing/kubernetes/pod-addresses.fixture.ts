@@ -6,8 +6,8 @@ import { type KubernetesObject, namespaceOf, ofKind, type Service, type Workload
 import { addressNameOf } from './rocketmq-operator.fixture.ts';
 
 /**
- * Gives the server of a pod local ports, under every DNS name that leads to it. Returns the shortest name of the pod
- * itself. There is no DNS server: a pod has its name even if the manifests lack the headless Service.
+ * Assigns local ports to a pod's server under each of its DNS names, and returns the pod's shortest name. No DNS server
+ * is involved, so a pod has its name even if the manifests lack the headless Service.
  */
 export async function publishPod(
   container: SimulatedService,

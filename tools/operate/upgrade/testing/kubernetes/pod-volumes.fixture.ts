@@ -29,7 +29,7 @@ export class PodVolumes {
 
   /** Writes the current ConfigMaps, and deletes the data of every claim that Kubernetes deletes. */
   async refresh(plane: ControlPlane): Promise<void> {
-    // One at a time, so that an older answer never replaces a newer one.
+    // Serialize the refreshes, so that an older response never overwrites a newer one.
     this.#refreshed = this.#refreshed.then(() => this.#refresh(plane));
     await this.#refreshed;
   }

@@ -13,7 +13,7 @@ const pollMs = 25;
 /** A real kubelet notices once a second that a container has exited. Until then, its pod is still Ready. */
 const relistMs = 1000;
 
-/** A server, which outlives its pods. */
+/** A RocketMQ server, whose state persists when its pod is replaced. */
 export interface PodServer {
   readonly container: SimulatedContainer;
   /** Until this is true, its pod stays pending. */

@@ -64,7 +64,7 @@ export function operatorStatefulSets(objects: readonly KubernetesObject[]): Work
   const services = ofKind<NameService>(objects, 'NameService');
   const controllers = ofKind<Controller>(objects, 'Controller');
   const NAMESRV_ADDR = services.flatMap((one) => podsOf(one).map((pod) => `${pod}:9876`)).join(';');
-  // The real operator sets the name of a Service in front of these addresses.
+  // The real operator also prepends the name of a Service to these addresses.
   const controllerAddr = controllers.flatMap(addressesOf).join(';');
   return [
     ...services.map(({ metadata, spec }) =>

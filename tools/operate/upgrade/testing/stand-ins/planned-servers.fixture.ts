@@ -1,4 +1,4 @@
-// What a runbook intends for each server after each step, and which starts agree with that.
+// Computes each server's planned release and settings after each step, and checks actual starts against them.
 
 import type { StepsFile } from '../../runbook/steps-file.ts';
 
@@ -39,14 +39,14 @@ export class PlannedServer {
     return this.#states[done]!;
   }
 
-  /** Whether the server has been started by then. */
+  /** Whether the server has been started within the first `done` steps. */
   hasRun(done: number): boolean {
     return this.#states.slice(0, done + 1).some(({ runs }) => runs);
   }
 
   /**
-   * The states that a start may have when `done` steps are done, oldest first. A platform may deliver a change at any
-   * time before the planned start that needs it, but not before the stop that precedes the change.
+   * The states in which the server may start after `done` steps, oldest first. A platform may apply a change at any
+   * time between the preceding stop and the planned start that needs it.
    */
   window(done: number): State[] {
     const states = this.#states;
@@ -58,13 +58,13 @@ export class PlannedServer {
   }
 
   /**
-   * Returns how a start differs from the plan; null if it does not.
-   * @param own the states that it may have
-   * @param sameRelease the states of other servers whose release is named in the same place
+   * Describes how a start differs from the plan; null if it does not.
+   * @param own the states in which this server may start
+   * @param sameRelease the states of other servers whose release is set in the same place
    * @param sameConf the states of other servers that read the same configuration
    */
   deviationOf(start: Start, own: readonly State[], sameRelease: readonly Start[], sameConf: readonly Start[]) {
-    // A release that arrives with the step of another server still needs the settings that are planned for it.
+    // A server may get a release early through another server's step, but must then have the settings planned for that release.
     const isShared = sameRelease.some(({ version }) => version === start.version);
     const states = [...own, ...(isShared ? this.#states.filter(({ runs }) => runs) : [])];
     const candidates = states.filter(({ version }) => version === start.version);
@@ -82,8 +82,8 @@ export class PlannedServer {
 }
 
 /**
- * The plan's own `settings` are known only for plain values. The others are read from the step's edits, where the
- * instruction of a server has the same index as the server, unless all servers share one.
+ * Returns the settings that a step changes on a server. `settings` has only plain values, so the rest is read from the
+ * step's edits. `hand` has either one instruction per server, in the same order, or one for all.
  */
 function changesOf({ verb, servers, settings = [], hand }: Step, name: string): Start['pairs'] {
   const { parts = [] } = hand[hand.length === servers.length ? servers.indexOf(name) : 0] ?? {};

@@ -1,4 +1,4 @@
-// The checks after every typed step, which are the same on all platforms.
+// The checks that run after every runbook step, on all platforms.
 
 import { statSync } from 'node:fs';
 import type { StepsFile } from '../../runbook/steps-file.ts';
