@@ -22,6 +22,16 @@ values:
   it hears that its id is its own: it learns that its id is assigned
   the master of an older epoch: a master of an older epoch
   a master with an older set: a master with an older SyncStateSet
+  keeps back what it alone has: withholds messages that no other broker has
+  keep back what it alone has: withhold messages that no other broker has
+  stores messages ahead of time: stores messages with future timestamps
+  store messages ahead of time: store messages with future timestamps
+  has an epoch list that begins as before: keeps the earlier entries of the epoch list
+  have an epoch list that begins as before: keep the earlier entries of the epoch list
+  has no queue for producers: lists no writable queue
+  have no queue for producers: list no writable queue
+  keeps producers out: continues to list no writable queue
+  keep producers out: continue to list no writable queue
 steps:
   2 replicas start with an empty controllerAddr:
     - the first replica with controllerAddr=
@@ -52,6 +62,7 @@ steps:
   NameServers list the master under 0 and each slave under its id: the NameServers list the master as 0 and each slave by its broker id
   a DLedger broker of the {party} with traffic: a DLedger broker of the {party}, with traffic
   a DLedger group of two brokers of the target and one of the guest, with traffic: a DLedger group of two brokers of the implementation under test and one of the second, with traffic
+  a POP consumer that forgets its second message: a POP consumer that leaves its second message unacknowledged
   a client that takes the controller for a NameServer finds no route: a client that uses the controller as its NameServer finds no route
   a consumer group that has committed offsets for longer than slaves take to copy them: a consumer group whose committed offsets the slaves had time to copy
   a controller that does not lead has lost its data:
@@ -215,10 +226,13 @@ steps:
   another replica that took over from a master that was killed:
     - the master is killed
     - another replica becomes master and accepts writes
+  as soon as {event}: the scenario waits until {event}
+  as soon as {int} more messages are acknowledged: the scenario waits until {int} more messages are acknowledged
   both NameServers answer the same routes: every NameServer returns the same routes
   both start at once: both new brokers start together
   brokers of the guest with NameServer and controller of the target, with traffic: brokers of the second implementation with NameServer and controller of the implementation under test, with traffic
   brokers of the target with NameServer and controller of the guest, with traffic: brokers of the implementation under test with NameServer and controller of the second implementation, with traffic
+  brokers that check who asks: brokers with access control
   consumers get no message that the paused slave lacks: consumers get no message that the slave lacks
   consumers get nothing that it lacks while it is in the set: consumers get no message that the slave lacks
   controllers and brokers stand in a ring, each reaching its neighbours: controllers and brokers form a ring and reach only their neighbours
@@ -244,9 +258,11 @@ steps:
     - every controller is killed
     - the killed controllers restart without their data
   every epoch list ends with the epoch of the master: every replica has an epoch list that ends with the epoch of the master
-  every epoch list still begins with the epochs from before: every replica has an epoch list that begins as before
+  every epoch list still begins with the epochs from before: every replica keeps the earlier entries of the epoch list
   every log consists of whole messages: every replica has only whole messages in its log
   every log contains only whole messages: every replica has only whole messages in its log
+  every message is consumed once, and comes again only when it was not acknowledged:
+    every message is consumed once, and is redelivered only if it was not acknowledged
   every replica comes to have them: every replica has these topics and consumer groups
   every replica gives out the same messages: every replica returns the same messages
   every replica is in the set when it goes on:
@@ -256,11 +272,13 @@ steps:
   every step comes to hold: every step of the plan succeeds
   every {word} reports {word} as {word}: every {role} has {word}={word}
   everything acknowledged to the client is delivered, and in the log of the new master: every message acknowledged to the client is stored and was delivered
+  everything can be mended: the cluster recovers once all faults are cleared
   everything that was killed comes back into one group:
     - the killed controllers restart
     - the controllers form one group with one leader
     - the old master comes back as a slave
   exactly the messages are lost that the slave lacked: exactly the messages that the slave lacked are lost
+  failed messages come again in time: failed messages are redelivered in time
   half a message is all that is left of its last write: the last message in its log is only half written
   in every group another replica can take over: every group can fail over
   it can make another replica master:
@@ -337,15 +355,17 @@ steps:
     - every replica comes back
     - sends are acknowledged
   sends do not wait for the paused replica: sends do not wait for it
+  sends go on to end with {word}: sends keep ending with {word}
   sends go on to end with {word} after the set has shrunk:
     - the slave leaves the SyncStateSet
-    - sends go on to end with {word}
+    - sends keep ending with {word}
   sends go on to end with {word} after the slave has left the SyncStateSet:
     - the slave leaves the SyncStateSet
-    - sends go on to end with {word}
+    - sends keep ending with {word}
   sends stall for the time that the settings allow: sends stall for haMaxTimeSlaveNotCatchup and one check
   sends wait, for what the master writes does not reach its slave: sends wait for a slave that receives nothing
   servers run whose files set no parameter: servers start with the default settings
+  servers that begin on {string}: servers that initially run {string}
   takes over from it in turn:
     - the master is killed
     - another replica becomes master and accepts writes
@@ -386,7 +406,7 @@ steps:
   the controllers record what they did before: the controllers have the same master, epochs and SyncStateSet as before
   the controllers tell different peers: one controller reports fewer peers than the others
   the cut to the {peer} has come and gone: the network to the {peer} is cut for a moment
-  the epochs from before are at the head of every list: every replica has an epoch list that begins as before
+  the epochs from before are at the head of every list: every replica keeps the earlier entries of the epoch list
   the first of 2 replicas has started:
     - the second replica starts later
     - 2 replicas under an embedded controller

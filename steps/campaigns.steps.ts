@@ -6,19 +6,19 @@ import { assertProtectedMessagesKept } from '../tools/lab/assertions/messages/ac
 import { afterTraffic } from './support/after.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
-When('as soon as {event}', async function (this: SwitchlabWorld, event: string) {
+When('the scenario waits until {event}', async function (this: SwitchlabWorld, event: string) {
   await awaitEvent(this.trial, event, this.previousStepMs);
 });
 
 When(
-  'as soon as {int} more messages are acknowledged',
+  'the scenario waits until {int} more messages are acknowledged',
   afterTraffic,
   async function (this: SwitchlabWorld, count: number) {
     await awaitAcknowledgements(this.trial, count);
   },
 );
 
-Then('everything can be mended', afterTraffic, async function (this: SwitchlabWorld) {
+Then('the cluster recovers once all faults are cleared', afterTraffic, async function (this: SwitchlabWorld) {
   await healEverything(this.trial);
 });
 

@@ -39,7 +39,7 @@ Given(
 );
 
 Given(
-  'brokers that check who asks',
+  'brokers with access control',
   traits(() => ({ settings: { accessControl: true } }), beforeCluster),
   function (this: SwitchlabWorld) {
     this.profile = { ...this.profile, accessControl: true };
@@ -82,13 +82,15 @@ Given(
   },
 );
 
-Given(
-  'a group of 2 {brokers} brokers with {nameservers}',
-  traits((brokers: string, nameservers: string) => ({ topology: [nameservers, brokers] })),
-  async function (this: SwitchlabWorld, brokers: string, nameservers: string) {
-    await this.startTrial([nameservers, brokers]);
-  },
-);
+const ofPair = traits((brokers: string, nameservers: string) => ({ topology: [nameservers, brokers] }));
+
+async function startPair(this: SwitchlabWorld, brokers: string, nameservers: string): Promise<void> {
+  await this.startTrial([nameservers, brokers]);
+}
+
+Given('a group of 2 {brokers} brokers with {nameservers}', ofPair, startPair);
+
+When('a group of 2 {brokers} brokers starts with {nameservers}', ofPair, startPair);
 
 Given(
   'a {word} with a slave, {word} brokers, with traffic',

@@ -103,7 +103,7 @@ Then('sends {outcome}', afterTraffic, async function (this: SwitchlabWorld, outc
   await answers.awaitSendOutcome(this.trial, outcome);
 });
 
-Then('sends go on to end with {word}', afterTraffic, async function (this: SwitchlabWorld, outcome: OutcomeKind) {
+Then('sends keep ending with {word}', afterTraffic, async function (this: SwitchlabWorld, outcome: OutcomeKind) {
   await answers.assertSendOutcomeStays(this.trial, outcome);
 });
 

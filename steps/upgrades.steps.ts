@@ -68,10 +68,10 @@ Then(
   },
 );
 
-Given('servers that begin on {string}', beforeCluster, async function (this: SwitchlabWorld, target: string) {
+Given('servers that initially run {string}', beforeCluster, async function (this: SwitchlabWorld, target: string) {
   await this.beginOn(target);
 });
 
-When('{who} is upgraded', after('servers that begin on "…"'), async function (this: SwitchlabWorld, who: string) {
+When('{who} is upgraded', after('servers that initially run "…"'), async function (this: SwitchlabWorld, who: string) {
   await upgradeServers(this.trial, who);
 });

@@ -4,10 +4,10 @@ Feature: Failover with access control
 
   Background:
     Given brokers that wait for every in-sync replica
-    And brokers that check who asks
+    And brokers with access control
 
   @CTL-ACC-01
-  Rule: A new master has what brokers copy with their account
+  Rule: A new master has the metadata that it copied with the brokers' account
 
     @id:acl-topics-survive
     Scenario: topics of a master with access control survive a failover
@@ -49,7 +49,7 @@ Feature: Failover with access control
       And no acknowledged message is lost
 
   @CTL-ACC-02
-  Rule: Users and rules that an operator gives to every broker count after a failover
+  Rule: Users and ACL rules that an operator creates on every broker still apply after a failover
 
     @id:acl-user-survives @ending:killed @quick
     Scenario: a new master knows a user and its rules
@@ -61,7 +61,7 @@ Feature: Failover with access control
       And no acknowledged message is lost
 
   @CTL-ACC-03
-  Rule: Brokers without an account copy the log alone
+  Rule: Brokers without an account replicate the log, but not the metadata
 
     @id:acl-brokers-without-account
     Scenario: a new master lacks topics and consumer groups because brokers have no account

@@ -4,7 +4,7 @@ Feature: Controller configuration
 
     @id:controller-default
     Scenario Outline: a controller has <key>=<value> by default
-      When a group of 2 controller-mode brokers with a new NameServer with an embedded controller
+      When a group of 2 controller-mode brokers starts with a new NameServer with an embedded controller
       Then every controller has <key>=<value>
 
       @CTL-CFG-06
@@ -28,14 +28,14 @@ Feature: Controller configuration
     @id:controller-other-group
     Scenario: a controller with a different controllerDLegerGroup does not join the others
       Given the third controller with controllerDLegerGroup=strangers
-      When a group of 2 controller-mode brokers with a new NameServer and three standalone controllers
+      When a group of 2 controller-mode brokers starts with a new NameServer and three standalone controllers
       Then the group is online
       And the third controller stays out of the group
       And producers and consumers work
       And no acknowledged message is lost
 
   @CTL-CFG-03
-  Rule: Each controller reports the peers of its own file, so that a wrong file can be found
+  Rule: Each controller reports the peers in its own configuration, which reveals a misconfigured one
 
     @id:controller-lacks-peer
     Scenario: a controller with a peer missing from its file reports fewer peers than the others
@@ -46,20 +46,20 @@ Feature: Controller configuration
       And no acknowledged message is lost
 
   @CTL-CFG-04
-  Rule: A controller does not start unless its controllerDLegerSelfId is a peer of its own
+  Rule: A controller starts only if its controllerDLegerSelfId names a peer that is not already running
 
     @id:controller-unknown-self-id
     Scenario: a controller with an unknown controllerDLegerSelfId refuses to start
       Given the third controller with controllerDLegerSelfId=n9
       And the third controller starts later
-      When a group of 2 controller-mode brokers with a new NameServer and three standalone controllers
+      When a group of 2 controller-mode brokers starts with a new NameServer and three standalone controllers
       Then the third controller refuses to start with its settings
 
     @id:controller-duplicate-self-id
     Scenario: a controller with the controllerDLegerSelfId of a running one refuses to start
       Given the third controller with controllerDLegerSelfId=n0
       And the third controller starts later
-      When a group of 2 controller-mode brokers with a new NameServer and three standalone controllers
+      When a group of 2 controller-mode brokers starts with a new NameServer and three standalone controllers
       Then the third controller refuses to start with its settings
 
   @CTL-CFG-09 @CTL-DSN-21

@@ -42,7 +42,7 @@ Feature: Controller deployment
         | three new NameServers with embedded controllers   | three-new-namesrvs-embedded  |
 
   @CTL-DEP-04
-  Rule: Three controllers fail over without one of them, but not without two
+  Rule: With three controllers, failover works while one is down, but not while two are
 
     @id:failover-after-controller-loss
     Scenario Outline: a killed master is replaced after <lost> was killed
@@ -94,7 +94,7 @@ Feature: Controller deployment
       And no acknowledged message is lost
 
   @CTL-DEP-06 @CTL-RIP-01
-  Rule: Without its only controller a group goes on, but does not fail over
+  Rule: Without its only controller a group keeps working, but does not fail over
 
     @id:traffic-without-controller
     Scenario: producers and consumers keep working while the only controller is down

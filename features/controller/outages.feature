@@ -45,7 +45,7 @@ Feature: Restarts during an outage
       And no acknowledged message is lost
 
   @CTL-DEP-04
-  Rule: Two of three controllers decide after a restart, and one alone does not
+  Rule: After a restart, two of three controllers form a quorum, but one does not
 
     @id:survivors-restart-without-one-controller
     Scenario: a group fails over after a controller and a slave have restarted while the first controller is down

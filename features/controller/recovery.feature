@@ -62,7 +62,7 @@ Feature: Recovery of controller metadata
       And no acknowledged message is lost
 
   @CTL-CFG-05
-  Rule: Data that every controller lost is gone
+  Rule: Controllers forget a group if all of them lose their data
 
     @id:only-controller-loses-data
     Scenario: traffic continues when the only controller restarts without its data and forgets the group

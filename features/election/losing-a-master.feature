@@ -5,7 +5,7 @@ Feature: Loss of a master
     Given brokers that wait for every in-sync replica
 
   @CTL-PAR-10 @CTL-DSN-01
-  Rule: A lost master is replaced, whatever happened to it
+  Rule: A failed master is replaced, whatever the kind of failure
 
     @id:master-replaced
     Scenario Outline: a master that <fault> is replaced
@@ -63,7 +63,7 @@ Feature: Loss of a master
     Scenario: an election completes although the leading controller is killed as it begins
       Given a group under three controllers, with traffic
       When the master is paused
-      And as soon as an election begins
+      And the scenario waits until an election begins
       And the leading controller is killed
       Then another replica becomes master and accepts writes
       And the old master comes back as a slave
@@ -71,7 +71,7 @@ Feature: Loss of a master
       And no acknowledged message is lost
 
   @CTL-PAR-10 @CTL-CFG-07
-  Rule: A master whose last messages no slave has is not replaced
+  Rule: A master is not replaced if no slave has its last messages
 
     @id:master-killed-as-slave-joins
     Scenario: no message is lost when the master is killed while a slave is nearly in sync
@@ -79,7 +79,7 @@ Feature: Loss of a master
       And a slave is killed
       And the slave leaves the SyncStateSet
       When the slave comes back
-      And as soon as a slave is nearly in sync
+      And the scenario waits until a slave is nearly in sync
       And the master is killed
       Then another replica becomes master if it is in the SyncStateSet
       When the old master comes back

@@ -21,7 +21,7 @@ Feature: Network partitions
       And no acknowledged message is lost
 
   @CTL-REG-06
-  Rule: Replicas that the controllers do not reach give out nothing that the others lack
+  Rule: Replicas that are cut off from the controllers deliver no message that the others lack
 
     @id:master-and-slave-cut-from-controllers
     Scenario: the third replica takes over when the master and a slave cannot reach the controllers
@@ -29,12 +29,12 @@ Feature: Network partitions
       When a slave cannot reach the controllers
       And the master cannot reach the controllers
       Then another replica becomes master and accepts writes
-      And everything can be mended
+      And the cluster recovers once all faults are cleared
       And at most one broker was master in each epoch
       And no acknowledged message is lost
 
   @CTL-RIP-01
-  Rule: A master that receives nothing from the controllers goes on working
+  Rule: A master that receives nothing from the controllers keeps working
 
     @id:controllers-cut-from-master
     Scenario: traffic continues while the network from the controllers to the master is cut
@@ -48,7 +48,7 @@ Feature: Network partitions
       And no acknowledged message is lost
 
   @CTL-BRK-11 @CTL-DSN-18 @CTL-DSN-20
-  Rule: A slave leaves the SyncStateSet when its link to the master fails in one direction, and returns with it
+  Rule: A slave leaves the SyncStateSet when its link to the master fails in one direction, and rejoins when it is restored
 
     @id:one-way-partition
     Scenario Outline: a slave leaves the SyncStateSet while the network from the <sender> to the <receiver> is cut
@@ -70,7 +70,7 @@ Feature: Network partitions
         | slave  | master   | slave  |
 
   @CTL-DSN-20
-  Rule: A slave goes over to the new master, also when the NameServers have named the former one meanwhile
+  Rule: A slave follows the new master, even if the NameServers still list the old one
 
     @id:slave-returns-during-partition @ending:planned @quick
     Scenario: a returning slave follows the new master although the NameServers still list the old one
@@ -107,7 +107,7 @@ Feature: Network partitions
       And no acknowledged message is lost
 
   @CTL-PAR-10
-  Rule: Controllers and brokers that reach only some of the others lose no message
+  Rule: Partial network partitions between controllers and brokers lose no message
 
     @id:ring-partition
     Scenario: traffic continues while controllers and brokers form a ring and reach only their neighbours

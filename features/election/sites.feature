@@ -8,7 +8,7 @@ Feature: Sites
       | slaveTimeout         | 500  |
 
   @CTL-DEP-04
-  Rule: Of two sites, only the one with a majority of the controllers can go on alone
+  Rule: Of two sites, only the one with a majority of the controllers survives the loss of the other
 
     @id:two-sites-link-cut
     Scenario: the site with two controllers takes over when the link between two sites is cut
@@ -39,7 +39,7 @@ Feature: Sites
       And no acknowledged message is lost
 
   @CTL-DEP-04
-  Rule: With a controller in a third site, either of two sites can go on alone
+  Rule: With a controller in a third site, either of two sites survives the loss of the other
 
     @id:witness-site-master-lost
     Scenario: the second site takes over when the master's site is lost and a third site has a controller
@@ -65,7 +65,7 @@ Feature: Sites
       And no acknowledged message is lost
 
   @CTL-DEP-04
-  Rule: Of three sites, any two can go on
+  Rule: A cluster in three sites survives the loss of any one of them
 
     @id:three-sites-master-isolated
     Scenario: two sites go on when the site of the master and the leading controller is isolated

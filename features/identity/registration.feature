@@ -82,7 +82,7 @@ Feature: Broker id registration
       Given brokers that wait for every in-sync replica
       And the first replica with brokerId=7
       And the first replica with brokerRole=SLAVE
-      When a group under one controller, with traffic
+      And a group under one controller, with traffic
       Then the first replica is the master
       And the broker ids start at 1 and have no gap
       And the NameServers list the master as 0 and each slave by its broker id

@@ -2,7 +2,7 @@
 Feature: Two implementations in one DLedger group
   Old brokers of both implementations store the same DLedger log, each in its own files. --guest names the second one.
 
-  Rule: Brokers of both implementations lead, follow and take over
+  Rule: Brokers of both implementations work together as leaders and followers, with failover
 
     @id:mixed-dledger-failover
     Scenario: a DLedger group of two implementations replaces its killed master

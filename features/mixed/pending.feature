@@ -3,7 +3,7 @@ Feature: Pending messages in a group of two implementations
   A slave copies what its master has not delivered yet, and goes on with it when it becomes master.
 
   @CTL-PND-01 @CTL-PND-02 @CTL-PND-03
-  Rule: A new master goes on with the pending messages of a master of another implementation
+  Rule: A new master completes the pending messages of a master of another implementation
 
     @id:mixed-pending-messages
     Scenario: a slave of the implementation under test takes over the pending messages of the second implementation
@@ -18,4 +18,4 @@ Feature: Pending messages in a group of two implementations
       Then another replica becomes master and accepts writes
       And every transaction ends once, as its producer decided
       And every timer message is delivered once, not before its time
-      And every message is consumed once, and comes again only when it was not acknowledged
+      And every message is consumed once, and is redelivered only if it was not acknowledged

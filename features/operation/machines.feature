@@ -4,7 +4,7 @@ Feature: Trouble with disk, clock and network
   Background:
     Given brokers that wait for every in-sync replica
 
-  Rule: A broker takes no messages while its disk is full
+  Rule: A broker refuses messages while its disk is full
 
     @id:full-disk
     Scenario: a master with a full disk refuses messages until space is freed
@@ -44,7 +44,7 @@ Feature: Trouble with disk, clock and network
       Then another replica becomes master and accepts writes
       And the new master finds messages by key
 
-  Rule: A slave is in sync by what it has, however unevenly that comes
+  Rule: A slave stays in sync despite network jitter
 
     @id:jittery-replication
     Scenario: a slave stays in sync despite network jitter at the master
@@ -54,13 +54,13 @@ Feature: Trouble with disk, clock and network
       And no replica left the SyncStateSet meanwhile
       And no acknowledged message is lost
 
-  Rule: Nobody loses a role or a message because a clock is wrong
+  Rule: A wrong clock causes no role change and no message loss
 
     @id:master-clock-jumps
     Scenario: no message is lost when the master's clock jumps ahead and back
       Given a group under one controller, with traffic
       When the master has a clock that jumps
-      Then it stores messages ahead of time
+      Then it stores messages with future timestamps
       When it comes back
       Then sends are acknowledged
       And at most one broker was master in each epoch
@@ -75,7 +75,7 @@ Feature: Trouble with disk, clock and network
       And at most one broker was master in each epoch
       And no acknowledged message is lost
 
-  Rule: Servers work whatever the pieces in which a connection delivers its data
+  Rule: Servers work when the network splits their data into small packets
 
     @id:sliced-traffic @ending:killed @quick
     Scenario: replication, requests to controllers and sends work when their data arrives in small pieces

@@ -5,7 +5,7 @@ Feature: Changes to running brokers
     Given brokers that wait for every in-sync replica
 
   @CTL-OPS-07
-  Rule: A changed setting counts after a restart
+  Rule: A setting that was changed at run time survives a restart
 
     @id:live-setting-survives-restart @quick
     Scenario: a setting that an operator has changed survives the restart of a slave
@@ -15,13 +15,13 @@ Feature: Changes to running brokers
       Then every broker has fileReservedTime=96
       And no acknowledged message is lost
 
-  Rule: Writes stop and go on as an operator says, and consumers get what is there
+  Rule: An operator can stop and resume writes, and consumers still get the stored messages
 
     @id:operator-stops-and-resumes
     Scenario Outline: sends are refused when an operator <stops>, and resume when the operator <goes on>
       Given a group under one controller, with traffic
       When an operator <stops>
-      Then sends end with refused
+      Then sends are refused
       And messages that ended with SEND_OK are delivered
       When an operator <goes on>
       Then sends are acknowledged
@@ -39,13 +39,13 @@ Feature: Changes to running brokers
         | makes the topic read-only | makes the topic writable again | makes-topic-read-only |
 
   @CTL-OPS-07
-  Rule: Producers hear that a broker takes no messages, and go to others
+  Rule: The routes tell producers that a broker is read-only, so that they send to others
 
     @id:writes-forbidden @ending:planned @quick
     Scenario: producers find no queue while an operator forbids writes
       Given a group under one controller, with traffic
       When an operator sets brokerPermission=4 on every broker
-      Then every NameServer has no queue for producers
+      Then every NameServer lists no writable queue
       When an operator sets brokerPermission=6 on every broker
       Then sends are acknowledged
       And no acknowledged message is lost
@@ -56,10 +56,10 @@ Feature: Changes to running brokers
         | registerNameServerPeriod | 10000 |
       And a group under one controller, with traffic
       When an operator wipes the write permission of the group
-      Then every NameServer keeps producers out
+      Then every NameServer continues to list no writable queue
       And no acknowledged message is lost
 
-  Rule: Of two lines with the same key in a configuration file the last one counts
+  Rule: If a key occurs twice in a configuration file, the last value applies
 
     @id:duplicate-key-in-file @ending:succession @quick
     Scenario: the last line wins when a configuration file has the same key twice

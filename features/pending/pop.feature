@@ -11,7 +11,7 @@ Feature: POP consumers in a failover
       And a POP consumer with messages that it has not acknowledged
       When the master <is lost>
       Then another replica becomes master and accepts writes
-      And every message is consumed once, and comes again only when it was not acknowledged
+      And every message is consumed once, and is redelivered only if it was not acknowledged
 
       Examples:
         | is lost       | id         |
@@ -24,7 +24,7 @@ Feature: POP consumers in a failover
         | allAckInSyncStateSet | true |
         | reviveQueueNum       | 1    |
       And 2 replicas under an embedded controller, with traffic
-      And a POP consumer that forgets its second message
+      And a POP consumer that leaves its second message unacknowledged
       When the master is killed
       Then another replica becomes master and accepts writes
-      And every message is consumed once, and comes again only when it was not acknowledged
+      And every message is consumed once, and is redelivered only if it was not acknowledged

@@ -13,7 +13,7 @@ Feature: Everything that a broker holds back, at once
     And a consumer that fails at times
 
   @CTL-PND-01 @CTL-PND-02 @CTL-PND-03
-  Rule: What waits comes to its end, also when replicas confirm it late
+  Rule: Pending messages are completed, even if replicas confirm them late
 
     @id:pending-slave-hangs @quick
     Scenario: pending messages are completed when a slave hangs and leaves the SyncStateSet
@@ -21,8 +21,8 @@ Feature: Everything that a broker holds back, at once
       Then the slave leaves the SyncStateSet
       And every transaction ends once, as its producer decided
       And every timer message is delivered once, not before its time
-      And every message is consumed once, and comes again only when it was not acknowledged
-      And failed messages come again in time
+      And every message is consumed once, and is redelivered only if it was not acknowledged
+      And failed messages are redelivered in time
 
     @id:pending-master-hangs
     Scenario: pending messages are completed when the master hangs and another replica takes over
@@ -30,8 +30,8 @@ Feature: Everything that a broker holds back, at once
       Then another replica becomes master and accepts writes
       And every transaction ends once, as its producer decided
       And every timer message is delivered once, not before its time
-      And every message is consumed once, and comes again only when it was not acknowledged
-      And failed messages come again in time
+      And every message is consumed once, and is redelivered only if it was not acknowledged
+      And failed messages are redelivered in time
 
   @CTL-PND-01 @CTL-PND-02 @CTL-PND-03
   Rule: A request that a client repeats after a failover does no harm
@@ -46,5 +46,5 @@ Feature: Everything that a broker holds back, at once
       Then sends are acknowledged
       And every transaction ends once, as its producer decided
       And every timer message is delivered once, not before its time
-      And every message is consumed once, and comes again only when it was not acknowledged
-      And failed messages come again in time
+      And every message is consumed once, and is redelivered only if it was not acknowledged
+      And failed messages are redelivered in time

@@ -23,7 +23,7 @@ Feature: Transactions in a failover
         | is terminated | terminated |
 
   @CTL-PND-01
-  Rule: A broker of release 4 ends each transaction once, too
+  Rule: A 4.x broker also ends each transaction once
 
     @id:transactions-restart
     Scenario: open transactions are still decided when a broker without failover restarts

@@ -3,7 +3,7 @@ Feature: Truncation of messages that a broker holds back
   POP consumers. When it returns, it truncates these records. What it alone has answered may be lost, and nothing else.
 
   @CTL-PND-01 @CTL-PND-02 @CTL-PND-03
-  Rule: A broker forgets the work whose records it has truncated
+  Rule: A broker discards the pending work whose records it has truncated
 
     @id:pending-after-truncation @ending:succession
     Scenario Outline: pending messages are completed once when an isolated master <returns> as a slave and is elected again
@@ -23,7 +23,7 @@ Feature: Truncation of messages that a broker holds back
       Then another replica becomes master and accepts writes
       And every transaction ends once, as its producer decided
       And every timer message is delivered once, not before its time
-      And every message is consumed once, and comes again only when it was not acknowledged
+      And every message is consumed once, and is redelivered only if it was not acknowledged
       And every delayed message is delivered once, not before its time
 
       Examples:

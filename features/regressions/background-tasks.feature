@@ -16,7 +16,7 @@ Feature: Background tasks of a broker that are delayed or fail
       Then the master counts only the connections of its slaves
 
   @CTL-REG-28
-  Rule: A slave has its topics at every moment of a copy
+  Rule: A slave keeps its topics while it copies the master's topic table
 
     @id:slave-topics-during-copy
     Scenario: a slave keeps its topics in the middle of a copy
@@ -31,7 +31,7 @@ Feature: Background tasks of a broker that are delayed or fail
       Then the slave has these topics
 
   @CTL-REG-29
-  Rule: A broker goes on dispatching after an error
+  Rule: A broker keeps dispatching after an error
 
     @id:dispatcher-out-of-memory
     Scenario: traffic continues after the master's dispatcher briefly runs out of memory
@@ -70,7 +70,7 @@ Feature: Background tasks of a broker that are delayed or fail
       Then it stays master
 
   @CTL-REG-01
-  Rule: One copy gives a slave every topic that has attributes
+  Rule: A slave gets every topic with attributes in one round of metadata copying
 
     @id:typed-topics-copied
     Scenario: a slave has the topics with a message type after a single copy

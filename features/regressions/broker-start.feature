@@ -64,7 +64,7 @@ Feature: What a broker recovers and sets up when it starts
       Then sends are acknowledged
 
   @CTL-REG-20
-  Rule: The only member of a SyncStateSet is master again at a new address
+  Rule: The only member of a SyncStateSet becomes master again after it moves to a new address
 
     @id:lone-master-moves
     Scenario: a master without slaves is master again after it restarts at another address

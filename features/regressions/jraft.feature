@@ -11,7 +11,7 @@ Feature: Controllers that use jRaft
       Then the second replica is elected
 
   @CTL-REG-17
-  Rule: jRaft controllers make up for an election that did not take place
+  Rule: jRaft controllers hold a missed election when they regain their majority
 
     @id:jraft-no-majority
     Scenario: a master killed while jRaft controllers have no majority is replaced when they are back

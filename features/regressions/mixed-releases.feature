@@ -6,7 +6,7 @@ Feature: Replicas on different releases
 
     @id:topics-on-upgraded-slave
     Scenario: an upgraded slave copies new topics from a master that is not upgraded
-      Given servers that begin on "apache:5.3.3"
+      Given servers that initially run "apache:5.3.3"
       And a group under one controller, with traffic
       When a slave is upgraded
       And topics are created and get a message each

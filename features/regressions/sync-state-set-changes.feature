@@ -42,7 +42,7 @@ Feature: Changes of the SyncStateSet whose answer is late or missing
       And only the master is in the SyncStateSet
 
   @CTL-REG-10
-  Rule: The periodic check removes a slave whose loss the controllers did not hear of
+  Rule: The periodic check removes a lost slave that the controllers were not told about
 
     @id:slave-killed-without-controller
     Scenario: a slave that is killed while the controller is down leaves the SyncStateSet afterwards

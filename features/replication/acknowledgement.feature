@@ -135,7 +135,7 @@ Feature: Acknowledgement of sends
       When a slave is killed
       Then sends end with FLUSH_SLAVE_TIMEOUT
       And the slave leaves the SyncStateSet
-      And sends go on to end with FLUSH_SLAVE_TIMEOUT
+      And sends keep ending with FLUSH_SLAVE_TIMEOUT
       And no acknowledged message is lost
 
       Examples:

@@ -28,7 +28,7 @@ Feature: DLedger groups of old brokers
       When 2 slaves are killed
       Then no send is acknowledged
       When the last broker restarts
-      Then the last broker keeps back what it alone has
+      Then the last broker withholds messages that no other broker has
       When every replica comes back
       Then sends are acknowledged
       And no acknowledged message is lost

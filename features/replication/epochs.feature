@@ -75,7 +75,7 @@ Feature: Master epochs and logs after a failover
       And the master changes 2 times under traffic
       Then every replica has its epochs in its epoch file
       When a slave restarts
-      Then the slave has an epoch list that begins as before
+      Then the slave keeps the earlier entries of the epoch list
 
     @id:epochs-survive-restart
     Scenario: every broker keeps its epoch list through a restart
@@ -85,7 +85,7 @@ Feature: Master epochs and logs after a failover
       When every replica is killed
       And every replica comes back
       Then every replica is in the SyncStateSet
-      And every replica has an epoch list that begins as before
+      And every replica keeps the earlier entries of the epoch list
       And every replica has its epochs in its epoch file
       When the master is killed
       Then another replica becomes master and accepts writes
@@ -131,7 +131,7 @@ Feature: Master epochs and logs after a failover
       And no acknowledged message is lost
 
   @CTL-REG-14
-  Rule: Replication goes on when the same master gets a new epoch
+  Rule: Replication continues when the same master gets a new epoch
 
     @id:master-reelected
     Scenario: replication continues when the controllers lose their connection to the master and elect it again
@@ -172,7 +172,7 @@ Feature: Master epochs and logs after a failover
       And all replicas have the same epochs and the same log
       And no acknowledged message is lost
 
-  Rule: Replicas have the same log again when a master goes on in its epoch without what it had not flushed
+  Rule: Logs converge when a master loses unflushed messages and resumes in the same epoch
 
     @id:master-and-controller-lose-power @quick
     Scenario: replicas have the same log after the master and the controller lose power together
@@ -184,12 +184,12 @@ Feature: Master epochs and logs after a failover
       And the controller comes back
       And that master comes back
       And the master writes 256 KiB
-      Then everything can be mended
+      Then the cluster recovers once all faults are cleared
       And all replicas have the same epochs and the same log
       And no message is lost that the settings protect
 
   @CTL-PAR-10 @CTL-BRK-20
-  Rule: With allAckInSyncStateSet and SYNC_FLUSH a power loss takes no acknowledged message
+  Rule: With allAckInSyncStateSet and SYNC_FLUSH every acknowledged message survives a power loss
 
     @id:both-replicas-lose-power
     Scenario: no message is lost when the master and then its slave lose power, flushDiskType=SYNC_FLUSH
@@ -199,7 +199,7 @@ Feature: Master epochs and logs after a failover
       And a group under one controller, with traffic
       When the master and the leading controller lose power together
       And they come back
-      Then everything can be mended
+      Then the cluster recovers once all faults are cleared
       # Without a controller the slave stays in the SyncStateSet.
       When the controller is killed
       And a slave loses power
@@ -232,7 +232,7 @@ Feature: Master epochs and logs after a failover
       And the master is killed
       And the second replica comes back
       Then another replica becomes master if it is in the SyncStateSet
-      And everything can be mended
+      And the cluster recovers once all faults are cleared
       And no acknowledged message is lost
 
   @CTL-DSN-04 @CTL-DSN-05

@@ -7,7 +7,7 @@ Feature: How brokers find the controllers
     Scenario: brokers with an empty controllerAddr stay offline
       Given the first replica with controllerAddr=
       And the second replica with controllerAddr=
-      When a group of 2 controller-mode brokers with a new NameServer with an embedded controller
+      When a group of 2 controller-mode brokers starts with a new NameServer with an embedded controller
       Then the group stays offline
       And producers find no route
 
@@ -18,7 +18,7 @@ Feature: How brokers find the controllers
     Scenario: brokers without a role refuse messages
       Given the first replica with controllerAddr=
       And the second replica with controllerAddr=
-      When a group of 2 controller-mode brokers with a new NameServer with an embedded controller
+      When a group of 2 controller-mode brokers starts with a new NameServer with an embedded controller
       Then every replica refuses messages
       And the group stays offline
 

@@ -15,7 +15,7 @@ Feature: Replication of consumer offsets
       And no acknowledged message is lost
 
   @CTL-OPS-08
-  Rule: A consumer group that an operator set back stays there after a failover
+  Rule: A consumer offset that an operator has reset survives a failover
 
     @id:offset-reset-survives-failover
     Scenario: a consumer offset that an operator has set back survives a failover

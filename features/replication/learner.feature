@@ -40,7 +40,7 @@ Feature: Learners (asyncLearner)
     Scenario: a learner that registers first in a new group does not become master
       Given the second replica with asyncLearner=true
       And the first replica starts later
-      When a group of 2 controller-mode brokers with a new NameServer with an embedded controller
+      When a group of 2 controller-mode brokers starts with a new NameServer with an embedded controller
       Then the group stays offline
       When the new broker starts
       Then only the new broker is in the SyncStateSet

@@ -64,7 +64,7 @@ Feature: Members of the SyncStateSet
       When the controller is paused
       And the second replica comes back
       And the third replica comes back
-      And as soon as 1500 more messages are acknowledged
+      And the scenario waits until 1500 more messages are acknowledged
       And the controller comes back
       Then every replica is in the SyncStateSet
       When a slave is killed
@@ -82,7 +82,7 @@ Feature: Members of the SyncStateSet
       And no acknowledged message is lost
 
   @CTL-PAR-09 @CTL-PAR-07
-  Rule: A slave is removed for the time it is behind, not for the distance in the log
+  Rule: A slave is removed because of how long it lags, not by how many bytes
 
     @id:slave-gap
     Scenario Outline: a slave that falls behind and catches up in time stays in sync, haMaxGapNotInSync=<gap>
@@ -135,7 +135,7 @@ Feature: Members of the SyncStateSet
       And no acknowledged message is lost
 
   @CTL-REG-10
-  Rule: The master goes on checking the SyncStateSet after the controller has changed it
+  Rule: The master keeps checking the SyncStateSet after the controller has changed it
 
     @id:set-changed-behind-master
     Scenario: a slave that is removed from the SyncStateSet without the master's knowledge is added again
@@ -149,7 +149,7 @@ Feature: Members of the SyncStateSet
       Then no acknowledged message is lost
 
   @CTL-REG-05
-  Rule: No message is lost when the SyncStateSet grew and the master did not hear of it
+  Rule: No message is lost when the SyncStateSet grows but the response to the master is lost
 
     @id:set-growth-response-lost @ending:succession
     Scenario: no message is lost when the master misses the response to a larger SyncStateSet and is killed
@@ -160,13 +160,13 @@ Feature: Members of the SyncStateSet
       When the slave comes back while the master receives nothing from the controllers
       And the network from that master to the slave is cut
       # By this time, the master's request to the controllers has timed out.
-      And as soon as NameServers list another master
+      And the scenario waits until NameServers list another master
       And that master is killed
       Then another replica becomes master and accepts writes
       And no acknowledged message is lost
 
   @CTL-REG-12
-  Rule: The master forgets clients that open its HA port and leave
+  Rule: The master discards connections to its HA port that close without a handshake
 
     @id:ha-connections-without-handshake
     Scenario: the master forgets 50 HA connections that open and close without a handshake

@@ -8,12 +8,12 @@ Feature: NameServers with and without controllers
 
     @id:namesrv-default
     Scenario: a NameServer has enableControllerInNamesrv=false by default
-      When a group of 2 classic master/slave brokers with a new NameServer without a controller
+      When a group of 2 classic master/slave brokers starts with a new NameServer without a controller
       Then every NameServer has enableControllerInNamesrv=false
 
     @id:namesrv-embeds-controller
     Scenario: a NameServer with an embedded controller has enableControllerInNamesrv=true
-      When a group of 2 classic master/slave brokers with a new NameServer with an embedded controller
+      When a group of 2 classic master/slave brokers starts with a new NameServer with an embedded controller
       Then every NameServer has enableControllerInNamesrv=true
 
   @CTL-DEP-07
@@ -53,7 +53,7 @@ Feature: NameServers with and without controllers
       And no acknowledged message is lost
 
   @CTL-DEP-09
-  Rule: Standalone controllers need a NameServer beside them
+  Rule: Standalone controllers do not replace the NameServer
 
     @id:controller-as-namesrv
     Scenario: a client that uses a controller as its NameServer finds no route

@@ -6,7 +6,7 @@ Feature: Upgrade from DLedger to controller mode
     Given brokers that wait for every in-sync replica
 
   @CTL-CMP-15
-  Rule: DLedger groups can be upgraded and stay what they are
+  Rule: DLedger groups can be upgraded without leaving DLedger mode
 
     @id:dledger-rolling-upgrade
     Scenario: upgrading a DLedger group replica by replica keeps every message

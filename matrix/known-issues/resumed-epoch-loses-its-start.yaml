@@ -16,7 +16,7 @@ cause: >-
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/store/src/main/java/org/apache/rocketmq/store/ha/autoswitch/AutoSwitchHAService.java]
 shows:
   - scenarios: [killed-twice-without-slave]
-    steps: [everything can be mended]
+    steps: [the cluster recovers once all faults are cleared]
     failure:
       - { kind: timeout, id: [group-online] }
     sometimes: true

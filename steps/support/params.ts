@@ -131,8 +131,8 @@ defineParameterType({
 
 defineParameterType({
   name: 'outcome',
-  regexp: /are acknowledged|end with \w+/,
-  transformer: (text: string) => (text === 'are acknowledged' ? 'SEND_OK' : text.slice('end with '.length)),
+  regexp: /are acknowledged|are refused|end with \w+/,
+  transformer: (text: string) => (text === 'are acknowledged' ? 'SEND_OK' : text.replace(/^(are|end with) /, '')),
 });
 
 defineParameterType({

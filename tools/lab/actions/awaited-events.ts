@@ -30,7 +30,7 @@ const eves: Readonly<Record<string, Eve>> = {
   'a slave is nearly in sync': { isNow: isNearlyInSync, before: 'a replica joins the SyncStateSet' },
 };
 
-/** The values of `{event}` in the step "as soon as {event}". */
+/** The values of `{event}` in the step "the scenario waits until {event}". */
 export const awaitableEvents: readonly string[] = [
   ...Object.keys(eves),
   ...Object.keys(ofRecords),

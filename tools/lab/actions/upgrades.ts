@@ -13,7 +13,7 @@ export async function upgradeServers(trial: Trial, who: string): Promise<void> {
   const { cluster, faults, options, observe } = trial;
   if (!options.beginsOn)
     throw new ScenarioError(
-      'This step requires another step before the cluster starts, such as: Given servers that begin on "apache:5.3.3".',
+      'This step requires another step before the cluster starts, such as: Given servers that initially run "apache:5.3.3".',
     );
   for (const server of await serversOf(trial, who)) {
     const prepared = cluster.prepared(server.name);

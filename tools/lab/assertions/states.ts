@@ -92,18 +92,18 @@ const ofBrokers: Readonly<Record<string, Holds>> = {
   'returns the messages of these topics': each((trial, server) => trial.with(NewTopics).assertReadableFrom(server)),
   'returns every acknowledged message': each(assertReadableFrom),
   'has the offset that the operator set': each((trial, server) => trial.with(OffsetReset).assertKeptBy(server)),
-  'keeps back what it alone has': each(assertUnreplicatedWithheld),
+  'withholds messages that no other broker has': each(assertUnreplicatedWithheld),
   'returns the same messages': logs.assertSameMessagesServed,
   'acknowledges only flushed messages': each(assertAcksWaitForFlush),
   'acknowledges sends unevenly': each(assertAckJitter),
-  'stores messages ahead of time': each(assertStoreTimeAhead),
+  'stores messages with future timestamps': each(assertStoreTimeAhead),
   'refuses messages': assertBrokersRefuseSends,
   'refuses a message that is larger than a commit log file': each(assertOversizedMessageRefused),
   'has the same epochs and the same log': logs.assertLogsConverge,
   'has caught up': (trial) => logs.assertLogsConverge(trial),
   'has only whole messages in its log': logs.assertOnlyWholeMessages,
   'has its epochs in its epoch file': each(assertEpochFile),
-  'has an epoch list that begins as before': logs.assertEpochsKept,
+  'keeps the earlier entries of the epoch list': logs.assertEpochsKept,
   'has an epoch list that ends with the epoch of the master': logs.awaitCurrentEpoch,
   "has a log that begins at the first file of the master's log": each((trial, one) =>
     assertLogBeginsAt(trial, one, 'first'),
@@ -137,8 +137,8 @@ const ofControllers: Readonly<Record<string, Holds>> = {
 
 const ofNamesrvs: Readonly<Record<string, Holds>> = {
   'returns the same routes': awaitSameRoutes,
-  'has no queue for producers': awaitNoWritableQueue,
-  'keeps producers out': assertStaysUnwritable,
+  'lists no writable queue': awaitNoWritableQueue,
+  'continues to list no writable queue': assertStaysUnwritable,
 };
 
 /**

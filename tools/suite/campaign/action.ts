@@ -18,7 +18,7 @@ export type Operation =
   | { readonly kind: 'command'; readonly command: string };
 
 export type Action = Operation & {
-  /** The event that triggers it: a value of the step "as soon as {event}". Null: it follows the previous action at once. */
+  /** Its trigger: the `{event}` of the step "the scenario waits until {event}". Null: it follows the previous action at once. */
   readonly at: string | null;
 };
 

@@ -17,7 +17,7 @@ export interface Schedule {
 
 /** The `Then` steps of every schedule. The first one clears the faults. The final audit follows automatically. */
 export const finalAssertions: readonly string[] = [
-  'everything can be mended',
+  'the cluster recovers once all faults are cleared',
   'at most one broker was master in each epoch',
   'no message is lost that the settings protect',
 ];
@@ -37,10 +37,10 @@ export function scenarioOf(
   const given = keys.length === 0 ? [] : ['brokers with the settings', ...keys];
   const ofControllers = Object.entries(controllers).map(([key, value]) => `controllers with ${key}=${value}`);
   const when = actions.flatMap((action) => [
-    ...(action.at === null ? [] : [`as soon as ${action.at}`]),
+    ...(action.at === null ? [] : [`the scenario waits until ${action.at}`]),
     stepText(action),
   ]);
-  const begins = from === undefined ? [] : [`servers that begin on ${JSON.stringify(from)}`];
+  const begins = from === undefined ? [] : [`servers that initially run ${JSON.stringify(from)}`];
   const waiting = pending === undefined ? [] : [pending];
   const lines = [
     ...steps('Given', [...given, ...ofControllers, ...begins, `${group}, with traffic`, settled, ...waiting]),

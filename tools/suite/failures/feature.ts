@@ -17,7 +17,7 @@ export function featureOf(cases: readonly FailureCase[]): string {
       `When ${when}`,
       'Then the outage is measured',
       ...withOldRoute('And that producer stops when a stock client must have found the new master'),
-      'And everything can be mended',
+      'And the cluster recovers once all faults are cleared',
       'And lost messages are counted, and the settings allow their loss',
     ].join('\n    ');
   });

@@ -132,7 +132,7 @@ const kinds: readonly Kind[] = [
   },
   {
     begins: 'a POP consumer with messages that it has not acknowledged',
-    ends: 'every message is consumed once, and comes again only when it was not acknowledged',
+    ends: 'every message is consumed once, and is redelivered only if it was not acknowledged',
     topic: 'SwitchlabPop',
     since5: 'POP consumers',
     start(options) {
@@ -150,7 +150,7 @@ const kinds: readonly Kind[] = [
   },
   {
     begins: 'a consumer that fails at times',
-    ends: 'failed messages come again in time',
+    ends: 'failed messages are redelivered in time',
     topic: 'SwitchlabRetries',
     comesAgainIn: retryTopicOf,
     start(options) {
@@ -194,8 +194,8 @@ const kinds: readonly Kind[] = [
     waits: () => ({ waitMs: singleTimerSeconds * 1000, quietMs: 2_000 }),
   },
   {
-    begins: 'a POP consumer that forgets its second message',
-    ends: 'every message is consumed once, and comes again only when it was not acknowledged',
+    begins: 'a POP consumer that leaves its second message unacknowledged',
+    ends: 'every message is consumed once, and is redelivered only if it was not acknowledged',
     topic: 'SwitchlabForgotten',
     since5: 'POP consumers',
     ...single(startForgetfulPopConsumer, 'a message that was never acknowledged was redelivered'),
