@@ -22,7 +22,7 @@ export async function sendFirstDelayedMessage(options: PendingOptions): Promise<
   return await sendOneDueAt(options, Date.now() + level.delayMs, { [PropertyName.DELAY]: String(level.number) });
 }
 
-export const singleTimerSeconds = 5;
+export const singleTimerSeconds = 8;
 
 export async function sendSingleTimerMessage(options: PendingOptions): Promise<PendingTraffic> {
   const dueMs = Date.now() + singleTimerSeconds * 1000;
