@@ -21,7 +21,7 @@ Feature: Timer messages in a failover
         | is terminated | terminated |
 
   @CTL-PND-02
-  Rule: A broker that restarts delivers what waited meanwhile
+  Rule: A restarted broker delivers the messages that became due while it was down
 
     @id:first-delayed-message @quick
     Scenario: the first delayed message of a level is delivered after a restart

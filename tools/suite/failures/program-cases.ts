@@ -43,7 +43,7 @@ export function programFeature(titles: readonly string[], group: string, limits:
       ...(maxOutageSeconds === undefined ? [] : [`And the program may stop for ${maxOutageSeconds} s`]),
       `When ${programFailures[title]}`,
       'Then the outage of the program is measured',
-      'And everything can be mended',
+      'And the cluster recovers once all faults are cleared',
       'And the program has lost no message, and is within its limits',
     ].join('\n    '),
   );

@@ -16,6 +16,7 @@ const shared = [
   'guest',
   'roles',
   'labDefect',
+  'fixes',
   'failOn',
   'profile',
   'seed',

@@ -46,7 +46,7 @@ export interface Fates {
   readonly resent: readonly string[];
 }
 
-/** The lists have the meaning of the counts in `ProgramMessages`. Later acknowledgements than `endMs` do not count. */
+/** The lists have the meaning of the counts in `ProgramMessages`. Acknowledgements after `endMs` are ignored. */
 export function fatesOf(
   history: ProgramHistory,
   sends: readonly TappedSend[],

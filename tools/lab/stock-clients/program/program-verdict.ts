@@ -1,4 +1,4 @@
-// Turns the fates of a program's messages into counts and violations.
+// Converts the outcomes of a program's messages into counts and violations.
 import { isOn } from '../../../base/input/settings-file.ts';
 import { secondsText } from '../../../base/text/units.ts';
 import { withLossContext, withOrigins } from '../../assertions/messages/loss-context.ts';

@@ -26,7 +26,7 @@ const { topicName: topic } = stockTopic;
 const [startMs, consumerStartMs] = [60_000, 30_000];
 /** A stock client refreshes its routes every 30 s, and a pull from a silent broker takes another 30 s to time out. */
 const clientRecoveryMs = 70_000;
-/** For a message that is in flight, or that a consumer has just received. */
+/** The time allowed for a message that is in flight, or that a consumer has just received. */
 const settleMs = 3_000;
 const pollMs = 250;
 
@@ -38,7 +38,7 @@ export class ProgramWorkload implements AsyncDisposable {
   readonly limits: ProgramLimits = {};
   readonly #trial: Trial;
   readonly #program = new RunningProgram();
-  /** When the program was at work, and the failure was about to begin. */
+  /** The time just before the failure, when the program was running normally. */
   #faultMs: number | null = null;
   #result: ProgramResult | null = null;
 

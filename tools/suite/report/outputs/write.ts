@@ -67,7 +67,8 @@ export function readOtherReports(folder: string, report: RunReport): RunReport[]
   for (const file of globSync('*/report.json', { cwd: folder })) {
     if (path.dirname(file) === report.run) continue;
     const other = parseReport(path.join(folder, file));
-    if (other?.schema !== reportSchema || other.shard !== null || other.labDefect !== undefined) continue;
+    if (other?.schema !== reportSchema || other.shard !== null || (other.labDefect ?? other.fixes) !== undefined)
+      continue;
     const name = reportName(other);
     const cells = readCompatibilityTable().cells.filter((cell) => observeCell(cell, other).verdict !== null).length;
     const known = best.get(name);
