@@ -3,6 +3,7 @@
 
 rebuild-queues:
   title: Rebuild the consume queues from the commit log
+  stops: [master, slave]
   testedOn:
     fixed-roles: [4.9.7, 5.3.3, 5.5.1]
   before:
@@ -23,36 +24,58 @@ rebuild-queues:
         messages have all expired restarts at offset 0, so reset the offsets of its consumer groups.
 
 resync-replica:
-  title: Discard a replica's messages, and replicate them again from the master
+  title: Replace a replica's messages with those of its master
+  stops: [slave]
   testedOn:
     fixed-roles: [4.9.7, 5.3.3, 5.5.1]
     controller: [5.3.3, 5.5.1]
     dledger: [4.9.7, 5.3.3, 5.5.1]
   variables:
-    # An empty slave with a fixed role copies only the master's newest file. If it has the oldest file, it continues from there.
-    OLDEST: { text: "a copy of the oldest file in the master's commitlog folder, under its own name", modes: [fixed-roles] }
+    # An empty slave cannot be relied on to replicate everything. With a fixed role, it starts at the master's newest file. In controller
+    # mode, it receives nothing while the master has files from before the first epoch and has deleted others.
+    COPY: { text: "the folder with the copy of the master's files", modes: [fixed-roles, controller] }
   before:
     - text: Check that another broker is master and has every message that you need. Messages that only this replica has remain only in the backup.
     - { text: Check that a majority of the group runs without this member., modes: [dledger] }
     - text: Check that no storePath setting of this replica points outside its store. Stop the replica.
     - { text: 'Wait until `mqadmin getSyncStateSet` no longer lists it as in sync, or it could be elected without messages.', modes: [controller] }
+    - modes: [fixed-roles]
+      text: >-
+        Copy the master's whole commitlog folder into a new folder on this host, outside the store. The master can keep running. If files
+        expire while they are copied, copy again.
+    - modes: [controller]
+      text: >-
+        Copy the master's epochFileCheckpoint, and then its whole commitlog folder, into a new folder on this host, outside the store. The
+        master can keep running. If files expire while they are copied, or the master changes, copy again.
   commands:
-    - { run: 'ls -d "$STORE/lock" "$STORE/commitlog" "${OLDEST:?}"', modes: [fixed-roles] }
-    - { run: ls -d "$STORE/lock" "$STORE/commitlog", modes: [controller] }
+    - { run: 'ls -d "$STORE/lock" "$STORE/commitlog" "${COPY:?}/commitlog"', modes: [fixed-roles, controller] }
     - { run: ls -d "$STORE/lock" "$STORE"/dledger-*/data, modes: [dledger] }
+    - { run: test ! "$COPY" -ef "$STORE", modes: [fixed-roles, controller] }
+    - { run: grep -q . "$COPY/epochFileCheckpoint", modes: [controller] }
+    # A file's name is its offset in the log. A broker starts on a log with a gap, and never replicates the missing part.
+    - modes: [fixed-roles, controller]
+      run: |-
+        ls -lnL "$COPY/commitlog" | awk 'NR > 2 && $NF != end { print "gap before " $NF; exit 1 } { end = $NF + $5 } END { if (NR < 2) exit 1 }'
     - run: find "$STORE/" -mindepth 1 -maxdepth 1 ! -name config ! -name brokerIdentity ! -name lost+found -exec rm -r {} +
     # These files describe the timer log, which the previous command deletes.
     - run: rm -f "$STORE"/config/timercheck "$STORE"/config/timermetrics*
-    - { run: mkdir "$STORE/commitlog" && cp "$OLDEST" "$STORE/commitlog/" && touch "$STORE/abort", modes: [fixed-roles] }
+    - { run: cp "$COPY/epochFileCheckpoint" "$STORE/", modes: [controller] }
+    # With an abort file and no checkpoint, the broker builds its queues from the whole log.
+    - { run: cp -RLp "$COPY/commitlog" "$STORE/" && touch "$STORE/abort", modes: [fixed-roles, controller] }
   settings:
-    - { set: { syncFromLastFile: false }, modes: [controller] }
+    - { set: { commitLogRecoverMaxNum: 1000000 }, modes: [fixed-roles, controller], releases: '>=5.4.0' }
   after:
     - text: Start the replica.
     - { text: 'If the group is idle, send a message: only then does the leader notice that the member is empty.', modes: [dledger] }
     - text: Keep the master running until `mqadmin brokerStatus` shows the same commitLogMaxOffset for both.
+    - modes: [fixed-roles, controller]
+      text: >-
+        If the replica's commitLogMaxOffset stays below the master's commitLogMinOffset, the whole copy has expired on the master, and
+        waiting does not help. Repeat the procedure with a new copy.
 
 restore-file:
   title: Replace a table in config, the epoch file or brokerIdentity with an intact copy
+  stops: [master, slave]
   testedOn:
     fixed-roles: [4.9.7, 5.3.3, 5.5.1]
     controller: [5.3.3, 5.5.1]
@@ -73,6 +96,7 @@ restore-file:
 
 remove-empty-log-file:
   title: Remove a commit log file of length 0
+  stops: [master, slave]
   testedOn:
     fixed-roles: [4.9.7]
   before:
@@ -86,6 +110,7 @@ remove-empty-log-file:
 
 move-store:
   title: Move a broker's store to another folder
+  stops: [master, slave]
   testedOn:
     fixed-roles: [4.9.7, 5.3.3, 5.5.1]
     controller: [5.3.3, 5.5.1]
@@ -103,7 +128,7 @@ move-store:
 
 move-controller-data:
   title: Move a controller's data to another folder
-  server: controller
+  stops: [controller]
   testedOn:
     controller: [5.3.3, 5.5.1]
   keepsOriginal: true

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { instructionsFor, proceduresText, unknownScope } from './instructions.ts';
-import { brokerModes, procedureIds, procedureNamed, procedureReferences } from './procedure.ts';
+import { brokerModes, procedureIds, procedureNamed, procedureReferences, testedModes } from './procedure.ts';
 import { withProcedures } from './references.ts';
 
 test('a procedure exists only for its tested modes, and its printed commands begin with a copy of the data', () => {
@@ -37,4 +37,17 @@ test('a setting is given only for the releases that need it', () => {
 
 test('a reference to an unknown procedure is rejected', () => {
   assert.equal(procedureReferences.safeParse({ 'rebuild-queue': 'If so' }).success, false);
+});
+
+test('every procedure says in each of its modes whether writes stop', () => {
+  for (const id of procedureIds)
+    for (const mode of testedModes(procedureNamed(id))) {
+      const instructions = instructionsFor(id, { mode, release: null })!;
+      assert.deepEqual(
+        instructions.writes.map(({ stopped }) => stopped),
+        procedureNamed(id).stops,
+        `${id} in ${mode}`,
+      );
+      for (const { text } of instructions.writes) assert.ok(proceduresText([instructions], 1000)[0]!.includes(text));
+    }
 });

@@ -9,6 +9,7 @@ import {
   procedureNamed,
   testedModes,
 } from './procedure.ts';
+import { type WriteEffect, writeEffects } from './writes.ts';
 
 /** The mode and release of the server to repair. Null means unknown. */
 export interface RepairScope {
@@ -23,6 +24,8 @@ export interface Instructions {
   readonly title: string;
   /** The tested releases by mode, limited to the scope's mode if that is known. */
   readonly testedOn: Procedure['testedOn'];
+  /** Whether writes stop, for each mode and each kind of server that the procedure stops. */
+  readonly writes: readonly WriteEffect[];
   readonly before: readonly string[];
   /** The meaning of each shell variable. */
   readonly variables: Readonly<Record<string, string>>;
@@ -57,10 +60,18 @@ export function instructionsFor(id: ProcedureId, { mode, release }: RepairScope)
     (part.releases === undefined || release !== null ? '' : `On releases ${part.releases} only: `);
   const textOf = (part: ProcedureRestrictions & { readonly text: string }) => conditionOf(part) + part.text;
   const own = Object.entries(procedure.variables).filter(([, part]) => applies(part));
+  const writes = writeEffects.flatMap(({ stopped, writesStop, text, modes: all }) => {
+    const shared = all.filter((one) => modes.includes(one));
+    if (shared.length === 0 || !procedure.stops.includes(stopped)) return [];
+    return [
+      { modes: shared, stopped, writesStop, text: (modes.length === 1 ? '' : `For ${modesText(shared)}: `) + text },
+    ];
+  });
   return {
     id,
     title: procedure.title,
     testedOn: Object.fromEntries(modes.map((one) => [one, procedure.testedOn[one]])),
+    writes,
     before: procedure.before.filter(applies).map(textOf),
     variables: { ...copyVariables(procedure), ...Object.fromEntries(own.map(([name, part]) => [name, textOf(part)])) },
     scripts: [...Map.groupBy(modes, (one) => scriptOf(procedure, one))].map(([script, same]) => {
@@ -77,7 +88,7 @@ export function proceduresText(all: readonly Instructions[], columns: number): s
 
 /** Numbered steps. Prose is wrapped at `columns`; commands are never wrapped, so that they can be pasted. */
 function instructionsText(instructions: Instructions, columns: number): string {
-  const { id, title, testedOn, before, variables, scripts, settings, after } = instructions;
+  const { id, title, testedOn, writes, before, variables, scripts, settings, after } = instructions;
   const prose = (text: string, indent = '   ') => wrap(text, columns - indent.length, indent);
   const scriptLines = scripts.flatMap(({ modes, script }) =>
     (scripts.length === 1 ? [] : [`   For ${modesText(modes)}:`]).concat(script.replaceAll(/^/gm, '     ')),
@@ -100,6 +111,7 @@ function instructionsText(instructions: Instructions, columns: number): string {
   const tested = Object.entries(testedOn).map(([mode, all]) => `${modeNames[mode as BrokerMode]} (${all.join(', ')})`);
   return [
     prose(`Procedure ${id}: ${title}. Tested only for ${inWords.format(tested)}.`, ''),
+    ...writes.map(({ text }) => `- ${prose(text, '  ')}`),
     ...steps.map((step, i) => `${i + 1}. ${step}`),
   ].join('\n');
 }
@@ -108,9 +120,10 @@ export function modesText(modes: readonly BrokerMode[]): string {
   return inWords.format(modes.map((mode) => modeNames[mode]));
 }
 
-function copyVariables({ server, keepsOriginal }: Procedure): Record<string, string> {
-  const STORE =
-    server === 'broker' ? "the broker's store (storePathRootDir)" : "the controller's folder (controllerStorePath)";
+function copyVariables({ stops, keepsOriginal }: Procedure): Record<string, string> {
+  const STORE = stops.includes('controller')
+    ? "the controller's folder (controllerStorePath)"
+    : "the broker's store (storePathRootDir)";
   return keepsOriginal
     ? { STORE: `${STORE}, which stays unchanged as the backup`, NEW: 'the new folder, which must not exist yet' }
     : { STORE, BACKUP: 'a folder outside the store that does not exist yet, with room for all of it' };

@@ -21,9 +21,9 @@ export function proceduresPage(): string {
 whenever files of a broker or controller must change. The commands of each one first copy the data, and stop at the first error. Keep the
 backup until consumers have read what you need.
 
-Each procedure is tested on the Apache releases that it names: its commands run on a store with more than ten commit log files, and then
-every replica must return every acknowledged message. A procedure is offered only for the modes in which it is tested. A single broker has a
-fixed role.
+Each procedure is tested on the Apache releases that it names, and offered only for those modes. A single broker has a fixed role. The
+tested group was created on 4.9.7 and upgraded, has had a failover, and has more than 20 commit log files, of which some expire before and
+during the procedure. Afterwards, every replica must return every acknowledged message that has not expired.
 
 The tests cover ordinary messages and queues in files. They do not cover RocksDB stores, tiered storage, jRaft controllers, or timer
 messages and transactions that are pending. On another release, try the procedure on a copy first.

@@ -20,6 +20,9 @@ export type ProcedureId = (typeof procedureIds)[number];
 export const brokerModes = ['fixed-roles', 'controller', 'dledger'] as const;
 export type BrokerMode = (typeof brokerModes)[number];
 
+const stoppedServers = ['master', 'slave', 'controller'] as const;
+export type StoppedServer = (typeof stoppedServers)[number];
+
 /** The procedures that a remedy refers to, each with the condition for using it: `If a replica has more data`. */
 export const procedureReferences = z.partialRecord(z.enum(procedureIds), text);
 export type ProcedureReferences = Readonly<z.output<typeof procedureReferences>>;
@@ -35,7 +38,8 @@ const instruction = limits.extend({ text });
 
 const procedure = z.strictObject({
   title: text,
-  server: z.enum(['broker', 'controller']).default('broker'),
+  /** The kinds of server that the procedure can be applied to. It stops that server, which can stop writes. */
+  stops: z.array(z.enum(stoppedServers)).min(1),
   /** The releases on which the procedure is tested, by mode. It is offered for these modes only. */
   testedOn: z.partialRecord(z.enum(brokerModes), z.array(version).min(1)),
   /** If true, the data is copied to `$NEW` and the original is the backup. Otherwise it is copied to `$BACKUP`. */

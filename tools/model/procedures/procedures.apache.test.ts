@@ -1,4 +1,5 @@
 // Runs the printed commands of every procedure on each mode and release in its `testedOn`, and reads every message afterwards.
+// The stores have a history, and the oldest file expires during each procedure.
 import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync } from 'node:fs';
 import path from 'node:path';
@@ -7,12 +8,23 @@ import { execa } from 'execa';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { FilledGroup } from './group.fixture.ts';
+import { buildHistory } from './history.fixture.ts';
 import { successMarker, instructionsFor } from './instructions.ts';
 import { type BrokerMode, brokerModes, type ProcedureId, procedureIds, procedureNamed } from './procedure.ts';
 import { type RepairSubject, type ProcedureTrial, trials } from './trials.fixture.ts';
+import { type WriteEffect, writeEffectOf } from './writes.ts';
 import { skipWithout } from '../../lab/machine/needs.fixture.ts';
 
 const skip = await skipWithout('java', 'mvn');
+
+/** 4.9.7 ignores inSyncReplicas. */
+const replicationSettings = {
+  fixed: {
+    synchronous: { brokerRole: 'SYNC_MASTER', inSyncReplicas: 2 },
+    asynchronous: { brokerRole: 'ASYNC_MASTER', inSyncReplicas: 1 },
+  },
+  elected: { synchronous: { minInSyncReplicas: 2 }, asynchronous: { minInSyncReplicas: 1 } },
+};
 
 type NamedTrial = ProcedureTrial & { readonly id: ProcedureId };
 
@@ -31,14 +43,18 @@ describe('every message is readable after the procedures', { skip }, () => {
   }
 });
 
-/** Groups the procedures' trials into rounds. The trials of a round share one restart. */
+/** Groups the procedures' trials into rounds. The trials of a round repair the same server, and share one restart. */
 function roundsOf(ids: readonly ProcedureId[], mode: BrokerMode): NamedTrial[][] {
   const all = ids.flatMap((id) => {
     const own = trials[id].filter(({ only = mode }) => only === mode);
     assert.ok(own.length > 0, `${id} has no trial`);
     return own.map((trial): NamedTrial => Object.assign({ id }, trial));
   });
-  return [all.filter(({ isAlone }) => !isAlone), ...all.filter(({ isAlone }) => isAlone).map((trial) => [trial])];
+  const shared = (['master', 'slave', 'controller'] as const).map((server) =>
+    all.filter(({ on, isAlone }) => on === server && !isAlone),
+  );
+  const alone = all.filter(({ isAlone }) => isAlone).map((trial) => [trial]);
+  return [...shared, ...alone].filter((round) => round.length > 0);
 }
 
 async function tryOn(
@@ -49,8 +65,7 @@ async function tryOn(
 ): Promise<void> {
   await using scratch = await temporaryFolder();
   await using group = await FilledGroup.start(mode, release, evidence);
-  await group.fill();
-  await group.assertReadable();
+  await buildHistory(group);
   for (const round of rounds) {
     await repair(group, release, round, scratch.path);
     await group.assertReadable();
@@ -68,41 +83,59 @@ async function repair(
 ): Promise<void> {
   const master = await group.master();
   const slave = group.brokers.find((name) => name !== master)!;
-  const servers = { slave, master, controller: 'controller-0' };
-  const stopsMaster = round.some(({ on }) => on === 'master');
-  if (group.mode === 'controller') await group.leaveSyncStateSet(slave);
-  await group.stop(slave, ...(stopsMaster ? [master] : []));
-  if (stopsMaster && group.mode !== 'dledger') group.expireOldestFile();
+  const { on } = round[0]!;
+  const server = { slave, master, controller: 'controller-0' }[on];
+  if (group.mode === 'controller' && on !== 'controller') await group.leaveSyncStateSet(slave);
+  await group.stop(server);
+  await assertWrites(group, writeEffectOf(group.mode, on), master);
   for (const trial of round) {
-    const server = servers[trial.on];
-    await group.stop(server);
     const { config } = group.cluster.prepared(server);
-    const store = String(trial.on === 'controller' ? config.controllerStorePath : config.storePathRootDir);
+    const store = String(on === 'controller' ? config.controllerStorePath : config.storePathRootDir);
     // The space in the folder name tests that the commands quote their variables.
     const scratch = mkdtempSync(path.join(folder, `${trial.id} `));
-    await follow(trial, release, { group, server, store, peer: server === master ? slave : master, scratch });
-    if (trial.on === 'controller') await group.start(server);
+    const subject = { group, server, store, peer: server === master ? slave : master, scratch };
+    const values = await trial.prepare(subject);
+    // Time passes between the operator's preparations and the commands. A stopped master deletes the file after its start.
+    group.expireNextFile();
+    if (on !== 'master') await group.awaitDeletion(master);
+    if (on === 'slave') await group.send(25);
+    await follow(trial, release, subject, values);
   }
-  await group.start(...group.brokers);
+  await group.start(...(on === 'controller' ? [server] : group.brokers));
   // An idle DLedger leader does not notice an empty follower, as the `resync-replica` procedure warns.
   if (group.mode === 'dledger') await group.send(1);
 }
 
-async function follow(trial: NamedTrial, release: string, subject: RepairSubject): Promise<void> {
+/** Checks what the procedures say about writes, while the server is stopped. `buildHistory` covers elections. */
+async function assertWrites(group: FilledGroup, { writesStop }: WriteEffect, master: string): Promise<void> {
+  if (writesStop === 'yes') assert.equal(await group.acceptsWrite(), false);
+  if (writesStop === 'no' || writesStop === 'if-synchronous') await group.send(1);
+  if (writesStop !== 'if-synchronous') return;
+  const { synchronous, asynchronous } = replicationSettings[group.mode === 'controller' ? 'elected' : 'fixed'];
+  await group.update(master, synchronous);
+  assert.equal(await group.acceptsWrite(), false);
+  await group.update(master, asynchronous);
+}
+
+async function follow(
+  trial: NamedTrial,
+  release: string,
+  subject: RepairSubject,
+  own: Record<string, string>,
+): Promise<void> {
   const { group, server, store, scratch } = subject;
   const { variables, scripts, settings } = instructionsFor(trial.id, { mode: group.mode, release })!;
   const values: Record<string, string> = {
     STORE: store,
     BACKUP: path.join(scratch, 'backup'),
-    ...(await trial.prepare(subject)),
+    ...own,
   };
   const env = Object.fromEntries(Object.keys(variables).map((name) => [name, values[name]]));
   const { stdout } = await execa('sh', ['-c', scripts[0]!.script], { env, cwd: scratch });
   assert.equal(stdout.split('\n').at(-1), successMarker);
-  const prepared = group.cluster.prepared(server);
   const lines = settings
     .flatMap(({ set }) => Object.entries(set))
     .map(([key, value]) => [key, String(value).replaceAll(/\$([A-Z]+)/g, (_, name: string) => env[name]!)]);
-  prepared.reconfigure({ config: { ...prepared.config, ...Object.fromEntries(lines) } });
+  group.configure(server, Object.fromEntries(lines));
   await trial.check?.(subject);
 }

@@ -22,6 +22,11 @@ export function withProcedures(text: string, references: ProcedureReferences | u
   return { remedy: [text, ...sentences, ...untested].join(' '), procedures };
 }
 
+/** What a procedure does to writes, for a remedy that is printed without the procedure's steps. */
+export function writesText({ procedures }: Remedy): string {
+  return procedures.flatMap(({ writes }) => writes.map(({ text }) => text)).join(' ');
+}
+
 function procedureSentence(condition: string, id: ProcedureId, { mode }: RepairScope): string {
   const modes = mode === null ? `, tested for ${modesText(testedModes(procedureNamed(id)))}` : '';
   return `${condition}, follow the procedure ${id} (${proceduresPageName}${modes}).`;

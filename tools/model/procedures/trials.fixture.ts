@@ -1,11 +1,11 @@
 // The damage that each procedure is tested on.
 import assert from 'node:assert/strict';
-import { copyFileSync, existsSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { copyFileSync, cpSync, existsSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { execa } from 'execa';
 import { until } from '../../base/waiting/until.ts';
 import type { FilledGroup } from './group.fixture.ts';
-import type { BrokerMode, ProcedureId } from './procedure.ts';
+import type { BrokerMode, ProcedureId, StoppedServer } from './procedure.ts';
 
 export interface RepairSubject {
   readonly group: FilledGroup;
@@ -19,10 +19,10 @@ export interface RepairSubject {
 }
 
 export interface ProcedureTrial {
-  readonly on: 'controller' | 'master' | 'slave';
+  readonly on: StoppedServer;
   /** Default: every mode of the procedure. */
   readonly only?: BrokerMode;
-  /** True if the trial would mask another's failure, and so needs its own restart. The others share one. */
+  /** True if the trial would mask another's failure, and so needs its own restart. The others on its server share one. */
   readonly isAlone?: true;
   /** Damages the data, and returns the values of the procedure's own variables. */
   prepare(subject: RepairSubject): Promise<Record<string, string>> | Record<string, string>;
@@ -88,9 +88,13 @@ export const trials: Readonly<Record<ProcedureId, readonly ProcedureTrial[]>> = 
     {
       on: 'slave',
       isAlone: true,
-      prepare({ group, server, peer }): Record<string, string> {
+      prepare({ group, server, peer, scratch }): Record<string, string> {
         rmSync(group.logFiles(server)[3]!);
-        return group.mode === 'fixed-roles' ? { OLDEST: group.logFiles(peer)[0]! } : {};
+        if (group.mode === 'dledger') return {};
+        const COPY = path.join(scratch, 'copy');
+        for (const name of group.mode === 'controller' ? ['epochFileCheckpoint', 'commitlog'] : ['commitlog'])
+          cpSync(path.join(group.store(peer), name), path.join(COPY, name), { recursive: true });
+        return { COPY };
       },
     },
   ],
