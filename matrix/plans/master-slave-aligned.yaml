@@ -43,7 +43,9 @@ stages:
         hand:
           - >-
             Wait until writes have been forbidden for 30 s. {name} still appends delayed messages and retries when they fall due.
-            With the role SLAVE, it keeps them for later, and still replicates its log.
+            With the role SLAVE, it keeps them for later, and still replicates its log. While a transaction is open, the frozen
+            master tries to write it again without a pause, which can take most of a core and log megabytes of errors per second until it
+            stops. The transaction is kept. Check that the disk of its logs has room, and go on without delay.
           - { use: freeze }
         rollback: { do: unfreeze, hand: [{ use: unfreeze }] }
       - do: { wait: aligned }
