@@ -24,9 +24,10 @@ stages:
   - title: Prepare the accounts
     for: once
     steps:
-      - do: { check: online }
+      - do: add accounts
         on: replicas
         requirement: CTL-ACC-02
+        before: [online]
         hand:
           - >-
             Find the clients that connect without an account: scripts, monitoring and others whose address is in
@@ -39,6 +40,14 @@ stages:
           - >-
             In the plain_acl.yml of every broker, add RMQ_SYS_TRACE_TOPIC=PUB to the topicPerms of accounts whose clients send
             traces. The files must be the same on all brokers.
+      - do: copy accounts
+        on: replicas
+        requirement: CTL-ACC-02
+        hand:
+          - >-
+            The new release creates users from the files in its own conf folder, which lack these changes. Copy the account files
+            again, and also one that -Drocketmq.acl.plain.file names. From now on, change no account until the last step.
+          - { use: copy accounts }
   - title: Migrate each slave
     for: each slave
     steps:
@@ -97,12 +106,12 @@ stages:
         hand:
           - 'Start {name}:'
           - { use: start }
-          - 'Once it is in sync, its broker.log must have no new "SyncTopicConfig Exception", and this must list your accounts:'
-          - { read: [mqadmin, listUser, -b, '{address}'] }
+          - 'Once it is in sync, its broker.log must have no new "SyncTopicConfig Exception".'
         rollback: { do: stop, after: [stopped], hand: ['Stop {name}:', { use: stop }] }
       - &rights
         do: { check: serves }
         requirement: CTL-ACC-02
+        after: [accounts accepted]
         hand:
           - >-
             Clients that query the offsets or statistics of a topic need the Get permission. Grant it to each such user with

@@ -76,6 +76,14 @@ stages:
             Wait until commitLogMaxOffset has not changed for a minute, because sends that are already in flight are still
             acknowledged:
           - { read: [mqadmin, brokerStatus, -b, '{address}'] }
+      - do: { wait: nothing pending }
+        on: replicas
+        requirement: CTL-UPG-07
+        after: [nothing pending]
+        hand:
+          - >-
+            Wait until the master of {group} has delivered its delayed messages and retries, and has no open transaction. No backlog
+            includes them, and they can take 2 hours with the default messageDelayLevel.
       - do: { wait: drained }
         on: replicas
         requirement: CTL-UPG-07
@@ -86,7 +94,7 @@ stages:
       - do: stop
         on: replicas
         requirement: CTL-UPG-07
-        before: [drained]
+        before: [nothing pending, drained]
         after: [stopped]
         hand: ['Stop {name}:', { use: stop }]
         rollback:

@@ -5,7 +5,7 @@ about: >-
 goal: controller-mode
 rank: 7
 takeIf: the old messages can be deleted once they are consumed
-outage: each group refuses writes until it is drained, emptied and restarted; the other groups stay available
+outage: each group refuses writes until it is drained, emptied and restarted, which takes as long as its longest pending delay; the other groups stay available
 requirements: [CTL-UPG-05, CTL-UPG-06]
 from: '<5.0.0'
 to: '>=5.1.1'
@@ -42,6 +42,14 @@ stages:
             Wait until commitLogMaxOffset has not changed for a minute, because sends that are already in flight are still
             acknowledged:
           - { read: [mqadmin, brokerStatus, -b, '{address}'] }
+      - do: { wait: nothing pending }
+        on: replicas
+        requirement: CTL-UPG-06
+        after: [nothing pending]
+        hand:
+          - >-
+            Wait until the master of {group} has delivered its delayed messages and retries, and has no open transaction. No backlog
+            includes them, and they can take 2 hours with the default messageDelayLevel.
       - do: { wait: drained }
         on: replicas
         requirement: CTL-UPG-06
@@ -59,6 +67,7 @@ stages:
       - do: stop
         on: replicas
         requirement: CTL-UPG-06
+        before: [nothing pending, drained]
         after: [stopped]
         hand: ['Stop {name}:', { use: stop }]
         rollback:
@@ -75,7 +84,7 @@ stages:
           - { run: [mkdir, '{store}.kept'] }
           - { run: [cp, -a, '{store}/.', '{store}.kept/'] }
           - 'Then remove everything in {store} except config/topics.json and config/subscriptionGroup.json.'
-        noReturn: The group's messages are deleted. They have been consumed, and remain only in the backup.
+        noReturn: The group's messages are deleted. They have been delivered and consumed, and remain only in the backup.
       - do: { upgrade: to }
         on: replicas
         requirement: CTL-UPG-06

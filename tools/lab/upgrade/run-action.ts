@@ -53,7 +53,7 @@ export async function runAction(action: PlanAction, member: SiteMember, context:
       await process.stop(deadlines.stop);
       return `${name} stopped`;
     case 'upgrade':
-      prepared.reconfigure({ target: site[action.of] });
+      site.accountFiles.switchRelease(member, site[action.of]);
       return `${name} will run ${site[action.of].name} from its next start`;
     case 'set': {
       const keys = fillSettings(action.of, placeholderValuesOf(site, member, context.masters));
@@ -81,6 +81,10 @@ export async function runAction(action: PlanAction, member: SiteMember, context:
       return await changeRole(member, 'SLAVE', context);
     case 'unfreeze':
       return await changeRole(member, roleOf(prepared.config), context);
+    case 'add accounts':
+      return site.accountFiles.addAccount(member);
+    case 'copy accounts':
+      return site.accountFiles.copyToOtherRelease(member);
     case 'copy':
       return `${name}: ${await copy(action.of, member, context)} files copied`;
     case 'keep':

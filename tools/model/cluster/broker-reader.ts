@@ -1,9 +1,12 @@
+import { createBrokerCalls } from '../../../reference-impl/client/broker-calls.ts';
 import { createConfigCalls } from '../../../reference-impl/client/config-calls.ts';
+import { createOffsetCalls } from '../../../reference-impl/client/offset-calls.ts';
 import { replicationStatus, runtimeInfo, sendRate } from './broker-state.ts';
 import { fetchReplicatedTables, settledTables } from './copied-tables.ts';
+import { fetchPendingMessages } from './pending-messages.ts';
 import type { ReadOnlyClient } from './read-only-client.ts';
 import type { ServerPoll } from './server-poll.ts';
-import { type BrokerSnapshot, isEnabled, nextLogEnd, noBrokerState, responds } from './snapshot.ts';
+import { type BrokerSnapshot, isBeingDrained, isEnabled, nextLogEnd, noBrokerState, responds } from './snapshot.ts';
 import { fetchConsumerLag } from './unread-messages.ts';
 
 /**
@@ -64,7 +67,21 @@ export class BrokerReader {
     const logEnd = nextLogEnd(this.#previous?.logEnd ?? null, figure('commitLogMaxOffset') ?? replicated ?? null, atMs);
     const bootMs = figure('bootTimestamp') ?? this.#previous?.bootMs ?? null;
     const tables = this.#detail === 'full' ? await this.#tables(poll, broker) : {};
-    return (this.#previous = { ...broker, ...poll.server, ha, runtime, sendsPerSecond, logEnd, bootMs, ...tables });
+    const pending = isMaster ? await this.#pending(poll, broker, runtime) : null;
+    const state = { ha, runtime, sendsPerSecond, logEnd, bootMs, pending, ...tables };
+    return (this.#previous = { ...broker, ...poll.server, ...state });
+  }
+
+  async #pending(
+    poll: ServerPoll,
+    broker: BrokerSnapshot,
+    runtime: BrokerSnapshot['runtime'],
+  ): Promise<BrokerSnapshot['pending']> {
+    if (this.#detail !== 'progress' || runtime === null || !isBeingDrained(broker)) return null;
+    const { remoting } = this.#client;
+    const calls = { ...createBrokerCalls(remoting), ...createOffsetCalls(remoting) };
+    const fetch = () => fetchPendingMessages(calls, broker.address, broker.settings!, runtime);
+    return await poll.request('its pending messages', fetch);
   }
 
   #isCurrent({ address }: ServerPoll, what: 'settings' | 'runtime'): boolean {

@@ -32,6 +32,11 @@ export const readOnlyRequests: readonly ReadOnlyRequest[] = [
     because:
       'A broker compares offsets, and reads the time of one message for each queue of each group. Only one with few offsets is asked, and none whose old messages are on other machines.',
   },
+  {
+    code: RequestCode.GET_MAX_OFFSET,
+    because:
+      'A broker says from memory where a queue ends. Only a DLedger leader that refuses writes is asked, about its delayed messages and transactions.',
+  },
   { code: RequestCode.GET_BROKER_HA_STATUS, because: 'A broker says from memory how far its slaves are.' },
   { code: RequestCode.GET_ALL_TOPIC_CONFIG, because: 'A broker copies its topics, as for each of its slaves.' },
   {

@@ -3,6 +3,7 @@ import type { ControllerMetadata, ReplicasInfoResponse } from '../../../referenc
 import type { BrokerData } from '../../../reference-impl/remoting/bodies/broker-data.ts';
 import type { TopicRouteData } from '../../../reference-impl/remoting/commands/namesrv/get-routeinfo-by-topic.ts';
 import type { ServerIdentity } from './server.ts';
+import type { PendingMessages } from './pending-messages.ts';
 import type { Unchecked } from './unchecked.ts';
 import type { Unreachable } from './unreachable.ts';
 
@@ -65,6 +66,8 @@ export interface BrokerSnapshot extends ServerSnapshot {
   readonly sendsPerSecond: number | null;
   /** The lag of each consumer group. Requested from masters only. */
   readonly unread: readonly ConsumerLag[] | null;
+  /** Requested only from a DLedger leader that refuses writes, which is how a group is drained. */
+  readonly pending: PendingMessages | null;
   readonly tables: ReplicatedTables | null;
   /** The entries of `tables` that were also in the previous snapshot. */
   readonly settled: ReplicatedTables | null;
@@ -109,6 +112,7 @@ export const noBrokerState = {
   ha: null,
   sendsPerSecond: null,
   unread: null,
+  pending: null,
   tables: null,
   settled: null,
 } as const;
@@ -151,4 +155,8 @@ export const writable = 2;
 export function takesWrites(broker: ServerSnapshot | undefined): boolean | null {
   const permission = broker?.settings?.get('brokerPermission');
   return permission === undefined ? null : (Number(permission) & writable) !== 0;
+}
+
+export function isBeingDrained(broker: BrokerSnapshot): boolean {
+  return isEnabled(broker, 'enableDLegerCommitLog') && takesWrites(broker) === false;
 }

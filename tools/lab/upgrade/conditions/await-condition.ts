@@ -16,6 +16,7 @@ export async function awaitCondition(
   const load = {
     topics: [topic],
     consumers: [{ topic, consumerGroup: readerGroup }],
+    delayedConsumers: [],
     attempts: [],
     figures: noFigures,
     on: nothing,

@@ -11,6 +11,7 @@ export const conditionMeanings = {
   'writes forbidden': 'no NameServer has a writable queue of the group in its routes',
   'not written': "the master's commit log has not grown for a while",
   acknowledged: 'the group acknowledges new messages',
+  'nothing pending': 'the master holds no delayed message, retry, timer message or open transaction',
   drained: 'consumers have read every message of the group',
   aligned: 'the commit logs of all replicas end at the same offset',
   'not aligned': 'the commit logs of the replicas end at different offsets',
@@ -29,6 +30,7 @@ export const conditionMeanings = {
   'no DLedger data': 'no store in this step has messages in a DLedger log',
   'no learner':
     'no broker in this step is a learner, with asyncLearner=true (the first broker of a group to start becomes master)',
+  'accounts accepted': 'every broker in this step accepts the accounts of plain_acl.yml, including the added ones',
   'no epoch file': 'no store in this step has an epoch file or its backup',
 } as const;
 

@@ -2,6 +2,7 @@ import { MASTER_ID } from '../../../../reference-impl/remoting/bodies/broker-dat
 import type { ConditionScope } from '../../../model/cluster/conditions/answer.ts';
 import { type ClusterCondition, evaluate, sourcesOf } from '../../../model/cluster/conditions/conditions.ts';
 import { groupOf } from '../../../model/cluster/groups.ts';
+import { fetchPendingMessages, pendingText } from '../../../model/cluster/pending-messages.ts';
 import {
   brokerNamed,
   type BrokerSnapshot,
@@ -68,10 +69,20 @@ const checks: Record<Condition, Check> = {
       seen: `new acknowledgements: ${counts.join(', ')}`,
     };
   },
+  'nothing pending': async ({ site, groups }) => {
+    const held = async (group: string) => {
+      const { name, address } = await site.servingMaster(group);
+      const settings = await site.operator.config('broker', address);
+      const runtime = await site.operator.brokerRuntimeInfo(address);
+      const text = pendingText(await fetchPendingMessages(site.operator, address, settings, runtime));
+      return text === '' ? [] : `${name} holds ${text}`;
+    };
+    return resultWith((await Promise.all(groups.map(held))).flat().join('; '));
+  },
   drained: async ({ site, load, groups }) => {
     const lags = await Promise.all(
       groups.flatMap((group) =>
-        load.consumers.map(async ({ topic, consumerGroup }) => {
+        [...load.consumers, ...load.delayedConsumers].map(async ({ topic, consumerGroup }) => {
           const { address } = await site.servingMaster(group);
           const { queues } = await site.operator.consumeStats(address, consumerGroup, topic);
           const written = (await site.operator.topicStats(address, topic)).reduce(
@@ -116,6 +127,12 @@ const checks: Record<Condition, Check> = {
   'data in DLedger form': ({ members }) => all(members, hasDledgerLog, 'has no DLedger log'),
   'no DLedger data': ({ members }) => all(members, (member) => !hasDledgerLog(member), 'has a DLedger log'),
   'no learner': ({ members }) => all(members, ({ prepared: { config } }) => !isOn(config.asyncLearner), 'is a learner'),
+  'accounts accepted': async ({ site, members }) => {
+    const refusals = await Promise.all(
+      members.map((member) => site.accountFiles.refusalBy(member, site.client('new'))),
+    );
+    return resultWith(refusals.filter((refusal) => refusal !== null).join('; '));
+  },
   'no epoch file': ({ members }) => all(members, (member) => epochFiles(member).length === 0, 'has an epoch file'),
 };
 

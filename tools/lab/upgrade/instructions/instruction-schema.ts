@@ -16,6 +16,7 @@ const operation = z.enum([
   'keep writes forbidden',
   'freeze',
   'unfreeze',
+  'copy accounts',
 ]);
 const argv = z.array(z.coerce.string()).min(1);
 const text = z.string().trim().min(1);

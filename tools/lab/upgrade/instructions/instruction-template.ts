@@ -102,6 +102,9 @@ function commandOf(
   return command(operations.host, [fillPlaceholders(program!, values), ...args]);
 }
 
+const accountsByHand =
+  'Make sure that the new release will read plain_acl.yml, acl/ and tools.yml as they are now. If its conf folder or image has copies of them, update those.';
+
 function operationParts(name: OperationName, context: InstructionContext): InstructionPart[] {
   const { operations, state, changes, values } = context;
   const conf = operations.conf(state.isSwitched);
@@ -132,6 +135,8 @@ function operationParts(name: OperationName, context: InstructionContext): Instr
       return liveUpdate(`Freeze the log of ${values.name}:`, 'brokerRole', 'SLAVE', context);
     case 'unfreeze':
       return liveUpdate(`Let ${values.name} append again:`, 'brokerRole', context.givenRole, context);
+    case 'copy accounts':
+      return [...(operations.copyAccounts ?? [manualWork('copy', accountsByHand)])];
     default:
       return confCopy(name === 'restore conf' ? 'restore' : 'back up', 'before-upgrade', context);
   }

@@ -39,6 +39,8 @@ export interface PlatformOperations {
   /** @param isUpgraded the plan upgrades this server, so the preparation installs the new release on its host */
   mqadmin(args: readonly string[], isUpgraded: boolean): CommandPart;
   conf(isSwitched: boolean): ConfPlace;
+  /** Copies the account files from the old release to the new one. Absent if their folders are unknown. */
+  readonly copyAccounts?: readonly InstructionPart[];
   /** Runs after each configuration edit, on platforms where the server reads a copy of the file. */
   readonly publishConf?: readonly InstructionPart[];
   /** Applies configuration edits that no restart follows. */

@@ -6,10 +6,16 @@ import { readerGroup } from '../../traffic/traffic.ts';
 
 export const topic = 'SwitchlabUpgrade';
 export const delayedTopic = 'SwitchlabUpgradeDelayed';
+export const retryingGroup = 'SwitchlabRetrying';
+const retryTopic = `%RETRY%${retryingGroup}`;
+export const delayedConsumers = [delayedTopic, retryTopic].map((name) => ({
+  topic: name,
+  consumerGroup: retryingGroup,
+}));
 const topicQueues = 4;
 
 /**
- * Creates the load's topics and consumer group in one broker group, since auto-creation may be disabled. Resolves when
+ * Creates the load's topics and consumer groups in one broker group, since auto-creation may be disabled. Resolves when
  * every NameServer has the route.
  */
 export async function createLoadTopic(site: Site, group: string, profile: Profile): Promise<void> {
@@ -19,8 +25,10 @@ export async function createLoadTopic(site: Site, group: string, profile: Profil
   const create = async () => {
     const { address } = await site.servingMaster(group);
     await site.operator.createTopic(address, { ...config, topicName: delayedTopic });
+    await site.operator.createTopic(address, { ...config, topicName: retryTopic, readQueueNums: 1, writeQueueNums: 1 });
     await site.operator.createTopic(address, config);
-    await site.operator.createSubscriptionGroup(address, { ...subscriptionGroupDefaults, groupName: readerGroup });
+    for (const groupName of [retryingGroup, readerGroup])
+      await site.operator.createSubscriptionGroup(address, { ...subscriptionGroupDefaults, groupName });
   };
   await until(`${group} has the topic ${topic}`, create, () => true, deadline);
   const poll = async () =>

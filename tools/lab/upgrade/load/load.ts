@@ -19,6 +19,8 @@ export interface LoadCounts {
 export interface Load {
   readonly topics: readonly string[];
   readonly consumers: readonly LoadConsumer[];
+  /** The consumers of delayed messages and retries, if the load has any. */
+  readonly delayedConsumers: readonly LoadConsumer[];
   readonly attempts: readonly SendAttempt[];
   readonly figures: LoadCounts;
   on(): Promise<void>;

@@ -18,7 +18,7 @@ import type { Load, LoadConsumer, LoadCounts } from './load.ts';
 import { isRunning, roleModeOf, type Site, type SiteMember } from '../site.ts';
 import type { UpgradePlan } from '../plan-file.ts';
 import { DelayedLoad, whyNoDelayedMessages } from './delayed-load.ts';
-import { delayedTopic } from './load-topic.ts';
+import { delayedConsumers, delayedTopic } from './load-topic.ts';
 import type { InSyncLogs } from './second-loss.ts';
 import { slaveLogs } from './slave-logs.ts';
 
@@ -30,7 +30,7 @@ export interface UpgradeLoadOptions {
   readonly evidenceFolder: string;
   /** Messages per second of each producer. */
   readonly rate: number;
-  /** With a plan that keeps them, the load includes delayed messages. */
+  /** With a plan, the load includes delayed messages and retries. */
   readonly plan?: UpgradePlan;
   readonly deadline: Deadline;
 }
@@ -43,6 +43,8 @@ export interface MessageCheck extends LedgerCheck {
   readonly figures: MessageCounts;
   /** The number of acknowledged delayed messages, or why none were sent. */
   readonly delayed?: number | string;
+  /** The number of retries that brokers accepted. Absent without delayed messages. */
+  readonly retries?: number;
   readonly text: string;
 }
 
@@ -69,7 +71,7 @@ export class UpgradeLoad implements Load, AsyncDisposable {
     this.#options = options;
     this.#traffic = traffic;
     const { plan, site, seed, evidenceFolder } = options;
-    this.#delayed = plan && (whyNoDelayedMessages(plan, site) ?? new DelayedLoad(site, seed, evidenceFolder));
+    this.#delayed = plan && (whyNoDelayedMessages(plan, site) ?? new DelayedLoad(site, plan, seed, evidenceFolder));
     this.topics = [options.topic];
     this.#safeBefore = new Set(this.#safeNow);
     this.consumers = [{ topic: options.topic, consumerGroup: readerGroup }];
@@ -81,6 +83,10 @@ export class UpgradeLoad implements Load, AsyncDisposable {
     const client = (release: Release) => site.client(release);
     const offsets = { followsBroker: true, commitInterval: 0 };
     return new UpgradeLoad(options, await Traffic.start({ ...rest, client, offsets, pace: { rate } }));
+  }
+
+  get delayedConsumers(): readonly LoadConsumer[] {
+    return this.#delayed instanceof DelayedLoad ? delayedConsumers : [];
   }
 
   get attempts(): readonly SendAttempt[] {
@@ -167,13 +173,14 @@ export class UpgradeLoad implements Load, AsyncDisposable {
     const figures = { ...this.figures, unknownStored, readable: log.length };
     const inSync = { confirmed: acknowledgedOf(this.#ledger.attempts, log), owed, replicas };
     const early = await this.#givenTooEarly(deliveries, whole, new Set(lost.map(({ key }) => key)));
-    const { delayed, overdue } = await this.#checkDelayed();
+    const { overdue, ...delayed } = await this.#checkDelayed();
     const found = [...violations, ...early, ...skippers, ...overdue];
-    return { lost, violations: found, skipped, repeated, figures, delayed, text, ...inSync };
+    return { lost, violations: found, skipped, repeated, figures, ...delayed, text, ...inSync };
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
     await this.off();
+    if (this.#delayed instanceof DelayedLoad) await this.#delayed[Symbol.asyncDispose]();
     await this.#traffic[Symbol.asyncDispose]();
   }
 
@@ -181,14 +188,14 @@ export class UpgradeLoad implements Load, AsyncDisposable {
     return this.#traffic.ledger;
   }
 
-  async #checkDelayed(): Promise<{ delayed: MessageCheck['delayed']; overdue: Violation[] }> {
+  async #checkDelayed(): Promise<Pick<MessageCheck, 'delayed' | 'retries'> & { overdue: readonly Violation[] }> {
     if (!(this.#delayed instanceof DelayedLoad)) return { delayed: this.#delayed, overdue: [] };
     const read = async () => {
       const logs = await Promise.all(this.#runningGroups.map((group) => this.#messagesOf(group, delayedTopic)));
       return new Set(logs.flat().map(({ key }) => key));
     };
-    const { acknowledged, violations } = await this.#delayed.check(read, this.#options.deadline);
-    return { delayed: acknowledged, overdue: violations };
+    const { acknowledged, retries, violations } = await this.#delayed.check(read, this.#options.deadline);
+    return { delayed: acknowledged, retries, overdue: violations };
   }
 
   /** Every message of the topic on the masters of running groups, once all are visible. */

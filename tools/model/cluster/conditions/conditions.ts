@@ -3,7 +3,7 @@ import { type BrokerGroup, groupOf } from '../groups.ts';
 import { respondingOrStopped, everyNamesrvReported, masterKnown, noRecords } from './known.ts';
 import * as leader from './leader-conditions.ts';
 import * as listing from './listing-conditions.ts';
-import { aligned, caughtUp, notAligned, notWritten, written } from './log-conditions.ts';
+import { aligned, caughtUp, notAligned, nothingPending, notWritten, written } from './log-conditions.ts';
 import * as recorded from './record-conditions.ts';
 import { routedAsMaster, sameRoutes, writesForbidden } from './route-conditions.ts';
 import { allServers, brokerNamed, runsInControllerMode, responds, serverNamed, type Snapshot } from '../snapshot.ts';
@@ -74,6 +74,7 @@ const conditions = {
   'caught up': { reads: roles, check: eachGroup(caughtUp) },
   written: { reads: roles, check: eachGroup(written) },
   'not written': { reads: roles, check: eachGroup(notWritten) },
+  'nothing pending': { reads: roles, check: eachGroup(nothingPending) },
 } satisfies Record<string, { readonly reads: readonly Source[]; readonly check: Check }>;
 
 export type ClusterCondition = keyof typeof conditions;

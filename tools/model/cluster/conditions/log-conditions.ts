@@ -1,7 +1,8 @@
 import { secondsText } from '../../../base/text/units.ts';
 import { allOf, type ConditionAnswer, final, no, type ConditionScope, unknown, yes } from './answer.ts';
 import { type BrokerGroup, groupOf } from '../groups.ts';
-import { brokerNamed, type BrokerSnapshot, responds, type Snapshot } from '../snapshot.ts';
+import { pendingText } from '../pending-messages.ts';
+import { brokerNamed, type BrokerSnapshot, isBeingDrained, responds, type Snapshot } from '../snapshot.ts';
 import { isStopped } from '../unreachable.ts';
 import { respondingOrStopped, masterKnown } from './known.ts';
 
@@ -93,5 +94,14 @@ export function notWritten(now: Snapshot, group: BrokerGroup, { quietMs = 0 }: C
     return no(
       `the commit log of ${name} has stayed at offset ${offset} for ${secondsText(atMs - sinceMs)} of the required ${secondsText(quietMs)}`,
     );
+  });
+}
+
+export function nothingPending(now: Snapshot, group: BrokerGroup): ConditionAnswer {
+  return withMaster(now, group, (master) => {
+    const { name, pending } = master;
+    if (pending !== null) return pendingText(pending) === '' ? yes : no(`${name} holds ${pendingText(pending)}`);
+    const missing = unknown(`${name} has not reported its pending messages`);
+    return master.settings === null || isBeingDrained(master) ? missing : final(missing);
   });
 }

@@ -79,6 +79,7 @@ const complete = fc
           release,
           settings: new Map(Object.entries(settings)),
           logEnd: { offset, sinceMs, atMs: isUp ? atMs : 0 },
+          pending: isUp ? { delayed: Number(offset === 10), transactions: 0, timers: 0 } : null,
           ...(!isUp && { unreachable: stoppedServerFields.unreachable }),
         }),
       ),
@@ -135,7 +136,9 @@ function lossesOf(now: Snapshot, scope: ConditionScope, unreachable: Unreachable
   const ofServer = (server: ServerSnapshot): Case[] => {
     const changed = (facts: object) => mapped((all) => all.map((one) => (one === server ? { ...one, ...facts } : one)));
     const own: Record<string, unknown> = { ...server };
-    const fields = ['settings', 'release', 'groups', 'routes', 'metadata', 'logEnd'].filter((key) => own[key]);
+    const fields = ['settings', 'release', 'groups', 'routes', 'metadata', 'logEnd', 'pending'].filter(
+      (key) => own[key],
+    );
     const cases = fields.map((key): Case => [`${server.name} lacks ${key}`, changed({ [key]: null }), scope]);
     if (scope.servers!.includes(server.name))
       cases.push([`${server.name} is not discovered`, mapped((all) => all.filter((one) => one !== server)), scope]);

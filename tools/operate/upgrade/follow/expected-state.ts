@@ -32,9 +32,16 @@ export function changesServerState(step: StoredStep): boolean {
 /** Whether a step changes what a server reads at its next start: its release or its configuration. */
 export const isEdit = ({ verb }: StoredStep): boolean => ['upgrade', 'set', 'unset', 'restore'].includes(verb);
 
+export const changesAccounts = ({ verb }: Pick<StoredStep, 'verb'>): boolean =>
+  ['add accounts', 'copy accounts'].includes(verb);
+
 /** Whether a step works on a store. Any verb that `follow` does not know is treated as such a step. */
 export const usesStore = (step: StoredStep): boolean =>
-  step.condition === null && !isEdit(step) && step.verb !== 'start' && !changesServerState(step);
+  step.condition === null &&
+  !isEdit(step) &&
+  !changesAccounts(step) &&
+  step.verb !== 'start' &&
+  !changesServerState(step);
 
 /** Whether offsets from before the step say nothing about the commit log after it. */
 export const replacesLog = (step: StoredStep): boolean => usesStore(step) && !['keep', 'delete'].includes(step.verb);

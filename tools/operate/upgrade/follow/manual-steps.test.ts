@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { StepsFile } from '../runbook/steps-file.ts';
 import { sampleServers } from '../testing/samples.fixture.ts';
-import { changesServerState } from './expected-state.ts';
+import { changesAccounts, changesServerState } from './expected-state.ts';
 import { initialProgress } from './progress.ts';
 import { simulateUpgrade, runbookFor, clusterWithControllers } from './simulated-upgrade.fixture.ts';
 import { storedRunbook } from './stored.fixture.ts';
@@ -15,7 +15,8 @@ const runbooks: Readonly<Record<string, StepsFile>> = {
 };
 const times = (count: number, poll: () => string[]) => Array.from({ length: count }, poll).flat().join('\n');
 const shows = (printed: string, number: number) => new RegExp(`^Step ${number} of `, 'm').test(printed);
-const checksIn = ({ steps }: StepsFile) => steps.filter(({ verb }) => verb === 'check').map(({ number }) => number);
+const checksIn = ({ steps }: StepsFile) =>
+  steps.filter((step) => step.verb === 'check' || changesAccounts(step)).map(({ number }) => number);
 
 for (const [name, runbook] of Object.entries(runbooks)) {
   const start = () => {
@@ -63,21 +64,22 @@ for (const [name, runbook] of Object.entries(runbooks)) {
 
 test('manual steps that the cluster is already past are still shown and confirmed before the next step', () => {
   const runbook = runbooks['fixed-roles-to-users']!;
-  const [first, second] = checksIn(runbook) as [number, number];
+  const manual = checksIn(runbook).slice(0, 3);
+  const [first, last] = [manual[0]!, manual.at(-1)!];
   // With `first - 1`, `follow` observes the stop; with 0, it starts after the stop.
   for (const done of [first - 1, 0])
     for (const isInteractive of [true, false]) {
       const { cluster, poll, tracker } = simulateUpgrade(runbook, { ...initialProgress, done });
       tracker.isInteractive = isInteractive;
-      for (const step of runbook.steps.slice(0, second + 1)) cluster.runStep(step);
-      for (const number of isInteractive ? [first, second] : []) {
+      for (const step of runbook.steps.slice(0, last + 1)) cluster.runStep(step);
+      for (const number of isInteractive ? manual : []) {
         const printed = times(3, poll);
-        assert.ok(shows(printed, number) && !shows(printed, second + 2), printed);
+        assert.ok(shows(printed, number) && !shows(printed, last + 2), printed);
         assert.ok(tracker.answer());
       }
       const printed = times(3, poll);
       assert.ok(
-        shows(printed, second + 2) && (isInteractive || (shows(printed, first) && shows(printed, second))),
+        shows(printed, last + 2) && (isInteractive || manual.every((number) => shows(printed, number))),
         printed,
       );
     }

@@ -1,5 +1,5 @@
 import { durationText } from '../../../base/text/units.ts';
-import { controllerScope, withProcedures } from '../../../model/procedures/references.ts';
+import { controllerScope, withProcedures, writesText } from '../../../model/procedures/references.ts';
 import { deviationMessage, type OperatorMessage } from './operator-message.ts';
 import { meaningOf, type StepRequirement, type RequirementResult } from './step-conditions.ts';
 
@@ -14,6 +14,8 @@ const remedies: Partial<Record<StepRequirement['condition'], string>> = {
   elected: "Check the broker's controllerAddr, and read its log.",
   'not written':
     'The broker itself appends delayed messages when they fall due, and retries, although writes are forbidden. A client with an old route can also still send. follow cannot tell which: look for scheduleMessageOffset lines that change in mqadmin brokerStatus, and for clients in mqadmin producer.',
+  'nothing pending':
+    'Do not stop the group: these messages would be lost with its store. Delayed messages and retries wait for up to the longest messageDelayLevel, 2 hours by default. An open transaction ends only while its producer runs.',
   aligned: 'Search the slave\'s log for "HAClient", and check that it can reach its master\'s HA port.',
   'caught up': 'Search the slave\'s log for "HAClient", and check that it can reach its master\'s HA port.',
   'in the SyncStateSet': 'Do not stop the master. Search the log of the slave for "HAClient".',
@@ -42,8 +44,7 @@ export function remediesFor(
   if (first === undefined || waitedMs < adviceDelayMs) return [];
   const remedy = first.answer.value === 'no' ? (remedies[first.condition] ?? otherwise) : whenUnknown;
   const stalled = `The commit log of ${resync.join(', ')} is shorter than the master's, and has stopped growing. A slave that entered controller mode with a shorter log never gets in sync. In that case`;
-  const advice =
-    resync.length === 0 ? remedy : withProcedures(remedy, { 'resync-replica': stalled }, controllerScope).remedy;
+  const advice = resync.length === 0 ? remedy : withResync(remedy, stalled);
   return [
     deviationMessage(
       `This condition is still not met after ${durationText(adviceDelayMs)}: ${meaningOf(first)}. ${advice} ${waysOut}`,
@@ -60,6 +61,10 @@ export function whyToGoBack(hopeless: readonly RequirementResult[]): string {
 
 export function aheadOfMasterText(name: string): string {
   const text = `Another replica has started first with a shorter commit log, and is now master. Only ${name} has the last messages, and a plain start loses them.`;
-  const references = { 'resync-replica': 'To keep them in a backup, from which you must send them again' };
-  return withProcedures(text, references, controllerScope).remedy;
+  return withResync(text, 'To keep them in a backup, from which you must send them again');
+}
+
+function withResync(text: string, condition: string): string {
+  const advice = withProcedures(text, { 'resync-replica': condition }, controllerScope);
+  return `${advice.remedy} ${writesText(advice)}`;
 }

@@ -8,6 +8,9 @@ import type { StepRequirement } from './step-conditions.ts';
 const on = (step: StoredStep, conditions: readonly StepRequirement['condition'][]): StepRequirement[] =>
   Array.from(new Set(conditions), (condition) => ({ condition, step }));
 
+/** These may never hold again once some of a step's servers have stopped. */
+const needingAll: ReadonlySet<Condition> = new Set(['online', 'led', 'nothing pending']);
+
 /**
  * The last step of a section that was run and that `follow` never advises to undo. A start is such a step: the
  * controllers may have recorded the broker as the only one that they can elect.
@@ -38,9 +41,8 @@ export function isPassed(position: Position, step: StoredStep): boolean {
 export function preconditions(position: Position, step: StoredStep): StepRequirement[] {
   if (isOvertaken(position, step)) return [];
   const checked = step.verb === 'check' && !isPassed(position, step) ? [step.condition!] : [];
-  // A group in which some of the step's servers have stopped may never be online again.
   const isBegun = step.verb === 'stop' && position.hasRun(step);
-  const own = on(step, [...step.before.filter((one) => !isBegun || (one !== 'online' && one !== 'led')), ...checked]);
+  const own = on(step, [...step.before.filter((one) => !isBegun || !needingAll.has(one)), ...checked]);
   if (step.verb !== 'stop') return own;
   return [...own, ...successorFor(position, step, position.pending(step)), ...standingWaits(position, step)];
 }

@@ -1,4 +1,4 @@
-import { command, manualWork, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
+import { command, type InstructionPart, manualWork, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import type { DeployedServer } from '../site/server.ts';
 import { isBelow } from '../../../model/deployment/place-on-machine.ts';
 import { installationOf, launchOf } from './launch.ts';
@@ -61,6 +61,21 @@ export function copyConfFolderTask(
     manualWork('copy', rest),
   ];
   return { kind: 'carry over', parts };
+}
+
+/**
+ * Copies only the account files again, because servers may already have changed other files of the new release.
+ * Undefined if that is left to the operator, as in `copyConfFolderTask`.
+ */
+export function copyAccountsParts(
+  server: DeployedServer,
+  homes: { readonly old: string; readonly new: string } | null,
+  neighbours: readonly DeployedServer[],
+): InstructionPart[] | undefined {
+  if (homes === null || neighbours.some((other) => !other.joins && usesFolder(other, homes.new))) return undefined;
+  const names = ['(', '-name', 'plain_acl.yml', '-o', '-name', 'acl', '-o', '-name', 'tools.yml', ')'];
+  const copy = ['-exec', 'cp', '-a', '-t', `${homes.new}/conf/`, '{}', '+'];
+  return [command(server.machine, ['find', `${homes.old}/conf/`, '-maxdepth', '1', ...names, ...copy])];
 }
 
 function usesFolder(server: DeployedServer, folder: string): boolean {

@@ -3,7 +3,7 @@ import { command, type CommandPart, manualWork, textPart } from '../../../lab/up
 import { type HostServer, withoutStartFile } from '../../../lab/upgrade/instructions/operations.ts';
 import { isBelow } from '../../../model/deployment/place-on-machine.ts';
 import { type Installation, installationOf, type HostLaunch, newHomeOf, withNewReleaseFolder } from './launch.ts';
-import { copyConfFolderTask } from './copy-conf-folder.ts';
+import { copyAccountsParts, copyConfFolderTask } from './copy-conf-folder.ts';
 import { confPlaceOf, type Platform, type PlatformContext, type PlatformTask } from './platform.ts';
 import { isLoopback } from '../../../model/deployment/host.ts';
 import type { DeployedServer } from '../site/server.ts';
@@ -126,6 +126,7 @@ export function hostPlatform(server: DeployedServer, launch: HostLaunch, context
         : []),
     ],
     mqadmin: (args, isUpgraded) => mqadminIn(host, home(isUpgraded), /[$`]/.test(javaHome) ? null : javaHome, args),
+    copyAccounts: copyAccountsParts(server, homes, onHost(context.servers, host)),
     conf: (isSwitched) => confPlaceOf(server, server.file.facts.within == null ? (isSwitched ? next : old).conf : null),
     tasks: (isUpgraded) => [
       ...(isUpgraded || context.joins ? [installReleaseTask(server, newHome, context)] : []),

@@ -122,7 +122,7 @@ function wayBackText({ ms, failure, messageCheck }: RollbackResult, steps: numbe
   return `Rollback: all ${steps} steps were undone in ${secondsText(ms)}, and ${kept}.`;
 }
 
-function figuresOf({ figures, repeated, delayed }: MessageCheck, onPurpose: number): string[] {
+function figuresOf({ figures, repeated, delayed, retries = 0 }: MessageCheck, onPurpose: number): string[] {
   const { sent, acknowledged, refused, unknown, unknownStored, readable, delivered } = figures;
   const half = sent - acknowledged - refused - unknown;
   const others = [
@@ -146,7 +146,7 @@ function figuresOf({ figures, repeated, delayed }: MessageCheck, onPurpose: numb
     `The brokers stored ${readable} of the ${sent} messages${stored}. Consumers received ${delivered}, ${duplicates}.`,
     ...(typeof delayed === 'number'
       ? [
-          `${counted(delayed, 'delayed message was', 'delayed messages were')} acknowledged as well, and checked when due.`,
+          `${counted(delayed, 'delayed message')} and ${counted(retries, 'retry', 'retries')} were acknowledged as well, and checked when due.`,
         ]
       : []),
     ...(typeof delayed === 'string' ? [`No delayed messages were sent, because ${delayed}.`] : []),

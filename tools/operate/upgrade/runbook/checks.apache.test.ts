@@ -2,9 +2,14 @@
 import path from 'node:path';
 import { test } from 'node:test';
 import { setTimeout as delay } from 'node:timers/promises';
+import {
+  createTransactionProducer,
+  type LocalTransactionState,
+} from '../../../../reference-impl/client/transaction-producer.ts';
 import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import { until } from '../../../base/waiting/until.ts';
 import { subscriptionGroupDefaults } from '../../../lab/assertions/metadata/copied-tables.ts';
+import { clientOptions } from '../../../lab/cluster/client-options.ts';
 import { Cluster } from '../../../lab/cluster/cluster.ts';
 import { addressOf, type PlannedServer } from '../../../lab/cluster/plan-servers.ts';
 import { prepareTargets } from '../../../lab/cluster/prepare-targets.ts';
@@ -14,8 +19,10 @@ import { readProfile } from '../../../lab/settings/profile.ts';
 import type { TopologyGroup } from '../../../lab/settings/topology.ts';
 import { apacheTarget } from '../../../lab/targets/apache.ts';
 import { parseTargets } from '../../../lab/targets/targets.ts';
+import { pendingIntervals } from '../../../lab/traffic/pending-options.ts';
 import type { ConditionScope } from '../../../model/cluster/conditions/answer.ts';
 import { type ClusterCondition, evaluate, sourcesOf } from '../../../model/cluster/conditions/conditions.ts';
+import { fetchPendingMessages, type PendingMessages } from '../../../model/cluster/pending-messages.ts';
 import { CheckRunner, type CheckedGroup } from './testing/check-runner.fixture.ts';
 import { testUserName } from './testing/expectations.fixture.ts';
 import { type PrintedCheck, printedChecks, checkedReleases } from './testing/printed-checks.fixture.ts';
@@ -49,6 +56,7 @@ for (const release of checkedReleases)
     const runner = new CheckRunner(cluster, checks, mqadmins);
     const groups = await start(cluster, runner);
     await fallBehind(cluster, runner, groups);
+    if (checks.some(({ claim }) => claim === 'nothing pending')) await holdBack(cluster, runner, groups[1]!);
     await settle(cluster, runner, groups);
     await breakDown(cluster, runner, groups);
     context.diagnostic(`${checks.length} checks, ${runner.commandCount} runs of mqadmin`);
@@ -169,7 +177,7 @@ async function fallBehind(cluster: Cluster, runner: CheckRunner, groups: readonl
       'caught up': 'not met',
       drained: 'not met',
       'offsets copied': 'not met',
-      'user listed': 'not met',
+      'accounts accepted': 'not met',
       'permission listed': 'not met',
     });
   } finally {
@@ -177,6 +185,40 @@ async function fallBehind(cluster: Cluster, runner: CheckRunner, groups: readonl
     await sending;
   }
   await cluster.link(pair.slave.name, pair.master.name).heal();
+}
+
+/** Runs the checks with an open transaction, after its end, and with the first message of a delay level. */
+async function holdBack(cluster: Cluster, runner: CheckRunner, group: CheckedGroup): Promise<void> {
+  const { operator } = cluster.observer;
+  const [address, queue] = [addressOf(group.master), { topic, brokerName: group.name, queueId: 0 }];
+  const body = Buffer.from('order');
+  const sendDelayed = (level: number) =>
+    operator.send(address, 'PG', queue, { body, properties: { DELAY: String(level) } });
+  // `follow` and rehearsals count pending messages in this way.
+  const count = async () => {
+    const [settings, runtime] = [await operator.config('broker', address), await operator.brokerRuntimeInfo(address)];
+    return await fetchPendingMessages(operator, address, settings, runtime);
+  };
+  const expect = async (state: string, delayed: number, transactions: number) => {
+    const isReached = (seen: PendingMessages) => seen.delayed === delayed && seen.transactions === transactions;
+    await until(state, count, isReached, deadline);
+    await runner.expect(state, [group], { 'nothing pending': delayed + transactions === 0 ? 'met' : 'not met' });
+  };
+  let outcome: LocalTransactionState = 'UNKNOW';
+  await using producer = await createTransactionProducer({
+    ...clientOptions(cluster, cluster.addresses('namesrv'), 'old'),
+    ...pendingIntervals,
+    producerGroup: 'PG_transactions',
+    topic,
+    checkLocalTransaction: () => outcome,
+  });
+  await sendDelayed(1);
+  await producer.sendHalf(queue, { body });
+  await expect('a transaction is open', 0, 1);
+  outcome = 'COMMIT_MESSAGE';
+  await expect('the transaction has ended', 0, 0);
+  await sendDelayed(18);
+  await expect('a message is delayed by 2 hours', 1, 0);
 }
 
 /** Runs the checks after writes are forbidden and all messages are consumed and replicated. */
@@ -228,7 +270,7 @@ async function settle(cluster: Cluster, runner: CheckRunner, groups: readonly Ch
     drained: 'met',
     'offsets copied': 'met',
     'offsets kept': 'met',
-    'user listed': 'met',
+    'accounts accepted': 'met',
     'permission listed': 'met',
   });
 }

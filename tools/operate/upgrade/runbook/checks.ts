@@ -6,6 +6,7 @@ import { operationsOf, type SiteMember } from '../../../lab/upgrade/site.ts';
 import { isUpgraded, stepsOn } from '../plan/steps-on.ts';
 import { type Platform, platformIn } from '../platforms/platform.ts';
 import { changedStoreRemedy } from '../../../model/cluster/changed-store.ts';
+import { scheduleTopic } from '../../../model/cluster/pending-messages.ts';
 import { listText } from '../../../base/text/list.ts';
 import type { DeployedServer } from '../site/server.ts';
 import { hasProxy } from './unprotected-proxies.ts';
@@ -48,6 +49,7 @@ interface Subject {
   readonly statusOfOwn: () => CommandPart[];
   readonly statusOfReplicas: () => CommandPart[];
   readonly routes: () => CommandPart[];
+  readonly users: () => CommandPart[];
   readonly syncStateSets: () => CommandPart[];
   readonly leaders: () => CommandPart[];
   /**
@@ -102,8 +104,14 @@ const rows: Readonly<Partial<Record<Condition, (subject: Subject) => Row>>> = {
     `If producers are sending, InTPS is above 0 for ${named}. The producers' logs show no new errors.`,
     clusterList(),
   ],
+  // A 5.x `topicStatus` fails on 4.x brokers, so the queues are listed in the store.
+  'nothing pending': ({ groups, statusOfReplicas }) => [
+    `On the master of ${groups} (BID 0), both numbers of every scheduleMessageOffset row are equal, and for each folder N in consumequeue/${scheduleTopic} of its store there is a row scheduleMessageOffset_N+1: a delay level has none before its first delivery. Its commitLogMaxOffset stays the same for twice transactionCheckInterval, because each check writes the open transactions again.`,
+    statusOfReplicas(),
+    'Keep waiting, and keep transactional producers running. Delayed messages and retries wait for up to the longest messageDelayLevel, 2 hours by default. Do not continue: they would be lost with the store.',
+  ],
   drained: ({ groups, consumerOffsets }) => [
-    `Every replica of ${groups} prints "Diff Total: 0". The total does not include delayed messages that are not due yet, broadcasting consumers, or a topic that a consumer group has never read on this broker or no longer subscribes to.`,
+    `Every replica of ${groups} prints "Diff Total: 0". The total does not include broadcasting consumers, or a topic that a consumer group has never read on this broker or no longer subscribes to.`,
     consumerOffsets(),
     'Keep waiting while the backlog shrinks. Otherwise start the consumers that are missing.',
   ],
@@ -146,6 +154,11 @@ const rows: Readonly<Partial<Record<Condition, (subject: Subject) => Row>>> = {
     leaders(),
     `A majority of the controllers must be running and able to reach each other. ${readLog}`,
   ],
+  'accounts accepted': ({ names, users }) => [
+    `${names} lists every account of plain_acl.yml as a user, including those that you added.`,
+    users(),
+    'The broker has read an outdated file. Copy the current account files into the conf folder of the new release, and restart the broker. Do not upgrade another one before that.',
+  ],
   'no learner': ({ names }) => [`The configuration of ${names} does not have asyncLearner=true.`],
   'does not serve': ({ names }) => [`${names} has exited, or its log ends with an error.`],
   'group unknown': ({ groups, syncStateSets }) => [
@@ -163,7 +176,13 @@ const rows: Readonly<Partial<Record<Condition, (subject: Subject) => Row>>> = {
   ],
 };
 
-const withKnownCause: ReadonlySet<Condition> = new Set(['stopped', 'not written', 'drained']);
+const withKnownCause: ReadonlySet<Condition> = new Set([
+  'stopped',
+  'not written',
+  'nothing pending',
+  'drained',
+  'accounts accepted',
+]);
 
 export const hasCheck = (condition: Condition) => condition in rows;
 
@@ -237,6 +256,7 @@ export function stepCheckBuilderFor({
       statusOfReplicas: () => replicas.filter((member) => !isStopped(member)).map(status),
       // Each broker has a topic that is named after its group.
       routes: () => groups.map((group) => ask('topicRoute', '-n', namesrvs, '-t', group)),
+      users: () => step.members.map((member) => ask('listUser', '-b', addressOf(member))),
       syncStateSets: () => groups.map((group) => ask('getSyncStateSet', '-a', controller, '-b', group)),
       leaders: () => controllers.split(';').map(metadata),
       consumerOffsets: () =>

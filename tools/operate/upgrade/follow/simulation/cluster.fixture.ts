@@ -30,6 +30,8 @@ export class ModelCluster {
   isLeaderless = false;
   hasTraffic = true;
   tick = 0;
+  /** The number of delayed messages that each master holds, and that are not due. */
+  pendingDelayed = 0;
   readonly #site: SimulatedSite;
   #keptRecords = new Map<string, GroupRecord>();
   #isRecordDeleted = false;
@@ -108,6 +110,8 @@ export class ModelCluster {
         return server.setRole(server.givenFile.get('brokerRole') ?? 'ASYNC_MASTER');
       case 'wait':
       case 'check':
+      case 'add accounts':
+      case 'copy accounts':
         return;
       default:
         return this.#applyToStore({ verb, of } as PlanAction, server);

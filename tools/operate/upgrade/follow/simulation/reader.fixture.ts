@@ -119,6 +119,7 @@ export class ModelReader {
       brokerId: process?.role ? Number(process.role === 'slave') : null,
       settings: settings ?? previous?.settings ?? null,
       logEnd: nextLogEnd(previous?.logEnd ?? null, offset, this.#cluster.tick * tickMs),
+      pending: process && { delayed: this.#cluster.pendingDelayed, transactions: 0, timers: 0 },
       bootMs: process ? process.bootTick * tickMs : (previous?.bootMs ?? null),
     };
     this.#previous.set(server, broker);

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import type { ScriptStep } from '../../../../lab/upgrade/script.ts';
+import { changesAccounts } from '../expected-state.ts';
 import { type Action, needsAnswer } from '../action.ts';
 import { initialProgress, progressAfter, type UpgradeProgress } from '../progress.ts';
 import { rollbackOf } from '../rollback.ts';
@@ -131,7 +132,9 @@ export class SimulatedRun {
   assertComplete(): void {
     this.idle(Math.max(0, ...this.#timers.map(({ tick }) => tick - this.cluster.tick)) + settlingTicks);
     this.#assertState(this.#reference.after);
-    const manual = this.site.script.filter(({ action, members }) => action.verb === 'check' && members.length > 0);
+    const manual = this.site.script.filter(
+      ({ action, members }) => (action.verb === 'check' || changesAccounts(action)) && members.length > 0,
+    );
     assert.deepEqual(
       manual.filter((step) => !this.hasDone(step)).map(({ number }) => number),
       [],

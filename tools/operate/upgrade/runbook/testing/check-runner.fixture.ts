@@ -1,4 +1,6 @@
 import assert from 'node:assert/strict';
+import { readdirSync } from 'node:fs';
+import path from 'node:path';
 import { Inconclusive } from '../../../../base/errors.ts';
 import type { Cluster } from '../../../../lab/cluster/cluster.ts';
 import { addressOf, type PlannedServer } from '../../../../lab/cluster/plan-servers.ts';
@@ -93,7 +95,9 @@ export class CheckRunner {
       return output.error === null ? output.stdout : null;
     };
     const [master, slave] = [addressOf(group.master), addressOf(group.slave)];
-    const view = { group: group.name, release: check.release, master, slave, controllers, run };
+    const store = String(cluster.configOf(group.master).storePathRootDir);
+    const listStore = (folder: string) => readdirSync(path.join(store, folder));
+    const view = { group: group.name, release: check.release, master, slave, controllers, run, listStore };
     const holds = await expectations[check.claim as Claim].isMet(view);
     const outcome = holds ? 'met' : outputs.some(({ error }) => error !== null) ? 'error' : 'not met';
     this.#seen.set(check, (this.#seen.get(check) ?? new Set<boolean>()).add(holds));

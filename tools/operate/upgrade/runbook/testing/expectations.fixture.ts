@@ -1,4 +1,5 @@
 // Compares the output of each check with the runbook's expectation, as an operator would.
+import { setTimeout as delay } from 'node:timers/promises';
 
 /** The servers of one broker group, by address, and a way to run the printed command against them. */
 export interface CheckContext {
@@ -14,6 +15,8 @@ export interface CheckContext {
    * @param run `again`: a second run, after the first; `noted`: the run in the first state of the cluster
    */
   readonly run: (address?: string, run?: 'again' | 'noted') => Promise<string | null>;
+  /** Lists a folder of the master's store. */
+  readonly listStore: (folder: string) => string[];
 }
 
 interface Expectation {
@@ -57,6 +60,18 @@ async function responds({ run, release }: CheckContext): Promise<boolean> {
   return field(output, 'brokerVersionDesc') === `V${release.replaceAll('.', '_')}`;
 }
 
+/** Twice the transactionCheckInterval of the tuned profile. */
+const twoChecksMs = 8000;
+
+async function holdsNothingBack({ run, master, listStore }: CheckContext): Promise<boolean> {
+  const status = await run(master);
+  await delay(twoChecksMs);
+  const isDelivered = (queueId: string) =>
+    /^(\d+),\1$/.test(field(status, `scheduleMessageOffset_${Number(queueId) + 1}`) ?? '');
+  const isQuiet = logEnd(status) === logEnd(await run(master, 'again'));
+  return isQuiet && listStore('consumequeue/SCHEDULE_TOPIC_XXXX').every(isDelivered);
+}
+
 export const expectations = {
   serves: { commands: [brokerStatus, metadata, clusterList], isMet: responds },
   'another serves': { commands: [metadata, clusterList], isMet: responds },
@@ -87,6 +102,7 @@ export const expectations = {
     commands: [brokerStatus],
     isMet: async ({ run, master, slave }) => logEnd(await run(master)) <= logEnd(await run(slave)),
   },
+  'nothing pending': { commands: [brokerStatus], isMet: holdsNothingBack },
   drained: {
     commands: [consumeStats],
     isMet: async ({ run, master, slave }) =>
@@ -121,7 +137,7 @@ export const expectations = {
       return others.length === 0 && controllers.includes(leader!);
     },
   },
-  'user listed': {
+  'accounts accepted': {
     commands: ['listUser -b {broker}'],
     isMet: async ({ run, master }) => field(await run(master), testUserName) !== undefined,
   },

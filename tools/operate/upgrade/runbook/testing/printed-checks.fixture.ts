@@ -40,7 +40,6 @@ const claimsOfInstructions: Readonly<Record<string, readonly string[]>> = {
   'start getSyncStateSet': ['group unknown', 'master elected'],
   'start getControllerMetaData': ['led'],
   'start brokerStatus': ['caught up'],
-  'start listUser': ['user listed'],
   'check listAcl': ['permission listed'],
   'forbid writes brokerConsumeStats': ['offsets kept'],
   'allow writes brokerConsumeStats': ['offsets kept'],

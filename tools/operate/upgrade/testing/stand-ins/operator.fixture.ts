@@ -174,7 +174,7 @@ async function run(own: CommandPart, { standIn, folder }: Machines): Promise<voi
     return void (await execa(program, args, { cwd: path.join(folder, path.dirname(own.beside)) }));
   // Skip file commands: the simulated machines have no release folders, and no stores at the user's paths. The tests
   // with real tools run them.
-  if (['cp', 'rm', 'ls', 'diff', 'chown'].includes(program) || (program === 'sed' && args[0] === '-i')) return;
+  if (['cp', 'rm', 'ls', 'diff', 'find', 'chown'].includes(program) || (program === 'sed' && args[0] === '-i')) return;
   const output = await standIn.run(own);
   // A server that has just been started may not answer a query yet.
   const failure = own.readOnly ? /sub command .* not exist|^usage:/m : /sub command .* not exist|^usage:|Exception/m;

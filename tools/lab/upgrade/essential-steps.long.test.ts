@@ -1,0 +1,67 @@
+// A rehearsal must fail if a plan lacks a step that keeps pending messages or added accounts.
+import assert from 'node:assert/strict';
+import { readFileSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { test } from 'node:test';
+import { parse, stringify } from 'yaml';
+import { projectRoot } from '../../base/paths/project-root.ts';
+import { prepareTargets } from '../cluster/prepare-targets.ts';
+import { temporaryFolder } from '../machine/folders.ts';
+import { readProfile } from '../settings/profile.ts';
+import { parseTargets } from '../targets/targets.ts';
+import { readPlan } from './plan-file.ts';
+import { UpgradeTrial } from './upgrade-trial.ts';
+
+const targets = parseTargets('reference', null);
+
+/** @param without verbs and conditions to remove from the plan */
+async function rehearse(name: string, groups: number, ...without: string[]): Promise<void> {
+  await using folder = await temporaryFolder();
+  await prepareTargets(targets.all);
+  const plan = without.length === 0 ? name : writePlanWithout(name, without, folder.path);
+  const { start } = readPlan(plan);
+  const shape = { namesrvs: 2, controllers: 1, groups, replicas: Math.max(2, start.replicasLeast) };
+  const lab = { targets, profile: readProfile(targets.defaultProfile), seed: 1, toxiproxyUrl: null };
+  const evidenceFolder = path.join(folder.path, 'evidence');
+  await using trial = await UpgradeTrial.start({ ...lab, plan, shape, evidenceFolder, observe() {} }, false);
+  await trial.run();
+  trial.assertEveryStepHeld();
+  await trial.assertNoLoss();
+  const { delayed, retries } = await trial.checkMessages();
+  assert.ok(Number(delayed) > 0 && Number(retries) > 0, `${delayed} delayed messages, ${retries} retries`);
+}
+
+function writePlanWithout(name: string, words: readonly string[], folder: string): string {
+  type Step = { do: string | { wait?: string }; before?: string[] };
+  const text = readFileSync(path.join(projectRoot, `matrix/plans/${name}.yaml`), 'utf8');
+  const plan = parse(text) as { stages: { steps: Step[] }[] };
+  for (const stage of plan.stages) {
+    stage.steps = stage.steps.filter(
+      (step) => !words.includes(typeof step.do === 'string' ? step.do : String(step.do.wait)),
+    );
+    for (const step of stage.steps) step.before &&= step.before.filter((condition) => !words.includes(condition));
+  }
+  const file = path.join(folder, `${name}.yaml`);
+  writeFileSync(file, stringify(plan));
+  return file;
+}
+
+// Scenarios run these plans as they are.
+for (const [name, groups] of [
+  ['dledger-emptied', 2],
+  ['dledger-beside', 1],
+] as const)
+  test(`${name} loses retries unless it waits until nothing is pending`, async () => {
+    await assert.rejects(rehearse(name, groups, 'nothing pending'), /acknowledged retr\w+ \w+ not delivered/);
+  });
+
+for (const name of ['access-control', 'elected-roles-to-users'])
+  test(`${name} keeps an account that is added during the upgrade`, () => rehearse(name, 1));
+
+test('fixed-roles-to-users loses an added account unless it copies the accounts again', async () => {
+  // Without the waits for offsets, the test takes a minute less.
+  await assert.rejects(
+    rehearse('fixed-roles-to-users', 1, 'copy accounts', 'offsets copied'),
+    /refuses the account switchlab-added/,
+  );
+});

@@ -1,0 +1,58 @@
+// Counts the messages that a master holds back, which no consumer group's backlog includes.
+import type { BrokerCalls } from '../../../reference-impl/client/broker-calls.ts';
+import type { OffsetCalls } from '../../../reference-impl/client/offset-calls.ts';
+import { CHECK_GROUP, HALF_TOPIC } from '../../../reference-impl/message/transaction-topics.ts';
+import { SwitchlabError } from '../../../reference-impl/base/errors.ts';
+import { counted } from '../../base/text/units.ts';
+
+/** Queue n-1 of this topic holds the messages of delay level n. */
+export const scheduleTopic = 'SCHEDULE_TOPIC_XXXX';
+
+export interface PendingMessages {
+  /** Messages with a delay level, which include the retries of consumers. */
+  readonly delayed: number;
+  /** Transactions that the broker's periodic check has not yet found to be committed or rolled back. */
+  readonly transactions: number;
+  /** Always 0 on 4.x, which has no timer. */
+  readonly timers: number;
+}
+
+/**
+ * Throws if a request fails.
+ * @param runtime the master's runtime information, requested just before. Progress that is older only overstates the counts.
+ */
+export async function fetchPendingMessages(
+  calls: Pick<BrokerCalls, 'maxOffset'> & Pick<OffsetCalls, 'consumerOffsets'>,
+  address: string,
+  settings: ReadonlyMap<string, string>,
+  runtime: Readonly<Record<string, string>>,
+): Promise<PendingMessages> {
+  const levels = settings.get('messageDelayLevel');
+  if (levels === undefined)
+    throw new SwitchlabError('BODY_MALFORMED', `${address} answered without messageDelayLevel.`);
+  let delayed = 0;
+  for (const queueId of levels.trim().split(/\s+/).keys()) {
+    // A level has no row until it has delivered its first message (ScheduleMessageService#buildRunningStats).
+    const row = runtime[`scheduleMessageOffset_${queueId + 1}`]?.split(',').map(Number);
+    const [delivered = 0, stored = await calls.maxOffset(address, scheduleTopic, queueId)] = row ?? [];
+    delayed += Math.max(0, stored - delivered);
+  }
+  // The check moves its offset past finished transactions, and appends open ones to the queue again.
+  const hasHalves = (await calls.maxOffset(address, HALF_TOPIC, 0)) > 0;
+  const offsets = hasHalves ? await calls.consumerOffsets(address) : {};
+  const checked = offsets[`${HALF_TOPIC}@${CHECK_GROUP}`]?.[0] ?? 0;
+  const halves = hasHalves ? await calls.maxOffset(address, HALF_TOPIC, 0) : 0;
+  const timers = Number(runtime.timerCongestNum ?? 0) + Number(runtime.timerOffsetBehind ?? 0);
+  return { delayed, transactions: Math.max(0, halves - checked), timers };
+}
+
+/** For example, `2 delayed messages or retries, 1 timer message`. Empty if nothing is pending. */
+export function pendingText({ delayed, transactions, timers }: PendingMessages): string {
+  return [
+    delayed === 0 ? [] : counted(delayed, 'delayed message or retry', 'delayed messages or retries'),
+    transactions === 0 ? [] : counted(transactions, 'transaction that may be open', 'transactions that may be open'),
+    timers === 0 ? [] : counted(timers, 'timer message'),
+  ]
+    .flat()
+    .join(', ');
+}
