@@ -3,17 +3,9 @@ import { laterReleases, type ReleaseHits, upgradeVerdict } from '../../doctor/re
 import { leastHarmful } from '../../doctor/releases/ranking.ts';
 import { titleWithEvidence } from '../../../model/known-issues/evidence.ts';
 import { rangeText } from '../../../model/known-issues/known-issue.ts';
-import { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { issueHitsOf, issueCount } from '../../doctor/releases/known-issues.ts';
-import { Deployment } from '../../../model/deployment/deployment.ts';
 import { diagnose, type Finding, placesOf } from '../../doctor/diagnose.ts';
-import type { AuxiliaryFile } from '../../../model/deployment/auxiliary-files/auxiliary-file.ts';
-import type { Target } from '../../../lab/targets/target.ts';
-import type { SiteMember } from '../../../lab/upgrade/site.ts';
-import type { Upgrade } from '../plan/fit.ts';
-import { type ConfLines, confLinesAfterPlan, type PlannedFiles } from '../plan/new-files.ts';
-import { isUpgraded } from '../plan/steps-on.ts';
-import { isReleaseAssumed } from '../site/running-release.ts';
+import { deploymentsOf, type UserFiles } from '../runbook/planned-deployments.ts';
 
 export interface DoctorNote {
   /**
@@ -25,32 +17,7 @@ export interface DoctorNote {
   readonly text: string;
 }
 
-export interface UserFiles extends PlannedFiles, Pick<Upgrade, 'from' | 'to'> {
-  /** Files other than server configurations, such as account files. */
-  readonly auxiliaryFiles?: readonly AuxiliaryFile[] | undefined;
-}
-
-function deploymentsOf({ members, from, to, script, serverOf, auxiliaryFiles }: UserFiles) {
-  const begins = ({ joins, prepared }: SiteMember) => (joins ? to : prepared.target);
-  const given = members.flatMap((member) => {
-    const server = serverOf(member);
-    // Skip generated configurations of servers without a file: findings in them are not the user's mistakes.
-    return server?.hasFile ? [{ member, file: server.file }] : [];
-  });
-  // Servers that the plan expects to be upgraded already run the new release from the start.
-  const before = given.map(({ file, member }) => readBy(file, begins(member), file.facts.pairs));
-  const after = given.map(({ file, member }) => {
-    const pairs = confLinesAfterPlan(script, member, file);
-    if (!member.joins && !isUpgraded(script, member)) return readBy(file, begins(member), pairs);
-    return readBy(file, to, pairs, member.joins || isReleaseAssumed(from) ? null : from.rocketmq);
-  });
-  // Use the original workloads, because the file of a single container does not have the replica count.
-  const workloads = [...new Set(members.flatMap((member) => serverOf(member)?.container?.workload ?? []))];
-  return {
-    before: new Deployment(before, [], workloads, auxiliaryFiles),
-    after: new Deployment(after, [], [], auxiliaryFiles),
-  };
-}
+export type { UserFiles };
 
 /**
  * Returns advice on whether to upgrade to the new release with these files, based on its known issues; null if the
@@ -117,12 +84,6 @@ export function doctorNotes(files: UserFiles): DoctorNote[] {
       .filter((finding) => finding.severity !== 'note' && !known.has(kindOf(finding)))
       .map((finding) => noteOf('after', finding)),
   ];
-}
-
-/** @param from the release that ran before, if it is known */
-function readBy({ facts }: ConfFile, { rocketmq }: Target, pairs: ConfLines, from: string | null = null): ConfFile {
-  const before = from === null ? {} : { from };
-  return new ConfFile({ ...facts, ...before, pairs, versionGiven: true, version: rocketmq ?? facts.version });
 }
 
 function kindOf({ rule, caseName, file }: Finding): string {
