@@ -22,7 +22,7 @@ function commandsIn(text: string): string[] {
   );
 }
 
-const pagesIn = (text: string) => Array.from(text.matchAll(/\]\((?!README)([^)]+)\)/g), ([, target]) => target!);
+const pagesIn = (text: string) => Array.from(text.matchAll(/\]\((?!README|#)([^)]+)\)/g), ([, target]) => target!);
 
 test('the Chinese README has the commands of the English one, in the same order', () => {
   assert.ok(commandsIn(english).includes('npm run doctor -- configs/samples/production'));

@@ -35,8 +35,8 @@ async function storeOneMessage(trial: Trial): Promise<void> {
 }
 
 /**
- * Puts the leading controller into a host or site. The leader is elected at random, so it swaps its placement with a
- * controller there that has the same settings.
+ * Puts the leading controller into a host or site. The lab cannot choose the winner of the election, so this function
+ * swaps the leader's placement with that of a controller there that has the same settings.
  */
 export async function moveLeaderInto(trial: Trial, phrase: string): Promise<void> {
   const { name, servers } = areaOf(trial, phrase);

@@ -53,7 +53,8 @@ npm run conformance -- <scenario> --target apache:<release>
 
 ## Causes of data loss
 
-These can lose messages or the progress of consumers. The columns of the releases count failed scenarios.
+These can lose messages or the progress of consumers. The columns of the releases count failed scenarios, with or without a loss, and a
+scenario can have several causes. "Not seen" refers to the published runs only.
 
 ${markdownTable(['Cause', ...releases, 'Scenario', 'Upstream'], lossRows).join('\n')}
 ${unexplainedOf(failures.flat())}

@@ -18,7 +18,7 @@ export interface ProgramLimits {
   outageMs?: number;
 }
 
-/** @param attempts the sends that reached the brokers, with ids as keys */
+/** @param attempts the sends that reached the brokers. The `key` of each is the id that the program gave its message. */
 export function judgeMessages(
   trial: Trial,
   fates: Fates,

@@ -13,7 +13,7 @@ interface Member {
   readonly docker: DockerFacts;
 }
 
-/** Compares the peer list of one Raft group with the names of the containers. Reports the case `container`, once. */
+/** Compares the peer list of one Raft group with the names of the containers. Returns at most one diagnostic. */
 export function peersWithoutContainer(files: readonly ConfFile[], workloads: readonly Workload[]): Diagnostic[] {
   const members = files.flatMap(memberOf);
   const [first] = members;

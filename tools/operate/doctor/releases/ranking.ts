@@ -67,8 +67,8 @@ export function compareHarm(a: Ranked, b: Ranked): number {
 }
 
 /**
- * Returns the best release. Ties go to the first, which is the newest in a list from `laterReleases`. An older release
- * also lacks fixes that Switchlab does not track, so it is chosen only to avoid an issue in `graveClasses`.
+ * Returns the best release. Ties go to the first, which is the newest in a list from `laterReleases`. A release older than the
+ * user's is chosen only to avoid an issue in `graveClasses`, because it lacks fixes that Switchlab does not track.
  */
 export function leastHarmful<R extends Ranked>(releases: readonly R[]): R | undefined {
   const ranked = releases.toSorted(compareHarm);

@@ -1,4 +1,5 @@
-// The rules that limit what any signature may claim: responses, numbers, repetition, and unchecked releases and clients.
+// Tests the rules that apply to every signature: a response, a number or a repetition can rule a cause out, and no cause is likely
+// on an unchecked release or client.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { type LogLineSignature, signatures } from '../diagnosis/signatures.ts';

@@ -55,7 +55,7 @@ export function leavesNoTrace(track: Track, { work }: Restart): boolean {
 }
 
 /**
- * Whether a step's effect is visible in what a server reports. The removal of a key is not, because a broker then
+ * Whether a step's effect is visible in what a server reports. Removing a key is invisible, because a broker then
  * reports the default, or the role that the controllers have assigned.
  */
 function canShow({ verb, number, release, settings = [] }: StoredStep, track: Track): boolean {

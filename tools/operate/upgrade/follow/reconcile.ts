@@ -177,7 +177,7 @@ function whenRunning(position: Position, track: Track, server: ServerSnapshot, n
   );
   undoStaleStores(position, stop);
   const changes = undoFrom(position, track, stop);
-  // The edit had no effect on this server, so its state is uncertain on the servers that are still stopped.
+  // This server started without the edit, so the operator may also have skipped it on the servers that are still stopped.
   for (const step of attempted.filter(isEdit))
     for (const other of stoppedAmong(position, step)) {
       position.markMissed(step, other);
@@ -241,8 +241,8 @@ function markEvidence(position: Position, track: Track, { work }: Restart, serve
 }
 
 /**
- * Handles a server that is back in its state before a planned restart. A rollback undoes steps in reverse order, so
- * later restarts of other servers may be undone too. The operator is asked again about those that cannot be detected.
+ * Handles a server whose planned restart has been rolled back. A rollback runs in reverse order, so the operator may also have
+ * undone later restarts of other servers. Restarts that no poll can detect must be confirmed again.
  */
 function rollBack(position: Position, track: Track, { stop, work }: Restart): Change[] {
   for (const other of position.outline.tracks)

@@ -60,7 +60,7 @@ export function builtInScenarios(): readonly DefinedScenario[] {
   return (builtIn ??= globSync('features/**/*.feature', { cwd: projectRoot }).sort().flatMap(scenariosOfFile));
 }
 
-/** Whether `reference` is this id, or that of the outline of which this is a row. */
+/** Whether `reference` selects the scenario `id`. The id of an outline selects all of its rows. */
 export function refersTo(reference: string, id: string | undefined): boolean {
   return id !== undefined && (id === reference || id.startsWith(`${reference}/`));
 }

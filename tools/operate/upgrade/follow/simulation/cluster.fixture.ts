@@ -6,7 +6,7 @@ import type { SimulatedSite } from './sites.fixture.ts';
 
 export const tickMs = 10_000;
 
-/** What the controllers know about a group. It outlasts the brokers' time in controller mode. */
+/** What the controllers know about a group. They keep it after the brokers have left controller mode. */
 export interface GroupRecord {
   master: ModelServer | null;
   inSync: Set<ModelServer>;

@@ -1,7 +1,6 @@
-// A simulated operator obeys `follow` on a model of Apache's servers, for every plan, with one fault at one step in each run. The
-// upgrade must complete with every replica in sync, and no action may cause a harmful state that the plan itself avoids. No acknowledged
-// message may be lost, except by the mistake itself. The model has servers on hosts. It leaves out mistakes that no poll can reveal in
-// time, such as confirming an edit that no server reports.
+// A simulated operator obeys `follow` on a model of Apache's servers, for every plan. Each run injects one failure or operator mistake
+// at one step. The upgrade must complete with every replica in sync, and no action of `follow` may lose a message or cause a harmful
+// state that the plan avoids. Containers are not modelled, nor are mistakes that no poll can reveal in time.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { planNames, readPlan } from '../../../../lab/upgrade/plan-file.ts';

@@ -197,7 +197,7 @@ export class SimulatedRun {
     const { kind, servers } = action;
     const step = this.site.script[action.step.number - 1]!;
     const isDone = servers.every((name) => this.#done.has(`${step.number} ${name}`));
-    // Without a terminal, the question ends with "If not, do it now".
+    // Without a terminal, `follow` cannot ask whether a step was done. It tells the operator to do it, so the step is run below.
     if (kind === 'ask' && (isDone || this.#isInteractive)) return isDone;
     if (kind === 'start' || kind === 'stop') {
       this.#note(`${kind} ${servers.join()}`);
