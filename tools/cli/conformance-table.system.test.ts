@@ -7,7 +7,7 @@ import { shellQuoted } from '../base/text/own-command.ts';
 import { temporaryFolder } from '../lab/machine/folders.ts';
 import { runTable } from './conformance-table.fixture.ts';
 
-const orders = `${shellQuoted(process.execPath)} tools/cli/fixture/orders.ts`;
+const orders = `${shellQuoted(process.execPath)} tools/api/fixture/orders.ts`;
 
 test('--cluster leads its report with the table, and writes no secret of the topology', async () => {
   await using folder = await temporaryFolder();

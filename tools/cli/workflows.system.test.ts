@@ -73,7 +73,7 @@ test('workflows and actions pass only options that the commands support', async 
 test('each action declares exactly the inputs it reads, and workflows pass it no others', () => {
   for (const [file, { inputs, runs }] of actions) {
     assert.equal(runs.using, 'composite');
-    const asked = [...read(file).matchAll(/inputs\.(\w+)/g)].map(([, name]) => name!);
+    const asked = [...read(file).matchAll(/inputs\.([\w-]+)/g)].map(([, name]) => name!);
     assert.deepEqual([...new Set(asked)].sort(), Object.keys(inputs).sort(), file);
     // Steps of a composite action must name their shell, and an input interpolated into a script would allow shell
     // injection.

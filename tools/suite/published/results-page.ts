@@ -29,13 +29,14 @@ export function resultsPage(published: readonly PublishedRelease[]): string {
     .sort((a, b) => b.failures[0]!.length - a.failures[0]!.length);
   const releases = published.map(({ release }) => release);
   const [losing, others] = [causes.filter(losesData), causes.filter((cause) => !losesData(cause))];
-  const otherRows = others.map((cause) => [issueLink(cause.issue.id), ...countsOf(cause, releases), scenarioOf(cause)]);
-  const lossRows = losing.map((cause) => [
-    `${markdownText(cause.issue.title)} ${detailsLink(cause.issue)}`,
-    ...countsOf(cause, releases),
-    scenarioOf(cause),
-    upstreamStatus(cause.issue),
-  ]);
+  const findingsOf = (cause: Cause) => countsOf(cause, releases).concat(scenarioOf(cause));
+  const otherRows = others.map((cause) => [issueLink(cause.issue.id)].concat(findingsOf(cause)));
+  const lossRows = losing.map((cause) =>
+    [`${markdownText(cause.issue.title)} ${detailsLink(cause.issue)}`].concat(
+      findingsOf(cause),
+      upstreamStatus(cause.issue),
+    ),
+  );
   return `# Results of Apache RocketMQ releases
 
 *Generated from \`matrix/results\`.*
