@@ -22,7 +22,7 @@ def consume(consumer):
         try:
             for message in consumer.receive(32, 10) or []:
                 report(event="processed", id=message.body.decode())
-                consumer.ack_async(message)
+                consumer.ack(message)
         except Exception as error:
             print("receive failed:", error, file=sys.stderr)
             time.sleep(0.2)

@@ -99,7 +99,7 @@ function findingsOf(messages: ProgramMessages, { broken }: ScenarioResult): Find
     [
       unprocessed > displaced,
       'the program skips stored messages',
-      'The master has these messages, and the lab could read them. The consumer dropped them, or began at the end of the queue.',
+      'The master has these messages, and the lab could read them. The consumer dropped them, is too slow, or began at the end of the queue.',
     ],
     [
       displaced > 0,
