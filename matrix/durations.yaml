@@ -369,8 +369,8 @@ tuned:
   all-ack-ignores-in-sync-replicas: 20.4
   all-ack-stall-time/3000: 28
   all-ack-stall-time/800: 25.1
-  all-ack-waits-for-slave: 46.9
-  all-ack-withholds-delivery: 37.1
+  all-ack-waits-for-slave: 45.8
+  all-ack-withholds-delivery: 75.7
   both-replicas-lose-power: 43.8
   bridge-partition: 69.4
   candidate-votes-once: 39.3
@@ -393,7 +393,7 @@ tuned:
   controllers-cut-from-master: 67
   controllers-form-group/new-namesrv-three-standalone: 36.7
   controllers-form-group/three-new-namesrvs-embedded: 76.2
-  controllers-restart/controller: 27.4
+  controllers-restart/controller: 76.5
   controllers-restart/three-controllers: 34.3
   default-settings-loss: 37.9
   delay-level-out-of-range: 15.5
@@ -419,7 +419,7 @@ tuned:
   epoch-file: 32.5
   epochs-survive-restart: 69.7
   failover-after-controller-loss/following-controller: 35.3
-  failover-after-controller-loss/leading-controller: 34.7
+  failover-after-controller-loss/leading-controller: 46.3
   failover-after-controller-returns: 25.3
   failover-after-majority-returns: 42.7
   failover-after-namesrvs-return: 118.4
@@ -457,9 +457,10 @@ tuned:
   id-requested-twice: 16
   identity-files-lost: 21.2
   idle-failovers: 180.6
+  idle-paused-master-steps-down: 28.2
   idle-set-stable: 25.5
   ids-after-failover: 52.2
-  in-sync-replicas-majority: 34.2
+  in-sync-replicas-majority: 29
   in-sync-replicas-time-out/false: 32.9
   in-sync-replicas-time-out/true: 141.1
   in-sync-slave-loses-disk: 49.8
@@ -477,11 +478,11 @@ tuned:
   killed-during-registration/reaches-controller: 18.7
   killed-during-registration/registered: 18.3
   killed-master-detected: 14.8
-  killed-mid-write: 37.2
+  killed-mid-write: 46.5
   killed-slave-no-election: 23.4
   killed-slave-rejoins: 107.1
   killed-twice-without-slave: 96.8
-  lagging-slave-not-elected: 51.9
+  lagging-slave-not-elected: 77
   large-version-counter: 34.9
   last-controller-restarts: 54.7
   last-replica-accepts/false: 145
@@ -493,14 +494,14 @@ tuned:
   learner-copies-epochs: 24
   learner-handshake: 29.6
   learner-has-same-log: 15.1
-  learner-not-elected: 26.9
+  learner-not-elected: 30.2
   learner-not-elected-unclean: 16.2
   learner-outside-set: 22.7
   learner-registers-first: 6.8
   light-queue-offset: 43.5
   live-setting-survives-restart: 27.4
   lone-master-moves: 15.6
-  longer-log-beats-priority: 66.6
+  longer-log-beats-priority: 63
   longest-log-elected: 11.7
   master-and-controller-lose-power: 96
   master-and-leader-killed: 167
@@ -513,7 +514,7 @@ tuned:
   master-replaced/disconnected: 26.9
   master-replaced/killed: 50.3
   master-replaced/paused: 21.5
-  master-replaced/terminated: 31.4
+  master-replaced/terminated: 67.3
   master-restarts-without-controller: 30.4
   master-returns-while-sends-wait: 38
   member-killed-while-master-cut-off: 79.7
@@ -521,7 +522,7 @@ tuned:
   min-in-sync-ignores-learner: 19.1
   min-in-sync-of-three/1: 71.1
   min-in-sync-of-three/2: 43.1
-  min-in-sync-refuses: 24.6
+  min-in-sync-refuses: 31.8
   mqadmin-after-failover: 50
   namesrv-default: 9.7
   namesrv-embeds-controller: 9.8
@@ -537,7 +538,7 @@ tuned:
   notifications-off-slow-polling: 25.7
   notifications-sent: 14.9
   offset-reset-survives-failover: 46.4
-  offsets-survive-failover: 31.6
+  offsets-survive-failover: 83.5
   old-and-new-namesrv-routes: 10.8
   old-brokers-register: 42.5
   old-client-failover: 128.7
@@ -573,11 +574,12 @@ tuned:
   priority-election-live/second: 71.4
   priority-election-live/third: 74.2
   priority-election/second: 34.2
-  priority-election/third: 31.1
+  priority-election/third: 60.3
   proxy-failover/killed: 71.4
   proxy-failover/paused: 71.7
   proxy-restarted: 53.2
   removed-id-not-reused: 13.2
+  replaced-master-steps-down: 30.4
   replaced-master-terminated: 37.6
   retries-failover/killed: 35.4
   retries-failover/terminated: 49.4
@@ -606,7 +608,7 @@ tuned:
   running-id-not-removed: 11.3
   scan-interval/300: 17.7
   scan-interval/3000: 19.2
-  second-master-killed-early: 52.9
+  second-master-killed-early: 67.2
   second-slave-lost-during-shrink: 121.2
   sends-ignore-learner: 78.7
   server-default/broker-allAckInSyncStateSet: 6.1
@@ -624,16 +626,18 @@ tuned:
   set-changed-behind-master: 28.2
   set-growth-response-lost: 32.7
   set-shrink-sender/master: 8.8
-  set-shrink-sender/master-older-epoch: 8.8
-  set-shrink-sender/master-older-set: 8.8
+  set-shrink-sender/master-older-epoch: 17.1
+  set-shrink-sender/master-older-set: 16.5
   set-shrink-sender/slave: 7.8
   single-controller-failover: 16.9
   slave-elected-over-learner: 36.1
+  slave-far-behind: 54.4
   slave-gap/1: 104.7
   slave-gap/268435456: 51.2
+  slave-killed-before-append: 51.8
   slave-killed-without-controller: 28.9
   slave-loses-disk: 35.6
-  slave-loses-messages: 42.9
+  slave-loses-messages: 29.7
   slave-pause-limit/10000: 24.2
   slave-pause-limit/300: 45.8
   slave-restarts-without-controller: 34.9
@@ -704,6 +708,8 @@ tuned:
   unclean-election: 55.2
   unclean-election-live: 53.8
   unconfirmed-messages-at-restart: 42.9
+  unconfirmed-slave-elected: 39
+  unconfirmed-slave-restarts: 54.1
   upgrade-5.1.0: 56.7
   upgrade-5.1.0-slave-behind: 110.9
   upgrade-5.1.0-slave-first: 60.3
