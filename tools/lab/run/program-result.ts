@@ -12,6 +12,8 @@ export interface Interruption {
 /** Counts of the messages that the program reported as acknowledged. */
 export interface ProgramMessages {
   readonly acknowledged: number;
+  /** Messages that the program gave up on. No other count includes them. */
+  readonly failed: number;
   /** Messages that a broker answered with SEND_OK, but that the master does not have. */
   readonly lostByServer: number;
   /** The setting that allows all losses in `lostByServer`. Null if there are none, or if the settings forbid any of them. */

@@ -36,6 +36,8 @@ const heading = [
   'Consuming stops',
   'See',
 ];
+/** With RocketMQ's default timeouts, the servers replace a silent master within this time. */
+const longStopMs = 15_000;
 const unknown = 'some results are unknown';
 const settingRemedies = {
   allAckInSyncStateSet: 'the master acknowledges before its slaves have a message. Set allAckInSyncStateSet = true.',
@@ -72,6 +74,7 @@ function unfinished(scenario: ScenarioResult | undefined): Finding {
 
 function findingsOf(messages: ProgramMessages, { broken }: ScenarioResult): Finding[] {
   const {
+    failed,
     lostByServer,
     allowedBy,
     unconfirmed,
@@ -116,6 +119,11 @@ function findingsOf(messages: ProgramMessages, { broken }: ScenarioResult): Find
       isOverLimit ? 'more messages are processed twice than the limit allows' : null,
       `${storedTwice > 0 ? 'A retried send stores a message again, and a' : 'A'} new master can have older consumer offsets. RocketMQ delivers at least once, so make processing idempotent.`,
     ],
+    [
+      failed > 0,
+      null,
+      'The program reported sends as failed. They are not lost, but the program or its caller must retry them.',
+    ],
   ];
 }
 
@@ -139,6 +147,11 @@ function outageFindings(
       !wasOverloaded && sending.hasResumed && consuming?.hasResumed === false,
       'consuming does not resume',
       'Sending resumed, but the consumer got no new message while the failure lasted.',
+    ],
+    [
+      !wasOverloaded && sending.hasResumed && sending.stoppedMs > longStopMs,
+      null,
+      'Most clients find a new master only when they refresh their routes, by default every 30 s. Try a shorter interval.',
     ],
     ...outages.map(
       ({ text }): Finding => [!wasOverloaded, 'the program stops for too long', `In this failure, ${text}.`],

@@ -97,9 +97,11 @@ export async function prepareFailureRun(
   write('failures.feature', feature);
   const timeouts =
     Object.keys(profile.keys.broker).length > 0
-      ? `Timeouts were shortened by the profile ${profile.name}, so your cluster takes longer.`
+      ? `Timeouts were shortened by --profile ${profile.name}, so your cluster takes longer.`
       : `Times were measured with ${input === null ? "RocketMQ's default" : 'your own'} timeouts.`;
-  const caveat = isOwnServer ? "This server lacks the bugs of Apache's releases. Test yours with --target." : undefined;
+  const caveat = isOwnServer
+    ? "This server lacks the bugs of Apache's releases. Name your release with --target, such as --target 5.3.3."
+    : undefined;
   write(
     planFile,
     JSON.stringify({ ...plan, notes: [timeouts, ...plan.notes, ...read.notes], caveat } satisfies FailurePlan),

@@ -36,6 +36,7 @@ test("a missing message is the server's fault only if a broker answered SEND_OK"
   for (const id of [...acknowledged, 'failed', 'late']) history.add({ event: 'sent', id }, 0);
   for (const id of acknowledged) history.add({ event: 'acknowledged', id }, 300);
   history.add({ event: 'acknowledged', id: 'late' }, 2000);
+  for (const id of ['failed', 'late']) history.add({ event: 'failed', id }, 300);
   for (const id of ['kept', 'lost', 'resent', 'resent', 'retried', 'retried'])
     history.add({ event: 'processed', id }, 400);
   const sends = [
@@ -52,6 +53,7 @@ test("a missing message is the server's fault only if a broker answered SEND_OK"
   const log = stored.map((id, queueOffset) => ({ names: ['another key', id], queueId: 0, queueOffset }));
   assert.deepEqual(fatesOf(history, sends, log, { faultMs: 100, endMs: 1000 }), {
     acknowledged,
+    failed: ['failed'],
     lostByServer: ['lost'],
     unconfirmed: ['timed-out', 'unreplicated', 'unsent'],
     unreplicated: ['unreplicated'],

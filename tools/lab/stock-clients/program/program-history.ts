@@ -11,13 +11,14 @@ export interface StoredPlace {
 /** The ids that a program has reported, each with the times at which the lab read its lines. */
 export class ProgramHistory {
   readonly sent = new Set<string>();
+  readonly failed = new Set<string>();
   /** Only the first acknowledgement counts. */
   readonly acknowledged = new Map<string, number>();
   readonly processed = new Map<string, number[]>();
 
   /** Throws if an id is acknowledged that was not sent. */
   add({ event, id }: ProgramEvent, atMs: number): void {
-    if (event === 'sent') this.sent.add(id);
+    if (event === 'sent' || event === 'failed') this[event].add(id);
     if (event === 'processed') (this.processed.get(id) ?? this.processed.set(id, []).get(id)!).push(atMs);
     if (event !== 'acknowledged' || this.acknowledged.has(id)) return;
     if (!this.sent.has(id))
@@ -33,9 +34,10 @@ export class ProgramHistory {
   }
 }
 
-/** What became of each message that the program reported as acknowledged. The lists hold ids. */
+/** What became of each message that the program reported as acknowledged or failed. The lists hold ids. */
 export interface Fates {
   readonly acknowledged: readonly string[];
+  readonly failed: readonly string[];
   readonly lostByServer: readonly string[];
   readonly unconfirmed: readonly string[];
   readonly unreplicated: readonly string[];
@@ -70,6 +72,7 @@ export function fatesOf(
   const reused = new Set(vacated.map(placeName));
   return {
     acknowledged,
+    failed: [...history.failed].filter((id) => !history.acknowledged.has(id)),
     lostByServer: missing.filter((id) => confirmations(id).length > 0),
     unconfirmed,
     unreplicated: unconfirmed.filter((id) => sendsOf.get(id)?.some(({ queueOffset }) => queueOffset !== null)),
