@@ -5,6 +5,8 @@
 54a\
         this.epochs.put(request, this.defaultMessageStore.getStateMachineVersion());
 140a\
-                // In another epoch, replicas may have reached the offset with other messages.\
+                // Once the broker has been replaced, replicas may reach the offset with other messages.\
                 Long epoch = this.epochs.remove(req);\
-                transferOK &= epoch != null && epoch == this.defaultMessageStore.getStateMachineVersion();
+                transferOK &= epoch != null && epoch == this.defaultMessageStore.getStateMachineVersion();\
+                transferOK &= !this.defaultMessageStore.getBrokerConfig().isEnableControllerMode()\
+                    || this.defaultMessageStore.getMessageStoreConfig().getBrokerRole() != org.apache.rocketmq.store.config.BrokerRole.SLAVE;
