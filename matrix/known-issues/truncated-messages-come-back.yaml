@@ -23,9 +23,9 @@ requirement: CTL-REG-18
 shows:
   - scenarios: [killed-between-truncation-and-copy]
     steps: [no acknowledged message is lost]
-    # The displaced messages are those that the new master had when the old one truncated its log.
+    # The old master's log diverges where epoch 2 begins, so it cannot serve the messages of that epoch.
     loses:
-      acknowledged: { from: Begin to change to master, to: { elsewhere: 'Truncate slave log to \d+ success' } }
+      acknowledged: { from: 'Begin to change to master.*new Epoch:2\b', to: 'Begin to change to slave|$' }
     failure:
       - { kind: violation, check: [no-acknowledged-loss] }
     sometimes: true

@@ -22,8 +22,8 @@ export const signature = violationSignature.extend({
 
 export type Signature = z.output<typeof signature>;
 
-/** A regular expression for a line in the log of the acknowledging broker, or in that of any other process. */
-const logLine = z.union([text, z.strictObject({ elsewhere: text })]);
+/** A regular expression for a line in the log of the acknowledging broker. */
+const logLine = text;
 
 /** Each period from a line that matches `from` to the next that matches `to`. In `to`, `$` is the end of the log. */
 const logPeriod = z.strictObject({ from: logLine, to: logLine });
@@ -40,7 +40,6 @@ export const lossMechanism = z
   })
   .refine((given) => Object.keys(given).length > 0, { error: 'needs a condition' });
 
-export type LogLine = z.output<typeof logLine>;
 export type LogPeriod = z.output<typeof logPeriod>;
 export type LossMechanism = z.output<typeof lossMechanism>;
 

@@ -2,7 +2,7 @@
 import type { MessageOrigin, ViolatedInvariant } from '../../base/failure.ts';
 import type { ProcessEvidence } from '../../lab/audit/issue-evidence.ts';
 import { type LineTime, timesOfLines } from '../../lab/audit/log-times.ts';
-import type { LogLine, LogPeriod, LossMechanism } from '../../model/known-issues/signature.ts';
+import type { LogPeriod, LossMechanism } from '../../model/known-issues/signature.ts';
 
 /** A lost message or queue. It is identified either by a key, or by the broker that acknowledged it and the times of its send. */
 export interface LostMessage {
@@ -47,10 +47,9 @@ function hasTiming(
   { broker, fromMs }: MessageOrigin,
   processes: readonly ProcessEvidence[],
 ): (message: LostMessage) => boolean {
-  const timesOf = (line: LogLine): LineTime[] => {
-    const isOwn = typeof line === 'string';
-    const logs = processes.filter(({ name }) => (name === broker) === isOwn).flatMap(({ logs }) => logs());
-    const times = logs.flatMap((log) => timesOfLines(isOwn ? line : line.elsewhere, log, fromMs));
+  const ownLogs = processes.filter(({ name }) => name === broker).flatMap(({ logs }) => logs());
+  const timesOf = (line: string): LineTime[] => {
+    const times = ownLogs.flatMap((log) => timesOfLines(line, log, fromMs));
     return times.sort((a, b) => a.earliestMs - b.earliestMs);
   };
   const isIn = (period: LogPeriod | undefined): ((ms: number) => boolean) => {
