@@ -76,10 +76,11 @@ test('a change of role explains only the sends that were in flight', () => {
 
 test("an issue's own scenario needs its mechanism too", () => {
   const result = { ...losing([0, 1]), id: 'killed-between-truncation-and-copy' };
-  const truncated = (atMs: number): Line[] => [[atMs, 'Truncate slave log to 4096 success']];
+  const electedIn = (epoch: number): Line[] => [[-5000, `Begin to change to master, new Epoch:${epoch}`]];
   assert.equal(causesOf(assessed(result, [])), 'fail');
-  assert.equal(causesOf(assessed(result, [elected], truncated(-5000))), 'fail');
-  assert.deepEqual(causesOf(assessed(result, [elected], truncated(5000))), ['truncated-messages-come-back']);
+  assert.equal(causesOf(assessed(result, electedIn(1))), 'fail');
+  assert.equal(causesOf(assessed(result, [], electedIn(2))), 'fail');
+  assert.deepEqual(causesOf(assessed(result, electedIn(2))), ['truncated-messages-come-back']);
 });
 
 test('undelivered messages are a known issue only as the consequence of a loss that it explains', () => {
