@@ -11,6 +11,9 @@ import { runRules } from './rule-files.ts';
 
 const byteman = { group: 'org.jboss.byteman', artifact: 'byteman', version: '4.0.26' };
 
+/** No rule applies to subclasses, so Byteman need not read the superclasses of every class that a server loads. */
+const exactClassesOnly = 'prop:org.jboss.byteman.skip.overriding.rules=true';
+
 export interface FailpointSupport {
   /** Byteman's jar; null if no target runs RocketMQ's classes. */
   readonly agent: string | null;
@@ -51,7 +54,7 @@ export function instrumentProcess(
   ]);
   const env: Record<string, string> = support === undefined ? {} : { [failpointsVariable]: folder };
   if (scripts.size === 0) return env;
-  const options = [...Array.from(scripts, (script) => `script:${script}`), 'listener:false'];
+  const options = [...Array.from(scripts, (script) => `script:${script}`), 'listener:false', exactClassesOnly];
   const agent = `"-javaagent:${rules?.agent ?? support?.agent}=${options.join(',')}"`;
   return { ...env, JAVA_TOOL_OPTIONS: `${process.env.JAVA_TOOL_OPTIONS ?? ''} ${agent}`.trim() };
 }

@@ -12,6 +12,9 @@ import type { LaunchSpec } from './target.ts';
  */
 const memory = ['-Xms256m', '-Xmx256m', '-XX:MaxDirectMemorySize=1g'];
 
+/** Huge pages save most page faults, which are expensive in virtual machines. Only JVMs for Linux accept the option. */
+const hugePages = process.platform === 'linux' ? ['-XX:+UseTransparentHugePages'] : [];
+
 export const serialCollector = '-XX:+UseSerialGC';
 
 /** The option that limits the optimizing compiler, without its value. */
@@ -58,6 +61,7 @@ export function labJvm({ role, folder, hosts, tls }: LaunchSpec, release: Releas
   return {
     options: [
       ...memory,
+      ...hugePages,
       '-Xshare:auto',
       '-XX:+UnlockDiagnosticVMOptions',
       withoutVerification,
