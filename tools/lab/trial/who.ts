@@ -43,6 +43,8 @@ const table: Readonly<Record<string, Find>> = {
   'that master': oldMaster,
   'the master before it': ({ faults }) => faults.lostMasters.slice(1, 2),
   'a slave': async (trial) => (await trial.slaves()).slice(0, 1),
+  'an electable slave': async (trial) =>
+    (await trial.slaves()).filter((server) => !isOn(trial.cluster.configOf(server).asyncLearner)).slice(0, 1),
   'the slave': async (trial) => {
     const hit = trial.faults.lastSlaveFault;
     return hit === undefined ? (await trial.slaves()).slice(0, 1) : [hit.server];

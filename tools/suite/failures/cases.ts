@@ -5,7 +5,7 @@ import { type PlacedProcess, placedProcesses } from '../../lab/settings/placemen
 import type { Role } from '../../lab/settings/role.ts';
 import type { Topology } from '../../lab/settings/topology.ts';
 
-export type FailureKind = 'killed' | 'paused' | 'disconnected' | 'lost' | 'isolated';
+export type FailureKind = 'killed' | 'paused' | 'disconnected' | 'lost' | 'isolated' | 'switched';
 
 /** The numbers of servers in the failed part of the cluster, or in the rest. */
 export interface Side {
@@ -122,7 +122,9 @@ function roleCases(processes: readonly PlacedProcess[]): Draft[] {
   const majority = Math.floor(controllers.length / 2) + 1;
   const title = `${majority} of ${controllers.length} controllers lost`;
   const when = majority === 1 ? 'the controller is lost' : `${majority} controllers are lost`;
-  return [...ofRoles, draft(title, 'lost', when, controllers.slice(-majority))];
+  const election = draft('planned switch', 'switched', 'an operator elects an electable slave', []);
+  const planned = electable(processes).length > 1 ? [election] : [];
+  return [...ofRoles, ...planned, draft(title, 'lost', when, controllers.slice(-majority))];
 }
 
 function hostCases(processes: readonly PlacedProcess[]): Draft[] {

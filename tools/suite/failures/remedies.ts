@@ -55,7 +55,7 @@ export function stopRemedies(failure: FailureCase, stoppedMs: number | null, fai
     ];
   const detection = `A silent master is replaced after ${value('controllerHeartBeatTimeoutMills')} and the controllers' next scanNotActiveBrokerInterval. Lower them to shorten the stop, but keep the timeout above the longest pause of a broker.`;
   const polling = `A broker that misses the controllers' notice learns its role within ${value('syncControllerMetadataPeriod')} and ${value('syncBrokerMetadataPeriod')}. Lower them to shorten the stop.`;
-  if (kind === 'killed') return [polling];
+  if (kind === 'killed' || kind === 'switched') return [polling];
   return failed.controllers > 0 && rest.controllers > 0 ? [detection, polling] : [detection];
 }
 

@@ -19,7 +19,9 @@ export function sendsFrom(trial: Trial, site: string | null): readonly SendAttem
 /** When the latest fault of a server or link had been injected. */
 export function lastFaultMs({ cluster }: Trial): number {
   const isFault = (event: Timed) =>
-    (event.kind === 'fault' && event.what === 'begins') || (event.kind === 'link' && event.what !== 'healed');
+    event.kind === 'request' ||
+    (event.kind === 'fault' && event.what === 'begins') ||
+    (event.kind === 'link' && event.what !== 'healed');
   const fault = cluster.observer.history.findLast(isFault);
   if (fault === undefined) throw new ScenarioError('This step refers to a fault, but no earlier step causes one.');
   return fault.atMs;
