@@ -1,31 +1,33 @@
 import pMap from 'p-map';
 import { SetupError } from '../base/errors.ts';
 import { isPackage } from '../base/paths/project-root.ts';
+import { apacheTarget } from '../lab/targets/apache.ts';
+import { selectFixes } from '../lab/targets/fixes.ts';
+import { fixedRelease } from '../model/known-issues/fix-proofs.ts';
 import { recordRun } from '../model/known-issues/recorded-results.ts';
 import { outcomeOf } from '../model/known-issues/track-record.ts';
 import { writePages } from '../suite/published/pages.ts';
 import type { Shard } from '../suite/report/types.ts';
-import { type PlannedRun, plannedRuns, unrecordedIssues } from '../suite/track-record/pairs.ts';
-import { isAsExpected, isAvailable, runProof } from '../suite/track-record/run.ts';
+import { type PlannedRun, plannedFixRuns, plannedRuns, unrecordedIssues } from '../suite/track-record/pairs.ts';
+import { hasOwnFix, isAsExpected, isAvailable, proofName, runProof } from '../suite/track-record/run.ts';
 
 interface Options {
   readonly seed: number;
   readonly parallel?: number;
   readonly shard?: Shard;
+  readonly fixes?: string | true;
 }
 
 const runsAtATime = 2;
 
-/** Returns 0 if every issue was reproduced on its affected release and not on its fixed one. */
+/** Returns 0 if every issue was reproduced on its affected release and not on its fixed one, or not with its fix. */
 export async function trackRecord(ids: string | true, options: Options, stop: AbortSignal): Promise<number> {
   if (isPackage) throw new SetupError('--track-record writes to matrix/results: run it in a checkout.');
-  const asked = ids === true ? unrecordedIssues(options.shard ?? null).map(({ id }) => id) : ids.split(',');
-  const left: PlannedRun[] = [];
-  for (const one of asked) left.push(...(await plannedRuns(one, isAvailable)));
-  if (left.length === 0) console.log('Every scenario has a recorded result. To repeat some, specify their issues.');
+  const left = await (options.fixes === undefined ? runsOfReleases(ids, options) : runsOfFixes(ids, options.fixes));
+  if (left.length === 0) console.log('Every run has a recorded result in matrix/results.');
   let unexpected = 0;
   // Repetitions of one run share a result folder, so they run sequentially.
-  const queue = [...Map.groupBy(left, ({ issue, release }) => `${issue.id}@${release}`).values()];
+  const queue = [...Map.groupBy(left, proofName).values()];
   const runRepetitions = async (same: readonly PlannedRun[]) => {
     for (const [repetition, planned] of same.entries()) {
       const run = await runProof(planned, options.seed + repetition, stop);
@@ -33,7 +35,8 @@ export async function trackRecord(ids: string | true, options: Options, stop: Ab
       const outcome = outcomeOf(planned.issue.id, run.results);
       const isExpected = isAsExpected(planned, outcome);
       if (!isExpected) unexpected++;
-      console.log(`${planned.issue.id} on ${run.release}: ${outcome}${isExpected ? '' : ' (UNEXPECTED)'}`);
+      const server = `${run.release}${hasOwnFix(planned) ? ' with its fix' : ''}`;
+      console.log(`${planned.issue.id} on ${server}: ${outcome}${isExpected ? '' : ' (UNEXPECTED)'}`);
       for (const { verdict, reason, issues } of isExpected ? [] : run.results)
         if (verdict !== 'pass') console.log(`  ${reason ?? `known issue ${issues?.join(', ')}`}`);
     }
@@ -44,4 +47,16 @@ export async function trackRecord(ids: string | true, options: Options, stop: Ab
     writePages();
   }
   return unexpected === 0 ? 0 : 1;
+}
+
+async function runsOfReleases(ids: string | true, { shard }: Options): Promise<PlannedRun[]> {
+  const asked = ids === true ? unrecordedIssues(shard ?? null).map(({ id }) => id) : ids.split(',');
+  const runs: PlannedRun[] = [];
+  for (const one of asked) runs.push(...(await plannedRuns(one, isAvailable)));
+  return runs;
+}
+
+function runsOfFixes(ids: string | true, fixes: string | true): PlannedRun[] {
+  if (ids !== true) throw new SetupError(`Name the issues after --fixes: --track-record --fixes ${ids}`);
+  return selectFixes(fixes, [apacheTarget(fixedRelease)]).flatMap((id) => plannedFixRuns(id));
 }

@@ -139,6 +139,8 @@ const issueFile = z.strictObject({
       on: version.optional(),
       /** Release of the other roles, where only `role` of the affected release is available. */
       others: version.optional(),
+      /** Issues that fail the scenario first. Their fixes are applied when the fix of this issue is tested. */
+      hiddenBy: z.array(text).optional(),
     })
     .optional(),
   /** Why the issue does not count as reproduced, even if its scenario fails with its signature. */

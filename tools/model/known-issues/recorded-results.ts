@@ -22,6 +22,8 @@ const runLine = z.strictObject({
   target: z.string().optional(),
   /** The only role that ran this release, if the others ran `target`. */
   role: z.string().optional(),
+  /** The known issues whose fixes were applied. Absent for a stock release. */
+  fixes: z.array(z.string()).optional(),
   profile: z.string().optional(),
   seed: z.int().optional(),
   hardware: z.string().optional(),
@@ -93,8 +95,13 @@ export type RecordedRun = z.output<typeof runLine> & {
 const resultsFolder = path.join(projectRoot, 'matrix/results');
 const cache = new Map<string, readonly RecordedRun[]>();
 
-/** All recorded runs, those of the newest release first. */
+/** The recorded runs of stock releases, those of the newest release first. */
 export function recordedRuns(folder = resultsFolder): readonly RecordedRun[] {
+  return allRecordedRuns(folder).filter(({ fixes }) => fixes === undefined);
+}
+
+/** Includes the runs with fixes, which say nothing about a stock release. */
+export function allRecordedRuns(folder = resultsFolder): readonly RecordedRun[] {
   if (!cache.has(folder)) {
     const releases = newestFirst(globSync('*.ndjson', { cwd: folder }).map((file) => path.parse(file).name));
     cache.set(

@@ -50,11 +50,12 @@ function failureKey(result: ScenarioResult): string {
 }
 
 export function compactRun(report: RunReport, about: Pick<RecordedRun, 'release' | 'purpose' | 'role'>): RecordedRun {
-  const { startedMs, target, profile, seed, hardware, durationMs, scenarios } = report;
+  const { startedMs, target, fixes, profile, seed, hardware, durationMs, scenarios } = report;
   return {
     ...about,
     started: new Date(startedMs).toISOString(),
     target,
+    ...(fixes === undefined ? {} : { fixes: [...fixes] }),
     profile,
     seed,
     hardware,

@@ -2,7 +2,9 @@ import { satisfies } from 'semver';
 import { SetupError } from '../../base/errors.ts';
 import { didYouMean } from '../../base/text/nearest.ts';
 import { listedReleases } from '../../model/known-issues/apache-releases.ts';
+import { fixedRelease, fixTrials, proofRuns } from '../../model/known-issues/fix-proofs.ts';
 import { type KnownIssue, knownIssues } from '../../model/known-issues/known-issue.ts';
+import { allRecordedRuns } from '../../model/known-issues/recorded-results.ts';
 import { isFixedIn, proofsOf } from '../../model/known-issues/track-record.ts';
 import type { Shard } from '../report/types.ts';
 
@@ -11,6 +13,7 @@ export type ProvableIssue = KnownIssue & Required<Pick<KnownIssue, 'proof'>>;
 export interface PlannedRun {
   readonly issue: ProvableIssue;
   readonly release: string;
+  readonly fixes?: readonly string[];
 }
 
 /** Whether a release can be run in the given role or, with null, in all roles. */
@@ -34,15 +37,29 @@ export function unrecordedIssues(shard: Shard | null): ProvableIssue[] {
  */
 export async function plannedRuns(asked: string, isAvailable: IsAvailable): Promise<PlannedRun[]> {
   const [id, release] = asked.split('@') as [string, string?];
+  const issue = provableIssue(id);
+  if (release !== undefined && !listedReleases().includes(release))
+    throw new SetupError(`"${release}" is not a release in matrix/releases.yaml.`);
+  const releases = release === undefined ? await pairOf(issue, isAvailable) : [release];
+  return releases.map((one) => ({ issue, release: one }));
+}
+
+/** The runs that the proof of an issue's fix still lacks. Throws `SetupError`. */
+export function plannedFixRuns(id: string, runs = allRecordedRuns()): PlannedRun[] {
+  const issue = provableIssue(id);
+  return fixTrials(issue, runs).flatMap(({ fixes, outcomes }) => {
+    const decided = outcomes.filter((outcome) => outcome !== 'undecided').length;
+    return Array.from({ length: proofRuns - decided }, () => ({ issue, release: fixedRelease, fixes }));
+  });
+}
+
+function provableIssue(id: string): ProvableIssue {
   const issue = knownIssues().find((one) => one.id === id);
   const ids = knownIssues().map((one) => one.id);
   if (issue === undefined)
     throw new SetupError(`There is no known issue "${id}".${didYouMean(id, ids)} See matrix/known-issues.`);
   if (!hasProof(issue)) throw new SetupError(`${id} has no scenario: add "proof" to matrix/known-issues/${id}.yaml.`);
-  if (release !== undefined && !listedReleases().includes(release))
-    throw new SetupError(`"${release}" is not a release in matrix/releases.yaml.`);
-  const releases = release === undefined ? await pairOf(issue, isAvailable) : [release];
-  return releases.map((one) => ({ issue, release: one }));
+  return issue;
 }
 
 /** The newest affected release and the first fixed one, among those available. */

@@ -11,20 +11,30 @@ export const isAvailable: IsAvailable = async (release, role) => {
   return !missing.some((part) => (role === null ? ['namesrv', 'controller', 'broker'].includes(part) : part === role));
 };
 
-/** Runs the issue's scenario on the release. Its evidence is in `test-results/track-<id>-<release>`. */
-export async function runProof({ issue, release }: PlannedRun, seed: number, stop: AbortSignal): Promise<RecordedRun> {
-  const { id, proof, role } = issue;
+export const hasOwnFix = ({ issue, fixes = [] }: PlannedRun): boolean => fixes.includes(issue.id);
+
+/** The name of the run's folder in `test-results`. */
+export function proofName(planned: PlannedRun): string {
+  return `track-${planned.issue.id}-${planned.release}${hasOwnFix(planned) ? '-fixed' : ''}`;
+}
+
+/** Runs the issue's scenario on the release. */
+export async function runProof(planned: PlannedRun, seed: number, stop: AbortSignal): Promise<RecordedRun> {
+  const { issue, release, fixes = [] } = planned;
+  const { proof, role } = issue;
   // The old role takes no part in these scenarios, and Switchlab's own server needs no download.
   const targets = [
     '--target',
     `apache:${proof.others ?? release},reference:old`,
     ...(proof.others === undefined ? [] : [`--${role}-target`, `apache:${release}`]),
+    ...(fixes.length === 0 ? [] : ['--fixes', fixes.join()]),
   ];
   const options = [...targets, '--seed', String(seed), '--parallel', '1', '--no-endings'];
-  const { report } = await runInChild(`track-${id}-${release}`, [proof.scenario, ...options], stop);
+  const { report } = await runInChild(proofName(planned), [proof.scenario, ...options], stop);
   return compactRun(report, { release, purpose: 'proof', ...(proof.others === undefined ? {} : { role }) });
 }
 
-export function isAsExpected({ issue, release }: PlannedRun, outcome: ProofOutcome): boolean {
-  return outcome === (satisfies(release, issue.affected) ? 'reproduced' : 'passed');
+export function isAsExpected(planned: PlannedRun, outcome: ProofOutcome): boolean {
+  const isAffected = satisfies(planned.release, planned.issue.affected) && !hasOwnFix(planned);
+  return outcome === (isAffected ? 'reproduced' : 'passed');
 }

@@ -1,0 +1,30 @@
+// A cause is proven if its scenario always fails without its fix, and always passes with it.
+import type { KnownIssue } from './known-issue.ts';
+import { allRecordedRuns } from './recorded-results.ts';
+import { type ProofOutcome, proofsOf } from './track-record.ts';
+
+/** The release on which fixes are tested. */
+export const fixedRelease = '5.5.1';
+/** The number of runs that a proof needs with the fix, and also without it. */
+export const proofRuns = 3;
+
+export interface FixTrial {
+  readonly fixes: readonly string[];
+  /** One for each recorded run of the issue's scenario with exactly these fixes. */
+  readonly outcomes: readonly ProofOutcome[];
+}
+
+/** The two halves of a proof, which differ only in the issue's own fix. */
+export function fixTrials(issue: KnownIssue, runs = allRecordedRuns()): [without: FixTrial, withFix: FixTrial] {
+  const trial = (fixes: readonly string[]): FixTrial => {
+    const own = runs.filter(
+      (run) =>
+        run.purpose === 'proof' &&
+        run.release === fixedRelease &&
+        new Set(run.fixes).symmetricDifference(new Set(fixes)).size === 0,
+    );
+    return { fixes, outcomes: proofsOf(issue, own).map(({ outcome }) => outcome) };
+  };
+  const others = issue.proof?.hiddenBy ?? [];
+  return [trial(others), trial([...others, issue.id])];
+}
