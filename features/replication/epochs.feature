@@ -212,6 +212,28 @@ Feature: Master epochs and logs after a failover
       And no acknowledged message is lost
 
   @CTL-PAR-10
+  Rule: A slave catches up with a master that has restarted in the same epoch
+
+    @id:slave-behind-resumed-master
+    Scenario: a slave that is behind rejoins a master that restarted before the controller replaced it
+      Given brokers with the settings
+        | allAckInSyncStateSet            | true  |
+        | slaveTimeout                    | 500   |
+        | controllerHeartBeatTimeoutMills | 10000 |
+      And controllers with scanInactiveMasterInterval=60000
+      And 2 replicas under an embedded controller, with traffic
+      And every replica has the topic of the producers
+      And the controller is killed
+      And the second replica is killed
+      And the master writes 4 KiB
+      When the first replica is killed
+      And the controller comes back
+      And the first replica comes back as master
+      And the second replica comes back
+      Then all replicas have the same epochs and the same log
+      And no acknowledged message is lost
+
+  @CTL-PAR-10
   Rule: A restarted master waits for members of the SyncStateSet that have not come back
 
     @id:killed-twice-without-slave

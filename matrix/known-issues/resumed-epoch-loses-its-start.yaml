@@ -14,6 +14,8 @@ cause: >-
   appends it again, starting at the current end of its log. A slave whose log ends before that offset, and that has no earlier epoch in
   common with the master, logs "Failed to find a consistent point" and stays out of the SyncStateSet.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/store/src/main/java/org/apache/rocketmq/store/ha/autoswitch/AutoSwitchHAService.java]
+proof:
+  scenario: slave-behind-resumed-master
 shows:
   - scenarios: [killed-twice-without-slave]
     steps: [the cluster recovers once all faults are cleared]

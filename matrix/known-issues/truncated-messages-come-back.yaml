@@ -19,6 +19,7 @@ references: [https://github.com/apache/rocketmq/issues/10666, https://github.com
 proof:
   scenario: killed-between-truncation-and-copy
   on: 5.3.3
+  hiddenBy: [lone-master-acknowledges]
 requirement: CTL-REG-18
 shows:
   - scenarios: [killed-between-truncation-and-copy]

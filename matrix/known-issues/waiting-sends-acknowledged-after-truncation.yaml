@@ -18,6 +18,7 @@ cause: >-
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.5.0/store/src/main/java/org/apache/rocketmq/store/ha/GroupTransferService.java]
 proof:
   scenario: master-returns-while-sends-wait
+  hiddenBy: [lone-master-acknowledges]
 shows:
   - loses:
       inFlightAt: [Begin to change to slave, Begin to change to master]
