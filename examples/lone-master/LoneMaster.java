@@ -55,7 +55,7 @@ public class LoneMaster {
     producer.setNamesrvAddr(NAMESRV);
     producer.start();
     System.out.println("Acknowledged with both replicas in sync: " + sendFor(producer, 3));
-    // The master now sees what it sees in a partition: no controller answers, and its slave's connection closes.
+    // Simulate a network partition of the master: no controller answers it, and its slave's connection closes.
     kill(CONTROLLER);
     kill(SLAVE);
     System.out.println("Acknowledged without the controller and the slave: " + sendFor(producer, 5));

@@ -2,8 +2,9 @@ import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 
 /**
- * Kills a child process at the end of an `await using` block, and waits for its exit. That is before a test's `after`
- * hooks run: removing a folder in which a server still writes can throw, and Node then skips the remaining hooks.
+ * Kills a child process at the end of an `await using` block, and waits for its exit. The child must be gone before the
+ * test's `after` hooks run: removing a folder that it still writes to can throw, and Node then skips the remaining
+ * hooks.
  */
 export function killOnDispose(child: ChildProcess): AsyncDisposable {
   return {

@@ -46,7 +46,7 @@ export async function runInProcess(
     stdout: trimmed(output.stdout),
     stderr: trimmed(output.stderr),
   });
-  // The command may catch the exception and carry on, so its result is taken at the first exit.
+  // The stub of `process.exit` throws. The command may catch that and continue, so record the result at the first call.
   let atExit: CommandResult | undefined;
   replace(process, 'exit', (code) => {
     atExit ??= resultNow(code ?? undefined);
@@ -54,7 +54,7 @@ export async function runInProcess(
   });
   for (const signal of ['SIGHUP', 'SIGINT', 'SIGTERM'] as const)
     restore.defer(() => process.removeAllListeners(signal));
-  // The query makes Node evaluate the script again.
+  // A unique query string bypasses Node's module cache, so that the script runs again.
   await import(`${pathToFileURL(file).href}?run=${runCount++}`).catch((thrown: unknown) => {
     if (atExit === undefined) throw thrown;
   });

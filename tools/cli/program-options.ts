@@ -1,4 +1,4 @@
-// The options by which `conformance` and `matrix` take a user's program as the client.
+// The `--program` options, shared by `conformance` and `matrix`.
 import { InvalidArgumentError, Option } from 'commander';
 import { SetupError } from '../base/errors.ts';
 import { clientNameOf } from '../lab/stock-clients/program/user-program.ts';

@@ -74,7 +74,7 @@ async function writeScenarioLogs(runs: readonly string[]): Promise<void> {
   for (const id of shuffled([...all.keys()]).filter((one) => planned.has(one))) {
     if (scenarios.length + unfinished.length === drawn) break;
     const attempt = attempts.get(id);
-    // A scenario that has not run yet still counts toward the sample, so that the sample does not depend on the runs' progress.
+    // Keep an unfinished scenario in the sample, so that the selection does not depend on how far the runs got.
     if (attempt === undefined) {
       unfinished.push(id);
       continue;

@@ -23,8 +23,8 @@ export async function moveMasterInto(trial: Trial, phrase: string): Promise<void
 }
 
 /**
- * Writes a message before the master is moved, because Apache's releases confuse two epochs if the first is empty,
- * which is not typical of production. It uses the topic named after the group, which every broker has.
+ * Writes a message so that the current epoch is not empty when the master is moved. An empty epoch triggers a bug of
+ * Apache's releases that is rare in production. Every broker has the topic that is named after its group.
  */
 async function storeOneMessage(trial: Trial): Promise<void> {
   const queue = { topic: trial.group, brokerName: trial.group, queueId: 0 };

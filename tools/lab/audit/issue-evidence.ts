@@ -18,7 +18,7 @@ export interface ProcessEvidence {
   readonly logs: () => readonly string[];
 }
 
-/** The part of a failure that is to be explained. */
+/** One violation or other part of a failure, which is matched against a known issue. */
 type Part = Pick<ViolatedInvariant, 'origins' | 'fields'>;
 
 /** How long before and after the first affected message an issue's line may be logged. */
@@ -42,7 +42,10 @@ export function readProcesses(folder: string): ProcessEvidence[] {
   });
 }
 
-/** Whether the issue's mode and settings were in effect: on every broker that stored affected messages, or else on some server. */
+/**
+ * Whether the issue's mode and settings were in effect. If the failure names the brokers that stored the affected
+ * messages, all of them must have the settings. Otherwise one server is enough.
+ */
 export function settingsApply(
   { role, hits }: Pick<KnownIssue, 'role' | 'hits'>,
   { origins }: Part,

@@ -14,8 +14,9 @@ const zoneStepMs = 15 * 60_000;
 const timeOfLine = /^(?:\d{3,4}-\d\d-\d\d[ T])?\d\d:(\d\d):(\d\d)(?:[.,](\d{3}))?/;
 
 /**
- * The times of the lines in which matches of a regular expression begin. A match at the end of the log is at infinity.
- * @param nearMs a time within seven minutes of the lines, which decides their time zone
+ * Returns the timestamp of each log line in which a match of `pattern` begins, or Infinity for a match at the very end
+ * of the log.
+ * @param nearMs a time within seven minutes of the lines, used to infer their time zone
  */
 export function timesOfLines(pattern: string, log: string, nearMs: number): LineTime[] {
   return [...log.matchAll(new RegExp(pattern, 'g'))].flatMap(({ index }) => {

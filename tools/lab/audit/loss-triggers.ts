@@ -1,8 +1,8 @@
 import type { EndingTrigger } from '../../model/known-issues/known-issue.ts';
 
 /**
- * Whether an ending must avoid the trigger of a known issue. Every true result is reported, so call it only just before
- * the trigger would be used.
+ * Whether an ending must avoid the trigger of a known issue. A true result is also noted in the report, so call this
+ * only when the ending is about to use the trigger.
  */
 export type AvoidsTrigger = (trigger: EndingTrigger) => boolean;
 

@@ -14,8 +14,8 @@ export interface CodeChanges {
 }
 
 /**
- * Checks the Byteman rules of a run against the jars of its targets, and makes every server that this process or its
- * children start from now on load them. Throws `SetupError`.
+ * Checks a run's Byteman rules against the jars of its targets, and activates them for all servers that this process or
+ * its children start later. Throws `SetupError`.
  */
 export async function prepareRules(targets: readonly Target[], changes: CodeChanges): Promise<void> {
   // A JVM with an agent cannot write class-data archives, so the targets are prepared without rules.

@@ -12,7 +12,10 @@ export interface Outage {
   readonly clients: readonly (WriteRecord & { readonly site: string | null })[];
   /** Whether another replica became master. */
   readonly failedOver: boolean;
-  /** Whether the master was stopped or replaced, and its settings let it acknowledge messages that a successor lacks. */
+  /**
+   * Whether the settings allowed a loss: the master was stopped or replaced, and could acknowledge unreplicated
+   * messages.
+   */
   readonly acknowledgesEarly: boolean;
   /** The number of acknowledged messages that no running replica has. Null if the logs cannot be read. */
   readonly stranded: number | null;

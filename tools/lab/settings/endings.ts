@@ -2,7 +2,7 @@
 export const endings = {
   planned: 'all servers restart',
   killed: 'all servers are killed and restart',
-  /** If a controller had a fault before, all controllers are killed afterwards. */
+  /** If the scenario injected a fault into a controller, this ending also kills all controllers. */
   succession: 'two masters are lost one after the other',
 } as const;
 

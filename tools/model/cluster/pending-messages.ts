@@ -18,8 +18,9 @@ export interface PendingMessages {
 }
 
 /**
- * Throws if a request fails.
- * @param runtime the master's runtime information, requested just before. Progress that is older only overstates the counts.
+ * Counts a master's pending messages. Throws if a request fails.
+ * @param runtime the master's runtime information, fetched just before. Stale delivery progress can only overstate the
+ * counts.
  */
 export async function fetchPendingMessages(
   calls: Pick<BrokerCalls, 'maxOffset'> & Pick<OffsetCalls, 'consumerOffsets'>,
@@ -37,7 +38,8 @@ export async function fetchPendingMessages(
     const [delivered = 0, stored = await calls.maxOffset(address, scheduleTopic, queueId)] = row ?? [];
     delayed += Math.max(0, stored - delivered);
   }
-  // The check moves its offset past finished transactions, and appends open ones to the queue again.
+  // Open transactions are the half messages beyond the offset of the broker's transaction check, which re-appends those
+  // that are still open.
   const hasHalves = (await calls.maxOffset(address, HALF_TOPIC, 0)) > 0;
   const offsets = hasHalves ? await calls.consumerOffsets(address) : {};
   const checked = offsets[`${HALF_TOPIC}@${CHECK_GROUP}`]?.[0] ?? 0;

@@ -139,7 +139,8 @@ export class FilledGroup implements AsyncDisposable {
     const tables = this.brokers.map((broker) => path.join(this.store(broker), 'config/topics.json'));
     if (this.mode !== 'dledger') cpSync(tables[0]!, tables[1]!);
     await this.start(...this.brokers);
-    // An empty slave with a fixed role starts at the master's newest file, so it must connect during the first one.
+    // An empty fixed-role slave replicates only from the master's newest commit log file, so let it connect before a
+    // second file exists.
     await this.send(1);
     await this.assertReadable();
     await this.send(380);
@@ -179,7 +180,7 @@ export class FilledGroup implements AsyncDisposable {
   /** Sends one message, and tells whether it was acknowledged. */
   async acceptsWrite(): Promise<boolean> {
     const body = randomBytes(1600).toString('hex');
-    // A refused or failed send is an answer here.
+    // A failed send is an expected result: it shows that the group does not accept writes.
     const sent = await this.#client.send(topic, body).catch(() => null);
     if (sent?.sendStatus !== 'SEND_OK') return false;
     const logOffset = Number.parseInt(sent.offsetMsgId.slice(-16), 16);

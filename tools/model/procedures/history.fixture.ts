@@ -1,4 +1,5 @@
-// Gives a group the history of a production store: an upgrade, expired files and a failover. Some repairs work only without one.
+// Gives a group the history of a production store: an upgrade, expired files and a failover. A repair that works on a
+// fresh store can fail on such a store.
 import assert from 'node:assert/strict';
 import { rmSync } from 'node:fs';
 import type { FilledGroup } from './group.fixture.ts';

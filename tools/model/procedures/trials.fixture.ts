@@ -22,7 +22,10 @@ export interface ProcedureTrial {
   readonly on: StoppedServer;
   /** Default: every mode of the procedure. */
   readonly only?: BrokerMode;
-  /** True if the trial would mask another's failure, and so needs its own restart. The others on its server share one. */
+  /**
+   * Trials on the same server normally share one restart. True if this one needs its own, because it would mask
+   * another's failure.
+   */
   readonly isAlone?: true;
   /** Damages the data, and returns the values of the procedure's own variables. */
   prepare(subject: RepairSubject): Promise<Record<string, string>> | Record<string, string>;
@@ -32,7 +35,8 @@ export interface ProcedureTrial {
 
 const move = {
   prepare: ({ scratch }: RepairSubject) => ({ NEW: path.join(scratch, 'new') }),
-  // Replication would hide an incomplete copy. The old folder is then renamed, so that the server cannot use it.
+  // Compare the copy before the restart, because replication would fill any gaps. Then rename the old folder, so that
+  // the server cannot use it.
   async check({ store, scratch }: RepairSubject) {
     await execa('diff', ['-r', store, path.join(scratch, 'new')]);
     renameSync(store, `${store}-old`);
@@ -100,7 +104,10 @@ export const trials: Readonly<Record<ProcedureId, readonly ProcedureTrial[]>> = 
   ],
 };
 
-/** Starts the SyncStateSet's only member without its brokerIdentity, so that it gets an id that is never elected. */
+/**
+ * Starts the SyncStateSet's only member without its brokerIdentity. It gets a new id, which is outside the set and
+ * cannot be elected.
+ */
 async function registerWithNewId({ group, server, store, scratch }: RepairSubject): Promise<Record<string, string>> {
   const [file, former] = [path.join(store, 'brokerIdentity'), path.join(scratch, 'brokerIdentity')];
   renameSync(file, former);

@@ -3,7 +3,9 @@ import { type Deployment, inControllerMode } from '../../model/deployment/deploy
 import type { RepairScope } from '../../model/procedures/instructions.ts';
 import type { BrokerMode } from '../../model/procedures/procedure.ts';
 
-/** The repair scope of the servers that the file at `path` configures, or of all brokers for any other path. */
+/**
+ * Returns the mode and release of the servers that the file at `path` configures or, if there are none, of all brokers.
+ */
 export function scopeAt(path: string, { brokers, controllers }: Deployment): RepairScope {
   const own = [...brokers, ...controllers].filter((file) => file.path === path);
   return scopeOf(own.length > 0 ? own : brokers);

@@ -1,5 +1,5 @@
-// Attributes failures to known issues. A failure counts as explained only if every violation and every lost message is,
-// in all steps and in the final audit.
+// Attributes failures to known issues. Known issues must explain every violation and every lost message, in all steps
+// and in the final audit.
 import { failureParts, type FailurePart, matchesPart } from '../../model/known-issues/signature.ts';
 import type { KnownIssue, IssueSymptom } from '../../model/known-issues/known-issue.ts';
 import { isLogged, type ProcessEvidence, settingsApply } from '../../lab/audit/issue-evidence.ts';

@@ -62,7 +62,8 @@ export function isLossAmong({ kind, count = 0, step, ending }: LossPart, earlier
     (one) =>
       one.kind === kind &&
       one.ending === ending &&
-      // A loss without a step matches any step, because the final audit detects the loss if a step fails for another reason first.
+      // A loss has no step if the final audit detected it. It matches any step, because an unrelated failure may have
+      // kept that step from detecting it.
       (one.step === undefined || step === undefined || one.step === step) &&
       count <= growthFactor * (one.count ?? Infinity) + growthMargin,
   );

@@ -10,7 +10,7 @@ import { Partition } from '../faults/partition.ts';
 /** The send timeout must outlast two failovers. */
 const sendMsgTimeout = 30_000;
 
-/** Sends that wait for a slave while their master is replaced. They come from an extra producer with a long timeout. */
+/** Keeps sends waiting for replication while their master is replaced, using an extra producer with a long timeout. */
 export class WaitingSends implements AsyncDisposable {
   readonly #trial: Trial;
   #producer: BackgroundProducer | null = null;

@@ -20,8 +20,8 @@ export async function injectFault(
 }
 
 /**
- * Injects a fault simultaneously into all running servers that the phrases refer to. The controllers' record is saved
- * first, and all phrases are resolved before any fault.
+ * Injects a fault simultaneously into all running servers that `words` name. Phrases such as "the master" are resolved
+ * first, and the controllers' metadata is saved, because the fault can change both.
  */
 export async function injectFaultIntoAll(
   trial: Trial,

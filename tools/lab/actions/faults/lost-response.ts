@@ -15,15 +15,12 @@ const unheardMs = 2_500;
  * sooner.
  */
 const dialMs = 5_000;
-/**
- * The first attempt starts at once. Each retry blocks the responses to the master this much earlier, relative to the
- * slave's expected reconnect.
- */
+/** Retry n blocks the controllers' responses n times this long before the slave is expected to reconnect. */
 const earlierMs = 700;
 const triesMax = 8;
 
 /**
- * Makes the SyncStateSet grow while the master gets no response to its request for that. Starts the out-of-sync slave
+ * Adds a slave to the SyncStateSet without the master learning that its request succeeded. Starts the out-of-sync slave
  * disconnected from its master, blocks the controllers' responses to the master, then lets the slave connect. Throws
  * `Inconclusive` if the slave never joins in time.
  */
@@ -61,7 +58,7 @@ async function joins(trial: Trial, slave: PlannedServer): Promise<boolean> {
   }
 }
 
-/** Time until a slave that lost its master at `apartMs` is about to reconnect, less `leadMs`; never negative. */
+/** Returns the delay that ends `leadMs` before a reconnection attempt of a slave that was disconnected at `apartMs`. */
 function untilNextDial(apartMs: number, leadMs: number): number {
   const lateMs = (Date.now() - apartMs + leadMs) % dialMs;
   return dialMs - lateMs;

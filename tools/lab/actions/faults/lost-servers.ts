@@ -18,7 +18,10 @@ export class LostServers {
     for (const server of await injectFaultIntoAll(this.#trial, [who], 'paused')) this.#lost.add(server);
   }
 
-  /** Kills those of `servers` that are paused as lost, so that recovery restarts them instead of resuming them. */
+  /**
+   * Kills the lost servers among `servers`, which are only paused so far. Recovery then restarts them instead of
+   * resuming them.
+   */
   async end(servers: readonly PlannedServer[]): Promise<void> {
     const ending = [...this.#lost].filter(({ process }) => servers.some((server) => server.process === process));
     for (const server of ending) this.#lost.delete(server);

@@ -140,7 +140,7 @@ async function lackPeer(trial: Trial, server: PlannedServer): Promise<void> {
   prepared.reconfigure({ config: { ...prepared.config, controllerDLegerPeers: fewer.join(';') } });
 }
 
-/** Appends a key that already occurs earlier in every broker's file. */
+/** Appends a duplicate key to a broker's configuration file, as an operator might. */
 function addLine({ cluster }: Trial, { process }: PlannedServer): void {
   appendFileSync(cluster.prepared(process).configFile, '\n# since today\ndiskMaxUsedSpaceRatio = 90\n');
 }

@@ -60,7 +60,10 @@ export async function divergentControllers(trial: Trial): Promise<Violation[]> {
   }
 }
 
-/** The first index at which two logs differ, or where the shorter one ends. One may begin later than the other. */
+/**
+ * Returns the first index at which two logs differ or only one continues; null if they agree. The comparison starts at
+ * the later of their first entries.
+ */
 export function firstDifference(one: readonly RaftEntry[], other: readonly RaftEntry[]): number | null {
   const begin = Math.max(one[0]?.index ?? 0, other[0]?.index ?? 0);
   const [a, b] = [one, other].map((log) => log.filter(({ index }) => index >= begin)) as [RaftEntry[], RaftEntry[]];

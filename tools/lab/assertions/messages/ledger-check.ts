@@ -13,7 +13,10 @@ export interface LedgerResult extends CheckResult {
   readonly overload?: Inconclusive;
 }
 
-/** The checks whose violations are certain, whichever broker was read and even if the read was incomplete. */
+/**
+ * The checks that examine only what was read. An incomplete read, or a read from the wrong broker, cannot make them
+ * fail.
+ */
 const inAnyRead: ReadonlySet<string> = new Set(['contents', 'nothing-invented', 'filter-position']);
 
 /** Compares a trial's ledger with the messages on its brokers. Remembers what it has checked, so that the final audit can skip that. */

@@ -136,7 +136,10 @@ function failoverWindow(
   return { broker, afterMs: behindMs - lagMs, untilMs: Math.min(hasEnded ? exitMs : learnedMs, electedAgainMs) };
 }
 
-/** The time at which the winner of an unclean election had left the SyncStateSet. Infinity if it was still a member. */
+/**
+ * Returns when a master had left the SyncStateSet before its election: Infinity if it was still a member, and -Infinity
+ * if it had never been one.
+ */
 function outOfSyncSince(history: readonly Timed[], group: string, { broker, seenMs }: MasterTerm): number {
   const records = history.filter((event) => event.kind === 'record').filter((record) => record.group === group);
   const before = records.filter(({ atMs, master }) => atMs < seenMs && master !== null);

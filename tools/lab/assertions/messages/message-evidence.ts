@@ -75,7 +75,10 @@ export async function readUntilComplete(trial: Trial, ledger: MessageEvidence): 
   return seen.last!;
 }
 
-/** Throws `NotYet` while no running master is listed. A master that lacks the topic returns nothing. */
+/**
+ * Reads all messages of the traffic's topic from the master; none if it lacks the topic. Throws `NotYet` while no
+ * running master is listed.
+ */
 export async function readMaster(trial: Trial): Promise<MasterRead> {
   const { cluster, operator, traffic, group } = trial;
   const { name: master, address } = await cluster.observer.master(group);
@@ -88,7 +91,7 @@ export async function readMaster(trial: Trial): Promise<MasterRead> {
   return { master, address, readable };
 }
 
-/** Names a replica by any address that it has announced, listened on or moved to. */
+/** Returns a function that maps a replica's announced, listening or current address to its name. */
 export function brokerNames({ cluster, replicas }: Trial): (address: string) => string | undefined {
   const names = new Map(
     replicas.flatMap((server) => {

@@ -18,7 +18,7 @@ import { LedgerCheck } from './ledger-check.ts';
 import { acknowledgesEarly, allowedLossWindows } from './loss-windows.ts';
 import { lastFaultMs, sendsFrom } from './site-writes.ts';
 
-/** `window` exceeds the number of sends that can be waiting for a timeout, so that sends to an unresponsive master block no others. */
+/** `window` is large enough that sends waiting for an unresponsive master never fill it and block new sends. */
 const pace: Pace = { rate: 20, window: 128, pollNameServerInterval: 250, tickMs: 100 };
 const pollMs = 500;
 /** The time that controllers with DLedger's default timeouts need to elect a leader, allowing for a split vote. */

@@ -4,12 +4,14 @@ import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { probeSend } from '../replication/connections.ts';
 
-/** The number of round trips to the controller and the broker that is sure to take longer than a role notification. */
+/**
+ * This many round trips to the controller and the broker take longer than the broker's notification of its new role.
+ */
 const roundTrips = 3;
 
 /**
- * Asserts that a master which has just been replaced refuses a send after `graceMs`. The time is not stretched for a
- * busy machine, which would hide a late step-down. It is extended only while the servers themselves respond slowly.
+ * Asserts that a replaced master refuses a send after `graceMs`. Scaling that time by machine load would hide a late
+ * step-down, so the wait is extended only if the servers themselves respond slowly.
  */
 export async function assertStepsDown(trial: Trial, replaced: PlannedServer, graceMs: number): Promise<void> {
   const startedMs = Date.now();

@@ -67,7 +67,8 @@ export function fatesOf(
     const later = sendsOf.get(id)?.filter((send) => send !== first && send.sentMs < faultMs) ?? [];
     return first !== undefined && later.some(({ sentMs }) => sentMs >= first.answeredMs);
   };
-  // A consumer that has processed a message that is gone has also passed the message that now has its queue offset.
+  // A new master reuses the queue offsets of lost messages. A consumer that processed a lost message skips the new one
+  // at that offset.
   const vacated = [...sendsOf].flatMap(([id, own]) => (history.processed.has(id!) ? own : []));
   const reused = new Set(vacated.map(placeName));
   return {

@@ -13,7 +13,9 @@ import type { Trial } from '../../trial/trial.ts';
 import type { Fates } from './program-history.ts';
 
 export interface ProgramLimits {
-  /** Without it, only a message that is sent again in a healthy cluster is a violation. */
+  /**
+   * The most duplicates allowed. If absent, the only violation is resending an acknowledged message before the failure.
+   */
   duplicates?: number;
   outageMs?: number;
 }

@@ -22,7 +22,7 @@ import { namesOf } from './send-tap.ts';
 import { userProgramOf } from './user-program.ts';
 
 const { topicName: topic } = stockTopic;
-/** For a program to start and get its first acknowledgement, and then for its consumer to be assigned queues. */
+/** The timeouts for a program's first acknowledgement, and then for its consumer to be assigned queues. */
 const [startMs, consumerStartMs] = [60_000, 30_000];
 /** A stock client refreshes its routes every 30 s, and a pull from a silent broker takes another 30 s to time out. */
 const clientRecoveryMs = 70_000;
@@ -30,7 +30,7 @@ const clientRecoveryMs = 70_000;
 const settleMs = 3_000;
 const pollMs = 250;
 
-/** Why the program did not start in an earlier scenario of this thread. Later ones need not wait for the same timeout. */
+/** The program's startup error from an earlier scenario in this thread. It saves later scenarios the same timeout. */
 let startFailure: ProgramError | null = null;
 
 /** Puts a user's program through the failures of a scenario, and checks its messages. */
@@ -60,7 +60,10 @@ export class ProgramWorkload implements AsyncDisposable {
     this.#faultMs = Date.now();
   }
 
-  /** Observes until the program has sent and processed a new message after the servers noticed the failure, or must have. */
+  /**
+   * Measures how long sending and consuming stop. Waits, up to a deadline, for a message that is sent to the current
+   * master after the failure detection time, and is processed if the program has a consumer.
+   */
   async measure(): Promise<void> {
     const [trial, program, faultMs] = [this.#trial, this.#program, this.#failedMs];
     const isConsuming = [...program.history.processed.values()].some(([firstMs]) => firstMs! < faultMs);
@@ -153,7 +156,9 @@ export class ProgramWorkload implements AsyncDisposable {
     return startFailure;
   }
 
-  /** Reads the master until every message is accounted for, or the program must have processed it. */
+  /**
+   * Returns the outcome of each message. Polls the master until all outcomes are final, or the program's time is up.
+   */
   async #settledFates(): Promise<Fates> {
     const { history, tap } = this.#program;
     const period = { faultMs: this.#failedMs, endMs: Date.now() };
@@ -238,7 +243,7 @@ export class ProgramWorkload implements AsyncDisposable {
         throw new ProgramError(
           'The program sends transactional or delayed messages. Only ordinary ones are supported.',
         );
-      // An exit that the failure has caused is a finding. Any other is a mistake in the program or its command.
+      // If the program exits by itself after the fault, the scenario fails. Any other exit is a usage error.
       if (exit !== null)
         throw this.#faultMs === null || exit.cause !== undefined ? new ProgramError(exit.message) : exit;
       return await holds();
@@ -263,7 +268,10 @@ export class ProgramWorkload implements AsyncDisposable {
   }
 }
 
-/** Whether a condition holds by a deadline. Missing the deadline is a measurement here, so it is no error. */
+/**
+ * Polls a condition, and returns whether it held by the deadline. A timeout does not throw, because callers report it
+ * as a measurement.
+ */
 async function polls(holds: () => boolean | Promise<boolean>, deadlineMs: number, everyMs = pollMs): Promise<boolean> {
   const deadline = new LoadAwareDeadline(deadlineMs);
   for (;;) {

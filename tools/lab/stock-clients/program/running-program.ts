@@ -14,7 +14,7 @@ import { ProgramHistory } from './program-history.ts';
 import { SendTap, type TappedSend } from './send-tap.ts';
 import type { UserProgram } from './user-program.ts';
 
-/** A user's program against the cluster of a trial, with its reports and the sends that reached the brokers. */
+/** Runs a user's program against a trial's cluster, and records its events and the sends that reach the brokers. */
 export class RunningProgram implements AsyncDisposable {
   readonly history = new ProgramHistory();
   readonly tap = new SendTap(stockTopic.topicName);

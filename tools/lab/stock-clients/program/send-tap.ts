@@ -20,7 +20,7 @@ type Response = Pick<
 
 /** One message of a send request. Its outcome is `unknown` until the broker responds. */
 export interface TappedSend extends Response {
-  /** The texts that can be the message's id. */
+  /** Candidates for the id that the program gave the message: its keys, and its body if that is short. */
   readonly names: readonly string[];
   readonly broker: string;
   readonly sentMs: number;
@@ -39,7 +39,7 @@ const storedOutcomes: ReadonlyMap<number, OutcomeKind> = new Map([
   [ResponseCode.SLAVE_NOT_AVAILABLE, 'SLAVE_NOT_AVAILABLE'],
 ]);
 const deferringProperties = ['TRAN_MSG', 'DELAY', 'TIMER_DELIVER_MS', 'TIMER_DELAY_MS', 'TIMER_DELAY_SEC'];
-/** Clients with `vipChannelEnabled` connect this far below a broker's port. */
+/** Clients with `vipChannelEnabled` connect to the broker's port minus this number. */
 const fastPortDistance = 2;
 const namingBodyBytesMax = 1024;
 
@@ -55,7 +55,7 @@ export class SendTap {
     this.#topic = topic;
   }
 
-  /** Opens a relay for each broker, and returns their addresses by those that the brokers announce. */
+  /** Opens a relay for each broker. Returns a map from each broker's announced address to that of its relay. */
   async open(brokers: readonly PlannedServer[], resources: AsyncDisposableStack): Promise<AddressMap> {
     const detours: Record<string, string> = {};
     for (const { name, ports } of brokers) {

@@ -57,7 +57,8 @@ export class ProxyWorkload implements AsyncDisposable {
     await createStockTopic(this.#trial);
     this.#proxy = await startProxy(this.#trial, run);
     await pair.start();
-    // A new POP consumer starts at the end of a queue that is no longer in memory, so it has to be working before the fault.
+    // Wait for the consumer before the fault: a new POP consumer skips to the end of a queue whose messages are no
+    // longer in memory.
     await Promise.all([pair.produced(messages / 2), pair.receiving()]);
   }
 

@@ -143,11 +143,13 @@ function lossesOf(now: Snapshot, scope: ConditionScope, unreachable: Unreachable
     if (scope.servers!.includes(server.name))
       cases.push([`${server.name} is not discovered`, mapped((all) => all.filter((one) => one !== server)), scope]);
     if (!responds(server)) return cases;
-    // A broker keeps its settings and its log end from an earlier poll, in which the log may have been shorter.
+    // The snapshot of an unreachable broker keeps the settings and log end of an earlier poll, so simulate a stale log
+    // end.
     const answers = fields.filter((key) => ['groups', 'routes', 'metadata'].includes(key)).map((key) => [key, null]);
     const logEnd = own.logEnd ? { logEnd: { offset: 10, sinceMs: 0, atMs: 0 } } : {};
     const silent = changed({ unreachable, ...Object.fromEntries(answers), ...logEnd });
-    // With several clusters, the other leaders still return their records.
+    // If a controller is unreachable, `records` can be empty instead of null, because the leaders of other clusters
+    // still respond.
     const records = server.role === 'controller' && now.records !== null ? [now.records, new Map()] : [now.records];
     return [
       ...cases,

@@ -6,7 +6,7 @@ const program = /\bmq(broker|brokercontainer|namesrv|controller|proxy)\b|\b(Brok
 const deploys = /(?<![\w-])(image|FROM|chart|repository|helm|docker|podman|nerdctl|kubectl)\b/;
 const setting = /\b(broker(Name|ClusterName|IP1|Role)|(controllerDLeger|dLeger)(Peers|SelfId)|storePathRootDir)\b/;
 
-/** Whether a line, unless it is a comment, names the program of a server, or deploys an image or chart of RocketMQ. */
+/** Whether the text, ignoring comment lines, names a server program or deploys a RocketMQ image or chart. */
 export function namesServer(text: string): boolean {
   return text.split(/[\r\n]+/).some((line) => {
     if (/^\s*#/.test(line)) return false;
@@ -14,7 +14,10 @@ export function namesServer(text: string): boolean {
   });
 }
 
-/** Whether a line, unless it is a comment, names the program of a broker or a controller, or computes the name of a program. */
+/**
+ * Whether the text, ignoring comment lines, names the broker or controller program, or a variable one such as
+ * `mq$role`.
+ */
 export function namesStatefulServer(text: string): boolean {
   const stateful = /\bmq(broker|controller|\$)|\b(Broker|Controller)Startup\b/;
   return text.split(/[\r\n]+/).some((line) => !/^\s*#/.test(line) && stateful.test(line));

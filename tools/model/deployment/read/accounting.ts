@@ -30,7 +30,7 @@ const byExtension: readonly (readonly [RegExp, string])[] = [
   [/\.(log|out)(\.[\w-]+)*$/i, 'a log: the command explain reads those'],
 ];
 
-/** What operators, editors and package managers append to a file's name, as in `broker.conf.bak20250301` or `up.sh~`. */
+/** Matches the suffixes of backup copies, as in `broker.conf.bak20250301` or `up.sh~`. */
 const backupName =
   /\.[a-z]+(~|[._-](bak|bk|backup|copy|old|orig|origin(al)?|saved?|swp|rpm(save|new|orig)|dpkg-[a-z]+|\d+)[\d._-]*)$/i;
 

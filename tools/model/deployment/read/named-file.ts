@@ -80,7 +80,10 @@ function versionFacts(given: Assignment | null, release: string | null) {
   return { version, versionGiven: given !== null || release !== null };
 }
 
-/** The facts from `--from`. Asking about an upgrade makes findings about the target release relevant. */
+/**
+ * Parses `--from`. It also sets `versionGiven`, because a user who plans an upgrade needs the findings about the target
+ * release.
+ */
 function fromFacts(given: Assignment | null): Partial<Pick<ConfFacts, 'from' | 'versionGiven'>> {
   if (given === null) return {};
   const from = valid(given.value);

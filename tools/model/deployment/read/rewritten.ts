@@ -31,7 +31,7 @@ export function withRewrites(files: readonly NamedFile[], scripts: readonly Scri
   return files.map((file) => rewritten(file, rewrites.get(file)!));
 }
 
-/** Whether the file's reader has already included the text that the script prints into it. */
+/** Whether the file's parsed settings already include the literal text that the script writes into it. */
 function hasLiteralText({ within, start }: NamedFile, script: Script): boolean {
   return within != null || script.workload !== undefined || start?.path === script.path;
 }
@@ -40,7 +40,7 @@ function rewritten(file: NamedFile, rewrites: readonly PlacedRewrite[]): NamedFi
   const at = rewrites[0] ?? file.rewrittenAt;
   if (at === undefined) return file;
   const words = [...new Set(rewrites.flatMap((rewrite) => rewrite.words))];
-  // These values are probably replaced, so even a qualified finding about them would be noise.
+  // Mark the values that the script probably replaces as unresolved, because any finding about them would be noise.
   const isReplaced = ({ key, value }: PlacedLine) =>
     marker.test(value) || words.some((word) => word === key || value.includes(word));
   const pairs = file.pairs.map((pair) => (isReplaced(pair) ? { ...pair, isUnresolved: true } : pair));
@@ -76,7 +76,10 @@ function isNamed(file: NamedFile, written: string): boolean {
   return names.get(file)!.some((name) => mayName(written, name));
 }
 
-/** Returns a function that finds the files with a name, in the innermost folder that contains both the script and such a file. */
+/**
+ * Returns a function that resolves a file name in a script. It searches the script's folder tree and then each
+ * parent's, and stops at the first with a match.
+ */
 function nearestFiles(files: readonly NamedFile[]): (name: string, script: string) => readonly NamedFile[] {
   const below = Map.groupBy(
     files.flatMap((file) => {

@@ -15,7 +15,7 @@ import type { LogLineSignature } from './signatures.ts';
  */
 export type Course = 'side effect' | 'ended' | 'settling' | 'brief' | 'open';
 
-/** The combined episodes of a signature that have its most serious course. */
+/** The occurrences of one signature. Only the episodes with the most serious `Course` are included. */
 export interface SignatureMatch extends Occurrences {
   readonly course: Course;
   readonly episodes: readonly Episode[];
@@ -23,7 +23,7 @@ export interface SignatureMatch extends Occurrences {
   readonly values: Readonly<Record<string, string>>;
   /** One example of each kind of exception or response in later entries, unless `places` already quotes that kind. */
   readonly laterReasons: readonly QuotedLine[];
-  /** True if the server that was asked responded in every episode. */
+  /** True if every episode quotes a response, which proves that the remote server was reachable. */
   readonly isAnswered: boolean;
   /** True if the line is too frequent to be dismissed as one that healthy clusters log. */
   readonly isRepeating: boolean;

@@ -31,7 +31,7 @@ export function uncheckedMatch(
   { establishedBy }: Verdict,
   given: string | null,
 ): Unchecked | null {
-  // Known issues, and causes that are limited to past releases, were verified on the releases that they name.
+  // Known issues and causes specific to old releases need no caveat: they were verified on the releases that they name.
   const isOfPastRelease = establishedBy?.release !== undefined && gtr(checkedReleases.newest, establishedBy.release);
   if (signature.issue !== undefined || isOfPastRelease) return null;
   // The messages of Java and of the operating system mean the same in every release.

@@ -13,7 +13,10 @@ export interface Symptom {
   readonly unchecked: Unchecked | null;
 }
 
-/** Whether a server's response replaces the signature's advice: it disproves "unreachable", or gives the reason that a vague line lacks. */
+/**
+ * Whether to show a server's response instead of the signature's advice. That applies if the signature claims that the
+ * server is unreachable, or if its line is vague and the response follows below it.
+ */
 export function isOverruledByResponse({ signature, match }: Symptom): boolean {
   if (!match.isAnswered || signature.candidates.length > 0) return false;
   const isBelow = !match.places.every(({ text }) => responseText.test(text));

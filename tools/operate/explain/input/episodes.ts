@@ -16,7 +16,10 @@ export interface Episode extends Occurrences {
   readonly reasons: Map<string, QuotedLine>;
   /** `answered` if some entry quotes a server's response, and none has an exception without a response. Null if no entry has either. */
   reply: 'answered' | 'unanswered' | null;
-  /** The ids of the signatures that match below the matching line in every entry; null before the first entry. */
+  /**
+   * The ids of the signatures that match a later line of every entry, such as a nested exception. Null before the first
+   * entry.
+   */
   below: readonly string[] | null;
   /** The ids of other signatures in the same entries, such as that of a nested exception. */
   readonly beside: Set<string>;

@@ -20,8 +20,8 @@ const neverListed = ['authenticationEnabled', 'authorizationEnabled'];
 /** If more keys than this are missing, the log is an excerpt, and all missing keys count as unknown. */
 const missingMax = 12;
 /**
- * The line number for the start of a file. The doctor drops findings on the line of an unknown value, so the start and
- * the unknown values use line numbers that no log has.
+ * A placeholder line number for the start of a file. It must differ from real lines and from the placeholder for
+ * unknown values, because the doctor drops findings on the line of an unknown value.
  */
 const begins = 0;
 

@@ -74,7 +74,8 @@ test('a signature is marked as seen in healthy clusters only if a clean failover
   const logged = [...failovers, ...[...incidents].flatMap(([id, incident]) => (isHealthy(id) ? [incident] : []))]
     .flatMap(({ causes, notices }) => [causes, notices].flat())
     .flatMap((root) => root.consequences.concat(root).map(({ signature }) => signature));
-  // Signatures with the same first text differ only in details of one line, such as the port of a failed connection.
+  // Compare signatures by their first fragment, because those that share it are variants of one log line, such as for
+  // different ports.
   const texts = new Set(logged.map(({ fragments }) => fragments[0]?.text));
   const unseen = signatures().filter(
     ({ transient, fragments }) => transient === 'seen' && !texts.has(fragments[0]!.text),

@@ -49,7 +49,10 @@ export class Disturbances {
         this.#recoveredMs.set(process, Math.max(atMs, this.#recoveredMs.get(process) ?? atMs));
   }
 
-  /** The latest election, change of a SyncStateSet or end of a broker's restart, in any log but that of `except`. */
+  /**
+   * Returns the time of the latest election, SyncStateSet change or completed broker restart, ignoring the log of
+   * `except`.
+   */
   lastRecoveryMs(except: string | null): number {
     return [...this.#recoveredMs].reduce(
       (max, [process, atMs]) => (process === except ? max : Math.max(max, atMs)),

@@ -49,7 +49,7 @@ export function reopenRun(held: HeldFolder, targetHash: string, scenarios: reado
   const { first, last, parts, results: recorded, durationMs } = readJournal(held.path);
   if (first.targetHash !== targetHash)
     throw new SetupError('The target has changed since this run began, so its results do not apply. Start a new run.');
-  // Deletes nothing, and marks the folder as in use by a run again.
+  // Keep every entry: `empty` is called only to mark the folder as in use again.
   held.empty([], readdirSync(held.path));
   trimJournal(held.path);
   const unfinished = unfinishedFailures(held.path, recorded, last);
@@ -63,7 +63,7 @@ export function reopenRun(held: HeldFolder, targetHash: string, scenarios: reado
   const byIdentity = Map.groupBy(scenarios, identityOf);
   const scenarioOf = (result: ScenarioResult) => {
     const same = byIdentity.get(identityOf(result))?.filter((one) => isResultOf(result, one)) ?? [];
-    // Rows of an outline without an id may differ only in their line numbers.
+    // If several scenarios match, as the rows of an outline without an id can, choose by line number.
     return same.length === 1 ? same[0] : same.find((one) => locationKey(one) === locationKey(result));
   };
   const kept = all.flatMap((entry) => {
@@ -114,7 +114,8 @@ export function needsNewMeasurement({ verdict, observations }: ScenarioResult): 
 }
 
 /**
- * Returns results for interrupted scenarios that had already found a proven failure or missing messages. A rerun could pass and hide that.
+ * Returns results for interrupted scenarios that had already found a proven failure or missing messages. They must be
+ * recorded, because a rerun could pass and hide the failure.
  */
 function unfinishedFailures(
   runFolder: string,

@@ -11,7 +11,7 @@ import type { ScenarioResult, StepResult } from '../types.ts';
 
 export interface FailureReason extends PlainFailure {
   /**
-   * What goes wrong, and when, without the details of one run: `acknowledged messages are lost when the master is killed`. Null where
+   * A general description of the failure, such as `acknowledged messages are lost when the master is killed`. Null if
    * nothing is wrong.
    */
   readonly symptom: string | null;

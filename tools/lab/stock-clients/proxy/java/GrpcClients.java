@@ -2,7 +2,7 @@ import java.util.concurrent.Callable;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
 import org.apache.rocketmq.client.apis.ClientServiceProvider;
 
-/** What the gRPC producer and consumer share. */
+/** Helpers shared by the gRPC producer and consumer. */
 final class GrpcClients {
   static final ClientServiceProvider PROVIDER = ClientServiceProvider.loadService();
   static final int PAUSE_AFTER_FAILURE_MS = 200;

@@ -65,7 +65,7 @@ export function commandsOfWords(words: readonly string[], line: number): ShellCo
 /** Whether the program is a script, or is known only at run time. Such a command can do anything. */
 export function isOpaque(command: ShellCommand): boolean {
   const name = programName(command);
-  // The reader splits `[[ $a && $b ]]` into two commands.
+  // The shell parser splits `[[ $a && $b ]]` at `&&`. Do not mistake the second half for a program named `$b`.
   if (command.words.at(-1)?.text === ']]' || name === '$0') return false;
   const isScript = /\.(sh|bash|py|pl|rb|cmd|bat|ps1)$/i.test(name);
   return /[$`]/.test(name) || (isScript && !programScript.test(name) && name !== 'docker-entrypoint.sh');

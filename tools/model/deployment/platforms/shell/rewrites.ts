@@ -68,7 +68,7 @@ function assignedNames(commands: readonly ShellCommand[]): ReadonlyMap<string, r
   return names;
 }
 
-/** Whether a text editor works on a file of which the script shows no part of the name, as in `sed -i … "$1"`. */
+/** Whether a program such as `sed` processes a file whose name is entirely unknown, as in `sed -i … "$1"`. */
 function editsUnknownFile(command: ShellCommand, assigned: ReadonlyMap<string, readonly string[]>): boolean {
   const variable = bareVariable.exec(command.inputFile ?? command.words.at(-1)?.text ?? '')?.[1];
   if (variable === undefined || !/^(g?sed|perl|g?awk|envsubst)$/.test(programName(command))) return false;

@@ -3,8 +3,8 @@ import { flattened, isOpaque, mayStartServer, programName, repeatedCommands } fr
 import type { ShellCommand } from './shell-text.ts';
 
 /**
- * The commands of a script that may start servers other than those that were found in it.
- * @param scripts the names of the given scripts, which are read on their own
+ * Reports the commands of a script that may start servers which the reader did not identify.
+ * @param scripts the names of the input scripts, which are analyzed separately
  * @param containerLines the lines of all containers that were read, including those that run no server
  */
 export function unfollowedIn(
@@ -23,7 +23,8 @@ export function unfollowedIn(
   const other = flattened(commands)
     .filter((command) => !linesOf(command).some((line) => followed.has(line)))
     .find((command) => mayStartServer(command) || (isOpaque(command) && !scripts.has(programName(command))));
-  // If the file name in a start command has a variable and matches given files, the command counts as one process per file.
+  // A start command with a name such as `broker-$i.conf` already counts as one process per matching file, so a loop
+  // around it is resolved.
   const counted = new Set(
     confs.flatMap(({ start, within }) => (within === null && start?.conf?.includes('$') ? [start] : [])),
   );
