@@ -221,7 +221,7 @@ Feature: Master epochs and logs after a failover
         | slaveTimeout                    | 500   |
         | controllerHeartBeatTimeoutMills | 10000 |
       And controllers with scanInactiveMasterInterval=60000
-      And 2 replicas under an embedded controller, with traffic
+      And a group under one controller, with traffic
       And every replica has the topic of the producers
       And the controller is killed
       And the second replica is killed

@@ -16,6 +16,11 @@ avoid:
   text: From 5.3.2 on, set timerEnableRetryUntilSuccess=true on every broker.
 cause: The retries for a message take about a second at most. Then the timer continues with the next message.
 upstream: 7927
+analysis:
+  history:
+    - The masters of two groups are down, and a slave acts as master of its group.
+    - A timer message becomes due. The slave cannot store it, and finds no master to forward it to.
+    - After three attempts, the timer drops the message.
 references: [https://github.com/apache/rocketmq/issues/7927]
 requirement: CTL-REG-53
 proof:

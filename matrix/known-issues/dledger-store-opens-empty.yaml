@@ -14,6 +14,11 @@ avoid:
 cause: >-
   DLedger keeps its log in a separate folder and in its own format. A broker without DLedger looks in storePathCommitLog, finds nothing,
   removes the consume queues and begins at offset 0.
+analysis:
+  history:
+    - An operator turns DLedger off and keeps the store, although the documentation says that its data cannot be used.
+    - The broker finds no commit log, and deletes the consume queues.
+    - It comes online without any of its messages.
 references: [https://github.com/apache/rocketmq/issues/5469]
 proof:
   scenario: dledger-in-place-forced

@@ -13,6 +13,14 @@ cause: >-
   A process that is killed while it writes or copies a message leaves zeros for the rest of it. Recovery verifies only the length and the
   body's checksum, and keeps the message although its topic or properties are zeros.
 upstream: 7437
+analysis:
+  breaks: CTL-BRK-14
+  history:
+    - A slave is killed after it has copied the body of a message, but not its properties.
+    - Recovery finds the checksum of the body correct, and keeps the message. Replication continues after it.
+    - The slave is elected later, and serves the message without its keys and tags.
+  reproduction: |-
+    The scenario zeroes the properties in the file, because a kill rarely hits that moment.
 references: [https://github.com/apache/rocketmq/issues/7437]
 proof:
   scenario: half-written-message

@@ -15,6 +15,14 @@ cause: >-
   in the former master's epoch. If the former master has written unreplicated messages meanwhile, the lists still match. It then
   truncates too little, and is considered in sync although its log contains different messages.
 upstream: 9942
+analysis:
+  breaks: CTL-DSN-05
+  history:
+    - A becomes master in epoch 2 at offset 100, and replicates no message.
+    - B is elected for epoch 3, also at offset 100. Its epoch list rejects that entry, so it writes in epoch 2.
+    - If A has stored messages meanwhile, the lists of both still match, and A keeps them in place of those of B.
+  reproduction: |-
+    The scenario shows the wrong epoch lists. The loss of messages was derived from the source.
 references: [https://github.com/apache/rocketmq/pull/9942]
 proof:
   scenario: two-idle-failovers

@@ -20,6 +20,14 @@ cause: >-
   Learners identify themselves only to their master, so the controllers do not know which replicas are learners. An unclean election
   picks any live replica. The first broker to register in a group also becomes master, even if it is a learner.
 upstream: 10013
+analysis:
+  breaks: CTL-BRK-16
+  history:
+    - A is master. B is a learner, so no send waits for it.
+    - A fails, and an unclean election picks B.
+    - A returns, and truncates the messages that B had not received.
+  reproduction: |-
+    The scenario shows a second way for a learner to be elected, which loses nothing: it registers first in a new group.
 references: [https://github.com/apache/rocketmq/issues/10013]
 proof:
   scenario: learner-registers-first

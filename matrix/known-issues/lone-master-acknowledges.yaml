@@ -20,6 +20,28 @@ avoid:
 cause: >-
   When a slave's connection closes, the master immediately removes that slave from its local SyncStateSet, without waiting for the
   controllers' response. With a set of one, it needs no acknowledgement from a slave, but the controllers may still elect that slave.
+analysis:
+  breaks: CTL-BRK-14
+  history:
+    - A is master, and the SyncStateSet is {A, B}. A is cut off from B and from the controllers, but producers still reach it.
+    - A's connection to B closes. A asks the controllers for the set {A}, and applies it locally **before they have agreed**.
+    - With a set of one, A waits for no slave. It answers `SEND_OK` to every send.
+    - The controllers never got the request. They still have {A, B}, and elect B.
+    - A returns as a slave, and truncates everything that it acknowledged in step 3.
+  reproduction: |-
+    `examples/lone-master` needs only Java 17, Maven and `unzip`. It starts Apache's servers on their default ports with default timeouts. It
+    kills the controller and the slave, which the master cannot tell from a partition, and later lets the slave take over.
+
+    ```sh
+    cd examples/lone-master
+    mvn -q dependency:copy-dependencies -DoutputDirectory=lib
+    java -cp "lib/*" LoneMaster.java                                                  # exits with 1: messages are lost
+    sh ../../matrix/fixes/patch.sh lone-master-acknowledges lib fixed > fix.patch     # writes the patch, and compiles it into fixed/
+    java -cp "lib/*" LoneMaster.java fixed                                            # exits with 0
+    ```
+
+    In one run of each on two cores of a 2.0 GHz Xeon, 5.5.1 lost 109 of 117 messages, and none of 42 with the patch.
+    5.3.3 waits for the union of the old and the proposed set until the controllers agree, so its sends time out instead.
 references: [https://github.com/apache/rocketmq/pull/9897]
 introducedBy: 9897
 proof:

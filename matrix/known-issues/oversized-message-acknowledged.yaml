@@ -14,6 +14,11 @@ avoid:
 cause: >-
   If a message does not fit into the current file, the broker appends it to a new one. It does not check whether that second attempt
   succeeded, and answers SEND_OK.
+analysis:
+  history:
+    - A message is within `maxMessageSize`, but larger than `mappedFileSizeCommitLog`.
+    - It does not fit into the current file, so the broker starts a new one.
+    - It does not fit there either. The broker stores nothing, and answers `SEND_OK`.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/store/src/main/java/org/apache/rocketmq/store/CommitLog.java]
 requirement: CTL-REG-70
 proof:

@@ -14,6 +14,11 @@ cause: >-
   The table of next queue offsets is built at startup, and replicated messages do not advance it. Consumers that are past these offsets
   never get the new messages.
 upstream: 8539
+analysis:
+  history:
+    - A slave starts with an empty queue, so its next offset for that queue is 0.
+    - It copies messages into the queue, and is then made master with `updateBrokerConfig`.
+    - It acknowledges a new message with offset 0, which consumers have already passed.
 references: [https://github.com/apache/rocketmq/issues/8539]
 requirement: CTL-REG-54
 proof:

@@ -16,6 +16,15 @@ avoid:
 cause: >-
   A send checks the broker's role twice. If the broker becomes a slave in between, the first check accepts the message, and the second
   concludes that no slave has to confirm it.
+analysis:
+  breaks: CTL-BRK-14
+  history:
+    - A is master, and admits a message.
+    - An operator elects B, and A sets its role to `SLAVE`.
+    - A stores the message. A slave needs no confirmation from other replicas, so the send gets `SEND_OK` at once.
+    - B never receives the message.
+  reproduction: |-
+    The window is short, so the scenario holds the send between steps 1 and 3. Without that, the loss was seen twice, each time one message.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.5.0/store/src/main/java/org/apache/rocketmq/store/CommitLog.java]
 proof:
   scenario: replaced-while-storing

@@ -13,6 +13,12 @@ cause: >-
   A master that restarts before the controllers replace it becomes master again with the same epoch. It removes that epoch from its list and
   appends it again, starting at the current end of its log. A slave whose log ends before that offset, and that has no earlier epoch in
   common with the master, logs "Failed to find a consistent point" and stays out of the SyncStateSet.
+analysis:
+  breaks: CTL-DSN-04
+  history:
+    - A is master in epoch 1, which began at offset 0. Its log ends at 100, and that of B at 90.
+    - A restarts before the controllers replace it, and records epoch 1 again, now beginning at 100.
+    - B finds no epoch with the same number and start in both lists, and never replicates again.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/store/src/main/java/org/apache/rocketmq/store/ha/autoswitch/AutoSwitchHAService.java]
 proof:
   scenario: slave-behind-resumed-master

@@ -17,6 +17,11 @@ cause: >-
   the address of the former master, which accepts connections even as a slave. The new master never learns of the slave. If the former
   master truncates its log meanwhile, it announces data with a negative length. The slave logs a NegativeArraySizeException each time,
   and keeps the connection until it has received 4 MiB.
+analysis:
+  history:
+    - A is master, and B and C are its slaves. The controllers elect B.
+    - C registers with a NameServer that still lists A as master, and gets the replication address of A.
+    - C connects to A, and never joins the SyncStateSet of B. With `minInSyncReplicas=2`, B refuses every send while A is away.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.5.0/store/src/main/java/org/apache/rocketmq/store/ha/autoswitch/AutoSwitchHAService.java]
 proof:
   scenario: slave-returns-during-partition

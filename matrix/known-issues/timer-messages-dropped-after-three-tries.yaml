@@ -17,6 +17,11 @@ cause: >-
   The timer tries three times, half a second apart, to write a due message to its topic. Then it logs "Message processing failed after 3
   retries" and continues with the next one. A restarted broker that is elected by a notification starts its timer while its store is still
   fenced, and logs "message store is not writeable".
+analysis:
+  history:
+    - A broker restarts. Its store is fenced until it has registered, and its first attempt to register fails.
+    - Before the next attempt, 5 s later, the controllers notify it that it is master, and it starts its timer.
+    - A timer message becomes due. The fenced store refuses it three times, and the timer drops it.
 references: [https://github.com/apache/rocketmq/pull/8980]
 introducedBy: 8980
 proof:

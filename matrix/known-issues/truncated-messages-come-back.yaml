@@ -15,6 +15,13 @@ cause: >-
   there and adds them to the log again. If the broker has already recorded the new epoch, its epoch list matches the master's, so the
   messages are not truncated a second time.
 upstream: 10666
+analysis:
+  breaks: CTL-DSN-05
+  history:
+    - A is master, and stores messages that B never receives. A fails, and B is elected and acknowledges others at the same offsets.
+    - A returns, truncates its log, and records B's epoch. The truncated bytes stay in the file.
+    - A is killed before it copies anything. Recovery finds the old messages, which now count as part of B's epoch.
+    - A rejoins the SyncStateSet, and is elected later. It lacks what B acknowledged at those offsets.
 references: [https://github.com/apache/rocketmq/issues/10666, https://github.com/apache/rocketmq/pull/10816]
 proof:
   scenario: killed-between-truncation-and-copy

@@ -15,6 +15,15 @@ avoid:
 cause: >-
   A send waits until the slaves have reached its offset, and keeps waiting when its broker becomes a slave. If the broker is master again
   within slaveTimeout, slaves reach that offset with different messages, and the send is treated as replicated.
+analysis:
+  breaks: CTL-BRK-14
+  history:
+    - A is master. It has stored a message that ends at offset 100, and the send waits for B, which is at 90.
+    - An operator elects B. A becomes a slave and truncates its log to 90, but the send keeps waiting.
+    - A is elected again within `slaveTimeout`, which is 3 s by default. Other messages fill the log, and B reaches offset 100.
+    - The waiting send sees that offset, and gets `SEND_OK`. No replica has its message.
+  reproduction: |-
+    The scenario raises `slaveTimeout` to widen the window.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.5.0/store/src/main/java/org/apache/rocketmq/store/ha/GroupTransferService.java]
 proof:
   scenario: master-returns-while-sends-wait

@@ -124,6 +124,17 @@ const issueFile = z.strictObject({
     .nullable(),
   /** The technical cause, for readers of logs or source code. */
   cause: text,
+  /** What the page of an issue with a fix says besides, in Markdown. */
+  analysis: z
+    .strictObject({
+      /** The statement of RocketMQ's documentation that the issue violates, if there is one. */
+      breaks: requirement.optional(),
+      /** The events that lead to the harm, in order. */
+      history: z.array(text).min(2),
+      /** More about reproducing the issue, such as a way that does not need Switchlab. */
+      reproduction: text.optional(),
+    })
+    .optional(),
   references: z.array(z.url()).min(1),
   /** The id of the issue's regression requirement, by which commands refer to it. */
   requirement: requirement.optional(),

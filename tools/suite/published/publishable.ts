@@ -1,28 +1,71 @@
+// Converts reports into published records. Each function throws `SetupError` if readers could not reproduce the run.
+import path from 'node:path';
 import { SetupError } from '../../base/errors.ts';
+import { selectFixes } from '../../lab/targets/fixes.ts';
 import { parseTargets } from '../../lab/targets/targets.ts';
+import { type Failover, type Layout, layoutFile, layouts, measuredFailures } from '../../model/known-issues/failovers.ts';
 import type { RecordedRun } from '../../model/known-issues/recorded-results.ts';
+import type { FailureTable } from '../failures/table.ts';
 import type { RunReport } from '../report/types.ts';
 import { compactRun } from './record.ts';
 
-/** Converts a report into a published run. Throws `SetupError` if readers of the results page could not reproduce the run. */
 export function publishableRun(report: RunReport, skippedEndings: boolean): RecordedRun {
-  const { run, target, guest, roles = {}, profile, scenarios } = report;
-  const refuse = (why: string) => new SetupError(`${run} cannot be published: ${why}.`);
+  const release = testedRelease(report);
+  if (skippedEndings) throw refusal(report, 'it ran with --no-endings');
+  const foreign = report.scenarios.find(({ id, uri }) => id === undefined || !uri.startsWith('features/'));
+  if (foreign !== undefined) throw refusal(report, `${foreign.uri} is not one of Switchlab's features`);
+  return compactRun({ ...report, scenarios: endedScenarios(report) }, { release, purpose: 'suite' });
+}
+
+/** The rows of a `--cluster` run that belong to the published table, except those whose messages were not checked. */
+export function publishableFailovers(report: RunReport, table: Partial<FailureTable>): Failover[] {
+  const { fixes, startedMs, seed, hardware } = report;
+  const release = testedRelease(report, 'documented');
+  const names = Object.keys(layouts) as Layout[];
+  const layout = names.find((name) => layoutFile(name) === path.normalize(table.cluster ?? ''));
+  if (layout === undefined) throw refusal(report, `--cluster must be ${names.map(layoutFile).join(' or ')}`);
+  return endedScenarios(report).flatMap(({ name, knownIssues, commit }) => {
+    const row = table.rows?.find(({ failure }) => failure === name);
+    if (!(name in measuredFailures) || (row?.loss !== 'yes' && row?.loss !== 'no')) return [];
+    return {
+      release,
+      fixes: fixes && [...fixes],
+      layout,
+      failure: name,
+      lost: row.loss === 'no' ? 0 : row.lostMessages,
+      stopped: row.writesContinue === 'no' ? 'unending' : (row.stoppedMs ?? 'unknown'),
+      issues: knownIssues && [...knownIssues],
+      started: new Date(startedMs).toISOString(),
+      seed,
+      hardware,
+      commit,
+    };
+  });
+}
+
+const refusal = ({ run }: RunReport, why: string) => new SetupError(`${run} cannot be published: ${why}.`);
+
+/** @param profile the profile that the run must have used; by default that of its target */
+function testedRelease(report: RunReport, profile?: string): string {
+  const { target, guest, roles = {}, labDefect, fixes } = report;
   if (!/^apache:[\d.]+(,apache:[\d.]+)?$/.test(target) || guest !== null || Object.keys(roles).length > 0)
-    throw refuse('it must test only Apache releases from Maven, named with --target');
-  if (report.labDefect !== undefined) throw refuse('it ran with --lab-defect');
-  if (report.fixes !== undefined) throw refuse('it ran with --fixes');
+    throw refusal(report, 'it must test only Apache releases from Maven, named with --target');
+  if (labDefect !== undefined) throw refusal(report, 'it ran with --lab-defect');
   const targets = parseTargets(target);
-  if (profile !== targets.defaultProfile) throw refuse(`it must use the profile ${targets.defaultProfile}`);
-  if (skippedEndings) throw refuse('it ran with --no-endings');
-  const foreign = scenarios.find(({ id, uri }) => id === undefined || !uri.startsWith('features/'));
-  if (foreign !== undefined) throw refuse(`${foreign.uri} is not one of Switchlab's features`);
-  // A scenario that never ended has no commit, and no result worth recording.
-  const ended = scenarios.filter(({ durationMs, verdict }) => durationMs > 0 || verdict !== 'inconclusive');
+  if (fixes !== undefined && selectFixes(true, targets.all).some((id) => !fixes.includes(id)))
+    throw refusal(report, 'it must run with all --fixes, or with none');
+  const required = profile ?? targets.defaultProfile;
+  if (report.profile !== required) throw refusal(report, `it must use the profile ${required}`);
+  return targets.new.rocketmq!;
+}
+
+/** A scenario that never ended has no commit, and no result worth recording. */
+function endedScenarios(report: RunReport): RunReport['scenarios'] {
+  const ended = report.scenarios.filter(({ durationMs, verdict }) => durationMs > 0 || verdict !== 'inconclusive');
   if (
     ended.some(({ commit }) => commit?.endsWith('-dirty') === true) ||
     ended.every(({ commit }) => commit === undefined)
   )
-    throw refuse('it must run from a git checkout without uncommitted changes');
-  return compactRun({ ...report, scenarios: ended }, { release: targets.new.rocketmq!, purpose: 'suite' });
+    throw refusal(report, 'it must run from a git checkout without uncommitted changes');
+  return ended;
 }

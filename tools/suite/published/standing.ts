@@ -1,6 +1,6 @@
 // Combines the runs of the whole suite into one published result for each scenario and release.
 import { type KnownIssue, knownIssues } from '../../model/known-issues/known-issue.ts';
-import { type RecordedResult, type RecordedRun, recordedRuns } from '../../model/known-issues/recorded-results.ts';
+import { allRecordedRuns, type RecordedResult, type RecordedRun, recordedRuns } from '../../model/known-issues/recorded-results.ts';
 import { namesScenario } from '../report/credit.ts';
 import { refersTo } from '../report/scenarios/scenario-ids.ts';
 
@@ -39,6 +39,16 @@ export function publishedReleases(runs = recordedRuns()): PublishedRelease[] {
     runs: own,
     standings: standingsOf(own),
   }));
+}
+
+/** The same for the runs with Switchlab's fixes. */
+export function publishedWithFixes(runs = allRecordedRuns()): PublishedRelease[] {
+  return publishedReleases(runs.filter(({ fixes }) => fixes !== undefined));
+}
+
+/** `5.5.1`, or `5.5.1 with fixes`. */
+export function buildName({ release, fixes }: Pick<RecordedRun, 'release' | 'fixes'>): string {
+  return fixes === undefined ? release : `${release} with fixes`;
 }
 
 export function standingsOf(runs: readonly RecordedRun[]): Map<string, Standing> {

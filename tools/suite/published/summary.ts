@@ -3,7 +3,7 @@ import { parseTargets } from '../../lab/targets/targets.ts';
 import { isResultOf } from '../../model/known-issues/recorded-results.ts';
 import { builtInScenarios, type DefinedScenario } from '../report/scenarios/scenario-ids.ts';
 import { excludedTagsOf } from '../report/scenarios/excluded-scenarios.ts';
-import type { PublishedRelease } from './standing.ts';
+import { buildName, type PublishedRelease } from './standing.ts';
 
 /** The scenarios that a run of the whole suite on a release selects. */
 export function scenariosFor(release: string): DefinedScenario[] {
@@ -25,12 +25,12 @@ const headings = [
 
 /** The number of scenarios with each result, by release. */
 export function summaryTable(published: readonly PublishedRelease[]): string[] {
-  const rows = published.map(({ release, standings }) => {
+  const rows = published.map(({ release, runs, standings }) => {
     const all = scenariosFor(release).map(({ id }) => standings.get(id!));
     const results = all.filter((result) => result === undefined || isResultOf(release, result));
     const verdicts = ['pass', 'deviates', 'fail', 'inconclusive', 'unsupported', undefined];
     const counts = verdicts.map((verdict) => results.filter((result) => result?.verdict === verdict).length);
-    return [release, results.length, ...counts, results.filter((result) => result?.loss === 'yes').length].map(String);
+    return [buildName(runs[0]!), results.length, ...counts, results.filter((result) => result?.loss === 'yes').length].map(String);
   });
   return markdownTable(headings, rows);
 }
