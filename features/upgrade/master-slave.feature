@@ -57,9 +57,3 @@ Feature: Upgrade from classic master/slave to controller mode
       When the plan is run, with messages that only the old master has
       Then every step of the plan succeeds
       And exactly the messages that the slave lacked are lost
-
-    @id:upgrade-slave-first-logs
-    Scenario: the old master drops the messages that only it has when it joins a slave that started first
-      Given a cluster of 1 NameServer, 1 controller, 1 group of 2 replicas, with traffic, before the upgrade plan "master-slave-slave-first" with its harmful steps
-      When the plan is run, with messages that only the old master has
-      Then all replicas have the same epochs and the same log

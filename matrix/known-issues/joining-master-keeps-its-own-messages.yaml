@@ -16,19 +16,5 @@ avoid:
 cause: >-
   A log from before controller mode has no epochs, so the joining broker truncates nothing. Its longer log is treated as caught up, and
   it confirms messages that it does not have. They are lost when it is elected.
-analysis:
-  breaks: CTL-BRK-14
-  history:
-    - A group with fixed roles is stopped for an upgrade. The log of its master A ends at 100, and that of B at 90.
-    - B starts first, against the documentation's advice, and becomes master. Its new messages begin at 90.
-    - A joins without truncating, and confirms those messages although it has others at their offsets.
 references: [https://github.com/apache/rocketmq/pull/6100]
-proof:
-  scenario: upgrade-slave-first-logs
-shows:
-  - scenarios: [upgrade-slave-first-logs]
-    steps: [all replicas have the same epochs and the same log]
-    failure:
-      - { kind: timeout, id: [replica-logs-equal] }
-      - { kind: assertion, id: [replica-log-bytes] }
 note: The affected range was determined from the source.

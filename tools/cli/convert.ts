@@ -7,6 +7,7 @@ import { VerificationFailure } from '../operate/convert/proof-failure.ts';
 import { asUserError, assertStoreConvertible } from '../operate/convert/refusals.ts';
 import { choiceText, progressPrinter, resultText, verifiedText } from '../operate/convert/report.ts';
 import { SetupError } from '../base/errors.ts';
+import { adviceAfterDledger } from '../model/known-issues/failover-advice.ts';
 import { resolveUserPath } from '../base/paths/user-folder.ts';
 import { switchlabCommand } from '../base/text/own-command.ts';
 import type { ConversionSummary } from '../lab/upgrade/stores/store-conversion.ts';
@@ -97,13 +98,14 @@ async function run(roots: readonly string[], options: Options): Promise<number> 
     },
   );
   for (const line of resultText(converted, conf)) console.log(line);
+  console.log(`\n${adviceAfterDledger(options.version)}`);
   process.send?.({ choice, verified: verifiedText(converted) } satisfies ConversionSummary);
   return 0;
 }
 
 function assertControllerMode(version: string): void {
   const match = /^(\d+)\.\d+\.\d+$/.exec(version);
-  if (match === null) throw new SetupError(`--version ${version} is not a release number such as 5.5.1.`);
+  if (match === null) throw new SetupError(`--version ${version} is not a release number such as 5.3.3.`);
   if (Number(match[1]) >= 5) return;
   const advice = switchlabCommand('releases', `conf/ --from ${version} --goal controller-mode`);
   throw new SetupError(`--version ${version}: controller mode was added in 5.0.0. ${advice} recommends a release.`);

@@ -1,7 +1,7 @@
 import { valid } from 'semver';
 import { evidenceOf } from '../model/known-issues/evidence.ts';
 import { comparedReleases, entersControllerMode } from '../operate/doctor/releases/better-release.ts';
-import { leastHarmful } from '../operate/doctor/releases/ranking.ts';
+import { leastHarmful, measurementOf } from '../operate/doctor/releases/ranking.ts';
 import { incompleteText, notCheckedLines } from '../operate/doctor/output/not-checked.ts';
 import { defaultVersion, readDeployment } from '../model/deployment/read/read-deployment.ts';
 import { renderReleases } from '../operate/doctor/output/render-releases.ts';
@@ -41,7 +41,8 @@ function releases(paths: readonly string[], { from, goal, hostsByFolder = false,
     : [];
   if (!json) return [renderReleases(compared, from, columns, all), ...mode, ...skipped].join('\n');
   const best = leastHarmful(compared)!;
-  const listed = compared.map(({ version, hits, settings }) => {
+  const listed = compared.map((release) => {
+    const { version, hits, settings, layout } = release;
     const issues = hits.map(({ issue }) => ({
       id: issue.id,
       title: issue.title,
@@ -49,14 +50,14 @@ function releases(paths: readonly string[], { from, goal, hostsByFolder = false,
       trigger: issue.trigger ?? null,
       evidence: evidenceOf(issue).level,
     }));
-    return { version, settings, issues };
+    return { version, settings, issues, failovers: layout === undefined ? null : (measurementOf(release) ?? null) };
   });
   return JSON.stringify({ take: best.version, settings: best.settings, releases: listed, leftOut }, null, 1);
 }
 
 await createProgram('releases')
   .description(
-    'Recommends a RocketMQ release for your configuration files, based on known issues and published test results.',
+    'Recommends a RocketMQ release for your configuration files, based on measured failovers and known issues.',
   )
   .argument('<paths...>', 'configuration files or folders, as for doctor')
   .option('--from <version>', 'the current release', defaultVersion)

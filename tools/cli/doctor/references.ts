@@ -1,5 +1,6 @@
 import { locationKey } from '../../lab/settings/endings.ts';
-import { pageUrl, type References } from '../../operate/doctor/references.ts';
+import { pageUrl } from '../../model/known-issues/upstream.ts';
+import type { References } from '../../operate/doctor/references.ts';
 import { scenarioOfProof } from '../../suite/report/scenarios/proofs.ts';
 import { readRequirements } from '../../suite/report/scenarios/requirements.ts';
 

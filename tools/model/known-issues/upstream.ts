@@ -1,4 +1,4 @@
-// Links from a known issue to Apache's issue tracker. A link is labelled as a report or a fix only if the issue's file says so.
+// Links to Apache's documentation and issue tracker. A link is labelled as a report or a fix only if the issue's file says so.
 import type { KnownIssue } from './known-issue.ts';
 
 type Links = Pick<KnownIssue, 'references' | 'upstream' | 'introducedBy' | 'fixed'>;
@@ -24,4 +24,15 @@ function kindOf(url: string, { upstream, introducedBy, fixed }: Links): string {
   if (!url.includes('/pull/')) return 'source code';
   if (upstream === undefined) return 'related change';
   return fixed === null ? 'pull request' : 'fix';
+}
+
+const docs = 'https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/docs';
+
+/** The URL of a page as named in `matrix/requirements.yaml`; null if it has no stable URL. */
+export function pageUrl(page: string): string | null {
+  const issue = /^issues? (\d+)/.exec(page)?.[1];
+  if (issue !== undefined) return `https://github.com/apache/rocketmq/issues/${issue}`;
+  const [, name, language] =
+    /^(deploy|design|quick_start|persistent_unique_broker_id)(?: \((cn|en)\))?$/.exec(page) ?? [];
+  return name === undefined ? null : `${docs}/${language ?? 'en'}/controller/${name}.md`;
 }

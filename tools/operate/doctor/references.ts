@@ -15,17 +15,6 @@ export interface References {
   title(proof: Proof): string;
 }
 
-const docs = 'https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/docs';
-
-/** The URL of a page as named in `matrix/requirements.yaml`; null if it has no stable URL. */
-export function pageUrl(page: string): string | null {
-  const issue = /^issues? (\d+)/.exec(page)?.[1];
-  if (issue !== undefined) return `https://github.com/apache/rocketmq/issues/${issue}`;
-  const [, name, language] =
-    /^(deploy|design|quick_start|persistent_unique_broker_id)(?: \((cn|en)\))?$/.exec(page) ?? [];
-  return name === undefined ? null : `${docs}/${language ?? 'en'}/controller/${name}.md`;
-}
-
 /** The justification for a finding: a documented requirement, a linked page or issue, or Switchlab's own reasoning. */
 export interface Basis {
   readonly requirement: RequirementLink | null;

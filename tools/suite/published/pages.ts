@@ -4,9 +4,11 @@ import { projectRoot } from '../../base/paths/project-root.ts';
 import { knownIssuesPage, pageFile, suspectedIssuesFile, suspectedIssuesPage } from '../../model/known-issues/page.ts';
 import { headlineFigures, trackRecordFile, trackRecordPage } from '../../model/known-issues/track-record-page.ts';
 import { proceduresFile, proceduresPage } from '../../model/procedures/page.ts';
+import { causePages } from './cause-pages.ts';
 import { errorCodesFile, errorCodesPage } from './error-codes-page.ts';
+import { failoversPage, failoversPageFile } from './failovers-page.ts';
 import { resultsPage, resultsPageFile } from './results-page.ts';
-import { publishedReleases } from './standing.ts';
+import { publishedReleases, publishedWithFixes } from './standing.ts';
 import { statementsPage, statementsPageFile } from './statements-page.ts';
 
 /** The text of each page that is wholly or partly generated from known issues, procedures, error codes and results, by file. */
@@ -19,7 +21,9 @@ export function generatedPages(): Map<string, string> {
     [proceduresFile, proceduresPage()],
     [errorCodesFile, errorCodesPage()],
     [trackRecordFile, trackRecordPage()],
-    [resultsPageFile, resultsPage(published)],
+    [resultsPageFile, resultsPage([...published, ...publishedWithFixes()])],
+    [failoversPageFile, failoversPage()],
+    ...causePages(),
     [statementsPageFile, statementsPage(published)],
     readmeWith('README.md', `${reproduced} of ${selected}`, confirmed),
     readmeWith('README.zh-CN.md', `${selected} 个中的 ${reproduced} 个`, confirmed),

@@ -7,11 +7,10 @@ import { SetupError } from '../../base/errors.ts';
 import type { RunSettings } from '../../lab/settings/run-settings.ts';
 import { recordFailovers } from '../../model/known-issues/failovers.ts';
 import { recordRun } from '../../model/known-issues/recorded-results.ts';
-import type { FailureTable } from '../failures/table.ts';
 import { readReport } from '../report/outputs/write.ts';
 import type { RunReport } from '../report/types.ts';
 import { writePages } from './pages.ts';
-import { publishableFailovers, publishableRun } from './publishable.ts';
+import { type MeasuredTable, publishableFailovers, publishableRun } from './publishable.ts';
 import { publishedReleases, publishedWithFixes } from './standing.ts';
 import { scenariosFor } from './summary.ts';
 
@@ -20,7 +19,7 @@ try {
   if (place === undefined) throw new SetupError('Specify the folder of a run, such as test-results/apache-5.5.1.');
   const { report, folder } = readReport(place);
   const table = path.join(folder, 'failures.json');
-  if (existsSync(table)) publishFailovers(report, JSON.parse(readFileSync(table, 'utf8')) as FailureTable);
+  if (existsSync(table)) publishFailovers(report, JSON.parse(readFileSync(table, 'utf8')) as MeasuredTable);
   else publishScenarios(report, folder);
   writePages();
 } catch (thrown) {
@@ -29,7 +28,7 @@ try {
   process.exitCode = 3;
 }
 
-function publishFailovers(report: RunReport, table: FailureTable): void {
+function publishFailovers(report: RunReport, table: MeasuredTable): void {
   const failovers = publishableFailovers(report, table);
   recordFailovers(failovers);
   console.error(`Recorded ${failovers.length} of ${table.rows.length} rows.`);

@@ -5,7 +5,6 @@ import { selectFixes } from '../../lab/targets/fixes.ts';
 import { parseTargets } from '../../lab/targets/targets.ts';
 import { type Failover, type Layout, layoutFile, layouts, measuredFailures } from '../../model/known-issues/failovers.ts';
 import type { RecordedRun } from '../../model/known-issues/recorded-results.ts';
-import type { FailureTable } from '../failures/table.ts';
 import type { RunReport } from '../report/types.ts';
 import { compactRun } from './record.ts';
 
@@ -17,15 +16,27 @@ export function publishableRun(report: RunReport, skippedEndings: boolean): Reco
   return compactRun({ ...report, scenarios: endedScenarios(report) }, { release, purpose: 'suite' });
 }
 
+/** The fields of `failures.json` that are published. */
+export interface MeasuredTable {
+  readonly cluster?: string;
+  readonly rows: readonly {
+    readonly failure: string;
+    readonly writesContinue: string;
+    readonly stoppedMs: number | null;
+    readonly loss: string;
+    readonly lostMessages: number | null;
+  }[];
+}
+
 /** The rows of a `--cluster` run that belong to the published table, except those whose messages were not checked. */
-export function publishableFailovers(report: RunReport, table: Partial<FailureTable>): Failover[] {
+export function publishableFailovers(report: RunReport, table: MeasuredTable): Failover[] {
   const { fixes, startedMs, seed, hardware } = report;
   const release = testedRelease(report, 'documented');
   const names = Object.keys(layouts) as Layout[];
   const layout = names.find((name) => layoutFile(name) === path.normalize(table.cluster ?? ''));
   if (layout === undefined) throw refusal(report, `--cluster must be ${names.map(layoutFile).join(' or ')}`);
   return endedScenarios(report).flatMap(({ name, knownIssues, commit }) => {
-    const row = table.rows?.find(({ failure }) => failure === name);
+    const row = table.rows.find(({ failure }) => failure === name);
     if (!(name in measuredFailures) || (row?.loss !== 'yes' && row?.loss !== 'no')) return [];
     return {
       release,

@@ -1,14 +1,14 @@
-import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { markdownTable } from '../../base/text/table.ts';
+import { fixIds } from '../../lab/targets/fixes.ts';
 import { type KnownIssue, knownIssues, releaseMayHaveIssue } from '../../model/known-issues/known-issue.ts';
 import { issueLink } from '../../model/known-issues/page.ts';
 import { isResultOf } from '../../model/known-issues/recorded-results.ts';
 import { upstreamStatus } from '../../model/known-issues/upstream.ts';
 import { refersTo } from '../report/scenarios/scenario-ids.ts';
 import { markdownText } from '../report/text/markdown.ts';
-import { hasFailed, type PublishedRelease, rankOf, type Standing } from './standing.ts';
+import { buildName, hasFailed, type PublishedRelease, rankOf, type Standing } from './standing.ts';
 import { summaryTable } from './summary.ts';
 
 export const resultsPageFile = path.join(projectRoot, 'docs/reference/apache-results.md');
@@ -27,12 +27,12 @@ export function resultsPage(published: readonly PublishedRelease[]): string {
     .map((issue) => ({ issue, failures: failures.map((all) => all.filter((one) => one.issues?.includes(issue.id))) }))
     .filter((cause) => cause.failures.flat().length > 0)
     .sort((a, b) => b.failures[0]!.length - a.failures[0]!.length);
-  const releases = published.map(({ release }) => release);
+  const releases = published.map(({ runs }) => buildName(runs[0]!));
   const [losing, others] = [causes.filter(losesData), causes.filter((cause) => !losesData(cause))];
-  const findingsOf = (cause: Cause) => countsOf(cause, releases).concat(scenarioOf(cause));
-  const otherRows = others.map((cause) => [issueLink(cause.issue.id)].concat(findingsOf(cause)));
+  const findingsOf = (cause: Cause) => countsOf(cause, published).concat(scenarioOf(cause));
+  const otherRows = others.map((cause) => [causeLink(cause.issue.id, cause.issue.id)].concat(findingsOf(cause)));
   const lossRows = losing.map((cause) =>
-    [`${markdownText(cause.issue.title)} ${detailsLink(cause.issue)}`].concat(
+    [`${markdownText(cause.issue.title)} ${causeLink(cause.issue.id, 'Details')}`].concat(
       findingsOf(cause),
       upstreamStatus(cause.issue),
     ),
@@ -69,8 +69,9 @@ ${markdownTable(['Cause', ...releases, 'Scenario'], otherRows).join('\n')}
 
 const losesData = ({ issue }: Cause) => issue.harm === 'lost';
 
-function countsOf({ issue, failures }: Cause, releases: readonly string[]): string[] {
-  return releases.map((release, index) => {
+function countsOf({ issue, failures }: Cause, published: readonly PublishedRelease[]): string[] {
+  return published.map(({ release, runs }, index) => {
+    if (runs.every(({ fixes }) => fixes?.includes(issue.id))) return 'fix applied';
     const { length } = failures[index]!;
     return length > 0 ? String(length) : releaseMayHaveIssue(release, issue) ? 'not seen' : 'not affected';
   });
@@ -83,9 +84,9 @@ function scenarioOf({ issue: { proof }, failures }: Cause): string {
   return `\`${(own ?? all[0]!).scenario}\``;
 }
 
-function detailsLink({ id }: KnownIssue): string {
-  const page = `causes/${id}.md`;
-  return existsSync(path.join(projectRoot, 'docs', page)) ? `[Analysis](../${page})` : issueLink(id, 'Details');
+/** Links to the page of an issue that has a fix, and otherwise to its file. */
+export function causeLink(id: string, text: string): string {
+  return fixIds().includes(id) ? `[${text}](../causes/${id}.md)` : issueLink(id, text);
 }
 
 function unexplainedOf(failures: readonly Standing[]): string {
@@ -93,7 +94,7 @@ function unexplainedOf(failures: readonly Standing[]): string {
     .filter(({ verdict }) => verdict === 'fail')
     .map(
       ({ scenario, run, loss }) =>
-        `- \`${scenario}\` on ${run.release}${loss === 'yes' ? ', which **lost messages**' : ''}\n`,
+        `- \`${scenario}\` on ${buildName(run)}${loss === 'yes' ? ', which **lost messages**' : ''}\n`,
     );
   return lines.length === 0 ? '' : `\nNo known cause explains these failures:\n\n${lines.join('')}`;
 }

@@ -8,6 +8,7 @@ import {
   decidingCriterion,
   issuesOnlyIn,
   leastHarmful,
+  measurementOf,
   scoresOf,
 } from '../releases/ranking.ts';
 import { tableLines } from '../../../base/text/table.ts';
@@ -47,7 +48,7 @@ export function renderReleases(
     ...table(shown, from),
     '',
     ...text(
-      '* your release. The leftmost column that differs decides. always: in normal operation. 1 fault: data loss through one ordinary failure. tested: has published results. unseen: only read in the source.',
+      '* your release. The leftmost column that differs decides. always: in normal operation. 1 fault: data loss through one ordinary failure. tested: has published results. lossy: measured failovers that lost messages. unseen: only read in the source.',
       ...(shown.some((one) => compareHarm(one, best) < 0)
         ? ['An older release is recommended only for its score in "always" or "1 fault".']
         : []),
@@ -71,6 +72,10 @@ function reasonAgainst(rival: ReleaseHits, best: ReleaseHits): string {
   const criterion = decidingCriterion(best, rival);
   const issues = issuesOnlyIn(rival, best);
   if (criterion === undefined) return 'It ranks the same, and is older.';
+  if (criterion === 'lossy')
+    return measurementOf(rival) === undefined
+      ? 'Its failovers were not measured.'
+      : 'It lost messages in more of the measured failovers.';
   if (criterion !== 'untested') return titleWithEvidence(issues.find((issue) => classOf(issue) === criterion)!);
   const observed = issues.find((issue) => classOf(issue) !== 'unseen');
   return `It has no published results.${observed === undefined ? '' : ` Also: ${titleWithEvidence(observed)}`}`;
@@ -80,11 +85,19 @@ function reasonAgainst(rival: ReleaseHits, best: ReleaseHits): string {
 function table(releases: readonly ReleaseHits[], from: string): string[] {
   const scores = releases.map(scoresOf);
   const used = <T>(cells: readonly T[]) => cells.filter((_, i) => scores.some((row) => row[i]! > 0));
-  const cell = (score: number, i: number) => (criteria[i] === 'untested' ? ['yes', 'no'][score]! : String(score));
-  const rows = releases.map(({ version }, i) =>
-    [version === from ? `${version}*` : version].concat(used(scores[i]!.map(cell))),
+  const rows = releases.map((release, row) =>
+    [`${release.version}${release.version === from ? '*' : ''}`].concat(
+      used(scores[row]!.map((score, i) => cellOf(release, criteria[i]!, score))),
+    ),
   );
   return tableLines([['release', ...used(criteria.map((name) => (name === 'untested' ? 'tested' : name)))], ...rows]);
+}
+
+function cellOf(release: ReleaseHits, criterion: (typeof criteria)[number], score: number): string {
+  if (criterion === 'untested') return score === 0 ? 'yes' : 'no';
+  if (criterion !== 'lossy') return String(score);
+  const measured = measurementOf(release);
+  return measured === undefined ? '?' : `${measured.losing}/${measured.runs}`;
 }
 
 function issueLists(best: ReleaseHits, present: ReleaseHits | undefined): string[] {

@@ -4,6 +4,8 @@ import { tabledReleases } from '../../../../reference-impl/config/keys/tabled-re
 import { switchlabCommand, shellQuoted } from '../../../base/text/own-command.ts';
 import { resolveUserPath, userFolder } from '../../../base/paths/user-folder.ts';
 import { titleWithEvidence } from '../../../model/known-issues/evidence.ts';
+import { measuredText } from '../../../model/known-issues/failover-advice.ts';
+import type { Layout } from '../../../model/known-issues/failovers.ts';
 import type { KnownIssue } from '../../../model/known-issues/known-issue.ts';
 import { listedReleases } from '../../../model/known-issues/apache-releases.ts';
 import type { Deployment } from '../../../model/deployment/deployment.ts';
@@ -23,6 +25,8 @@ export interface ReleaseHits {
   readonly settings: Settings;
   /** The number of brokers that can be in sync in the smallest group in controller mode; Infinity without such a group. */
   readonly fewestReplicas: number;
+  /** The measured layout that the files have once `settings` are applied. Null if none, and absent outside controller mode. */
+  readonly layout?: Layout | null;
 }
 
 /**
@@ -61,8 +65,19 @@ function hitsOfReleases(deployment: Deployment, versions: readonly string[], fro
     const hits = issueHitsOf(read);
     const open = hits.filter(({ issue, files }) => !files.every((file) => hasWorkaround(file, issue)));
     const settings = Object.assign({}, ...open.map(({ issue }) => issue.avoid?.settings)) as Settings;
-    return [{ version, hits, settings, fewestReplicas }];
+    const layout = switches ? layoutOf(read, settings, fewestReplicas) : undefined;
+    return [{ version, hits, settings, fewestReplicas, layout }];
   });
+}
+
+function layoutOf({ controllerModeBrokers }: Deployment, advised: Settings, replicas: number): Layout | null {
+  const brokers = controllerModeBrokers.filter((broker) => !broker.flag('asyncLearner'));
+  if (!brokers.every((broker) => broker.flag('allAckInSyncStateSet'))) return null;
+  const requires = (count: number) =>
+    brokers.every((broker) => (advised.minInSyncReplicas ?? broker.number('minInSyncReplicas')) === count);
+  // A pair with that setting is told to add a third replica.
+  if (requires(2)) return 'three';
+  return requires(1) && replicas === 2 ? 'pair' : null;
 }
 
 function fewestReplicasOf({ groups, controllerModeBrokers }: Deployment): number {
@@ -92,6 +107,7 @@ export function caveatsOf(release: ReleaseHits, from: string | null = null): str
     loss === undefined
       ? ''
       : ` ${release.version} still loses data when ${loss.trigger}: ${uncapitalized(titleWithEvidence(loss))}`,
+    release.layout === undefined ? '' : ` ${measuredText(release.version, release.layout)}`,
   ].join('');
 }
 

@@ -1,6 +1,7 @@
 // The order in which releases are recommended. The table of `releases` shows exactly these scores, so the recommended
 // release has the better score in the first column that differs.
 import { evidenceOf, isWorkaroundProven } from '../../../model/known-issues/evidence.ts';
+import { type Layout, type MeasuredChoice, measuredChoices } from '../../../model/known-issues/failovers.ts';
 import type { HarmLevel, KnownIssue } from '../../../model/known-issues/known-issue.ts';
 import { recordedRuns } from '../../../model/known-issues/recorded-results.ts';
 import type { IssueHit } from './known-issues.ts';
@@ -13,9 +14,9 @@ export type IssueClass = (typeof issueClasses)[number];
 
 /**
  * `untested` is 1 for a release without published results. Without this criterion, such a release would rank higher
- * only because fewer issues have been observed on it.
+ * only because fewer issues have been observed on it. `lossy` is the share of its measured failovers that lost messages.
  */
-export const criteria = [...graveClasses, 'untested', ...lesserClasses] as const;
+export const criteria = [...graveClasses, 'untested', 'lossy', ...lesserClasses] as const;
 
 const classOfHarm: Readonly<Record<HarmLevel, IssueClass>> = {
   lost: 'data loss',
@@ -32,6 +33,8 @@ interface Ranked {
   readonly hits: readonly IssueHit[];
   /** True if the release is not newer than the user's current one, so that choosing it is not an upgrade. */
   readonly isOlder?: boolean;
+  /** Absent outside controller mode, where the measured failovers do not apply. */
+  readonly layout?: Layout | null;
 }
 
 const classes = new WeakMap<KnownIssue, IssueClass>();
@@ -58,7 +61,21 @@ export function remainingIssues({ hits }: Ranked): KnownIssue[] {
 export function scoresOf(release: Ranked): number[] {
   const found = remainingIssues(release).map(classOf);
   const isTested = recordedRuns().some((run) => run.purpose === 'suite' && run.release === release.version);
-  return criteria.map((name) => (name === 'untested' ? Number(!isTested) : found.filter((one) => one === name).length));
+  const scores: Record<string, number> = { untested: Number(!isTested), lossy: losingShare(release) };
+  return criteria.map((name) => scores[name] ?? found.filter((one) => one === name).length);
+}
+
+/** The measurements of a release in the user's layout or, if that was not measured, in its best one. */
+export function measurementOf({ version, layout }: Ranked): MeasuredChoice | undefined {
+  const own = measuredChoices().filter(({ release }) => release === version);
+  return own.find((one) => one.layout === layout) ?? own[0];
+}
+
+/** A release that was not measured gets the worst score, so that it never outranks one that was. */
+function losingShare(release: Ranked): number {
+  if (release.layout === undefined) return 0;
+  const measured = measurementOf(release);
+  return measured === undefined ? 1 : measured.losing / measured.runs;
 }
 
 export function compareHarm(a: Ranked, b: Ranked): number {

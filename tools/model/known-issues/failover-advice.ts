@@ -1,0 +1,38 @@
+// The sentences with which every recommendation of a release for controller mode cites the measured failovers.
+import { failoversPagePath, type Layout, layouts, type MeasuredChoice, measuredChoices, recordedFailovers } from './failovers.ts';
+
+/** Names the stock release and settings that did best. */
+export function measuredAnswer(all = recordedFailovers()): string {
+  const [best] = measuredChoices(all);
+  if (best === undefined) return 'No release has been measured.';
+  const choice = `${best.release} with allAckInSyncStateSet = true and ${layouts[best.layout]}`;
+  return best.losing === 0
+    ? `The best measured choice is ${choice}: it ${outcomeText(best)}.`
+    : `Every measured release lost messages. The least harmful is ${choice}: it ${outcomeText(best)}.`;
+}
+
+/**
+ * What was measured for a release, followed by the best choice if that is a better one.
+ * @param layout null if the settings resemble no measured layout
+ */
+export function measuredText(release: string, layout: Layout | null, all = recordedFailovers()): string {
+  const choices = measuredChoices(all);
+  const own = choices.find((one) => one.release === release && one.layout === layout);
+  const result =
+    own === undefined
+      ? `Failovers of ${release} were not measured with these settings.`
+      : `With ${layouts[own.layout]}, ${release} ${outcomeText(own)}.`;
+  const isHarmless = own?.losing === 0 && own.stalling === 0;
+  const sentences = isHarmless ? [result] : own === choices[0] ? [measuredAnswer(all)] : [result, measuredAnswer(all)];
+  return `${sentences.join(' ')} See ${failoversPagePath}.`;
+}
+
+/** Advice for a former DLedger group, which has three replicas and waited for two of them. */
+export function adviceAfterDledger(release: string | undefined): string {
+  return release === undefined ? `${measuredAnswer()} See ${failoversPagePath}.` : measuredText(release, 'three');
+}
+
+function outcomeText({ runs, losing, stalling }: MeasuredChoice): string {
+  const loss = `lost ${losing === 0 ? 'no message in' : `messages in ${losing} of`} ${runs} measured failovers`;
+  return stalling === 0 ? loss : `${loss}, and writes did not resume in ${stalling}`;
+}

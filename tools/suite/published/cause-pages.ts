@@ -1,0 +1,96 @@
+// One page for each known issue that has a fix, written so that it can be pasted into an upstream report.
+import { existsSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { assert } from '../../../reference-impl/base/assert.ts';
+import { projectRoot } from '../../base/paths/project-root.ts';
+import { markdownTable } from '../../base/text/table.ts';
+import { fixFile, fixIds } from '../../lab/targets/fixes.ts';
+import { evidenceOf, evidenceText } from '../../model/known-issues/evidence.ts';
+import { fixedRelease, type FixTrial, fixTrials } from '../../model/known-issues/fix-proofs.ts';
+import { type KnownIssue, knownIssues, rangeText, workaroundText } from '../../model/known-issues/known-issue.ts';
+import { issueLink } from '../../model/known-issues/page.ts';
+import { pageUrl, upstreamStatus } from '../../model/known-issues/upstream.ts';
+import { readRequirements } from '../report/scenarios/requirements.ts';
+
+/** The text of each page, by file. */
+export function causePages(): [string, string][] {
+  const ids = fixIds();
+  return knownIssues()
+    .filter(({ id }) => ids.includes(id))
+    .map((issue) => [path.join(projectRoot, 'docs/causes', `${issue.id}.md`), causePage(issue)]);
+}
+
+function causePage(issue: KnownIssue): string {
+  const { id, title, cause, analysis, proof } = issue;
+  assert(analysis !== undefined && proof !== undefined, `${id} has a fix, so it needs "analysis" and "proof"`);
+  const trials = fixTrials(issue);
+  const command = ({ fixes }: FixTrial) =>
+    `npm run conformance -- ${proof.scenario} --target ${fixedRelease} --no-endings${fixes.length === 0 ? '' : ` --fixes ${fixes.join()}`}`;
+  const hiding = (proof.hiddenBy ?? []).map((other) => ` Both fix [${other}](${other}.md), which would fail it first.`);
+  const paragraphs = [
+    `# ${title.replace(/\.$/, '')}`,
+    `*Generated from ${issueLink(id, 'the known issue')} and \`matrix/results\`.*`,
+    markdownTable(['', ''], factsOf(issue)).join('\n'),
+    '## What happens',
+    cause,
+    analysis.history.map((event, i) => `${i + 1}. ${event}`).join('\n'),
+    '## Reproduce it',
+    analysis.reproduction ?? [],
+    `In a checkout of Switchlab, these commands run its scenario without and with the fix.${hiding.join('')}`,
+    shell(trials.map(command)),
+    resultsOf(trials),
+    '## The fix',
+    fixOf(id),
+    '## What an operator can do',
+    workaroundText(issue) ?? 'No workaround is known.',
+  ];
+  return `${paragraphs.flat().join('\n\n')}\n`;
+}
+
+const shell = (lines: readonly string[]) => ['```sh', ...lines, '```'].join('\n');
+
+function factsOf(issue: KnownIssue): string[][] {
+  const { affected, hits, analysis, source } = issue;
+  const settings = Object.entries(hits.settings).map(([key, value]) => `\`${key}=${value}\``);
+  const condition = settings.length === 0 ? '' : `, with ${settings.join(' and ')}`;
+  const promise = readRequirements()
+    .flatMap(({ requirements }) => requirements)
+    .find(({ id }) => id === analysis?.breaks);
+  return [
+    ['Affects', `${rangeText(affected)}${condition}; ${evidenceText(evidenceOf(issue))}`],
+    [
+      'Breaks',
+      promise === undefined
+        ? 'no explicit statement in the documentation of controller mode'
+        : `[the documented promise](${pageUrl(promise.page)}) that ${promise.text}`,
+    ],
+    ['Code', source.map((place) => place.replace(/^(?:[a-z]+\.)+(\S+)/, '`$1`')).join('; ')],
+    ['Upstream', upstreamStatus(issue)],
+  ];
+}
+
+function resultsOf(trials: readonly FixTrial[]): string {
+  const rows = trials.map(({ outcomes }, i) =>
+    [i === 0 ? 'without the fix' : 'with the fix'].concat(
+      ['reproduced', 'passed', 'failed', 'undecided'].map((kind) =>
+        String(outcomes.filter((one) => one === kind).length),
+      ),
+    ),
+  );
+  return markdownTable([`Runs on ${fixedRelease}`, 'Reproduced', 'Passed', 'Other failure', 'No result'], rows).join('\n');
+}
+
+/** The comments of the rule file describe the fix. */
+function fixOf(id: string): string[] {
+  const comments = readFileSync(fixFile(id), 'utf8').match(/(?:^#.*\n)+/gm) ?? [];
+  const link = (text: string, extension: string) => `[${text}](../../matrix/fixes/${id}.${extension})`;
+  const patch = [
+    `This turns ${link('the same change to the source', 'sed')} into a patch for \`git apply\` on the tag \`rocketmq-all-${fixedRelease}\`:`,
+    shell([`sh matrix/fixes/patch.sh ${id} > fix.patch`]),
+  ];
+  return [
+    `${link('Byteman rules', 'btm')} change the running release. They are meant to prove the cause, not for production.`,
+    comments.map((lines) => `- ${lines.replaceAll(/\s*^# /gm, ' ').trim()}`).join('\n'),
+    ...(existsSync(fixFile(id).replace(/btm$/, 'sed')) ? patch : []),
+  ];
+}

@@ -1,0 +1,67 @@
+import path from 'node:path';
+import { projectRoot } from '../../base/paths/project-root.ts';
+import { markdownTable } from '../../base/text/table.ts';
+import { measuredAnswer } from '../../model/known-issues/failover-advice.ts';
+import {
+  type Failover,
+  failoversPagePath,
+  hasLost,
+  layoutFile,
+  layouts,
+  measuredFailures,
+  recordedFailovers,
+} from '../../model/known-issues/failovers.ts';
+import { causeLink } from './results-page.ts';
+import { buildName } from './standing.ts';
+
+export const failoversPageFile = path.join(projectRoot, failoversPagePath);
+
+export function failoversPage(all = recordedFailovers()): string {
+  const builds = [...Map.groupBy(all, (one) => `${buildName(one)}, ${one.layout}`)].sort(
+    ([, [a]], [, [b]]) => buildName(a!).localeCompare(buildName(b!)) || a!.layout.localeCompare(b!.layout),
+  );
+  const failures = Object.keys(measuredFailures);
+  const rows = builds.map(([name, own]) =>
+    [name].concat(failures.map((wanted) => failoverCell(own.filter(({ failure }) => failure === wanted)))),
+  );
+  const causes = new Set(all.flatMap(({ issues = [] }) => issues));
+  return `# Which release and settings lose nothing?
+
+*Generated from \`matrix/failovers.ndjson\`.*
+
+${measuredAnswer(all)}
+
+Each column is one [failure of the master](../own-cluster.md#reading-the-table). A cell has the acknowledged messages that each run lost,
+and below them the seconds for which its writes stopped. "∞" means that writes had not resumed after about a minute, and "?" that the
+machine was too busy to tell.
+
+${markdownTable(['Release, layout', ...Object.values(measuredFailures)], rows).join('\n')}
+
+"Pair" has ${layouts.pair}, and "three" has ${layouts.three}. Both have three sites with a controller each,
+\`allAckInSyncStateSet=true\`, and RocketMQ's default timeouts. Known issues that these runs showed: ${Array.from(causes, (id) => causeLink(id, id)).join(', ')}.
+[The fixes](../targets.md#fixes-and-planted-regressions) are not for production.
+
+The clusters were new and lightly loaded, and ran on ${[...new Set(all.map(({ hardware }) => hardware))].join(' or ')}.
+Stock clients can take 30 s longer to find a new master. A few runs cannot rule out a rare loss, and several events together
+[lose messages on every release](apache-results.md#causes-of-data-loss).
+
+## Other releases
+
+By its source code, 5.3.4 has fixes that 5.3.3 lacks, and not the bug that 5.4.0 introduced. It is untested, because its servers were not
+available from Maven. This measures one line of the table on an unpacked distribution, or on any other [target](../targets.md):
+
+\`\`\`sh
+npm run conformance -- --cluster ${layoutFile('pair')} --target dist:/opt/rocketmq-5.3.4 \\
+  --row ${failures.map((name) => `'${name}'`).join(' ')}
+\`\`\`
+`;
+}
+
+export function failoverCell(runs: readonly Failover[]): string {
+  if (runs.length === 0) return 'not run';
+  const lost = runs.map((one) => (hasLost(one) ? `**${one.lost ?? 'some'}**` : '0'));
+  const stops = runs.map(({ stopped }) =>
+    typeof stopped === 'number' ? Math.ceil(stopped / 1000) : { unending: '**∞**', unknown: '?' }[stopped],
+  );
+  return `${lost.join(', ')} lost<br>${stops.join(', ')} s`;
+}
