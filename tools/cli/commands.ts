@@ -124,9 +124,9 @@ const testing: readonly SwitchlabCommand[] = [
     script: './matrix.ts',
     about: 'fills the compatibility table for every pair of an old and a new release',
     examples: [
-      ['--old apache:4.9.7 --new apache:5.3.3,apache:5.5.0', 'two pairs, and clusters that mix their servers'],
-      ['--old apache:4.9.7 --new apache:5.5.0 --no-mixed', 'a single pair'],
-      ['--old 4.9.7 --new 5.3.3,5.5.0 --budget 10m', 'the best coverage that fits in ten minutes'],
+      ['--old apache:4.9.7 --new apache:5.3.3,apache:5.5.1', 'two pairs, and clusters that mix their servers'],
+      ['--old apache:4.9.7 --new apache:5.3.3 --no-mixed', 'a single pair'],
+      ['--old 4.9.7 --new 5.3.3,5.5.1 --budget 10m', 'the best coverage that fits in ten minutes'],
     ],
   },
   {
@@ -135,7 +135,7 @@ const testing: readonly SwitchlabCommand[] = [
     about: 'looks for data loss by injecting random faults',
     examples: [
       ['--for 10m', "on Switchlab's own server"],
-      ['--target apache:5.5.0 --for 2h --seed 7', 'on a release of Apache RocketMQ'],
+      ['--target apache:5.3.3 --for 2h --seed 7', 'on a release of Apache RocketMQ'],
       ['--conf conf/ --for 1h', 'with your settings: measures data loss and downtime'],
       ['--conf conf/ --against other-conf/ --for 1h', 'compares two configurations'],
     ],
@@ -146,7 +146,7 @@ const testing: readonly SwitchlabCommand[] = [
     about: 'finds the first release on which a scenario fails',
     examples: [
       ['my.feature:8', 'from 5.0.0 on'],
-      ['my.feature:8 --from 5.3.0 --to 5.5.0', 'between two releases'],
+      ['my.feature:8 --from 5.3.0 --to 5.5.1', 'between two releases'],
       ['my.feature:8 --times 9', 'for a race condition: up to 9 runs'],
     ],
   },

@@ -25,7 +25,6 @@ const patterns = [
 const harmless = new Set([
   'tools/operate/convert/room.ts: or replace the old store',
   'tools/operate/doctor/rules/D95-tables/rule.ts: or empty table without a .bak',
-  'docs/errors.md: or move the folder',
   'docs/upgrade.md: . Copy that folder',
 ]);
 

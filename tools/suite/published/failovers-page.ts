@@ -57,7 +57,7 @@ npm run conformance -- --cluster ${layoutFile('pair')} --target dist:/opt/rocket
 `;
 }
 
-export function failoverCell(runs: readonly Failover[]): string {
+function failoverCell(runs: readonly Failover[]): string {
   if (runs.length === 0) return 'not run';
   const lost = runs.map((one) => (hasLost(one) ? `**${one.lost ?? 'some'}**` : '0'));
   const stops = runs.map(({ stopped }) =>

@@ -1,15 +1,16 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { fixIds } from '../../lab/targets/fixes.ts';
 import { parseTargets } from '../../lab/targets/targets.ts';
 import { knownIssues } from '../../model/known-issues/known-issue.ts';
-import { type RecordedResult, type RecordedRun, recordedRuns } from '../../model/known-issues/recorded-results.ts';
+import { allRecordedRuns, type RecordedResult, type RecordedRun, recordedRuns } from '../../model/known-issues/recorded-results.ts';
 import { renderSummary } from '../report/outputs/console.ts';
 import { scenariosWithId } from '../report/scenarios/scenario-ids.ts';
 import type { RunReport, ScenarioResult } from '../report/types.ts';
 import { changeOf, compared, publishedBaseline } from './compare.ts';
 import { publishableRun } from './publishable.ts';
 import { resultsPage } from './results-page.ts';
-import { publishedReleases } from './standing.ts';
+import { publishedReleases, publishedWithFixes } from './standing.ts';
 import { statementsPage } from './statements-page.ts';
 import { summaryTable } from './summary.ts';
 
@@ -115,11 +116,20 @@ test('only a run that a reader could repeat is published', () => {
     { guest: 'reference' },
     { roles: { broker: 'reference' } },
     { profile: 'documented' },
+    { fixes: fixIds().slice(1) },
     { scenarios: [{ ...passed, commit: 'abc-dirty' }] },
     { scenarios: [{ ...passed, uri: 'mine.feature' }] },
   ];
   for (const fields of refused) assert.throws(() => publishableRun(reportOf(fields), false), /cannot be published/);
   assert.throws(() => publishableRun(reportOf({}), true), /--no-endings/);
+});
+
+test('a run with fixes is published apart from the stock release', () => {
+  const fixed = publishedWithFixes([runOn('5.5.1', {}), publishableRun(reportOf({ fixes: fixIds() }), false)]);
+  assert.equal(fixed[0]!.runs.length, 1);
+  assert.match(summaryTable(fixed).at(-1)!, /^\| 5\.5\.1 with fixes /);
+  const hasFixes = ({ fixes }: RecordedRun) => fixes !== undefined;
+  assert.ok(allRecordedRuns().some(hasFixes) && !recordedRuns().some(hasFixes));
 });
 
 test('the page lists data loss first with a command, and never counts a scenario without a result as passed', () => {
@@ -135,7 +145,7 @@ test('the page lists data loss first with a command, and never counts a scenario
 
 test('recorded results name existing scenarios and known issues', () => {
   const issueIds = new Set(knownIssues().map(({ id }) => id));
-  for (const { scenario, issues = [], noted = [] } of recordedRuns().flatMap(({ results }) => results)) {
+  for (const { scenario, issues = [], noted = [] } of allRecordedRuns().flatMap(({ results }) => results)) {
     assert.notEqual(scenariosWithId(scenario).length, 0, scenario);
     for (const id of [...issues, ...noted]) assert.ok(issueIds.has(id), id);
   }

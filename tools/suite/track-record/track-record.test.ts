@@ -3,8 +3,10 @@ import { test } from 'node:test';
 import { assertSupported } from '../../lab/targets/support.ts';
 import { parseTargets } from '../../lab/targets/targets.ts';
 import { knownIssues } from '../../model/known-issues/known-issue.ts';
+import type { RecordedRun } from '../../model/known-issues/recorded-results.ts';
 import { scenariosWithId } from '../report/scenarios/scenario-ids.ts';
-import { plannedRuns } from './pairs.ts';
+import { plannedFixRuns, plannedRuns } from './pairs.ts';
+import { isAsExpected } from './run.ts';
 
 const releasesOf = async (asked: string, ...missing: readonly string[]) =>
   (await plannedRuns(asked, async (release) => !missing.includes(release))).map(({ release }) => release);
@@ -24,4 +26,25 @@ test("each issue's proof scenario is supported on the release that must reproduc
     const [release] = await releasesOf(id);
     assert.doesNotThrow(() => assertSupported(parseTargets(`apache:${release},reference:old`), tags), id);
   }
+});
+
+test('a fix is tested three times with and without it, and only runs with exactly those fixes count', () => {
+  const [id, hiding] = ['waiting-sends-acknowledged-after-truncation', 'lone-master-acknowledges'];
+  const run = (verdict: 'pass' | 'inconclusive', ...fixes: string[]): RecordedRun => ({
+    release: '5.5.1',
+    purpose: 'proof',
+    started: '2026-01-01',
+    fixes,
+    results: [{ scenario: 'master-returns-while-sends-wait', verdict }],
+  });
+  const recorded = [run('pass', id, hiding), run('inconclusive', id, hiding), run('pass', id)];
+  const planned = plannedFixRuns(id, recorded);
+  assert.deepEqual(
+    planned.map(({ fixes }) => fixes),
+    [[hiding], [hiding], [hiding], [hiding, id], [hiding, id]],
+  );
+  assert.deepEqual(
+    planned.map((one) => isAsExpected(one, 'passed')),
+    [false, false, false, true, true],
+  );
 });

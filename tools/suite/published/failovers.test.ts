@@ -1,0 +1,89 @@
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
+import { test } from 'node:test';
+import { projectRoot } from '../../base/paths/project-root.ts';
+import { temporaryFolder } from '../../lab/machine/folders.ts';
+import { measuredAnswer, measuredText } from '../../model/known-issues/failover-advice.ts';
+import {
+  type Failover,
+  layoutFile,
+  measuredChoices,
+  measuredFailures,
+  recordedFailovers,
+  recordFailovers,
+} from '../../model/known-issues/failovers.ts';
+import type { RunReport } from '../report/types.ts';
+import { failoversPage } from './failovers-page.ts';
+import { publishableFailovers } from './publishable.ts';
+
+const failures = Object.keys(measuredFailures);
+
+/** One harmless run of each failure, except that the first runs have the given fields. */
+const measured = (release: string, ...fields: readonly Partial<Failover>[]): Failover[] =>
+  failures.map((failure, i) =>
+    Object.assign(
+      { release, layout: 'pair' as const, failure, lost: 0, stopped: 1200, started: '2026-01-01T00:00:00Z', seed: 1 },
+      fields[i],
+    ),
+  );
+
+test('a loss ranks below a stop of writes, also if it could not be counted', () => {
+  const all = [measured('1', { lost: null }), measured('2', { stopped: 'unending' }), measured('3')].flat();
+  assert.deepEqual(
+    measuredChoices(all).map(({ release }) => release),
+    ['3', '2', '1'],
+  );
+});
+
+test('a release with fixes, or with a failure that was not measured, is no choice', () => {
+  const withFixes = measured('1', ...failures.map(() => ({ fixes: ['x'] })));
+  assert.deepEqual(measuredChoices([...withFixes, ...measured('2').slice(1)]), []);
+});
+
+test('the advice says so if every release lost messages, or if the settings were not measured', () => {
+  const all = [...measured('1', { lost: 9 }, { lost: 1 }), ...measured('2', { lost: 1, stopped: 'unending' })];
+  assert.match(measuredAnswer(all), /^Every measured release lost.* is 2 with .* in 1 of 5 .*did not resume in 1\.$/);
+  assert.match(measuredText('1', 'pair', all), /^With two replicas, 1 lost messages in 2 of 5 .* least harmful is 2 /);
+  assert.match(measuredText('2', 'three', all), /^Failovers of 2 were not measured/);
+});
+
+test('the table shows every run, and a failure without one as not run', () => {
+  const all = [measured('1')[0]!, measured('1', { lost: 7, stopped: 'unending' })[0]!];
+  assert.ok(failoversPage(all).includes('| 1, pair | 0, **7** lost<br>2, **∞** s | not run |'));
+});
+
+test('only checked rows of a measured layout with default timeouts are published, and only once', async () => {
+  const scenarios = [...failures, 'slave killed'].map((name) => ({ name, durationMs: 1, commit: 'abc' }));
+  const fields = { run: 'r', target: 'apache:5.5.1', guest: null, profile: 'documented', seed: 1, startedMs: 0 };
+  const report = { ...fields, scenarios } as unknown as RunReport;
+  const cells = [
+    { loss: 'yes', lostMessages: 4, writesContinue: 'no', stoppedMs: null },
+    { writesContinue: 'unknown', stoppedMs: null },
+    { loss: 'unknown' },
+    { loss: 'yes' },
+  ];
+  const rows = scenarios.map(({ name }, i) =>
+    Object.assign({ failure: name, writesContinue: 'yes', stoppedMs: 5, loss: 'no', lostMessages: null }, cells[i]),
+  );
+  const table = { cluster: layoutFile('three'), rows };
+  await using folder = await temporaryFolder();
+  const file = path.join(folder.path, 'failovers.ndjson');
+  recordFailovers(publishableFailovers(report, table), file);
+  recordFailovers(publishableFailovers(report, table), file);
+  assert.deepEqual(
+    recordedFailovers(file).map(({ layout, lost, stopped }) => `${layout} ${lost} ${stopped}`),
+    ['three 4 unending', 'three 0 unknown', 'three null 5', 'three 0 5'],
+  );
+  assert.throws(() => publishableFailovers(report, { ...table, cluster: 'conf' }), /--cluster must be/);
+  assert.throws(() => publishableFailovers({ ...report, profile: 'tuned' }, table), /profile documented/);
+});
+
+test('both READMEs recommend the best measured release, and cite the table', () => {
+  const { release } = measuredChoices()[0]!;
+  for (const readme of ['README.md', 'README.zh-CN.md']) {
+    const text = readFileSync(path.join(projectRoot, readme), 'utf8');
+    assert.equal(/(?:recommends|推荐) ([\d.]+\d)/.exec(text)?.[1], release);
+    assert.ok(text.includes('(docs/reference/failovers.md)'));
+  }
+});
