@@ -3,10 +3,11 @@ import { commandPart, type Job, nodeOptions, type TestPart } from './part.ts';
 import { labDefectJob, type LabDefectProof, plantedJob, scenarioPart } from './scenario-jobs.ts';
 import { testFiles } from './test-files.ts';
 import { fileJobs, testJob } from './test-jobs.ts';
+import { weights } from './weights.ts';
 
-const alone = Number.POSITIVE_INFINITY;
 const java = ['java', 'mvn'] as const;
 const isOfPackage = (file: string) => file.startsWith('tools/dev/package/');
+const isSearch = (file: string) => file.endsWith('/every-fault.long.test.ts');
 
 const unit: TestPart = {
   name: 'unit',
@@ -26,10 +27,15 @@ const coverage: TestPart = {
   jobs(files): Job[] {
     // A rerun of only some files cannot reach the coverage thresholds, so it runs without coverage.
     if (files.length < unit.items.length) return [...unit.jobs(files)];
-    const job = testJob('unit tests with coverage', files, { sharesProcess: true, minutes: 25 });
+    const job = testJob('unit tests with coverage', files, { sharesProcess: true, weight: weights.core, minutes: 25 });
     // Code from the compile cache reports no coverage.
     const env = { NODE_DISABLE_COMPILE_CACHE: '1' };
-    return [{ ...job, command: 'c8', args: (resultFile) => [job.command, ...job.args(resultFile)], env }];
+    // A second attempt must run all files again, or the job would pass without its thresholds.
+    const evaluate: Job['evaluate'] = (...args) => {
+      const result = job.evaluate!(...args);
+      return result.verdict === 'failed' ? result : { ...result, unpassed: files };
+    };
+    return [{ ...job, command: 'c8', args: (resultFile) => [job.command, ...job.args(resultFile)], env, evaluate }];
   },
 };
 
@@ -46,7 +52,7 @@ const compatibility = scenarioPart({
   items: ['features/compatibility'],
   // `scenarios` runs them with their endings.
   options: ['--no-endings'],
-  clusters: 2,
+  weight: 2 * weights.cluster,
 });
 
 const apacheScenario = scenarioPart({
@@ -55,7 +61,7 @@ const apacheScenario = scenarioPart({
   needs: java,
   items: ['features/compatibility'],
   options: ['--tags', '@CTL-CMP-07', '--target', 'apache:5.3.3,reference:old', '--no-endings'],
-  clusters: 3,
+  weight: 3 * weights.cluster,
 });
 
 const packaged: TestPart = {
@@ -63,14 +69,22 @@ const packaged: TestPart = {
   title: 'the installed package and the archive',
   items: testFiles('long').filter(isOfPackage),
   // One job, because each file builds `dist`.
-  jobs: (files) => [testJob('the installed package and the archive', files)],
+  jobs: (files) => [testJob('the installed package and the archive', files, { weight: weights.core })],
 };
 
 const long: TestPart = {
   name: 'long',
   title: "long tests on Switchlab's own server",
-  items: testFiles('long').filter((file) => !isOfPackage(file)),
+  items: testFiles('long').filter((file) => !isOfPackage(file) && !isSearch(file)),
   jobs: fileJobs,
+};
+
+const searches: TestPart = {
+  name: 'searches',
+  title: 'every fault at every step of a simulated upgrade',
+  isScheduled: true,
+  items: testFiles('long').filter(isSearch),
+  jobs: (files) => fileJobs(files, { minutes: 45 }),
 };
 
 /** The scenario and the step that must fail with each `--lab-defect`. */
@@ -101,7 +115,7 @@ const defects: TestPart = {
 const drill = commandPart('drill', 'a broker is killed under load', {
   command: process.execPath,
   args: () => [...nodeOptions, 'tools/cli/drill.ts', '--moments', '5'],
-  clusters: 1,
+  weight: weights.cluster,
 });
 
 const targetFile = scenarioPart({
@@ -109,14 +123,14 @@ const targetFile = scenarioPart({
   title: "Switchlab's own server as a target file",
   items: ['features/compatibility'],
   options: ['--tags', '@CTL-CMP-05 or @CTL-CMP-07', '--target', 'configs/targets/wrapped-reference.yaml'],
-  clusters: 1,
+  weight: weights.cluster,
 });
 
 const scenarios = scenarioPart({
   name: 'scenarios',
   title: "all scenarios on Switchlab's own server",
   items: ['features'],
-  clusters: alone,
+  weight: weights.machine,
   minutes: 45,
 });
 
@@ -124,7 +138,7 @@ const apacheTests: TestPart = {
   name: 'apache-tests',
   title: 'test files that start a JVM',
   items: testFiles('apache'),
-  jobs: (files) => fileJobs(files, { clusters: alone, minutes: 30 }),
+  jobs: (files) => fileJobs(files, { minutes: 30 }),
 };
 
 const onApache = (name: string, title: string, feature: string, ...options: readonly string[]) =>
@@ -134,7 +148,7 @@ const onApache = (name: string, title: string, feature: string, ...options: read
     needs: java,
     items: [feature],
     options: [...options, '--parallel', '1'],
-    clusters: alone,
+    weight: weights.machine,
     minutes: 30,
   });
 
@@ -153,6 +167,7 @@ export const testCommands = {
     targetFile,
     apacheScenario,
     scenarios,
+    searches,
   ],
   'test:apache': [
     apacheTests,

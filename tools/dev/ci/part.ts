@@ -6,8 +6,11 @@ export interface TestPart {
   readonly title: string;
   /** The part is skipped if one of these is not installed. */
   readonly needs?: readonly Tool[];
+  /** The part runs only if it is named, as the scheduled workflow does. */
+  readonly isScheduled?: true;
   /** What the part runs: test files, features or scenario ids. A rerun passes only some of them to `jobs`. */
   readonly items: readonly string[];
+  /** Must return one job for items that come from one job. */
   readonly jobs: (items: readonly string[]) => readonly Job[];
 }
 
@@ -20,15 +23,16 @@ export interface Job {
   readonly args: (resultFile: string) => readonly string[];
   /** Added to the environment. `undefined` removes a variable. */
   readonly env?: Readonly<Record<string, string | undefined>>;
-  /** How much of the cluster budget the job uses; `Infinity` runs it alone. A job that starts no cluster counts as 1. */
-  readonly clusters: number;
+  /** The job's share of the machine, in the units of `weights`. */
+  readonly weight: number;
   /** Timeout after which the job is killed. Default: 15. */
   readonly minutes?: number;
   /** Derives the job's result. By default, exit code 0 passes and any other fails. */
-  readonly evaluate?: (exitCode: number, resultFile: string) => JobResult;
+  readonly evaluate?: (exitCode: number, resultFile: string, startedMs: number) => JobResult;
 }
 
-export type JobVerdict = 'passed' | 'inconclusive' | 'failed' | 'timed out' | 'interrupted';
+/** `not set up`: a tool or a download was missing, so the job tested nothing. */
+export type JobVerdict = 'passed' | 'inconclusive' | 'not set up' | 'failed' | 'timed out' | 'interrupted';
 
 export interface JobResult {
   readonly verdict: JobVerdict;
@@ -43,4 +47,17 @@ export const nodeOptions = ['--disable-warning=ExperimentalWarning'];
 /** A part that is a single command. */
 export function commandPart(name: string, title: string, job: Omit<Job, 'title' | 'items'>): TestPart {
   return { name, title, items: [name], jobs: (items) => [{ title, items, ...job }] };
+}
+
+const worstFirst: readonly JobVerdict[] = [
+  'failed',
+  'timed out',
+  'not set up',
+  'inconclusive',
+  'interrupted',
+  'passed',
+];
+
+export function worstVerdict(results: readonly JobResult[]): JobVerdict | undefined {
+  return worstFirst.find((one) => results.some(({ verdict }) => verdict === one));
 }

@@ -30,7 +30,7 @@ export async function runJob(job: Job, interrupted: AbortSignal): Promise<Finish
   const resultOf = (): JobResult => {
     if (isCanceled) return { verdict: 'interrupted' };
     if (timedOut) return { verdict: 'timed out' };
-    return exitCode === undefined ? { verdict: 'failed' } : evaluate(exitCode, resultFile);
+    return exitCode === undefined ? { verdict: 'failed' } : evaluate(exitCode, resultFile, startedMs);
   };
   const { verdict, unpassed = [], skipped = [] } = resultOf();
   return {

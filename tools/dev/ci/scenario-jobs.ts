@@ -3,6 +3,7 @@ import path from 'node:path';
 import { resultsFolder } from '../../base/paths/user-folder.ts';
 import type { RunReport } from '../../suite/report/types.ts';
 import { type Job, type JobResult, type JobVerdict, nodeOptions, type TestPart } from './part.ts';
+import { weights } from './weights.ts';
 
 const conformance = [...nodeOptions, 'tools/cli/conformance.ts'];
 
@@ -11,40 +12,53 @@ const verdicts: readonly JobVerdict[] = ['passed', 'failed', 'inconclusive'];
 
 interface ScenarioPartOptions
   extends Pick<TestPart, 'name' | 'title' | 'needs' | 'items'>,
-    Pick<Job, 'clusters' | 'minutes'> {
+    Pick<Job, 'weight' | 'minutes'> {
   /** Further options of `conformance`. */
   readonly options?: readonly string[];
 }
 
 /** A `conformance` run whose results go to `test-results/test-<name>`. Its items are features or scenario ids. */
-export function scenarioPart({ clusters, minutes, options = [], ...part }: ScenarioPartOptions): TestPart {
+export function scenarioPart({ weight, minutes, options = [], ...part }: ScenarioPartOptions): TestPart {
   const jobOf = (items: readonly string[]): Job => {
     // A rerun gets its own folder, so that it does not overwrite the first run's evidence.
     const run = `test-${part.name}${items === part.items ? '' : '-rerun'}`;
-    const parallel = Number.isFinite(clusters) ? ['--parallel', String(clusters)] : [];
+    const parallel = Number.isFinite(weight) ? ['--parallel', String(weight / weights.cluster)] : [];
     return {
       title: part.title,
       items,
-      clusters,
+      weight,
       minutes,
       command: process.execPath,
       args: () => [...conformance, ...items, ...parallel, ...options, '--name', run],
-      evaluate: (exitCode) => resultOf(exitCode, path.join(resultsFolder(), run, 'report.json')),
+      evaluate: (exitCode, _, startedMs) => resultOf(exitCode, run, startedMs),
     };
   };
   return { ...part, jobs: (items) => [jobOf(items)] };
 }
 
-function resultOf(exitCode: number, reportFile: string): JobResult {
-  const verdict = verdicts[exitCode];
-  if (verdict === undefined || !existsSync(reportFile)) return { verdict: 'failed' };
-  const { scenarios } = JSON.parse(readFileSync(reportFile, 'utf8')) as RunReport;
+const reportFile = (run: string) => path.join(resultsFolder(), run, 'report.json');
+
+/** Returns null if the job wrote no report. After a crash, the folder may still have the report of an earlier run. */
+function reportSince(run: string, startedMs: number): RunReport | null {
+  if (!existsSync(reportFile(run))) return null;
+  const report = JSON.parse(readFileSync(reportFile(run), 'utf8')) as RunReport;
+  return report.startedMs >= startedMs ? report : null;
+}
+
+function resultOf(exitCode: number, run: string, startedMs: number): JobResult {
+  const report = reportSince(run, startedMs);
+  if (report === null) return { verdict: exitCode === 3 ? 'not set up' : 'failed' };
+  const { scenarios, left = 0 } = report;
+  if (left > 0) return { verdict: 'failed' };
+  // `conformance` calls a scenario inconclusive if it failed and then passed, but no retry may make a failed job pass.
+  const isFlaky = scenarios.some(({ runs = [] }) => runs.some(({ verdict }) => verdict === 'fail'));
   const having = (...wanted: string[]) => scenarios.filter((scenario) => wanted.includes(scenario.verdict));
   return {
-    verdict,
+    verdict: exitCode === 2 && isFlaky ? 'failed' : (verdicts[exitCode] ?? 'failed'),
     unpassed: having('fail', 'inconclusive').map(({ id, uri, line }) => id ?? `${uri}:${line}`),
     skipped: having('unsupported').map(
-      () => `not supported by this target or machine; the reasons are in ${path.relative(process.cwd(), reportFile)}`,
+      () =>
+        `not supported by this target or machine; the reasons are in ${path.relative(process.cwd(), reportFile(run))}`,
     ),
   };
 }
@@ -54,9 +68,14 @@ export function plantedJob(defect: string): Job {
   return {
     title: `planted defect ${defect}`,
     items: [defect],
-    clusters: 1,
+    weight: weights.cluster,
     command: process.execPath,
     args: () => [...conformance, '--planted', defect, '--parallel', '1'],
+    evaluate: (exitCode, _, startedMs) => {
+      if (exitCode === 0) return { verdict: 'passed' };
+      const found = reportSince(`planted-${defect}`, startedMs)?.scenarios.map(({ verdict }) => verdict) ?? [];
+      return { verdict: found.includes('inconclusive') && !found.includes('fail') ? 'inconclusive' : 'failed' };
+    },
   };
 }
 
@@ -64,25 +83,19 @@ export function plantedJob(defect: string): Job {
 export function labDefectJob(defect: string, { scenario, step }: LabDefectProof): Job {
   const run = `test-defect-${defect}`;
   const options = ['--lab-defect', defect, '--parallel', '1', '--no-confirm', '--name', run];
-  let startedMs = 0;
   return {
     title: `lab defect ${defect}`,
     items: [defect],
-    clusters: 1,
+    weight: weights.cluster,
     command: process.execPath,
-    args: () => {
-      startedMs = Date.now();
-      return [...conformance, scenario, ...options];
-    },
+    args: () => [...conformance, scenario, ...options],
     // GitHub would show the expected failures as errors of the job.
     env: { GITHUB_ACTIONS: undefined, GITHUB_STEP_SUMMARY: undefined },
-    evaluate: (exitCode) => {
+    evaluate: (exitCode, _, startedMs) => {
+      const report = reportSince(run, startedMs);
+      if (report === null) return { verdict: 'failed' };
       if (exitCode === 2) return { verdict: 'inconclusive' };
-      // Node also exits with 1 when the program crashes, and the folder may then have the report of an earlier run.
-      const file = path.join(resultsFolder(), run, 'report.json');
-      const report = exitCode === 1 && existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as RunReport) : null;
-      const steps =
-        report !== null && report.startedMs >= startedMs ? report.scenarios.flatMap((one) => one.steps) : [];
+      const steps = exitCode === 1 ? report.scenarios.flatMap((one) => one.steps) : [];
       const isDetected = steps.some(({ text, verdict }) => text === step && verdict === 'fail');
       return { verdict: isDetected ? 'passed' : 'failed' };
     },

@@ -12,10 +12,10 @@ import { testJob } from './test-jobs.ts';
 import { recordUnpassed, unpassedParts } from './unpassed.ts';
 
 const shell = (name: string, script: string, more: Partial<Job> = {}): TestPart =>
-  commandPart(name, name, { command: 'sh', args: () => ['-c', script], clusters: 1, ...more });
+  commandPart(name, name, { command: 'sh', args: () => ['-c', script], weight: 1, ...more });
 
 const run = (parts: readonly TestPart[], clusters = 2) =>
-  runParts(parts, { clusters, interrupted: new AbortController().signal, onFinished: () => undefined });
+  runParts(parts, { clusters, record: null, interrupted: new AbortController().signal, onFinished: () => undefined });
 
 test('jobs run concurrently, but never exceed the cluster budget', async () => {
   await using folder = await temporaryFolder();
@@ -24,7 +24,7 @@ test('jobs run concurrently, but never exceed the cluster budget', async () => {
   const script = (share: number) =>
     `echo ${share} >> ${log}; until [ $(wc -l < ${log}) -ge 2 ]; do sleep 0.01; done; sleep 0.05; echo -${share} >> ${log}`;
   const shares = [1, 2, 1, Number.POSITIVE_INFINITY, 2, 2];
-  const parts = shares.map((clusters, i) => shell(`job-${i}`, script(Math.min(clusters, 3)), { clusters }));
+  const parts = shares.map((weight, i) => shell(`job-${i}`, script(Math.min(weight, 3)), { weight }));
   assert.ok(hasPassed(await run(parts, 3)));
   let used = 0;
   const changes = readFileSync(log, 'utf8').trim().split('\n');
@@ -34,7 +34,7 @@ test('jobs run concurrently, but never exceed the cluster budget', async () => {
 
 test('a failed part shows its output, does not stop other parts, and is the only thing that --failed reruns', async () => {
   await using folder = await temporaryFolder();
-  const absent = commandPart('absent', 'absent', { command: 'no-such-tool', args: () => [], clusters: 1 });
+  const absent = commandPart('absent', 'absent', { command: 'no-such-tool', args: () => [], weight: 1 });
   const parts = [shell('bad', 'echo why; exit 7'), absent, shell('good', 'true')];
   const results = await run(parts, 1);
   assert.equal(hasPassed(results), false);
@@ -88,6 +88,10 @@ test('a test job reports its failed files, whether the failures were inconclusiv
     'inconclusive',
     "test('a', (t) => t.test('b', () => { throw Object.assign(new Error('busy'), { name: 'Inconclusive' }); }));",
   );
+  const offline = file(
+    'offline',
+    "test('a', () => { throw Object.assign(new Error('no jar'), { name: 'SetupError' }); });",
+  );
   const part = (name: string, ...items: string[]): TestPart => ({
     name,
     title: name,
@@ -96,12 +100,17 @@ test('a test job reports its failed files, whether the failures were inconclusiv
     // running the files.
     jobs: (files) => [{ ...testJob(name, files), env: { NODE_TEST_CONTEXT: undefined } }],
   });
-  const results = await run([part('mixed', skips, fails, inconclusive), part('busy', inconclusive)]);
+  const results = await run([
+    part('mixed', skips, fails, inconclusive),
+    part('busy', inconclusive),
+    part('offline', offline),
+  ]);
   assert.deepEqual(
     results.map(({ jobs: [job], replaced }) => [job!.verdict, job!.unpassed.toSorted(), replaced.length]),
     [
       ['failed', [fails, inconclusive], 0],
       ['inconclusive', [inconclusive], 1],
+      ['not set up', [offline], 1],
     ],
   );
   assert.match(summaryText(results, 1), /2 tests: install X\n\nLeft to npm run test:all: 1 test /);

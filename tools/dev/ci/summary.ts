@@ -1,19 +1,21 @@
 import { onlyInTestAll } from '../../../reference-impl/base/full-run.fixture.ts';
 import { tableLines } from '../../base/text/table.ts';
 import { counted } from '../../base/text/units.ts';
-import type { JobVerdict } from './part.ts';
+import { type JobVerdict, worstVerdict } from './part.ts';
 import type { FinishedJob } from './run-job.ts';
 import type { PartResult } from './scheduler.ts';
-
-const worstFirst: readonly JobVerdict[] = ['failed', 'timed out', 'inconclusive', 'interrupted', 'passed'];
 
 export function hasPassed(results: readonly PartResult[]): boolean {
   return results.every(({ jobs }) => jobs.every(({ verdict }) => verdict === 'passed'));
 }
 
 /** Formats a job's result line, followed by its output if the job did not pass or `isVerbose` is set. */
-export function jobText({ title, verdict, seconds, output }: FinishedJob, isVerbose: boolean): string {
-  const line = `${secondsText(seconds).padStart(9)}  ${labelOf(verdict)}  ${title}`;
+export function jobText(
+  { title, verdict, seconds, output }: FinishedJob,
+  isVerbose: boolean,
+  isRecorded = false,
+): string {
+  const line = `${secondsText(seconds).padStart(9)}  ${labelOf(verdict)}  ${title}${isRecorded ? ' (recorded)' : ''}`;
   return verdict === 'passed' && !isVerbose ? line : `${line}\n${output}\n`;
 }
 
@@ -23,7 +25,7 @@ export function jobText({ title, verdict, seconds, output }: FinishedJob, isVerb
 export function summaryText(results: readonly PartResult[], seconds: number): string {
   const rows = results.map(({ name, skipped, jobs, replaced }) => [
     secondsText([...jobs, ...replaced].reduce((sum, job) => sum + job.seconds, 0)),
-    skipped === null ? labelOf(worstFirst.find((one) => jobs.some(({ verdict }) => verdict === one))!) : 'skipped',
+    skipped === null ? labelOf(worstVerdict(jobs)!) : 'skipped',
     name,
   ]);
   const jobs = results.flatMap((result) => result.jobs);
@@ -39,8 +41,10 @@ export function summaryText(results: readonly PartResult[], seconds: number): st
     ...tableLines(rows, { isRight: (column) => column === 0, minWidths: [9, 8] }),
     ...section('Did not pass:', unpassed.flatMap(unpassedLines)),
     ...section(
-      'Inconclusive at first, and rerun alone:',
-      results.flatMap(({ replaced }) => replaced.flatMap(unpassedLines)),
+      'Needed another attempt:',
+      results
+        .flatMap(({ replaced }) => replaced)
+        .flatMap((job) => unpassedLines(job).map((line) => `${line}: ${job.verdict}`)),
     ),
     ...section('Skipped:', [
       ...results.flatMap(({ name, skipped }) => (skipped === null ? [] : [`part ${name}: ${skipped}`])),

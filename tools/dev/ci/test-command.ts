@@ -4,14 +4,18 @@ import { Command } from 'commander';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { didYouMean } from '../../base/text/nearest.ts';
 import { tableLines } from '../../base/text/table.ts';
+import { counted } from '../../base/text/units.ts';
 import { interruptedCode, interruptSignal } from '../../lab/machine/interrupts.ts';
+import { JobRecord } from './job-record.ts';
 import type { TestPart } from './part.ts';
 import { runParts } from './scheduler.ts';
 import { hasPassed, jobText, summaryText } from './summary.ts';
 import { recordUnpassed, unpassedParts } from './unpassed.ts';
+import { weights } from './weights.ts';
 
 interface Options {
   readonly failed?: true;
+  readonly fresh: boolean;
   readonly verbose?: true;
   readonly clusters: string;
 }
@@ -21,29 +25,33 @@ export async function testCommand(
   script: string,
   parts: readonly TestPart[],
   args: readonly string[],
+  root = projectRoot,
 ): Promise<number> {
   const partLines = tableLines(
-    parts.map(({ name, title }) => [name, title]),
+    parts.map(({ name, title, isScheduled }) => [name, isScheduled ? `${title} (only if named)` : title]),
     { indent: '  ' },
   );
   const program = new Command(`npm run ${script} --`)
     .argument('[parts...]', 'run only these parts')
-    .option('--failed', 'run only what did not pass last time')
-    // The default is two per core, because a cluster of Switchlab's own server is idle about half of the time.
-    .option('--clusters <count>', 'clusters at a time, over all parts', String(2 * availableParallelism()))
+    .option('--failed', 'run only what did not pass last time, and record nothing for this tree')
+    .option('--fresh', 'first discard the results of all parts on this tree; on if CI is set', Boolean(process.env.CI))
+    .option('--clusters <count>', 'clusters at a time, over all parts', String(weights.core * availableParallelism()))
     .option('--verbose', 'also print the output of what passed')
     .addHelpText('after', `\nParts:\n${partLines.join('\n')}`)
     .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? 0 : 3))
     .parse(args, { from: 'user' });
-  const { failed, verbose = false, clusters } = program.opts<Options>();
+  const { failed, fresh, verbose = false, clusters } = program.opts<Options>();
   if (!/^[1-9]\d*$/.test(clusters)) program.error(`--clusters takes a positive integer, not "${clusters}".`);
   const names = parts.map(({ name }) => name);
   for (const name of program.args)
     if (!names.includes(name))
       program.error(`There is no part "${name}".${didYouMean(name, names)} Parts: ${names.join(', ')}.`);
 
-  const named = parts.filter(({ name }) => program.args.length === 0 || program.args.includes(name));
-  const unpassedFile = path.join(projectRoot, '.cache/unpassed', `${script.replace(':', '-')}.json`);
+  const named = parts.filter(({ name, isScheduled }) =>
+    program.args.length === 0 ? !isScheduled : program.args.includes(name),
+  );
+  const command = script.replace(':', '-');
+  const unpassedFile = path.join(root, '.cache/unpassed', `${command}.json`);
   const selected = failed ? unpassedParts(named, unpassedFile) : named;
   if (selected.length === 0) {
     console.log(`No failure of npm run ${script} is recorded: nothing to rerun.`);
@@ -52,15 +60,25 @@ export async function testCommand(
 
   const startedMs = Date.now();
   const interrupted = interruptSignal();
-  console.log(`Running ${selected.map(({ name }) => name).join(', ')}`);
+  const record = failed ? null : await JobRecord.open(root, command);
+  if (fresh) record?.clear();
+  const onTree = record === null ? '' : ` on tree ${record.tree.slice(0, 12)}`;
+  console.log(`Running ${selected.map(({ name }) => name).join(', ')}${onTree}`);
   const results = await runParts(selected, {
     clusters: Number(clusters),
     interrupted,
-    onFinished: (job) => console.log(jobText(job, verbose)),
+    record,
+    onFinished: (job, isRecorded) => console.log(jobText(job, verbose, isRecorded)),
   });
   recordUnpassed(results, unpassedFile);
   console.log(summaryText(results, (Date.now() - startedMs) / 1000));
+  if (record !== null && record.unrecorded > 0)
+    console.log(`\nFiles changed during the run. Not recorded for any tree: ${counted(record.unrecorded, 'result')}.`);
   if (hasPassed(results)) return 0;
   console.log(`\nTo rerun what did not pass: npm run ${script} -- --failed`);
+  if (record !== null)
+    console.log(
+      'The same command continues this run. A failed job stays failed until a file changes, or --fresh starts over.',
+    );
   return interrupted.aborted ? interruptedCode(interrupted) : 1;
 }

@@ -1,12 +1,13 @@
 import { existsSync, readFileSync } from 'node:fs';
-import type { Job, JobResult } from './part.ts';
+import { type Job, type JobResult, worstVerdict } from './part.ts';
 import { nodeTestArgs } from './test-files.ts';
 import type { TestRecord } from './test-reporter.ts';
+import { weightOf, weights } from './weights.ts';
 
 const reporter = new URL('test-reporter.ts', import.meta.url).href;
 
 interface TestJobOptions {
-  readonly clusters?: number;
+  readonly weight?: number;
   readonly minutes?: number;
   /** Runs all files in one process, which loads their common modules only once. */
   readonly sharesProcess?: boolean;
@@ -16,11 +17,11 @@ interface TestJobOptions {
  * Returns a job that runs test files sequentially. The job is inconclusive if every failed test threw `Inconclusive`.
  */
 export function testJob(title: string, files: readonly string[], options: TestJobOptions = {}): Job {
-  const { clusters = 1, minutes, sharesProcess = false } = options;
+  const { weight = weights.cluster, minutes, sharesProcess = false } = options;
   return {
     title,
     items: files,
-    clusters,
+    weight,
     minutes,
     command: process.execPath,
     args: (resultFile) =>
@@ -35,7 +36,7 @@ export function testJob(title: string, files: readonly string[], options: TestJo
 }
 
 export function fileJobs(files: readonly string[], options: TestJobOptions = {}): Job[] {
-  return files.map((file) => testJob(file, [file], options));
+  return files.map((file) => testJob(file, [file], { weight: weightOf(file), ...options }));
 }
 
 function readRecords(file: string): TestRecord[] {
@@ -48,10 +49,9 @@ function resultOf(exitCode: number, records: readonly TestRecord[], files: reado
   const skipped = records.filter((record) => 'skipped' in record).map((record) => record.skipped);
   if (exitCode === 0) return { verdict: 'passed', skipped };
   const failures = records.filter((record) => 'file' in record);
-  const isInconclusive = failures.length > 0 && failures.every((failure) => failure.isInconclusive);
   // Node attributes a failure to the file that called `test`. If that is a fixture, the test file is unknown, so all
   // count as failed.
   const areAllKnown = failures.every(({ file }) => file !== null && files.includes(file));
   const unpassed = areAllKnown ? [...new Set(failures.map(({ file }) => file!))] : files;
-  return { verdict: isInconclusive ? 'inconclusive' : 'failed', unpassed, skipped };
+  return { verdict: worstVerdict(failures) ?? 'failed', unpassed, skipped };
 }

@@ -1,10 +1,12 @@
 import path from 'node:path';
 import type { TestEvent } from 'node:test/reporters';
+import type { JobVerdict } from './part.ts';
 
 /** A line of the reporter's output: a test that was skipped or did not pass. */
-export type TestRecord =
-  | { readonly skipped: string }
-  | { readonly file: string | null; readonly isInconclusive: boolean };
+export type TestRecord = { readonly skipped: string } | { readonly file: string | null; readonly verdict: JobVerdict };
+
+/** The errors that say nothing about the code under test, by name. */
+const verdicts: Readonly<Record<string, JobVerdict>> = { Inconclusive: 'inconclusive', SetupError: 'not set up' };
 
 /** A reporter for `node --test` that writes one `TestRecord` per line. */
 export default async function* report(events: AsyncIterable<TestEvent>): AsyncGenerator<string> {
@@ -22,5 +24,5 @@ function recordOf({ type, data }: TestEvent): TestRecord | null {
   // Skip a parent test's failure, because the failed subtest has its own record.
   if (failureType === 'subtestsFailed') return null;
   const file = data.file === undefined ? null : path.relative(process.cwd(), data.file);
-  return { file, isInconclusive: (cause as Error | undefined)?.name === 'Inconclusive' };
+  return { file, verdict: verdicts[(cause as Error | undefined)?.name ?? ''] ?? 'failed' };
 }

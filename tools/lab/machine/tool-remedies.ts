@@ -22,6 +22,7 @@ const packages = {
   zip: 'zip (Debian: zip)',
 } as const;
 export type Tool = keyof typeof packages;
+export const allTools = Object.keys(packages) as Tool[];
 
 /** The reason for skipping a test that needs these programs; null if all of them are on the PATH. */
 export async function whatToInstall(tools: readonly Tool[]): Promise<string | null> {

@@ -1,0 +1,65 @@
+import { createHash, randomUUID } from 'node:crypto';
+import { globSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { allTools, whatToInstall } from '../../lab/machine/tool-remedies.ts';
+import type { Job, TestPart } from './part.ts';
+import type { FinishedJob } from './run-job.ts';
+import { treeOf } from './tree.ts';
+
+/**
+ * The attempts of a command's jobs on one tree, in `.cache/jobs/<command>/<tree>-<environment>`. Each attempt has a file of
+ * its own, so that concurrent commands cannot overwrite a failure.
+ */
+export class JobRecord {
+  readonly tree: string;
+  /** The number of attempts that were not recorded, because the tree had changed when they ended. */
+  unrecorded = 0;
+  readonly #root: string;
+  readonly #folder: string;
+
+  private constructor(root: string, tree: string, folder: string) {
+    this.#root = root;
+    this.tree = tree;
+    this.#folder = folder;
+  }
+
+  /** Returns null outside a git checkout. */
+  static async open(root: string, command: string): Promise<JobRecord | null> {
+    const tree = await treeOf(root);
+    if (tree === null) return null;
+    return new JobRecord(root, tree, path.join(root, '.cache/jobs', command, `${tree}-${await environmentHash()}`));
+  }
+
+  /** Returns the job's attempts, oldest first. */
+  attemptsOf(part: TestPart, job: Job): FinishedJob[] {
+    return this.#files(keyOf(part, job)).map((file) => JSON.parse(readFileSync(file, 'utf8')) as FinishedJob);
+  }
+
+  async add(part: TestPart, job: Job, attempt: FinishedJob): Promise<void> {
+    if ((await treeOf(this.#root)) !== this.tree) return void this.unrecorded++;
+    const file = path.join(this.#folder, `${keyOf(part, job)}-${Date.now()}-${randomUUID()}`);
+    mkdirSync(this.#folder, { recursive: true });
+    writeFileSync(file, JSON.stringify(attempt.verdict === 'passed' ? { ...attempt, output: '' } : attempt));
+    renameSync(file, `${file}.json`);
+  }
+
+  clear(): void {
+    for (const file of this.#files('')) rmSync(file, { force: true });
+  }
+
+  #files(prefix: string): string[] {
+    return globSync(`${prefix}*.json`, { cwd: this.#folder })
+      .sort()
+      .map((name) => path.join(this.#folder, name));
+  }
+}
+
+/** Hashes the settings and tools that decide which tests and cases run, because a result does not apply to others. */
+async function environmentHash(): Promise<string> {
+  const { SWITCHLAB_SEED, SWITCHLAB_TESTS } = process.env;
+  return hashOf([process.version, SWITCHLAB_SEED, SWITCHLAB_TESTS, await whatToInstall(allTools)]);
+}
+
+const keyOf = ({ name }: TestPart, { items }: Job) => `${name}-${hashOf(items)}`;
+
+const hashOf = (value: unknown) => createHash('sha256').update(JSON.stringify(value)).digest('hex').slice(0, 12);

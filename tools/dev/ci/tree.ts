@@ -1,0 +1,25 @@
+import { cpSync, existsSync } from 'node:fs';
+import path from 'node:path';
+import { execa } from 'execa';
+import { temporaryFolder } from '../../lab/machine/folders.ts';
+
+/** Returns the git tree that a commit of all files in `root` would have, or null if `root` is not the top of a checkout. */
+export async function treeOf(root: string): Promise<string | null> {
+  if (!existsSync(path.join(root, '.git'))) return null;
+  const git = execa({ cwd: root, reject: false });
+  const paths = await git`git rev-parse --path-format=absolute --git-path index --git-path objects`;
+  if (paths.failed) return null;
+  const [index, objects] = paths.stdout.split('\n') as [string, string];
+  // The temporary index and object folder leave the repository unchanged.
+  await using scratch = await temporaryFolder();
+  const env = {
+    GIT_INDEX_FILE: path.join(scratch.path, 'index'),
+    GIT_OBJECT_DIRECTORY: scratch.path,
+    GIT_ALTERNATE_OBJECT_DIRECTORIES: objects,
+  };
+  // Git uses the index's own timestamp to decide which of its entries may be stale.
+  if (existsSync(index)) cpSync(index, env.GIT_INDEX_FILE, { preserveTimestamps: true });
+  const added = await git({ env })`git add --all`;
+  const tree = await git({ env })`git write-tree`;
+  return added.failed || tree.failed ? null : tree.stdout;
+}
