@@ -3,23 +3,17 @@ import { globSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { execa } from 'execa';
+import { startCommand } from '../base/command.fixture.ts';
 import { until } from '../base/waiting/until.ts';
 import { processesMentioning } from './live-processes.fixture.ts';
 import { projectRoot } from '../base/paths/project-root.ts';
 
 function conformance(t: TestContext, name: string) {
-  const args = [
-    '--disable-warning=ExperimentalWarning',
-    'tools/cli/conformance.ts',
-    'features/compatibility',
-    '--tags',
-    '@CTL-CMP-06',
-  ];
-  const run = execa(process.execPath, [...args, '--name', name], { cwd: projectRoot, reject: false, all: true });
+  const args = ['tools/cli/conformance.ts', 'features/compatibility', '--tags', '@CTL-CMP-06'];
+  const run = startCommand([...args, '--name', name]);
   t.after(async () => {
     run.kill('SIGKILL');
-    await run;
+    await run.exited;
     rmSync(path.join(projectRoot, 'test-results', name), { recursive: true, force: true });
   });
   return run;

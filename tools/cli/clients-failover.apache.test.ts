@@ -1,8 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { execa } from 'execa';
+import { startCommand } from '../base/command.fixture.ts';
 import { temporaryFolder } from '../lab/machine/folders.ts';
-import { projectRoot } from '../base/paths/project-root.ts';
 import { skipWithout } from '../lab/machine/needs.fixture.ts';
 
 const skip = await skipWithout('java', 'javac', 'mvn');
@@ -12,10 +11,8 @@ test("POP, transactions and SQL92 filtering keep working in Apache's client when
 }, async () => {
   await using folder = await temporaryFolder();
   const run = (script: string, ...args: string[]) =>
-    execa(process.execPath, ['--disable-warning=ExperimentalWarning', script, ...args, '--name', 'clients'], {
-      cwd: projectRoot,
+    startCommand([script, ...args, '--name', 'clients'], {
       env: { XDG_STATE_HOME: folder.path, NO_COLOR: '1' },
-      reject: false,
     });
   try {
     const up = await run('tools/cli/cluster.ts', 'up', 'every-feature');

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { execa } from 'execa';
+import { startProgram } from '../base/command.fixture.ts';
 import { temporaryFolder } from '../lab/machine/folders.ts';
-import { projectRoot } from '../base/paths/project-root.ts';
 import { installProxy } from '../lab/cluster/apache-proxy.ts';
 import { type ClientFeature, clientFeatures, prepareClientFeatures } from '../lab/stock-clients/feature-run.ts';
 import { skipWithout } from '../lab/machine/needs.fixture.ts';
@@ -32,11 +32,8 @@ async function tryAll(...options: string[]): Promise<string> {
   const script = `ip link set lo up
     trap "${node} tools/cli/cluster.ts down" EXIT
     ${node} tools/cli/cluster.ts up every-feature --proxy && ${node} tools/cli/clients.ts ${options.join(' ')}`;
-  const { all, exitCode } = await execa('unshare', [...ownNetwork, 'sh', '-c', script], {
-    cwd: projectRoot,
+  const { all, exitCode } = await startProgram('unshare', [...ownNetwork, 'sh', '-c', script], {
     env: { XDG_STATE_HOME: folder.path, NO_COLOR: '1' },
-    all: true,
-    reject: false,
   });
   assert.equal(exitCode, 0, all);
   return all;

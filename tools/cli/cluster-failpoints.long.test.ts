@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { execa } from 'execa';
-import { projectRoot } from '../base/paths/project-root.ts';
+import { startCommand } from '../base/command.fixture.ts';
 import { until } from '../base/waiting/until.ts';
 import type { GroupState } from '../lab/cluster/group-state.ts';
 import { temporaryFolder } from '../lab/machine/folders.ts';
@@ -15,12 +14,8 @@ interface Status {
 
 test('hit kills a server of a local cluster at a failpoint, and mend clears the failpoint', async (t) => {
   const folder = await temporaryFolder();
-  const cluster = (...args: string[]) =>
-    execa(process.execPath, ['--disable-warning=ExperimentalWarning', 'tools/cli/cluster.ts', ...args], {
-      cwd: projectRoot,
-      reject: false,
-      env: { XDG_STATE_HOME: folder.path, NO_COLOR: '1' },
-    });
+  const env = { XDG_STATE_HOME: folder.path, NO_COLOR: '1' };
+  const cluster = (...args: string[]) => startCommand(['tools/cli/cluster.ts', ...args], { env });
   const succeeds = async (...args: string[]) => {
     const { exitCode, stderr } = await cluster(...args);
     assert.equal(exitCode, 0, stderr);
@@ -32,7 +27,10 @@ test('hit kills a server of a local cluster at a failpoint, and mend clears the 
   });
 
   await succeeds('up', 'pair', '--failpoints');
-  const lacking = await cluster('hit', 'broker-a-1', 'failed@dispatch');
+  const lacking = await startCommand(['tools/cli/cluster.ts', 'hit', 'broker-a-1', 'failed@dispatch'], {
+    env,
+    expectsInconclusive: true,
+  });
   assert.notEqual(lacking.exitCode, 0);
   assert.ok(lacking.stderr.includes(failpoints.find(({ name }) => name === 'dispatch')!.text), lacking.stderr);
 

@@ -3,13 +3,12 @@ import assert from 'node:assert/strict';
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { execa } from 'execa';
+import { startCommand } from '../base/command.fixture.ts';
 import { type Folder, temporaryFolder } from '../lab/machine/folders.ts';
 import { isAlive } from '../lab/machine/process-registry.ts';
 import { readLocalCluster, type LocalCluster } from '../lab/local-cluster/state.ts';
 import { groupsOf, type ServerStatus } from '../lab/local-cluster/status.ts';
 import { until } from '../base/waiting/until.ts';
-import { projectRoot } from '../base/paths/project-root.ts';
 import { clusterDocument } from './cluster/document.ts';
 import { onlyInFullRun } from '../../reference-impl/base/full-run.fixture.ts';
 
@@ -19,12 +18,11 @@ interface Status {
 }
 
 /** Returns CLI runners that use a temporary state folder. Clusters still running when the test ends are stopped. */
-async function user(t: TestContext) {
+async function user(t: TestContext, { expectsInconclusive = false } = {}) {
   const folder: Folder = await temporaryFolder();
   const run = (script: string, ...args: string[]) =>
-    execa(process.execPath, ['--disable-warning=ExperimentalWarning', script, ...args], {
-      cwd: projectRoot,
-      reject: false,
+    startCommand([script, ...args], {
+      expectsInconclusive,
       env: {
         XDG_STATE_HOME: folder.path,
         NO_COLOR: '1',
@@ -124,7 +122,7 @@ test(
 );
 
 test('a failed start keeps its logs', onlyInFullRun, async (t) => {
-  const { cluster, state } = await user(t);
+  const { cluster, state } = await user(t, { expectsInconclusive: true });
   const topology = path.join(path.dirname(state), 'broken.yaml');
   const broker = '{ group: a, release: new, roles: elected, replicas: 1, config: { enableDLegerCommitLog: true } }';
   writeFileSync(topology, `namesrvs:\n  - { release: new, controller: true }\nbrokers:\n  - ${broker}\n`);

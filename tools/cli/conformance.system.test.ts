@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { execa } from 'execa';
+import { startCommand } from '../base/command.fixture.ts';
 import { holdRunFolder } from '../suite/conformance/finish.ts';
 import { temporaryFolder } from '../lab/machine/folders.ts';
 import { projectRoot } from '../base/paths/project-root.ts';
@@ -16,7 +16,7 @@ async function conformance(t: TestContext, name: string, ...steps: readonly stri
   writeFileSync(feature, ['Feature: F', '  Scenario: S', ...steps.map((step) => `    ${step}`), ''].join('\n'));
   t.after(() => rmSync(path.join(projectRoot, 'test-results', name), { recursive: true, force: true }));
   const args = ['tools/cli/conformance.ts', feature, '--name', name];
-  return await execa(process.execPath, args, { cwd: projectRoot, reject: false });
+  return await startCommand(args);
 }
 
 test('a misspelt step makes the run exit with 3 before any server starts', async (t) => {
@@ -57,8 +57,7 @@ async function interruptThenResume(t: TestContext, signal: NodeJS.Signals) {
   const name = `test-rest-${signal}-${process.pid}`;
   const runFolder = path.join(projectRoot, 'test-results', name);
   t.after(() => rmSync(runFolder, { recursive: true, force: true }));
-  const start = (...args: string[]) =>
-    execa(process.execPath, ['tools/cli/conformance.ts', ...args], { cwd: projectRoot, reject: false });
+  const start = (...args: string[]) => startCommand(['tools/cli/conformance.ts', ...args]);
   const report = () => JSON.parse(readFileSync(path.join(runFolder, 'report.json'), 'utf8')) as RunReport;
   const run = start(feature, '--name', name, '--parallel', '1', '--no-confirm');
   const hasReport = async () => existsSync(path.join(runFolder, 'report.sarif'));
@@ -106,11 +105,7 @@ test("a run whose name is in use fails, and leaves the other run's folder untouc
 });
 
 test('--fail-on needs known conditions, and new needs a baseline', async () => {
-  const start = (...args: string[]) =>
-    execa(process.execPath, ['tools/cli/conformance.ts', 'five-failovers', ...args], {
-      cwd: projectRoot,
-      reject: false,
-    });
+  const start = (...args: string[]) => startCommand(['tools/cli/conformance.ts', 'five-failovers', ...args]);
   const [unknown, alone] = [await start('--fail-on', 'worse'), await start('--fail-on', 'new')];
   assert.deepEqual([unknown.exitCode, alone.exitCode], [3, 3]);
   assert.match(unknown.stderr, /Use new, loss or new,loss/);
@@ -122,7 +117,7 @@ test('--fail-on new fails for a loss that the baseline lacks, and --fail-on loss
   const env = { SWITCHLAB_OUTPUT: folder.path, GITHUB_ACTIONS: undefined, GITHUB_STEP_SUMMARY: undefined };
   const run = async (name: string, ...options: string[]) => {
     const args = ['tools/cli/conformance.ts', '--tags', '@CTL-CMP-06', '--no-endings', '--no-confirm', '--name', name];
-    const { stdout } = await execa(process.execPath, [...args, ...options], { cwd: projectRoot, env, reject: false });
+    const { stdout } = await startCommand([...args, ...options], { env });
     return stdout;
   };
   const defect = ['--lab-defect', 'DROPS_TAIL_AT_SWITCH'];

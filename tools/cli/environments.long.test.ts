@@ -3,15 +3,16 @@ import { chmodSync, existsSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { execa } from 'execa';
+import { startProgram } from '../base/command.fixture.ts';
 import { temporaryFolder } from '../lab/machine/folders.ts';
 import { projectRoot } from '../base/paths/project-root.ts';
 
-const switchlab = [process.execPath, '--disable-warning=ExperimentalWarning', 'tools/cli/switchlab.ts'];
+const switchlab = [process.execPath, 'tools/cli/switchlab.ts'];
 const dryRun = ['rehearse', 'configs/samples/production-4.9', '--dry-run', '--goal', 'nameservers'];
 const asNobody = ['setpriv', '--reuid=65534', '--regid=65534', '--clear-groups'];
 
 function run([command, ...args]: readonly string[], env: NodeJS.ProcessEnv = {}) {
-  return execa(command!, args, { cwd: projectRoot, env, reject: false });
+  return startProgram(command!, args, { env });
 }
 
 const onSmallDisk = (folder: string) => [
@@ -23,7 +24,8 @@ const onSmallDisk = (folder: string) => [
   folder,
 ];
 
-const works = async (command: readonly string[]) => (await run(command)).exitCode === 0;
+const works = async (command: readonly string[]) =>
+  !(await execa(command[0]!, command.slice(1), { reject: false })).failed;
 const canMount = await works([...onSmallDisk(path.join(projectRoot, 'docs')), 'true']);
 const canBeNobody = process.getuid?.() === 0 && (await works([...asNobody, ...switchlab, '--version']));
 

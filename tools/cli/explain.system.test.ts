@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import path from 'node:path';
 import { test } from 'node:test';
 import { execa } from 'execa';
+import { startCommand } from '../base/command.fixture.ts';
 import { projectRoot } from '../base/paths/project-root.ts';
 import { runInProcess } from './in-process.fixture.ts';
 
@@ -38,8 +39,7 @@ test('explain reads lines from a pipe', async () => {
 });
 
 test('explain without arguments or piped input asks for logs, and exits with 3', async () => {
-  const options = { cwd: projectRoot, reject: false };
-  const { exitCode, stderr } = await execa(process.execPath, ['tools/cli/explain.ts'], options);
+  const { exitCode, stderr } = await startCommand(['tools/cli/explain.ts']);
   assert.equal(exitCode, 3);
   assert.match(stderr, /^Specify logs or folders, or - /m);
 });

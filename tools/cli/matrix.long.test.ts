@@ -3,18 +3,18 @@ import { existsSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
 import { type TestContext, test } from 'node:test';
-import { execa } from 'execa';
+import { startCommand } from '../base/command.fixture.ts';
 import type { Matrix } from '../suite/matrix/result.ts';
 import { readMatrix } from '../suite/matrix/write.ts';
 import { projectRoot } from '../base/paths/project-root.ts';
 
 function matrix(t: TestContext, name: string, ...args: string[]) {
   const folder = path.join(projectRoot, 'test-results', name);
-  const script = ['--disable-warning=ExperimentalWarning', 'tools/cli/matrix.ts', '--name', name];
-  const run = execa(process.execPath, [...script, ...args], { cwd: projectRoot, reject: false });
+  const script = ['tools/cli/matrix.ts', '--name', name];
+  const run = startCommand([...script, ...args]);
   t.after(async () => {
     run.kill('SIGKILL');
-    await run;
+    await run.exited;
     rmSync(folder, { recursive: true, force: true });
   });
   return { run, folder };

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { cpSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
-import { execa } from 'execa';
+import { startCommand } from '../base/command.fixture.ts';
 import { temporaryFolder } from '../lab/machine/folders.ts';
 import { holdResults } from '../lab/machine/held-folder.ts';
 import { filesBelow } from '../lab/machine/results-contents.ts';
@@ -14,10 +14,8 @@ const dryRun = ['--dry-run', '--goal', 'controller-mode', '--controllers', 'mq1,
 
 function switchlab(folder: string, ...args: string[]) {
   const program = path.join(projectRoot, 'tools/cli/switchlab.ts');
-  return execa(process.execPath, ['--disable-warning=ExperimentalWarning', program, ...args, '--output', folder], {
-    cwd: projectRoot,
+  return startCommand([program, ...args, '--output', folder], {
     env: { INIT_CWD: folder },
-    reject: false,
   });
 }
 

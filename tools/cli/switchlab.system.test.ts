@@ -2,18 +2,14 @@ import assert from 'node:assert/strict';
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
-import { execa } from 'execa';
+import { startCommand } from '../base/command.fixture.ts';
 import { commands, renderExamples, type SwitchlabCommand } from './commands.ts';
 import { helpColumns } from './program.ts';
 import { temporaryFolder } from '../lab/machine/folders.ts';
 import { projectRoot } from '../base/paths/project-root.ts';
 import { runInProcess } from './in-process.fixture.ts';
 
-const switchlab = (...args: string[]) =>
-  execa(process.execPath, ['--disable-warning=ExperimentalWarning', 'tools/cli/switchlab.ts', ...args], {
-    cwd: projectRoot,
-    reject: false,
-  });
+const switchlab = (...args: string[]) => startCommand(['tools/cli/switchlab.ts', ...args]);
 
 test('the npm scripts that run switchlab.ts match its commands one to one', () => {
   const { scripts } = JSON.parse(readFileSync(path.join(projectRoot, 'package.json'), 'utf8')) as {

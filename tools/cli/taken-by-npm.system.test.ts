@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
-import { execa } from 'execa';
+import { startProgram } from '../base/command.fixture.ts';
 import { temporaryFolder } from '../lab/machine/folders.ts';
 import { projectRoot } from '../base/paths/project-root.ts';
 import { onlyInFullRun, testVariants } from '../../reference-impl/base/full-run.fixture.ts';
@@ -17,7 +17,7 @@ async function npmRun(line: string, npmrc = ''): Promise<{ exitCode?: number; st
     SWITCHLAB_OUTPUT: folder.path,
     XDG_CACHE_HOME: folder.path,
   };
-  return await execa('npm', ['run', '-s', ...line.split(' ')], { cwd: projectRoot, env, reject: false });
+  return await startProgram('npm', ['run', '-s', ...line.split(' ')], { env });
 }
 
 /** Command lines that lack `--`, each with the correction that the error message suggests. */
@@ -63,6 +63,6 @@ test('settings in .npmrc are not mistaken for command-line options', onlyInFullR
 test('an option after -- overrides an npm_config environment variable', onlyInFullRun, async () => {
   const env = { npm_config_from: '18.0.0', INIT_CWD: projectRoot };
   const args = ['run', '-s', 'releases', '--', 'configs/samples/production', '--from', '5.3.3'];
-  const { exitCode, stderr } = await execa('npm', args, { cwd: projectRoot, env, reject: false });
+  const { exitCode, stderr } = await startProgram('npm', args, { env });
   assert.deepEqual([exitCode, stderr], [0, '']);
 });

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { after, describe, test } from 'node:test';
-import { execa } from 'execa';
+import { startCommand } from '../../base/command.fixture.ts';
 import { startTestNamesrv } from '../../../reference-impl/namesrv/test-namesrv.fixture.ts';
 import { createOperator } from '../../../reference-impl/client/operator.ts';
 import { directDial } from '../../../reference-impl/base/address.ts';
@@ -36,13 +36,13 @@ function foundIn(saved: string): string[] {
 }
 
 async function doctor(...args: string[]) {
-  const command = ['--disable-warning=ExperimentalWarning', path.join(projectRoot, 'tools/cli/doctor.ts'), ...args];
-  return await execa(process.execPath, command, { cwd: folder, env: { INIT_CWD: folder }, reject: false });
+  const command = [path.join(projectRoot, 'tools/cli/doctor.ts'), ...args];
+  return await startCommand(command, { cwd: folder, env: { INIT_CWD: folder } });
 }
 
 function watched(...args: string[]) {
   const script = path.join(projectRoot, 'tools/cli/watch.ts');
-  const run = execa(process.execPath, ['--disable-warning=ExperimentalWarning', script, ...args], { reject: false });
+  const run = startCommand([script, ...args]);
   let seen = '';
   run.stdout.on('data', (text) => (seen += String(text)));
   const sees = async (line: RegExp) =>

@@ -1,6 +1,7 @@
 import { cpSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { execa, type Options } from 'execa';
+import { execa } from 'execa';
+import { startProgram } from '../../base/command.fixture.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 
@@ -10,8 +11,12 @@ const hidden = ['go', 'toxiproxy-server'];
 
 export interface InstalledPackage extends AsyncDisposable {
   readonly folder: string;
-  /** Runs a program in `folder`, with Switchlab in offline mode. Never throws. */
-  run(command: string, args: readonly string[], options?: Options): Promise<{ code: number; out: string; all: string }>;
+  /** Runs a program in `folder`, with Switchlab in offline mode. Rejects as `startProgram` does. */
+  run(
+    command: string,
+    args: readonly string[],
+    options?: { cwd: string },
+  ): Promise<{ code: number; out: string; all: string }>;
 }
 
 /**
@@ -46,9 +51,9 @@ export async function installPackage(): Promise<InstalledPackage> {
   };
   return {
     folder,
-    async run(command, args, options = {}) {
-      const ended = await execa(command, args, { cwd: folder, env, reject: false, all: true, ...options });
-      return { code: ended.exitCode ?? -1, out: String(ended.stdout), all: String(ended.all) };
+    async run(command, args, options) {
+      const ended = await startProgram(command, args, { cwd: folder, env, ...options });
+      return { code: ended.exitCode ?? -1, out: ended.stdout, all: ended.all };
     },
     [Symbol.asyncDispose]: () => scratch[Symbol.asyncDispose](),
   };

@@ -2,10 +2,9 @@ import assert from 'node:assert/strict';
 import { readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
-import { execa } from 'execa';
+import { startCommand } from '../../base/command.fixture.ts';
 import { runFolderOf } from '../conformance/finish.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
-import { projectRoot } from '../../base/paths/project-root.ts';
 import type { RunReport } from '../report/types.ts';
 import { report, scenario, schedule } from './draft.fixture.ts';
 import { writeBugReportDraft } from './draft.ts';
@@ -20,10 +19,9 @@ test('the command in a draft bug report runs the accompanying scenario unmodifie
   const [, typed] = /```sh\nnpm run conformance -- (.*)\n```/.exec(draft)!;
   const name = `test-draft-${process.pid}`;
   t.after(() => rmSync(runFolderOf(name), { recursive: true, force: true }));
-  const { exitCode, stdout, stderr } = await execa(
-    process.execPath,
+  const { exitCode, stdout, stderr } = await startCommand(
     ['tools/cli/conformance.ts', ...typed!.split(' '), '--name', name],
-    { cwd: projectRoot, env: { INIT_CWD: folder.path }, reject: false },
+    { env: { INIT_CWD: folder.path } },
   );
   assert.equal(exitCode, 0, stdout + stderr);
   const rerun = JSON.parse(readFileSync(path.join(runFolderOf(name), 'report.json'), 'utf8')) as RunReport;

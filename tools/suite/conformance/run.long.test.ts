@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
-import { execa } from 'execa';
+import { startCommand } from '../../base/command.fixture.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import type { RunReport } from '../report/types.ts';
@@ -30,17 +30,16 @@ await import(process.argv[1]);`,
   const run = path.join(projectRoot, 'test-results', name);
   t.after(() => rmSync(run, { recursive: true, force: true }));
   const args = ['features/compatibility/table.feature', '--tags', '@CTL-CMP-12', '--target', target, '--name', name];
-  const { exitCode, stdout, stderr } = await execa(process.execPath, ['tools/cli/conformance.ts', ...args], {
-    cwd: projectRoot,
-    reject: false,
+  const { exitCode, stdout, stderr } = await startCommand(['tools/cli/conformance.ts', ...args], {
+    expectsInconclusive: true,
   });
-  // On an overloaded machine the first run is inconclusive instead of failed, so the retry decides alone.
-  if (/^inconclusive /m.test(stdout)) throw new Inconclusive(stdout);
-  assert.equal(exitCode, 2, stdout + stderr);
-  assert.match(stdout, /\nFLAKY {2}.*CTL-CMP-12/);
   const { scenarios, titles } = JSON.parse(readFileSync(path.join(run, 'report.json'), 'utf8')) as RunReport;
   assert.deepEqual(titles, { [target]: title });
   const [{ verdict, failure, failureDetails, runs = [] }] = scenarios as [RunReport['scenarios'][number]];
+  // On an overloaded machine the first run is inconclusive instead of failed, so the retry decides alone.
+  if (runs.some((one) => one.verdict === 'inconclusive')) throw new Inconclusive(stdout);
+  assert.equal(exitCode, 2, stdout + stderr);
+  assert.match(stdout, /\nFLAKY {2}.*CTL-CMP-12/);
   assert.equal(verdict, 'inconclusive');
   assert.match(failure!, /exit code 7/);
   assert.deepEqual([failureDetails?.kind, failureDetails?.fields?.exit], ['process-exit', 'exit code 7']);

@@ -1,0 +1,25 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { startCommand, startProgram } from './command.fixture.ts';
+import { Inconclusive } from './errors.ts';
+
+test('a failure is returned to the test, and exit code 2 is inconclusive unless the test expects it', async () => {
+  for (const code of [0, 1, 3]) assert.equal((await startProgram('sh', ['-c', `exit ${code}`])).exitCode, code);
+  await assert.rejects(startProgram('sh', ['-c', 'exit 2']), Inconclusive);
+  assert.equal((await startProgram('sh', ['-c', 'exit 2'], { expectsInconclusive: true })).exitCode, 2);
+});
+
+test('a crash is neither a failure of the command nor inconclusive', async () => {
+  const crash = { name: 'Error', message: /crashed/ };
+  await assert.rejects(startCommand(['no-such-script.ts']), crash);
+  await assert.rejects(startCommand(['-e', 'throw 1']), crash);
+  const caughtBug = `(await import('./tools/cli/program.ts')).runWithExitCode(() => null.length)`;
+  await assert.rejects(startCommand(['--input-type=module', '-e', caughtBug]), crash);
+  await assert.rejects(startProgram('no-such-program', []), /ENOENT/);
+});
+
+test('a command that the test kills reports the signal', async () => {
+  const run = startProgram('sleep', ['600']);
+  run.kill('SIGKILL');
+  assert.equal((await run).signal, 'SIGKILL');
+});
