@@ -5,6 +5,7 @@ import { test } from 'node:test';
 import { execa } from 'execa';
 import { parse } from 'yaml';
 import { parseShard } from './arguments.ts';
+import { startCommand } from '../base/command.fixture.ts';
 import { projectRoot } from '../base/paths/project-root.ts';
 import { temporaryFolder } from '../lab/machine/folders.ts';
 import { runInProcess } from './in-process.fixture.ts';
@@ -50,11 +51,16 @@ test('workflows and actions run only npm scripts that exist', () => {
   );
   assert.deepEqual([...new Set(commands)].sort(), [
     'npm run archive',
+    'npm run campaign',
     'npm run conformance',
+    'npm run drill',
     'npm run matrix',
     'npm run report',
+    'npm run simulate',
+    'npm run simulate:replication',
     'npm run test:all',
     'npm run test:apache',
+    'npm run unit',
     'npm test',
   ]);
   for (const command of commands) assert.ok(scripts[command.replace(/^npm (run )?/, '')], command);
@@ -63,11 +69,19 @@ test('workflows and actions run only npm scripts that exist', () => {
 test('workflows and actions pass only options that the commands support', async () => {
   const help = async (script: string, ...args: string[]) =>
     (await runInProcess(`${script}.ts`, [...args, '--help'])).stdout;
-  const known = `${await help('conformance')} ${await help('matrix')} ${await help('report', 'merge')}`;
+  const known = [await help('report', 'merge')];
+  for (const script of ['conformance', 'matrix', 'campaign', 'drill']) known.push(await help(script));
+  known.push((await startCommand(['reference-impl/simulation/replicas/run.ts', '--help'])).stdout);
   const own = steps.filter(({ run }) => !run?.startsWith('gh '));
-  const used = own.flatMap(({ run }) => run?.match(/--[a-z][\w-]*/g) ?? []);
+  const jobs = [...workflows.values()].flatMap((workflow) => Object.values(workflow.jobs));
+  const lines = [...own.map(({ run }) => run), ...jobs.flatMap(({ strategy }) => strategy?.matrix.command)];
+  const used = lines.flatMap((line) => line?.match(/--[a-z][\w-]*/g) ?? []);
   assert.ok(used.includes('--shard') && used.includes('--name'));
-  for (const option of used) assert.ok(known.includes(`${option} <`), option);
+  for (const option of used)
+    assert.ok(
+      known.some((text) => text.includes(`${option} `)),
+      option,
+    );
 });
 
 test('each action declares exactly the inputs it reads, and workflows pass it no others', () => {
@@ -104,7 +118,7 @@ test('each job matrix covers all shards of one run, and the report job depends o
 
 test('artifact paths are valid for GitHub Actions', () => {
   const artifacts = steps.filter(({ uses }) => /^actions\/(up|down)load-artifact@/.test(uses ?? ''));
-  assert.equal(artifacts.length, 7);
+  assert.equal(artifacts.length, 8);
   // The artifact actions reject `.` and `..` in paths, and the `action_path` of a local action contains `.`.
   for (const { with: given } of artifacts) assert.doesNotMatch(String(given!.path), /\.\.|\.\/|action_path/);
 });
