@@ -27,7 +27,7 @@ jobs:
           - npm run campaign -- --for 30m --seed $SEED
           - npm run campaign -- --for 30m --seed $SEED --from reference:new
           - npm run conformance -- --planted
-          - npm run conformance -- --planted --target apache:5.3.3
+          - npm run conformance -- --planted --target apache:5.5.1
           # These scenarios need particular releases, so no test command runs them.
           - npm run conformance -- --tags @from-apache --target apache:5.5.1
           - npm run conformance -- address-brokers-address-controllers --target apache:5.1.0
