@@ -5,5 +5,6 @@ changes:
       return wanted && own && sameEntry(wanted, own) ?
     to: |-
       return wanted && own && (sameEntry(wanted, own) || own.term < wanted.term) ?
+says: committed different entries
 noticedBy:
   - former-leader-log-conflicts

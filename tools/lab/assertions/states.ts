@@ -42,7 +42,7 @@ import { NewTopics } from './metadata/new-topics.ts';
 import { assertOversizedMessageRefused } from './messages/oversized-message.ts';
 import { assertStoreTimeAhead } from './clock-jump.ts';
 import { assertOneVotePerTerm } from './controllers/one-vote-per-term.ts';
-import { divergentControllers } from './controllers/raft-logs.ts';
+import { divergentControllers } from './controllers/controller-logs.ts';
 import { assertNoViolations } from '../run/violations.ts';
 import * as logs from './replication/replica-logs.ts';
 import { assertNoHaThreadLeak, assertSingleSendsQuick } from './replication/replication-costs.ts';

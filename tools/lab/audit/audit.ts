@@ -31,7 +31,7 @@ import { ChangedSettings } from './changes/changed-settings.ts';
 import { uncopiedChanges } from './changes/copied-changes.ts';
 import { canCheck, targetsOf } from './declared-capabilities.ts';
 import { checkSlowReader } from './slow-reader.ts';
-import { divergentControllers } from '../assertions/controllers/raft-logs.ts';
+import { conflictingControllers, divergentControllers } from '../assertions/controllers/controller-logs.ts';
 import { lostReplies } from './replies.ts';
 import { loseRestartedMaster, restartAll } from './restart.ts';
 import { routeGapViolations } from './route-gaps.ts';
@@ -57,6 +57,7 @@ export class Audit {
   readonly #logs = new DiscardedLogDetector();
   /** The texts of violations that have already been thrown. */
   readonly #reported = new Set<string>();
+  #hasRaftLogs?: boolean;
 
   constructor(trial: Trial) {
     this.#trial = trial;
@@ -87,7 +88,7 @@ export class Audit {
    * @param assigned the scenario's endings. With null, the cluster is not healed either.
    */
   async check(assigned: readonly AssignedEnding[] | null): Promise<void> {
-    const { hasTraffic, controllers } = this.#trial;
+    const { hasTraffic } = this.#trial;
     const lasting = [...this.#inHistory, ...this.#logs.replaced(this.#logOwners), ...this.#stolenQueues];
     if (!hasTraffic || !(await this.#isServed())) {
       if (hasTraffic) this.#skips(assigned, 'no master is running');
@@ -101,7 +102,7 @@ export class Audit {
       this.#forgotten(),
       wrongRoutes(this.#trial),
       checkLongPollWakeup(operator, group, address),
-      ...(canCheck(this.#trial, controllers, 'dledger-index-files') ? [divergentControllers(this.#trial)] : []),
+      ...(this.#readsRaftLogs() ? [divergentControllers(this.#trial)] : []),
       ...((await this.#hasTopic(address))
         ? [
             checkLookupByKey(this.#trial),
@@ -125,8 +126,15 @@ export class Audit {
     const found = this.#trial.hasTraffic ? await this.#trial.with(ScenarioMessages).stored() : { violations: [] };
     if (found === null) this.#leavesOut(auditNotes.unreadMessages);
     const ofEndings = this.#trial.with(EndingLosses).violations;
-    const all = [...(found?.violations ?? []), ...ofEndings, ...this.#inHistory, ...this.#stolenQueues];
+    this.#trial.hasTraffic && canCheck(this.#trial, this.#trial.controllers, 'dledger-index-files');
+    const conflicts = this.#trial.hasTraffic && this.#readsRaftLogs() ? await conflictingControllers(this.#trial) : [];
+    const all = [...(found?.violations ?? []), ...conflicts, ...ofEndings, ...this.#inHistory, ...this.#stolenQueues];
     this.#assertNone(all.filter((one) => (isSafetyViolation(one) || isLoss(one)) && !this.#reported.has(one.text)));
+  }
+
+  /** The answer is kept, so that the report notes a skipped check only once. */
+  #readsRaftLogs(): boolean {
+    return (this.#hasRaftLogs ??= canCheck(this.#trial, this.#trial.controllers, 'dledger-index-files'));
   }
 
   #assertNone(violations: readonly Violation[], after?: Ending, overload?: Inconclusive): void {

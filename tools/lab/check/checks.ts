@@ -25,6 +25,7 @@ export const checkClasses = {
   'master-epoch-monotone': 'safety',
   'confirm-offset-monotone': 'safety',
   'broker-ids': 'safety',
+  'controller-commits': 'safety',
   'log-kept': 'safety',
   'held-pull': 'safety',
   'rolled-back-never': 'safety',

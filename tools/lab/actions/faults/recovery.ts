@@ -121,6 +121,7 @@ async function loseData(trial: Trial, server: PlannedServer): Promise<void> {
   if (typeof data !== 'string') throw new ConditionFailure(`${server.name} has no data that could be lost.`);
   if (server.role === 'controller') await access(data);
   await removeOwnedAsync(data, 'private');
+  trial.wiped.add(server.name);
   if (server.role === 'controller' && cluster.running('controller').length === 0) trial.epochsSinceMs = Date.now();
 }
 

@@ -3,10 +3,18 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from '../../machine/folders.ts';
+import { isSafetyViolation } from '../../check/checks.ts';
+import type { Trial } from '../../trial/trial.ts';
+import { conflictingControllers, divergentControllers } from './controller-logs.ts';
 import { firstDifference, type RaftEntry, readRaftLog } from './raft-logs.ts';
 
 async function logOf(terms: readonly number[], bodies: string): Promise<RaftEntry[]> {
   await using scratch = await temporaryFolder();
+  writeLog(scratch.path, terms, bodies);
+  return readRaftLog(scratch.path);
+}
+
+function writeLog(folder: string, terms: readonly number[], bodies: string): void {
   const size = 49;
   const files = { index: Buffer.alloc(32 * 100), data: Buffer.alloc(size * 100) };
   for (const [index, term] of terms.entries()) {
@@ -18,10 +26,9 @@ async function logOf(terms: readonly number[], bodies: string): Promise<RaftEntr
     files.data.write(bodies[index]!, index * size + 48);
   }
   for (const [name, bytes] of Object.entries(files)) {
-    mkdirSync(path.join(scratch.path, name));
-    writeFileSync(path.join(scratch.path, name, '0'.repeat(20)), bytes);
+    mkdirSync(path.join(folder, name), { recursive: true });
+    writeFileSync(path.join(folder, name, '0'.repeat(20)), bytes);
   }
-  return readRaftLog(scratch.path);
 }
 
 test('controller logs of equal length differ if a term or a body does', async () => {
@@ -35,4 +42,46 @@ test('controller logs of equal length differ if a term or a body does', async ()
 
 test('stale index units left by a truncation are not part of the log', async () => {
   assert.equal(firstDifference(await logOf([1, 2], 'ab'), await logOf([1, 2, 1], 'abx')), null);
+});
+
+/** Writes one controller's files for each log. A letter is an entry, and a bar follows the committed ones. */
+function trialWith(root: string, ...logs: readonly string[]): Trial {
+  const controllers = logs.map((log, i) => {
+    const folder = path.join(root, `c${i}`, `dledger-n${i}`);
+    const bodies = log.replace('|', '');
+    writeLog(
+      folder,
+      Array.from(bodies, () => 1),
+      bodies,
+    );
+    if (log.includes('|'))
+      writeFileSync(path.join(folder, 'checkpoint'), `endIndex=9\ncommittedIndex=${log.indexOf('|') - 1}\n`);
+    return { name: `c${i}` };
+  });
+  const configOf = ({ name }: { name: string }) => ({ controllerStorePath: path.join(root, name) });
+  const cluster = { links: [], running: () => controllers, configOf };
+  return { cluster, controllers, wiped: new Set(), within: () => ({ deadlineMs: 10_000 }) } as unknown as Trial;
+}
+
+test('different committed entries are a safety violation, unless a controller has lost its data', async () => {
+  await using scratch = await temporaryFolder();
+  const trial = trialWith(scratch.path, 'a|', 'ab|c', 'ax|');
+  assert.deepEqual(
+    (await divergentControllers(trial)).map((one) => [one.check, isSafetyViolation(one)]),
+    [['controller-commits', true]],
+  );
+  trial.wiped.add('c0');
+  assert.deepEqual(await conflictingControllers(trial), []);
+});
+
+test('a log that lags, or differs only in uncommitted entries, does not conflict', async () => {
+  await using scratch = await temporaryFolder();
+  assert.deepEqual(await conflictingControllers(trialWith(scratch.path, 'abc|', 'ab|', 'a|x', '|y', 'z')), []);
+});
+
+test('an entry that was read while it was being rewritten does not conflict', async () => {
+  await using scratch = await temporaryFolder();
+  const found = conflictingControllers(trialWith(scratch.path, 'ab|', 'ax|'));
+  trialWith(scratch.path, 'ab|', 'ab|');
+  assert.deepEqual(await found, []);
 });

@@ -1,12 +1,9 @@
 // Unit of a DLedger index file, 32 bytes, big-endian:  0 magic = 1 i32 | 4 pos i64 | 12 size i32 | 16 index i64 | 24 term i64
 // The entry at `pos` in the data files has a header of 44 bytes, then the length of its body and the body.
 import { createHash } from 'node:crypto';
-import { closeSync, globSync, openSync, readSync } from 'node:fs';
+import { closeSync, globSync, openSync, readFileSync, readSync } from 'node:fs';
 import path from 'node:path';
 import { readInt64, viewOf } from '../../../../reference-impl/base/bytes.ts';
-import { type Violation, violationsOf } from '../../check/ledger.ts';
-import { ConditionFailure, Inconclusive } from '../../../base/errors.ts';
-import { until } from '../../../base/waiting/until.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import { type SegmentFile, segmentFiles } from '../../traffic/commit-log.ts';
 import type { Trial } from '../../trial/trial.ts';
@@ -24,42 +21,6 @@ export interface RaftEntry {
   readonly digest: string;
 }
 
-/**
- * Finds running controllers of one group whose logs do not converge. A later leader would then decide from a different
- * history.
- */
-export async function divergentControllers(trial: Trial): Promise<Violation[]> {
-  const { cluster } = trial;
-  const running = cluster.running('controller').filter((server) => cluster.configOf(server).controllerType !== 'jRaft');
-  if (running.length === 0 || cluster.links.some(({ fault }) => fault !== 'none')) return [];
-  const groups = [...Map.groupBy(running, (server) => cluster.configOf(server).controllerDLegerGroup).values()];
-  let seen: object[] = [];
-  const look = () => {
-    const logs = groups.map((members) =>
-      members.map((server) => ({ name: server.name, log: raftLogOf(trial, server) })),
-    );
-    const hasDecided = trial.isElected && trial.epochsSinceMs === 0;
-    if (hasDecided && logs.flat().every(({ log }) => log.length === 0))
-      throw new Inconclusive(
-        'No controller has DLedger index files below its controllerStorePath. If the target keeps none, remove dledger-index-files from its capabilities.',
-      );
-    seen = logs.flatMap(([first, ...others]) =>
-      others.flatMap(({ name, log }) => {
-        const index = firstDifference(first!.log, log);
-        return index === null ? [] : [{ controllers: `${first!.name} and ${name}`, differAtIndex: index }];
-      }),
-    );
-    return seen;
-  };
-  try {
-    await until('every controller has the same log', look, ({ length }) => length === 0, trial.within('switch'));
-    return [];
-  } catch (thrown) {
-    if (!(thrown instanceof ConditionFailure)) throw thrown;
-    return violationsOf('controller-log', seen, 'pairs of running controllers do not converge on the same log');
-  }
-}
-
 /** The first index at which two logs differ, or where the shorter one ends. One may begin later than the other. */
 export function firstDifference(one: readonly RaftEntry[], other: readonly RaftEntry[]): number | null {
   const begin = Math.max(one[0]?.index ?? 0, other[0]?.index ?? 0);
@@ -68,9 +29,38 @@ export function firstDifference(one: readonly RaftEntry[], other: readonly RaftE
   return longer.find(({ term, digest }, i) => shorter[i]?.term !== term || shorter[i].digest !== digest)?.index ?? null;
 }
 
-export function raftLogOf({ cluster }: Trial, server: PlannedServer): RaftEntry[] {
-  const [folder] = globSync(path.join(String(cluster.configOf(server).controllerStorePath), 'dledger-*'));
+/** The first index at which both logs have an entry, and the entries differ. */
+export function firstConflict(one: readonly RaftEntry[], other: readonly RaftEntry[]): number | null {
+  const index = firstDifference(one, other);
+  return [one, other].every((log) => log.some((entry) => entry.index === index)) ? index : null;
+}
+
+export function raftLogOf(trial: Trial, server: PlannedServer): RaftEntry[] {
+  const folder = logFolderOf(trial, server);
   return folder === undefined ? [] : readRaftLog(folder);
+}
+
+/** The entries up to the commit index of a controller's last checkpoint. */
+export function committedLogOf(trial: Trial, server: PlannedServer): RaftEntry[] {
+  const folder = logFolderOf(trial, server);
+  if (folder === undefined) return [];
+  // The checkpoint is read first, because a later one could cover an entry that has been replaced since it was read.
+  const committedIndex = readCommittedIndex(folder);
+  return readRaftLog(folder).filter(({ index }) => index <= committedIndex);
+}
+
+function logFolderOf({ cluster }: Trial, server: PlannedServer): string | undefined {
+  return globSync(path.join(String(cluster.configOf(server).controllerStorePath), 'dledger-*'))[0];
+}
+
+function readCommittedIndex(folder: string): number {
+  try {
+    return Number(/^committedIndex=(\d+)/m.exec(readFileSync(path.join(folder, 'checkpoint'), 'utf8'))?.[1] ?? -1);
+  } catch (thrown) {
+    // The file is missing before the first checkpoint, and while DLedger replaces it.
+    if ((thrown as NodeJS.ErrnoException).code === 'ENOENT') return -1;
+    throw thrown;
+  }
 }
 
 /** Reads a DLedger log, even while its controller is running. @param folder contains `index` and `data` */

@@ -76,6 +76,7 @@ export const checkDescriptions: Readonly<Record<Check, readonly [expected: strin
   'program-duplicates': ['the program processes each message once', 'the program processes messages twice'],
   'program-outage': ['the program resumes in time', 'the program stops for too long'],
   'controller-log': ['all running controllers have the same log', 'the logs of the controllers differ'],
+  'controller-commits': ['controllers commit the same entry at each index', 'controllers commit conflicting entries'],
   election: ['a master is elected only after a fault or on request', 'masters are elected repeatedly'],
   settings: ['brokers keep the settings that an operator changed', 'changed settings are lost'],
   'chosen-queue': [
