@@ -17,6 +17,7 @@ import type { SwitchlabWorld } from './support/world.ts';
 
 const fixedRoles = (release: string) =>
   release === 'old' ? ['nameservers/old', 'brokers/old'] : ['nameservers/new-without-controller', 'brokers/fixed-role'];
+const withTwoSlaves = ['nameservers/new-without-controller', 'brokers/fixed-role-three'];
 const withDefaults = ['nameservers/new-with-controller', 'brokers/fixed-role'];
 const withSlaveOf = (party: MixedClusterParty) => ['nameservers/new-with-controller', `brokers/${party}-follows`];
 const mixedControllers = ['nameservers/two-controllers-and-a-guest', 'brokers/controller-mode'];
@@ -103,6 +104,17 @@ Given(
     this.configOf = { ...this.configOf, 'broker-a-0': { brokerRole } };
     await startGroup(this, fixedRoles(release));
     if (release === 'old') return;
+    await giveTopicToSlaves(this.trial);
+    await assertOnlySlavesConnected(this.trial);
+  },
+);
+
+Given(
+  'a {word} with two slaves, new brokers, with traffic',
+  traits((brokerRole: string) => ({ topology: withTwoSlaves, settings: { brokerRole }, hasTraffic: true })),
+  async function (this: SwitchlabWorld, brokerRole: string) {
+    this.setOf('broker-a-0', { brokerRole });
+    await startGroup(this, withTwoSlaves);
     await giveTopicToSlaves(this.trial);
     await assertOnlySlavesConnected(this.trial);
   },

@@ -12,6 +12,7 @@ export const groups: Readonly<Record<string, readonly string[]>> = {
   '2 replicas under an embedded controller': ['nameservers/new-with-controller', elected],
   '3 replicas under an embedded controller': ['nameservers/new-with-controller', 'brokers/controller-mode-three'],
   '3 replicas under three controllers': ['nameservers/three-controllers', 'brokers/controller-mode-three'],
+  'two groups under an embedded controller': ['nameservers/new-with-controller', 'brokers/controller-mode-two-groups'],
   'a group under three jRaft controllers': ['nameservers/three-jraft-controllers', elected],
   'a group with RocksDB stores': ['nameservers/new-with-controller', 'brokers/rocksdb'],
   'a group whose slave can act as master, and a second group': ['acting-master'],

@@ -1,0 +1,3 @@
+# A master and two slaves with fixed roles.
+brokers:
+  - { group: broker-a, release: new, roles: fixed, replicas: 3 }
