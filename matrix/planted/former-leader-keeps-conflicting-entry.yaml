@@ -5,6 +5,5 @@ changes:
       return wanted && own && sameEntry(wanted, own) ?
     to: |-
       return wanted && own && (sameEntry(wanted, own) || own.term < wanted.term) ?
-says: committed different entries
 noticedBy:
   - former-leader-log-conflicts
