@@ -3,7 +3,9 @@ import path from 'node:path';
 import { execa } from 'execa';
 import { hostsText } from '../settings/hosts-text.ts';
 import { assertParts, installApache } from '../targets/apache-installation.ts';
+import { withoutVerification } from '../targets/class-data-archives.ts';
 import { cachedJavaBuild } from './cached-build.ts';
+import { clientArchiveOptions } from './client-archive.ts';
 import type { StockClient } from './client-program.ts';
 
 type ClientVersion = '4.9.7' | '5.3.3';
@@ -29,8 +31,15 @@ export interface JavaClient extends StockClient {
   output(run: JavaRun, deadlineMs: number, home: string | null): Promise<{ stdout: string; stderr: string }>;
 }
 
-/** These JVMs run for only seconds, so they use a small heap and only the C1 compiler. */
-const javaOptions = ['-Xmx256m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-Xshare:auto'];
+/** These JVMs run for only seconds, so they use a small heap and only the C1 compiler, and do not verify classes. */
+const javaOptions = [
+  '-Xmx256m',
+  '-XX:+UseSerialGC',
+  '-XX:TieredStopAtLevel=1',
+  '-Xshare:auto',
+  '-XX:+UnlockDiagnosticVMOptions',
+  withoutVerification,
+];
 /** The route polling interval of these programs. A stock client's default is 30 s. */
 const routePollMs = 1_000;
 const sourceFolder = path.join(import.meta.dirname, 'java');
@@ -45,7 +54,11 @@ export async function prepareJavaClient(version: ClientVersion): Promise<JavaCli
   const classes = await cachedJavaBuild(version, sourceFolder, [jars]);
   const env = { ROCKETMQ_HOME: home };
 
-  const commandLine = (run: JavaRun) => javaArguments(version, [classes, jars], run);
+  const plain = (run: JavaRun) => javaArguments(version, [jars, classes], run);
+  const archive = await clientArchiveOptions(installation, classes, (folder) =>
+    plain({ mainClass: 'Training', args: [], folder, hosts: hostsText({}) }),
+  );
+  const commandLine = async (run: JavaRun) => [...archive, ...(await plain(run))];
 
   return {
     name: `java:${version}`,
