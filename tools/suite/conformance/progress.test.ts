@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ScenarioResult } from '../report/types.ts';
+import { expectedPace } from './expected-pace.ts';
 import { RunProgress } from './progress.ts';
 import { scenarioAt as scenario } from './scenario.fixture.ts';
 import { logScreen } from './screen.ts';
@@ -66,4 +67,22 @@ test('the estimated time left follows the pace of the run, and covers the longes
   progress.onEvent({ what: 'begins', scenario: scenario('a', 4) });
   nowMs += 99_000;
   assert.ok(progress.secondsLeft() >= 1);
+});
+
+test('the first estimate allows for the cores and the limit on busy scenarios, except for scenarios that mostly wait', () => {
+  const planOf = (uri: string, cores: number) => {
+    const expected = Array.from({ length: 140 }, (_, line) => ({ uri, line, seconds: 60 }));
+    const pace = expectedPace(expected, { places: 7, computing: 5, cores });
+    using progress = new RunProgress(expected, {
+      screen: logScreen(() => undefined),
+      places: 7,
+      pace,
+      verbose: false,
+      now: () => 0,
+    });
+    return progress.plan();
+  };
+  assert.equal(planOf('features/election/a.feature', 2), '140 scenarios, 7 at a time, about 35 min');
+  assert.match(planOf('features/election/a.feature', 16), /about 28 min/);
+  assert.match(planOf('features/upgrade/a.feature', 2), /about 20 min/);
 });

@@ -20,11 +20,13 @@ interface Options {
   readonly screen: Screen;
   /** The number of scenarios that run in parallel. */
   readonly places: number;
+  /** The pace that is assumed until the run has measured its own. Default: `places`. */
+  readonly pace?: number;
   readonly verbose: boolean;
   readonly now?: () => number;
 }
 
-/** The pace estimate starts at the number of parallel slots, weighted like this many seconds of measurement. */
+/** The pace estimate starts at the expected pace, weighted like this many seconds of measurement. */
 const paceSeconds = 10;
 const tickMs = 1_000;
 const keyOf = ({ uri, line }: { readonly uri: string; readonly line: number }) => `${uri}:${line}`;
@@ -110,7 +112,8 @@ export class RunProgress implements Disposable {
     const waiting = [...this.#waiting.values()].map(({ seconds }) => seconds);
     const done = sum([...this.#through.map(({ seconds }) => seconds), ...running.map((one) => one.done)]);
     const left = [...waiting, ...running.map((one) => one.left)];
-    const pace = (done + paceSeconds * this.#options.places) / ((nowMs - this.#startMs) / 1000 + paceSeconds);
+    const expected = this.#options.pace ?? this.#options.places;
+    const pace = (done + paceSeconds * expected) / ((nowMs - this.#startMs) / 1000 + paceSeconds);
     // The run cannot finish before its longest remaining scenario.
     return Math.max(sum(left) / pace, ...left);
   }

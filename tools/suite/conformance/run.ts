@@ -36,6 +36,7 @@ import { assertValidRequest, type ConformanceRequest, tagsOf, targetListsOf } fr
 import { Runner } from './runner.ts';
 import type { Screen } from './screen.ts';
 import { planEndings } from './ending-plan.ts';
+import { expectedPace } from './expected-pace.ts';
 import { pathsOf } from '../report/scenarios/scenario-ids.ts';
 import { planScenarios, selectScenarios } from './select-scenarios.ts';
 import { renderUnmatchedStep } from './wrong-steps.ts';
@@ -193,7 +194,8 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
     const isRerun = settings.isRerun ?? false;
     const places = isRerun ? 1 : parallel;
     const ended: ScenarioResult[] = [];
-    using progress = new RunProgress(some, { screen, places, verbose: verbose || isRerun });
+    const pace = expectedPace(some, { places, computing: settings.computing, cores: availableParallelism() });
+    using progress = new RunProgress(some, { screen, places, pace, verbose: verbose || isRerun });
     if (!isRerun) screen.say(progress.plan());
     const order = {
       selected: { paths: pathsOf(some), tags },
