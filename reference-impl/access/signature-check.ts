@@ -1,4 +1,4 @@
-import { timingSafeEqual } from 'node:crypto';
+import { nodeCrypto } from '../base/node-crypto.ts';
 import type { Release } from '../base/release.ts';
 import { signature } from '../remoting/signing.ts';
 import type { ExtFields, RemotingCommand } from '../remoting/types.ts';
@@ -15,7 +15,7 @@ export function isSignedWith(secretKey: string, request: RemotingCommand, releas
   const leavesOut = addedField in extFields && (release === 'old' || version <= addsAfterSigningMax);
   const made = Buffer.from(signature(leavesOut ? without(extFields, addedField) : extFields, body, secretKey));
   const bytes = Buffer.from(given);
-  return bytes.length === made.length && timingSafeEqual(bytes, made);
+  return bytes.length === made.length && nodeCrypto().timingSafeEqual(bytes, made);
 }
 
 function without(extFields: ExtFields, name: string): ExtFields {

@@ -74,7 +74,7 @@ class TolerantReader {
   }
 
   #object(depth: number): object {
-    const object = {};
+    const object: Record<string, unknown> = {};
     this.#position++;
     while (this.#more('}')) {
       const key = this.#key(depth);
@@ -83,8 +83,10 @@ class TolerantReader {
       if (this.#text[this.#position] !== ':') throw this.#malformed('":" was expected');
       this.#position++;
       const value = this.value(depth + 1);
-      // Use defineProperty so that a key named __proto__ does not set the prototype.
-      Object.defineProperty(object, key, { value, writable: true, enumerable: true, configurable: true });
+      // An assignment to __proto__ would set the prototype.
+      if (key === '__proto__')
+        Object.defineProperty(object, key, { value, writable: true, enumerable: true, configurable: true });
+      else object[key] = value;
     }
     return object;
   }
@@ -146,9 +148,10 @@ class TolerantReader {
 
   #match(pattern: RegExp): string {
     pattern.lastIndex = this.#position;
-    const matched = pattern.exec(this.#text)?.[0] ?? '';
-    this.#position += matched.length;
-    return matched;
+    const start = this.#position;
+    // Unlike exec, test allocates no result.
+    if (pattern.test(this.#text)) this.#position = pattern.lastIndex;
+    return this.#text.slice(start, this.#position);
   }
 
   #malformed(what: string): SwitchlabError {

@@ -1,4 +1,4 @@
-import { randomBytes } from 'node:crypto';
+import { nodeCrypto } from '../base/node-crypto.ts';
 import { readInt64, viewOf } from '../base/bytes.ts';
 import type { Clock } from '../base/clock.ts';
 import type { Host } from './types.ts';
@@ -65,7 +65,7 @@ export function parseUniqKey(id: string): UniqKey | null {
 export function uniqKeySource(ip: Uint8Array, clock: Clock): () => string {
   let fixed = '';
   for (const byte of ip) fixed += hexByte[byte]!;
-  fixed += hex16(process.pid) + hex32(randomBytes(4).readInt32BE());
+  fixed += hex16(process.pid) + hex32(nodeCrypto().randomBytes(4).readInt32BE());
   let monthStartMs = 0;
   let nextMonthMs = 0;
   let counter = 0;

@@ -1,4 +1,4 @@
-import { createHmac } from 'node:crypto';
+import { nodeCrypto } from '../base/node-crypto.ts';
 import type { Account, ExtFields } from './types.ts';
 
 /**
@@ -19,6 +19,6 @@ export function signature(fields: ExtFields, body: Uint8Array | null, secretKey:
     .sort()
     .map((name) => fields[name])
     .join('');
-  const hmac = createHmac('sha1', secretKey).update(text, 'utf8');
+  const hmac = nodeCrypto().createHmac('sha1', secretKey).update(text, 'utf8');
   return (body === null ? hmac : hmac.update(body)).digest('base64');
 }

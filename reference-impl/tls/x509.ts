@@ -1,4 +1,5 @@
-import { generateKeyPairSync, type KeyObject, randomBytes, sign } from 'node:crypto';
+import type { KeyObject } from 'node:crypto';
+import { nodeCrypto } from '../base/node-crypto.ts';
 
 export interface Certificate {
   readonly name: string;
@@ -15,11 +16,11 @@ const validDays = 3650;
  * can act as a CA.
  */
 export function createCertificate(name: string, authority: Certificate | null = null): Certificate {
-  const { privateKey: key, publicKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
+  const { privateKey: key, publicKey } = nodeCrypto().generateKeyPairSync('ec', { namedCurve: 'P-256' });
   const now = Date.now();
   const toBeSigned = sequence(
     tagged(0xa0, integer(Buffer.from([2]))),
-    integer(Buffer.concat([Buffer.from([1]), randomBytes(15)])),
+    integer(Buffer.concat([Buffer.from([1]), nodeCrypto().randomBytes(15)])),
     ecdsaWithSha256,
     commonName(authority?.name ?? name),
     sequence(time(now - dayMs), time(now + validDays * dayMs)),
@@ -27,7 +28,7 @@ export function createCertificate(name: string, authority: Certificate | null = 
     publicKey.export({ type: 'spki', format: 'der' }),
     ...(authority === null ? [tagged(0xa3, sequence(mayBeAuthority))] : []),
   );
-  const signature = sign('sha256', toBeSigned, authority?.key ?? key);
+  const signature = nodeCrypto().sign('sha256', toBeSigned, authority?.key ?? key);
   const der = sequence(toBeSigned, ecdsaWithSha256, bits(signature));
   const lines = der.toString('base64').replaceAll(/.{64}(?=.)/g, '$&\n');
   return {

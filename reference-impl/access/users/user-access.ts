@@ -8,7 +8,6 @@ import { AccountTables } from './account-tables.ts';
 import { aclRequests } from './acl-requests.ts';
 import { Authentication } from './authentication.ts';
 import { Authorization } from './authorization.ts';
-import { migrateAccounts } from './migrate.ts';
 import { configuredClass, parseRequestCodes, initialUsers } from './settings.ts';
 import { userRequests } from './user-requests.ts';
 
@@ -18,7 +17,7 @@ const notConfigured = 'The authenticationMetadataProvider is not configured';
  * Opens ACL 2.0, which keeps users and ACLs in a database. The settings are read only once. Throws STORE_CORRUPT,
  * CONFIG_FILE_UNREADABLE for invalid credentials, and NOT_BUILT for unimplemented provider classes.
  */
-export function openUserAccess(dependencies: AccessDependencies): AccessControl {
+export async function openUserAccess(dependencies: AccessDependencies): Promise<AccessControl> {
   const { disk, log } = dependencies;
   const config = dependencies.config();
   const users = initialUsers(config);
@@ -29,7 +28,11 @@ export function openUserAccess(dependencies: AccessDependencies): AccessControl 
   }
   const tables = new AccountTables(join(config.storePathRootDir, 'config'), disk);
   for (const user of users) if (tables.user(user.username) === undefined) tables.putUser(user);
-  if (config.migrateAuthFromV1Enabled) migrateAccounts(tables, config.rocketmqHome, dependencies.release);
+  if (config.migrateAuthFromV1Enabled) {
+    // The migration needs the YAML parser, which is too large to load at every start.
+    const { migrateAccounts } = await import('./migrate.ts');
+    migrateAccounts(tables, config.rocketmqHome, dependencies.release);
+  }
   return new UserAccess(dependencies, tables);
 }
 

@@ -32,6 +32,8 @@ export class IndexFile {
   /** The hash slots in their on-disk format. Null unless this file is being written. */
   #slots: DataView | null = null;
   #dirtyPages = new Uint8Array(0);
+  /** The pages of `#slots` that are still only on disk. Reading all of them at a restart would take 20 MB by default. */
+  #unreadPages = new Uint8Array(0);
   readonly #tail = Buffer.alloc(tailEntries * entrySize);
   readonly #tailView = viewOf(this.#tail);
   /** The number of the first entry in `#tail`. */
@@ -102,11 +104,11 @@ export class IndexFile {
 
   /** Adds an entry. The file must not be full. */
   put(keyHash: number, phyOffset: number, storeTimestamp: number): void {
-    const slots = this.#slots ?? this.#loadSlots();
+    const slots = this.#slots ?? this.#allocateSlots();
     const view = this.#headerView;
     const number = view.getInt32(36);
     const slotAt = 4 * (keyHash % this.#slotCount);
-    const previous = this.#validEntry(slots.getInt32(slotAt));
+    const previous = this.#validEntry(this.#slotIn(slots, slotAt));
     const at = this.#tailRoom(number);
     this.#tailView.setInt32(at, keyHash);
     writeInt64(this.#tailView, at + 4, phyOffset);
@@ -210,6 +212,7 @@ export class IndexFile {
     if (this.endPhyOffset >= endOffset) writeInt64(this.#headerView, 24, endOffset - 1);
     this.#slots = slots;
     this.#dirtyPages = new Uint8Array(Math.ceil(slots.byteLength / slotPageSize)).fill(1);
+    this.#unreadPages = new Uint8Array(this.#dirtyPages.length);
     this.#tailFirst = end;
   }
 
@@ -233,16 +236,26 @@ export class IndexFile {
     this.#file.close();
   }
 
-  #loadSlots(): DataView {
-    const bytes = Buffer.from(new ArrayBuffer(4 * this.#slotCount));
-    if (this.indexCount > 1) readFully(this.#file, bytes, 0, bytes.length, headerSize);
-    this.#slots = viewOf(bytes);
-    this.#dirtyPages = new Uint8Array(Math.ceil(bytes.length / slotPageSize));
+  #allocateSlots(): DataView {
+    this.#slots = new DataView(new ArrayBuffer(4 * this.#slotCount));
+    this.#dirtyPages = new Uint8Array(Math.ceil(this.#slots.byteLength / slotPageSize));
+    this.#unreadPages = new Uint8Array(this.#dirtyPages.length).fill(this.indexCount > 1 ? 1 : 0);
     return this.#slots;
   }
 
+  #slotIn(slots: DataView, slotAt: number): number {
+    const page = Math.floor(slotAt / slotPageSize);
+    if (this.#unreadPages[page] === 1) {
+      const from = page * slotPageSize;
+      const bytes = Buffer.from(slots.buffer, from, Math.min(slotPageSize, slots.byteLength - from));
+      readFully(this.#file, bytes, 0, bytes.length, headerSize + from);
+      this.#unreadPages[page] = 0;
+    }
+    return slots.getInt32(slotAt);
+  }
+
   #slotValue(slot: number): number {
-    if (this.#slots !== null) return this.#slots.getInt32(4 * slot);
+    if (this.#slots !== null) return this.#slotIn(this.#slots, 4 * slot);
     const bytes = Buffer.alloc(4);
     readFully(this.#file, bytes, 0, 4, headerSize + 4 * slot);
     return bytes.readInt32BE();
