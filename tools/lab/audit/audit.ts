@@ -126,7 +126,6 @@ export class Audit {
     const found = this.#trial.hasTraffic ? await this.#trial.with(ScenarioMessages).stored() : { violations: [] };
     if (found === null) this.#leavesOut(auditNotes.unreadMessages);
     const ofEndings = this.#trial.with(EndingLosses).violations;
-    this.#trial.hasTraffic && canCheck(this.#trial, this.#trial.controllers, 'dledger-index-files');
     const conflicts = this.#trial.hasTraffic && this.#readsRaftLogs() ? await conflictingControllers(this.#trial) : [];
     const all = [...(found?.violations ?? []), ...conflicts, ...ofEndings, ...this.#inHistory, ...this.#stolenQueues];
     this.#assertNone(all.filter((one) => (isSafetyViolation(one) || isLoss(one)) && !this.#reported.has(one.text)));
