@@ -50,3 +50,28 @@ test('the last lines of a gated run name the scenarios that decided', () => {
   assert.equal(gateText({ scenarios, failOn: ['new'] }), '--fail-on new: failed in 1 scenario (x). Exit code 1.');
   assert.equal(gateText({ scenarios }), null);
 });
+
+test('a proven failure outranks an invalid scenario, which outranks other failures; a run that proved nothing exits with 2', () => {
+  const invalid = scenarioWith('x', failedStepWith({ kind: 'invalid-scenario', message: '' }, 'ScenarioError'));
+  const late = scenarioWith('x', failedStepWith([{ check: 'routes' }]));
+  const unsupported = { ...passed, verdict: 'unsupported' } as const;
+  const cases: [string, Parameters<typeof exitCodeOf>[0], number][] = [
+    ['an empty shard', { scenarios: [] }, 0],
+    ['a liveness failure', { scenarios: [passed, late] }, 1],
+    ['invalid, and a liveness failure', { scenarios: [invalid, late] }, 3],
+    ['invalid, and a safety violation', { scenarios: [invalid, late, failed] }, 1],
+    ['invalid, and a gated loss', { scenarios: [invalid, knownLoss(1)], failOn: ['loss'] }, 1],
+    ['incomplete', { scenarios: [passed], left: 1 }, 2],
+    ['all unsupported', { scenarios: [unsupported] }, 2],
+    ['some unsupported', { scenarios: [passed, unsupported] }, 0],
+    ['a pass without a baseline', { scenarios: [passed], failOn: ['new'] }, 0],
+  ];
+  for (const [name, report, code] of cases) assert.equal(exitCodeOf(report), code, name);
+});
+
+test('a gate that did not fail says whether it passed, or why it has no answer', () => {
+  const textOf = (one: ScenarioResult, left = 0) => gateText({ scenarios: [one], left, failOn: ['loss'] })!;
+  assert.match(textOf(passed), /: passed\./);
+  assert.match(textOf(passed, 1), /the run is incomplete/);
+  assert.match(textOf({ ...passed, verdict: 'inconclusive' }), /no answer for 1 scenario \(x\)/);
+});

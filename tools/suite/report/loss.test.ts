@@ -1,0 +1,38 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { auditNotes } from '../../lab/audit/notes.ts';
+import { joined } from '../conformance/confirm.ts';
+import { scenarioWith } from '../conformance/scenario.fixture.ts';
+import { failedStepWith } from './fixture/failed.ts';
+import { isLossAmong, lossOf, lossText } from './loss.ts';
+
+const missing = { check: 'timer-delivered' };
+const passed = scenarioWith('x');
+const certain = scenarioWith('x', failedStepWith([missing]));
+const uncertain = scenarioWith('x', failedStepWith([{ ...missing, dependsOnTiming: true }]));
+const noting = (what: string) => ({ ...passed, observations: [{ what, value: 'x', text: '', atMs: 0 }] });
+
+test('missing messages are a loss only if timing cannot explain them', () => {
+  const slow = scenarioWith('x', failedStepWith([missing], 'Inconclusive'));
+  for (const one of [certain, noting(auditNotes.knownLoss)]) assert.equal(lossOf(one).answer, 'yes');
+  for (const one of [uncertain, slow, { ...passed, verdict: 'inconclusive' as const }])
+    assert.equal(lossOf(one).answer, 'unknown');
+  assert.equal(lossOf(noting('anything else')).answer, 'no');
+});
+
+test('of two runs, the one with the more certain loss counts', () => {
+  assert.equal(lossOf({ ...uncertain, runs: joined(uncertain, certain).runs }).answer, 'yes');
+  assert.equal(lossOf({ ...passed, runs: joined(passed, uncertain).runs }).answer, 'unknown');
+});
+
+test('a loss is located by its step, not counting hooks, and one in the audit matches any step', () => {
+  const step = failedStepWith([{ ...missing, count: 2 }]);
+  const { parts } = lossOf(scenarioWith('x', { ...failedStepWith([missing]), kind: 'Hook' }, step));
+  assert.equal(lossText(parts), 'timer messages in the final audit, 2 timer messages in step 1');
+  const [inAudit, inStep] = [parts[0]!, parts[1]!];
+  assert.ok(isLossAmong(inAudit, [inStep]) && isLossAmong(inStep, [inAudit]));
+  assert.deepEqual(
+    [16, 17].map((count) => isLossAmong({ ...inStep, count }, [inStep])),
+    [true, false],
+  );
+});
