@@ -7,6 +7,7 @@ import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { holdResults } from '../../../lab/machine/held-folder.ts';
 import { evidenceFolder } from '../../../lab/run/evidence-folder.ts';
 import { spoiledMeasurement } from '../../../lab/run/outage.ts';
+import { failedStepWith } from '../../report/fixture/failed.ts';
 import { failureMediaType, type ScenarioResult, type Verdict } from '../../report/types.ts';
 import type { ConformanceRequest } from '../request.ts';
 import { scenarioAt } from '../scenario.fixture.ts';
@@ -153,4 +154,12 @@ test('the resume command keeps the same --output', async () => {
   await withEnv({ SWITCHLAB_OUTPUT: 'my results' }, async () => {
     assert.match(resumeCommand('nightly'), / --resume nightly --output 'my results'$/);
   });
+});
+
+test('a result without a hash is kept only while the texts of its steps are the same', async () => {
+  await using folder = await temporaryFolder();
+  const steps = [{ ...failedStepWith([]), status: 'PASSED', text: 'a step' } as const];
+  await using held = await interruptedRun(folder.path, { ...resultAt(1), steps }, { ...resultAt(2), steps });
+  const earlier = reopenRun(held, 'same', [definedAt(1, 'a step'), definedAt(2, 'an edited step')]);
+  assert.deepEqual([earlier.results.map(({ result }) => result.line), earlier.outdated], [[1], 1]);
 });
