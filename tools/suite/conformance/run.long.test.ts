@@ -8,7 +8,7 @@ import { projectRoot } from '../../base/paths/project-root.ts';
 import type { RunReport } from '../report/types.ts';
 import { Inconclusive } from '../../base/errors.ts';
 
-test('a scenario that passes on retry is flaky: the exit code is 2, and the report has both runs with their evidence', async (t) => {
+test('a scenario whose server exited stays failed when its retry passes, and the report has both runs with their evidence', async (t) => {
   await using folder = await temporaryFolder();
   const target = path.join(folder.path, 'once.yaml');
   const wrapped = readFileSync(path.join(projectRoot, 'configs/targets/wrapped-reference.yaml'), 'utf8');
@@ -30,17 +30,15 @@ await import(process.argv[1]);`,
   const run = path.join(projectRoot, 'test-results', name);
   t.after(() => rmSync(run, { recursive: true, force: true }));
   const args = ['features/compatibility/table.feature', '--tags', '@CTL-CMP-12', '--target', target, '--name', name];
-  const { exitCode, stdout, stderr } = await startCommand(['tools/cli/conformance.ts', ...args], {
-    expectsInconclusive: true,
-  });
+  const { exitCode, stdout, stderr } = await startCommand(['tools/cli/conformance.ts', ...args]);
   const { scenarios, titles } = JSON.parse(readFileSync(path.join(run, 'report.json'), 'utf8')) as RunReport;
   assert.deepEqual(titles, { [target]: title });
   const [{ verdict, failure, failureDetails, runs = [] }] = scenarios as [RunReport['scenarios'][number]];
-  // On an overloaded machine the first run is inconclusive instead of failed, so the retry decides alone.
+  // An overloaded machine can make the retry inconclusive, which the exit code does not show.
   if (runs.some((one) => one.verdict === 'inconclusive')) throw new Inconclusive(stdout);
-  assert.equal(exitCode, 2, stdout + stderr);
-  assert.match(stdout, /\nFLAKY {2}.*CTL-CMP-12/);
-  assert.equal(verdict, 'inconclusive');
+  assert.equal(exitCode, 1, stdout + stderr);
+  assert.match(stdout, /\nFAILED {2}.*CTL-CMP-12/);
+  assert.equal(verdict, 'fail');
   assert.match(failure!, /exit code 7/);
   assert.deepEqual([failureDetails?.kind, failureDetails?.fields?.exit], ['process-exit', 'exit code 7']);
   assert.deepEqual(runs[0]?.failureDetails, failureDetails);
