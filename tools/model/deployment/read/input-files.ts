@@ -6,6 +6,7 @@ import { readErrorText, readInput, type UnreadableInput } from '../../../base/in
 import { inputLimits } from '../../../base/input/input-limits.ts';
 import { proxyLines } from './proxy-file.ts';
 import type { FolderOwner, LeftOut } from '../platforms/workload.ts';
+import { savedReleaseIn } from './saved-release.ts';
 
 /** A file or folder that has no bearing on the servers. Unlike `LeftOut`, it does not make a check incomplete. */
 export interface Ignored {
@@ -62,6 +63,12 @@ export class InputFiles {
     }
     const isJson = isProxy || file.endsWith('.json');
     return isJson ? proxyLines(content.toString('utf8')) : parseAllProperties(content.toString('latin1'));
+  }
+
+  /** The release that a saved configuration names; null for any other file. */
+  savedRelease(file: string): string | null {
+    const content = this.#content(file, inputLimits.settingsBytes);
+    return Buffer.isBuffer(content) ? savedReleaseIn(content.toString('latin1')) : null;
   }
 
   /** The text of a file that may be anything, or why it has none. Unlike `text`, it neither caches nor records. */

@@ -39,7 +39,7 @@ export type NamedFile = Pick<
   | 'workload'
   | 'start'
 > & {
-  /** The release according to the container's image. */
+  /** The release according to the container's image, or to the comment in a saved file. */
   readonly release?: string | null;
   readonly host?: string;
 };

@@ -197,7 +197,7 @@ function readAlone(input: InputFiles, { file, role, inFolder }: RequestedFile, l
     if (declared !== null) leftOut.push({ path: file, line: 1, why, isUnresolved: true });
     return [];
   }
-  if (declared !== null) return [{ path: file, role: declared, pairs }];
+  if (declared !== null) return [{ path: file, role: declared, pairs, release: input.savedRelease(file) }];
   if (!inFolder)
     throw new SetupError(
       `${file}: cannot tell whether this configures a NameServer, a controller or a broker. Pass it with --namesrv, --controller or --broker.`,

@@ -3,6 +3,7 @@ import { readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
+import { readDeployment } from '../../../model/deployment/read/read-deployment.ts';
 import type { SuggestedSetting } from '../rule.ts';
 import { replica } from '../../../model/cluster/snapshot.fixture.ts';
 import type { RunningFile } from './running-files.ts';
@@ -36,7 +37,22 @@ test('each server is saved to a file named after it, readable only by its owner 
   assert.notEqual(modes[1], 0);
   assert.match(
     readFileSync(path.join(site, names[0]!), 'utf8'),
-    /^brokerName=orders\ninnerClient.*"secretKey":"s"\}\n$/,
+    /^brokerName=orders\ninnerClient.*"secretKey":"s"\}\n# switchlab/,
   );
   assert.throws(() => assertEmpty(site, 'site'), /--save site: the folder already contains files/);
+});
+
+test('a saved file carries the release that its server reported, but not an assumed one', async () => {
+  await using folder = await temporaryFolder();
+  const on = (address: string, release: string | null) => ({
+    ...fileOf(address),
+    server: replica(0, { address, release }),
+  });
+  saveSite([on('10.0.1.1:10911', '5.1.4'), on('10.0.1.2:10911', null)], folder.path, '.');
+  const releases = (...versions: string[]) =>
+    readDeployment({ base: folder.path, paths: ['.'], versions }).deployment.files.map(({ facts }) =>
+      facts.versionGiven ? facts.version : null,
+    );
+  assert.deepEqual(releases(), ['5.1.4', null]);
+  assert.deepEqual(releases('5.5.1'), ['5.5.1', '5.5.1']);
 });

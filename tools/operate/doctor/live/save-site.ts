@@ -4,6 +4,7 @@ import { secretFile } from '../../../lab/access/home-files.ts';
 import { SetupError } from '../../../base/errors.ts';
 import { propertiesText } from '../../../base/text/properties-text.ts';
 import { isSecret } from '../../../base/secrets.ts';
+import { savedReleaseLine } from '../../../model/deployment/read/saved-release.ts';
 import type { RunningFile } from './running-files.ts';
 
 /** Throws `SetupError` if the folder is not empty, because old files would be read together with the new ones. */
@@ -22,13 +23,13 @@ export function saveSite(
   const names = Map.groupBy(files, nameOf);
   return new Map(
     files.map((file) => {
-      const { address } = file.server;
+      const { address, release } = file.server;
       const port = names.get(nameOf(file))!.length > 1 ? `-${address.slice(address.lastIndexOf(':') + 1)}` : '';
       const name = `${nameOf(file)}${port}.conf`;
       const hasSecret = file.lines.some(([key]) => isSecret(key));
       writeFileSync(
         path.join(folder, name),
-        `${propertiesText(Object.fromEntries(file.lines))}${possibleDefaultsText(file)}`,
+        `${propertiesText(Object.fromEntries(file.lines))}${possibleDefaultsText(file)}${release === null ? '' : savedReleaseLine(release)}`,
         hasSecret ? secretFile : {},
       );
       return [file, path.join(shown, name)];

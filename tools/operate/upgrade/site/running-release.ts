@@ -14,7 +14,7 @@ export interface RunningRelease {
 }
 
 /**
- * Returns Switchlab's own server standing in for the release in the brokers' image tags or start commands. If they
+ * Returns Switchlab's own server standing in for the release in the brokers' image tags, start commands or saved files. If they
  * differ, the oldest is used.
  */
 export function runningRelease(brokers: readonly ConfFile[]): RunningRelease {
@@ -32,9 +32,7 @@ export function runningRelease(brokers: readonly ConfFile[]): RunningRelease {
 
 function sourceOf({ workload, start, path }: ConfFile['facts']): string {
   if (workload != null) return `The image of ${workload.name} in ${workload.path}:${workload.line}`;
-  return start === undefined
-    ? `The image of the containers that mount ${path}`
-    : `The broker started in ${start.path}:${start.line}`;
+  return start === undefined ? `The broker that reads ${path}` : `The broker started in ${start.path}:${start.line}`;
 }
 
 /** Marks the release that a rehearsal starts from if neither a file nor `--from` names one. */

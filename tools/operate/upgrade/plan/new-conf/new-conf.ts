@@ -1,6 +1,7 @@
 import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { resolveUserPath } from '../../../../base/paths/user-folder.ts';
+import { withoutSavedRelease } from '../../../../model/deployment/read/saved-release.ts';
 import type { DeployedServer } from '../../site/server.ts';
 import type { PlannedFiles } from '../new-files.ts';
 import { changedLines, type FileChanges, fileChangesOf } from './file-changes.ts';
@@ -59,7 +60,8 @@ function copyOf(changes: FileChanges): Buffer | null {
   if (!changes.isExact || !statSync(file, { throwIfNoEntry: false })?.isFile()) return null;
   const text = storedText(readFileSync(file));
   const lines = changedLines(text, changes);
-  return lines && text.encode(lines);
+  // The release in a saved file is that before the upgrade.
+  return lines && text.encode(lines.map(withoutSavedRelease));
 }
 
 /**
