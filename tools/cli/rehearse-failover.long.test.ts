@@ -14,6 +14,7 @@ const files = [
   'production/controller-2.conf',
   'production/controller-3.conf',
 ];
+
 const intoControllerMode = 'master-slave-beside-old-nameservers';
 
 /** Rehearses the plan on a SYNC_MASTER of 4.x with its slave, and rolls it back. */
@@ -24,14 +25,15 @@ async function rehearsed(t: TestContext, plan: string) {
   const { exitCode, all, stdout } = await rehearse(t, folder.path, cluster, { more: ['--json'], wayBack: true }).run;
   const { failover, wayBack } = JSON.parse(stdout) as RehearsalJson;
   assert.equal(wayBack?.failure, null, all);
-  return { exitCode, all, group: failover!.groups[0]! };
+  return { exitCode, all, group: failover!.groups[0]!, disconnected: failover!.disconnected![0]! };
 }
 
 test('the trial failover loses nothing after a plan that keeps the group synchronous', async (t) => {
-  const { exitCode, all, group } = await rehearsed(t, intoControllerMode);
+  const { exitCode, all, group, disconnected } = await rehearsed(t, intoControllerMode);
   assert.equal(exitCode, 0, all);
   assert.ok(group.sent > 0, all);
   assert.deepEqual([group.wasSynchronous, group.acknowledged, group.lost], [true, 0, 0]);
+assert.equal(disconnected.lost, 0, all);
 });
 
 test('the trial failover detects message loss if the plan omits the "keep synchronous" step', async (t) => {
@@ -42,9 +44,10 @@ test('the trial failover detects message loss if the plan omits the "keep synchr
   for (const stage of plan.stages) stage.steps = stage.steps.filter((step) => step.do !== 'keep synchronous');
   const file = path.join(folder.path, 'weaker.yaml');
   writeFileSync(file, stringify(plan));
-  const { exitCode, all, group } = await rehearsed(t, file);
+  const { exitCode, all, group, disconnected } = await rehearsed(t, file);
   assert.equal(exitCode, 1, all);
   assert.ok(group.acknowledged > 0, all);
   assert.equal(group.lost, group.acknowledged);
   assert.equal(group.wasSynchronous, true);
+assert.ok(disconnected.lost! > 0, all);
 });

@@ -4,7 +4,7 @@ import type { PlanAction } from './action.ts';
 import { changedSettings, type KeyChange, keyChanges } from './instructions/key-changes.ts';
 import type { UpgradePlan } from './plan-file.ts';
 import { isConfiguredMaster, roleModeOf, type Site, type SiteMember } from './site.ts';
-import { replicasNeeded, synchronousSettings } from './synchronous-replication.ts';
+import { replicasNeeded, synchronousSettings, affordableSettings } from './synchronous-replication.ts';
 
 interface MemberState {
   readonly settings: Settings;
@@ -69,6 +69,17 @@ export class PlannedState {
     );
     const { settings } = this.#current.get(member)!;
     return Object.fromEntries(Object.entries(wanted).filter(([key]) => settings[key] === undefined));
+  }
+
+  /** The settings that a `configure` step changes on a broker. */
+  missingOf({ recommended, chosen }: Extract<PlanAction, { verb: 'configure' }>['of'], member: SiteMember): Settings {
+    const settingsOf = (replica: SiteMember) => this.#current.get(replica)!.settings;
+    const own = settingsOf(member);
+    const affordable = affordableSettings(recommended, this.#site.replicas(member.group!).map(settingsOf));
+    return Object.fromEntries([
+      ...Object.entries(affordable).filter(([key]) => own[key] === undefined),
+      ...Object.entries(chosen).filter(([key, value]) => String(own[key]) !== String(value)),
+    ]);
   }
 
   /** Whether a group has a running master that cannot acknowledge messages until more of its replicas run. */

@@ -16,6 +16,7 @@ import {
   storeOf,
   storeOfStopped,
   type StoreLocation,
+  seedStore,
 } from './stores/store-files.ts';
 import { unconvertStore } from './stores/store-conversion.ts';
 import { roleOf } from './synchronous-replication.ts';
@@ -87,6 +88,8 @@ export async function runAction(action: PlanAction, member: SiteMember, context:
       return site.accountFiles.copyToOtherRelease(member);
     case 'copy':
       return `${name}: ${await copy(action.of, member, context)} files copied`;
+    case 'seed':
+      return `${name}: ${await seedStore(member, await site.servingMaster(member.group!))} files copied`;
     case 'keep':
       return `${name}: ${await copyFiles(storeOfStopped(member), keptStore(member))} files backed up`;
     case 'unconvert':

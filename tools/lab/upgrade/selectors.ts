@@ -11,6 +11,7 @@ export const stageSelectors = [
   'each joining controller',
   'each group',
   'each joining group',
+  'each joining broker',
   'each slave',
   'each master',
 ] as const;

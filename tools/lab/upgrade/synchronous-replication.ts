@@ -77,6 +77,19 @@ export function synchronousSettings(before: GroupSettings, after: GroupSettings)
   return { allAckInSyncStateSet: true, ...(minimum > 1 ? { minInSyncReplicas: minimum } : {}) };
 }
 
+/** The replication settings among `wanted` with which a group in controller mode still accepts writes after a failover. */
+export function affordableSettings(
+  { allAckInSyncStateSet, minInSyncReplicas }: Settings,
+  replicas: readonly Settings[],
+): Settings {
+  const size = electable(replicas).length;
+  if (size < 2 || replicas.some((config) => roleModeOf(config) !== 'elected')) return {};
+  return {
+    ...(allAckInSyncStateSet !== undefined && { allAckInSyncStateSet }),
+    ...(minInSyncReplicas !== undefined && size > Number(minInSyncReplicas) && { minInSyncReplicas }),
+  };
+}
+
 /** The `minInSyncReplicas` without which a release loses messages despite `allAckInSyncStateSet`; null if it needs none. */
 export function minimumInSync({ rocketmq }: Target): { readonly replicas: number; readonly issue: KnownIssue } | null {
   if (rocketmq === null) return null;

@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs';
-import { readdir, rm, rmdir } from 'node:fs/promises';
+import { mkdir, readdir, rm, rmdir, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { Inconclusive } from '../../../base/errors.ts';
 import { copyTree } from '../../machine/sparse-copy.ts';
 import { isRunning, type SiteMember } from '../site.ts';
-import { commitLogFolders } from './stores.ts';
+import { commitLogFolders, epochFileOf } from './stores.ts';
 
 export interface StoreLocation {
   readonly root: string;
@@ -40,6 +40,16 @@ export async function copyFiles(from: StoreLocation, to: StoreLocation, only?: r
   const files = (await filesOf(from)).filter(({ name }) => only === undefined || matchesAny(name, only));
   await copyTree(files.map(({ name, file }) => [file, fileIn(to, name)]));
   return files.length;
+}
+
+/** Gives a new replica the log of a running master, as the procedure `resync-replica` does. */
+export async function seedStore(member: SiteMember, master: SiteMember): Promise<number> {
+  const to = storeOfStopped(member);
+  await copyTree([[epochFileOf(master), epochFileOf(member)]]);
+  const segments = await copyFiles(storeOf(master), to, [logName]);
+  await mkdir(to.root, { recursive: true });
+  await writeFile(path.join(to.root, 'abort'), '');
+  return segments + 1;
 }
 
 export function storeAt(root: string): StoreLocation {

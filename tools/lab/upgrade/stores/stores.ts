@@ -37,8 +37,12 @@ export function namesInStore({ storeFolder }: SiteMember, what: 'topics' | 'subs
   return Object.keys(entries ?? {});
 }
 
-export function epochFiles({ storeFolder, prepared: { config } }: SiteMember): string[] {
-  const file = String(config.storePathEpochFile ?? path.join(storeFolder!, 'epochFileCheckpoint'));
+export function epochFileOf({ storeFolder, prepared: { config, folder } }: SiteMember): string {
+  return path.resolve(folder, String(config.storePathEpochFile ?? path.join(storeFolder!, 'epochFileCheckpoint')));
+}
+
+export function epochFiles(member: SiteMember): string[] {
+  const file = epochFileOf(member);
   const folder = path.dirname(file);
   if (!existsSync(folder)) return [];
   return readdirSync(folder).filter((name) => name === path.basename(file) || name === `${path.basename(file)}.bak`);

@@ -42,20 +42,22 @@ export function guaranteeChangeMessages(
 
 function adviceOn({ guarantee, before, after, file }: PlannedChange, replicas: number, to: Target): string {
   if (guarantee === 'slaveReads' && after === 'refused')
-    return 'Consumers receive no messages while a group has no master. Set slaveReadEnable=true on every replica, or accept that.';
+    return 'Consumers receive no messages while a group has no master. Rehearse again with --configure slaveReadEnable=true, or accept that.';
   if (guarantee === 'slaveReads')
     return 'Consumers can then read while a master restarts. Keep slaveReadEnable=true, or remove it after the last step.';
+  if (guarantee === 'replication' && file.flag('allAckInSyncStateSet'))
+    return 'Every send then waits for the in-sync slaves, so that a failover loses no message. Keep that, or rehearse again with --configure allAckInSyncStateSet=false.';
   if (guarantee === 'flush' && after === 'SYNC_FLUSH')
     return 'Every send then waits for the disk, which lowers throughput; DLedger ignores that setting. Keep that, or set flushDiskType=ASYNC_FLUSH.';
   if (guarantee !== 'copies' || !file.flag('enableControllerMode'))
     return `No step restores it. Check ${guaranteeDescriptions[guarantee].settings}, or accept the change.`;
   if (!file.flag('allAckInSyncStateSet'))
-    return `Without allAckInSyncStateSet, the master waits for inSyncReplicas brokers, whatever minInSyncReplicas is. Set inSyncReplicas=${before} on every replica, or accept the change.`;
+    return `Without allAckInSyncStateSet, the master waits for inSyncReplicas brokers, whatever minInSyncReplicas is. Rehearse again with --configure inSyncReplicas=${before}, or accept the change.`;
   const issue = minimumInSync(to)?.issue;
   const risk = `A master that has lost its slaves keeps acknowledging messages.${issue === undefined ? '' : ` ${to.rocketmq} has a known issue: ${issue.title}`}`;
   return replicas > Number(before)
-    ? `${risk} Set minInSyncReplicas=${before} on every replica, or accept the risk.`
-    : `${risk} minInSyncReplicas=${before} on every replica limits that to the sends already waiting for a slave, but ${replicas === 2 ? twoReplicaCaveat : 'the group then refuses writes while any replica is down, so add a replica'}. Set it, or accept the risk.`;
+    ? `${risk} Rehearse again with --configure minInSyncReplicas=${before}, or accept the risk.`
+    : `${risk} minInSyncReplicas=${before} on every replica limits that to the sends already waiting for a slave, but ${replicas === 2 ? twoReplicaCaveat : 'the group then refuses writes while any replica is down, so add a replica'} (--goal more-replicas, after this upgrade). Set it with --configure minInSyncReplicas=${before}, or accept the risk.`;
 }
 
 /** @param changes the changes of a single group */

@@ -1,9 +1,16 @@
 import { counted } from '../../../base/text/units.ts';
+import type { Disconnection } from './disconnection-trial.ts';
 import type { FailoverTrial, GroupFailover } from './failover-trial.ts';
 
 /** The groups that lost messages although their old settings allowed no loss. */
 export function weakenedGroups(trial: FailoverTrial | null): string[] {
-  return (trial?.groups ?? []).flatMap(({ group, wasSynchronous, lost }) => (wasSynchronous && lost ? [group] : []));
+  const killed = (trial?.groups ?? []).flatMap(({ group, wasSynchronous, lost }) =>
+    wasSynchronous && lost ? group : [],
+  );
+  const cutOff = (trial?.disconnected ?? []).flatMap(({ groups, wasSynchronous, lost }) =>
+    wasSynchronous && lost ? groups : [],
+  );
+  return [...new Set([...killed, ...cutOff])];
 }
 
 export function failoverLines({ groups, skipped }: FailoverTrial): string[] {
@@ -17,6 +24,13 @@ export function failoverLines({ groups, skipped }: FailoverTrial): string[] {
   return [...Map.groupBy(results, ({ text }) => text)].map(
     ([text, same]) => `Trial failover of ${same.map(({ group }) => group).join(', ')}: ${text}`,
   );
+}
+
+export function disconnectionText(result: Disconnection): string {
+  const groups = result.groups.join(', ');
+  if (result.lost === null)
+    return `It is unknown what a disconnected master of ${groups} loses, because that trial did not finish: ${result.reason}`;
+  return `With the final settings of ${groups}, a disconnected master lost ${result.lost} of ${result.acknowledged} acknowledged messages.`;
 }
 
 function resultText({ wasSynchronous, sent, acknowledged, lost }: GroupFailover): string {

@@ -9,6 +9,7 @@ import { isRunning, processOf, roleModeOf, type Site, type SiteMember } from '..
 import { commitLogFolders, logEndsOnDisk } from '../../../lab/upgrade/stores/stores.ts';
 import { isSynchronous } from '../../../lab/upgrade/synchronous-replication.ts';
 import { nextMaster } from '../../../lab/upgrade/load/upgrade-load.ts';
+import type { Disconnection } from './disconnection-trial.ts';
 
 /** The result of killing a group's master after the upgrade. These fields appear in the JSON output. */
 export interface GroupFailover {
@@ -25,6 +26,8 @@ export interface GroupFailover {
 export interface FailoverTrial {
   readonly groups: readonly GroupFailover[];
   readonly skipped: readonly { readonly group: string; readonly reason: string }[];
+  /** One entry for each kind of group in controller mode that has a slave. */
+  readonly disconnected?: readonly Disconnection[];
 }
 
 interface Replicas {

@@ -22,21 +22,28 @@ export function plannedChanges(files: PlannedFiles & Pick<Upgrade, 'from' | 'to'
     members.filter(({ group }) => group !== null),
     ({ group }) => group!,
   );
-  const stateOf = (member: SiteMember, target: Target, pairs: ConfLines) => {
+  const stateOf = (member: SiteMember, target: Target, pairs: ConfLines, replicas: number) => {
     const server = serverOf(member)!;
     const file = new ConfFile({ ...server.file.facts, pairs, version: versionOf(target) });
-    const replicas = groups.get(member.group!)!.length;
+
     return { file, guarantees: guaranteesOf({ file, replicas, javaOptions: javaOptionsOf(server) }) };
   };
   // After a rehearsal, an upgraded process has the new release as its target.
   const firstTarget = (member: SiteMember) => (isUpgraded(script, member) ? from : member.prepared.target);
   return [...groups].flatMap(([name, own]) => {
     const old = groups.get(own[0]!.replaces ?? name)!.filter(({ joins }) => !joins);
-    const before = old.map((one) => stateOf(one, firstTarget(one), serverOf(one)!.file.facts.pairs).guarantees);
+    const before = old.map(
+      (one) => stateOf(one, firstTarget(one), serverOf(one)!.file.facts.pairs, old.length).guarantees,
+    );
     if (before.length === 0) return [];
     return own.flatMap((member, i) => {
       const target = member.joins || isUpgraded(script, member) ? to : member.prepared.target;
-      const { file, guarantees } = stateOf(member, target, confLinesAfterPlan(script, member, serverOf(member)!.file));
+      const { file, guarantees } = stateOf(
+        member,
+        target,
+        confLinesAfterPlan(script, member, serverOf(member)!.file),
+        own.length,
+      );
       const predecessor = before[member.joins ? i : old.indexOf(member)] ?? before.at(-1)!;
       return guaranteeDifferences(predecessor, before, guarantees)
         .filter(({ guarantee }) => !member.joins || (guarantee !== 'data' && guarantee !== 'ports'))

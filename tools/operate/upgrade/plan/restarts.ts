@@ -14,6 +14,7 @@ const rolesOfStage: Readonly<Record<StageSelector, readonly Role[]>> = {
   once: [],
   'each group': [],
   'each joining group': [],
+  'each joining broker': ['broker'],
   'each NameServer': ['namesrv'],
   'each plain NameServer': ['namesrv'],
   'each controller': ['controller', 'namesrv'],
@@ -48,7 +49,7 @@ export function restartPatternOf(
     isUpgraded: has(steps, 'upgrade'),
     commandValues: new Set(commands.join(' ').match(/(?<=\{(?:master\.)?)\w+(?=\})/g)),
     isOneByOne: has(oneByOne, 'upgrade'),
-    isConfiguredOneByOne: has(steps, 'set', 'unset', 'keep synchronous') && has(oneByOne, 'stop'),
+    isConfiguredOneByOne: has(steps, 'set', 'unset', 'keep synchronous', 'configure') && has(oneByOne, 'stop'),
     isStoppedTogether: has(together, 'stop'),
   };
 }

@@ -14,6 +14,12 @@ import { isRunning, processOf, type Site } from '../../../lab/upgrade/site.ts';
 import type { Violation } from '../../../lab/check/ledger.ts';
 import { UpgradeAudit } from '../../../lab/upgrade/upgrade-audit.ts';
 import { type MessageCheck, UpgradeLoad } from '../../../lab/upgrade/load/upgrade-load.ts';
+import {
+  type Disconnection,
+  type DisconnectionCase,
+  disconnectionCasesOf,
+  runDisconnectionTrial,
+} from '../guarantees/disconnection-trial.ts';
 import type { SiteAccess } from '../site/access/site-access.ts';
 import { siteTlsOf } from '../site/tls/site-tls.ts';
 import { userFolder } from '../../../base/paths/user-folder.ts';
@@ -183,15 +189,10 @@ export class Rehearsal implements AsyncDisposable {
       await awaitCondition('topics known', site, groups, readProfile(profile));
     }
     const deadline = { deadlineMs: deadlines.online };
-    await using load = await UpgradeLoad.start({
-      site,
-      plan,
-      topic,
-      seed,
-      evidenceFolder,
-      rate: messagesPerSecond,
-      deadline,
-    });
+    await using traffic = new AsyncDisposableStack();
+    const load = traffic.use(
+      await UpgradeLoad.start({ site, plan, topic, seed, evidenceFolder, rate: messagesPerSecond, deadline }),
+    );
     onProgress('sending and consuming');
     await this.#comesUp(() => load.awaitFlow(groups, seedMessages));
     const synchronous = synchronousGroups(site);
@@ -225,10 +226,12 @@ export class Rehearsal implements AsyncDisposable {
       ? await Promise.all(own.pending.map((group) => awaitPendingOutcome(group, site, deadline)))
       : [];
     const triesFailover = failover && isUpgraded;
+    const cases = triesFailover ? disconnectionCasesOf(site, synchronous) : [];
     if (triesFailover) onProgress('trial failover: freezing the slaves, then killing the masters');
     const killed = triesFailover ? await runFailoverTrial(site, load, synchronous, readProfile(profile)) : null;
     const back =
       goesBack && messageCheck?.lost.length === 0 ? await this.#rollBack(runner, load, killed?.restart) : null;
+    await traffic.disposeAsync();
     return {
       script: runner.script,
       masters: runner.masters,
@@ -236,9 +239,22 @@ export class Rehearsal implements AsyncDisposable {
       messageCheck,
       ownLogs,
       pending,
-      failover: killed?.trial ?? null,
+      failover: killed && { ...killed.trial, disconnected: await this.#disconnectMasters(cases) },
       wayBack: back,
     };
+  }
+
+  async #disconnectMasters(cases: readonly DisconnectionCase[]): Promise<Disconnection[]> {
+    // The trials depend on timing, so they get the machine to themselves.
+    await this.#userSite[Symbol.asyncDispose]();
+    const results: Disconnection[] = [];
+    for (const [i, one] of cases.entries()) {
+      this.#ending.signal.throwIfAborted();
+      this.#options.onProgress(`trial failover: disconnecting a master with the settings of ${one.groups.join(', ')}`);
+      const evidenceFolder = path.join(this.#options.evidenceFolder, 'server-logs', `disconnected-${i + 1}`);
+      results.push(await runDisconnectionTrial(one, { ...this.#options, evidenceFolder }, this.#resources));
+    }
+    return results;
   }
 
   /** @param restart starts the brokers that the trial failover has killed */
@@ -325,7 +341,7 @@ function resultIn(withUserPaths: (text: string) => string, run: PlanResult): Pla
 function expectedMasters(site: Site): Masters {
   return new Map(
     site.groups(false).map((group) => {
-      const replicas = site.replicas(group);
+      const replicas = site.replicas(group).filter(({ joins }) => !joins);
       const configured = replicas.find(({ prepared: { config } }) =>
         String(config.brokerRole ?? 'ASYNC_MASTER').endsWith('_MASTER'),
       );

@@ -3,6 +3,7 @@ import path from 'node:path';
 import { Assignments } from '../../../model/deployment/read/assignments.ts';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { type HeldFolder, holdResults } from '../../../lab/machine/held-folder.ts';
+import { withWantedSettings } from '../plan/wanted-settings.ts';
 import { ownServerNoticeOf } from './own-server.ts';
 import type { RehearsalOptions } from './rehearsal.ts';
 import type { DeployedServer } from '../site/server.ts';
@@ -50,6 +51,7 @@ export interface RehearseArguments {
   readonly host?: string[];
   readonly image?: string[];
   readonly set?: string[];
+  readonly configure?: string[];
   readonly profile: string;
   readonly seed: number;
   readonly folder?: string;
@@ -143,12 +145,14 @@ export async function resolveRequest(
     new Map((options.image ?? []).map((text) => assigned('--image', text))),
   );
   const upgrade = { servers, from, to };
-  const { plan, why } = choosePlanFrom(options, upgrade);
+  const { plan: written, why } = choosePlanFrom(options, upgrade);
+  const chosen = Object.fromEntries((options.configure ?? []).map((text) => assigned('--configure', text)));
+  const plan = withWantedSettings(written, upgrade, chosen);
   const ownServer = ownServerNoticeOf(from, to, argv);
   if (!options.dryRun && ownServer !== null) assertRunnableOnOwnServer(running, plan, ownServer.command);
   const overrides = Object.fromEntries((options.set ?? []).map((text) => assigned('--set', text)));
   if (!options.showTheLoss) assertCommitLogPathKept(plan, upgrade);
-  assertSettingsSupported(upgrade, overrides, ownServer?.command ?? null);
+  assertSettingsSupported(upgrade, { ...chosen, ...overrides }, ownServer?.command ?? null);
 
   // A named run starts from an empty folder, so that logs of an earlier one are not mistaken for its own.
   const generated = options.controllers === undefined ? [] : [path.basename(newControllers)];

@@ -13,8 +13,10 @@ export function rehearsalScopeOf(
   { script, run, failover, wayBack }: Rehearsed,
 ): [rehearsed: string, notRehearsed: string] {
   const [reached, total] = [run.steps.filter(({ outcome }) => outcome !== 'refused').length, script.length];
+  const disconnected = failover?.disconnected ?? [];
   const parts: readonly (readonly [what: string, isRehearsed: boolean])[] = [
     ['a failover', failover !== null && failover.groups.length > 0],
+    ['a disconnected master', disconnected.length > 0 && disconnected.every(({ lost }) => lost !== null)],
     ['the rollback', wayBack !== null],
     ['your own messages (--store)', stores.size > 0],
   ];

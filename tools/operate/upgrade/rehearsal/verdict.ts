@@ -4,7 +4,7 @@ import type { MessageCheck } from '../../../lab/upgrade/load/upgrade-load.ts';
 import type { PendingOutcome } from '../stores/pending-outcome.ts';
 import { outagesOf } from '../runbook/outages.ts';
 import { durationRangeText } from '../runbook/manual-duration.ts';
-import { failoverLines, weakenedGroups } from '../guarantees/failover-text.ts';
+import { failoverLines, weakenedGroups, disconnectionText } from '../guarantees/failover-text.ts';
 import type { RehearsalResult, RollbackResult } from './rehearsal.ts';
 
 export interface RehearsalVerdict {
@@ -44,7 +44,11 @@ export function rehearsalVerdictOf(result: RehearsalResult): RehearsalVerdict {
       : [`Pending messages from your stores were not delivered: ${missing.map(({ group }) => group).join(', ')}.`]),
     ...(broken.length === 0 ? [] : [`${counted(broken.length, 'check', 'checks')} failed: see below.`]),
   ];
-  const unharmed = messageCheck === null ? [] : ['No acknowledged message was lost.'];
+  const disconnected = failover?.disconnected ?? [];
+  const nothingLost = disconnected.every(({ lost }) => lost === 0)
+    ? 'No acknowledged message was lost.'
+    : 'The steps lost no acknowledged message.';
+  const unharmed = messageCheck === null ? [] : [nothingLost];
   const weakened = weakenedGroups(failover);
   const weakening = `Do not upgrade this way: afterwards a failover of ${weakened.join(', ')} loses acknowledged messages, which the old settings did not allow. During the upgrade itself:`;
   const answer = [
@@ -52,6 +56,7 @@ export function rehearsalVerdictOf(result: RehearsalResult): RehearsalVerdict {
     ...endOf(run, script.length),
     ...(losses.length > 0 ? losses : unharmed),
     ...outageOf(run),
+    ...disconnected.map(disconnectionText),
   ];
   const lines = [
     answer.join(' '),

@@ -5,8 +5,8 @@ import { issueHitsOf } from '../../doctor/releases/known-issues.ts';
 import { deploymentsOf, type UserFiles } from './planned-deployments.ts';
 
 /**
- * Warns about observed known issues that can lose messages after the upgrade but not before it. A rehearsal does not
- * trigger them, so passing it does not rule them out.
+ * Warns about observed known issues that can lose messages after the upgrade but not before it. A rehearsal triggers
+ * few of them, so passing it does not rule them out.
  */
 export function addedLossDangers(files: UserFiles): string[] {
   const { rocketmq } = files.to;

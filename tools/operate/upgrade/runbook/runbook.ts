@@ -120,6 +120,7 @@ const verbTitles: Readonly<Partial<Record<PlanVerb, string>>> = {
   wait: 'Wait for',
   keep: 'Back up',
   copy: 'Copy data to',
+  seed: 'Copy data to',
   clear: 'Empty the store of',
   delete: 'Delete files of',
   convert: 'Convert the store of',

@@ -1,3 +1,4 @@
+import { isOn } from '../../../base/input/settings-file.ts';
 import { parseAddress, normalizedHost } from '../../../model/deployment/host.ts';
 import { SetupError } from '../../../base/errors.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
@@ -18,18 +19,17 @@ export function planAddsControllers({ start }: UpgradePlan): boolean {
 
 /**
  * Returns the running group that an added group replaces: the one named with `--replaces`, the only one, or the one
- * whose name is a prefix of the added group's. Throws `SetupError` if none matches.
+ * whose name is a prefix of the added group's. Returns null for a group that already runs, and throws `SetupError` if
+ * none matches.
  */
-export function groupReplacedBy(added: string, running: readonly string[], { replaces }: AddedServers): string {
+export function groupReplacedBy(added: string, running: readonly string[], { replaces }: AddedServers): string | null {
+  if (running.includes(added)) return null;
   const named = replaces.get(added);
   if (named !== undefined) {
     if (running.includes(named)) return named;
     throw new SetupError(`--replaces ${added}=${named}: no broker of the group "${named}" runs before the upgrade.`);
   }
-  if (running.includes(added))
-    throw new SetupError(
-      `--add: the group "${added}" already exists before the upgrade. A new group needs a different brokerName.`,
-    );
+
   const longestFirst = running.toSorted((a, b) => b.length - a.length);
   const found = running.length === 1 ? running[0] : longestFirst.find((group) => added.startsWith(group));
   if (found !== undefined) return found;
@@ -45,18 +45,38 @@ export function groupReplacedBy(added: string, running: readonly string[], { rep
 export function missingFiles({ start }: UpgradePlan, servers: readonly DeployedServer[]): string | null {
   if (start.groupsJoin && !added(servers, 'broker'))
     return "the configuration files of the new groups' brokers: --add <files>";
+  if (start.replicasJoin && !added(servers, 'broker'))
+    return 'the configuration files of the new replicas: --add <files>';
   if (start.controllersJoin && !added(servers, 'controller'))
     return 'the configuration files of the new controllers: --add <files>';
   return null;
 }
 
 export function whyAddedFilesDoNotFit(plan: UpgradePlan, servers: readonly DeployedServer[]): string | null {
-  const { groupsJoin, controllersJoin } = plan.start;
+  const { groupsJoin, replicasJoin, controllersJoin } = plan.start;
+  const brokers = servers.filter(({ joins, role }) => joins && role === 'broker');
+  const misfit = brokers.map((broker) => whyBrokerDoesNotFit(plan, broker)).find((reason) => reason !== null);
+  if (misfit !== undefined) return misfit;
   const unwanted =
-    (groupsJoin ? undefined : added(servers, 'broker')) ??
+    (groupsJoin || replicasJoin ? undefined : added(servers, 'broker')) ??
     (controllersJoin || planAddsControllers(plan) ? undefined : added(servers, 'controller')) ??
     added(servers, 'namesrv');
   return unwanted === undefined ? null : `it adds no ${unwanted.role}, but --add specifies ${unwanted.name}.`;
+}
+
+function whyBrokerDoesNotFit({ start }: UpgradePlan, { name, group, replaces, file }: DeployedServer): string | null {
+  if (!start.replicasJoin)
+    return replaces === null
+      ? `it adds no replica to ${group}, but --add specifies ${name}. Add replicas in a separate run with --goal more-replicas, once the group is in controller mode. A new group needs a different brokerName.`
+      : null;
+  if (replaces !== null)
+    return `it adds replicas to running groups, but no running broker has the brokerName of ${name}.`;
+  const { enableControllerMode, asyncLearner } = Object.fromEntries(
+    file.facts.pairs.map(({ key, value }) => [key, value]),
+  );
+  if (!isOn(enableControllerMode))
+    return `it adds replicas in controller mode, but ${name} lacks enableControllerMode=true.`;
+  return isOn(asyncLearner) ? `it waits until ${name} is in the SyncStateSet, which a learner never is.` : null;
 }
 
 function added(servers: readonly DeployedServer[], role: DeployedServer['role']): DeployedServer | undefined {

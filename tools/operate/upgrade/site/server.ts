@@ -33,6 +33,6 @@ export interface DeployedServer extends ServerIdentity {
   readonly machine: string | null;
   /** Whether the user passed it as a server that the plan adds. */
   readonly joins: boolean;
-  /** For an added broker, the group that its group replaces; otherwise null. */
+  /** For a broker of an added group, the group that it replaces; otherwise null. */
   readonly replaces: string | null;
 }

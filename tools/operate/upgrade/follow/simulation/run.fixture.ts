@@ -205,7 +205,7 @@ export class SimulatedRun {
       return true;
     }
     const isInUse = servers.some((name) => this.cluster.server(name).process !== null);
-    const touchesStore = ['keep', 'clear', 'copy', 'delete', 'convert'].includes(step.action.verb);
+    const touchesStore = ['keep', 'clear', 'copy', 'seed', 'delete', 'convert'].includes(step.action.verb);
     assert.ok(!(touchesStore && isInUse), 'follow asks for a change to the store of a running server');
     if (action.kind === 'run') for (const name of action.resync) this.#resync(name);
     if (kind === 'run' && this.forgets === step.number) this.forgets = null;

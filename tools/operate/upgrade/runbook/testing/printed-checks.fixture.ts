@@ -38,6 +38,7 @@ export interface PrintedCheck {
 /** What the commands in the instruction of a step other than a wait must show, by verb and subcommand. */
 const claimsOfInstructions: Readonly<Record<string, readonly string[]>> = {
   'start getSyncStateSet': ['group unknown', 'master elected'],
+  'seed getSyncStateSet': ['master elected'],
   'start getControllerMetaData': ['led'],
   'start brokerStatus': ['caught up'],
   'check listAcl': ['permission listed'],

@@ -1,0 +1,141 @@
+// The servers of a rehearsal connect to each other directly, and a lost message would spoil the check of the rollback.
+// A master is therefore disconnected in a separate lab cluster, with the releases and settings of the upgraded one.
+
+import { mkdirSync } from 'node:fs';
+import { errorText } from '../../../../reference-impl/base/errors.ts';
+import { type Settings, isOn } from '../../../base/input/settings-file.ts';
+import { isLabBug } from '../../../base/errors.ts';
+import { until } from '../../../base/waiting/until.ts';
+import { PinnedProducer } from '../../../lab/actions/clients/pinned-producer.ts';
+import { healEverything } from '../../../lab/actions/faults/heal-everything.ts';
+import { LedgerCheck } from '../../../lab/assertions/messages/ledger-check.ts';
+import { allowedLossWindows } from '../../../lab/assertions/messages/loss-windows.ts';
+import { OutageMeter } from '../../../lab/assertions/messages/outage-meter.ts';
+import { awaitGroupOnline } from '../../../lab/assertions/roles/group.ts';
+import { startLinkServer } from '../../../lab/network/link-server.ts';
+import { readProfile } from '../../../lab/settings/profile.ts';
+import type { Topology } from '../../../lab/settings/topology-nodes.ts';
+import type { Targets } from '../../../lab/targets/targets.ts';
+import { Trial } from '../../../lab/trial/trial.ts';
+import { upgradeTargets } from '../../../lab/upgrade/cluster-site.ts';
+import { type Site, type SiteMember, isRunning, roleModeOf } from '../../../lab/upgrade/site.ts';
+import { keptSettings } from '../../../lab/user-cluster/kept-settings.ts';
+import { withOwnTimeouts } from '../../../lab/user-cluster/own-timeouts.ts';
+import { confFileOf } from '../site/conf-file-of.ts';
+
+/** The result of disconnecting a master. These fields appear in the JSON output. */
+export type Disconnection = {
+  /** Groups with the same settings share one trial. */
+  readonly groups: readonly string[];
+  /** Whether their settings before the upgrade allowed no message loss. */
+  readonly wasSynchronous: boolean;
+} & ({ readonly acknowledged: number; readonly lost: number } | { readonly lost: null; readonly reason: string });
+
+export interface DisconnectionCase extends Pick<Disconnection, 'groups' | 'wasSynchronous'> {
+  readonly topology: Topology;
+  readonly targets: Targets;
+}
+
+interface DisconnectionOptions {
+  readonly profile: string;
+  readonly seed: number;
+  readonly evidenceFolder: string;
+}
+
+/**
+ * Describes the running groups whose master the controllers can replace. Call it before the rollback.
+ * @param before the result of `synchronousGroups` before the upgrade
+ */
+export function disconnectionCasesOf(site: Site, before: ReadonlySet<string>): DisconnectionCase[] {
+  const elected = site.brokers.filter((member) => isRunning(member) && canBeElected(member.prepared.config));
+  const groups = [...Map.groupBy(elected, ({ group }) => group!)]
+    .filter(([, replicas]) => replicas.length > 1)
+    .map(([group, replicas]) => ({
+      group,
+      broker: replicas[0]!,
+      wasSynchronous: before.has(replicas[0]!.replaces ?? group),
+      configs: replicas.map((replica) => labSettingsOf(replica, 'broker')),
+    }));
+  const alike = Map.groupBy(groups, ({ configs, wasSynchronous }) =>
+    JSON.stringify([
+      wasSynchronous,
+      configs.map((config) => JSON.stringify(config, Object.keys(config).sort())).sort(),
+    ]),
+  );
+  return [...alike.values()].map((same) => {
+    const { broker, wasSynchronous, configs } = same[0]!;
+    const servers = { namesrv: site.namesrvs[0]!, controller: site.controllers.find(isRunning)!, broker };
+    const { release } = servers.namesrv.prepared.target;
+    const topology: Topology = {
+      namesrvs: [{ release, controller: false, guest: false, config: labSettingsOf(servers.namesrv, 'namesrv') }],
+      controllers: [{ guest: false, config: labSettingsOf(servers.controller, 'controller') }],
+      brokers: [
+        {
+          group: 'broker-a',
+          release: 'new',
+          roles: 'elected',
+          replicas: configs.length,
+          guests: [],
+          config: {},
+          configs,
+        },
+      ],
+    };
+    const targets: Targets = { ...upgradeTargets(site.from, site.to), of: (role) => servers[role].prepared.target };
+    return { groups: same.map(({ group }) => group), wasSynchronous, topology, targets };
+  });
+}
+
+const canBeElected = (config: Settings) => roleModeOf(config) === 'elected' && !isOn(config.asyncLearner);
+
+function labSettingsOf({ prepared: { target, config } }: SiteMember, role: SiteMember['role']): Settings {
+  const { brokerPermission: _, ...own } = config;
+  return keptSettings(confFileOf(role, target, own), role).config;
+}
+
+/**
+ * Cuts a master off from the other servers while a producer keeps sending to it, reconnects it after the failover, and
+ * counts the acknowledged messages that the group no longer has.
+ * @param resources receives the processes, so that an interrupted rehearsal can stop them
+ */
+export async function runDisconnectionTrial(
+  { topology, targets, ...subject }: DisconnectionCase,
+  { profile: name, seed, evidenceFolder }: DisconnectionOptions,
+  resources: AsyncDisposableStack,
+): Promise<Disconnection> {
+  const hasOwnTimeouts = name === 'documented';
+  const profile = hasOwnTimeouts ? withOwnTimeouts(readProfile(name), topology) : readProfile(name);
+  await using own = resources.use(new AsyncDisposableStack());
+  try {
+    mkdirSync(evidenceFolder, { recursive: true });
+    const { url: toxiproxyUrl } = own.use(await startLinkServer({ runFolder: evidenceFolder }));
+    const options = { topology, targets, profile, seed, evidenceFolder, toxiproxyUrl, observe: () => undefined };
+    return { ...subject, ...(await disconnectMaster(own.use(await Trial.start(options)), hasOwnTimeouts)) };
+  } catch (thrown) {
+    if (isLabBug(thrown)) throw thrown;
+    return { ...subject, lost: null, reason: errorText(thrown).split('\n')[0]! };
+  }
+}
+
+/** @param hasOwnTimeouts the producer keeps its old route for as long as Apache's clients do */
+async function disconnectMaster(trial: Trial, hasOwnTimeouts: boolean) {
+  const [meter, producer] = [trial.with(OutageMeter), trial.with(PinnedProducer)];
+  await awaitGroupOnline(trial);
+  await meter.startTraffic();
+  const master = await trial.master();
+  await producer.pinTo(master);
+  await trial.cluster.hit(master, 'disconnected');
+  await until(
+    'another replica is master',
+    () => trial.master(),
+    (now) => now !== master,
+    trial.within('switch'),
+  );
+  await meter.measure();
+  await (hasOwnTimeouts ? producer.stopAfterRouteRefresh() : producer.stop());
+  await healEverything(trial);
+  await trial.traffic.stopProducing();
+  const { lost, overload } = await trial.with(LedgerCheck).checkAll(allowedLossWindows(trial));
+  if (overload !== undefined) throw overload;
+  return { acknowledged: trial.traffic.acknowledged, lost: lost.length };
+}
