@@ -28,7 +28,15 @@ const commandPart = z.strictObject({
   /** Commands that must run immediately afterwards, regardless of the exit code. */
   followedBy: z.array(argv).optional(),
   readOnly: z.boolean().optional(),
+  /** The operator has nothing to check between this command and that one, so both can be pasted at once. */
+  goesWith: z.enum(['next', 'previous']).optional(),
 });
+
+/**
+ * The preparation has written a copy of the file with this change. `install` puts that copy in place, and `revert`
+ * takes the change out of the installed file.
+ */
+const prepared = z.enum(['install', 'revert']).optional();
 
 const editPart = z.strictObject({
   kind: z.literal('edit'),
@@ -36,6 +44,9 @@ const editPart = z.strictObject({
   file: z.string(),
   /** Line numbers refer to the given file. `…` stands for omitted, unchanged text. `before` is null in a new file. */
   lines: z.array(z.strictObject({ line: z.number().int(), before: z.string().nullable(), after: z.string() })),
+  /** Present if a command can make the edit. `unit` names the file if it is a systemd unit. */
+  onHost: z.strictObject({ unit: z.string().nullable() }).optional(),
+  prepared,
 });
 
 const settingsPart = z.strictObject({
@@ -51,6 +62,7 @@ const settingsPart = z.strictObject({
    * absent.
    */
   changes: z.array(z.strictObject({ key: z.string(), from: z.string().nullable(), to: z.string().nullable() })),
+  prepared,
 });
 
 /** Work for which no exact command or edit can be derived from the user's files. */
@@ -68,6 +80,12 @@ export const instructionPartSchema = z.discriminatedUnion('kind', [
   editPart,
   settingsPart,
   manualPart,
+  /** Writes a copy of a file next to it, with changes that a later step installs; or checks that the copy is current. */
+  z.strictObject({
+    kind: z.literal('copy'),
+    task: z.enum(['write', 'check']),
+    of: z.discriminatedUnion('kind', [editPart, settingsPart]),
+  }),
   /** A command line that is already quoted. Only legacy instructions produce these. */
   z.strictObject({ kind: z.literal('shell'), line: z.string() }),
 ]);
@@ -76,6 +94,7 @@ export type InstructionPart = z.infer<typeof instructionPartSchema>;
 export type CommandPart = z.infer<typeof commandPart>;
 export type FileEdit = z.infer<typeof editPart>;
 export type SettingsEdit = z.infer<typeof settingsPart>;
+export type FileChange = FileEdit | SettingsEdit;
 export type ManualWork = z.infer<typeof manualPart>;
 
 /** What an operator does on one host, in order. */
@@ -84,6 +103,9 @@ export interface Instruction {
   readonly host: string | null;
   readonly parts: readonly InstructionPart[];
 }
+
+export const isFileChange = (part: InstructionPart): part is FileChange =>
+  part.kind === 'edit' || part.kind === 'settings';
 
 export const textPart = (text: string): InstructionPart => ({ kind: 'text', text });
 

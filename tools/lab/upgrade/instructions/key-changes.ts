@@ -35,6 +35,15 @@ export function changedSettings(before: Settings, changes: readonly KeyChange[])
   ]) as Settings;
 }
 
+/** The net effect of consecutive changes. */
+export function mergedChanges(changes: readonly KeyChange[]): KeyChange[] {
+  return [...Map.groupBy(changes, ({ key }) => key)].map(([key, own]) => ({
+    key,
+    from: own[0]!.from,
+    to: own.at(-1)!.to,
+  }));
+}
+
 /** The changes as shown to an operator, with placeholders filled in and secrets masked. */
 export function shownChanges(changes: readonly KeyChange[], values: PlaceholderValues): KeyChange[] {
   const shown = (key: string, value: string | null) => {

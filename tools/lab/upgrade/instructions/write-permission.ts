@@ -56,7 +56,11 @@ export function confCopy(
   if (within !== null) return [];
   const own = pathOnHost ?? `./${path.basename(file)}`;
   const copy = (...files: string[]) =>
-    command(operations.host, ['cp', '-p', ...files], pathOnHost === null ? { beside: file } : {});
+    command(
+      operations.host,
+      ['cp', '-p', ...files],
+      pathOnHost === null ? { beside: file } : { goesWith: direction === 'restore' ? 'previous' : 'next' },
+    );
   return direction === 'restore'
     ? [textPart('Restore the configuration, which the broker may have rewritten:'), copy(`${own}.${suffix}`, own)]
     : [

@@ -135,7 +135,7 @@ test('the dry run, the open decisions, the preparation and the start of downtime
   );
   assert.equal(printed.match(/Downtime begins/g)!.length, 1);
   assert.match(printed, /no new message has reached broker-a since the step/);
-  assert.match(printed, /Or run:\n +sed -i .*enableControllerMode=true/);
+  assert.match(printed, /nstall the prepared copy.*\n +cp -p \S+\.next /);
 });
 
 test('--back prints the command in a warning on a line of its own', () => {

@@ -1,4 +1,5 @@
 import { type FileEdit, type InstructionPart, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
+import type { HostLaunch } from './launch.ts';
 import type { Platform } from './platform.ts';
 import type { DeployedServer } from '../site/server.ts';
 import { abridgeChangedLine, omissionMark } from './excerpt.ts';
@@ -31,6 +32,13 @@ export function editPartsFor(release: 'old' | 'new', edits: readonly FileEdit[])
     `Change only the words that differ. ${omissionMark} stands for other text of the line, which stays as it is.`,
   );
   return [...shown, ...(isAbridged ? [note] : [])];
+}
+
+/** Says where the host has the file of an edit, if the edit shows whole ASCII lines that a command can replace. */
+export function withPlaceOnHost(part: InstructionPart, unit: HostLaunch['unit']): InstructionPart {
+  if (part.kind !== 'edit' || part.lines.some(({ before, after }) => !before || /[^ -~]/.test(before + after)))
+    return part;
+  return { ...part, onHost: { unit: part.file === unit?.path ? unit.name : null } };
 }
 
 export function othersText(others: readonly DeployedServer[]): string {

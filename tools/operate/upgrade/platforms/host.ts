@@ -9,7 +9,7 @@ import { isLoopback } from '../../../model/deployment/host.ts';
 import type { DeployedServer } from '../site/server.ts';
 import type { Target } from '../../../lab/targets/target.ts';
 import { environmentEdits, environmentSharers, withHomeInUnit } from './shared-environment.ts';
-import { editBetween, editPartsFor } from './file-edits.ts';
+import { editBetween, editPartsFor, withPlaceOnHost } from './file-edits.ts';
 
 /**
  * The part of a platform common to start scripts and systemd units: the release is installed in a folder that their
@@ -114,7 +114,7 @@ export function hostPlatform(server: DeployedServer, launch: HostLaunch, context
               `Point ${start.path}:${start.line}, and ROCKETMQ_HOME if it is set, to ${homes?.[release] ?? `the folder of the ${release} release`}.`,
             ),
           ]
-        : editPartsFor(release, edits)),
+        : editPartsFor(release, edits).map((part) => withPlaceOnHost(part, launch.unit))),
       ...launch.missing.map((file) =>
         manualWork(
           'edit',

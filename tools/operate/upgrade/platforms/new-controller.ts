@@ -23,7 +23,10 @@ export function newControllerPlatform(server: DeployedServer, context: PlatformC
   const home = newHomeOf(installation.home!, context.to);
   const isApart = installation.conf !== null && !isBelow(installation.conf, installation.home!);
   const folder = isApart ? path.posix.dirname(installation.conf) : '/etc/rocketmq';
-  const conf = `${folder}/${path.basename(server.file.path)}`;
+  // Hosts that use the same names share their instructions.
+  const keepsName =
+    hostServer(server, context).neighbours.length > 0 || path.dirname(resolveUserPath(server.file.path)) === folder;
+  const conf = `${folder}/${keepsName ? path.basename(server.file.path) : 'controller.conf'}`;
   const name = path.parse(conf).name.replaceAll(/[^\w.-]+/g, '-');
   const given = (key: string) => {
     const value = installation.variables.get(key) ?? '$';

@@ -38,8 +38,8 @@ export function systemdPlatform(server: DeployedServer, given: HostLaunch, conte
     home === null
       ? []
       : [
-          textPart(`The java process in this output must have ${home}/ in its class path:`),
           query('status', '--no-pager', '-l', unit.name),
+          textPart(`The java process in this output must have ${home}/ in its class path.`),
         ];
   const raise = [
     textPart(
@@ -79,7 +79,13 @@ export function systemdPlatform(server: DeployedServer, given: HostLaunch, conte
       ...(context.joins ? [reload] : []),
       ...(isAlone ? [systemctl('start', unit.name), ...running(base.home(isSwitched))] : [byHand('start')]),
     ],
-    switchTo: (release, state) => [...locate, ...base.switchTo(release, state), reload],
+    switchTo(release, state) {
+      const parts = base.switchTo(release, state);
+      const isByHand = parts.some(
+        (part) => part.kind === 'manual' || (part.kind === 'edit' && part.onHost === undefined),
+      );
+      return [...(isByHand ? locate : []), ...parts, reload];
+    },
     ...(stopSeconds !== null && { stopLimit: { seconds: stopSeconds, setting: 'TimeoutStopSec' } }),
     tasks: (isUpgraded) => [
       ...(context.joins ? [] : [{ kind: 'verify', parts: verify } as const]),

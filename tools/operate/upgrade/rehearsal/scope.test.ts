@@ -20,12 +20,15 @@ test("a rehearsal on Switchlab's own server lists Apache RocketMQ as not rehears
   const result = { script, run: run('held', 'held', 'held'), failover: null, wayBack };
   const [rehearsed, missing] = rehearsalScopeOf(between('reference:old', 'reference:new'), result);
   assert.equal(rehearsed, "Rehearsed on this machine, with Switchlab's own server: all 3 steps; the rollback.");
-  assert.match(missing, /^Not rehearsed: Apache RocketMQ 4\.9\.7 and 5\.3\.3; a failover; your own messages/);
+  assert.match(
+    missing,
+    /^Not rehearsed: Apache RocketMQ 4\.9\.7 and 5\.3\.3; a failover; a disconnected master; your own messages/,
+  );
 });
 
 test('a rehearsal that stops early names the steps that it did not reach', () => {
   const result = { script, run: run('held', 'refused'), failover: null, wayBack: null };
   const [rehearsed, missing] = rehearsalScopeOf(between('4.9.7', '5.5.1'), result);
   assert.match(rehearsed, /with Apache RocketMQ 4\.9\.7 and Apache RocketMQ 5\.5\.1: 1 of the 3 steps\.$/);
-  assert.match(missing, /^Not rehearsed: the steps from 2 on; a failover; the rollback; /);
+  assert.match(missing, /^Not rehearsed: the steps from 2 on; a failover; a disconnected master; the rollback; /);
 });

@@ -1,3 +1,5 @@
+import { preparedCopiesOf } from '../../../lab/upgrade/instructions/prepared-files.ts';
+import { fileCommands } from './file-commands.ts';
 import { type RollbackWarning, rollbackWarningsOf } from './rollback-warnings.ts';
 import { distinct, type Instruction, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
@@ -70,6 +72,8 @@ export function runbookSectionsOf(files: SectionsInput): RunbookSections {
       title: taskTitles[kind],
       hand: handOf(kind),
     })),
+    { title: 'Prepare the files that the steps install', hand: copyInstructions(script, 'write') },
+    { title: 'Just before step 1: check that the prepared files are current', hand: copyInstructions(script, 'check') },
   ];
   const changes = plannedChanges(files);
   const announced = guaranteeChangeMessages(changes, files);
@@ -101,6 +105,12 @@ export function runbookSectionsOf(files: SectionsInput): RunbookSections {
       steps,
     })),
   };
+}
+
+/** Hosts with the same commands are adjacent, so that the runbook can show those once. */
+function copyInstructions(script: PlannedFiles['script'], task: 'write' | 'check'): Instruction[] {
+  const all = preparedCopiesOf(script).map(({ host, of }) => ({ host, parts: [{ kind: 'copy', task, of } as const] }));
+  return [...Map.groupBy(all, ({ parts }) => fileCommands(parts[0]!).join()).values()].flat();
 }
 
 /** Returns a check that `mqadmin` works. The steps depend on it, so it is tested before the maintenance window. */

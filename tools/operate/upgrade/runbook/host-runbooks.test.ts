@@ -13,6 +13,8 @@ const step = (number: number, ...hosts: readonly (string | null)[]): RunbookStep
     rollbackBefore: [],
     rollbackDowntime: { begins: null, ends: null },
     rollbackAfter: [],
+    verb: 'stop' as const,
+    names: '',
     rollbackTitle: '',
     noReturn: null,
     harm: null,

@@ -1,17 +1,19 @@
-// Instructions are converted to text only in this file. All results are printable, and commands are quoted here and
-// nowhere else.
+// Converts instructions to text. All results are printable. Commands are quoted only here and in `file-commands.ts`.
 
 import path from 'node:path';
-import type {
-  FileEdit,
-  Instruction,
-  InstructionPart,
-  SettingsEdit,
+import {
+  type FileEdit,
+  type Instruction,
+  type InstructionPart,
+  type SettingsEdit,
+  type FileChange,
+  isFileChange,
 } from '../../../lab/upgrade/instructions/instruction.ts';
 import { displayText } from './display-text.ts';
 import { printable } from '../../../base/text/printable.ts';
 import { shellQuoted, shellQuotedPath } from '../../../base/text/own-command.ts';
 import { wrapLines } from '../../../base/text/wrap.ts';
+import { besideOf, fileCommands } from './file-commands.ts';
 
 type Runnable = Extract<InstructionPart, { kind: 'command' | 'shell' }>;
 
@@ -33,9 +35,10 @@ export function commandLine(part: Runnable): string {
 }
 
 /** Says where to run a command whose folder on the host is unknown; null for any other command. */
-export function folderHint(part: Runnable): string | null {
-  if (part.kind === 'shell' || part.beside === undefined) return null;
-  const [name, given] = [path.basename(part.beside), part.beside].map(displayText);
+export function folderHint(part: Exclude<InstructionPart, { kind: 'text' | 'manual' }>): string | null {
+  const beside = part.kind === 'shell' ? undefined : part.kind === 'command' ? part.beside : besideOf(part);
+  if (beside === undefined) return null;
+  const [name, given] = [path.basename(beside), beside].map(displayText);
   return `In the folder where the host has ${name}${name === given ? '' : ` (${given} in your files)`}:`;
 }
 
@@ -47,22 +50,19 @@ export function editCaption(part: FileEdit | SettingsEdit): string {
   return `Edit ${place} as shown. If the file already has a line for the same key, replace it:`;
 }
 
-/**
- * Returns a command that makes a change of settings; null if the file's path is unknown, or a value is masked, needs
- * escaping, or may span several lines.
- */
-export function settingsCommand({ pathOnHost, within, changes }: SettingsEdit): string | null {
-  const isPlain = changes.every(({ key, from, to }) =>
-    /^\w+=[\w.-]*=[\w.,:;/-]*$/.test(`${key}=${from ?? ''}=${to ?? ''}`),
-  );
-  if (pathOnHost === null || within !== null || changes.length === 0 || !isPlain) return null;
-  // The appends come first, because `d` skips the rest of the script for the last line too.
-  const script = [
-    ...changes.flatMap(({ key, to }) => (to === null ? [] : [`$a ${key}=${to}`])),
-    `/^\\s*(${changes.map(({ key }) => key).join('|')})(\\s|[=:])/d`,
-  ];
-  const argv = ['sed', '-i', '--follow-symlinks', '-E', ...script.flatMap((line) => ['-e', line]), pathOnHost];
-  return commandLine({ kind: 'command', host: null, argv });
+/** Says what the commands of `fileCommands` do. */
+export function fileCommandCaption(part: FileChange | Extract<InstructionPart, { kind: 'copy' }>): string {
+  const change = part.kind === 'copy' ? part.of : part;
+  const name = change.kind === 'edit' ? displayText(path.basename(change.file)) : settingsPlace(change);
+  if (part.kind === 'copy') {
+    if (part.task === 'check')
+      return 'This must print nothing. If it names a file, prepare the copy of that file again:';
+    return change.kind === 'edit'
+      ? `Prepare a copy of ${name} for the new release. The number of changed lines must be ${change.lines.length}:`
+      : `Prepare a copy of ${name}. Only these keys may differ: ${change.changes.map(({ key }) => key).join(', ')}.`;
+  }
+  if (part.prepared === 'install') return `Install the prepared copy of ${name}:`;
+  return part.prepared === 'revert' ? `Revert the changes in ${name}:` : `${partText(part)}.`;
 }
 
 /** The length of the part of a command line that only locates `mqadmin`; 0 for any other command. */
@@ -111,14 +111,20 @@ export function instructionLines(
       (text: string) => ({ text, isProse: false }),
     ];
     if (part.kind === 'text' || part.kind === 'manual') return [sentence(displayText(part.text))];
-    if (part.kind === 'edit' || part.kind === 'settings') {
-      const edit = withEditCommands && part.kind === 'settings' ? settingsCommand(part) : null;
-      const alternative = edit === null ? [] : [sentence('Or run:'), verbatim(edit)];
+    const isCommand = part.kind === 'command' || part.kind === 'shell';
+    const line = isCommand ? commandLine(part) : fileCommands(part).join(' && ');
+    // A dry run shows what changes, and `follow` how to change it.
+    if (isFileChange(part) && !(withEditCommands && part.prepared !== undefined && line !== '')) {
+      const alternative = withEditCommands && line !== '' ? [sentence('Or run:'), verbatim(line)] : [];
       return [sentence(editCaption(part)), ...diffLines(part).map(verbatim), ...alternative];
     }
     const before = hint;
     hint = folderHint(part);
-    return [...(hint === null || hint === before ? [] : [sentence(hint)]), verbatim(commandLine(part))];
+    return [
+      ...(isCommand ? [] : [sentence(fileCommandCaption(part))]),
+      ...(hint === null || hint === before ? [] : [sentence(hint)]),
+      verbatim(line),
+    ];
   });
   if (host !== null && items[0]?.isProse) items[0].text = onHost(host, items[0].text);
   else if (host !== null) items.unshift({ text: `On ${displayText(host)}:`, isProse: true });
@@ -139,6 +145,7 @@ export function instructionText({ host, parts }: Instruction): string {
 function partText(part: InstructionPart): string {
   if (part.kind === 'text' || part.kind === 'manual') return displayText(part.text);
   if (part.kind === 'command' || part.kind === 'shell') return commandLine(part);
+  if (part.kind === 'copy') return `${fileCommandCaption(part)} ${fileCommands(part).join(' && ')}`;
   if (part.kind === 'edit') {
     const lines = part.lines.map(({ line, after }) => `line ${line} to ${printable(after.trim())}`);
     return `In ${displayText(part.file)}, set ${lines.join('; ')}`;

@@ -1,85 +1,31 @@
 // The order and wording of a runbook, shared by its HTML and Markdown formats.
 
 import { conditionWaitMs } from './checks.ts';
-import { distinct, type Instruction, type InstructionPart } from '../../../lab/upgrade/instructions/instruction.ts';
-import type { PrintedCheck, Runbook, RunbookStep } from './runbook.ts';
-import {
-  commandLine,
-  diffLines,
-  editCaption,
-  folderHint,
-  isNewFile,
-  mqadminPrefixLength,
-  settingsCommand,
-} from './instruction-text.ts';
-import { counted } from '../../../base/text/units.ts';
+import { distinct } from '../../../lab/upgrade/instructions/instruction.ts';
+import { type RunbookEntry, entriesOf } from './entries.ts';
+import type { PrintedCheck, Runbook } from './runbook.ts';
+import { chapter, heading, list, paragraph, type RunbookBlock, step, titled } from './blocks.ts';
 import { displayText } from './display-text.ts';
 import { dryRunScope } from '../rehearsal/scope.ts';
 import { outageSummary, outageText } from './outages.ts';
 import { type TaskSection, taskTitles } from '../platforms/platform.ts';
-
-export type RunbookBlock =
-  | { readonly kind: 'heading'; readonly level: 2 | 3; readonly text: string }
-  /** `label` is shown in bold before the text. */
-  | {
-      readonly kind: 'paragraph';
-      readonly text: string;
-      readonly label?: string;
-      readonly tone?: 'verdict' | 'warning' | 'aside';
-    }
-  | { readonly kind: 'list'; readonly items: readonly string[] }
-  /** The lines are already printable. Each command is one line. */
-  | {
-      readonly kind: 'code';
-      readonly language: 'sh' | 'diff' | 'text';
-      readonly lines: readonly string[];
-      /** The number of leading characters that many commands repeat, and that a format may play down. */
-      readonly prefixLength?: number;
-    }
-  | { readonly kind: 'step'; readonly id: string; readonly title: string; readonly blocks: readonly RunbookBlock[] }
-  /** The work on one host, shown with a checkbox. */
-  | { readonly kind: 'task'; readonly id: string; readonly label: string; readonly blocks: readonly RunbookBlock[] }
-  | {
-      readonly kind: 'fold';
-      readonly summary: string;
-      readonly isRollback: boolean;
-      readonly blocks: readonly RunbookBlock[];
-    };
-
-type Paragraph = Extract<RunbookBlock, { kind: 'paragraph' }>;
-
-const heading = (level: 2 | 3, text: string): RunbookBlock => ({ kind: 'heading', level, text: displayText(text) });
-const paragraph = (text: string, more: Pick<Paragraph, 'label' | 'tone'> = {}): RunbookBlock => ({
-  kind: 'paragraph',
-  text: displayText(text),
-  ...more,
-});
-const list = (items: readonly string[]): RunbookBlock[] =>
-  items.length === 0 ? [] : [{ kind: 'list', items: items.map(displayText) }];
-const titled = (level: 2 | 3, title: string, blocks: readonly RunbookBlock[]) =>
-  blocks.length === 0 ? [] : [heading(level, title), ...blocks];
-const step = (id: string, title: string, blocks: readonly RunbookBlock[]): RunbookBlock => ({
-  kind: 'step',
-  id,
-  title: displayText(title),
-  blocks,
-});
+import { partBlocks, taskBlocks } from './task-blocks.ts';
 
 export function runbookLayoutOf(runbook: Runbook): RunbookBlock[] {
   return [
-    ...titled(2, 'Verdict', verdict(runbook)),
-    ...titled(2, 'Open decisions', list(runbook.decisions)),
-    ...titled(2, 'Preparation, without downtime', [
-      ...titled(3, 'Fix these files first, and restart their servers one at a time', list(runbook.fixFirst)),
+    ...chapter('verdict', 'Verdict', verdict(runbook)),
+    ...chapter('open', 'Open decisions', list(runbook.decisions)),
+    ...chapter('preparation', 'Preparation, without downtime', [
+      ...titled('Fix these files first, and restart their servers one at a time', list(runbook.fixFirst)),
       ...chores('P', runbook.preparation),
-      ...titled(3, 'Notes', list(runbook.notes)),
+      ...titled('Notes', list(runbook.notes)),
     ]),
-    ...titled(2, 'Maintenance window', maintenanceWindow(runbook)),
-    ...titled(2, 'Verification', [
+    ...chapter('maintenance', 'Maintenance window', maintenanceWindow(runbook)),
+    ...chapter('verification', 'Verification', [
       ...chores('V', runbook.verification),
-      ...titled(3, taskTitles.cleanup, tasks('cleanup', runbook.cleanup)),
+      ...titled(taskTitles.cleanup, taskBlocks('cleanup', runbook.cleanup)),
     ]),
-    ...titled(2, 'Rollback', rollback(runbook)),
+    ...chapter('rollback', 'Rollback', rollback(runbook)),
   ];
 }
 
@@ -110,40 +56,7 @@ function verdict({ scope, dangers, advice, result, ownServer, from, to, about, o
 function chores(prefix: string, all: readonly TaskSection[]): RunbookBlock[] {
   return all.flatMap(({ title, hand }, i) => {
     const id = `${prefix}${i + 1}`;
-    return hand.length === 0 ? [] : [step(id, `${id}. ${title}`, tasks(id, hand))];
-  });
-}
-
-function tasks(id: string, hand: readonly Instruction[]): RunbookBlock[] {
-  return hand.map(({ host, parts }, i) => ({
-    kind: 'task',
-    id: `${id}-${i + 1}`,
-    label: host === null ? 'On your admin host' : `On ${displayText(host)}`,
-    blocks: partBlocks(parts),
-  }));
-}
-
-function partBlocks(parts: readonly InstructionPart[]): RunbookBlock[] {
-  let hint: string | null = null;
-  return parts.flatMap((part): RunbookBlock[] => {
-    if (part.kind === 'text') return [paragraph(part.text)];
-    if (part.kind === 'manual') return [paragraph(part.text, { label: 'By hand' })];
-    if (part.kind === 'edit' || part.kind === 'settings') {
-      const lines = diffLines(part);
-      const language = part.kind === 'edit' && isNewFile(part) ? 'text' : 'diff';
-      const edit = part.kind === 'settings' ? settingsCommand(part) : null;
-      return [
-        paragraph(editCaption(part)),
-        ...(lines.length === 0 ? [] : [{ kind: 'code', language, lines } as const]),
-        ...(edit === null ? [] : [paragraph('Or run:'), { kind: 'code', language: 'sh', lines: [edit] } as const]),
-      ];
-    }
-    const before = hint;
-    hint = folderHint(part);
-    return [
-      ...(hint === null || hint === before ? [] : [paragraph(hint)]),
-      { kind: 'code', language: 'sh', lines: [commandLine(part)], prefixLength: mqadminPrefixLength(part) },
-    ];
+    return hand.length === 0 ? [] : [step(id, `${id}. ${title}`, taskBlocks(id, hand))];
   });
 }
 
@@ -172,23 +85,29 @@ function maintenanceWindow({ outages, hasOneGroup, steps }: Runbook): RunbookBlo
           ),
         ]
       : [];
+  const entries = entriesOf({ steps, outages });
   const firstIrreversible = steps.find(({ noReturn }) => noReturn !== null)?.number ?? Infinity;
-  const blocks = steps.flatMap((own, i) => {
-    const { number, stage, title, noReturn, harm, rehearsed } = own;
+  const blocks = entries.flatMap((own, i) => {
+    const { number, lastNumber, stage, title, noReturn, harm, rehearsed } = own;
     const inner = [
+      ...precondition(own.waitsFor ?? [], own.before),
       ...banner(stopping, number, (groups) => `Downtime begins: writes to ${groups} stop with this step.`),
       ...banner(dark, number, (groups) => `Reads from ${groups} stop with this step.`),
       ...(noReturn === null ? [] : [paragraph(noReturn, { label: 'No rollback from here on', tone: 'warning' })]),
       ...(harm === null ? [] : [paragraph(harm, { label: 'Data loss', tone: 'warning' })]),
-      ...precondition(own.waitsFor ?? [], own.before),
-      ...tasks(`step-${number}`, own.hand),
+
+      ...taskBlocks(`step-${number}`, own.hand),
       ...expectation(own.after, number < firstIrreversible),
       ...banner(resuming, number, (groups) => `Downtime ends: ${groups} accepts writes again after this step.`),
       ...(rehearsed === null ? [] : [paragraph(rehearsed, { label: 'Rehearsed', tone: 'aside' })]),
     ];
     return [
-      ...(stage === steps[i - 1]?.stage ? [] : [heading(3, stage)]),
-      step(`step-${number}`, `Step ${number}. ${title}`, inner),
+      ...(stage === entries[i - 1]?.stage ? [] : [heading(stage)]),
+      step(
+        `step-${number}`,
+        number === lastNumber ? `Step ${number}. ${title}` : `Steps ${number} to ${lastNumber}. ${title}`,
+        inner,
+      ),
     ];
   });
   return [...summary, ...blocks];
@@ -197,33 +116,27 @@ function maintenanceWindow({ outages, hasOneGroup, steps }: Runbook): RunbookBlo
 function precondition(waitsFor: readonly string[], checks: readonly PrintedCheck[]): RunbookBlock[] {
   const texts = [...waitsFor, ...checks.map(({ expected }) => expected)];
   const commands = distinct(checks.flatMap((check) => check.commands));
-  return [
-    ...(texts.length === 0 ? [] : [paragraph(texts.join(' '), { label: 'Only if' })]),
-    ...(commands.length === 0
-      ? []
-      : [{ kind: 'fold', summary: 'How to check this', isRollback: false, blocks: partBlocks(commands) } as const]),
-  ];
+  return [...(texts.length === 0 ? [] : [paragraph(texts.join(' '), { label: 'Only if' })]), ...partBlocks(commands)];
 }
 
 function expectation(checks: readonly PrintedCheck[], canRollBack: boolean): RunbookBlock[] {
   if (checks.length === 0) return [];
-  const byCommands = Map.groupBy(checks, ({ commands }) => JSON.stringify(commands));
+
   const remedies = [...new Set(checks.map(({ remedy }) => remedy))];
   const specific = remedies.filter((remedy) => !remedies.some((other) => other !== remedy && other.includes(remedy)));
   if (canRollBack && checks.some(({ isCauseUnknown }) => isCauseUnknown))
     specific.push('Roll back if you cannot fix the cause.');
   return [
-    ...[...byCommands.values()].flatMap((same) =>
-      [paragraph(same.map(({ expected }) => expected).join(' '), { label: 'Expect' })].concat(
-        partBlocks(same[0]!.commands),
-      ),
-    ),
-    paragraph(specific.join(' '), { label: `If not within ${counted(conditionWaitMs / 60_000, 'minute')}` }),
+    paragraph(checks.map(({ expected }) => expected).join(' '), { label: 'Expect' }),
+    ...partBlocks(distinct(checks.flatMap(({ commands }) => commands))),
+    paragraph(specific.join(' '), { label: `If not within ${conditionWaitMs / 60_000} minutes` }),
   ];
 }
 
-function rollback({ steps, backWarnings, beforeRollback }: Runbook): RunbookBlock[] {
-  const reversible = steps.filter((own) => own.rollback.length > 0).reverse();
+function rollback({ steps, outages, backWarnings, beforeRollback }: Runbook): RunbookBlock[] {
+  const reversible = entriesOf({ steps, outages })
+    .filter((own) => own.rollback.length > 0)
+    .reverse();
   if (reversible.length === 0) return [];
   const ends = steps.flatMap(({ number, noReturn }) => (noReturn === null ? [] : [number]));
   const end = ends.length === 0 ? '' : ` There is no rollback past step ${ends.join(', ')}.`;
@@ -232,22 +145,26 @@ function rollback({ steps, backWarnings, beforeRollback }: Runbook): RunbookBloc
     paragraph(
       `The entries below undo the steps in reverse order. Skip the entries for steps that you never started, and carry out all the others. If a step failed, skip the checks before its own entry.${end}`,
     ),
-    ...titled(3, taskTitles['before rollback'], tasks('before-rollback', beforeRollback)),
+    ...titled(taskTitles['before rollback'], taskBlocks('before-rollback', beforeRollback)),
     ...reversible.map(rollbackEntry),
   ];
   return [
-    ...titled(3, 'A rollback can lose data', tasks('warning', warnings)),
-    { kind: 'fold', summary: 'Open this only to roll back', isRollback: true, blocks },
+    ...titled('A rollback can lose data', taskBlocks('warning', warnings)),
+    { kind: 'rollback', summary: 'Open this only to roll back', blocks },
   ];
 }
 
-function rollbackEntry(own: RunbookStep): RunbookBlock {
-  const { number, rollbackTitle, rollbackDowntime: downtime, rollbackWaitsFor = [] } = own;
+function rollbackEntry(own: RunbookEntry): RunbookBlock {
+  const { number, lastNumber, rollbackTitle, rollbackDowntime: downtime, rollbackWaitsFor = [] } = own;
   const notice = (text: string | null) => (text === null ? [] : [paragraph(text, { tone: 'warning' })]);
-  return step(`undo-${number}`, `${rollbackTitle} (undoes step ${number})`, [
+  const title =
+    number === lastNumber
+      ? `${rollbackTitle} (undoes step ${number})`
+      : `${rollbackTitle} (undoes steps ${number} to ${lastNumber})`;
+  return step(`undo-${number}`, title, [
     ...notice(downtime.begins),
     ...precondition(rollbackWaitsFor, own.rollbackBefore),
-    ...tasks(`undo-${number}`, own.rollback),
+    ...taskBlocks(`undo-${number}`, own.rollback),
     ...expectation(own.rollbackAfter, false),
     ...notice(downtime.ends),
   ]);

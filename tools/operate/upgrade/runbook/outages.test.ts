@@ -19,7 +19,7 @@ test('writes also stop with a slave if its master needs every replica', async ()
   assert.deepEqual(periodsOf(pair.runbook), ['Stop broker-a-0 … Wait for broker-a-1']);
   const { runbook } = await runbookFor({ ...elected, paths: ['elected-pods-minimum-two'] });
   assert.deepEqual(periodsOf(runbook), ['Stop broker-a-1 … Start broker-a-1', 'Stop broker-a-0 … Start broker-a-0']);
-  assert.match(renderMarkdown(runbook), /Stop broker-a-1\n\n\*\*Downtime begins/);
+  assert.match(renderMarkdown(runbook), /Stop broker-a-1\n[^#]*\*\*Downtime begins/);
 });
 
 test('a rollback announces its downtime, which lasts until the slave is back', async () => {
@@ -41,7 +41,7 @@ test('a rollback announces its downtime, which lasts until the slave is back', a
   ]);
   assert.match(
     renderMarkdown(runbook),
-    /Allow writes to broker-a \(undoes step \d+\)\n\n\*\*Only if:\*\* .* shows every broker/,
+    /Allow writes to broker-a \(undoes step \d+\)\n- \*\*Only if:\*\* .* shows every broker/,
   );
 });
 

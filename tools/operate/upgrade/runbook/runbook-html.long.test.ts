@@ -34,11 +34,11 @@ test('the HTML runbook copies commands, persists its checkboxes, and includes th
   page.on('pageerror', (error) => errors.push(error));
   await page.goto(pathToFileURL(file).href);
 
-  await page.locator('#step-3 .task button').nth(1).click();
+  await page.locator('#step-3 .task button').first().click();
   await page.getByRole('button', { name: 'Copied' }).waitFor();
-  assert.equal(
-    await page.evaluate('navigator.clipboard.readText()'),
-    commandsAmong(runbook.steps[2]!.hand[0]!.parts)[1],
+  assert.deepEqual(
+    (await page.evaluate<string>('navigator.clipboard.readText()')).split(' &&\n').slice(0, 3),
+    commandsAmong(runbook.steps[2]!.hand[0]!.parts),
   );
   await page.evaluate(axe.source);
   assert.deepEqual(

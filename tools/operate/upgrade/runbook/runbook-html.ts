@@ -1,6 +1,7 @@
 import { hash } from 'node:crypto';
 import { escape } from '../../../base/text/html.ts';
-import { type RunbookBlock, runbookLayoutOf } from './layout.ts';
+import type { RunbookBlock } from './blocks.ts';
+import { runbookLayoutOf } from './layout.ts';
 import type { Runbook } from './runbook.ts';
 import { displayText } from './display-text.ts';
 
@@ -11,13 +12,13 @@ nav a{margin-right:1rem}.verdict{font-size:1.2rem;font-weight:600}.aside{font-si
 .warning{color:var(--warn);font-weight:600;border-left:4px solid;padding-left:.6rem}
 .step{border:1px solid var(--line);border-radius:6px;padding:.7rem 1rem;margin:1rem 0}
 .task{margin:.6rem 0;padding-left:1.7rem}.task>label{display:block;margin-left:-1.7rem;font-weight:600;cursor:pointer}
-input{width:1.1rem;height:1.1rem;margin:0 .6rem 0 0;vertical-align:-.15rem}.task:has(input:checked){opacity:.55}
+input{width:1.1rem;height:1.1rem;margin:0 .6rem 0 0;vertical-align:-.15rem}.task:not(:has(input:not(:checked))){opacity:.55}
 .code{display:flex;align-items:start;gap:.5rem;margin:.4rem 0;background:var(--code);border-radius:4px}
 pre{flex:1;min-width:0;margin:0;padding:.5rem .7rem;font:14px/1.45 ui-monospace,monospace;white-space:pre-wrap;overflow-wrap:anywhere}
 pre small{font-size:.75em}.word{display:inline-block;max-width:100%}.code button{margin:.4rem;min-width:4.5rem}
 ins,del{text-decoration:none}ins{background:#2a43}del{background:#e333}summary{cursor:pointer}
 .rollback{border:2px dashed var(--warn);border-radius:6px;padding:.7rem 1rem}.rollback>summary{color:var(--warn);font-weight:600}
-@media print{body{font-size:11pt;max-width:none;margin:0}button,nav{display:none}.task:has(input:checked){opacity:1}
+@media print{body{font-size:11pt;max-width:none;margin:0}button,nav{display:none}.task:not(:has(input:not(:checked))){opacity:1}
 .step,.code{break-inside:avoid-page}h2,h3{break-after:avoid-page}#rollback{break-before:page}pre{font-size:9pt}}`;
 
 /**
@@ -67,9 +68,7 @@ export function renderRunbookHtml(runbook: Runbook): string {
   const instructions = [runbook.title, runbook.preparation, runbook.steps.map(({ hand }) => hand)];
   const identity = hash('sha256', JSON.stringify(instructions)).slice(0, 16);
   const links = blocks.flatMap((block) =>
-    block.kind === 'heading' && block.level === 2
-      ? [`<a href="#${anchorOf(block.text)}">${escape(block.text)}</a>`]
-      : [],
+    block.kind === 'heading' && block.level === 2 ? [`<a href="#${block.id}">${escape(block.text)}</a>`] : [],
   );
   return `<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width,initial-scale=1">
@@ -82,15 +81,12 @@ ${htmlOf(blocks)}
 `;
 }
 
-const anchorOf = (heading: string) => /^\w+/.exec(heading)![0].toLowerCase();
 const htmlOf = (blocks: readonly RunbookBlock[]): string => blocks.map(blockHtml).join('\n');
 
 function blockHtml(block: RunbookBlock): string {
   switch (block.kind) {
     case 'heading':
-      return block.level === 2
-        ? `<h2 id="${anchorOf(block.text)}">${escape(block.text)}</h2>`
-        : `<h3>${escape(block.text)}</h3>`;
+      return block.level === 2 ? `<h2 id="${block.id}">${escape(block.text)}</h2>` : `<h3>${escape(block.text)}</h3>`;
     case 'paragraph': {
       const { text, label, tone } = block;
       return `<p${tone === undefined ? '' : ` class="${tone}"`}>${label === undefined ? '' : `<b>${label}:</b> `}${escape(text)}</p>`;
@@ -98,17 +94,22 @@ function blockHtml(block: RunbookBlock): string {
     case 'list':
       return `<ul>${block.items.map((item) => `<li>${escape(item)}</li>`).join('')}</ul>`;
     case 'code': {
-      const { language, lines, prefixLength = 0 } = block;
-      const sh = (line: string) => (prefixLength === 0 ? commandHtml(line) : withSmallPrefix(line, prefixLength));
+      const { language, lines, prefixLengths = [] } = block;
+      const sh = (line: string, i: number) =>
+        prefixLengths[i] ? withSmallPrefix(line, prefixLengths[i]) : commandHtml(line);
       const content = lines.map({ sh, diff: diffHtml, text: escape }[language]).join('\n');
       return `<div class="code ${language}"><pre>${content}</pre>${language === 'diff' ? '' : '<button>Copy</button>'}</div>`;
     }
     case 'step':
       return `<section class="step" id="${block.id}"><h4>${escape(block.title)}</h4>${htmlOf(block.blocks)}</section>`;
-    case 'task':
-      return `<div class="task"><label><input type="checkbox" id="${block.id}">${escape(block.label)}</label>${htmlOf(block.blocks)}</div>`;
+    case 'task': {
+      const boxes = block.boxes.map(
+        ({ id, label }) => `<label><input type="checkbox" id="${id}">${escape(label)}</label>`,
+      );
+      return `<div class="task">${boxes.join('')}${htmlOf(block.blocks)}</div>`;
+    }
     default:
-      return `<details${block.isRollback ? ' class="rollback"' : ''}><summary>${block.summary}</summary>${htmlOf(block.blocks)}</details>`;
+      return `<details class="rollback"><summary>${block.summary}</summary>${htmlOf(block.blocks)}</details>`;
   }
 }
 

@@ -1,9 +1,17 @@
-import { type RunbookBlock, runbookLayoutOf } from './layout.ts';
+import type { RunbookBlock } from './blocks.ts';
+import { runbookLayoutOf } from './layout.ts';
 import type { Runbook } from './runbook.ts';
 import { displayText } from './display-text.ts';
 
 export function renderMarkdown(runbook: Runbook): string {
-  return `${[`# ${asText(displayText(runbook.title))}`, ...runbookLayoutOf(runbook).flatMap(paragraphsOf)].join('\n\n')}\n`;
+  const paragraphs = [`# ${asText(displayText(runbook.title))}`, ...runbookLayoutOf(runbook).flatMap(paragraphsOf)];
+  return paragraphs.map((text, i) => `${text}\n${needsBlankLine(text, paragraphs[i + 1]) ? '\n' : ''}`).join('');
+}
+
+/** Fences, headings and list items delimit themselves, so a step fits on a screen without blank lines around them. */
+function needsBlankLine(text: string, next: string | undefined): boolean {
+  if (next === undefined) return false;
+  return next.startsWith('#') || text.startsWith('<') || !(/^(```|#)/.test(text) || /^(```|- )/.test(next));
 }
 
 function paragraphsOf(block: RunbookBlock): string[] {
@@ -12,7 +20,7 @@ function paragraphsOf(block: RunbookBlock): string[] {
       return [`${'#'.repeat(block.level)} ${asText(block.text)}`];
     case 'paragraph': {
       const { text, label, tone } = block;
-      if (label !== undefined) return [`**${label}:** ${asText(text)}`];
+      if (label !== undefined) return [`- **${label}:** ${asText(text)}`];
       return [tone === 'verdict' || tone === 'warning' ? `**${asText(text)}**` : asText(text)];
     }
     case 'list':
@@ -25,9 +33,15 @@ function paragraphsOf(block: RunbookBlock): string[] {
     }
     case 'step':
       return [`#### ${asText(block.title)}`, ...block.blocks.flatMap(paragraphsOf)];
-    case 'task':
+    case 'task': {
+      const item = `- [ ] ${block.boxes.map(({ label }) => `**${asText(label)}**`).join(', ')}`;
       // Code is not indented below the item, so that it can be copied from the plain file.
-      return [`- [ ] **${asText(block.label)}**`, ...block.blocks.flatMap(paragraphsOf)];
+      const [first = '', ...rest] = block.blocks.flatMap(paragraphsOf);
+      if (block.blocks[0]?.kind === 'paragraph') return [`${item}: ${first.replace(/^- /, '')}`, ...rest];
+      return block.blocks[0]?.kind === 'list'
+        ? [`${item}\n${first.replaceAll(/^/gm, '  ')}`, ...rest]
+        : [item, first, ...rest];
+    }
     default:
       return [`<details><summary>${block.summary}</summary>`, ...block.blocks.flatMap(paragraphsOf), '</details>'];
   }

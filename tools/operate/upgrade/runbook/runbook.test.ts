@@ -63,7 +63,7 @@ test("a runbook has its sections in order, with the user's hosts and none of the
   }
 });
 
-test('a step has its downtime, precondition, host, commands, expectation, remedy and rehearsed time, in that order', async () => {
+test('a step has its precondition, downtime, host, commands, expectation, remedy and rehearsed time, in that order', async () => {
   const { input, files } = await runbookFor(aligned);
   const held = { step: files.script[0]!, outcome: 'held', ms: 1_234, reason: null, seen: [] } as const;
   const failed = { ...held, step: files.script[1]!, outcome: 'failed', reason: 'it grows' } as const;
@@ -71,8 +71,8 @@ test('a step has its downtime, precondition, host, commands, expectation, remedy
     runbookOf({ ...input, rehearsed: { steps: [held, failed], lines: ['One step failed.'] } }),
   );
   assertOrder(page.slice(page.indexOf('#### Step 1.'), page.indexOf('#### Step 2.')), [
-    'Downtime begins: writes to broker-a stop',
     '**Only if:** In group broker-a, mqadmin clusterList shows every broker',
+    'Downtime begins: writes to broker-a stop',
     '- [ ] **On mq-a-0.example.com**',
     '```sh\nsh bin/mqadmin updateBrokerConfig -b mq-a-0.example.com:10911 -k brokerPermission -v 4\n```',
     '**Expect:** The route of broker-a has "perm":4.',

@@ -43,6 +43,9 @@ export interface RunbookStep {
   readonly number: number;
   /** The title of the step's stage. */
   readonly stage: string;
+  readonly verb: PlanVerb;
+  /** The names of its servers. */
+  readonly names: string;
   readonly title: string;
   readonly before: readonly PrintedCheck[];
   readonly hand: readonly Instruction[];
@@ -154,6 +157,8 @@ function stepOf(
   return {
     number,
     stage: stageTitle(step),
+    verb: action.verb,
+    names,
     title: titleOf(action),
     before: [...checks(step, step.before), ...beforeStop],
     hand,

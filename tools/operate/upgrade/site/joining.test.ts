@@ -19,8 +19,8 @@ test('if the names do not show which group is replaced, --replaces is required',
   );
 });
 
-test('an added group cannot replace itself or a group that does not run', () => {
-  assert.throws(() => groupReplacedBy('broker-a', ['broker-a'], noAddedServers), /needs a different brokerName/);
+test('an added replica replaces nothing, and an added group cannot replace one that does not run', () => {
+  assert.equal(groupReplacedBy('broker-a', ['broker-a'], noAddedServers), null);
   const replaces = new Map([['other', 'broker-c']]);
   assert.throws(
     () => groupReplacedBy('other', ['broker-a'], { files, replaces }),

@@ -29,7 +29,7 @@ test('a script with CR line ends gets the same edits as one with LF', async () =
   const editsWith = async (lineEnd: string) => {
     const files = { 'broker.conf': complete, 'start.sh': script.replaceAll('\n', lineEnd) };
     const { written } = await dryRunOf(files, { plan: 'fixed-roles' });
-    return String(written.get('runbook.md')).match(/^\s*[-+] ?export ROCKETMQ_HOME.*/gm);
+    return String(written.get('runbook.md')).match(/^sed .*export ROCKETMQ_HOME.*/gm);
   };
   const usual = await editsWith('\n');
   assert.notEqual(usual, null);

@@ -68,7 +68,8 @@ test('hostile configuration values cannot inject commands or terminal escapes in
   assert.ok(![all, ...texts].some((text) => text.includes('hidden-word')));
 
   const commands = textOf('runbook.md')
-    .match(/(?<=^`{3,}sh\n).*/gm)!
+    .match(/(?<=^`{3,}sh\n)(.* &&\n)*.*/gm)!
+    .flatMap((block) => block.split(' &&\n'))
     .map((line) => line.replaceAll(' > ', ' '));
   await using empty = await temporaryFolder();
   const words = new Set((await argumentsOf(commands, empty.path)).flat());

@@ -8,7 +8,8 @@ import { execa } from 'execa';
 import { parseAllProperties } from '../../../../reference-impl/config/properties.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
 import { shutdownParts } from '../../../lab/upgrade/instructions/operations.ts';
-import { settingsCommand } from '../runbook/instruction-text.ts';
+
+import { fileCommands } from '../runbook/file-commands.ts';
 import { commandsAmong } from './cases.fixture.ts';
 
 const onLinux = { skip: process.platform !== 'linux' && 'these commands are for Linux hosts' };
@@ -24,12 +25,12 @@ test('the command for a change of settings makes that change, however often it r
     { key: 'controllerAddr', from: null, to: 'a:9878;b:9878' },
   ];
   const edit = { kind: 'settings', file, within: null, pathOnHost: file, changes } as const;
-  for (const _ of [1, 2]) await execa('sh', ['-c', settingsCommand(edit)!]);
+  for (const _ of [1, 2]) await execa('sh', ['-c', fileCommands(edit).join(' && ')]);
   assert.deepEqual(
     parseAllProperties(readFileSync(file, 'latin1')).map(({ key, value }) => `${key}=${value}`),
     ['brokerIdOther=1', 'brokerRole=SLAVE', 'controllerAddr=a:9878;b:9878'],
   );
-  assert.equal(settingsCommand({ ...edit, changes: [{ key: 'secret', from: null, to: '***' }] }), null);
+  assert.deepEqual(fileCommands({ ...edit, changes: [{ key: 'secret', from: null, to: '***' }] }), []);
 });
 
 test('the command that stops one of several servers signals only the process on its port', {

@@ -118,7 +118,7 @@ test('a value that the user set is kept, with a warning if it makes the group le
   const cases = [
     ['master-slave-aligned', 'allAckInSyncStateSet=false', /asynchronous.* keeps your value in broker-a0\.conf:7/],
     ['fixed-roles', 'inSyncReplicas=1', /asynchronous.* a needs inSyncReplicas=2/],
-    ['dledger-with-its-data', 'minInSyncReplicas=1', /^Decide before you begin.* Set minInSyncReplicas=2 on every/],
+    ['dledger-with-its-data', 'minInSyncReplicas=1', /^Decide before you begin.* --configure minInSyncReplicas=2/],
     ['dledger-with-its-data', 'minInSyncReplicas=3', /^$/],
   ] as const;
   for (const [name, more, warning] of cases) {

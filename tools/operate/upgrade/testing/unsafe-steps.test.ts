@@ -2,7 +2,9 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
-import { casesFolder, commandsAmong, editsAmong, runbookFor, runbookForFiles } from './cases.fixture.ts';
+import { isFileChange } from '../../../lab/upgrade/instructions/instruction.ts';
+import { fileCommands } from '../runbook/file-commands.ts';
+import { casesFolder, editsAmong, runbookFor, runbookForFiles } from './cases.fixture.ts';
 import { assertCommitLogPathKept } from '../plan/commit-log-path.ts';
 import { assertStoppedAlone } from '../plan/stopped-together.ts';
 import { instructionText } from '../runbook/instruction-text.ts';
@@ -119,7 +121,10 @@ test("bindAddress identifies a broker's host; without it, commands become work b
 
 test('the runbook edits the installed unit, checks the running release, and warns of a store in the old release folder', async () => {
   const { partsOf, runbook } = await runbookFor({ paths: ['units-one-host'] });
-  assert.equal(commandsAmong(partsOf('upgrade', 'slave'))[0], 'systemctl cat slave');
+  assert.match(
+    partsOf('upgrade', 'slave').filter(isFileChange).flatMap(fileCommands)[0]!,
+    /show -p FragmentPath slave/,
+  );
   assert.match(JSON.stringify(partsOf('start', 'slave')), /must have \/opt\/mq-5\.3\.3\/ in its class path/);
   const stepOf = (title: string) => runbook.steps.find((step) => step.title === title)!;
   assert.match(stepOf('Start slave').after[0]!.expected, /shows the new release/);

@@ -1,0 +1,51 @@
+// The elements of a runbook, which its HTML and Markdown formats render.
+
+import { displayText } from './display-text.ts';
+
+export type RunbookBlock =
+  | { readonly kind: 'heading'; readonly level: 2 | 3; readonly id?: string; readonly text: string }
+  /** `label` is shown in bold before the text. */
+  | {
+      readonly kind: 'paragraph';
+      readonly text: string;
+      readonly label?: string;
+      readonly tone?: 'verdict' | 'warning' | 'aside';
+    }
+  | { readonly kind: 'list'; readonly items: readonly string[] }
+  /** The lines are already printable. Each command is one line. */
+  | {
+      readonly kind: 'code';
+      readonly language: 'sh' | 'diff' | 'text';
+      readonly lines: readonly string[];
+      /** For each line, the number of leading characters that many commands repeat, and that a format may play down. */
+      readonly prefixLengths?: readonly number[];
+    }
+  | { readonly kind: 'step'; readonly id: string; readonly title: string; readonly blocks: readonly RunbookBlock[] }
+  /** The same work on one or more hosts, each shown with a checkbox. */
+  | {
+      readonly kind: 'task';
+      readonly boxes: readonly { readonly id: string; readonly label: string }[];
+      readonly blocks: readonly RunbookBlock[];
+    }
+  | { readonly kind: 'rollback'; readonly summary: string; readonly blocks: readonly RunbookBlock[] };
+
+type Paragraph = Extract<RunbookBlock, { kind: 'paragraph' }>;
+
+export const heading = (text: string): RunbookBlock => ({ kind: 'heading', level: 3, text: displayText(text) });
+export const paragraph = (text: string, more: Pick<Paragraph, 'label' | 'tone'> = {}): RunbookBlock => ({
+  kind: 'paragraph',
+  text: displayText(text),
+  ...more,
+});
+export const list = (items: readonly string[]): RunbookBlock[] =>
+  items.length === 0 ? [] : [{ kind: 'list', items: items.map(displayText) }];
+export const titled = (title: string, blocks: readonly RunbookBlock[]) =>
+  blocks.length === 0 ? [] : [heading(title), ...blocks];
+export const chapter = (id: string, text: string, blocks: readonly RunbookBlock[]): RunbookBlock[] =>
+  blocks.length === 0 ? [] : [{ kind: 'heading', level: 2, id, text }, ...blocks];
+export const step = (id: string, title: string, blocks: readonly RunbookBlock[]): RunbookBlock => ({
+  kind: 'step',
+  id,
+  title: displayText(title),
+  blocks,
+});

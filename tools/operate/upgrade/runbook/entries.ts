@@ -1,0 +1,88 @@
+import {
+  type Instruction,
+  type InstructionPart,
+  type SettingsEdit,
+  distinct,
+} from '../../../lab/upgrade/instructions/instruction.ts';
+import { mergedChanges } from '../../../lab/upgrade/instructions/key-changes.ts';
+import { isEditVerb } from '../../../lab/upgrade/instructions/prepared-files.ts';
+import { commandLine, mqadminPrefixLength } from './instruction-text.ts';
+import type { Runbook, RunbookStep } from './runbook.ts';
+import { runsOf } from './runs.ts';
+
+/** One step, or consecutive steps that only change the files of the same servers. Steps keep their numbers for `follow`. */
+export interface RunbookEntry extends RunbookStep {
+  readonly lastNumber: number;
+}
+
+export function entriesOf({ steps, outages }: Pick<Runbook, 'steps' | 'outages'>): RunbookEntry[] {
+  const marked = new Set(outages.flatMap(({ stops, readsStop, resumes }) => [stops, readsStop, resumes]));
+  const isMergeable = (step: RunbookStep) => isPlainEdit(step) && !marked.has(step.number);
+  const continues = (run: readonly RunbookStep[], step: RunbookStep) => {
+    const last = run.at(-1)!;
+    const isNext = last.number + 1 === step.number && last.stage === step.stage && last.names === step.names;
+    return isNext && isMergeable(last) && isMergeable(step) && step.before.length === 0;
+  };
+  return runsOf(steps, continues).map((run) => (run.length === 1 ? single(run[0]!) : merged(run)));
+}
+
+/** Whether a step has nothing to announce or verify. Settings that a command publishes keep a step of their own. */
+function isPlainEdit({ verb, hand, after, rollbackAfter, rollbackDowntime, noReturn, harm }: RunbookStep): boolean {
+  const isPublished =
+    verb !== 'upgrade' && hand.some(({ parts }) => parts.some(({ kind }) => kind === 'command' || kind === 'shell'));
+  const notices = [...after, ...rollbackAfter, noReturn, harm, rollbackDowntime.begins, rollbackDowntime.ends];
+  return isEditVerb(verb) && !isPublished && notices.every((notice) => notice === null);
+}
+
+function single(step: RunbookStep): RunbookEntry {
+  return { ...step, lastNumber: step.number, hand: fromOneHost(step.hand), rollback: fromOneHost(step.rollback) };
+}
+
+function merged(run: readonly RunbookStep[]): RunbookEntry {
+  const [first, last] = [run[0]!, run.at(-1)!];
+  const results = run.flatMap(({ rehearsed }) => rehearsed ?? []);
+  return {
+    ...first,
+    lastNumber: last.number,
+    title: `Change the files of ${first.names}`,
+    hand: byHost(run.flatMap(({ hand }) => hand)),
+    rehearsed: results.length === 0 ? null : results.join('; '),
+    rollbackTitle: `Revert the files of ${first.names}`,
+    rollbackWaitsFor: last.rollbackWaitsFor,
+    rollbackBefore: distinct(run.flatMap(({ rollbackBefore }) => rollbackBefore)),
+    rollback: byHost(run.toReversed().flatMap(({ rollback }) => rollback)),
+  };
+}
+
+/** Returns one instruction per host, with one change of settings per file. */
+function byHost(hand: readonly Instruction[]): Instruction[] {
+  return [...Map.groupBy(hand, ({ host }) => host)].map(([host, own]) => {
+    const all = own.flatMap(({ parts }) => parts);
+    const placeOf = ({ file, within, pathOnHost }: SettingsEdit) => JSON.stringify([file, within, pathOnHost]);
+    const byFile = Map.groupBy(
+      all.filter((part) => part.kind === 'settings'),
+      placeOf,
+    );
+    const parts = all.flatMap((part): InstructionPart[] => {
+      if (part.kind !== 'settings') return [part];
+      const same = byFile.get(placeOf(part))!;
+      const prepared = same.find((one) => one.prepared !== undefined)?.prepared;
+      return same[0] === part
+        ? [{ ...part, prepared, changes: mergedChanges(same.flatMap(({ changes }) => changes)) }]
+        : [];
+    });
+    return { host, parts };
+  });
+}
+
+/** Puts the `mqadmin` queries of several hosts into one instruction, so that their results appear side by side. */
+function fromOneHost(hand: readonly Instruction[]): readonly Instruction[] {
+  const prefixes = hand.map(({ parts: [text, query, ...rest] }) =>
+    text?.kind === 'text' && query?.kind === 'command' && query.readOnly && query.argv[0] === 'sh' && rest.length === 0
+      ? commandLine(query).slice(0, mqadminPrefixLength(query))
+      : '',
+  );
+  if (new Set(prefixes).size !== 1 || prefixes[0] === '') return hand;
+  const column = (i: number) => distinct(hand.map(({ parts }) => parts[i]!));
+  return [{ host: hand[0]!.host, parts: [...column(0), ...column(1)] }];
+}

@@ -1,0 +1,59 @@
+// The shell commands that change a file on its host. Running one twice has the same effect as running it once.
+
+import path from 'node:path';
+import { shellQuoted, shellQuotedPath } from '../../../base/text/own-command.ts';
+import type { FileChange, InstructionPart } from '../../../lab/upgrade/instructions/instruction.ts';
+import { isPlainChange } from '../../../lab/upgrade/instructions/prepared-files.ts';
+
+type Copy = Extract<InstructionPart, { kind: 'copy' }>;
+
+/** Neither systemd nor RocketMQ reads a file with this suffix. */
+const copySuffix = '.next';
+
+/** Returns the commands for a part, each of which requires the success of the previous one; none if it is left to the operator. */
+export function fileCommands(part: FileChange | Copy): string[] {
+  if (part.kind === 'copy') return copyCommands(part);
+  const hasCommand =
+    part.kind === 'edit' ? part.prepared !== undefined : part.changes.length > 0 && isPlainChange(part);
+  if (!hasCommand) return [];
+  const { locate, file, copy } = placeOf(part);
+  return [...locate, part.prepared === 'install' ? `cp -p ${copy} ${file}` : `${sedOf(part)} ${file}`];
+}
+
+/** The file in whose folder the commands of a part must run; undefined if they work anywhere. */
+export function besideOf(part: FileChange | Copy): string | undefined {
+  const change = part.kind === 'copy' ? part.of : part;
+  return change.kind === 'edit' && change.onHost?.unit === null ? change.file : undefined;
+}
+
+function copyCommands({ task, of }: Copy): string[] {
+  const { locate, file, copy } = placeOf(of);
+  if (task === 'check') return [...locate, `find -L ${file} -cnewer ${copy}`];
+  return [...locate, `cp -p ${file} ${copy}`, `${sedOf(of)} ${copy}`, `diff ${file} ${copy}`];
+}
+
+function placeOf(change: FileChange): { locate: string[]; file: string; copy: string } {
+  const unit = change.kind === 'edit' ? change.onHost?.unit : null;
+  if (unit != null) {
+    // The option --value needs systemd 230, which CentOS 7 lacks.
+    const locate = [`unit=$(systemctl show -p FragmentPath ${shellQuoted(unit)} | cut -d= -f2-)`];
+    return { locate, file: '"$unit"', copy: `"$unit${copySuffix}"` };
+  }
+  const file = change.kind === 'edit' ? `./${path.basename(change.file)}` : change.pathOnHost!;
+  return { locate: [], file: shellQuotedPath(file), copy: shellQuotedPath(file + copySuffix) };
+}
+
+function sedOf(change: FileChange): string {
+  const script =
+    change.kind === 'edit'
+      ? change.lines.map(
+          ({ before, after }) =>
+            `s#^${before!.replaceAll(/[\\^$.*+?()[{|#]/g, '\\$&')}(\\r?)$#${after.replaceAll(/[\\&#]/g, '\\$&')}\\1#`,
+        )
+      : [
+          // The appends come first, because `d` skips the rest of the script for the last line too.
+          ...change.changes.flatMap(({ key, to }) => (to === null ? [] : [`$a ${key}=${to}`])),
+          `/^\\s*(${change.changes.map(({ key }) => key).join('|')})(\\s|[=:])/d`,
+        ];
+  return ['sed -i --follow-symlinks -E', ...script.map((line) => `-e ${shellQuoted(line)}`)].join(' ');
+}

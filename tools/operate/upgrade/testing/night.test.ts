@@ -1,0 +1,46 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { command, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
+import { renderMarkdown } from '../runbook/runbook-markdown.ts';
+import type { RunbookStep } from '../runbook/runbook.ts';
+import { partBlocks } from '../runbook/task-blocks.ts';
+import { commandsAmong, runbookForFiles } from './cases.fixture.ts';
+import { codeBlocksIn, nightSite } from './night-site.fixture.ts';
+
+const night = () => runbookForFiles(nightSite(), { plan: 'cluster-to-controller-mode' });
+
+test('four brokers get a short runbook, with at most 12 blocks and no edit by hand in a downtime', async () => {
+  const page = renderMarkdown((await night()).runbook);
+  assert.ok(page.split('\n').length < 900);
+  const downtimes = page.match(/Downtime begins[^]*?Downtime ends/g)!;
+  for (const downtime of downtimes.slice(0, 2)) assert.ok(codeBlocksIn(downtime).length <= 12, downtime);
+  assert.doesNotMatch(downtimes.join(''), /```diff|By hand/);
+  assert.equal(page.match(/Unpack the 5\.3\.3/g)!.length, 1);
+});
+
+test('every check and command of a step is in its entry, and in that of its rollback', async () => {
+  const { runbook } = await night();
+  const entries = renderMarkdown(runbook).split('\n#### ');
+  const assertShown = (title: RegExp, number: number, checks: RunbookStep['before'], hand: RunbookStep['hand']) => {
+    const entry = entries.find((text) => {
+      const [, first, last = first] = title.exec(text) ?? [];
+      return Number(first) <= number && number <= Number(last);
+    });
+    const parts = [...checks.flatMap(({ commands }) => commands), ...hand.flatMap((one) => one.parts)];
+    for (const text of [...checks.map(({ expected }) => expected), ...commandsAmong(parts)])
+      assert.ok(entry?.includes(text), `step ${number}: ${text}`);
+  };
+  for (const { number, before, after, hand, rollbackBefore, rollbackAfter, rollback } of runbook.steps) {
+    assertShown(/^Steps? (\d+)(?: to (\d+))?/, number, [...before, ...after], hand);
+    assertShown(/undoes steps? (\d+)(?: to (\d+))?/, number, [...rollbackBefore, ...rollbackAfter], rollback);
+  }
+});
+
+test('a change never shares a block with the query or the condition before it', () => {
+  const [query, change] = [command(null, ['look'], { readOnly: true }), command(null, ['act'])];
+  const blocks = partBlocks([query, change, textPart('Only if that worked:'), change, query]);
+  assert.deepEqual(
+    blocks.flatMap((block) => (block.kind === 'code' ? [block.lines] : [])),
+    [['look'], ['act'], ['act &&', 'look']],
+  );
+});
