@@ -11,7 +11,12 @@ import { type RehearsalJson, rehearse, writeCluster } from './rehearse.fixture.t
  * Rehearses a third replica for a pair that entered controller mode with the stores of Apache RocketMQ 4.9.7, and has
  * deleted the first file of that log.
  */
-export async function rehearseThirdReplica(t: TestContext, more: readonly string[], wayBack: boolean) {
+export async function rehearseThirdReplica(
+  t: TestContext,
+  more: readonly string[],
+  wayBack: boolean,
+  expectedExitCode = 0,
+) {
   await using folder = await temporaryFolder();
   const stores = { 'broker-0.conf': 'old-4.9.7', 'broker-1.conf': 'old-4.9.7' };
   const cluster = { plan: 'add-replica', files: [], stores };
@@ -34,6 +39,6 @@ export async function rehearseThirdReplica(t: TestContext, more: readonly string
     'added/broker-2.conf': broker('mq-2'),
   });
   const { exitCode, all, stdout } = await rehearse(t, folder.path, cluster, { more: [...more, '--json'], wayBack }).run;
-  assert.equal(exitCode, 0, all);
+  assert.equal(exitCode, expectedExitCode, all);
   return JSON.parse(stdout) as RehearsalJson;
 }

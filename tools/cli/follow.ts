@@ -1,6 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
+import { Option } from 'commander';
+import { type Language, inLanguage, languages, t } from '../base/text/language.ts';
 import { follow, type FollowOptions } from '../operate/upgrade/follow/follow.ts';
 import { progressAfter, readProgress, writeProgress } from '../operate/upgrade/follow/progress.ts';
 import { readRunbook } from '../operate/upgrade/follow/read-runbook.ts';
@@ -12,6 +14,7 @@ import { interruptSignal } from '../lab/machine/interrupts.ts';
 import { resolveUserPath } from '../base/paths/user-folder.ts';
 import { accessOf } from '../model/cluster/access.ts';
 import { ReadOnlyClient } from '../model/cluster/read-only-client.ts';
+import type { StepsFile } from '../operate/upgrade/runbook/steps-file.ts';
 import { timeText } from '../operate/watch/events.ts';
 import { positiveInteger } from './arguments.ts';
 import { parseNamesrvAddresses } from './doctor/live.ts';
@@ -21,6 +24,7 @@ interface Options {
   readonly live?: string;
   readonly done?: number;
   readonly back?: true;
+  readonly language?: Language;
 }
 
 const program = createProgram('follow')
@@ -35,6 +39,11 @@ const program = createProgram('follow')
     (text) => (text === '0' ? 0 : positiveInteger(text)),
   )
   .option('--back', 'print the rollback from the current step, and exit')
+  .addOption(
+    new Option('--language <language>', "language of follow's own messages (default: that of the runbook)").choices(
+      languages,
+    ),
+  )
   .addHelpText(
     'after',
     '\nPress Ctrl-C to stop, and run the same command to resume. Exit codes: 0 all steps are done, 1 steps remain, 3 it cannot start.',
@@ -42,46 +51,47 @@ const program = createProgram('follow')
 
 const print = (text: string) => console.log(wrapMessage(text, process.stdout.columns));
 
-program.action((runbookFolder: string, { live, done, back }: Options) =>
+program.action((runbookFolder: string, options: Options) =>
   runWithExitCode(async () => {
-    const folder = resolveUserPath(runbookFolder);
-    const runbook = readRunbook(folder, runbookFolder);
-    const total = runbook.steps.length;
-    const kept = readProgress(folder, total);
-    if (done !== undefined && done > total) throw new SetupError(`--done ${done}: the runbook has ${total} steps.`);
-    const progress = done === undefined ? kept : progressAfter(kept, done);
-    if (back) {
-      for (const line of rollbackInstructions(runbook, progress)) print(line);
-      return 0;
-    }
-    if (live === undefined)
-      throw new SetupError('--live is missing. Specify a NameServer, such as --live 127.0.0.1:9876.');
-    const namesrvAddrs = parseNamesrvAddresses('--live', live);
-    writeProgress(folder, progress);
-    await using client = new ReadOnlyClient({ ...accessOf(process.env), answerMs: 2000 });
-    // With `terminal: false`, Ctrl-C still sends a signal.
-    const keyboard = process.stdin.isTTY ? createInterface({ input: process.stdin, terminal: false }) : undefined;
-    const options: FollowOptions = {
-      keyboard,
-      client,
-      namesrvAddrs,
-      runbook,
-      progress,
-      signal: interruptSignal(),
-      announce: (line) => console.error(line),
-      say: (atMs, { text }) => print(`${timeText(atMs)} ${text}`),
-      save: (now) => writeProgress(folder, now),
-    };
-    // `--done` with the last step only closes the record.
-    const reached = await (done === total ? Promise.resolve(progress) : follow(options)).finally(() =>
-      keyboard?.close(),
-    );
-    writeFileSync(path.join(folder, 'record.md'), upgradeRecordMarkdown(runbook, reached));
-    const isOver = reached.done === total;
-    console.log(
-      `${isOver ? 'All' : `${reached.done} of`} ${total} steps are done. Record: ${path.join(runbookFolder, 'record.md')}`,
-    );
-    return isOver ? 0 : 1;
+    const runbook = readRunbook(resolveUserPath(runbookFolder), runbookFolder);
+    return await inLanguage(options.language ?? runbook.language ?? 'en', () => guide(runbook, runbookFolder, options));
   }),
 );
+
+async function guide(runbook: StepsFile, runbookFolder: string, { live, done, back }: Options): Promise<number> {
+  const folder = resolveUserPath(runbookFolder);
+  const total = runbook.steps.length;
+  const kept = readProgress(folder, total);
+  if (done !== undefined && done > total) throw new SetupError(`--done ${done}: the runbook has ${total} steps.`);
+  const progress = done === undefined ? kept : progressAfter(kept, done);
+  if (back) {
+    for (const line of rollbackInstructions(runbook, progress)) print(line);
+    return 0;
+  }
+  if (live === undefined)
+    throw new SetupError('--live is missing. Specify a NameServer, such as --live 127.0.0.1:9876.');
+  const namesrvAddrs = parseNamesrvAddresses('--live', live);
+  writeProgress(folder, progress);
+  await using client = new ReadOnlyClient({ ...accessOf(process.env), answerMs: 2000 });
+  // With `terminal: false`, Ctrl-C still sends a signal.
+  const keyboard = process.stdin.isTTY ? createInterface({ input: process.stdin, terminal: false }) : undefined;
+  const options: FollowOptions = {
+    keyboard,
+    client,
+    namesrvAddrs,
+    runbook,
+    progress,
+    signal: interruptSignal(),
+    announce: (line) => console.error(line),
+    say: (atMs, { text }) => print(`${timeText(atMs)} ${text}`),
+    save: (now) => writeProgress(folder, now),
+  };
+  // `--done` with the last step only closes the record.
+  const reached = await (done === total ? Promise.resolve(progress) : follow(options)).finally(() => keyboard?.close());
+  writeFileSync(path.join(folder, 'record.md'), upgradeRecordMarkdown(runbook, reached));
+  const isOver = reached.done === total;
+  const state = isOver ? t`All ${total} steps are done.` : t`${reached.done} of ${total} steps are done.`;
+  console.log(t`${state} Record: ${path.join(runbookFolder, 'record.md')}`);
+  return isOver ? 0 : 1;
+}
 await program.parseAsync();

@@ -45,7 +45,8 @@ const typicalNames = anyOf(
   /(?:site-\d+|[^/]+-logs)\/.+/,
 );
 
-const page = /^<!doctype html>\n<html lang="en"><head><meta charset="utf-8"><meta name="viewport"[^]*<\/title><style>/;
+const page =
+  /^<!doctype html>\n<html lang="(?:en|zh-CN)"><head><meta charset="utf-8"><meta name="viewport"[^]*<\/title><style>/;
 
 /**
  * The first bytes of files that only Switchlab writes. Any one of them identifies a result folder that has no marker.

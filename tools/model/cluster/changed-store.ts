@@ -1,3 +1,4 @@
+import { t } from '../../base/text/language.ts';
 import type { ReplicasInfo } from './snapshot.ts';
 
 /**
@@ -21,7 +22,7 @@ export function changedStoreIn({ inSyncReplicas, notInSyncReplicas }: ReplicasIn
 }
 
 export function changedStoreText(group: string, { address, formerId, id }: ChangedStore): string {
-  return `${group} has no master: ${address} is running on a different store than before. It has broker id ${id} now, and the SyncStateSet has its former id ${formerId}`;
+  return t`${group} has no master: ${address} is running on a different store than before. It has broker id ${id} now, and the SyncStateSet has its former id ${formerId}`;
 }
 
 /**

@@ -1,5 +1,6 @@
 import { errorText, SwitchlabError } from '../../../reference-impl/base/errors.ts';
 import { RefusedError } from '../../../reference-impl/client/refused.ts';
+import { t } from '../../base/text/language.ts';
 
 export type Unreachable =
   /** The connection is refused, or the lab knows that the process has exited. `evidence` describes any other proof. */
@@ -13,21 +14,21 @@ export type Unreachable =
   /** The server may be reachable from other machines: containers and clouds have private addresses. */
   | { readonly kind: 'no-route'; readonly detail: string };
 
-const texts = {
-  stopped: 'is not running (connection refused)',
-  timeout: 'accepts connections but does not respond',
-  unready: 'does not respond',
-  closed: 'closes the connection without responding',
-  'wrong-protocol': "does not speak RocketMQ's protocol",
-};
+const texts = () => ({
+  stopped: t`is not running (connection refused)`,
+  timeout: t`accepts connections but does not respond`,
+  unready: t`does not respond`,
+  closed: t`closes the connection without responding`,
+  'wrong-protocol': t`does not speak RocketMQ's protocol`,
+});
 
 /** Text that follows the server's name, such as `does not respond`. */
 export function unreachableText(unreachable: Unreachable): string {
   if (unreachable.kind === 'stopped' && unreachable.evidence !== undefined)
-    return `is not running (${unreachable.evidence})`;
+    return t`is not running (${unreachable.evidence})`;
   return unreachable.kind === 'no-route'
-    ? `cannot be reached from this machine: ${unreachable.detail}`
-    : texts[unreachable.kind];
+    ? t`cannot be reached from this machine: ${unreachable.detail}`
+    : texts()[unreachable.kind];
 }
 
 /** Whether the server is known to be down. A server that is unreachable for any other reason may be running. */

@@ -14,5 +14,5 @@ export async function untilHolds(
     return seen;
   };
   const named = condition === 'in the SyncStateSet' ? { id: 'upgraded-in-sync-state-set' } : {};
-  return await until(conditionMeanings[condition], poll, () => true, { ...deadline, ...named });
+  return await until(conditionMeanings()[condition], poll, () => true, { ...deadline, ...named });
 }

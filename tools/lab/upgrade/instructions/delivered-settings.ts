@@ -2,6 +2,7 @@
 // too late on a platform that restarts a stopped server immediately, as Kubernetes does in a StatefulSet. On such
 // platforms, the edits are moved before the stop.
 
+import { t } from '../../../base/text/language.ts';
 import { distinct, type Instruction, type InstructionPart, textPart } from './instruction.ts';
 import type { InstructionContext } from './instruction-context.ts';
 import type { SiteMember } from '../site.ts';
@@ -56,7 +57,7 @@ const isEdit = ({ verb, changes }: InstructionContext) => (verb === 'set' || ver
  */
 function editBeforeStop(steps: Step[], stop: number, between: readonly Use[], start: number): void {
   const edits = between.flatMap(({ index, context }) => (isEdit(context) || context.verb === 'upgrade' ? [index] : []));
-  const why = textPart('The server is restarted as soon as it stops, so make its changes first.');
+  const why = textPart(t`The server is restarted as soon as it stops, so make its changes first.`);
   const first = (hands: readonly Instruction[]) =>
     hands.length === 0 ? [] : [why, ...hands.flatMap(({ parts }) => parts)];
   const forward = first(edits.flatMap((index) => steps[index]!.hand));
@@ -66,13 +67,13 @@ function editBeforeStop(steps: Step[], stop: number, between: readonly Use[], st
   steps[start] = withRollback(steps[start]!, (hand) => precededBy(back, hand));
   for (const index of edits) {
     const { host } = steps[index]!.hand[0]!;
-    const done = (text: string) => [{ host, parts: [textPart(`Nothing to do: ${text} has made this change.`)] }];
-    steps[index] = { ...steps[index]!, hand: done(`step ${stop + 1}`) };
-    if (hasRollback) steps[index] = withRollback(steps[index], () => done(`the rollback of step ${start + 1}`));
+    const done = (text: string) => [{ host, parts: [textPart(t`Nothing to do: ${text} has made this change.`)] }];
+    steps[index] = { ...steps[index]!, hand: done(t`step ${stop + 1}`) };
+    if (hasRollback) steps[index] = withRollback(steps[index], () => done(t`the rollback of step ${start + 1}`));
   }
   if (!hasRollback || between.length === 0) return;
   const running = textPart(
-    `If your rollback begins here, roll back step ${start + 1} first: the server has been running since step ${stop + 1}.`,
+    t`If your rollback begins here, roll back step ${start + 1} first: the server has been running since step ${stop + 1}.`,
   );
   for (const index of [stop, ...between.map((use) => use.index)])
     steps[index] = withRollback(steps[index]!, (hand) => precededBy([running], hand));

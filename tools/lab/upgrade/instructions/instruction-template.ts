@@ -1,3 +1,4 @@
+import { t, translated } from '../../../base/text/language.ts';
 import {
   command,
   type CommandPart,
@@ -30,11 +31,11 @@ function partsOf(part: TemplatePart, context: InstructionContext): InstructionPa
   const store = paths === null ? undefined : operations.hostPath?.(values.store!);
   if (store === undefined) return filledParts(part, context);
   if (typeof part !== 'string') return onHost(part, paths!, store, context);
-  const outside = store.path === null ? '' : ` On the host, it is ${store.description}.`;
-  const where = ` ${values.store} is a path in the container.${outside}`;
-  const text = fillPlaceholders(part, values);
+  const outside = store.path === null ? '' : t` On the host, it is ${store.description}.`;
+  const where = t` ${values.store} is a path in the container.${outside}`;
+  const text = fillPlaceholders(translated(part), values);
   // A text that ends with a colon introduces a command, which already shows the host path.
-  return [textPart(paths!.includes('{store}') && !text.endsWith(':') ? text + where : text)];
+  return [textPart(paths!.includes('{store}') && !part.endsWith(':') ? text + where : text)];
 }
 
 const pathPlaceholders = /\{(?:master\.)?(?:store|conf)\}/g;
@@ -72,7 +73,7 @@ function onHost(
   return [
     manualWork(
       'copy',
-      `Fill in the paths as they are on the host (see "Open decisions"), and run: ${line}`,
+      t`Fill in the paths as they are on the host (see "Open decisions"), and run: ${line}`,
       values.store,
     ),
   ];
@@ -80,7 +81,7 @@ function onHost(
 
 function filledParts(part: Written, context: InstructionContext): InstructionPart[] {
   const { values } = context;
-  if (typeof part === 'string') return [textPart(fillPlaceholders(part, values))];
+  if (typeof part === 'string') return [textPart(fillPlaceholders(translated(part), values))];
   if ('shell' in part) return [{ kind: 'shell', line: fillCommandLine(part.shell, values) }];
   if ('read' in part) return [{ ...commandOf(part.read, context), readOnly: true }];
   return [
@@ -102,8 +103,8 @@ function commandOf(
   return command(operations.host, [fillPlaceholders(program!, values), ...args]);
 }
 
-const accountsByHand =
-  'Make sure that the new release will read plain_acl.yml, acl/ and tools.yml as they are now. If its conf folder or image has copies of them, update those.';
+const accountsByHand = () =>
+  t`Make sure that the new release will read plain_acl.yml, acl/ and tools.yml as they are now. If its conf folder or image has copies of them, update those.`;
 
 function operationParts(name: OperationName, context: InstructionContext): InstructionPart[] {
   const { operations, state, changes, values } = context;
@@ -132,11 +133,11 @@ function operationParts(name: OperationName, context: InstructionContext): Instr
     case 'keep writes forbidden':
       return permissionEdit('4', context);
     case 'freeze':
-      return liveUpdate(`Freeze the log of ${values.name}:`, 'brokerRole', 'SLAVE', context);
+      return liveUpdate(t`Freeze the log of ${values.name}:`, 'brokerRole', 'SLAVE', context);
     case 'unfreeze':
-      return liveUpdate(`Let ${values.name} append again:`, 'brokerRole', context.givenRole, context);
+      return liveUpdate(t`Let ${values.name} append again:`, 'brokerRole', context.givenRole, context);
     case 'copy accounts':
-      return [...(operations.copyAccounts ?? [manualWork('copy', accountsByHand)])];
+      return [...(operations.copyAccounts ?? [manualWork('copy', accountsByHand())])];
     default:
       return confCopy(name === 'restore conf' ? 'restore' : 'back up', 'before-upgrade', context);
   }

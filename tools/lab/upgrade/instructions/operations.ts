@@ -1,3 +1,4 @@
+import { t, translated } from '../../../base/text/language.ts';
 import {
   command,
   type CommandPart,
@@ -74,11 +75,11 @@ export function withoutStartFile(server: HostServer): PlatformOperations {
   return {
     host,
     stop: () => shutdownParts(server, 'bin/mqshutdown'),
-    start: () => [manualWork('start', 'Use your usual start command, with all its options, as the usual user.', file)],
+    start: () => [manualWork('start', t`Use your usual start command, with all its options, as the usual user.`, file)],
     switchTo: (release) => [
       manualWork(
         `use ${release} release`,
-        `Point your start command, and ROCKETMQ_HOME if it is set, to the folder of the ${release} release.`,
+        t`Point your start command, and ROCKETMQ_HOME if it is set, to the folder of the ${translated(release)} release.`,
       ),
     ],
     mqadmin: (args) => command(host, ['sh', 'bin/mqadmin', ...args]),
@@ -91,7 +92,7 @@ export function shutdownParts({ host, role, address, neighbours }: HostServer, m
   if (neighbours.length === 0)
     return [
       textPart(
-        `mqshutdown stops every ${role === 'namesrv' ? 'NameServer' : role} on this host. If the host runs more than one, use kill <PID> instead (without -9).`,
+        t`mqshutdown stops every ${role === 'namesrv' ? 'NameServer' : role} on this host. If the host runs more than one, use kill <PID> instead (without -9).`,
       ),
       command(host, ['sh', mqshutdown, role]),
     ];
@@ -99,7 +100,7 @@ export function shutdownParts({ host, role, address, neighbours }: HostServer, m
   const pid = `ss -Hltnp sport = :${parseAddress(address).port} | grep -o "pid=[0-9]*" | cut -d= -f2 | sort -u`;
   return [
     textPart(
-      `mqshutdown would stop ${neighbours.join(', ')}, too. Run this as the server's user; it signals only the process on its port:`,
+      t`mqshutdown would stop ${neighbours.join(', ')}, too. Run this as the server's user; it signals only the process on its port:`,
     ),
     command(host, ['sh', '-c', `kill "$(${pid})"`]),
   ];

@@ -1,6 +1,7 @@
 // If several servers share a configuration, a setting is added when the first of them is upgraded, and must stay until
 // that server is rolled back. Otherwise a server that is still on the new release would restart without it.
 
+import { t } from '../../../base/text/language.ts';
 import type { StepContexts } from './delivered-settings.ts';
 import { type Instruction, textPart } from './instruction.ts';
 import type { InstructionContext } from './instruction-context.ts';
@@ -27,7 +28,7 @@ export function withSharedSettingsKept<S extends Step>(script: readonly S[], con
   return script.map((step, index) => {
     const firsts = changes[index]!.map((own) => (own === null ? index : changes.findIndex((all) => all.includes(own))));
     if (step.rollback === null || firsts.includes(index)) return step;
-    const text = `Leave the settings as they are: servers that still run the new release read the same configuration. The rollback of step ${firsts[0]! + 1} undoes them. A server that starts before that has them until its next restart.`;
+    const text = t`Leave the settings as they are: servers that still run the new release read the same configuration. The rollback of step ${firsts[0]! + 1} undoes them. A server that starts before that has them until its next restart.`;
     const hand = [{ host: step.rollback.hand[0]?.host ?? null, parts: [textPart(text)] }];
     return { ...step, rollback: { ...step.rollback, hand } };
   });

@@ -3,6 +3,7 @@
 // replicas. These instructions put the operator's own file back, and change only `brokerPermission` in it.
 
 import path from 'node:path';
+import { t } from '../../../base/text/language.ts';
 import { command, type InstructionPart, textPart } from './instruction.ts';
 import type { InstructionContext } from './instruction-context.ts';
 
@@ -21,7 +22,7 @@ export function liveUpdate(text: string, key: string, value: string, context: In
 
 /** Sets the permission of a running broker, and of its next start. */
 export function permissionUpdate(permission: Permission, context: InstructionContext): InstructionPart[] {
-  const text = `${permission === '4' ? 'Forbid' : 'Allow'} writes to ${context.values.name}:`;
+  const text = t`${permission === '4' ? t`Forbid` : t`Allow`} writes to ${context.values.name}:`;
   return [...liveUpdate(text, 'brokerPermission', permission, context), ...permissionEdit(permission, context)];
 }
 
@@ -35,7 +36,7 @@ export function permissionEdit(permission: Permission, context: InstructionConte
   const conf = operations.conf(state.isSwitched);
   if (sharesConf || (operations.hostPath !== undefined && conf.within !== null && applyConf.length === 0))
     return permission === '4'
-      ? [textPart(`A restart of ${values.name} allows writes again. Stop the producers if that must not happen.`)]
+      ? [textPart(t`A restart of ${values.name} allows writes again. Stop the producers if that must not happen.`)]
       : [];
   const open = givenPermission === '4' ? '6' : givenPermission;
   const [from, to] = permission === '4' ? [open, '4'] : ['4', open];
@@ -62,9 +63,11 @@ export function confCopy(
       pathOnHost === null ? { beside: file } : { goesWith: direction === 'restore' ? 'previous' : 'next' },
     );
   return direction === 'restore'
-    ? [textPart('Restore the configuration, which the broker may have rewritten:'), copy(`${own}.${suffix}`, own)]
+    ? [textPart(t`Restore the configuration, which the broker may have rewritten:`), copy(`${own}.${suffix}`, own)]
     : [
-        textPart('Back up the configuration. If the file is writable, updateBrokerConfig makes the broker rewrite it:'),
+        textPart(
+          t`Back up the configuration. If the file is writable, updateBrokerConfig makes the broker rewrite it:`,
+        ),
         copy(own, `${own}.${suffix}`),
       ];
 }

@@ -1,3 +1,4 @@
+import { t } from '../../../base/text/language.ts';
 import { allOf, type ConditionAnswer, final, no, type ConditionScope, unknown, yes } from './answer.ts';
 import { type BrokerGroup, groupOf } from '../groups.ts';
 import { respondingOrStopped, everyNamesrvReported, masterKnown, noRecords } from './known.ts';
@@ -85,8 +86,8 @@ export function evaluate(condition: ClusterCondition, snapshot: Snapshot, scope:
   const answer = conditions[condition].check(snapshot, scope);
   if (answer.value !== 'yes') return answer;
   const absent = (scope.servers ?? []).filter((name) => serverNamed(snapshot, name) === undefined);
-  if (absent.length > 0) return unknown(...absent.map((name) => `${name} is not known to the cluster`));
-  return allServers(snapshot).length === 0 ? unknown('no server is known') : yes;
+  if (absent.length > 0) return unknown(...absent.map((name) => t`${name} is not known to the cluster`));
+  return allServers(snapshot).length === 0 ? unknown(t`no server is known`) : yes;
 }
 
 export function sourcesOf(condition: ClusterCondition): readonly Source[] {
@@ -99,30 +100,30 @@ export function isClusterCondition(name: string): name is ClusterCondition {
 
 function serves(now: Snapshot, name: string): ConditionAnswer {
   const server = serverNamed(now, name);
-  if (server === undefined) return no(`${name} is not known to the cluster`);
+  if (server === undefined) return no(t`${name} is not known to the cluster`);
   return server.unreachable === null ? yes : no(`${name} ${unreachableText(server.unreachable)}`);
 }
 
 function stopped(now: Snapshot, name: string): ConditionAnswer {
   const server = serverNamed(now, name);
-  if (server === undefined) return unknown(`${name} is not known to the cluster`);
-  if (server.unreachable === null) return no(`${name} is still running`);
+  if (server === undefined) return unknown(t`${name} is not known to the cluster`);
+  if (server.unreachable === null) return no(t`${name} is still running`);
   if (isStopped(server)) return yes;
   const isRunning = server.unreachable.kind === 'timeout' || server.unreachable.kind === 'unready';
   const reason = `${name} ${unreachableText(server.unreachable)}`;
-  return isRunning ? no(reason) : unknown(`${reason}, and may still be running`);
+  return isRunning ? no(reason) : unknown(t`${reason}, and may still be running`);
 }
 
 function anotherServes(now: Snapshot, { servers = [] }: ConditionScope): ConditionAnswer {
   const role = serverNamed(now, servers[0] ?? '')?.role;
   const others = allServers(now).filter((server) => server.role === role && !servers.includes(server.name));
-  return others.some(responds) ? yes : no('no other server of its kind responds');
+  return others.some(responds) ? yes : no(t`no other server of its kind responds`);
 }
 
 function hasMaster(now: Snapshot, group: BrokerGroup): ConditionAnswer {
   const { name, master, record, listings } = group;
   if (master !== undefined) return allOf([serves(now, master.name), masterKnown(now, group)]);
-  return record === undefined && listings.length === 0 ? everyNamesrvReported(now) : no(`${name} has no master`);
+  return record === undefined && listings.length === 0 ? everyNamesrvReported(now) : no(t`${name} has no master`);
 }
 
 /**
@@ -132,10 +133,10 @@ function hasMaster(now: Snapshot, group: BrokerGroup): ConditionAnswer {
 function inSyncStateSet(now: Snapshot, name: string): ConditionAnswer {
   const broker = brokerNamed(now, name);
   if (broker === undefined || !responds(broker)) return serves(now, name);
-  if (now.records === null) return noRecords;
+  if (now.records === null) return noRecords();
   const record = now.records.get(broker.brokerName);
   const isMember = record?.inSyncReplicas.some(({ brokerAddress, alive }) => brokerAddress === broker.address && alive);
-  return isMember && record?.masterAddress ? yes : no(`${name} is not in the SyncStateSet of ${broker.brokerName}`);
+  return isMember && record?.masterAddress ? yes : no(t`${name} is not in the SyncStateSet of ${broker.brokerName}`);
 }
 
 /**
@@ -145,29 +146,29 @@ function inSyncStateSet(now: Snapshot, name: string): ConditionAnswer {
 function hasSuccessor(now: Snapshot, name: string): ConditionAnswer {
   const broker = brokerNamed(now, name);
   if (broker === undefined || broker.release?.startsWith('4.')) return yes;
-  if (broker.settings === null) return unknown(`${name} has not reported whether it is in controller mode`);
+  if (broker.settings === null) return unknown(t`${name} has not reported whether it is in controller mode`);
   if (!runsInControllerMode(broker)) return yes;
   if (now.records === null) return withoutLeader(now);
   const { name: group, record, replicas } = groupOf(now, broker.brokerName);
-  if (record === undefined) return unknown(`no controller leader reports the SyncStateSet of ${group}`);
-  if (!record.masterAddress) return no(`the controllers report no master of ${group}`);
+  if (record === undefined) return unknown(t`no controller leader reports the SyncStateSet of ${group}`);
+  if (!record.masterAddress) return no(t`the controllers report no master of ${group}`);
   if (record.masterAddress !== broker.address) return yes;
   const others = replicas.filter((replica) => replica !== broker);
   const isAlone =
     others.length === 0 && recorded.replicasIn(record).every((one) => one.brokerAddress === broker.address);
   if (isAlone || others.some((other) => inSyncStateSet(now, other.name).value === 'yes')) return yes;
-  return no(`no other replica of ${group} is in the SyncStateSet, so none could take over from ${name}`);
+  return no(t`no other replica of ${group} is in the SyncStateSet, so none could take over from ${name}`);
 }
 
 function withoutLeader(now: Snapshot): ConditionAnswer {
-  if (leader.noLeader(now).value !== 'yes') return noRecords;
-  const cause = now.controllers.some(responds) ? 'the controllers have no leader' : 'no controller is running';
-  return no(`${cause}, so no other master could be elected`);
+  if (leader.noLeader(now).value !== 'yes') return noRecords();
+  const cause = now.controllers.some(responds) ? t`the controllers have no leader` : t`no controller is running`;
+  return no(t`${cause}, so no other master could be elected`);
 }
 
 /** From 5.0.0 on, a slave refuses consumers unless `slaveReadEnable` is set. */
 function slavesServeReads(now: Snapshot, group: BrokerGroup): ConditionAnswer {
-  if (group.replicas.length === 0) return unknown(`no broker of ${group.name} is known`);
+  if (group.replicas.length === 0) return unknown(t`no broker of ${group.name} is known`);
   const slaves = group.replicas.filter((broker) => broker !== group.master);
   const known = allOf([masterKnown(now, group), respondingOrStopped(slaves)]);
   if (known.value !== 'yes') return known;
@@ -175,8 +176,8 @@ function slavesServeReads(now: Snapshot, group: BrokerGroup): ConditionAnswer {
     slaves.filter(responds).map(({ name, release, settings }) => {
       const value = settings?.get('slaveReadEnable');
       if (value === 'true' || release?.startsWith('4.')) return yes;
-      if (value === undefined) return final(unknown(`${name} has not reported slaveReadEnable`));
-      return final(no(`${name} runs with slaveReadEnable=${value} and refuses consumers`));
+      if (value === undefined) return final(unknown(t`${name} has not reported slaveReadEnable`));
+      return final(no(t`${name} runs with slaveReadEnable=${value} and refuses consumers`));
     }),
   );
 }

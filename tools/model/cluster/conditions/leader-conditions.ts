@@ -1,4 +1,5 @@
 import type { ControllerMetadata } from '../../../../reference-impl/client/controller-calls.ts';
+import { t } from '../../../base/text/language.ts';
 import { type ConditionAnswer, no, type ConditionScope, unknown } from './answer.ts';
 import { addressNamed, type ControllerSnapshot, responds, type Snapshot } from '../snapshot.ts';
 import { isOutOfReach } from '../unreachable.ts';
@@ -10,18 +11,18 @@ export function leadersIn({ controllers }: Snapshot): (string | null)[] {
 
 export function hasAgreedLeader(now: Snapshot, { servers }: ConditionScope): ConditionAnswer {
   const leaders = new Set(leadersIn(now));
-  if (leaders.size > 1 || leaders.has(null)) return no('the controllers do not agree on a leader');
+  if (leaders.size > 1 || leaders.has(null)) return no(t`the controllers do not agree on a leader`);
   const mute = now.controllers.filter((one) => responds(one) && one.metadata === null);
-  if (mute.length > 0) return unknown(...mute.map(({ name }) => `${name} has not reported its leader`));
-  if (leaders.size === 0) return (now.controllers.some(isOutOfReach) ? unknown : no)('no controller responds');
+  if (mute.length > 0) return unknown(...mute.map(({ name }) => t`${name} has not reported its leader`));
+  if (leaders.size === 0) return (now.controllers.some(isOutOfReach) ? unknown : no)(t`no controller responds`);
   const leader = now.controllers.find(({ address }) => leaders.has(address));
   if (leader?.unreachable?.kind === 'stopped')
-    return no(`the controllers still follow ${leader.name}, which is not running`);
+    return no(t`the controllers still follow ${leader.name}, which is not running`);
   if (servers !== undefined && !servers.includes(leader?.name ?? ''))
-    return no(`the leader is ${leader?.name ?? [...leaders][0]}`);
+    return no(t`the leader is ${leader?.name ?? [...leaders][0]}`);
   // The leader can be in the snapshot under another of its addresses.
   if (leader === undefined && !now.controllers.some(({ metadata }) => metadata?.isLeader))
-    return unknown(`the leader ${[...leaders][0]} has not responded`);
+    return unknown(t`the leader ${[...leaders][0]} has not responded`);
   return respondingOrStopped(now.controllers);
 }
 
@@ -29,16 +30,16 @@ type Reporting = ControllerSnapshot & { readonly metadata: ControllerMetadata };
 
 /** Evaluates `holds` on the running controllers. Unknown until each one that may be running has reported its leader. */
 function byRunning({ controllers }: Snapshot, holds: (running: readonly Reporting[]) => boolean): ConditionAnswer {
-  if (controllers.length === 0) return unknown('no controller is known');
+  if (controllers.length === 0) return unknown(t`no controller is known`);
   const mute = controllers.filter((one) => responds(one) && one.metadata === null);
-  if (mute.length > 0) return unknown(...mute.map(({ name }) => `${name} has not reported its leader`));
+  if (mute.length > 0) return unknown(...mute.map(({ name }) => t`${name} has not reported its leader`));
   const running = controllers.filter((one): one is Reporting => responds(one));
   if (holds(running)) return respondingOrStopped(controllers);
-  return running.length === 0 ? no('no controller responds') : no(...running.map(reportText));
+  return running.length === 0 ? no(t`no controller responds`) : no(...running.map(reportText));
 }
 
 function reportText({ name, metadata: { controllerLeaderAddress: leader, peers } }: Reporting): string {
-  return `${name} reports ${leader === null ? 'no leader' : `${leader} as leader of ${peers.length} peers`}`;
+  return t`${name} reports ${leader === null ? t`no leader` : t`${leader} as leader of ${peers.length} peers`}`;
 }
 
 /** Every running controller names the same group and the same running leader, and has all controllers as peers. */

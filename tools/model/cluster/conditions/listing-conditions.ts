@@ -1,3 +1,4 @@
+import { t } from '../../../base/text/language.ts';
 import { allOf, type ConditionAnswer, no, type ConditionScope, yes } from './answer.ts';
 import type { BrokerGroup, Listing } from '../groups.ts';
 import { addressNamed, responds, type Snapshot } from '../snapshot.ts';
@@ -7,16 +8,16 @@ import { respondingOrStopped, everyNamesrvReported } from './known.ts';
  * Every NameServer must list all running replicas and a running master. A fully stopped, unlisted group also passes.
  */
 export function online(now: Snapshot, { name, replicas, listings }: BrokerGroup): ConditionAnswer {
-  if (replicas.length === 0) return no(`no NameServer lists ${name}`);
+  if (replicas.length === 0) return no(t`no NameServer lists ${name}`);
   const running = replicas.filter(responds);
   const problems = listings.flatMap(({ namesrv, master, brokers }) => {
     const hasLiveMaster = running.some(({ address }) => address === master);
     const isAbsent = running.length === 0 && brokers.length === 0;
     return [
-      ...(hasLiveMaster || isAbsent ? [] : [`${namesrv} lists no running master of ${name}`]),
+      ...(hasLiveMaster || isAbsent ? [] : [t`${namesrv} lists no running master of ${name}`]),
       ...running
         .filter(({ address }) => !brokers.includes(address))
-        .map((one) => `${namesrv} does not list ${one.name}`),
+        .map((one) => t`${namesrv} does not list ${one.name}`),
     ];
   });
   return problems.length > 0 ? no(...problems) : allOf([everyNamesrvReported(now), respondingOrStopped(replicas)]);
@@ -25,7 +26,7 @@ export function online(now: Snapshot, { name, replicas, listings }: BrokerGroup)
 export function notOnline(now: Snapshot, { name, listings }: BrokerGroup): ConditionAnswer {
   const problems = listings
     .filter(({ brokers }) => brokers.length > 0)
-    .map(({ namesrv, brokers }) => `${namesrv} lists ${brokers.join(', ')} of ${name}`);
+    .map(({ namesrv, brokers }) => t`${namesrv} lists ${brokers.join(', ')} of ${name}`);
   return problems.length > 0 ? no(...problems) : everyNamesrvReported(now);
 }
 

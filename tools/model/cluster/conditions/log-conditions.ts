@@ -1,3 +1,4 @@
+import { t } from '../../../base/text/language.ts';
 import { secondsText } from '../../../base/text/units.ts';
 import { allOf, type ConditionAnswer, final, no, type ConditionScope, unknown, yes } from './answer.ts';
 import { type BrokerGroup, groupOf } from '../groups.ts';
@@ -8,14 +9,14 @@ import { respondingOrStopped, masterKnown } from './known.ts';
 
 /** A broker that may be running must have reported its offset in this poll. A stopped broker keeps its last offset. */
 function hasLogEnd({ atMs }: Snapshot, broker: BrokerSnapshot): ConditionAnswer {
-  const missing = unknown(`${broker.name} has not reported where its commit log ends`);
+  const missing = unknown(t`${broker.name} has not reported where its commit log ends`);
   if (broker.logEnd?.atMs === atMs) return yes;
   if (!isStopped(broker)) return missing;
   return broker.logEnd === null ? final(missing) : yes;
 }
 
 const endsText = (replicas: readonly BrokerSnapshot[]) =>
-  replicas.map(({ name, logEnd }) => `${name} ends at ${logEnd!.offset}`).join(', ');
+  replicas.map(({ name, logEnd }) => t`${name} ends at ${logEnd!.offset}`).join(', ');
 
 /** Checks that all replicas' logs end at the same offset. Unknown if one of `servers` is missing from the snapshot. */
 export function aligned(
@@ -26,14 +27,14 @@ export function aligned(
   const absent = servers.filter((server) => brokerNamed(now, server) === undefined);
   const known = allOf([
     ...replicas.map((broker) => hasLogEnd(now, broker)),
-    ...absent.map((server) => final(unknown(`${server} has not reported where its commit log ends`))),
+    ...absent.map((server) => final(unknown(t`${server} has not reported where its commit log ends`))),
   ]);
   if (known.value !== 'yes') return known;
-  if (replicas.length === 0) return unknown(`no broker of ${name} is known`);
+  if (replicas.length === 0) return unknown(t`no broker of ${name} is known`);
   const end = Math.max(...replicas.map(({ logEnd }) => logEnd!.offset));
   const behind = replicas.filter(({ logEnd }) => logEnd!.offset < end);
   if (behind.length === 0) return yes;
-  const answer = no(`the commit logs of ${name} differ: ${endsText(replicas)}`);
+  const answer = no(t`the commit logs of ${name} differ: ${endsText(replicas)}`);
   return behind.some(isStopped) ? final(answer) : answer;
 }
 
@@ -50,7 +51,7 @@ function withMaster(
   check: (master: BrokerSnapshot) => ConditionAnswer,
 ): ConditionAnswer {
   const { name, master } = group;
-  if (master === undefined || !responds(master)) return no(`${name} has no master that responds`);
+  if (master === undefined || !responds(master)) return no(t`${name} has no master that responds`);
   const known = hasLogEnd(now, master);
   return known.value === 'yes' ? allOf([check(master), masterKnown(now, group)]) : known;
 }
@@ -72,7 +73,7 @@ export function caughtUp(now: Snapshot, group: BrokerGroup, { earlier }: Conditi
         if (known.value !== 'yes') return known;
         return slave.logEnd!.offset >= wanted
           ? yes
-          : no(`${slave.name} ends at ${slave.logEnd!.offset}, not ${wanted}`);
+          : no(t`${slave.name} ends at ${slave.logEnd!.offset}, not ${wanted}`);
       }),
     );
   });
@@ -83,7 +84,7 @@ export function written(now: Snapshot, group: BrokerGroup, { earlier }: Conditio
   return withMaster(now, group, (master) =>
     master.logEnd!.offset > offsetIn(earlier, master)
       ? yes
-      : unknown(`no new message has reached ${group.name} since the step`),
+      : unknown(t`no new message has reached ${group.name} since the step`),
   );
 }
 
@@ -92,7 +93,7 @@ export function notWritten(now: Snapshot, group: BrokerGroup, { quietMs = 0 }: C
     const { offset, sinceMs, atMs } = logEnd!;
     if (atMs - sinceMs >= quietMs) return yes;
     return no(
-      `the commit log of ${name} has stayed at offset ${offset} for ${secondsText(atMs - sinceMs)} of the required ${secondsText(quietMs)}`,
+      t`the commit log of ${name} has stayed at offset ${offset} for ${secondsText(atMs - sinceMs)} of the required ${secondsText(quietMs)}`,
     );
   });
 }
@@ -100,8 +101,8 @@ export function notWritten(now: Snapshot, group: BrokerGroup, { quietMs = 0 }: C
 export function nothingPending(now: Snapshot, group: BrokerGroup): ConditionAnswer {
   return withMaster(now, group, (master) => {
     const { name, pending } = master;
-    if (pending !== null) return pendingText(pending) === '' ? yes : no(`${name} holds ${pendingText(pending)}`);
-    const missing = unknown(`${name} has not reported its pending messages`);
+    if (pending !== null) return pendingText(pending) === '' ? yes : no(t`${name} holds ${pendingText(pending)}`);
+    const missing = unknown(t`${name} has not reported its pending messages`);
     return master.settings === null || isBeingDrained(master) ? missing : final(missing);
   });
 }

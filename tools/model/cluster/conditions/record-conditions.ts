@@ -1,4 +1,5 @@
 import type { ReplicaIdentity } from '../../../../reference-impl/client/controller-calls.ts';
+import { t } from '../../../base/text/language.ts';
 import { type ConditionAnswer, no, type ConditionScope, unknown, yes } from './answer.ts';
 import type { BrokerGroup } from '../groups.ts';
 import { addressNamed, type ReplicasInfo, type Snapshot } from '../snapshot.ts';
@@ -9,18 +10,20 @@ export function elected(
   { name, record, master }: BrokerGroup,
   { servers }: ConditionScope,
 ): ConditionAnswer {
-  if (records === null) return noRecords;
-  if (!record?.masterAddress) return no(`the controllers report no master of ${name}`);
+  if (records === null) return noRecords();
+  if (!record?.masterAddress) return no(t`the controllers report no master of ${name}`);
   const actual = master?.name ?? record.masterAddress;
   if (servers === undefined || servers.includes(actual)) return yes;
-  return no(`the controllers report ${actual} as master of ${name}, not ${servers.join(' or ')}`);
+  return no(t`the controllers report ${actual} as master of ${name}, not ${servers.join(t` or `)}`);
 }
 
 export function groupUnknown({ records, controllers }: Snapshot, { name, record }: BrokerGroup): ConditionAnswer {
-  if (records === null) return noRecords;
+  if (records === null) return noRecords();
   const count = record === undefined ? 0 : record.inSyncReplicas.length + record.notInSyncReplicas.length;
   // Several clusters can each have their own leader.
-  return count === 0 ? respondingOrStopped(controllers) : no(`the controllers know ${count} of the brokers of ${name}`);
+  return count === 0
+    ? respondingOrStopped(controllers)
+    : no(t`the controllers know ${count} of the brokers of ${name}`);
 }
 
 interface Subject {
@@ -35,8 +38,8 @@ interface Subject {
 const ofRecord =
   (holds: (subject: Subject) => boolean, text: (record: ReplicasInfo) => string = rolesText) =>
   (now: Snapshot, { name, record }: BrokerGroup, { servers = [], brokerId }: ConditionScope): ConditionAnswer => {
-    if (now.records === null) return noRecords;
-    if (record === undefined) return unknown(`the controllers do not know the group ${name}`);
+    if (now.records === null) return noRecords();
+    if (record === undefined) return unknown(t`the controllers do not know the group ${name}`);
     const addresses = servers.map((server) => addressNamed(now, server));
     return holds({ record, addresses, brokerId }) ? yes : no(text(record));
   };

@@ -1,4 +1,5 @@
 import type { TopicRouteData } from '../../../../reference-impl/remoting/commands/namesrv/get-routeinfo-by-topic.ts';
+import { t } from '../../../base/text/language.ts';
 import { allOf, type ConditionAnswer, no, type ConditionScope, unknown, yes } from './answer.ts';
 import { type BrokerGroup, listingOf } from '../groups.ts';
 import { respondingOrStopped } from './known.ts';
@@ -18,9 +19,9 @@ function withRoutes({ namesrvs }: Snapshot, check: (routes: readonly Route[]) =>
   const known = respondingOrStopped(namesrvs);
   if (known.value !== 'yes') return known;
   const running = namesrvs.filter(responds);
-  if (running.length === 0) return unknown('no NameServer is running');
+  if (running.length === 0) return unknown(t`no NameServer is running`);
   const missing = running.filter(({ routes }) => !routes?.size);
-  if (missing.length > 0) return unknown(...missing.map(({ address }) => `${address} has not returned its routes`));
+  if (missing.length > 0) return unknown(...missing.map(({ address }) => t`${address} has not returned its routes`));
   return check(
     running.flatMap(({ address, routes }) =>
       Array.from(routes!, ([topic, data]) => ({ namesrv: address, topic, data })),
@@ -33,7 +34,7 @@ function withKnownRoutes(now: Snapshot, check: (routes: readonly Route[]) => Con
     const missing = routes.filter(({ data }) => data === undefined);
     return missing.length === 0
       ? check(routes)
-      : unknown(...missing.map(({ namesrv, topic }) => `${namesrv} has no route for ${topic}`));
+      : unknown(...missing.map(({ namesrv, topic }) => t`${namesrv} has no route for ${topic}`));
   });
 }
 
@@ -66,7 +67,9 @@ export function writesForbidden(now: Snapshot, { servers = [], groups }: Conditi
       routes.flatMap(({ namesrv, data }) =>
         data!.queueDatas
           .filter(({ brokerName, perm }) => (groups?.includes(brokerName) ?? true) && (perm & writable) !== 0)
-          .map(({ brokerName, perm }) => no(`${namesrv} lists the queues of ${brokerName} as writable (perm ${perm})`)),
+          .map(({ brokerName, perm }) =>
+            no(t`${namesrv} lists the queues of ${brokerName} as writable (perm ${perm})`),
+          ),
       ),
     ),
   );
@@ -75,8 +78,8 @@ export function writesForbidden(now: Snapshot, { servers = [], groups }: Conditi
 function lacksWritePermission(now: Snapshot, name: string): ConditionAnswer {
   const broker = serverNamed(now, name);
   const isWritable = takesWrites(broker);
-  if (isWritable === null) return unknown(`${name} has not reported its brokerPermission`);
-  return isWritable ? no(`${name} accepts writes`) : respondingOrStopped([broker!]);
+  if (isWritable === null) return unknown(t`${name} has not reported its brokerPermission`);
+  return isWritable ? no(t`${name} accepts writes`) : respondingOrStopped([broker!]);
 }
 
 export function sameRoutes(now: Snapshot): ConditionAnswer {

@@ -1,3 +1,4 @@
+import { t } from '../../../base/text/language.ts';
 import { secondsText } from '../../../base/text/units.ts';
 import { evaluate } from '../../../model/cluster/conditions/conditions.ts';
 import { groupOf } from '../../../model/cluster/groups.ts';
@@ -35,15 +36,15 @@ export function actionMessages(action: Action, previous: Action | undefined, con
       : undefined;
   if (action.kind === 'finish') {
     if (context.position.done === runbook.steps.length) return verificationLines(runbook);
-    const again = `run this command again with --done ${runbook.steps.length}`;
-    return [next(`follow cannot observe the remaining work. When it is done, ${again}.`)];
+    const again = t`run this command again with --done ${runbook.steps.length}`;
+    return [next(t`follow cannot observe the remaining work. When it is done, ${again}.`)];
   }
   const bridge =
     unobserved === undefined || action.kind !== 'run'
       ? []
       : [
           next(
-            `follow cannot observe step ${unobserved.number}. When it is done, continue with step ${action.step.number}.`,
+            t`follow cannot observe step ${unobserved.number}. When it is done, continue with step ${action.step.number}.`,
           ),
         ];
   const prompt = context.isInteractive && needsAnswer(action) ? [next(promptFor(action))] : [];
@@ -65,9 +66,9 @@ function ownMessages(
       if (!isInteractive && position.isShown(action.step) && position.hasRun(action.step))
         return isEdit(action.step)
           ? []
-          : [{ kind: 'waits', text: `Assuming that step ${action.step.number} was done. If not, do it now.` }];
-      const question = `The cluster does not show whether ${subjectOf(action.step)} was run.`;
-      const text = isInteractive ? question : `${question} If not, do it now.`;
+          : [{ kind: 'waits', text: t`Assuming that step ${action.step.number} was done. If not, do it now.` }];
+      const question = t`The cluster does not show whether ${subjectOf(action.step)} was run.`;
+      const text = isInteractive ? question : t`${question} If not, do it now.`;
       return [{ kind: 'waits', text }, once(stepLine(action, undefined, context), `asked ${action.step.number}`)];
     }
     case 'wait':
@@ -80,23 +81,23 @@ function ownMessages(
 }
 
 const subjectOf = ({ verb, number }: StoredStep) =>
-  verb === 'stop' ? `the restart that begins with step ${number}` : `step ${number}`;
+  verb === 'stop' ? t`the restart that begins with step ${number}` : t`step ${number}`;
 
 export function promptFor(action: Action): string {
-  if (!('step' in action)) return 'Press Enter when the preparation is done, and the open decisions are made.';
+  if (!('step' in action)) return t`Press Enter when the preparation is done, and the open decisions are made.`;
   const { number } = action.step;
   if (action.kind === 'ask')
-    return `Press Enter if you have done ${subjectOf(action.step)}. If not, do not do it yet: type no.`;
-  return `Press Enter when step ${number} is ${action.kind === 'undo' ? 'undone' : 'done'}: follow cannot observe it.`;
+    return t`Press Enter if you have done ${subjectOf(action.step)}. If not, do not do it yet: type no.`;
+  return t`Press Enter when step ${number} is ${action.kind === 'undo' ? t`undone` : t`done`}: follow cannot observe it.`;
 }
 
 export function preparationText({ preparation = [] }: StepsFile): string {
-  return `Preparation, before step 1:${instructionBlock(preparation)}`;
+  return t`Preparation, before step 1:${instructionBlock(preparation)}`;
 }
 
 function verificationLines({ verification = [] }: StepsFile): OperatorMessage[] {
   const titles = verification.map((title, i) => `\n  V${i + 1}. ${title}`).join('');
-  return titles === '' ? [] : [next(`Continue with "Verification" in the runbook:${titles}`)];
+  return titles === '' ? [] : [next(t`Continue with "Verification" in the runbook:${titles}`)];
 }
 
 function offerLines(action: Of<'run'>, previous: StoredStep | undefined, context: Context): OperatorMessage[] {
@@ -113,7 +114,7 @@ function offerLines(action: Of<'run'>, previous: StoredStep | undefined, context
       ? []
       : [
           once(
-            deviationMessage(`There is no way back, so the upgrade continues although ${reasonsText(unmet)}.`),
+            deviationMessage(t`There is no way back, so the upgrade continues although ${reasonsText(unmet)}.`),
             'no way back',
           ),
         ]),
@@ -121,12 +122,12 @@ function offerLines(action: Of<'run'>, previous: StoredStep | undefined, context
     ...[
       ...(isSwapped
         ? [
-            `${open.servers[0]} is now the master, unlike in the rehearsal. ${servers[0]} is restarted first, so that the group fails over only once.`,
+            t`${open.servers[0]} is now the master, unlike in the rehearsal. ${servers[0]} is restarted first, so that the group fails over only once.`,
           ]
         : []),
-      ...new Set(verify.filter(isManual).map((result) => `Before step ${number}, verify that ${meaningOf(result)}.`)),
-      ...(noReturn === null ? [] : [`NO ROLLBACK AFTER STEP ${number}: ${noReturn}`]),
-      ...(harm === undefined ? [] : [`DATA LOSS WITH STEP ${number}: ${harm}`]),
+      ...new Set(verify.filter(isManual).map((result) => t`Before step ${number}, verify that ${meaningOf(result)}.`)),
+      ...(noReturn === null ? [] : [t`NO ROLLBACK AFTER STEP ${number}: ${noReturn}`]),
+      ...(harm === undefined ? [] : [t`DATA LOSS WITH STEP ${number}: ${harm}`]),
       ...downtimeNotices(position.outline.runbook, step, servers, now),
     ].map(next),
     stepLine(action, previous, context),
@@ -139,20 +140,20 @@ function stepLine(
   { position }: Context,
 ): OperatorMessage {
   const { number, ms, title, hand } = step;
-  const took = ms === null ? '' : ` (${secondsText(ms)} in the rehearsal)`;
-  const only = servers.length < step.servers.length ? `, only for ${servers.join(', ')}` : '';
-  const heading = `Step ${number} of ${position.outline.runbook.steps.length}${took}${title === previous?.title ? '' : `, ${title}`}${only}`;
-  return once(next(`${heading}:${instructionBlock(instructionsFor(servers, step, hand))}`), `step ${number}`);
+  const took = ms === null ? '' : t` (${secondsText(ms)} in the rehearsal)`;
+  const only = servers.length < step.servers.length ? t`, only for ${servers.join(', ')}` : '';
+  const heading = t`Step ${number} of ${position.outline.runbook.steps.length}${took}${title === previous?.title ? '' : `, ${title}`}${only}`;
+  return once(next(`${heading}:${instructionBlock(instructionsFor(servers, step, hand))}`), t`step ${number}`);
 }
 
 function waitLines(action: Wait, context: Context): OperatorMessage[] {
   const { step, phase, unmet, problems, waitedMs, resync } = action;
   const prefix = {
-    before: `Do not run step ${step.number} yet`,
-    during: `Waiting for step ${step.number}`,
-    after: `Step ${step.number} was run. Do not run the next step yet`,
-    undoing: `Waiting until step ${step.number} is undone`,
-    unclear: `Cannot tell yet whether step ${step.number} is done`,
+    before: t`Do not run step ${step.number} yet`,
+    during: t`Waiting for step ${step.number}`,
+    after: t`Step ${step.number} was run. Do not run the next step yet`,
+    undoing: t`Waiting until step ${step.number} is undone`,
+    unclear: t`Cannot tell yet whether step ${step.number} is done`,
   }[phase];
   const topic = `${prefix} ${unmet.map(({ condition }) => condition).join()}`;
   return [
@@ -170,25 +171,25 @@ function startLines(name: string, { step, cause }: Of<'start' | 'stop'>, context
   if (cause.kind !== 'stopped' && cause.kind !== 'early')
     return [
       once(
-        deviationMessage(`${causeText(cause, name, context)} Undo step ${step.number} for ${name}:${how}`),
+        deviationMessage(t`${causeText(cause, name, context)} Undo step ${step.number} for ${name}:${how}`),
         `${name} stopped`,
       ),
     ];
-  const [reason = `${name} is not running`] = evaluate('serves', now, { servers: [name] }).reasons;
+  const [reason = t`${name} is not running`] = evaluate('serves', now, { servers: [name] }).reasons;
   const group = led.get(name) ?? null;
   const text = [
     `${reason}.`,
-    ...(group === null ? [] : [`It was master of ${group}.`]),
-    cause.kind === 'early' ? `It should not be stopped until step ${step.number}.` : 'No later step stops it.',
-    `Before you continue:${how}`,
+    ...(group === null ? [] : [t`It was master of ${group}.`]),
+    cause.kind === 'early' ? t`It should not be stopped until step ${step.number}.` : t`No later step stops it.`,
+    t`Before you continue:${how}`,
   ].join(' ');
   const lines = [once(deviationMessage(text), `${name} stopped`)];
   if (group === null) return lines;
   const master = groupOf(now, group).master?.name ?? name;
   const state =
     master === name
-      ? `No replica has taken over, so ${group} accepts no writes.`
-      : `${master} is now the master of ${group}.`;
+      ? t`No replica has taken over, so ${group} accepts no writes.`
+      : t`${master} is now the master of ${group}.`;
   return [...lines, { kind: 'waits', text: state }];
 }
 
@@ -200,19 +201,19 @@ function howToStart(name: string, position: Position): string {
     .filter((step) => starts(step) || step.verb === 'stop')
     .map((step) => instructionsFor([name], step, starts(step) ? step.hand : (step.back?.hand ?? [])))
     .find((one) => one.flatMap(startCommands).length > 0);
-  return instructions === undefined ? ' start it again.' : startInstructionBlock(name, instructions);
+  return instructions === undefined ? t` start it again.` : startInstructionBlock(name, instructions);
 }
 
 function repairText({ kind, step, servers, cause }: Of<'undo' | 'start' | 'stop'>, context: Context): string {
   const names = servers.join(', ');
   const why =
     cause.kind === 'early'
-      ? `Step ${step.number} was run for ${names} out of order.`
+      ? t`Step ${step.number} was run for ${names} out of order.`
       : causeText(cause, names, context);
   if (kind === 'undo') {
     const isCertain = changesServerState(step) || context.position.hasRun(step);
     const hand = instructionBlock(instructionsFor(servers, step, step.back?.hand ?? []));
-    const heading = `Undo step ${step.number}${isCertain ? '' : ', if you have run it'}`;
+    const heading = t`Undo step ${step.number}${isCertain ? '' : t`, if you have run it`}`;
     return `${isCertain || cause.kind !== 'early' ? `${why} ` : ''}${heading}${hand === '' ? '.' : `:${hand}`}`;
   }
   const { outline } = context.position;
@@ -223,20 +224,20 @@ function repairText({ kind, step, servers, cause }: Of<'undo' | 'start' | 'stop'
       ? instructionsFor([name], step, step.back?.hand ?? [])
       : instructionsFor([name], own, own.hand);
   });
-  return `${why} Stop ${names}${hands.flat().length === 0 ? '.' : `:${instructionBlock(hands.flat())}`}`;
+  return t`${why} Stop ${names}${hands.flat().length === 0 ? '.' : `:${instructionBlock(hands.flat())}`}`;
 }
 
 function causeText(cause: Cause, name: string, { now }: Context): string {
-  if (cause.kind === 'unmet') return `Waiting will not help: ${reasonsText(cause.unmet)}. ${whyToGoBack(cause.unmet)}`;
+  if (cause.kind === 'unmet') return t`Waiting will not help: ${reasonsText(cause.unmet)}. ${whyToGoBack(cause.unmet)}`;
   if (cause.kind === 'roles')
-    return `The runbook needs ${cause.master} as master, but ${name} is. A restart of ${name} makes another replica take over.`;
-  if (cause.kind !== 'missed') return `${name} should be running.`;
+    return t`The runbook needs ${cause.master} as master, but ${name} is. A restart of ${name} makes another replica take over.`;
+  if (cause.kind !== 'missed') return t`${name} should be running.`;
   const install = cause.steps.find(({ verb }) => verb === 'upgrade');
   const release = serverNamed(now, name)?.release ?? null;
   const numbers = cause.steps.map(({ number }) => number).join(', ');
-  const skipped = cause.steps.length === 1 ? `step ${numbers} was skipped` : `steps ${numbers} were skipped`;
+  const skipped = cause.steps.length === 1 ? t`step ${numbers} was skipped` : t`steps ${numbers} were skipped`;
   const keys = new Set(cause.steps.flatMap(({ settings = [] }) => settings.map(({ key }) => key)));
   return install === undefined || release === null
-    ? `follow has to return to an earlier step: ${skipped}${keys.size === 0 ? '' : ` (${[...keys].join(', ')})`}.`
-    : `${name} runs ${release}, not ${install.release}: ${skipped}.`;
+    ? t`follow has to return to an earlier step: ${skipped}${keys.size === 0 ? '' : ` (${[...keys].join(', ')})`}.`
+    : t`${name} runs ${release}, not ${install.release}: ${skipped}.`;
 }

@@ -1,3 +1,4 @@
+import { t } from '../../../base/text/language.ts';
 import { type BrokerGroup, groupOf } from '../../../model/cluster/groups.ts';
 import {
   isEnabled,
@@ -32,12 +33,12 @@ export function downtimeNotices(
     const until =
       planned === undefined
         ? ''
-        : ` They resume with step ${planned.resumes}. Expect ${durationRangeText(planned.seconds)}.`;
+        : t` They resume with step ${planned.resumes}. Expect ${durationRangeText(planned.seconds)}.`;
     const notices = [
-      writes === 'stop' && `Downtime begins: writes to ${name} stop with step ${step.number}.${until}`,
+      writes === 'stop' && t`Downtime begins: writes to ${name} stop with step ${step.number}.${until}`,
       writes === 'pause' &&
-        `Downtime begins: writes to ${name} pause with step ${step.number}, until another replica has taken over.`,
-      step.verb === 'stop' && left === 0 && `Reads from ${name} stop with step ${step.number}.`,
+        t`Downtime begins: writes to ${name} pause with step ${step.number}, until another replica has taken over.`,
+      step.verb === 'stop' && left === 0 && t`Reads from ${name} stop with step ${step.number}.`,
     ];
     return notices.filter((notice) => notice !== false);
   });

@@ -1,5 +1,6 @@
 import type { Interface } from 'node:readline';
 import { setTimeout as delay } from 'node:timers/promises';
+import { t } from '../../../base/text/language.ts';
 import { oneLine } from '../../../base/text/one-line.ts';
 import { SetupError } from '../../../base/errors.ts';
 import type { ReadOnlyClient } from '../../../model/cluster/read-only-client.ts';
@@ -64,7 +65,7 @@ export async function follow(options: FollowOptions): Promise<UpgradeProgress> {
     const [{ prompt }, isDone] = [tracker, answers.get(line.trim().toLowerCase())];
     if (isDone !== undefined && tracker.answer(isDone)) pause.abort();
     else if (prompt !== null)
-      say(Date.now(), { kind: 'waits', text: `Nothing was confirmed. ${prompt} To leave, press Ctrl-C.` });
+      say(Date.now(), { kind: 'waits', text: t`Nothing was confirmed. ${prompt} To leave, press Ctrl-C.` });
   });
   options.keyboard?.on('close', () => (tracker.isInteractive = false));
   let previous: Snapshot | null = null;
@@ -74,7 +75,7 @@ export async function follow(options: FollowOptions): Promise<UpgradeProgress> {
     if (previous === null) assertSameCluster(runbook, now);
     const reported = new Set(previous?.unchecked.map(uncheckedKey));
     for (const gap of now.unchecked.filter((one) => !reported.has(uncheckedKey(one))))
-      say(now.atMs, { kind: 'waits', text: oneLine(`Not checked: ${gap.subject} (${gap.what}: ${gap.reason})`) });
+      say(now.atMs, { kind: 'waits', text: oneLine(t`Not checked: ${gap.subject} (${gap.what}: ${gap.reason})`) });
     previous = now;
     for (const line of tracker.update(now).messages) say(now.atMs, line);
     save(tracker.progress);

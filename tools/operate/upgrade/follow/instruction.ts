@@ -1,4 +1,5 @@
 // This is the only file of `follow` that looks inside the instructions of a step.
+import { t } from '../../../base/text/language.ts';
 import { isEdit, type StoredStep } from './expected-state.ts';
 import { type Instruction, type InstructionPart, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import { instructionLines } from '../runbook/instruction-text.ts';
@@ -45,7 +46,7 @@ export function startCommands({ parts }: Instruction): InstructionPart[] {
  */
 export function startInstructionBlock(name: string, instructions: Instructions): string {
   const own = (one: Instruction) =>
-    linesOf(one.host === null ? one : { host: one.host, parts: [textPart(`Start ${name}:`), ...startCommands(one)] });
+    linesOf(one.host === null ? one : { host: one.host, parts: [textPart(t`Start ${name}:`), ...startCommands(one)] });
   return instructions
     .flatMap(own)
     .map((line) => `\n${line}`)

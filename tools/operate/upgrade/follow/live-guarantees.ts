@@ -1,4 +1,5 @@
 import { valid } from 'semver';
+import { t, translated } from '../../../base/text/language.ts';
 import { groupOf } from '../../../model/cluster/groups.ts';
 import {
   type BrokerSnapshot,
@@ -85,7 +86,8 @@ function lastingEnd(now: Snapshot, broker: BrokerSnapshot | undefined): number |
  */
 const invariants: ReadonlySet<Guarantee> = new Set(['flush', 'access', 'data']);
 
-export const skipStepAdvice = ({ number }: StoredStep) => `If that is intended, continue with follow --done ${number}.`;
+export const skipStepAdvice = ({ number }: StoredStep) =>
+  t`If that is intended, continue with follow --done ${number}.`;
 
 export function changedGuarantees(
   name: string,
@@ -110,7 +112,7 @@ export function changedGuarantees(
     .map(({ guarantee, before, after }) => {
       const { title, settings } = guaranteeDescriptions[guarantee];
       return deviationMessage(
-        `Do not continue: on ${name}, ${title} was ${before} before the upgrade, and is ${after} now. The runbook does not list this change. Stop the broker, check ${settings}, and start it again. ${skipStepAdvice(step)}`,
+        t`Do not continue: on ${name}, ${translated(title)} was ${translated(before)} before the upgrade, and is ${translated(after)} now. The runbook does not list this change. Stop the broker, check ${settings}, and start it again. ${skipStepAdvice(step)}`,
       );
     });
 }
@@ -131,6 +133,6 @@ export function uncomparedBrokerMessages(
     )
     .map(({ name }) => ({
       kind: 'waits',
-      text: `Not checked: whether ${name} has kept its store and its guarantees. follow has not seen its settings both before and after the restart.`,
+      text: t`Not checked: whether ${name} has kept its store and its guarantees. follow has not seen its settings both before and after the restart.`,
     }));
 }

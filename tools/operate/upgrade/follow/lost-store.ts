@@ -1,4 +1,5 @@
 import { lt, valid } from 'semver';
+import { t, translated } from '../../../base/text/language.ts';
 import { durationText } from '../../../base/text/units.ts';
 import {
   changedStoreIn,
@@ -68,11 +69,11 @@ export function checkLostStore(
   const before = baseline.find((one) => one.name === name);
   const broker = brokerNamed(now, name);
   if (before?.logEnd == null || broker?.logEnd?.atMs !== now.atMs) return [];
-  const remedy = `Stop it, and delete nothing. Check that it has its old volume, user and working folder, and that its store is ${before.guarantees.data}; then start it again.${identityAdvice(broker)} ${skipStepAdvice(step)}`;
+  const remedy = t`Stop it, and delete nothing. Check that it has its old volume, user and working folder, and that its store is ${before.guarantees.data}; then start it again.${identityAdvice(broker)} ${skipStepAdvice(step)}`;
   const stop = (what: string): OperatorMessage[] => [
     {
       kind: 'event',
-      text: `Do not continue: ${name} ${what} ${remedy}`,
+      text: t`Do not continue: ${name} ${what} ${remedy}`,
       topic: `${name} lost its store`,
       isOnce: true,
     },
@@ -81,10 +82,10 @@ export function checkLostStore(
   const isDledger = isEnabled(broker, 'enableDLegerCommitLog');
   // A DLedger broker reports its committed offset, which is lower for a moment after any restart.
   const end = (isDledger ? undefined : lowestEnd) ?? broker.logEnd.offset;
-  const ends = `Its commit log had reached ${before.logEnd} before it stopped, and ended at ${end} after its restart.`;
-  if (end < before.logEnd && !isDledger) return stop(`restarted with an empty or older store. ${ends}`);
+  const ends = t`Its commit log had reached ${before.logEnd} before it stopped, and ended at ${end} after its restart.`;
+  if (end < before.logEnd && !isDledger) return stop(t`restarted with an empty or older store. ${ends}`);
   if (end < before.logEnd) {
-    const text = `Wait for ${name}. ${ends} If that lasts more than a few seconds, it restarted with an empty or older store. In that case: ${remedy}`;
+    const text = t`Wait for ${name}. ${ends} If that lasts more than a few seconds, it restarted with an empty or older store. In that case: ${remedy}`;
     return [{ kind: 'waits', text, topic: `${name} has a shorter log` }];
   }
   // An empty slave copies only its master's last file, which raises the log start. Expiry raises it too, but keeps the
@@ -93,7 +94,7 @@ export function checkLostStore(
   if (start === undefined || before.logStart === undefined) return [];
   if (!(start.offset > before.logStart) || start.ageMs >= reservedHours * hourMs) return [];
   return stop(
-    `lacks its older messages. Its commit log began at ${before.logStart} before the upgrade, and begins at ${start.offset} now, with a message that is only ${durationText(Math.max(0, start.ageMs))} old. Unless it has deleted files to free disk space, it restarted with an empty store and copied the end of the log again.`,
+    t`lacks its older messages. Its commit log began at ${before.logStart} before the upgrade, and begins at ${start.offset} now, with a message that is only ${durationText(Math.max(0, start.ageMs))} old. Unless it has deleted files to free disk space, it restarted with an empty store and copied the end of the log again.`,
   );
 }
 
@@ -103,9 +104,8 @@ export function checkLostStore(
  */
 function identityAdvice(broker: BrokerSnapshot): string {
   if (!runsInControllerMode(broker) || (valid(broker.release) !== null && lt(broker.release!, '5.1.1'))) return '';
-  const text =
-    ' Before that start, run mqadmin getSyncStateSet. If this broker is the only InSyncReplica, the controllers elect only the broker id of the wrong store: start no other broker of the group first, and never start the wrong store again. Messages that it has acknowledged since this restart are only in the wrong store.';
-  const references = { 'restore-file': 'To give the old store the brokerIdentity of the wrong one' };
+  const text = t` Before that start, run mqadmin getSyncStateSet. If this broker is the only InSyncReplica, the controllers elect only the broker id of the wrong store: start no other broker of the group first, and never start the wrong store again. Messages that it has acknowledged since this restart are only in the wrong store.`;
+  const references = { 'restore-file': t`To give the old store the brokerIdentity of the wrong one` };
   return withProcedures(text, references, controllerScope).remedy;
 }
 
@@ -115,6 +115,6 @@ export function checkChangedStore(name: string, { now }: RestartCheckInput): Ope
   const record = broker && now.records?.get(broker.brokerName);
   const changed = record === undefined ? null : changedStoreIn(record);
   if (broker === undefined || changed?.address !== broker.address) return [];
-  const { remedy } = withProcedures(changedStoreRemedy, changedStoreProcedures, controllerScope);
-  return [deviationMessage(`Waiting will not help. ${changedStoreText(broker.brokerName, changed)}. ${remedy}`)];
+  const { remedy } = withProcedures(translated(changedStoreRemedy), changedStoreProcedures, controllerScope);
+  return [deviationMessage(t`Waiting will not help. ${changedStoreText(broker.brokerName, changed)}. ${remedy}`)];
 }

@@ -1,3 +1,4 @@
+import { t } from '../../../base/text/language.ts';
 import { durationText } from '../../../base/text/units.ts';
 import { responds, serverNamed, type Snapshot } from '../../../model/cluster/snapshot.ts';
 import { pluralRoleNames } from '../plan/fit.ts';
@@ -15,12 +16,12 @@ import { blocks, isManual, isManualStep, meaningOf, reasonsText } from './step-c
 const repeatMs = 20_000;
 
 /** What a broker does once a step with this verb is no longer in effect. */
-const undoneSwitches: Readonly<Record<string, string>> = {
-  'forbid writes': 'accepts writes',
-  'allow writes': 'refuses writes',
-  freeze: 'can append',
-  unfreeze: 'is frozen',
-};
+const undoneSwitches = (): Readonly<Record<string, string>> => ({
+  'forbid writes': t`accepts writes`,
+  'allow writes': t`refuses writes`,
+  freeze: t`can append`,
+  unfreeze: t`is frozen`,
+});
 
 const notice = (text: string): OperatorMessage => ({ kind: 'waits', text });
 
@@ -44,19 +45,19 @@ export class Narrator {
     const { runbook } = this.#position.outline;
     const { steps, warnings = [], decisions = [], fixFirst = [], preparation = [] } = runbook;
     const rehearsed = steps.findLastIndex(({ ms }) => ms !== null) + 1;
-    const limit = rehearsed === 0 ? 'No step of this runbook' : `No step after step ${rehearsed}`;
+    const limit = rehearsed === 0 ? t`No step of this runbook` : t`No step after step ${rehearsed}`;
     const isLate = !isUntouched && !this.#position.isPrepared && preparation.length > 0;
     return [
       ...(rehearsed === steps.length
         ? []
-        : [`${limit} has been rehearsed: it is from a dry run, or the rehearsal ended early.`]),
-      ...warnings.map((warning) => `The runbook warns: ${warning}`),
-      ...decisions.map((decision) => `Open decision: ${decision}`),
-      ...fixFirst.map((error) => `Fix first: ${error}`),
+        : [t`${limit} has been rehearsed: it is from a dry run, or the rehearsal ended early.`]),
+      ...warnings.map((warning) => t`The runbook warns: ${warning}`),
+      ...decisions.map((decision) => t`Open decision: ${decision}`),
+      ...fixFirst.map((error) => t`Fix first: ${error}`),
       ...(runbook.decisions === undefined
-        ? ['Read "Open decisions" in runbook.html: this steps.json does not have them.']
+        ? [t`Read "Open decisions" in runbook.html: this steps.json does not have them.`]
         : []),
-      ...(isLate ? [`The upgrade has begun. Check that all of this was done. ${preparationText(runbook)}`] : []),
+      ...(isLate ? [t`The upgrade has begun. Check that all of this was done. ${preparationText(runbook)}`] : []),
     ].map(notice);
   }
 
@@ -93,14 +94,17 @@ export class Narrator {
       const { release } = outline.track(name).restarts.find(({ start }) => start === step)!;
       const server = serverNamed(now, name);
       const isHidden = responds(server) && server!.release === null && release !== null;
-      return isHidden ? `${name} runs ${release} (it does not report its release)` : [];
+      return isHidden ? t`${name} runs ${release} (it does not report its release)` : [];
     });
-    const checks = [...results.filter(isManual).map(meaningOf), ...releases].map((what) => ` Verify that ${what}.`);
+    const checks = [...results.filter(isManual).map(meaningOf), ...releases].map((what) => t` Verify that ${what}.`);
     const unmet = results.filter(blocks);
-    const took = tookMs === null ? '' : `, ${durationText(tookMs)} after it was shown`;
-    const done: OperatorMessage = { kind: 'done', text: `Step ${step.number} is done${took}.${checks.join('')}` };
+    const took = tookMs === null ? '' : t`, ${durationText(tookMs)} after it was shown`;
+    const done: OperatorMessage = { kind: 'done', text: t`Step ${step.number} is done${took}.${checks.join('')}` };
     if (unmet.length > 0)
-      return [deviationMessage(`There is no way back, so the upgrade continues although ${reasonsText(unmet)}.`), done];
+      return [
+        deviationMessage(t`There is no way back, so the upgrade continues although ${reasonsText(unmet)}.`),
+        done,
+      ];
     return isManualStep(step) && checks.length === 0 ? [] : [done];
   }
 
@@ -118,16 +122,16 @@ export class Narrator {
 
   #undoneText({ step, server }: Change, now: Snapshot): string {
     const { number, verb } = step;
-    if (starts(step)) return `${server} has stopped again, so step ${number} counts as undone.`;
-    if (verb !== 'stop') return `${server} ${undoneSwitches[verb]} again, so step ${number} counts as undone.`;
+    if (starts(step)) return t`${server} has stopped again, so step ${number} counts as undone.`;
+    if (verb !== 'stop') return t`${server} ${undoneSwitches()[verb]} again, so step ${number} counts as undone.`;
     const release = serverNamed(now, server)?.release ?? null;
     const restart = this.#position.outline.track(server).restarts.find(({ stop }) => stop === step);
     const install = restart?.work.find((one) => one.verb === 'upgrade');
     const state =
       install === undefined || release === null
-        ? 'runs as before'
-        : `runs ${release}, not ${install.release}: step ${install.number} was skipped or rolled back`;
-    return `${server} ${state}. Its steps from ${number} on count as undone.`;
+        ? t`runs as before`
+        : t`runs ${release}, not ${install.release}: step ${install.number} was skipped or rolled back`;
+    return t`${server} ${state}. Its steps from ${number} on count as undone.`;
   }
 
   #runText(step: StoredStep | undefined, before: Action | undefined): string[] {
@@ -142,12 +146,12 @@ export class Narrator {
     // Kubernetes recreates a deleted pod at once, so such a start is not the operator's mistake.
     const isRecreated = isWaiting && starts(step) && before.step.verb === 'stop' && before.phase === 'after';
     if (unmet.length > 0 && !isRecreated)
-      return [`Step ${step.number} was run too early: ${reasonsText(unmet)}. follow --back prints its rollback.`];
+      return [t`Step ${step.number} was run too early: ${reasonsText(unmet)}. follow --back prints its rollback.`];
     const isNext =
       starts(step) && earlier.length > 0 && earlier.every((one) => position.hasRun(one) && position.isShown(one));
     return position.isShown(step) || isNext
       ? []
-      : [`The cluster shows that step ${step.number} was run. Continuing from there.`];
+      : [t`The cluster shows that step ${step.number} was run. Continuing from there.`];
   }
 
   #positionText(): string {
@@ -157,8 +161,8 @@ export class Narrator {
       const next = position.outline.runbook.steps.find(
         (step) => !position.isComplete(step) && tracks.some((track) => step.servers.includes(track.name)),
       );
-      return `\n  ${name}: ${next === undefined ? 'done' : `at step ${next.number}`}`;
+      return `\n  ${name}: ${next === undefined ? t`done` : t`at step ${next.number}`}`;
     });
-    return `Position:${states.join('')}`;
+    return t`Position:${states.join('')}`;
   }
 }

@@ -1,3 +1,4 @@
+import { t } from '../../../base/text/language.ts';
 import { everyNamesrvReported } from '../../../model/cluster/conditions/known.ts';
 import { replicasAt } from '../../../model/cluster/conditions/record-conditions.ts';
 import { groupOf } from '../../../model/cluster/groups.ts';
@@ -20,12 +21,12 @@ import type { OperatorMessage } from './operator-message.ts';
  */
 const failuresLeast = { broker: 2, namesrv: 3, controller: 3 };
 
-const evidences = {
-  refused: 'it refused connections, and has been unreachable since',
-  unlisted: 'it is unreachable, and no NameServer lists it',
-  undiscovered: 'no NameServer lists it',
-  due: 'the runbook has it stopped at this point, and it is unreachable while other servers respond',
-};
+const evidences = () => ({
+  refused: t`it refused connections, and has been unreachable since`,
+  unlisted: t`it is unreachable, and no NameServer lists it`,
+  undiscovered: t`no NameServer lists it`,
+  due: t`the runbook has it stopped at this point, and it is unreachable while other servers respond`,
+});
 
 interface History {
   readonly hasResponded: boolean;
@@ -59,7 +60,7 @@ export class Reachability {
   ): { readonly now: Snapshot; readonly notices: OperatorMessage[]; readonly assumedStopped: string[] } {
     const canReachOthers = allServers(polled).some(responds);
     const byTurn = <S extends ServerSnapshot>(server: S) =>
-      this.#update(polled, server, due.has(server.name) && canReachOthers ? evidences.due : null);
+      this.#update(polled, server, due.has(server.name) && canReachOthers ? evidences().due : null);
     const [namesrvs, controllers] = [polled.namesrvs.map(byTurn), polled.controllers.map(byTurn)];
     const hidden = [...namesrvs, ...controllers].filter((server) => this.#isHidden(server));
     const partial = {
@@ -69,18 +70,18 @@ export class Reachability {
     };
     const hasLists = everyNamesrvReported(partial).value === 'yes';
     const brokers = polled.brokers.map((broker) =>
-      this.#update(polled, broker, hasLists && !isRegistered(polled, broker) ? evidences.unlisted : null),
+      this.#update(polled, broker, hasLists && !isRegistered(polled, broker) ? evidences().unlisted : null),
     );
     const absent = hasLists ? this.#undiscovered({ ...partial, brokers }, due) : [];
     const now = { ...partial, brokers: [...brokers, ...absent] };
     // Earlier pods of a broker stay in the snapshot under their addresses, and need no notice.
     const assumptions = allServers(now).flatMap(({ name, unreachable }) => {
       const evidence = unreachable?.kind === 'stopped' ? unreachable.evidence : undefined;
-      if (evidence === undefined || evidence === evidences.refused || !this.#isPlanned({ name })) return [];
-      return { name, text: `Assuming that ${name} has stopped: ${evidence}. Verify that it has exited.` };
+      if (evidence === undefined || evidence === evidences().refused || !this.#isPlanned({ name })) return [];
+      return { name, text: t`Assuming that ${name} has stopped: ${evidence}. Verify that it has exited.` };
     });
     const gaps = hidden.map(
-      ({ name, unreachable }) => `Not checked: ${name} ${unreachableText(unreachable!)}. follow continues without it.`,
+      ({ name, unreachable }) => t`Not checked: ${name} ${unreachableText(unreachable!)}. follow continues without it.`,
     );
     const notices = [...gaps, ...assumptions.map(({ text }) => text)].map((text) => ({ kind: 'waits', text }) as const);
     return { now, notices, assumedStopped: assumptions.map(({ name }) => name) };
@@ -94,7 +95,7 @@ export class Reachability {
     const before = this.#histories.get(keyOf(server)) ?? { hasResponded: false, failures: 0, evidence: null };
     const hasResponded = before.hasResponded || responds(server);
     if (!mayHaveVanished(server)) {
-      const refused = isStopped(server) ? evidences.refused : null;
+      const refused = isStopped(server) ? evidences().refused : null;
       this.#histories.set(keyOf(server), { hasResponded, failures: 0, evidence: refused });
       return server;
     }
@@ -124,7 +125,7 @@ export class Reachability {
       // An empty group is no evidence, because a NameServer that has just started lists no brokers.
       if (!running.every((replica) => this.#isPlanned(replica)) || (running.length === 0 && !due.has(name))) return [];
       const identity = { name, address, role: 'broker', cluster: '', brokerName: group, brokerId: null } as const;
-      const unreachable = { kind: 'stopped', evidence: evidences.undiscovered } as const;
+      const unreachable = { kind: 'stopped', evidence: evidences().undiscovered } as const;
       return [{ ...noBrokerState, ...identity, release: null, settings: null, unreachable }];
     });
   }

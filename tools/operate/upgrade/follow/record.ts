@@ -1,3 +1,4 @@
+import { t } from '../../../base/text/language.ts';
 import { secondsText } from '../../../base/text/units.ts';
 import type { StepsFile } from '../runbook/steps-file.ts';
 import { commandsOf, hostsOf } from './instruction.ts';
@@ -26,18 +27,18 @@ export function upgradeRecordMarkdown(
     const cells = [String(number), hosts, what, commands, ...took, ms === null ? '' : secondsText(ms)];
     return `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`;
   });
-  const end = done === steps.length ? 'All steps are done.' : `${complete.length} of ${steps.length} steps are done.`;
+  const end = done === steps.length ? t`All steps are done.` : t`${complete.length} of ${steps.length} steps are done.`;
   return [
     `# ${title}`,
     '',
-    `From ${from ?? 'the old release'} to ${to ?? 'the new one'}. ${end}`,
+    t`From ${from ?? t`the old release`} to ${to ?? t`the new one`}. ${end}`,
     '',
-    ...warnings.flatMap((warning) => [`The runbook warned: ${warning}`, '']),
-    '| Step | Host | What | Commands in the runbook | At (UTC) | Took | In the rehearsal |',
+    ...warnings.flatMap((warning) => [t`The runbook warned: ${warning}`, '']),
+    t`| Step | Host | What | Commands in the runbook | At (UTC) | Took | In the rehearsal |`,
     '|---|---|---|---|---|---|---|',
     ...rows,
     '',
-    '## Events',
+    t`## Events`,
     '',
     ...(events.length === 0
       ? ['None.']

@@ -1,3 +1,4 @@
+import { t } from '../../../base/text/language.ts';
 import { responds, serverNamed } from '../../../model/cluster/snapshot.ts';
 import { earlyEdit } from './evidence.ts';
 import { replacesLog } from './expected-state.ts';
@@ -21,10 +22,10 @@ export function restartProblems(position: Position, restarted: Restarted): Opera
     const isLatest = position.restartOf(track)?.start === step;
     const early = isLatest && responds(server) ? earlyEdit(track, step, server!) : undefined;
     if (early !== undefined) {
-      const what = `${name} runs with the change of step ${early.number}, which belongs to a later restart`;
+      const what = t`${name} runs with the change of step ${early.number}, which belongs to a later restart`;
       return [
         deviationMessage(
-          `Do not continue: ${what}. Stop it, undo that step, and start it again. ${skipStepAdvice(step)}`,
+          t`Do not continue: ${what}. Stop it, undo that step, and start it again. ${skipStepAdvice(step)}`,
         ),
       ];
     }

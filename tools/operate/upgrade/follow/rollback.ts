@@ -1,3 +1,4 @@
+import { t } from '../../../base/text/language.ts';
 import { type Condition, conditionMeanings } from '../../../lab/upgrade/conditions/condition.ts';
 import type { StepsFile } from '../runbook/steps-file.ts';
 import { leavesNoTrace } from './evidence.ts';
@@ -63,21 +64,21 @@ export function rollbackInstructions(runbook: StepsFile, progress: Progress): st
   const { entries, needsDone } = rollbackOf(runbook, progress);
   const ends = entries.filter(({ step }) => step.noReturn !== null).toReversed();
   const end = ends.find(({ isCertain }) => isCertain) ?? ends[0];
-  if (end?.isCertain) return [`Rollback is not possible after step ${end.step.number}: ${end.step.noReturn}`];
+  if (end?.isCertain) return [t`Rollback is not possible after step ${end.step.number}: ${end.step.noReturn}`];
   const blocks = entries.flatMap(entryText);
-  if (blocks.length === 0) return ['No step has changed anything: there is nothing to roll back.'];
+  if (blocks.length === 0) return [t`No step has changed anything: there is nothing to roll back.`];
   const { beforeRollback = [] } = runbook;
   const again = needsDone
-    ? 'It cannot see the rollback of every step, so add --done with the last step that you have not undone, or 0.'
-    : 'It finds its position from the cluster.';
+    ? t`It cannot see the rollback of every step, so add --done with the last step that you have not undone, or 0.`
+    : t`It finds its position from the cluster.`;
   return [
     ...(end === undefined
       ? []
-      : [`If you have run step ${end.step.number}, rollback is not possible: ${end.step.noReturn}`]),
+      : [t`If you have run step ${end.step.number}, rollback is not possible: ${end.step.noReturn}`]),
     ...warnings(runbook, entries.map(({ step }) => step).toReversed()),
-    ...(beforeRollback.length === 0 ? [] : [`Before the rollback:${instructionBlock(beforeRollback)}`]),
+    ...(beforeRollback.length === 0 ? [] : [t`Before the rollback:${instructionBlock(beforeRollback)}`]),
     ...blocks,
-    `For another attempt, run follow again. ${again}`,
+    t`For another attempt, run follow again. ${again}`,
   ];
 }
 
@@ -85,11 +86,11 @@ function entryText({ step, servers, isCertain }: RollbackEntry): string[] {
   const { number, back } = step;
   if (back === null || back.hand.length === 0) return [];
   const line = (words: string, conditions: readonly Condition[] = []) =>
-    conditions.length === 0 ? '' : `\n  ${words} ${conditions.map((one) => conditionMeanings[one]).join('; ')}.`;
-  const heading = `Undo step ${number}${isCertain ? '' : ', if you have run it'}:`;
+    conditions.length === 0 ? '' : `\n  ${words} ${conditions.map((one) => conditionMeanings()[one]).join('; ')}.`;
+  const heading = t`Undo step ${number}${isCertain ? '' : t`, if you have run it`}:`;
   const hand = instructionBlock(instructionsFor(servers, step, back.hand));
   return [
-    `${heading}${line('Unless the step itself has failed, first check that', back.before)}${hand}${line('Continue when', back.after)}`,
+    `${heading}${line(t`Unless the step itself has failed, first check that`, back.before)}${hand}${line(t`Continue when`, back.after)}`,
   ];
 }
 
@@ -97,14 +98,14 @@ function warnings({ rollbackWarnings, steps: all }: StepsFile, steps: readonly S
   if (rollbackWarnings !== undefined)
     return rollbackWarnings
       .filter((warning) => steps.some(({ number }) => warning.steps.includes(number)))
-      .map(({ hand }) => `WARNING:${instructionBlock(hand)}`);
+      .map(({ hand }) => t`WARNING:${instructionBlock(hand)}`);
   // Older versions wrote the warnings as sentences, or only into the pages of the runbook.
   if (all.every(({ backWarnings }) => backWarnings === undefined))
     return steps.some(changesServerState)
-      ? ['WARNING: A rollback can lose messages. First read "To go back" in runbook.html.']
+      ? [t`WARNING: A rollback can lose messages. First read "To go back" in runbook.html.`]
       : [];
   return Array.from(
     new Set(steps.flatMap(({ backWarnings = [] }) => backWarnings)),
-    (warning) => `WARNING: ${warning}`,
+    (warning) => t`WARNING: ${warning}`,
   );
 }

@@ -1,3 +1,4 @@
+import { t } from '../../../base/text/language.ts';
 import { resolvedAddress } from '../../../model/cluster/same-server.ts';
 import {
   allServers,
@@ -48,7 +49,7 @@ export class ServerNames {
         unmatched.delete(planned);
         const isNew = this.#known.get(planned.name)?.address !== server.address;
         if (isNew && resolved.get(server.address) !== resolved.get(planned.address))
-          this.#announce(`Assuming that ${server.address} is ${planned.name}.`);
+          this.#announce(t`Assuming that ${server.address} is ${planned.name}.`);
         this.#known.set(planned.name, {
           address: server.address,
           id: idOf(server, snapshot) ?? this.#known.get(planned.name)?.id ?? null,

@@ -1,3 +1,4 @@
+import { t } from '../../../base/text/language.ts';
 import { type Condition, conditionMeanings } from '../../../lab/upgrade/conditions/condition.ts';
 import { type ConditionAnswer, final } from '../../../model/cluster/conditions/answer.ts';
 import { type ClusterCondition, evaluate, isClusterCondition } from '../../../model/cluster/conditions/conditions.ts';
@@ -89,5 +90,5 @@ export const reasonsText = (results: readonly RequirementResult[]): string =>
   [...new Set(results.flatMap(({ answer }) => answer.reasons))].join('; ');
 
 export function meaningOf({ condition }: StepRequirement): string {
-  return condition === 'has successor' ? 'another replica can become master' : conditionMeanings[condition];
+  return condition === 'has successor' ? t`another replica can become master` : conditionMeanings()[condition];
 }

@@ -1,3 +1,4 @@
+import { t, translated } from '../../../base/text/language.ts';
 import type { Target } from '../../../lab/targets/target.ts';
 import { minimumInSync } from '../../../lab/upgrade/synchronous-replication.ts';
 import { twoReplicaCaveat } from '../../doctor/analysis/pair-cost.ts';
@@ -23,41 +24,41 @@ export function guaranteeChangeMessages(
     (change) => {
       const { guarantee, before, after, member } = change;
       const advice = adviceOn(change, sizes.get(member.group)!.length, files.to);
-      return `${guaranteeDescriptions[guarantee].title} is ${before} now, and ${after} after the upgrade. ${advice}`;
+      return t`${translated(guaranteeDescriptions[guarantee].title)} is ${translated(before)} now, and ${translated(after)} after the upgrade. ${advice}`;
     },
   );
   const lost = Map.groupBy(changes.filter(isDanger), ({ member }) => member.group);
   const causes = [...lost].map(([group, own]) =>
-    sizes.get(group)!.length === 1 ? `${group} has no slave` : missingSetting(own, files),
+    sizes.get(group)!.length === 1 ? t`${group} has no slave` : missingSetting(own, files),
   );
-  const danger = `Do not begin yet: replication is synchronous now and asynchronous after this upgrade, so the loss of a master can lose acknowledged messages. ${causes.join('; ')}.`;
+  const danger = t`Do not begin yet: replication is synchronous now and asynchronous after this upgrade, so the loss of a master can lose acknowledged messages. ${causes.join('; ')}.`;
   return {
     dangers: causes.length === 0 ? [] : [danger],
     decisions: [...byText].map(([text, own]) => {
       const groups = new Set(own.map(({ member }) => member.group));
-      return `Decide before you begin, for ${[...groups].join(', ')}: ${text}`;
+      return t`Decide before you begin, for ${[...groups].join(', ')}: ${text}`;
     }),
   };
 }
 
 function adviceOn({ guarantee, before, after, file }: PlannedChange, replicas: number, to: Target): string {
   if (guarantee === 'slaveReads' && after === 'refused')
-    return 'Consumers receive no messages while a group has no master. Rehearse again with --configure slaveReadEnable=true, or accept that.';
+    return t`Consumers receive no messages while a group has no master. Rehearse again with --configure slaveReadEnable=true, or accept that.`;
   if (guarantee === 'slaveReads')
-    return 'Consumers can then read while a master restarts. Keep slaveReadEnable=true, or remove it after the last step.';
+    return t`Consumers can then read while a master restarts. Keep slaveReadEnable=true, or remove it after the last step.`;
   if (guarantee === 'replication' && file.flag('allAckInSyncStateSet'))
-    return 'Every send then waits for the in-sync slaves, so that a failover loses no message. Keep that, or rehearse again with --configure allAckInSyncStateSet=false.';
+    return t`Every send then waits for the in-sync slaves, so that a failover loses no message. Keep that, or rehearse again with --configure allAckInSyncStateSet=false.`;
   if (guarantee === 'flush' && after === 'SYNC_FLUSH')
-    return 'Every send then waits for the disk, which lowers throughput; DLedger ignores that setting. Keep that, or set flushDiskType=ASYNC_FLUSH.';
+    return t`Every send then waits for the disk, which lowers throughput; DLedger ignores that setting. Keep that, or set flushDiskType=ASYNC_FLUSH.`;
   if (guarantee !== 'copies' || !file.flag('enableControllerMode'))
-    return `No step restores it. Check ${guaranteeDescriptions[guarantee].settings}, or accept the change.`;
+    return t`No step restores it. Check ${guaranteeDescriptions[guarantee].settings}, or accept the change.`;
   if (!file.flag('allAckInSyncStateSet'))
-    return `Without allAckInSyncStateSet, the master waits for inSyncReplicas brokers, whatever minInSyncReplicas is. Rehearse again with --configure inSyncReplicas=${before}, or accept the change.`;
+    return t`Without allAckInSyncStateSet, the master waits for inSyncReplicas brokers, whatever minInSyncReplicas is. Rehearse again with --configure inSyncReplicas=${before}, or accept the change.`;
   const issue = minimumInSync(to)?.issue;
-  const risk = `A master that has lost its slaves keeps acknowledging messages.${issue === undefined ? '' : ` ${to.rocketmq} has a known issue: ${issue.title}`}`;
+  const risk = t`A master that has lost its slaves keeps acknowledging messages.${issue === undefined ? '' : t` ${to.rocketmq} has a known issue: ${issue.title}`}`;
   return replicas > Number(before)
-    ? `${risk} Rehearse again with --configure minInSyncReplicas=${before}, or accept the risk.`
-    : `${risk} minInSyncReplicas=${before} on every replica limits that to the sends already waiting for a slave, but ${replicas === 2 ? twoReplicaCaveat : 'the group then refuses writes while any replica is down, so add a replica'} (--goal more-replicas, after this upgrade). Set it with --configure minInSyncReplicas=${before}, or accept the risk.`;
+    ? t`${risk} Rehearse again with --configure minInSyncReplicas=${before}, or accept the risk.`
+    : t`${risk} minInSyncReplicas=${before} on every replica limits that to the sends already waiting for a slave, but ${replicas === 2 ? translated(twoReplicaCaveat) : t`the group then refuses writes while any replica is down, so add a replica`} (--goal more-replicas, after this upgrade). Set it with --configure minInSyncReplicas=${before}, or accept the risk.`;
 }
 
 /** @param changes the changes of a single group */
@@ -69,6 +70,6 @@ function missingSetting(changes: readonly PlannedChange[], { serverOf }: Files):
     const given = own.facts.pairs.findLast((pair) => pair.key === key);
     return given === undefined || given.value === value ? [] : [`${own.path}:${given.line}`];
   });
-  const kept = places.length === 0 ? '' : `, and the plan keeps your value in ${[...new Set(places)].join(', ')}`;
-  return `${first.group} needs ${key}=${value} on every replica${kept}`;
+  const kept = places.length === 0 ? '' : t`, and the plan keeps your value in ${[...new Set(places)].join(', ')}`;
+  return t`${first.group} needs ${key}=${value} on every replica${kept}`;
 }

@@ -1,4 +1,4 @@
-import { counted } from '../../../base/text/units.ts';
+import { t, translatedCount } from '../../../base/text/language.ts';
 import type { Disconnection } from './disconnection-trial.ts';
 import type { FailoverTrial, GroupFailover } from './failover-trial.ts';
 
@@ -17,31 +17,31 @@ export function failoverLines({ groups, skipped }: FailoverTrial): string[] {
   const results = [
     ...groups.map((one) => ({
       group: one.group,
-      text: `the rehearsal froze the slaves, kept sending, and killed the master. ${resultText(one)}`,
+      text: t`the rehearsal froze the slaves, kept sending, and killed the master. ${resultText(one)}`,
     })),
-    ...skipped.map(({ group, reason }) => ({ group, text: `skipped, because ${reason}.` })),
+    ...skipped.map(({ group, reason }) => ({ group, text: t`skipped, because ${reason}.` })),
   ];
   return [...Map.groupBy(results, ({ text }) => text)].map(
-    ([text, same]) => `Trial failover of ${same.map(({ group }) => group).join(', ')}: ${text}`,
+    ([text, same]) => t`Trial failover of ${same.map(({ group }) => group).join(', ')}: ${text}`,
   );
 }
 
 export function disconnectionText(result: Disconnection): string {
   const groups = result.groups.join(', ');
   if (result.lost === null)
-    return `It is unknown what a disconnected master of ${groups} loses, because that trial did not finish: ${result.reason}`;
-  return `With the final settings of ${groups}, a disconnected master lost ${result.lost} of ${result.acknowledged} acknowledged messages.`;
+    return t`It is unknown what a disconnected master of ${groups} loses, because that trial did not finish: ${result.reason}`;
+  return t`With the final settings of ${groups}, a disconnected master lost ${result.lost} of ${result.acknowledged} acknowledged messages.`;
 }
 
 function resultText({ wasSynchronous, sent, acknowledged, lost }: GroupFailover): string {
-  if (sent === 0) return 'The result is inconclusive, because no send reached the master.';
+  if (sent === 0) return t`The result is inconclusive, because no send reached the master.`;
   if (acknowledged === 0)
-    return 'No message was acknowledged while the slaves were frozen, so no acknowledged message was lost.';
-  const messages = counted(acknowledged, 'message');
+    return t`No message was acknowledged while the slaves were frozen, so no acknowledged message was lost.`;
+  const messages = translatedCount(acknowledged, 'message');
   if (lost === null)
-    return `The master acknowledged ${messages} alone, after its slaves had left the SyncStateSet. The group has no master until that broker is back.`;
+    return t`The master acknowledged ${messages} alone, after its slaves had left the SyncStateSet. The group has no master until that broker is back.`;
   const allowed = wasSynchronous
-    ? 'The old settings allowed no loss.'
-    : 'The old settings allowed that too: replication was asynchronous.';
-  return `The master acknowledged ${messages} alone, and a slave that takes over is missing ${lost}. ${allowed}`;
+    ? t`The old settings allowed no loss.`
+    : t`The old settings allowed that too: replication was asynchronous.`;
+  return t`The master acknowledged ${messages} alone, and a slave that takes over is missing ${lost}. ${allowed}`;
 }

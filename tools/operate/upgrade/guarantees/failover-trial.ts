@@ -1,4 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
+import { t } from '../../../base/text/language.ts';
 import { until } from '../../../base/waiting/until.ts';
 import type { Profile } from '../../../lab/settings/profile.ts';
 import { keysInCommitLog } from '../../../lab/traffic/commit-log.ts';
@@ -72,8 +73,8 @@ export async function runFailoverTrial(
   const tested: Replicas[] = [];
   const skipped: FailoverTrial['skipped'][number][] = [];
   for (const [group, own] of running)
-    if (own.length === 1) skipped.push({ group, reason: 'it has no slave' });
-    else if (modeOf(own[0]!) === 'dledger') skipped.push({ group, reason: 'DLedger always waits for a majority' });
+    if (own.length === 1) skipped.push({ group, reason: t`it has no slave` });
+    else if (modeOf(own[0]!) === 'dledger') skipped.push({ group, reason: t`DLedger always waits for a majority` });
     else {
       const master = await nextMaster(site, group, { deadlineMs: profile.deadlines.online });
       tested.push({ group, master, slaves: own.filter((member) => member !== master) });

@@ -1,4 +1,5 @@
 import { lt } from 'semver';
+import { t } from '../../../base/text/language.ts';
 import type { Role } from '../../../lab/settings/role.ts';
 import type { Settings } from '../../../base/input/settings-file.ts';
 import type { Target } from '../../../lab/targets/target.ts';
@@ -85,15 +86,15 @@ export function planScopeOf({ start, stages }: UpgradePlan): Record<'left' | 'do
 export function planScopeText(plan: UpgradePlan, from: Target, to: Target): string[] {
   const { left, done } = planScopeOf(plan);
   return [
-    ...(left.length === 0 ? [] : [`This plan leaves the ${namesOf(left)} on ${from.name}.`]),
+    ...(left.length === 0 ? [] : [t`This plan leaves the ${namesOf(left)} on ${from.name}.`]),
     ...(done.length === 0 || from.name === to.name
       ? []
-      : [`This plan assumes that the ${namesOf(done)} already run ${to.name}. Their upgrade is not rehearsed.`]),
+      : [t`This plan assumes that the ${namesOf(done)} already run ${to.name}. Their upgrade is not rehearsed.`]),
   ];
 }
 
 function namesOf(some: readonly Role[]): string {
-  return some.map((role) => pluralRoleNames[role]).join(' and the ');
+  return some.map((role) => pluralRoleNames[role]).join(t` and the `);
 }
 
 export const pluralRoleNames: Readonly<Record<Role, string>> = {

@@ -1,3 +1,4 @@
+import { t } from '../../../base/text/language.ts';
 import { confIdOf } from '../site/shared-conf.ts';
 import { confLinesAtLastStart, type PlannedFiles } from './new-files.ts';
 import { stepsOn } from './steps-on.ts';
@@ -28,6 +29,6 @@ export function sharedSettingDangers(files: PlannedFiles): string[] {
   const servers = files.members.flatMap((member) => files.serverOf(member) ?? []);
   return [...conflictingKeys(files)].map(([id, keys]) => {
     const own = servers.filter((server) => confIdOf(server) === id);
-    return `Do not begin yet: ${own.map(({ name }) => name).join(', ')} read one configuration in ${own[0]!.file.path}, but need different values of ${keys.join(', ')}. Give each server its own, and rehearse again.`;
+    return t`Do not begin yet: ${own.map(({ name }) => name).join(', ')} read one configuration in ${own[0]!.file.path}, but need different values of ${keys.join(', ')}. Give each server its own, and rehearse again.`;
   });
 }

@@ -1,3 +1,4 @@
+import { t } from '../../../base/text/language.ts';
 import { command, type InstructionPart, manualWork, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import type { DeployedServer } from '../site/server.ts';
 import { isBelow } from '../../../model/deployment/place-on-machine.ts';
@@ -19,16 +20,14 @@ export function copyConfFolderTask(
 ): PlatformTask {
   const run = (...args: string[]) => command(server.machine, args);
   const startScript = `bin/run${server.role === 'broker' ? 'broker' : 'server'}.sh`;
-  const samples = "The new release comes with Apache's published sample accounts";
-  const rest =
-    'If you changed conf/logback_*.xml, repeat the changes in conf/rmq.*.logback.xml, which later 5.x releases read instead. Copy any jars that you added to lib. Keep the old folder: the rollback needs it, and it may hold stores or configurations that are still in use.';
-  const heap = `If you changed ${startScript}, for example its heap size, make the same changes in the new release`;
+  const samples = t`The new release comes with Apache's published sample accounts`;
+  const rest = t`If you changed conf/logback_*.xml, repeat the changes in conf/rmq.*.logback.xml, which later 5.x releases read instead. Copy any jars that you added to lib. Keep the old folder: the rollback needs it, and it may hold stores or configurations that are still in use.`;
+  const heap = t`If you changed ${startScript}, for example its heap size, make the same changes in the new release`;
   if (homes === null) {
     const accounts = hasAccessControl(server)
-      ? [manualWork('copy', `${samples}. Replace plain_acl.yml, acl/ and tools.yml in its conf folder with yours.`)]
+      ? [manualWork('copy', t`${samples}. Replace plain_acl.yml, acl/ and tools.yml in its conf folder with yours.`)]
       : [];
-    const files =
-      'Copy every file that you added to conf or changed there, such as rmq-proxy.json and TLS files, over those of the new release';
+    const files = t`Copy every file that you added to conf or changed there, such as rmq-proxy.json and TLS files, over those of the new release`;
     return { kind: 'carry over', parts: [...accounts, manualWork('copy', `${files}. ${heap}. ${rest}`)] };
   }
   const [old, next] = [`${homes.old}/conf`, `${homes.new}/conf`];
@@ -37,26 +36,26 @@ export function copyConfFolderTask(
     user === undefined
       ? [
           textPart(
-            `${samples} and settings. Remove its sample accounts, and copy the old release's files, with your own accounts, over the samples, including rmq-proxy.json and TLS files. If your files change before the first step, repeat both commands. If a server already runs from ${homes.new}, copy by hand instead, and keep its files:`,
+            t`${samples} and settings. Remove its sample accounts, and copy the old release's files, with your own accounts, over the samples, including rmq-proxy.json and TLS files. If your files change before the first step, repeat both commands. If a server already runs from ${homes.new}, copy by hand instead, and keep its files:`,
           ),
           run('rm', '-f', ...accountFiles.map((file) => `${next}/${file}`)),
           run('cp', '-a', `${old}/.`, `${next}/`),
         ]
       : [
-          textPart(`${user.name} already uses ${homes.new}, so copy only the files that are missing there:`),
+          textPart(t`${user.name} already uses ${homes.new}, so copy only the files that are missing there:`),
           run('cp', '-a', '-n', `${old}/.`, `${next}/`),
           manualWork(
             'copy',
-            `Of the files that differ, copy those that you changed for ${server.name}, such as rmq-proxy.json. ${samples}: replace ${accountFiles.join(', ')} with yours, or remove them.`,
+            t`Of the files that differ, copy those that you changed for ${server.name}, such as rmq-proxy.json. ${samples}: replace ${accountFiles.join(', ')} with yours, or remove them.`,
           ),
         ];
   const parts = [
-    textPart('List the files in which the two conf folders differ:'),
+    textPart(t`List the files in which the two conf folders differ:`),
     { ...run('diff', '-rq', old, next), readOnly: true },
     ...copy,
-    textPart('Give the new release the owner of the old one:'),
+    textPart(t`Give the new release the owner of the old one:`),
     run('chown', '-R', `--reference=${homes.old}/bin`, homes.new),
-    manualWork('edit', `${heap}. To find them, compare both scripts; the other differences come from the release:`),
+    manualWork('edit', t`${heap}. To find them, compare both scripts; the other differences come from the release:`),
     { ...run('diff', `${homes.old}/${startScript}`, `${homes.new}/${startScript}`), readOnly: true },
     manualWork('copy', rest),
   ];

@@ -1,4 +1,5 @@
 import path from 'node:path';
+import { t } from '../../../base/text/language.ts';
 import type { ComposeCall } from '../../../model/deployment/platforms/workload.ts';
 import { command, manualWork, type InstructionPart, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import { confPlaceOf, type Platform, type PlatformContext, type PlatformTask } from './platform.ts';
@@ -25,7 +26,7 @@ export function dockerPlatform(server: DeployedServer, context: PlatformContext)
   const commands = compose === undefined ? runCommands(server, context) : composeCommands(server, compose, context);
   const network = networkOf(server, context);
   const pull = [
-    textPart('Pull the image now, so that no step waits for it:'),
+    textPart(t`Pull the image now, so that no step waits for it:`),
     command(host, [engineOf(server), 'pull', image ?? '']),
   ];
   const platform: Platform = {
@@ -58,7 +59,7 @@ export function dockerPlatform(server: DeployedServer, context: PlatformContext)
               parts: [
                 manualWork(
                   'copy',
-                  `Copy the folder ${path.dirname(workload.path)} to this host, unless it is already there.`,
+                  t`Copy the folder ${path.dirname(workload.path)} to this host, unless it is already there.`,
                 ),
               ],
             } as const,
@@ -69,7 +70,7 @@ export function dockerPlatform(server: DeployedServer, context: PlatformContext)
     releaseEdits: release.edits,
     keepsWorkingFolder: true,
     ...(server.role !== 'namesrv' && {
-      stopLimit: { seconds: stopSeconds, setting: '-t of the stop command' },
+      stopLimit: { seconds: stopSeconds, setting: t`-t of the stop command` },
     }),
     userHome: workload.docker!.home,
   };
@@ -103,18 +104,18 @@ function composeCommands(server: DeployedServer, call: ComposeCall, { joins }: P
   const service = workload.name;
   if (call.isUnresolved) {
     const script = `${call.script!.path}:${call.script!.line}`;
-    const usual = `with the options and variables that ${script} passes to Compose`;
+    const usual = t`with the options and variables that ${script} passes to Compose`;
     return {
       stop: () => [
         manualWork(
           'stop',
-          `Stop the service ${service}, ${usual}.${server.role === 'namesrv' ? '' : ` Run mqshutdown ${server.role} in its container first.`}`,
+          t`Stop the service ${service}, ${usual}.${server.role === 'namesrv' ? '' : t` Run mqshutdown ${server.role} in its container first.`}`,
         ),
       ],
-      start: [manualWork('start', `Bring up only the service ${service}, without its dependencies, ${usual}.`)],
+      start: [manualWork('start', t`Bring up only the service ${service}, without its dependencies, ${usual}.`)],
       verify: [],
       questions: [
-        `How is Compose called in ${script}? That is known only when the script runs. Write the call with literal values, and rehearse again for exact commands.`,
+        t`How is Compose called in ${script}? That is known only when the script runs. Write the call with literal values, and rehearse again for exact commands.`,
       ],
     };
   }
@@ -125,7 +126,7 @@ function composeCommands(server: DeployedServer, call: ComposeCall, { joins }: P
       ? []
       : [
           textPart(
-            `The runbook does not repeat the value of ${inherits.join(', ')}. Set it in your shell as ${call.script!.path} does.`,
+            t`The runbook does not repeat the value of ${inherits.join(', ')}. Set it in your shell as ${call.script!.path} does.`,
           ),
         ];
   const place = {
@@ -151,12 +152,12 @@ function composeCommands(server: DeployedServer, call: ComposeCall, { joins }: P
         ]);
   const origin =
     call.script === null
-      ? 'No script shows how Compose is called, so its defaults are assumed'
-      : `The Compose call is taken from ${call.script.path}:${call.script.line}`;
+      ? t`No script shows how Compose is called, so its defaults are assumed`
+      : t`The Compose call is taken from ${call.script.path}:${call.script.line}`;
   const verify = [
     ...exportFirst,
     textPart(
-      `${origin}. This must list the running containers. If it does not, rehearse again with the script that starts them:`,
+      t`${origin}. This must list the running containers. If it does not, rehearse again with the script that starts them:`,
     ),
     { ...compose(['ps']), readOnly: true },
   ];

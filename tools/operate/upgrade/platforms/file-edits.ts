@@ -1,3 +1,4 @@
+import { t } from '../../../base/text/language.ts';
 import { type FileEdit, type InstructionPart, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import type { HostLaunch } from './launch.ts';
 import type { Platform } from './platform.ts';
@@ -29,7 +30,7 @@ export function editPartsFor(release: 'old' | 'new', edits: readonly FileEdit[])
   }));
   const isAbridged = shown.some(({ lines }) => lines.some(({ after }) => after.includes(omissionMark)));
   const note = textPart(
-    `Change only the words that differ. ${omissionMark} stands for other text of the line, which stays as it is.`,
+    t`Change only the words that differ. ${omissionMark} stands for other text of the line, which stays as it is.`,
   );
   return [...shown, ...(isAbridged ? [note] : [])];
 }
@@ -42,7 +43,7 @@ export function withPlaceOnHost(part: InstructionPart, unit: HostLaunch['unit'])
 }
 
 export function othersText(others: readonly DeployedServer[]): string {
-  return others.length > 3 ? `${others.length} other servers` : others.map(({ name }) => name).join(', ');
+  return others.length > 3 ? t`${others.length} other servers` : others.map(({ name }) => name).join(', ');
 }
 
 /**
@@ -52,7 +53,7 @@ export function othersText(others: readonly DeployedServer[]): string {
 export function withSharedRelease<P extends Platform>(platform: P, others: readonly DeployedServer[]): P {
   if (others.length === 0) return platform;
   const shared = textPart(
-    `These lines also apply to ${othersText(others)}, from their next start on. If you have already changed them, leave them as they are.`,
+    t`These lines also apply to ${othersText(others)}, from their next start on. If you have already changed them, leave them as they are.`,
   );
   return {
     ...platform,
@@ -63,7 +64,7 @@ export function withSharedRelease<P extends Platform>(platform: P, others: reado
         ? platform.start(state)
         : [
             textPart(
-              'This server shares these lines with others. If you changed them for another server, change them back first.',
+              t`This server shares these lines with others. If you changed them for another server, change them back first.`,
             ),
             ...platform.switchTo('old', state),
             ...platform.start(state),

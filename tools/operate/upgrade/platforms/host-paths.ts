@@ -1,4 +1,5 @@
 import path from 'node:path';
+import { t } from '../../../base/text/language.ts';
 import { persistentLocationOf } from '../../../model/deployment/place-on-machine.ts';
 import type { HostPath } from '../../../lab/upgrade/instructions/operations.ts';
 import type { DeployedServer } from '../site/server.ts';
@@ -11,14 +12,14 @@ export function hostPathOf(folder: string, { container, sources }: DeployedServe
   const { workload } = container!;
   const kept = persistentLocationOf(folder, workload.mounts);
   const unknown = (where: string): HostPath => ({ path: null, description: where });
-  if (folder.startsWith('~')) return unknown('in a home folder that the files do not show');
-  if (kept === null) return unknown('on no volume that the files show');
+  if (folder.startsWith('~')) return unknown(t`in a home folder that the files do not show`);
+  if (kept === null) return unknown(t`on no volume that the files show`);
   const { mount, source } = kept;
-  const mountedAt = `mounted at ${mount.target}`;
-  if (workload.pods !== undefined) return unknown(`on the pod's volume that is ${mountedAt}`);
-  if (mount.kind !== 'file') return unknown(`on the Docker volume ${mount.source || 'without a name'}, ${mountedAt}`);
+  const mountedAt = t`mounted at ${mount.target}`;
+  if (workload.pods !== undefined) return unknown(t`on the pod's volume that is ${mountedAt}`);
+  if (mount.kind !== 'file') return unknown(t`on the Docker volume ${mount.source || t`without a name`}, ${mountedAt}`);
   const text = sources.get(mount.path) ?? '';
-  const unresolved = unknown(`in the folder that ${mount.path}:${mount.line} mounts at ${mount.target}`);
+  const unresolved = unknown(t`in the folder that ${mount.path}:${mount.line} mounts at ${mount.target}`);
   if (/[$~]/.test(source + (text.split('\n')[mount.line - 1] ?? ''))) return unresolved;
   if (path.isAbsolute(source) && text.includes(mount.source)) return { path: source, description: source };
   // A relative source was resolved against the local copy of the Compose file, so make it relative again.
@@ -27,5 +28,5 @@ export function hostPathOf(folder: string, { container, sources }: DeployedServe
   const own = relative.startsWith('..') ? relative : `./${relative}`;
   // A path that ends in a dot cannot take a suffix such as `.kept`.
   if (/(^|\/)\.*$/.test(own)) return unresolved;
-  return { path: own, beside: workload.path, description: `${own} in the folder of ${workload.path}` };
+  return { path: own, beside: workload.path, description: t`${own} in the folder of ${workload.path}` };
 }

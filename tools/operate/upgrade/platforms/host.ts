@@ -1,4 +1,5 @@
 import { gte } from 'semver';
+import { t, translated } from '../../../base/text/language.ts';
 import { command, type CommandPart, manualWork, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import { type HostServer, withoutStartFile } from '../../../lab/upgrade/instructions/operations.ts';
 import { isBelow } from '../../../model/deployment/place-on-machine.ts';
@@ -47,15 +48,15 @@ const machineOf = (host: string | null) => (host !== null && isLoopback(host) ? 
 export function unknownPlatform(server: DeployedServer, context: PlatformContext): Platform {
   const operations = withoutStartFile(hostServer(server, context));
   const { joins } = context;
-  const copy = manualWork('copy', `Copy ${server.file.path} to this host.`);
+  const copy = manualWork('copy', t`Copy ${server.file.path} to this host.`);
   return {
     ...operations,
-    ...(!server.hasFile && { conf: () => ({ file: 'its command line', within: null, pathOnHost: null }) }),
+    ...(!server.hasFile && { conf: () => ({ file: t`its command line`, within: null, pathOnHost: null }) }),
     ...(joins && {
       start: () => [
         manualWork(
           'start',
-          `Run bin/mq${server.role} of the new release the way you start your other servers, with -c and the path of this host's copy of ${server.file.path}.`,
+          t`Run bin/mq${server.role} of the new release the way you start your other servers, with -c and the path of this host's copy of ${server.file.path}.`,
           server.file.path,
         ),
       ],
@@ -66,8 +67,8 @@ export function unknownPlatform(server: DeployedServer, context: PlatformContext
       ...(joins && server.hasFile ? [{ kind: 'add', parts: [copy] } as const] : []),
     ],
     questions: [
-      'How are the servers started? Your files include no start script or systemd unit for some servers, so their steps say "By hand". To get exact commands, put those files next to the configuration files and rehearse again.',
-      'In which folders is RocketMQ installed? Run each "sh bin/mqadmin" command in the folder of the new release, and each "sh bin/mqshutdown" command in the folder of the running release. If systemd manages a server, stop it with systemctl instead, because systemd may restart it after mqshutdown. The same holds for Docker and Kubernetes.',
+      t`How are the servers started? Your files include no start script or systemd unit for some servers, so their steps say "By hand". To get exact commands, put those files next to the configuration files and rehearse again.`,
+      t`In which folders is RocketMQ installed? Run each "sh bin/mqadmin" command in the folder of the new release, and each "sh bin/mqshutdown" command in the folder of the running release. If systemd manages a server, stop it with systemctl instead, because systemd may restart it after mqshutdown. The same holds for Docker and Kubernetes.`,
     ],
     keepsWorkingFolder: false,
   };
@@ -86,7 +87,9 @@ export function hostPlatform(server: DeployedServer, launch: HostLaunch, context
     (inUnit ?? moved?.files)?.flatMap(({ path: file, text }, i) => editBetween(file, launch.files[i]!.text, text)) ??
     null;
   const cleanup = () => [
-    textPart('Each unit now names its own release. Once all of them run the new one, update the file that they share:'),
+    textPart(
+      t`Each unit now names its own release. Once all of them run the new one, update the file that they share:`,
+    ),
     ...editPartsFor('new', environmentEdits(launch, moved!)),
   ];
   const homes = old.home === null ? null : { old: old.home, new: newHome! };
@@ -111,18 +114,18 @@ export function hostPlatform(server: DeployedServer, launch: HostLaunch, context
         ? [
             manualWork(
               `use ${release} release`,
-              `Point ${start.path}:${start.line}, and ROCKETMQ_HOME if it is set, to ${homes?.[release] ?? `the folder of the ${release} release`}.`,
+              t`Point ${start.path}:${start.line}, and ROCKETMQ_HOME if it is set, to ${homes?.[release] ?? t`the folder of the ${translated(release)} release`}.`,
             ),
           ]
         : editPartsFor(release, edits).map((part) => withPlaceOnHost(part, launch.unit))),
       ...launch.missing.map((file) =>
         manualWork(
           'edit',
-          `If ${file} contains the path of a release, for example in ROCKETMQ_HOME, change it to the ${release} release.`,
+          t`If ${file} contains the path of a release, for example in ROCKETMQ_HOME, change it to the ${translated(release)} release.`,
         ),
       ),
       ...(confMoves && release === 'new'
-        ? [textPart('Its configuration moves with the release:'), command(host, ['cp', '-p', old.conf, next.conf])]
+        ? [textPart(t`Its configuration moves with the release:`), command(host, ['cp', '-p', old.conf, next.conf])]
         : []),
     ],
     mqadmin: (args, isUpgraded) => mqadminIn(host, home(isUpgraded), /[$`]/.test(javaHome) ? null : javaHome, args),
@@ -136,7 +139,7 @@ export function hostPlatform(server: DeployedServer, launch: HostLaunch, context
         ? [
             {
               kind: 'add',
-              parts: [manualWork('copy', `Put ${files} and ${server.file.path} in place on this host.`)],
+              parts: [manualWork('copy', t`Put ${files} and ${server.file.path} in place on this host.`)],
             } as const,
           ]
         : []),
@@ -145,23 +148,23 @@ export function hostPlatform(server: DeployedServer, launch: HostLaunch, context
       ...(inUse.length === 0
         ? []
         : [
-            `Do not delete or replace ${old.home} after the upgrade. It is the folder of the old release, but the new one still uses ${inUse.join(', ')}.`,
+            t`Do not delete or replace ${old.home} after the upgrade. It is the folder of the old release, but the new one still uses ${inUse.join(', ')}.`,
           ]),
       ...(old.home === null
         ? [
-            `Which folder has the release that ${start.path} starts? The file does not specify a single folder by a literal path, so the steps ask you to switch it, and sh bin/… has to be run in that folder.`,
+            t`Which folder has the release that ${start.path} starts? The file does not specify a single folder by a literal path, so the steps ask you to switch it, and sh bin/… has to be run in that folder.`,
           ]
         : []),
       ...launch.missing.map(
         (file) =>
-          `What does ${file} set? ${launch.unit!.path} reads it. Put a copy beside the unit and rehearse again.`,
+          t`What does ${file} set? ${launch.unit!.path} reads it. Put a copy beside the unit and rehearse again.`,
       ),
     ],
     dangers:
       old.userHome === next.userHome
         ? []
         : [
-            `Do not begin yet: user.home in ${start.path} would move from ${old.userHome} to ${next.userHome} with the release, and data in default folders would be left behind. Write it as a fixed path.`,
+            t`Do not begin yet: user.home in ${start.path} would move from ${old.userHome} to ${next.userHome} with the release, and data in default folders would be left behind. Write it as a fixed path.`,
           ],
     keepsWorkingFolder:
       old.workingFolder === next.workingFolder &&
@@ -205,23 +208,23 @@ export function installReleaseTask(
 ): PlatformTask {
   const { rocketmq } = to;
   const changesJava = ignoresJavaHome(to) && !ignoresJavaHome(from);
-  const why = `From 5.1.0 on, the Linux start scripts may choose the wrong Java. They look for javac in PATH even if JAVA_HOME is set, and fail if they find no javac.`;
-  const release = rocketmq === null ? 'the new release' : `the ${rocketmq} binary release`;
+  const why = t`From 5.1.0 on, the Linux start scripts may choose the wrong Java. They look for javac in PATH even if JAVA_HOME is set, and fail if they find no javac.`;
+  const release = rocketmq === null ? t`the new release` : t`the ${rocketmq} binary release`;
   if (home === null) {
-    const java = `${why} To keep using your current Java, remove the call to find_java_home from bin/runbroker.sh and bin/runserver.sh.`;
-    const unpack = manualWork('install', `Unpack ${release} into a separate folder.`);
+    const java = t`${why} To keep using your current Java, remove the call to find_java_home from bin/runbroker.sh and bin/runserver.sh.`;
+    const unpack = manualWork('install', t`Unpack ${release} into a separate folder.`);
     return { kind: 'install', parts: [unpack, ...(changesJava ? [manualWork('edit', java)] : [])] };
   }
   const scripts = ['runbroker.sh', 'runserver.sh'].map((name) => `${home}/bin/${name}`);
   const keepJava = [
-    textPart(`${why} Make them use JAVA_HOME where it is set, as the old release does:`),
+    textPart(t`${why} Make them use JAVA_HOME where it is set, as the old release does:`),
     command(machine, ['sed', '-i', 's/^find_java_home$/[ -n "$JAVA_HOME" ] || &/', ...scripts]),
   ];
   const check = command(machine, ['ls', `${home}/bin/mqbroker`], { readOnly: true });
   return {
     kind: 'install',
     parts: [
-      manualWork('install', `Unpack ${release} as ${home}. Check that it is in place:`, home),
+      manualWork('install', t`Unpack ${release} as ${home}. Check that it is in place:`, home),
       check,
       ...(changesJava ? keepJava : []),
     ],

@@ -1,3 +1,4 @@
+import { t } from '../../../base/text/language.ts';
 import {
   type FileEdit,
   manualWork,
@@ -30,7 +31,7 @@ export function commonPodPlatform(server: DeployedServer, context: PlatformConte
     // For a new server, applying the manifest would start it too early.
     applyConf:
       isInConfigMap(server) && !context.joins
-        ? [textPart('Update the ConfigMap. No pod restarts:'), kubectlOnManifests(server, 'apply')]
+        ? [textPart(t`Update the ConfigMap. No pod restarts:`), kubectlOnManifests(server, 'apply')]
         : [],
     stopLimit: { seconds: graceOf(server), setting: 'terminationGracePeriodSeconds' },
     keepsWorkingFolder: true,
@@ -61,14 +62,14 @@ function publishConf({ file, hasFile, container }: DeployedServer): InstructionP
   const mounted = conf == null ? null : mountSourceOf(mounts, conf);
   const copy =
     mounted === null
-      ? 'a volume'
+      ? t`a volume`
       : mounted.mount.kind === 'file'
-        ? `${mounted.source} on its node`
-        : `the ConfigMap or Secret ${mounted.mount.source}`;
+        ? t`${mounted.source} on its node`
+        : t`the ConfigMap or Secret ${mounted.mount.source}`;
   return [
     manualWork(
       'edit',
-      `The pod does not read that file, but its copy in ${copy}. Make the same change there before you continue, and in its manifest if it has one.`,
+      t`The pod does not read that file, but its copy in ${copy}. Make the same change there before you continue, and in its manifest if it has one.`,
     ),
   ];
 }
@@ -87,7 +88,7 @@ export function shutdownPod(
   if (inside === null) return [];
   return [
     textPart(
-      `Run this immediately. Kubernetes kills the server ${graceOf(server)} s after the last command (terminationGracePeriodSeconds):`,
+      t`Run this immediately. Kubernetes kills the server ${graceOf(server)} s after the last command (terminationGracePeriodSeconds):`,
     ),
     kubectl(server, 'exec', pod, ...(container === undefined ? [] : ['-c', container]), '--', ...inside),
   ];
@@ -111,10 +112,10 @@ export function podsOneByOne(
     ...(isAwaited
       ? []
       : [
-          textPart(`Wait until the old ${pod} is gone:`),
+          textPart(t`Wait until the old ${pod} is gone:`),
           kubectl(server, 'wait', '--for=delete', readyTimeout, 'pod', '-l', label(pod)),
         ]),
-    textPart(`Wait until Kubernetes has recreated ${pod}. If it is not found yet, repeat the command:`),
+    textPart(t`Wait until Kubernetes has recreated ${pod}. If it is not found yet, repeat the command:`),
     kubectl(server, 'wait', '--for=condition=Ready', readyTimeout, `pod/${pod}`),
   ];
   const remove = (pod: string, state: ServerState) =>
@@ -132,7 +133,7 @@ export function podsOneByOne(
       ...ready(pods.at(-1)!),
       ...(isUpgraded
         ? [
-            textPart(`Check that it has the ${isSwitched ? 'new' : 'old'} image:`),
+            textPart(t`Check that it has the ${isSwitched ? t`new` : t`old`} image:`),
             ...pods.map((pod) => ({ ...kubectl(server, 'describe', 'pod', pod), readOnly: true })),
           ]
         : []),
@@ -166,7 +167,7 @@ export function kubernetesPlatform(server: DeployedServer, context: PlatformCont
   const onDelete = each !== null && (context.isOneByOne || isTemplateEdited) ? onDeleteStrategy(server) : null;
   const diff = [
     textPart(
-      "This must show no difference. If it does, for example because Helm or Kustomize adds to these files, make the steps' edits in those sources, and deploy them as usual:",
+      t`This must show no difference. If it does, for example because Helm or Kustomize adds to these files, make the steps' edits in those sources, and deploy them as usual:`,
     ),
     { ...kubectlOnManifests(server, 'diff'), readOnly: true },
   ];
@@ -195,8 +196,8 @@ export function kubernetesPlatform(server: DeployedServer, context: PlatformCont
     releaseEdits: release.edits,
   };
   const byHand = {
-    stop: () => [manualWork('stop', `Stop the pod of ${name}, and keep Kubernetes from recreating it.`)],
-    start: () => [manualWork('start', `Let Kubernetes create the pod of ${name} from the current manifest.`)],
+    stop: () => [manualWork('stop', t`Stop the pod of ${name}, and keep Kubernetes from recreating it.`)],
+    start: () => [manualWork('start', t`Let Kubernetes create the pod of ${name} from the current manifest.`)],
   };
   return withSharedRelease(
     isScalable(server) ? platform : { ...platform, ...byHand },
@@ -205,7 +206,7 @@ export function kubernetesPlatform(server: DeployedServer, context: PlatformCont
 }
 
 export function sharedByPods(owner: string): InstructionPart {
-  return textPart(`All pods of ${owner} share this image. If you have already changed it, leave it as it is.`);
+  return textPart(t`All pods of ${owner} share this image. If you have already changed it, leave it as it is.`);
 }
 
 /** The other servers of the same StatefulSet. */
@@ -216,7 +217,7 @@ function podsBeside(server: DeployedServer, { servers }: PlatformContext): Deplo
 }
 
 export function checkImagePullTask(image: string): PlatformTask {
-  return { kind: 'install', parts: [manualWork('install', `Make sure that the nodes can pull ${image}.`)] };
+  return { kind: 'install', parts: [manualWork('install', t`Make sure that the nodes can pull ${image}.`)] };
 }
 
 function resized({ container, sources }: DeployedServer, from: number, to: number): InstructionPart[] {
@@ -224,7 +225,7 @@ function resized({ container, sources }: DeployedServer, from: number, to: numbe
   const line = sources.get(size.path)?.split('\n')[size.line - 1] ?? '';
   const number = /(?<=^\s*replicas:\s*)\d+/;
   if (!number.test(line))
-    return [manualWork('edit', `Set spec.replicas of ${owner} to ${to} in ${size.path}:${size.line}.`)];
+    return [manualWork('edit', t`Set spec.replicas of ${owner} to ${to} in ${size.path}:${size.line}.`)];
   const [before, after] = [line.replace(number, String(from)), line.replace(number, String(to))];
   return editPartsFor('new', [{ kind: 'edit', file: size.path, lines: [{ line: size.line, before, after }] }]);
 }
@@ -243,12 +244,12 @@ function retainedClaims(server: DeployedServer): { task: PlatformTask; edits: Fi
   const edits = editBetween(place.path, text, retained.join('\n'));
   const policy = 'jsonpath={.spec.persistentVolumeClaimRetentionPolicy.whenScaled}';
   const parts = [
-    textPart(`The steps scale ${owner} down, which deletes its volume claims. Have it retain them; no pod restarts.`),
+    textPart(t`The steps scale ${owner} down, which deletes its volume claims. Have it retain them; no pod restarts.`),
     ...(edits.length === 0
-      ? [manualWork('edit', `Set whenScaled to Retain in ${place.path}:${place.line}.`)]
+      ? [manualWork('edit', t`Set whenScaled to Retain in ${place.path}:${place.line}.`)]
       : editPartsFor('new', edits)),
     kubectlOnManifests(server, 'apply'),
-    textPart('This must print Retain:'),
+    textPart(t`This must print Retain:`),
     { ...kubectl(server, 'get', 'statefulset', owner, '-o', policy), readOnly: true },
   ];
   return { task: { kind: 'keep claims', parts }, edits: edits.length === 0 ? null : edits };

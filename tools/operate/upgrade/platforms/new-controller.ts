@@ -1,4 +1,5 @@
 import path from 'node:path';
+import { t } from '../../../base/text/language.ts';
 import { command, manualWork, type InstructionPart, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import { confPlaceOf, type Platform, type PlatformContext } from './platform.ts';
 import type { DeployedServer } from '../site/server.ts';
@@ -62,7 +63,7 @@ export function newControllerPlatform(server: DeployedServer, context: PlatformC
             ...variables.map(([key, value]) => `export ${key}=${shellQuoted(value)}`),
             `nohup sh "$ROCKETMQ_HOME/bin/mqcontroller" -c ${shellQuoted(conf)} > ~/${name}.out 2>&1 &`,
           ]),
-          textPart('Make it run at boot, like your other start scripts.'),
+          textPart(t`Make it run at boot, like your other start scripts.`),
         ]
       : [
           newFile(`/etc/systemd/system/${unit}.service`, [
@@ -76,12 +77,12 @@ export function newControllerPlatform(server: DeployedServer, context: PlatformC
         ];
   const parts = [
     textPart(
-      `Create the folders of ${server.name}${store === undefined ? '' : `. It keeps its data in ${store} (controllerStorePath)`}:`,
+      t`Create the folders of ${server.name}${store === undefined ? '' : t`. It keeps its data in ${store} (controllerStorePath)`}:`,
     ),
     run('mkdir', '-p', ...new Set([folder, startFolder ?? folder, ...owned])),
     ...(owned.length === 0 || user === undefined ? [] : [run('chown', user, ...owned)]),
-    ...(isInPlace ? [] : [manualWork('copy', `Copy ${server.file.path} to ${conf} on this host.`)]),
-    textPart(`The file below takes its Java settings from ${launch.start.path}. Check that they suit a controller.`),
+    ...(isInPlace ? [] : [manualWork('copy', t`Copy ${server.file.path} to ${conf} on this host.`)]),
+    textPart(t`The file below takes its Java settings from ${launch.start.path}. Check that they suit a controller.`),
     ...optionsByHand(
       options.filter((option) => !isSafeJavaOption(option)),
       launch.start.path,
@@ -112,7 +113,7 @@ function optionsByHand(options: readonly string[], source: string): InstructionP
   return [
     manualWork(
       'edit',
-      `The file lacks the options of ${source} that may hold secrets${listed}. Add those that a controller needs to its JAVA_OPT_EXT, with your values.`,
+      t`The file lacks the options of ${source} that may hold secrets${listed}. Add those that a controller needs to its JAVA_OPT_EXT, with your values.`,
     ),
   ];
 }

@@ -1,3 +1,4 @@
+import { t } from '../../../base/text/language.ts';
 import { manualWork, type InstructionPart, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import type { Platform, PlatformContext, PlatformTask } from './platform.ts';
 import type { DeployedServer } from '../site/server.ts';
@@ -28,7 +29,7 @@ export function operatorPlatform(server: DeployedServer, context: PlatformContex
     const own = release === 'old' ? old : image;
     if (own === null)
       return [
-        manualWork('use new release', `Give the container ${container} of the StatefulSet ${set} the new image.`),
+        manualWork('use new release', t`Give the container ${container} of the StatefulSet ${set} the new image.`),
       ];
     return [kubectl(server, 'set', 'image', `statefulset/${set}`, `${container}=${own}`)];
   };
@@ -46,7 +47,7 @@ export function operatorPlatform(server: DeployedServer, context: PlatformContex
         };
   const resources = manualWork(
     'edit',
-    "Write the new images into the operator's resources. The operator uses them for pods that it adds.",
+    t`Write the new images into the operator's resources. The operator uses them for pods that it adds.`,
   );
   return {
     ...commonPodPlatform(server, context),
@@ -95,17 +96,16 @@ function restartTasks({ servers }: PlatformContext): PlatformTask[] {
   const after = before.replace(/(?<=allowRestart:\s*)true/, 'false');
   const allow = (isAllowed: boolean) => [
     ...(after === before
-      ? [manualWork('edit', `Set allowRestart to ${isAllowed} in ${file}:${line}.`)]
+      ? [manualWork('edit', t`Set allowRestart to ${isAllowed} in ${file}:${line}.`)]
       : editPartsFor(isAllowed ? 'old' : 'new', [{ kind: 'edit', file, lines: [{ line, before, after }] }])),
     kubectlOnManifests(broker, 'apply'),
   ];
-  const moved =
-    "After a rollback, the NameServers can have addresses that differ from NAMESRV_ADDR in the brokers' StatefulSets. Changing it there restarts the broker.";
+  const moved = t`After a rollback, the NameServers can have addresses that differ from NAMESRV_ADDR in the brokers' StatefulSets. Changing it there restarts the broker.`;
   return [
     {
       kind: 'protect',
-      parts: [textPart('The operator restarts all brokers when a NameServer stops. Turn that off:'), ...allow(false)],
+      parts: [textPart(t`The operator restarts all brokers when a NameServer stops. Turn that off:`), ...allow(false)],
     },
-    { kind: 'cleanup', parts: [textPart('Let the operator restart brokers again:'), ...allow(true), textPart(moved)] },
+    { kind: 'cleanup', parts: [textPart(t`Let the operator restart brokers again:`), ...allow(true), textPart(moved)] },
   ];
 }

@@ -1,3 +1,4 @@
+import { t } from '../../../base/text/language.ts';
 import type { ConfPlace, PlatformOperations } from '../../../lab/upgrade/instructions/operations.ts';
 import type { FileEdit, Instruction, InstructionPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import type { DeployedServer } from '../site/server.ts';
@@ -6,20 +7,21 @@ import type { Target } from '../../../lab/targets/target.ts';
 import { isOn } from '../../../base/input/settings-file.ts';
 
 /** The titles of the tasks outside the numbered steps, in the order in which they are done. */
-export const taskTitles = {
-  verify: 'Check that these files are the ones in use',
-  install: 'Install the new release',
-  'carry over': 'Carry over your files from the old release',
-  add: 'Set up the new servers',
-  'keep claims': 'Keep the volume claims',
-  'stop limit': 'Give the servers time to shut down',
-  protect: 'Keep each command from stopping other servers',
-  'before rollback': 'Before the first rollback',
-  cleanup: 'When you no longer need the rollback',
-} as const;
+export const taskTitles = () =>
+  ({
+    verify: t`Check that these files are the ones in use`,
+    install: t`Install the new release`,
+    'carry over': t`Carry over your files from the old release`,
+    add: t`Set up the new servers`,
+    'keep claims': t`Keep the volume claims`,
+    'stop limit': t`Give the servers time to shut down`,
+    protect: t`Keep each command from stopping other servers`,
+    'before rollback': t`Before the first rollback`,
+    cleanup: t`When you no longer need the rollback`,
+  }) as const;
 
 export interface PlatformTask {
-  readonly kind: keyof typeof taskTitles;
+  readonly kind: keyof ReturnType<typeof taskTitles>;
   readonly parts: readonly InstructionPart[];
 }
 
@@ -91,7 +93,7 @@ export function confPlaceOf({ file, container }: DeployedServer, pathOnHost: str
   const { docker, pods } = container?.workload ?? {};
   const isText =
     docker === undefined ? within !== pods?.owner && start?.reads !== 'nothing' : docker.reads.from === 'file';
-  return { file: file.path, within: within === null || isText ? within : 'its command', pathOnHost };
+  return { file: file.path, within: within === null || isText ? within : t`its command`, pathOnHost };
 }
 
 /** Returns the platform of a member; null if none of the user's files describes it. */

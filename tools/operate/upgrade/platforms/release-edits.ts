@@ -1,4 +1,5 @@
 import { gte, lt } from 'semver';
+import { t } from '../../../base/text/language.ts';
 import {
   distinct,
   type FileEdit,
@@ -34,21 +35,21 @@ export function containerRelease(server: DeployedServer, { from, to, servers }: 
   // The new paths are known only if both images have Apache's folders.
   const arePathsKnown = image !== null && (moves.length === 0 || [old, image].every(isApacheImageOrMirror));
   const edits = !arePathsKnown ? null : lineEdits(server, [{ ...place, from: old, to: image }, ...moves]);
-  const wanted = `an image of ${to.rocketmq ?? 'the new release'}`;
+  const wanted = t`an image of ${to.rocketmq ?? t`the new release`}`;
   const byHand = (release: 'old' | 'new') => {
-    const own = release === 'new' ? (image ?? wanted) : old || 'the old one';
+    const own = release === 'new' ? (image ?? wanted) : old || t`the old one`;
     const paths = distinct(
       moves.map(({ from: path, to: moved }) => {
         if (!arePathsKnown) return path;
-        return release === 'new' ? `${path} with ${moved}` : `${moved} with ${path}`;
+        return release === 'new' ? t`${path} with ${moved}` : t`${moved} with ${path}`;
       }),
     ).join(', ');
     const ofPaths = arePathsKnown
-      ? ` In its command, mounts and variables, replace ${paths}.`
+      ? t` In its command, mounts and variables, replace ${paths}.`
       : release === 'new'
-        ? ` Its command, mounts or variables name ${paths}: if you adapt such a path to the new image, do so in all of them.`
-        : ` Restore ${paths} wherever you changed it.`;
-    const text = `In ${place.path}, set the image of ${workload.pods?.owner ?? workload.name} to ${own}.`;
+        ? t` Its command, mounts or variables name ${paths}: if you adapt such a path to the new image, do so in all of them.`
+        : t` Restore ${paths} wherever you changed it.`;
+    const text = t`In ${place.path}, set the image of ${workload.pods?.owner ?? workload.name} to ${own}.`;
     return [manualWork(`use ${release} release`, maskSecrets(paths === '' ? text : text + ofPaths))];
   };
   const isAt = (other: Workload | undefined) =>
@@ -60,13 +61,13 @@ export function containerRelease(server: DeployedServer, { from, to, servers }: 
     questions: [
       ...(image !== null && isApacheImage(image) && !isApacheImageOrMirror(old)
         ? [
-            `Can the user of ${image} write to the stores? It replaces ${old || 'the image that you build'}, and runs as user 3000 with the home folder /home/rocketmq. Check the owner of each store with ls -ldn in its container. If it is another user, change the owner while the server is stopped, or run the container as that user.`,
+            t`Can the user of ${image} write to the stores? It replaces ${old || t`the image that you build`}, and runs as user 3000 with the home folder /home/rocketmq. Check the owner of each store with ls -ldn in its container. If it is another user, change the owner while the server is stopped, or run the container as that user.`,
           ]
         : []),
       ...(server.role === 'broker' ? heapQuestions(workload, image, from) : []),
       ...(hasAccessControl(server)
         ? [
-            "Are plain_acl.yml, acl/ and tools.yml mounted into the containers? If not, the new image uses Apache's published sample accounts instead. The container that runs mqadmin needs your tools.yml, too.",
+            t`Are plain_acl.yml, acl/ and tools.yml mounted into the containers? If not, the new image uses Apache's published sample accounts instead. The container that runs mqadmin needs your tools.yml, too.`,
           ]
         : []),
     ],
@@ -86,7 +87,7 @@ function heapQuestions({ environment }: Workload, image: string | null, from: Ta
   const isSet = environment.some(({ key, value }) => /^(HEAP_OPTS|JAVA_OPT_EXT)$/.test(key) && value.includes('-Xmx'));
   return isCrossed && !isSet
     ? [
-        `Are 2 GiB of heap and 1 GiB of direct memory enough for a broker? Apache's images have these limits since September 2024; older ones took a quarter of the RAM, up to 8 GiB. To keep your sizes, set HEAP_OPTS in the brokers' containers together with the image, for example to -Xms8g -Xmx8g -XX:MaxDirectMemorySize=8g.`,
+        t`Are 2 GiB of heap and 1 GiB of direct memory enough for a broker? Apache's images have these limits since September 2024; older ones took a quarter of the RAM, up to 8 GiB. To keep your sizes, set HEAP_OPTS in the brokers' containers together with the image, for example to -Xms8g -Xmx8g -XX:MaxDirectMemorySize=8g.`,
       ]
     : [];
 }

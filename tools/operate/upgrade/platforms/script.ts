@@ -1,4 +1,5 @@
 import path from 'node:path';
+import { t } from '../../../base/text/language.ts';
 import { installationOf, type HostLaunch, startFolderOf } from './launch.ts';
 import { command, manualWork, type InstructionPart, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import type { FileLocation } from '../../../model/deployment/platforms/workload.ts';
@@ -40,18 +41,18 @@ export function startByScript(
   folder: string | null = null,
 ): { parts: InstructionPart[]; questions: string[] } {
   const text = server.sources.get(start.path) ?? '';
-  const others = isWindowsScript(start.path) ? 'it is not a POSIX shell script' : otherStarts(text, start.line);
+  const others = isWindowsScript(start.path) ? t`it is not a POSIX shell script` : otherStarts(text, start.line);
   if (typeof others === 'string')
     return {
       parts: [
         manualWork(
           'start',
-          `Run the command at ${start.path}:${start.line} as you usually do, without starting any other server.`,
+          t`Run the command at ${start.path}:${start.line} as you usually do, without starting any other server.`,
           server.file.path,
         ),
       ],
       questions: [
-        `How do you start a single server with ${start.path}? No command is given for it, because ${others}.`,
+        t`How do you start a single server with ${start.path}? No command is given for it, because ${others}.`,
       ],
     };
   const place = folder === null ? { beside: start.path } : { folder };
@@ -64,7 +65,7 @@ export function startByScript(
   const copy = `./start-only-${server.name.replaceAll(/[^\w.-]+/g, '-')}.sh`;
   const blanking = others.flatMap(({ first, last }) => ['-e', `${first === last ? first : `${first},${last}`}s/.*/:/`]);
   const parts = [
-    textPart(`${path.basename(start.path)} starts other servers too, so run a copy without their lines.`),
+    textPart(t`${path.basename(start.path)} starts other servers too, so run a copy without their lines.`),
     command(server.machine, ['sed', ...blanking, own], { ...place, output: copy }),
     run(copy),
   ];
@@ -92,14 +93,14 @@ function otherStarts(script: string, line: number): Statement[] | string {
   const has = (pattern: RegExp, among = statements) => among.some(({ text }) => pattern.test(text));
   const startsIn = ({ text }: Statement) => (text.match(container) ?? text.match(program) ?? []).length;
   if (has(/\$\{?[1-9@*]|(?:^|[\s;])(?:case|for|while|until|function|ssh|getopts)\s|\w\s*\(\)/))
-    return 'it has arguments, loops, functions or ssh';
-  if (own === undefined || startsIn(own) !== 1) return 'one line starts several servers';
+    return t`it has arguments, loops, functions or ssh`;
+  if (own === undefined || startsIn(own) !== 1) return t`one line starts several servers`;
   const isDetached = own.text.search(container) === -1 ? inBackground : /\s(?:-[a-z]*d[a-z]*|--detach)\b/;
-  if (!isDetached.test(own.text)) return 'it stays in the foreground, so another program probably runs it';
+  if (!isDetached.test(own.text)) return t`it stays in the foreground, so another program probably runs it`;
   const others = statements.filter((one) => one !== own && (startsIn(one) > 0 || inBackground.test(one.text)));
   const isEntangled =
     has(/(?:^|[\s;])(?:if|then|else|fi)\b|[;|(){}]\s|<</, others) || has(/mqshutdown|kill|\b(?:rm|stop)\s/);
-  return others.length > 0 && isEntangled ? 'it also stops, removes or conditionally starts other things' : others;
+  return others.length > 0 && isEntangled ? t`it also stops, removes or conditionally starts other things` : others;
 }
 
 function statementsOf(script: string): Statement[] {

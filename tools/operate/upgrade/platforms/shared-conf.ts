@@ -1,3 +1,4 @@
+import { t } from '../../../base/text/language.ts';
 import { textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import type { DeployedServer } from '../site/server.ts';
 import { isGeneratedFromTemplate, serversSharingConf } from '../site/shared-conf.ts';
@@ -15,18 +16,18 @@ export function withSharedConf(
 ): Platform {
   if (isGeneratedFromTemplate(server)) {
     const file = server.file.path;
-    const question = `Who updates the template ${file}? The steps edit the file that it generated on each host, and the next run of the playbook undoes that. Do not run the playbook until the template and the inventory generate the new settings for every host.`;
+    const question = t`Who updates the template ${file}? The steps edit the file that it generated on each host, and the next run of the playbook undoes that. Do not run the playbook until the template and the inventory generate the new settings for every host.`;
     return {
       ...platform,
-      conf: () => ({ file, within: 'the file generated from the template', pathOnHost: null }),
-      publishConf: [textPart('Do not change the template yet: other hosts may need other settings.')],
+      conf: () => ({ file, within: t`the file generated from the template`, pathOnHost: null }),
+      publishConf: [textPart(t`Do not change the template yet: other hosts may need other settings.`)],
       questions: [...platform.questions, question],
     };
   }
   const others = serversSharingConf(server, servers);
   if (others.length === 0) return platform;
   const shared = textPart(
-    `This configuration also applies to ${othersText(others)}, from their next start on. If you have already made this change, leave it as it is.`,
+    t`This configuration also applies to ${othersText(others)}, from their next start on. If you have already made this change, leave it as it is.`,
   );
   return { ...platform, sharesConf: true, publishConf: [shared, ...(platform.publishConf ?? [])] };
 }

@@ -1,4 +1,5 @@
 import path from 'node:path';
+import { t } from '../../../base/text/language.ts';
 import { type HostLaunch, launchOf } from './launch.ts';
 import type { Platform, PlatformContext } from './platform.ts';
 import type { DeployedServer } from '../site/server.ts';
@@ -30,7 +31,7 @@ export function systemdPlatform(server: DeployedServer, given: HostLaunch, conte
   const query = (...args: string[]) => ({ ...systemctl(...args), readOnly: true });
   const locate = [
     textPart(
-      'Edit the installed files, not the copies that you gave to the rehearsal. This shows the path of the unit:',
+      t`Edit the installed files, not the copies that you gave to the rehearsal. This shows the path of the unit:`,
     ),
     query('cat', unit.name.replace(/@.*/, '@.service')),
   ];
@@ -39,11 +40,11 @@ export function systemdPlatform(server: DeployedServer, given: HostLaunch, conte
       ? []
       : [
           query('status', '--no-pager', '-l', unit.name),
-          textPart(`The java process in this output must have ${home}/ in its class path.`),
+          textPart(t`The java process in this output must have ${home}/ in its class path.`),
         ];
   const raise = [
     textPart(
-      'systemd kills a broker that has not flushed its store within the stop timeout. Raise it; no restart is needed.',
+      t`systemd kills a broker that has not flushed its store within the stop timeout. Raise it; no restart is needed.`,
     ),
     ...locate,
     ...editPartsFor('new', raised),
@@ -53,22 +54,22 @@ export function systemdPlatform(server: DeployedServer, given: HostLaunch, conte
   const byHand = (task: 'start' | 'stop') =>
     manualWork(
       task,
-      `The unit ${unit.name} runs several servers, so systemctl cannot ${task} just this one. Do it by hand.`,
+      t`The unit ${unit.name} runs several servers, so systemctl cannot ${task} just this one. Do it by hand.`,
       server.file.path,
     );
   const protect = [
     textPart(
-      `ExecStop of ${path.basename(unit.path)} runs mqshutdown, which stops every ${server.role} on this host. Without it, systemd sends SIGTERM to the one server.`,
+      t`ExecStop of ${path.basename(unit.path)} runs mqshutdown, which stops every ${server.role} on this host. Without it, systemd sends SIGTERM to the one server.`,
     ),
     ...locate,
     ...editPartsFor('new', unstopped),
     ...(/^\s*KillMode\s*=\s*(?!control-group)/m.test(text)
-      ? [manualWork('edit', 'Also remove KillMode: the signal has to reach the java process.')]
+      ? [manualWork('edit', t`Also remove KillMode: the signal has to reach the java process.`)]
       : []),
     reload,
   ];
   const verify = [
-    textPart(`This must show ${unit.path}, without drop-ins that change how it starts:`),
+    textPart(t`This must show ${unit.path}, without drop-ins that change how it starts:`),
     query('cat', unit.name),
   ];
   const platform: Platform = {
@@ -97,7 +98,7 @@ export function systemdPlatform(server: DeployedServer, given: HostLaunch, conte
       ...base.questions,
       ...(isAlone
         ? []
-        : [`Can you run each server of ${unit.path} in a separate unit? The steps stop one server at a time.`]),
+        : [t`Can you run each server of ${unit.path} in a separate unit? The steps stop one server at a time.`]),
     ],
   };
   return withSharedRelease(platform, base.sharing);

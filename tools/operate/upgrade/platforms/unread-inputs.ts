@@ -1,6 +1,7 @@
 // Lists the values that runbook commands need but the user's files and options may lack. A rehearsal can use a guess,
 // but an operator must not, so `withhold-guesses.ts` turns such commands into manual steps.
 
+import { t } from '../../../base/text/language.ts';
 import { shellQuoted } from '../../../base/text/own-command.ts';
 import { parseAddress } from '../../../model/deployment/host.ts';
 import type { DeployedServer } from '../site/server.ts';
@@ -38,7 +39,7 @@ export const mqadminPlaceholder = '<mqadmin of the new release>';
 function platform({ mayBeContainer, role }: DeployedServer): UnreadInput[] {
   if (!mayBeContainer) return [];
   const servers = role === 'namesrv' ? 'NameServers' : `${role}s`;
-  const question = `Where do the ${servers} run? Your files point to containers, but do not show how these servers start, so their steps say "By hand". Add their manifest, Compose file, script or unit, with the command that runs mq${role}, and rehearse again.`;
+  const question = t`Where do the ${servers} run? Your files point to containers, but do not show how these servers start, so their steps say "By hand". Add their manifest, Compose file, script or unit, with the command that runs mq${role}, and rehearse again.`;
   return [{ question, placeholder: mqadminPlaceholder }];
 }
 
@@ -50,7 +51,7 @@ export function isScalable({ container }: DeployedServer): boolean {
 function scaling(server: DeployedServer): UnreadInput[] {
   if (isScalable(server)) return [];
   const { resource, owner } = server.container!.workload.pods!;
-  const question = `How do you stop and start the ${resource} ${owner}? It has no replicas to scale, so its steps say "By hand". Run it as a StatefulSet and rehearse again for exact commands.`;
+  const question = t`How do you stop and start the ${resource} ${owner}? It has no replicas to scale, so its steps say "By hand". Run it as a StatefulSet and rehearse again for exact commands.`;
   return [{ question }];
 }
 
@@ -59,14 +60,14 @@ function image(server: DeployedServer, { to, joins, isUpgraded }: PlatformContex
   if (!isUpgraded && adminImageOf(server, to) !== null) return [];
   const { workload } = server.container;
   const old = imageKeyOf(workload);
-  const question = `Which image replaces ${old} in ${(workload.imageAt ?? workload).path}? The steps need an image of ${to.rocketmq ?? 'the new release'} whose user can write to the stores, and your files do not show that one exists. Rehearse again with --image ${shellQuoted(old)}=IMAGE.`;
+  const question = t`Which image replaces ${old} in ${(workload.imageAt ?? workload).path}? The steps need an image of ${to.rocketmq ?? t`the new release`} whose user can write to the stores, and your files do not show that one exists. Rehearse again with --image ${shellQuoted(old)}=IMAGE.`;
   return [{ question, placeholder: imagePlaceholder }];
 }
 
 function binFolder(server: DeployedServer, { isUpgraded }: PlatformContext): UnreadInput[] {
   if (server.container === null || server.role === 'namesrv' || binFolderOf(server, isUpgraded) !== null) return [];
   const { workload } = server.container;
-  const question = `Where is mqshutdown in the containers of ${imageKeyOf(workload)}? The steps need it to stop a ${server.role} cleanly. Make the command in ${workload.path} run mq${server.role} from a folder that is the same in the old and the new image, such as $ROCKETMQ_HOME/bin, and rehearse again.`;
+  const question = t`Where is mqshutdown in the containers of ${imageKeyOf(workload)}? The steps need it to stop a ${server.role} cleanly. Make the command in ${workload.path} run mq${server.role} from a folder that is the same in the old and the new image, such as $ROCKETMQ_HOME/bin, and rehearse again.`;
   return [{ question, placeholder: binFolderPlaceholder }];
 }
 
@@ -74,12 +75,11 @@ function address({ name, file, container, address: guess, isHostKnown }: Deploye
   const { host, port } = parseAddress(guess);
   const placeholder = `<host of ${name}>:${port}`;
   if (container?.workload.kind === 'operator' && host === container.name) {
-    const question =
-      'Which addresses do the pods of NameServers and brokers have? The operator gives them no DNS names, and a restart can change them. Read them from kubectl get pods -o wide before each step.';
+    const question = t`Which addresses do the pods of NameServers and brokers have? The operator gives them no DNS names, and a restart can change them. Read them from kubectl get pods -o wide before each step.`;
     return [{ question, placeholder, guess }];
   }
   if (!isHostKnown) {
-    const question = `Which host runs ${name}? No file names it, so the steps say "On ${name}". Rehearse again with --host ${shellQuoted(file.path)}=HOST.`;
+    const question = t`Which host runs ${name}? No file names it, so the steps say "On ${name}". Rehearse again with --host ${shellQuoted(file.path)}=HOST.`;
     return [{ question, placeholder, guess }];
   }
   const key = ['listenPort', 'brokerIP1'].find((own) => unresolvedValue({ file }, own) !== null);
@@ -94,7 +94,7 @@ function address({ name, file, container, address: guess, isHostKnown }: Deploye
 /** Reports a missing `brokerName`. The broker then uses its host name, which the files do not show. */
 function group({ role, file, group: guess, name }: DeployedServer): UnreadInput[] {
   if (role !== 'broker' || file.facts.pairs.some(({ key }) => key === 'brokerName')) return [];
-  const question = `What is the brokerName of ${name}? ${file.path} does not set it. Add the name that mqadmin clusterList shows, and rehearse again.`;
+  const question = t`What is the brokerName of ${name}? ${file.path} does not set it. Add the name that mqadmin clusterList shows, and rehearse again.`;
   return [{ question, placeholder: '<brokerName>', guess: guess! }];
 }
 
@@ -112,13 +112,12 @@ function unresolvedValue({ file }: Pick<DeployedServer, 'file'>, key: string): s
 
 function setAtStart(key: string, file: DeployedServer['file']): string {
   const { path, line } = file.place(key);
-  return `What is ${key} in ${path}:${line}? Its value is filled in when the server starts. Rehearse again with a copy that has the value itself.`;
+  return t`What is ${key} in ${path}:${line}? Its value is filled in when the server starts. Rehearse again with a copy that has the value itself.`;
 }
 
 function controllerFile({ role, hasFile, container }: DeployedServer): UnreadInput[] {
   if (role !== 'controller' || hasFile || container !== null) return [];
-  const question =
-    'Which settings do the controllers have? No file was given for them, so the steps assume the default data folder. Rehearse again with --controller FILES.';
+  const question = t`Which settings do the controllers have? No file was given for them, so the steps assume the default data folder. Rehearse again with --controller FILES.`;
   return [{ question }];
 }
 
@@ -130,7 +129,7 @@ function homeFolder(server: DeployedServer, { commandValues }: PlatformContext):
   if (!commandValues.has('store') || container !== null || !hasStore || file.given(key) !== undefined) return [];
   const launch = launchOf(server);
   if (launch !== null && installationOf(launch).userHome !== null) return [];
-  const question = `In whose home folder do the servers without ${key} keep their data? Set ${key} to the folder that is in use, and rehearse again.`;
+  const question = t`In whose home folder do the servers without ${key} keep their data? Set ${key} to the folder that is in use, and rehearse again.`;
   return [{ question, placeholder: "<home folder of the server's user>", guess: '~' }];
 }
 
@@ -138,7 +137,6 @@ function confPath(server: DeployedServer, { commandValues }: PlatformContext): U
   const launch = launchOf(server);
   const isKnown = launch !== null && installationOf(launch).conf !== null;
   if (!commandValues.has('conf') || server.container !== null || isKnown) return [];
-  const question =
-    'Where are the configuration files on their hosts? Some commands need their paths. Add the scripts or units that name them with -c, and rehearse again.';
+  const question = t`Where are the configuration files on their hosts? Some commands need their paths. Add the scripts or units that name them with -c, and rehearse again.`;
   return [{ question, placeholder: `<path of ${server.file.path} on its host>`, guess: server.file.path }];
 }

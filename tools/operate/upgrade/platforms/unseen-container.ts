@@ -1,3 +1,4 @@
+import { t, translated } from '../../../base/text/language.ts';
 import { command, manualWork } from '../../../lab/upgrade/instructions/instruction.ts';
 import type { DeployedServer } from '../site/server.ts';
 import { confPlaceOf, type Platform } from './platform.ts';
@@ -10,17 +11,17 @@ import { mqadminPlaceholder } from './unread-inputs.ts';
  */
 export function unseenContainerPlatform(server: DeployedServer, neighbour: Platform | null): Platform {
   const { role, name, hasFile } = server;
-  const flush = role === 'namesrv' ? '' : ` In a container, mqshutdown ${role} makes it flush its data first.`;
+  const flush = role === 'namesrv' ? '' : t` In a container, mqshutdown ${role} makes it flush its data first.`;
   return {
     host: null,
-    stop: () => [manualWork('stop', `Stop ${name} in a way that keeps its platform from starting it again.${flush}`)],
-    start: () => [manualWork('start', `Start ${name} the way you usually do, with the same volumes or folders.`)],
+    stop: () => [manualWork('stop', t`Stop ${name} in a way that keeps its platform from starting it again.${flush}`)],
+    start: () => [manualWork('start', t`Start ${name} the way you usually do, with the same volumes or folders.`)],
     switchTo: (release) => [
-      manualWork(`use ${release} release`, `Give ${name} the image or folder of the ${release} release.`),
+      manualWork(`use ${release} release`, t`Give ${name} the image or folder of the ${translated(release)} release.`),
     ],
     mqadmin: (args, isUpgraded) => neighbour?.mqadmin(args, isUpgraded) ?? command(null, [mqadminPlaceholder, ...args]),
-    conf: () => (hasFile ? confPlaceOf(server) : { file: 'its command line', within: null, pathOnHost: null }),
-    hostPath: () => ({ path: null, description: 'in a place that the files do not show' }),
+    conf: () => (hasFile ? confPlaceOf(server) : { file: t`its command line`, within: null, pathOnHost: null }),
+    hostPath: () => ({ path: null, description: t`in a place that the files do not show` }),
     tasks: () => [],
     questions: [],
     keepsWorkingFolder: false,

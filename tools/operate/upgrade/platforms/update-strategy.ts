@@ -1,3 +1,4 @@
+import { t } from '../../../base/text/language.ts';
 import { type FileEdit, manualWork, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import type { DeployedServer } from '../site/server.ts';
 import { editBetween, editPartsFor } from './file-edits.ts';
@@ -14,22 +15,22 @@ export function onDeleteStrategy(server: DeployedServer): { tasks: PlatformTask[
   const patch = (updateStrategy: object) =>
     kubectl(server, 'patch', 'statefulset', owner, '-p', JSON.stringify({ spec: { updateStrategy } }));
   const edits = strategyEdits(server);
-  const byHand = (text: string) => [manualWork('edit', `In ${strategy!.path}:${strategy!.line}, ${text}`)];
+  const byHand = (text: string) => [manualWork('edit', t`In ${strategy!.path}:${strategy!.line}, ${text}`)];
   const protect = [
     textPart(
-      `Kubernetes restarts all pods of ${owner} when their image or command changes. With OnDelete, each takes the change only when it is deleted:`,
+      t`Kubernetes restarts all pods of ${owner} when their image or command changes. With OnDelete, each takes the change only when it is deleted:`,
     ),
     patch({ type: 'OnDelete', rollingUpdate: null }),
-    ...(strategy === undefined ? [] : [textPart('Applying the manifest would undo that, so change it too.')]),
+    ...(strategy === undefined ? [] : [textPart(t`Applying the manifest would undo that, so change it too.`)]),
     ...(edits === null
-      ? byHand(`replace the whole updateStrategy of ${owner} with { type: OnDelete }.`)
+      ? byHand(t`replace the whole updateStrategy of ${owner} with { type: OnDelete }.`)
       : editPartsFor('new', edits)),
   ];
   const cleanup = [
-    textPart(`Turn rolling updates of ${owner} back on:`),
+    textPart(t`Turn rolling updates of ${owner} back on:`),
     patch({ type: 'RollingUpdate' }),
     ...(edits === null
-      ? byHand(`restore the updateStrategy of ${owner}, and apply the manifest.`)
+      ? byHand(t`restore the updateStrategy of ${owner}, and apply the manifest.`)
       : editPartsFor('old', edits)),
   ];
   return {

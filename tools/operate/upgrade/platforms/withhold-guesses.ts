@@ -1,6 +1,7 @@
+import { t } from '../../../base/text/language.ts';
 import { type CommandPart, type InstructionPart, manualWork } from '../../../lab/upgrade/instructions/instruction.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
-import { commandLine, folderHint } from '../runbook/instruction-text.ts';
+import { commandLine, folderText } from '../runbook/instruction-text.ts';
 import { escapeRegExp } from './file-edits.ts';
 import type { UnreadInput } from './platform.ts';
 
@@ -30,10 +31,11 @@ export function withholdingGuesses(inputs: readonly UnreadInput[]): WithholdGues
       );
     const outline = { ...part, argv: filled(part.argv), followedBy: part.followedBy?.map(filled) };
     if (!isGuessed) return part;
-    const where = folderHint(part)?.replace(/^In(.*):$/, ' in$1') ?? '';
+    const folder = folderText(part);
+    const where = folder === null ? '' : t` in ${folder}`;
     return manualWork(
       'edit',
-      `Fill in what is in angle brackets (see "Open decisions"), and run${where}: ${commandLine(outline)}`,
+      t`Fill in what is in angle brackets (see "Open decisions"), and run${where}: ${commandLine(outline)}`,
     );
   };
   return (parts) => parts.map((part) => (part.kind === 'command' ? withheld(part) : part));

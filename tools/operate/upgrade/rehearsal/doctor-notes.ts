@@ -1,4 +1,5 @@
 import { gt, major } from 'semver';
+import { t } from '../../../base/text/language.ts';
 import { laterReleases, type ReleaseHits, upgradeVerdict } from '../../doctor/releases/better-release.ts';
 import { leastHarmful } from '../../doctor/releases/ranking.ts';
 import { titleWithEvidence } from '../../../model/known-issues/evidence.ts';
@@ -60,10 +61,10 @@ export function unrehearsedIssueNotes(files: UserFiles): string[] {
   const count = issueCount(after);
   if (!(from.isReference || to.isReference) || count === null) return [];
   const worst = issueHitsOf(after).slice(0, 3);
-  const hidden = to.isReference ? " A rehearsal on Switchlab's own server cannot show them." : '';
+  const hidden = to.isReference ? t` A rehearsal on Switchlab's own server cannot show them.` : '';
   return [
-    `${count.text}.${hidden} The most serious ones follow.`,
-    ...worst.map(({ issue }) => `Known issue in ${rangeText(issue.affected)}: ${titleWithEvidence(issue)}`),
+    t`${count.text}.${hidden} The most serious ones follow.`,
+    ...worst.map(({ issue }) => t`Known issue in ${rangeText(issue.affected)}: ${titleWithEvidence(issue)}`),
   ];
 }
 
@@ -90,11 +91,11 @@ function kindOf({ rule, caseName, file }: Finding): string {
   return `${rule.id}/${caseName} ${file}`;
 }
 
-const introductions = { before: 'Before the upgrade', after: 'After the upgrade' } as const;
+const introductions = () => ({ before: t`Before the upgrade`, after: t`After the upgrade` }) as const;
 
 function noteOf(when: DoctorNote['when'], finding: Finding): DoctorNote {
   const { text, about, severity } = finding;
   const [first, ...more] = placesOf(finding);
   const where = `${first!.path}:${first!.line}${more.length === 0 ? '' : ` (and ${more.length} other ${more.length === 1 ? 'line' : 'lines'})`}`;
-  return { when, severity, text: `${introductions[when]}, ${where}: ${text}. ${about.consequence} ${about.remedy}` };
+  return { when, severity, text: `${introductions()[when]}, ${where}: ${text}. ${about.consequence} ${about.remedy}` };
 }

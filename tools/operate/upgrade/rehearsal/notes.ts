@@ -1,3 +1,4 @@
+import { t } from '../../../base/text/language.ts';
 import { settingsIgnoredByOwnServer } from '../../doctor/releases/own-server.ts';
 import type { DeploymentReading } from '../../../model/deployment/read/read-deployment.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
@@ -29,11 +30,11 @@ export function leftOutNotes({ deployment, leftOut }: Pick<DeploymentReading, 'd
     ...(proxies.length === 0
       ? []
       : [
-          `Proxies are not included in a rehearsal: ${proxies.join(', ')}. The proxy of a broker with --enable-proxy restarts with it, and reads conf/rmq-proxy.json of the release that runs, unless -pc names a file.`,
+          t`Proxies are not included in a rehearsal: ${proxies.join(', ')}. The proxy of a broker with --enable-proxy restarts with it, and reads conf/rmq-proxy.json of the release that runs, unless -pc names a file.`,
         ]),
     ...leftOut.map(
       ({ path, line, why, isUnresolved }) =>
-        `${path}:${line} was ${isUnresolved ? 'not followed' : 'left out'}: ${why}.`,
+        t`${path}:${line} was ${isUnresolved ? t`not followed` : t`left out`}: ${why}.`,
     ),
   ];
 }
@@ -41,7 +42,7 @@ export function leftOutNotes({ deployment, leftOut }: Pick<DeploymentReading, 'd
 export function notRehearsedNotes({ servers, from, to }: Upgrade): string[] {
   if (!from.isReference && !to.isReference) return [];
   return settingsIgnoredByOwnServer(servers.map(({ file }) => file)).map(
-    (setting) => `Switchlab's own server runs without ${setting}.`,
+    (setting) => t`Switchlab's own server runs without ${setting}.`,
   );
 }
 
@@ -53,8 +54,9 @@ function withoutFiles(servers: readonly DeployedServer[]): string[] {
   return [...unfiled].map(([role, own]) => {
     const what = role === 'namesrv' ? 'NameServer' : role;
     const addresses = own.map(({ address }) => address).join(', ');
-    const [s, runs, have] = own.length === 1 ? ['', 'it runs', 'it has a file'] : ['s', 'they run', 'they have files'];
-    return `No file was given for the ${what}${s} ${addresses}: ${runs} with default settings here. If ${have}, add --${role} <file>.`;
+    return own.length === 1
+      ? t`No file was given for the ${what} ${addresses}: it runs with default settings here. If it has a file, add --${role} <file>.`
+      : t`No file was given for the ${what}s ${addresses}: they run with default settings here. If they have files, add --${role} <file>.`;
   });
 }
 
@@ -70,7 +72,7 @@ function misreadNames(servers: readonly DeployedServer[]): string[] {
   return misread === undefined
     ? []
     : [
-        `RocketMQ reads its files as ISO-8859-1, so it sees different characters in names such as ${misread}. The text shows these names as you wrote them. Commands use printf to spell them as RocketMQ sees them, and assume a UTF-8 locale.`,
+        t`RocketMQ reads its files as ISO-8859-1, so it sees different characters in names such as ${misread}. The text shows these names as you wrote them. Commands use printf to spell them as RocketMQ sees them, and assume a UTF-8 locale.`,
       ];
 }
 
@@ -79,7 +81,7 @@ function onMachines(servers: readonly DeployedServer[]): string[] {
     (server) => server.container === null && !server.mayBeContainer && (launchOf(server)?.unit ?? null) === null,
   )
     ? [
-        'Start each server as the user who ran it before. A different user has a different home folder, and changes the owner of store files.',
+        t`Start each server as the user who ran it before. A different user has a different home folder, and changes the owner of store files.`,
       ]
     : [];
 }
@@ -87,7 +89,7 @@ function onMachines(servers: readonly DeployedServer[]): string[] {
 function leaderLast({ stages }: UpgradePlan): string[] {
   return stages.some((stage) => stage.for === 'each controller, the leader last')
     ? [
-        'Find the current controller leader with mqadmin getControllerMetaData. If it is not the same as in the rehearsal, change the order so that the leader is last.',
+        t`Find the current controller leader with mqadmin getControllerMetaData. If it is not the same as in the rehearsal, change the order so that the leader is last.`,
       ]
     : [];
 }
@@ -95,7 +97,7 @@ function leaderLast({ stages }: UpgradePlan): string[] {
 function electedRoles(plan: UpgradePlan, servers: readonly DeployedServer[]): string[] {
   return plan.start.roles === 'elected' && podsThatMustLead(plan, servers).length === 0
     ? [
-        'The controllers assign the roles, so your masters may differ from those in the rehearsal. Find the current master of each group with mqadmin getSyncStateSet. If it is a different broker, swap the two brokers in every step, including the rollback.',
+        t`The controllers assign the roles, so your masters may differ from those in the rehearsal. Find the current master of each group with mqadmin getSyncStateSet. If it is a different broker, swap the two brokers in every step, including the rollback.`,
       ]
     : [];
 }

@@ -1,3 +1,4 @@
+import { t } from '../../../base/text/language.ts';
 import type { Target } from '../../../lab/targets/target.ts';
 import { isReleaseAssumed } from '../site/running-release.ts';
 import { rehearsalCommand } from './command-line.ts';
@@ -12,13 +13,13 @@ export interface OwnServerNotice {
 export function ownServerNoticeOf(from: Target, to: Target, argv: readonly string[]): OwnServerNotice | null {
   const own = [from, to].filter(({ isReference }) => isReference);
   if (own.length === 0) return null;
-  const what = from === to || own.length === 2 ? '' : ` as ${own[0]!.name}`;
+  const what = from === to || own.length === 2 ? '' : t` as ${own[0]!.name}`;
   const real = (option: '--from' | '--to', target: Target) => [
     option,
     isReleaseAssumed(target) ? 'YOUR_RELEASE' : target.isReference ? `apache:${target.rocketmq}` : target.name,
   ];
   return {
-    said: `This rehearsal runs Switchlab's own server${what}, not Apache RocketMQ. To rehearse with Apache RocketMQ, run:`,
+    said: t`This rehearsal runs Switchlab's own server${what}, not Apache RocketMQ. To rehearse with Apache RocketMQ, run:`,
     command: rehearsalCommand([...withoutTargets(argv), ...real('--from', from), ...real('--to', to)]),
   };
 }

@@ -1,5 +1,6 @@
 import path from 'node:path';
 import { writeFileSync } from 'node:fs';
+import { inLanguage } from '../../../base/text/language.ts';
 import { actionText, type PlanEvent } from '../../../lab/upgrade/plan-runner.ts';
 import type { RehearsalPosition } from './interrupted.ts';
 import { Rehearsal, type RehearsalResult } from './rehearsal.ts';
@@ -48,6 +49,14 @@ export async function rehearse(
   dialogue: RehearsalDialogue,
   held: AsyncDisposableStack,
 ): Promise<RehearseOutcome> {
+  return await inLanguage(request.options.language ?? 'en', () => runRehearsal(request, dialogue, held));
+}
+
+async function runRehearsal(
+  request: RehearseRequest,
+  dialogue: RehearsalDialogue,
+  held: AsyncDisposableStack,
+): Promise<RehearseOutcome> {
   const { options, evidenceFolder } = request;
   const { say, confirm, interrupted, reached } = dialogue;
   // Interrupted work is abandoned. Whatever it started is stopped when the resources that own it are disposed.
@@ -61,7 +70,7 @@ export async function rehearse(
   createScratch(folder);
   await using _watcher = startWatcher([folder]);
   say(`Plan ${plan.name}, from ${from.name} to ${to.name}: ${plan.title}\n${introduction.join('\n')}\n`);
-  if (options.dryRun) say(dryRunScope);
+  if (options.dryRun) say(dryRunScope());
   // The command line of a process is known only once its release is downloaded.
   if (!options.dryRun) await untilInterrupted(prepareTargets([from, to]));
   const total = (): number => rehearsal.script().length;
@@ -117,7 +126,7 @@ export async function rehearse(
     sayNotes();
     writeRunbook(null, []);
     const steps = script.map((step) => stepFields(step, { hand: step.hand.map(instructionText) }));
-    return { exitCode: 0, json: jsonOf({ plan: plan.name, ...names, scope: [dryRunScope], advice, notes, steps }) };
+    return { exitCode: 0, json: jsonOf({ plan: plan.name, ...names, scope: [dryRunScope()], advice, notes, steps }) };
   }
   sayNotes();
   const result = await untilInterrupted(rehearsal.run());

@@ -1,3 +1,4 @@
+import { t } from '../../../base/text/language.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import { releaseOfFolder, releaseOfImage } from '../../../model/deployment/platforms/image.ts';
 import type { Upgrade } from '../plan/fit.ts';
@@ -13,17 +14,17 @@ export function releaseQuestionsOf({ start }: UpgradePlan, { servers, from, to }
     const [own, expected] = [releaseInFiles(server), (start[server.role] === 'from' ? from : to).rocketmq];
     return server.joins || own === null || expected === null || own === expected
       ? []
-      : [`${server.name} runs ${own}, not ${expected}`];
+      : [t`${server.name} runs ${own}, not ${expected}`];
   });
-  const more = others.length > namedMost ? `; and ${others.length - namedMost} more` : '';
+  const more = others.length > namedMost ? t`; and ${others.length - namedMost} more` : '';
   return [
     isReleaseAssumed(from) &&
-      `Which release do you run now? No image tag or start command names it, so the plan, its settings and the advice assume ${from.rocketmq}. mqadmin clusterList shows yours. Rehearse again with --from RELEASE.`,
+      t`Which release do you run now? No image tag or start command names it, so the plan, its settings and the advice assume ${from.rocketmq}. mqadmin clusterList shows yours. Rehearse again with --from RELEASE.`,
     others.length > 0 &&
-      `Do your servers run the releases that this plan starts from? By your files, ${others.slice(0, namedMost).join('; ')}${more}. Correct --from, choose another --goal, or bring these servers to that release first.`,
+      t`Do your servers run the releases that this plan starts from? By your files, ${others.slice(0, namedMost).join('; ')}${more}. Correct --from, choose another --goal, or bring these servers to that release first.`,
     to.isReference &&
       from.rocketmq !== to.rocketmq &&
-      `Which release do you upgrade to? --to names no Apache release, so the steps are written for ${to.rocketmq}. Rehearse again with --to RELEASE.`,
+      t`Which release do you upgrade to? --to names no Apache release, so the steps are written for ${to.rocketmq}. Rehearse again with --to RELEASE.`,
   ].filter((question) => question !== false);
 }
 

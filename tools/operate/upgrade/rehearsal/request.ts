@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
+import type { Language } from '../../../base/text/language.ts';
 import { Assignments } from '../../../model/deployment/read/assignments.ts';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { type HeldFolder, holdResults } from '../../../lab/machine/held-folder.ts';
@@ -63,6 +64,7 @@ export interface RehearseArguments {
   readonly failover: boolean;
   readonly showTheLoss?: true;
   readonly json?: true;
+  readonly language?: Language;
 }
 
 export interface RehearseRequest {

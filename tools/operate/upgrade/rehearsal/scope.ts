@@ -1,7 +1,8 @@
+import { t } from '../../../base/text/language.ts';
 import type { Target } from '../../../lab/targets/target.ts';
 import type { RehearsalOptions, RehearsalResult } from './rehearsal.ts';
 
-export const dryRunScope = 'Nothing was rehearsed: this is a dry run, which starts no server.';
+export const dryRunScope = () => t`Nothing was rehearsed: this is a dry run, which starts no server.`;
 
 type Rehearsed = Pick<RehearsalResult, 'script' | 'failover' | 'wayBack'> & {
   readonly run: Pick<RehearsalResult['run'], 'steps'>;
@@ -15,28 +16,28 @@ export function rehearsalScopeOf(
   const [reached, total] = [run.steps.filter(({ outcome }) => outcome !== 'refused').length, script.length];
   const disconnected = failover?.disconnected ?? [];
   const parts: readonly (readonly [what: string, isRehearsed: boolean])[] = [
-    ['a failover', failover !== null && failover.groups.length > 0],
-    ['a disconnected master', disconnected.length > 0 && disconnected.every(({ lost }) => lost !== null)],
-    ['the rollback', wayBack !== null],
-    ['your own messages (--store)', stores.size > 0],
+    [t`a failover`, failover !== null && failover.groups.length > 0],
+    [t`a disconnected master`, disconnected.length > 0 && disconnected.every(({ lost }) => lost !== null)],
+    [t`the rollback`, wayBack !== null],
+    [t`your own messages (--store)`, stores.size > 0],
   ];
   const those = (wanted: boolean) => parts.flatMap(([what, isRehearsed]) => (isRehearsed === wanted ? [what] : []));
-  const steps = reached === total ? `all ${total} steps` : `${reached} of the ${total} steps`;
+  const steps = reached === total ? t`all ${total} steps` : t`${reached} of the ${total} steps`;
   const standIns = [...new Set([from, to].filter(({ isReference }) => isReference).map(({ rocketmq }) => rocketmq!))];
   const missing = [
-    ...(standIns.length === 0 ? [] : [`Apache RocketMQ ${standIns.join(' and ')}`]),
-    ...(reached === total ? [] : [`the steps from ${reached + 1} on`]),
+    ...(standIns.length === 0 ? [] : [`Apache RocketMQ ${standIns.join(t` and `)}`]),
+    ...(reached === total ? [] : [t`the steps from ${reached + 1} on`]),
     ...those(false),
-    "the runbook's commands, with your scripts, units, images or manifests",
-    'your clients and proxies',
+    t`the runbook's commands, with your scripts, units, images or manifests`,
+    t`your clients and proxies`,
   ];
   return [
-    `Rehearsed on this machine, with ${[...new Set([from, to].map(serverText))].join(' and ')}: ${[steps, ...those(true)].join('; ')}.`,
-    `Not rehearsed: ${missing.join('; ')}.`,
+    t`Rehearsed on this machine, with ${[...new Set([from, to].map(serverText))].join(t` and `)}: ${[steps, ...those(true)].join('; ')}.`,
+    t`Not rehearsed: ${missing.join('; ')}.`,
   ];
 }
 
 function serverText({ isReference, name, rocketmq }: Target): string {
-  if (isReference) return "Switchlab's own server";
+  if (isReference) return t`Switchlab's own server`;
   return name.startsWith('apache:') ? `Apache RocketMQ ${rocketmq}` : name;
 }

@@ -197,3 +197,17 @@ test('a loss in the trial failover fails the rehearsal only where the old settin
   expect(trial({ lost: null }), 0, 'No', /left the SyncStateSet/);
   expect(trial({ sent: 0, acknowledged: 0, lost: 0 }), 0, 'No', /inconclusive/);
 });
+
+test('the first line says what a disconnected master lost, and claims no safety if that is unknown', () => {
+  const trial = (own: object) => ({
+    failover: {
+      groups: [],
+      skipped: [],
+      disconnected: [{ groups: ['g'], wasSynchronous: true, acknowledged: 9, lost: 0, ...own }],
+    },
+  });
+  expect(trial({}), 0, 'No acknowledged message was lost.', /^.*disconnected master lost 0 of 9 /);
+  expect(trial({ lost: 4 }), 1, 'Do not upgrade this way', /^.*disconnected master lost 4 of 9 /);
+  expect(trial({ lost: 4, wasSynchronous: false }), 0, 'The steps lost no', /^.*lost 4 of 9 /);
+  expect(trial({ lost: null, reason: 'No election.' }), 0, 'The steps lost no', /^.*It is unknown .*: No election\./);
+});

@@ -1,4 +1,5 @@
-import { counted, secondsText } from '../../../base/text/units.ts';
+import { t, translatedCount } from '../../../base/text/language.ts';
+import { secondsText } from '../../../base/text/units.ts';
 import type { PlanResult } from '../../../lab/upgrade/plan-runner.ts';
 import type { MessageCheck } from '../../../lab/upgrade/load/upgrade-load.ts';
 import type { PendingOutcome } from '../stores/pending-outcome.ts';
@@ -24,33 +25,35 @@ export function rehearsalVerdictOf(result: RehearsalResult): RehearsalVerdict {
   const afterRollback = wayBack?.messageCheck ?? null;
   const broken = [
     ...(messageCheck?.violations ?? []),
-    ...(afterRollback?.violations ?? []).map(({ check, text }) => ({ check: `${check}, after the rollback`, text })),
+    ...(afterRollback?.violations ?? []).map(({ check, text }) => ({ check: t`${check}, after the rollback`, text })),
   ];
   const startsEmpty = new Set(ownLogs.flatMap(({ of, group }) => (emptied.has(of) ? [group] : [])));
   const missing = pending.filter(({ overdue, lost, group }) => overdue + lost > 0 && !startsEmpty.has(group));
   const losses = [
     ...(messageCheck === null || messageCheck.lost.length === 0
       ? []
-      : [`${counted(messageCheck.lost.length, 'acknowledged message was', 'acknowledged messages were')} lost.`]),
+      : [
+          t`${translatedCount(messageCheck.lost.length, 'acknowledged message was', 'acknowledged messages were')} lost.`,
+        ]),
     ...(messageCheck === null || messageCheck.skipped === 0
       ? []
-      : [`Consumers did not receive ${counted(messageCheck.skipped, 'stored message')}.`]),
+      : [t`Consumers did not receive ${translatedCount(messageCheck.skipped, 'stored message')}.`]),
     ...(afterRollback === null || afterRollback.lost.length === 0
       ? []
-      : [`The rollback lost ${counted(afterRollback.lost.length, 'acknowledged message')}.`]),
-    ...(cut.length === 0 ? [] : [`Messages from your stores were lost: ${cut.map(({ of }) => of).join(', ')}.`]),
+      : [t`The rollback lost ${translatedCount(afterRollback.lost.length, 'acknowledged message')}.`]),
+    ...(cut.length === 0 ? [] : [t`Messages from your stores were lost: ${cut.map(({ of }) => of).join(', ')}.`]),
     ...(missing.length === 0
       ? []
-      : [`Pending messages from your stores were not delivered: ${missing.map(({ group }) => group).join(', ')}.`]),
-    ...(broken.length === 0 ? [] : [`${counted(broken.length, 'check', 'checks')} failed: see below.`]),
+      : [t`Pending messages from your stores were not delivered: ${missing.map(({ group }) => group).join(', ')}.`]),
+    ...(broken.length === 0 ? [] : [t`${translatedCount(broken.length, 'check', 'checks')} failed: see below.`]),
   ];
   const disconnected = failover?.disconnected ?? [];
   const nothingLost = disconnected.every(({ lost }) => lost === 0)
-    ? 'No acknowledged message was lost.'
-    : 'The steps lost no acknowledged message.';
+    ? t`No acknowledged message was lost.`
+    : t`The steps lost no acknowledged message.`;
   const unharmed = messageCheck === null ? [] : [nothingLost];
   const weakened = weakenedGroups(failover);
-  const weakening = `Do not upgrade this way: afterwards a failover of ${weakened.join(', ')} loses acknowledged messages, which the old settings did not allow. During the upgrade itself:`;
+  const weakening = t`Do not upgrade this way: afterwards a failover of ${weakened.join(', ')} loses acknowledged messages, which the old settings did not allow. During the upgrade itself:`;
   const answer = [
     ...(weakened.length === 0 ? [] : [weakening]),
     ...endOf(run, script.length),
@@ -60,20 +63,20 @@ export function rehearsalVerdictOf(result: RehearsalResult): RehearsalVerdict {
   ];
   const lines = [
     answer.join(' '),
-    ...(run.outcome === 'completed' ? [`All ${script.length} steps succeeded.`] : []),
+    ...(run.outcome === 'completed' ? [t`All ${script.length} steps succeeded.`] : []),
     ...byHand(result),
     ...(failover === null ? [] : failoverLines(failover)),
     ...(wayBack === null ? [] : [wayBackText(wayBack, script.length)]),
     ...(messageCheck === null ? [] : figuresOf(messageCheck, run.refusedOnPurpose)),
-    ...run.harms.map(({ what }) => `Deliberate data loss: ${what}`),
+    ...run.harms.map(({ what }) => t`Deliberate data loss: ${what}`),
     ...ownLogs.map(({ of, group, bytes, kept }) =>
       kept === bytes
-        ? `Your messages: all ${bytes} bytes of the log of ${of} are in the log of the master of ${group}.`
-        : `Your messages: of the ${bytes} bytes of the log of ${of}, the master of ${group} has the first ${kept}${emptied.has(of) ? ', because this plan starts with empty stores' : ''}.`,
+        ? t`Your messages: all ${bytes} bytes of the log of ${of} are in the log of the master of ${group}.`
+        : t`Your messages: of the ${bytes} bytes of the log of ${of}, the master of ${group} has the first ${kept}${emptied.has(of) ? t`, because this plan starts with empty stores` : ''}.`,
     ),
     ...pending.map((kept) => pendingLine(kept, startsEmpty.has(kept.group))),
     ...conversionsIn(run),
-    ...broken.map(({ check, text }) => `Failed check ${check}: ${text}`),
+    ...broken.map(({ check, text }) => t`Failed check ${check}: ${text}`),
   ];
   const isGood = run.outcome === 'completed' && run.harms.length + losses.length + weakened.length === 0;
   return { lines, exitCode: isGood ? 0 : 1 };
@@ -81,15 +84,15 @@ export function rehearsalVerdictOf(result: RehearsalResult): RehearsalVerdict {
 
 function endOf({ outcome, steps }: PlanResult, total: number): string[] {
   const last = steps.at(-1);
-  const where = `step ${last?.step.number ?? 0} of ${total}`;
+  const where = t`step ${last?.step.number ?? 0} of ${total}`;
   const reason = (last?.reason ?? '').replace(/\.?$/, '.');
   const ends: Readonly<Record<typeof outcome, string[]>> = {
     completed: [],
-    stopped: [`You stopped the rehearsal after ${where}.`],
+    stopped: [t`You stopped the rehearsal after ${where}.`],
     refused: [
-      `The rehearsal stopped before ${where}, because the step is unsafe or its preconditions are not met: ${reason}`,
+      t`The rehearsal stopped before ${where}, because the step is unsafe or its preconditions are not met: ${reason}`,
     ],
-    failed: [`The upgrade failed at ${where}: ${reason}`],
+    failed: [t`The upgrade failed at ${where}: ${reason}`],
   };
   return ends[outcome];
 }
@@ -97,13 +100,13 @@ function endOf({ outcome, steps }: PlanResult, total: number): string[] {
 function outageOf({ downtimes, steps, refusedOnPurpose }: PlanResult): string[] {
   const noticed = downtimes.filter(({ ms }) => ms >= noticedMs).sort((a, b) => b.ms - a.ms);
   if (noticed.length === 0 && refusedOnPurpose > 0)
-    return [`Writes stopped as planned, for less than ${secondsText(noticedMs)}.`];
-  if (noticed.length === 0) return steps.length === 0 ? [] : ['Writes were never interrupted.'];
+    return [t`Writes stopped as planned, for less than ${secondsText(noticedMs)}.`];
+  if (noticed.length === 0) return steps.length === 0 ? [] : [t`Writes were never interrupted.`];
   const stopped = noticed.map(({ group, ms, ended }, i) => {
-    const again = ended ? '' : ' and did not resume';
-    return `${group}${i === 0 ? ' stopped' : ''} for ${secondsText(ms)}${again}`;
+    const again = ended ? '' : t` and did not resume`;
+    return t`${group}${i === 0 ? t` stopped` : ''} for ${secondsText(ms)}${again}`;
   });
-  return [`Writes to ${stopped.join(', to ')}.`];
+  return [t`Writes to ${stopped.join(t`, to `)}.`];
 }
 
 /** Estimates the write outage when the steps are run by hand, which is longer than in the rehearsal. */
@@ -114,47 +117,47 @@ function byHand({ script, run: { downtimes, refusedOnPurpose }, masters }: Rehea
   );
   const longest = stops.toSorted(([, a], [, b]) => b - a)[0];
   if (longest === undefined || longest[1] === 0) return [];
-  return [`When you run the steps by hand, expect writes to a group to stop for ${durationRangeText(longest)}.`];
+  return [t`When you run the steps by hand, expect writes to a group to stop for ${durationRangeText(longest)}.`];
 }
 
 function wayBackText({ ms, failure, messageCheck }: RollbackResult, steps: number): string {
-  if (failure !== null) return `The rollback failed: ${failure}`;
+  if (failure !== null) return t`The rollback failed: ${failure}`;
   const lost = messageCheck!.lost.length;
   const kept =
     lost === 0
-      ? 'no acknowledged message was lost'
-      : `${counted(lost, 'acknowledged message was', 'acknowledged messages were')} lost`;
-  return `Rollback: all ${steps} steps were undone in ${secondsText(ms)}, and ${kept}.`;
+      ? t`no acknowledged message was lost`
+      : t`${translatedCount(lost, 'acknowledged message was', 'acknowledged messages were')} lost`;
+  return t`Rollback: all ${steps} steps were undone in ${secondsText(ms)}, and ${kept}.`;
 }
 
 function figuresOf({ figures, repeated, delayed, retries = 0 }: MessageCheck, onPurpose: number): string[] {
   const { sent, acknowledged, refused, unknown, unknownStored, readable, delivered } = figures;
   const half = sent - acknowledged - refused - unknown;
   const others = [
-    half > 0 && `${half} stored without enough replicas`,
-    onPurpose > 0 && `${onPurpose} refused during planned downtime`,
-    refused > onPurpose && `${refused - onPurpose} refused outside planned downtime`,
-    unknown > 0 && `${unknown} timed out (the broker stored ${unknownStored} of the timed-out messages anyway)`,
+    half > 0 && t`${half} stored without enough replicas`,
+    onPurpose > 0 && t`${onPurpose} refused during planned downtime`,
+    refused > onPurpose && t`${refused - onPurpose} refused outside planned downtime`,
+    unknown > 0 && t`${unknown} timed out (the broker stored ${unknownStored} of the timed-out messages anyway)`,
   ].filter((text) => text !== false);
-  const rest = others.length === 0 ? '' : ` The other ${sent - acknowledged} ended as follows: ${others.join(', ')}.`;
-  const duplicates = repeated === 0 ? 'without duplicates' : `including ${counted(repeated, 'duplicate')}`;
+  const rest = others.length === 0 ? '' : t` The other ${sent - acknowledged} ended as follows: ${others.join(', ')}.`;
+  const duplicates = repeated === 0 ? t`without duplicates` : t`including ${translatedCount(repeated, 'duplicate')}`;
   const reasons = [
     half > 0 &&
-      '"Stored without enough replicas" means that the master stored the message, but returned SLAVE_NOT_AVAILABLE or a flush timeout. A synchronous master does that while its slave is stopped, so expect it in production too.',
+      t`"Stored without enough replicas" means that the master stored the message, but returned SLAVE_NOT_AVAILABLE or a flush timeout. A synchronous master does that while its slave is stopped, so expect it in production too.`,
     unknown > 0 &&
-      '"Timed out" means that the send got no response, for example because its broker stopped. A producer that retries such a send can create a duplicate.',
+      t`"Timed out" means that the send got no response, for example because its broker stopped. A producer that retries such a send can create a duplicate.`,
   ].filter((reason) => reason !== false);
-  const stored = readable > acknowledged ? ', including some that were not acknowledged' : '';
+  const stored = readable > acknowledged ? t`, including some that were not acknowledged` : '';
   return [
-    `Of ${sent} messages sent, ${acknowledged} were acknowledged.${rest}`,
+    t`Of ${sent} messages sent, ${acknowledged} were acknowledged.${rest}`,
     ...reasons,
-    `The brokers stored ${readable} of the ${sent} messages${stored}. Consumers received ${delivered}, ${duplicates}.`,
+    t`The brokers stored ${readable} of the ${sent} messages${stored}. Consumers received ${delivered}, ${duplicates}.`,
     ...(typeof delayed === 'number'
       ? [
-          `${counted(delayed, 'delayed message')} and ${counted(retries, 'retry', 'retries')} were acknowledged as well, and checked when due.`,
+          t`${translatedCount(delayed, 'delayed message')} and ${translatedCount(retries, 'retry', 'retries')} were acknowledged as well, and checked when due.`,
         ]
       : []),
-    ...(typeof delayed === 'string' ? [`No delayed messages were sent, because ${delayed}.`] : []),
+    ...(typeof delayed === 'string' ? [t`No delayed messages were sent, because ${delayed}.`] : []),
   ];
 }
 
@@ -165,20 +168,20 @@ function figuresOf({ figures, repeated, delayed, retries = 0 }: MessageCheck, on
 function pendingLine({ group, waited, isRetired, ...kept }: PendingOutcome, startsEmpty: boolean): string {
   const { delivered, repeated, waiting, givenUp, overdue, lost } = kept;
   const ends = [
-    `delivered: ${delivered}${repeated === 0 ? '' : `, of which ${repeated} more than once`}`,
-    `still waiting: ${waiting}${isRetired && waiting > 0 ? ', in a group that no longer runs: deliver them before you retire it' : ''}`,
-    ...(givenUp === 0 ? [] : [`abandoned because no producer answered: ${givenUp}`]),
-    ...(overdue === 0 ? [] : [`due and not delivered: ${overdue}`]),
-    ...(lost === 0 ? [] : [`lost: ${lost}${startsEmpty ? ', because this plan starts with empty stores' : ''}`]),
+    t`delivered: ${delivered}${repeated === 0 ? '' : t`, of which ${repeated} more than once`}`,
+    t`still waiting: ${waiting}${isRetired && waiting > 0 ? t`, in a group that no longer runs: deliver them before you retire it` : ''}`,
+    ...(givenUp === 0 ? [] : [t`abandoned because no producer answered: ${givenUp}`]),
+    ...(overdue === 0 ? [] : [t`due and not delivered: ${overdue}`]),
+    ...(lost === 0 ? [] : [t`lost: ${lost}${startsEmpty ? t`, because this plan starts with empty stores` : ''}`]),
   ];
-  return `Pending messages in the store of ${group}: ${waited}; ${ends.join('; ')}.`;
+  return t`Pending messages in the store of ${group}: ${waited}; ${ends.join('; ')}.`;
 }
 
 function conversionsIn({ steps }: PlanResult): string[] {
   return steps.flatMap(({ step, outcome, verified }) =>
     verified === undefined || outcome !== 'held'
       ? []
-      : `Conversion of ${step.groups.join(', ')} verified: ${verified}.`,
+      : t`Conversion of ${step.groups.join(', ')} verified: ${verified}.`,
   );
 }
 

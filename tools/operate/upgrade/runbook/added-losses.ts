@@ -1,6 +1,6 @@
+import { t, translatedCount } from '../../../base/text/language.ts';
 import { evidenceOf, titleWithEvidence } from '../../../model/known-issues/evidence.ts';
 import { type KnownIssue, workaroundText } from '../../../model/known-issues/known-issue.ts';
-import { counted } from '../../../base/text/units.ts';
 import { issueHitsOf } from '../../doctor/releases/known-issues.ts';
 import { deploymentsOf, type UserFiles } from './planned-deployments.ts';
 
@@ -23,12 +23,12 @@ export function addedLossDangers(files: UserFiles): string[] {
     .filter((issue) => issue.harm === 'lost' && !present.has(issue) && evidenceOf(issue).level !== 'read');
   const rare = added.filter((issue) => !isEasy(issue));
   const easy = added.filter(isEasy).map((issue) => {
-    const when = issue.trigger === undefined ? 'in normal operation' : `when ${issue.trigger}`;
-    return `This upgrade adds a way to lose messages on ${rocketmq}, ${when}. ${titleWithEvidence(issue)} ${workaroundText(issue) ?? 'There is no workaround.'}`;
+    const when = issue.trigger === undefined ? t`in normal operation` : t`when ${issue.trigger}`;
+    return t`This upgrade adds a way to lose messages on ${rocketmq}, ${when}. ${titleWithEvidence(issue)} ${workaroundText(issue) ?? t`There is no workaround.`}`;
   });
   if (rare.length === 0) return easy;
-  const ways = `This upgrade adds ${counted(rare.length, 'way')} to lose messages on ${rocketmq} under rare conditions`;
-  const example = rare.length === 1 ? '.' : ', which the releases command lists with --all. For example:';
+  const ways = t`This upgrade adds ${translatedCount(rare.length, 'way')} to lose messages on ${rocketmq} under rare conditions`;
+  const example = rare.length === 1 ? '.' : t`, which the releases command lists with --all. For example:`;
   return [...easy, `${ways}${example} ${titleWithEvidence(rare[0]!)}`];
 }
 

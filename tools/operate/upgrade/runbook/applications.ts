@@ -1,9 +1,10 @@
+import { t } from '../../../base/text/language.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
 import { type Instruction, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import { roleModeOf } from '../../../lab/upgrade/site.ts';
 
-const stoppedSlave =
-  'While a slave is stopped, its SYNC_MASTER stores messages but returns SLAVE_NOT_AVAILABLE or FLUSH_SLAVE_TIMEOUT. If applications retry those sends, consumers receive duplicates.';
+const stoppedSlave = () =>
+  t`While a slave is stopped, its SYNC_MASTER stores messages but returns SLAVE_NOT_AVAILABLE or FLUSH_SLAVE_TIMEOUT. If applications retry those sends, consumers receive duplicates.`;
 
 /**
  * Returns what client applications must do to keep working during the upgrade. The client versions named are those
@@ -11,15 +12,15 @@ const stoppedSlave =
  */
 export function applicationRequirements({ members, script }: PlannedFiles): Instruction[] {
   const namesrvs = members[0]?.labels.namesrvs ?? '';
-  const list = namesrvs.includes(';') ? [`Applications must list all NameServers: ${namesrvs}.`] : [];
+  const list = namesrvs.includes(';') ? [t`Applications must list all NameServers: ${namesrvs}.`] : [];
   const isStopped = script.some(({ action, members: own }) => action.verb === 'stop' && own.some(isBroker));
   const waitsForStoppedSlave =
     members.some(({ prepared: { config } }) => roleModeOf(config) === 'fixed' && config.brokerRole === 'SYNC_MASTER') &&
     !script.some(({ action }) => action.verb === 'forbid writes');
   const again = [
-    'You do not need to upgrade client libraries. Applications must retry failed sends, because a client can take 30 s to refresh its routes after a master starts.',
-    ...(waitsForStoppedSlave ? [stoppedSlave] : []),
-    "This rehearsal did not test Apache's clients. Switchlab has separate failover tests for the clients Java 4.9.7, Java 5.3.3 and Go 2.1.2.",
+    t`You do not need to upgrade client libraries. Applications must retry failed sends, because a client can take 30 s to refresh its routes after a master starts.`,
+    ...(waitsForStoppedSlave ? [stoppedSlave()] : []),
+    t`This rehearsal did not test Apache's clients. Switchlab has separate failover tests for the clients Java 4.9.7, Java 5.3.3 and Go 2.1.2.`,
   ];
   const said = [...list, ...(isStopped ? again : [])].join(' ');
   return said === '' ? [] : [{ host: null, parts: [textPart(said)] }];

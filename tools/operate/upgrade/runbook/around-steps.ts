@@ -1,3 +1,4 @@
+import { t } from '../../../base/text/language.ts';
 import { preparedCopiesOf } from '../../../lab/upgrade/instructions/prepared-files.ts';
 import { fileCommands } from './file-commands.ts';
 import { type RollbackWarning, rollbackWarningsOf } from './rollback-warnings.ts';
@@ -60,20 +61,23 @@ export function runbookSectionsOf(files: SectionsInput): RunbookSections {
     distinct(tasks.flatMap(({ kind, host, parts }) => (kind === wanted ? [{ host, parts }] : [])));
   const preparation = [
     ...(['verify', 'install', 'carry over', 'add'] as const).map((kind) => ({
-      title: taskTitles[kind],
+      title: taskTitles()[kind],
       hand: handOf(kind),
     })),
-    { title: 'Back up', hand: backupInstructions(files) },
+    { title: t`Back up`, hand: backupInstructions(files) },
     {
-      title: 'Check the network and the applications',
+      title: t`Check the network and the applications`,
       hand: [...portCheckInstructions(files), ...adminCheck(files), ...applicationRequirements(files)],
     },
     ...(['keep claims', 'stop limit', 'protect'] as const).map((kind) => ({
-      title: taskTitles[kind],
+      title: taskTitles()[kind],
       hand: handOf(kind),
     })),
-    { title: 'Prepare the files that the steps install', hand: copyInstructions(script, 'write') },
-    { title: 'Just before step 1: check that the prepared files are current', hand: copyInstructions(script, 'check') },
+    { title: t`Prepare the files that the steps install`, hand: copyInstructions(script, 'write') },
+    {
+      title: t`Just before step 1: check that the prepared files are current`,
+      hand: copyInstructions(script, 'check'),
+    },
   ];
   const changes = plannedChanges(files);
   const announced = guaranteeChangeMessages(changes, files);
@@ -125,7 +129,7 @@ function adminCheck({ script }: PlannedFiles): Instruction[] {
   return [
     {
       host: list.host,
-      parts: [textPart('Check that mqadmin works. This must list every broker:'), { ...list, readOnly: true }],
+      parts: [textPart(t`Check that mqadmin works. This must list every broker:`), { ...list, readOnly: true }],
     },
   ];
 }

@@ -1,3 +1,4 @@
+import { t, translated } from '../../../base/text/language.ts';
 import type { CommandPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import { type Condition, conditionMeanings } from '../../../lab/upgrade/conditions/condition.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
@@ -61,118 +62,118 @@ interface Subject {
 
 type Row = readonly [expected: string, commands?: readonly CommandPart[], remedy?: string];
 
-const replication =
-  "If a slave is behind, keep waiting as long as its lag shrinks. If the lag does not shrink, read the slave's store.log, and check that the slave can reach the master's HA port.";
-const election = 'Check controllerAddr, and that the controllers have a leader. Read broker.log.';
+const replication = () =>
+  t`If a slave is behind, keep waiting as long as its lag shrinks. If the lag does not shrink, read the slave's store.log, and check that the slave can reach the master's HA port.`;
+const election = () => t`Check controllerAddr, and that the controllers have a leader. Read broker.log.`;
 
 const rows: Readonly<Partial<Record<Condition, (subject: Subject) => Row>>> = {
   serves: ({ names, probes, release }) => [
-    `${names} responds, and its log has a new "boot success" line.${release === null ? '' : ` brokerVersionDesc shows the ${release} release.`}`,
+    t`${names} responds, and its log has a new "boot success" line.${release === null ? '' : t` brokerVersionDesc shows the ${translated(release)} release.`}`,
     probes(),
   ],
   stopped: ({ names, stopLimit, cleanStop }) => {
-    const exited = `The process or container of ${names} has exited.`;
+    const exited = t`The process or container of ${names} has exited.`;
     if (stopLimit === undefined)
-      return [exited, [], 'Keep waiting as long as the server still writes to its log file. Do not use kill -9.'];
-    const clean = cleanStop === null ? '' : ` A clean shutdown ${cleanStop}.`;
+      return [exited, [], t`Keep waiting as long as the server still writes to its log file. Do not use kill -9.`];
+    const clean = cleanStop === null ? '' : t` A clean shutdown ${cleanStop}.`;
     return [
-      `${exited} It is killed if it takes more than ${stopLimit.seconds} s (${stopLimit.setting}).${clean}`,
+      t`${exited} It is killed if it takes more than ${stopLimit.seconds} s (${stopLimit.setting}).${clean}`,
       [],
-      'Keep waiting until that limit. If it was killed, start it on the same release so that it recovers its data. Then raise the limit, and repeat the step.',
+      t`Keep waiting until that limit. If it was killed, start it on the same release so that it recovers its data. Then raise the limit, and repeat the step.`,
     ];
   },
   online: ({ named, clusterList, readLog }) => [
-    `In ${named}, mqadmin clusterList shows every broker that should be running. Each master has BID 0.`,
+    t`In ${named}, mqadmin clusterList shows every broker that should be running. Each master has BID 0.`,
     clusterList(),
-    `${readLog} If a broker is missing from the list, check its namesrvAddr.`,
+    t`${readLog} If a broker is missing from the list, check its namesrvAddr.`,
   ],
   'another serves': ({ names, probesOfOthers }) => [
-    `Another server of the same kind as ${names} responds to mqadmin without an error.`,
+    t`Another server of the same kind as ${names} responds to mqadmin without an error.`,
     probesOfOthers(),
   ],
   'writes forbidden': ({ groups, routes }) => [
-    `The route of ${groups} has "perm":4.`,
+    t`The route of ${groups} has "perm":4.`,
     routes(),
-    'Repeat the command that forbids writes, and read its output.',
+    t`Repeat the command that forbids writes, and read its output.`,
   ],
   'not written': ({ statusOfOwn }) => [
-    'commitLogMaxOffset has not changed for a minute.',
+    t`commitLogMaxOffset has not changed for a minute.`,
     statusOfOwn(),
-    'Something is still writing: a producer with a stale route, a probe, consumer retries, or timer messages. Stop it, or roll back. Do not continue.',
+    t`Something is still writing: a producer with a stale route, a probe, consumer retries, or timer messages. Stop it, or roll back. Do not continue.`,
   ],
   acknowledged: ({ named, clusterList }) => [
-    `If producers are sending, InTPS is above 0 for ${named}. The producers' logs show no new errors.`,
+    t`If producers are sending, InTPS is above 0 for ${named}. The producers' logs show no new errors.`,
     clusterList(),
   ],
   // A 5.x `topicStatus` fails on 4.x brokers, so the queues are listed in the store.
   'nothing pending': ({ groups, statusOfReplicas }) => [
-    `On the master of ${groups} (BID 0), both numbers of every scheduleMessageOffset row are equal, and for each folder N in consumequeue/${scheduleTopic} of its store there is a row scheduleMessageOffset_N+1: a delay level has none before its first delivery. Its commitLogMaxOffset stays the same for twice transactionCheckInterval, because each check writes the open transactions again.`,
+    t`On the master of ${groups} (BID 0), both numbers of every scheduleMessageOffset row are equal, and for each folder N in consumequeue/${scheduleTopic} of its store there is a row scheduleMessageOffset_N+1: a delay level has none before its first delivery. Its commitLogMaxOffset stays the same for twice transactionCheckInterval, because each check writes the open transactions again.`,
     statusOfReplicas(),
-    'Keep waiting, and keep transactional producers running. Delayed messages and retries wait for up to the longest messageDelayLevel, 2 hours by default. Do not continue: they would be lost with the store.',
+    t`Keep waiting, and keep transactional producers running. Delayed messages and retries wait for up to the longest messageDelayLevel, 2 hours by default. Do not continue: they would be lost with the store.`,
   ],
   drained: ({ groups, consumerOffsets }) => [
-    `Every replica of ${groups} prints "Diff Total: 0". The total does not include broadcasting consumers, or a topic that a consumer group has never read on this broker or no longer subscribes to.`,
+    t`Every replica of ${groups} prints "Diff Total: 0". The total does not include broadcasting consumers, or a topic that a consumer group has never read on this broker or no longer subscribes to.`,
     consumerOffsets(),
-    'Keep waiting while the backlog shrinks. Otherwise start the consumers that are missing.',
+    t`Keep waiting while the backlog shrinks. Otherwise start the consumers that are missing.`,
   ],
   aligned: ({ groups, statusOfReplicas }) => [
     statusOfReplicas().length === 0
-      ? `All replicas of ${groups} had the same commitLogMaxOffset when they were stopped, and nothing was sent after you checked that.`
-      : `All replicas of ${groups} have the same commitLogMaxOffset.`,
+      ? t`All replicas of ${groups} had the same commitLogMaxOffset when they were stopped, and nothing was sent after you checked that.`
+      : t`All replicas of ${groups} have the same commitLogMaxOffset.`,
     statusOfReplicas(),
-    replication,
+    replication(),
   ],
   'caught up': ({ named, statusOfReplicas }) => [
-    `In ${named}, each running slave reaches the commitLogMaxOffset that the master showed a moment earlier.`,
+    t`In ${named}, each running slave reaches the commitLogMaxOffset that the master showed a moment earlier.`,
     statusOfReplicas(),
-    replication,
+    replication(),
   ],
   'offsets copied': ({ named, consumerOffsets }) => [
-    `In ${named}, each running slave lists the rows that the master listed a minute earlier, with a Consumer Offset that is at least as high.`,
+    t`In ${named}, each running slave lists the rows that the master listed a minute earlier, with a Consumer Offset that is at least as high.`,
     consumerOffsets(),
   ],
   'read from slaves': ({ named }) => [
-    `In ${named}, the configuration file of each slave on 5.x has slaveReadEnable=true.`,
+    t`In ${named}, the configuration file of each slave on 5.x has slaveReadEnable=true.`,
   ],
   elected: ({ addresses, syncStateSets }) => [
-    `MasterAddr is ${addresses.join(' or ')}.`,
+    t`MasterAddr is ${addresses.join(t` or `)}.`,
     syncStateSets(),
-    `Start no other broker of the group. ${election} If its address is listed under two broker ids, it has run on two stores. ${changedStoreRemedy}`,
+    t`Start no other broker of the group. ${election()} If its address is listed under two broker ids, it has run on two stores. ${translated(changedStoreRemedy)}`,
   ],
   'master elected': ({ groups, syncStateSets }) => [
-    `The MasterAddr of ${groups} is an address, not null.`,
+    t`The MasterAddr of ${groups} is an address, not null.`,
     syncStateSets(),
-    election,
+    election(),
   ],
   'in the SyncStateSet': ({ addresses, syncStateSets }) => [
-    `${addresses.join(', ')} is listed as InSyncReplica (not NotInSyncReplica), with alive=true.`,
+    t`${addresses.join(', ')} is listed as InSyncReplica (not NotInSyncReplica), with alive=true.`,
     syncStateSets(),
-    replication,
+    replication(),
   ],
   led: ({ leaders, readLog }) => [
-    'Each running controller reports the same ControllerLeaderAddress. It is the address of a running controller, not null.',
+    t`Each running controller reports the same ControllerLeaderAddress. It is the address of a running controller, not null.`,
     leaders(),
-    `A majority of the controllers must be running and able to reach each other. ${readLog}`,
+    t`A majority of the controllers must be running and able to reach each other. ${readLog}`,
   ],
   'accounts accepted': ({ names, users }) => [
-    `${names} lists every account of plain_acl.yml as a user, including those that you added.`,
+    t`${names} lists every account of plain_acl.yml as a user, including those that you added.`,
     users(),
-    'The broker has read an outdated file. Copy the current account files into the conf folder of the new release, and restart the broker. Do not upgrade another one before that.',
+    t`The broker has read an outdated file. Copy the current account files into the conf folder of the new release, and restart the broker. Do not upgrade another one before that.`,
   ],
-  'no learner': ({ names }) => [`The configuration of ${names} does not have asyncLearner=true.`],
-  'does not serve': ({ names }) => [`${names} has exited, or its log ends with an error.`],
+  'no learner': ({ names }) => [t`The configuration of ${names} does not have asyncLearner=true.`],
+  'does not serve': ({ names }) => [t`${names} has exited, or its log ends with an error.`],
   'group unknown': ({ groups, syncStateSets }) => [
-    `mqadmin getSyncStateSet prints no replica of ${groups}, and no error.`,
+    t`mqadmin getSyncStateSet prints no replica of ${groups}, and no error.`,
     syncStateSets(),
   ],
   'topics known': ({ names }) => [
-    `config/topics.json and config/subscriptionGroup.json in the store of ${names} have all topics and consumer groups.`,
+    t`config/topics.json and config/subscriptionGroup.json in the store of ${names} have all topics and consumer groups.`,
   ],
-  'log empty': ({ names }) => [`The folder commitlog in the store of ${names} is empty.`],
-  'data in DLedger form': ({ names }) => [`The store of ${names} has a folder dledger-… with files in data.`],
-  'no DLedger data': ({ names }) => [`The store of ${names} has no folder dledger-….`],
+  'log empty': ({ names }) => [t`The folder commitlog in the store of ${names} is empty.`],
+  'data in DLedger form': ({ names }) => [t`The store of ${names} has a folder dledger-… with files in data.`],
+  'no DLedger data': ({ names }) => [t`The store of ${names} has no folder dledger-….`],
   'no epoch file': ({ names }) => [
-    `The store of ${names} has neither epochFileCheckpoint nor epochFileCheckpoint.bak.`,
+    t`The store of ${names} has neither epochFileCheckpoint nor epochFileCheckpoint.bak.`,
   ],
 };
 
@@ -193,7 +194,7 @@ const groupsMax = 4;
 
 /** With `--enable-proxy`, the shutdown hook is that of ProxyStartup, which logs no last line. */
 const cleanStopOf = (servers: readonly (DeployedServer | null)[]) =>
-  servers.some(hasProxy) ? 'removes the file abort from the store' : 'logs "Shutdown hook over" in broker.log';
+  servers.some(hasProxy) ? t`removes the file abort from the store` : t`logs "Shutdown hook over" in broker.log`;
 
 export function stepCheckBuilderFor({
   members,
@@ -235,13 +236,17 @@ export function stepCheckBuilderFor({
     const subject: Subject = {
       names: step.members.map(({ labels, name }) => labels.name ?? name).join(', '),
       addresses: step.members.map(addressOf),
-      groups: step.groups.length > groupsMax ? 'each group' : groups.join(', '),
+      groups: step.groups.length > groupsMax ? t`each group` : groups.join(', '),
       named:
-        step.groups.length > groupsMax ? 'each group' : `group${groups.length === 1 ? '' : 's'} ${listText(groups)}`,
+        step.groups.length > groupsMax
+          ? t`each group`
+          : groups.length === 1
+            ? t`group ${groups[0]}`
+            : t`groups ${listText(groups)}`,
       release: isBroker && isUpgraded(script, first) ? releaseAt(step, first) : null,
       cleanStop: isBroker ? cleanStopOf(step.members.map((member) => serverOf?.(member) ?? null)) : null,
       stopLimit: platformIn(first)?.stopLimit,
-      readLog: `Read the server's log in ${[...logs].join(' or ')}.`,
+      readLog: t`Read the server's log in ${[...logs].join(t` or `)}.`,
       clusterList: () => [
         ask(
           'clusterList',
@@ -264,7 +269,7 @@ export function stepCheckBuilderFor({
     };
     return conditions.map((condition) => {
       const [expected, commands = [], remedy = subject.readLog] = rows[condition]?.(subject) ?? [
-        `Check that ${conditionMeanings[condition]}.`,
+        t`Check that ${conditionMeanings()[condition]}.`,
       ];
       return { expected, commands, remedy, isCauseUnknown: !withKnownCause.has(condition) };
     });

@@ -1,4 +1,5 @@
 import path from 'node:path';
+import { t } from '../../../base/text/language.ts';
 import { isBelow, persistentLocationOf } from '../../../model/deployment/place-on-machine.ts';
 import { commandsIn } from '../../../model/deployment/platforms/shell/script-text.ts';
 import type { SourceText } from '../../../model/deployment/platforms/workload.ts';
@@ -20,12 +21,12 @@ export function storeDeletionDangers(files: PlannedFiles): string[] {
     ...(lines.length === 0
       ? []
       : [
-          `Do not begin yet: the steps run files that can delete the data of a server: ${lines.join(', ')}. Remove those lines, and rehearse again.`,
+          t`Do not begin yet: the steps run files that can delete the data of a server: ${lines.join(', ')}. Remove those lines, and rehearse again.`,
         ]),
     ...(temporary.length === 0
       ? []
       : [
-          `Do not begin yet: systemd deletes this data when it stops the unit, because of PrivateTmp, DynamicUser or RuntimeDirectory: ${temporary.join(', ')}. Let consumers read all its messages, and configure a folder that stays.`,
+          t`Do not begin yet: systemd deletes this data when it stops the unit, because of PrivateTmp, DynamicUser or RuntimeDirectory: ${temporary.join(', ')}. Let consumers read all its messages, and configure a folder that stays.`,
         ]),
   ];
 }

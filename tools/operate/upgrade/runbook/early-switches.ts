@@ -1,3 +1,4 @@
+import { t } from '../../../base/text/language.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script.ts';
 import type { SiteMember } from '../../../lab/upgrade/site.ts';
 import { listText } from '../../../base/text/list.ts';
@@ -24,12 +25,12 @@ export function earlySwitchDecisions({ members, script, serverOf }: PlannedFiles
   return [...Map.groupBy(early, ({ first }) => first)].map(([first, own]) => {
     const names = listText(own.map(({ member }) => member.name));
     const keys = [...new Set(own.flatMap((one) => one.keys))];
-    const without = keys.length === 0 ? '' : `, and without the settings that the steps add (${listText(keys)})`;
+    const without = keys.length === 0 ? '' : t`, and without the settings that the steps add (${listText(keys)})`;
     const remedy =
       serverOf(first)!.container?.workload.pods === undefined
-        ? 'Name the release separately for each server and rehearse again'
-        : 'Pause node maintenance and autoscaling during the upgrade';
-    return `Can you rule out an unplanned restart of ${names}? From the switch of ${first.name} on, it would start the new release out of order${without}. ${remedy}, or accept the risk.`;
+        ? t`Name the release separately for each server and rehearse again`
+        : t`Pause node maintenance and autoscaling during the upgrade`;
+    return t`Can you rule out an unplanned restart of ${names}? From the switch of ${first.name} on, it would start the new release out of order${without}. ${remedy}, or accept the risk.`;
   });
 }
 

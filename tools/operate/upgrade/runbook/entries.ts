@@ -1,3 +1,4 @@
+import { t } from '../../../base/text/language.ts';
 import {
   type Instruction,
   type InstructionPart,
@@ -44,10 +45,10 @@ function merged(run: readonly RunbookStep[]): RunbookEntry {
   return {
     ...first,
     lastNumber: last.number,
-    title: `Change the files of ${first.names}`,
+    title: t`Change the files of ${first.names}`,
     hand: byHost(run.flatMap(({ hand }) => hand)),
     rehearsed: results.length === 0 ? null : results.join('; '),
-    rollbackTitle: `Revert the files of ${first.names}`,
+    rollbackTitle: t`Revert the files of ${first.names}`,
     rollbackWaitsFor: last.rollbackWaitsFor,
     rollbackBefore: distinct(run.flatMap(({ rollbackBefore }) => rollbackBefore)),
     rollback: byHost(run.toReversed().flatMap(({ rollback }) => rollback)),

@@ -1,3 +1,4 @@
+import { t } from '../../../base/text/language.ts';
 import { type Instruction, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import type { Runbook, RunbookStep } from './runbook.ts';
 import type { TaskSection } from '../platforms/platform.ts';
@@ -19,7 +20,7 @@ const hostsNamedMax = 8;
  */
 const sectionLengthMax = 10_000;
 const textLengthMax = 2_000;
-const seeWhole = 'See the runbook for the whole cluster for the rest.';
+const seeWhole = () => t`See the runbook for the whole cluster for the rest.`;
 
 /**
  * Yields a runbook for each host in `hostsIn`, with that host's steps and what must be done elsewhere before each.
@@ -87,13 +88,13 @@ function stepOfHost(all: readonly RunbookStep[], host: string, previous: number,
   const [hand, rollback] = [step.hand, step.rollback].map((some) => some.filter((one) => one.host === host));
   const waitsFor = nearestOnOthers(all, i, previous, 'hand')
     ?.toSorted(([, a], [, b]) => a - b)
-    .map(([other, number]) => `Step ${number} is done on ${other}.`) ?? [
-    `All steps up to ${step.number - 1} are done on the other hosts.`,
+    .map(([other, number]) => t`Step ${number} is done on ${other}.`) ?? [
+    t`All steps up to ${step.number - 1} are done on the other hosts.`,
   ];
   // In a rollback, the later steps are undone first.
   const later = rollback!.length === 0 ? [] : nearestOnOthers(all, i, next, 'rollback');
-  const rollbackWaitsFor = later?.map(([other, number]) => `Step ${number} is undone on ${other}.`) ?? [
-    `All steps from ${step.number + 1} on are undone on the other hosts.`,
+  const rollbackWaitsFor = later?.map(([other, number]) => t`Step ${number} is undone on ${other}.`) ?? [
+    t`All steps from ${step.number + 1} on are undone on the other hosts.`,
   ];
   return { ...step, hand: hand!, rollback: rollback!, waitsFor, rollbackWaitsFor };
 }
@@ -122,9 +123,9 @@ function abridged(texts: readonly string[]): string[] {
   const short = texts.map(shortened);
   let length = 0;
   const fitting = short.filter((text) => (length += text.length) <= sectionLengthMax);
-  return fitting.length === short.length ? short : [...fitting, seeWhole];
+  return fitting.length === short.length ? short : [...fitting, seeWhole()];
 }
 
 function shortened(text: string): string {
-  return text.length > textLengthMax ? `${text.slice(0, 300).replace(/\s*\S*$/, '')} … ${seeWhole}` : text;
+  return text.length > textLengthMax ? `${text.slice(0, 300).replace(/\s*\S*$/, '')} … ${seeWhole()}` : text;
 }

@@ -1,6 +1,7 @@
 // Converts instructions to text. All results are printable. Commands are quoted only here and in `file-commands.ts`.
 
 import path from 'node:path';
+import { t } from '../../../base/text/language.ts';
 import {
   type FileEdit,
   type Instruction,
@@ -35,19 +36,24 @@ export function commandLine(part: Runnable): string {
 }
 
 /** Says where to run a command whose folder on the host is unknown; null for any other command. */
-export function folderHint(part: Exclude<InstructionPart, { kind: 'text' | 'manual' }>): string | null {
+export function folderHint(part: Parameters<typeof folderText>[0]): string | null {
+  const folder = folderText(part);
+  return folder === null ? null : t`In ${folder}:`;
+}
+
+export function folderText(part: Exclude<InstructionPart, { kind: 'text' | 'manual' }>): string | null {
   const beside = part.kind === 'shell' ? undefined : part.kind === 'command' ? part.beside : besideOf(part);
   if (beside === undefined) return null;
   const [name, given] = [path.basename(beside), beside].map(displayText);
-  return `In the folder where the host has ${name}${name === given ? '' : ` (${given} in your files)`}:`;
+  return t`the folder where the host has ${name}${name === given ? '' : t` (${given} in your files)`}`;
 }
 
 export function editCaption(part: FileEdit | SettingsEdit): string {
-  if (part.kind === 'edit') return `${isNewFile(part) ? 'Create' : 'Edit'} ${displayText(part.file)}:`;
+  if (part.kind === 'edit') return `${isNewFile(part) ? t`Create` : t`Edit`} ${displayText(part.file)}:`;
   const place = settingsPlace(part);
-  if (part.changes.length === 0) return `Leave ${place} as it is.`;
-  if (part.changes.every(({ to }) => to === null)) return `Remove these lines from ${place}:`;
-  return `Edit ${place} as shown. If the file already has a line for the same key, replace it:`;
+  if (part.changes.length === 0) return t`Leave ${place} as it is.`;
+  if (part.changes.every(({ to }) => to === null)) return t`Remove these lines from ${place}:`;
+  return t`Edit ${place} as shown. If the file already has a line for the same key, replace it:`;
 }
 
 /** Says what the commands of `fileCommands` do. */
@@ -56,13 +62,13 @@ export function fileCommandCaption(part: FileChange | Extract<InstructionPart, {
   const name = change.kind === 'edit' ? displayText(path.basename(change.file)) : settingsPlace(change);
   if (part.kind === 'copy') {
     if (part.task === 'check')
-      return 'This must print nothing. If it names a file, prepare the copy of that file again:';
+      return t`This must print nothing. If it names a file, prepare the copy of that file again:`;
     return change.kind === 'edit'
-      ? `Prepare a copy of ${name} for the new release. The number of changed lines must be ${change.lines.length}:`
-      : `Prepare a copy of ${name}. Only these keys may differ: ${change.changes.map(({ key }) => key).join(', ')}.`;
+      ? t`Prepare a copy of ${name} for the new release. The number of changed lines must be ${change.lines.length}:`
+      : t`Prepare a copy of ${name}. Only these keys may differ: ${change.changes.map(({ key }) => key).join(', ')}.`;
   }
-  if (part.prepared === 'install') return `Install the prepared copy of ${name}:`;
-  return part.prepared === 'revert' ? `Revert the changes in ${name}:` : `${partText(part)}.`;
+  if (part.prepared === 'install') return t`Install the prepared copy of ${name}:`;
+  return part.prepared === 'revert' ? t`Revert the changes in ${name}:` : `${partText(part)}.`;
 }
 
 /** The length of the part of a command line that only locates `mqadmin`; 0 for any other command. */
@@ -115,7 +121,7 @@ export function instructionLines(
     const line = isCommand ? commandLine(part) : fileCommands(part).join(' && ');
     // A dry run shows what changes, and `follow` how to change it.
     if (isFileChange(part) && !(withEditCommands && part.prepared !== undefined && line !== '')) {
-      const alternative = withEditCommands && line !== '' ? [sentence('Or run:'), verbatim(line)] : [];
+      const alternative = withEditCommands && line !== '' ? [sentence(t`Or run:`), verbatim(line)] : [];
       return [sentence(editCaption(part)), ...diffLines(part).map(verbatim), ...alternative];
     }
     const before = hint;
@@ -127,7 +133,7 @@ export function instructionLines(
     ];
   });
   if (host !== null && items[0]?.isProse) items[0].text = onHost(host, items[0].text);
-  else if (host !== null) items.unshift({ text: `On ${displayText(host)}:`, isProse: true });
+  else if (host !== null) items.unshift({ text: t`On ${displayText(host)}:`, isProse: true });
   return items.flatMap(({ text, isProse }) => (isProse ? wrapLines(text, width) : [indented(text)]));
 }
 
@@ -136,8 +142,8 @@ export function instructionText({ host, parts }: Instruction): string {
   const text = parts.reduce((before, part) => {
     const own = partText(part);
     if (before === '') return own;
-    if (before.endsWith(':')) return `${before} ${part.kind === 'command' ? own : uncapitalized(own)}`;
-    return `${before}${before.endsWith('.') ? '' : '.'} ${own}`;
+    if (/[:：]$/.test(before)) return `${before} ${part.kind === 'command' ? own : uncapitalized(own)}`;
+    return `${before}${/[.。]$/.test(before) ? '' : '.'} ${own}`;
   }, '');
   return host === null ? text : onHost(host, text);
 }
@@ -147,23 +153,23 @@ function partText(part: InstructionPart): string {
   if (part.kind === 'command' || part.kind === 'shell') return commandLine(part);
   if (part.kind === 'copy') return `${fileCommandCaption(part)} ${fileCommands(part).join(' && ')}`;
   if (part.kind === 'edit') {
-    const lines = part.lines.map(({ line, after }) => `line ${line} to ${printable(after.trim())}`);
-    return `In ${displayText(part.file)}, set ${lines.join('; ')}`;
+    const lines = part.lines.map(({ line, after }) => t`line ${line} to ${printable(after.trim())}`);
+    return t`In ${displayText(part.file)}, set ${lines.join('; ')}`;
   }
   const place = settingsPlace(part);
   const written = part.changes.flatMap(({ key, to }) => (to === null ? [] : [displayText(`${key}=${to}`)]));
   const removed = part.changes.flatMap(({ key, to }) => (to === null ? [key] : []));
-  if (removed.length === 0) return written.length === 0 ? editCaption(part) : `Set in ${place}: ${listed(written)}`;
-  return `Remove ${listed(removed)} from ${place}${written.length === 0 ? '' : `, and set: ${listed(written)}`}`;
+  if (removed.length === 0) return written.length === 0 ? editCaption(part) : t`Set in ${place}: ${listed(written)}`;
+  return t`Remove ${listed(removed)} from ${place}${written.length === 0 ? '' : t`, and set: ${listed(written)}`}`;
 }
 
 function settingsPlace({ file, within, pathOnHost }: SettingsEdit): string {
-  return displayText(within === null ? (pathOnHost ?? file) : `${within} in ${file}`);
+  return displayText(within === null ? (pathOnHost ?? file) : t`${within} in ${file}`);
 }
 
-const onHost = (host: string, text: string) => `On ${displayText(host)}, ${uncapitalized(text)}`;
+const onHost = (host: string, text: string) => t`On ${displayText(host)}, ${uncapitalized(text)}`;
 const uncapitalized = (text: string) => text.replace(/^[A-Z](?=[a-z]*[ ,:])/, (letter) => letter.toLowerCase());
 
 function listed(items: readonly string[]): string {
-  return items.length < 2 ? items.join('') : `${items.slice(0, -1).join(', ')} and ${items.at(-1)}`;
+  return items.length < 2 ? items.join('') : t`${items.slice(0, -1).join(', ')} and ${items.at(-1)}`;
 }

@@ -1,4 +1,5 @@
 import path from 'node:path';
+import { t } from '../../../base/text/language.ts';
 import { isBelow, persistentLocationOf } from '../../../model/deployment/place-on-machine.ts';
 import { isConfiguredMaster, operationsOf } from '../../../lab/upgrade/site.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
@@ -43,7 +44,7 @@ function leftBehind(files: PlannedFiles): string[] {
   });
   if (places.length === 0) return [];
   return [
-    `Do not begin yet: the new release starts in a different working folder, so it will not find the data at these relative paths: ${places.join(', ')}. Replace them with absolute paths.`,
+    t`Do not begin yet: the new release starts in a different working folder, so it will not find the data at these relative paths: ${places.join(', ')}. Replace them with absolute paths.`,
   ];
 }
 
@@ -59,7 +60,7 @@ function leftOnNode(files: PlannedFiles): string[] {
   });
   if (places.length === 0) return [];
   return [
-    `Do not begin yet: this data is on a hostPath volume, and the manifest does not pin its pod to one node: ${places.join(', ')}. On another node, the server starts with an empty store. Find the current node with kubectl get pods -o wide, and add a nodeSelector with its kubernetes.io/hostname. Applying that restarts the pod.`,
+    t`Do not begin yet: this data is on a hostPath volume, and the manifest does not pin its pod to one node: ${places.join(', ')}. On another node, the server starts with an empty store. Find the current node with kubectl get pods -o wide, and add a nodeSelector with its kubernetes.io/hostname. Applying that restarts the pod.`,
   ];
 }
 
@@ -79,7 +80,7 @@ function inUnknownHome(files: PlannedFiles): string[] {
   const names = unpinned.map(({ member }) => member.labels.name).join(', ');
   const keys = [...new Set(unpinned.flatMap(({ server }) => foldersOf[server.role]))].join(', ');
   return [
-    `Do not begin yet: the files do not show where these containers keep their data: ${names}. It is in the home folder of the image's user, and a new container starts with an empty store if that is on no volume, or if its image has another user. Find the current folders (mqadmin getBrokerConfig shows those of a broker), write them into the configurations (${keys}), and rehearse again.`,
+    t`Do not begin yet: the files do not show where these containers keep their data: ${names}. It is in the home folder of the image's user, and a new container starts with an empty store if that is on no volume, or if its image has another user. Find the current folders (mqadmin getBrokerConfig shows those of a broker), write them into the configurations (${keys}), and rehearse again.`,
   ];
 }
 
@@ -95,18 +96,18 @@ export function backupInstructions(files: PlannedFiles): Instruction[] {
     const { member, server, store } = master;
     const { host } = operationsOf(member);
     if (own.length === 1) {
-      const all = `all data of ${member.labels.name} after the step that stops it, because it has no replica`;
+      const all = t`all data of ${member.labels.name} after the step that stops it, because it has no replica`;
       const folders = [store, ...logFolders(server).filter((log) => !isBelow(log, store))];
       return [
         {
           host,
-          parts: [manualWork('copy', `Copy ${all}: ${folders.map((folder) => placeOf(folder, server)).join(', ')}`)],
+          parts: [manualWork('copy', t`Copy ${all}: ${folders.map((folder) => placeOf(folder, server)).join(', ')}`)],
         },
       ];
     }
     if (group === null) return [];
     const config = path.posix.join(store, 'config');
-    const text = `As a precaution, back up the topics and consumer offsets of ${group}:`;
+    const text = t`As a precaution, back up the topics and consumer offsets of ${group}:`;
     const parts =
       operationsOf(member).hostPath === undefined && store.startsWith('/')
         ? [textPart(text), command(host, ['cp', '-aT', config, `${config}.before-upgrade`])]
@@ -118,7 +119,7 @@ export function backupInstructions(files: PlannedFiles): Instruction[] {
 function placeOf(folder: string, server: DeployedServer): string {
   if (server.container === null) return folder;
   const { path: onHost, description } = hostPathOf(folder, server);
-  return onHost === null ? `${folder} in the container, ${description}` : description;
+  return onHost === null ? t`${folder} in the container, ${description}` : description;
 }
 
 /** Returns questions about the host paths of the stores that manual steps operate on. */
@@ -134,14 +135,14 @@ export function storeQuestions(files: PlannedFiles): string[] {
     const numbers = steps.map(({ number }) => number).join(', ');
     if (onHost !== null)
       return [
-        `Which host paths replace the angle brackets in the commands for ${member.name} (step ${numbers})? Its own store is ${description}; the files do not show the other paths on its host.`,
+        t`Which host paths replace the angle brackets in the commands for ${member.name} (step ${numbers})? Its own store is ${description}; the files do not show the other paths on its host.`,
       ];
     const how =
       server.container.workload.pods === undefined
-        ? 'docker inspect lists the Source of each mount of the container.'
-        : 'Run those commands in a pod that mounts the volume.';
+        ? t`docker inspect lists the Source of each mount of the container.`
+        : t`Run those commands in a pod that mounts the volume.`;
     return [
-      `Where is the store of ${member.name} on its host (step ${numbers})? The files show only ${store} in the container, ${description}. ${how}`,
+      t`Where is the store of ${member.name} on its host (step ${numbers})? The files show only ${store} in the container, ${description}. ${how}`,
     ];
   });
 }

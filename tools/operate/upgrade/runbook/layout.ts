@@ -1,5 +1,6 @@
 // The order and wording of a runbook, shared by its HTML and Markdown formats.
 
+import { t } from '../../../base/text/language.ts';
 import { conditionWaitMs } from './checks.ts';
 import { distinct } from '../../../lab/upgrade/instructions/instruction.ts';
 import { type RunbookEntry, entriesOf } from './entries.ts';
@@ -13,32 +14,32 @@ import { partBlocks, taskBlocks } from './task-blocks.ts';
 
 export function runbookLayoutOf(runbook: Runbook): RunbookBlock[] {
   return [
-    ...chapter('verdict', 'Verdict', verdict(runbook)),
-    ...chapter('open', 'Open decisions', list(runbook.decisions)),
-    ...chapter('preparation', 'Preparation, without downtime', [
-      ...titled('Fix these files first, and restart their servers one at a time', list(runbook.fixFirst)),
+    ...chapter('verdict', t`Verdict`, verdict(runbook)),
+    ...chapter('open', t`Open decisions`, list(runbook.decisions)),
+    ...chapter('preparation', t`Preparation, without downtime`, [
+      ...titled(t`Fix these files first, and restart their servers one at a time`, list(runbook.fixFirst)),
       ...chores('P', runbook.preparation),
-      ...titled('Notes', list(runbook.notes)),
+      ...titled(t`Notes`, list(runbook.notes)),
     ]),
-    ...chapter('maintenance', 'Maintenance window', maintenanceWindow(runbook)),
-    ...chapter('verification', 'Verification', [
+    ...chapter('maintenance', t`Maintenance window`, maintenanceWindow(runbook)),
+    ...chapter('verification', t`Verification`, [
       ...chores('V', runbook.verification),
-      ...titled(taskTitles.cleanup, taskBlocks('cleanup', runbook.cleanup)),
+      ...titled(taskTitles().cleanup, taskBlocks('cleanup', runbook.cleanup)),
     ]),
-    ...chapter('rollback', 'Rollback', rollback(runbook)),
+    ...chapter('rollback', t`Rollback`, rollback(runbook)),
   ];
 }
 
 function verdict({ scope, dangers, advice, result, ownServer, from, to, about, outages }: Runbook): RunbookBlock[] {
   const [answer, ...figures] = result;
   const releases =
-    from === to ? `This runbook keeps the release, ${from}.` : `This runbook upgrades from ${from} to ${to}.`;
+    from === to ? t`This runbook keeps the release, ${from}.` : t`This runbook upgrades from ${from} to ${to}.`;
   return [
-    ...(answer === undefined ? [dryRunScope] : scope).map((text) => paragraph(text)),
+    ...(answer === undefined ? [dryRunScope()] : scope).map((text) => paragraph(text)),
     ...dangers.map((text) => paragraph(text, { tone: 'warning' })),
     paragraph(`${releases} ${about}`),
     paragraph(outageSummary(outages), { tone: 'verdict' }),
-    ...(advice === null ? [] : [paragraph(advice, { label: 'Release' })]),
+    ...(advice === null ? [] : [paragraph(advice, { label: t`Release` })]),
     ...(ownServer === null
       ? []
       : [
@@ -47,7 +48,7 @@ function verdict({ scope, dangers, advice, result, ownServer, from, to, about, o
         ]),
     ...(answer === undefined ? [] : [paragraph(answer, { tone: 'verdict' }), ...list(figures)]),
     paragraph(
-      'The steps below show the paths of the files that you rehearsed with. If you rehearsed with copies, edit the files that your servers really use.',
+      t`The steps below show the paths of the files that you rehearsed with. If you rehearsed with copies, edit the files that your servers really use.`,
       { tone: 'aside' },
     ),
   ];
@@ -62,11 +63,11 @@ function chores(prefix: string, all: readonly TaskSection[]): RunbookBlock[] {
 
 function maintenanceWindow({ outages, hasOneGroup, steps }: Runbook): RunbookBlock[] {
   const others = hasOneGroup
-    ? 'This is the only group, so the whole cluster refuses writes meanwhile.'
-    : 'Meanwhile, producers send to the other groups, provided that those groups also have the topic.';
+    ? t`This is the only group, so the whole cluster refuses writes meanwhile.`
+    : t`Meanwhile, producers send to the other groups, provided that those groups also have the topic.`;
   const summary =
     outages.length === 0
-      ? [paragraph('None of the steps below stops writes.')]
+      ? [paragraph(t`None of the steps below stops writes.`)]
       : [...list(outages.map(outageText)), paragraph(others)];
   const [stopping, dark, resuming] = (['stops', 'readsStop', 'resumes'] as const).map((key) =>
     Map.groupBy(outages, (outage) => outage[key]),
@@ -91,21 +92,21 @@ function maintenanceWindow({ outages, hasOneGroup, steps }: Runbook): RunbookBlo
     const { number, lastNumber, stage, title, noReturn, harm, rehearsed } = own;
     const inner = [
       ...precondition(own.waitsFor ?? [], own.before),
-      ...banner(stopping, number, (groups) => `Downtime begins: writes to ${groups} stop with this step.`),
-      ...banner(dark, number, (groups) => `Reads from ${groups} stop with this step.`),
-      ...(noReturn === null ? [] : [paragraph(noReturn, { label: 'No rollback from here on', tone: 'warning' })]),
-      ...(harm === null ? [] : [paragraph(harm, { label: 'Data loss', tone: 'warning' })]),
+      ...banner(stopping, number, (groups) => t`Downtime begins: writes to ${groups} stop with this step.`),
+      ...banner(dark, number, (groups) => t`Reads from ${groups} stop with this step.`),
+      ...(noReturn === null ? [] : [paragraph(noReturn, { label: t`No rollback from here on`, tone: 'warning' })]),
+      ...(harm === null ? [] : [paragraph(harm, { label: t`Data loss`, tone: 'warning' })]),
 
       ...taskBlocks(`step-${number}`, own.hand),
       ...expectation(own.after, number < firstIrreversible),
-      ...banner(resuming, number, (groups) => `Downtime ends: ${groups} accepts writes again after this step.`),
-      ...(rehearsed === null ? [] : [paragraph(rehearsed, { label: 'Rehearsed', tone: 'aside' })]),
+      ...banner(resuming, number, (groups) => t`Downtime ends: ${groups} accepts writes again after this step.`),
+      ...(rehearsed === null ? [] : [paragraph(rehearsed, { label: t`Rehearsed`, tone: 'aside' })]),
     ];
     return [
       ...(stage === entries[i - 1]?.stage ? [] : [heading(stage)]),
       step(
         `step-${number}`,
-        number === lastNumber ? `Step ${number}. ${title}` : `Steps ${number} to ${lastNumber}. ${title}`,
+        number === lastNumber ? t`Step ${number}. ${title}` : t`Steps ${number} to ${lastNumber}. ${title}`,
         inner,
       ),
     ];
@@ -116,7 +117,7 @@ function maintenanceWindow({ outages, hasOneGroup, steps }: Runbook): RunbookBlo
 function precondition(waitsFor: readonly string[], checks: readonly PrintedCheck[]): RunbookBlock[] {
   const texts = [...waitsFor, ...checks.map(({ expected }) => expected)];
   const commands = distinct(checks.flatMap((check) => check.commands));
-  return [...(texts.length === 0 ? [] : [paragraph(texts.join(' '), { label: 'Only if' })]), ...partBlocks(commands)];
+  return [...(texts.length === 0 ? [] : [paragraph(texts.join(' '), { label: t`Only if` })]), ...partBlocks(commands)];
 }
 
 function expectation(checks: readonly PrintedCheck[], canRollBack: boolean): RunbookBlock[] {
@@ -125,11 +126,11 @@ function expectation(checks: readonly PrintedCheck[], canRollBack: boolean): Run
   const remedies = [...new Set(checks.map(({ remedy }) => remedy))];
   const specific = remedies.filter((remedy) => !remedies.some((other) => other !== remedy && other.includes(remedy)));
   if (canRollBack && checks.some(({ isCauseUnknown }) => isCauseUnknown))
-    specific.push('Roll back if you cannot fix the cause.');
+    specific.push(t`Roll back if you cannot fix the cause.`);
   return [
-    paragraph(checks.map(({ expected }) => expected).join(' '), { label: 'Expect' }),
+    paragraph(checks.map(({ expected }) => expected).join(' '), { label: t`Expect` }),
     ...partBlocks(distinct(checks.flatMap(({ commands }) => commands))),
-    paragraph(specific.join(' '), { label: `If not within ${conditionWaitMs / 60_000} minutes` }),
+    paragraph(specific.join(' '), { label: t`If not within ${conditionWaitMs / 60_000} minutes` }),
   ];
 }
 
@@ -139,18 +140,18 @@ function rollback({ steps, outages, backWarnings, beforeRollback }: Runbook): Ru
     .reverse();
   if (reversible.length === 0) return [];
   const ends = steps.flatMap(({ number, noReturn }) => (noReturn === null ? [] : [number]));
-  const end = ends.length === 0 ? '' : ` There is no rollback past step ${ends.join(', ')}.`;
+  const end = ends.length === 0 ? '' : t` There is no rollback past step ${ends.join(', ')}.`;
   const warnings = backWarnings.map(({ instruction }) => instruction);
   const blocks = [
     paragraph(
-      `The entries below undo the steps in reverse order. Skip the entries for steps that you never started, and carry out all the others. If a step failed, skip the checks before its own entry.${end}`,
+      t`The entries below undo the steps in reverse order. Skip the entries for steps that you never started, and carry out all the others. If a step failed, skip the checks before its own entry.${end}`,
     ),
-    ...titled(taskTitles['before rollback'], taskBlocks('before-rollback', beforeRollback)),
+    ...titled(taskTitles()['before rollback'], taskBlocks('before-rollback', beforeRollback)),
     ...reversible.map(rollbackEntry),
   ];
   return [
-    ...titled('A rollback can lose data', taskBlocks('warning', warnings)),
-    { kind: 'rollback', summary: 'Open this only to roll back', blocks },
+    ...titled(t`A rollback can lose data`, taskBlocks('warning', warnings)),
+    { kind: 'rollback', summary: t`Open this only to roll back`, blocks },
   ];
 }
 
@@ -159,8 +160,8 @@ function rollbackEntry(own: RunbookEntry): RunbookBlock {
   const notice = (text: string | null) => (text === null ? [] : [paragraph(text, { tone: 'warning' })]);
   const title =
     number === lastNumber
-      ? `${rollbackTitle} (undoes step ${number})`
-      : `${rollbackTitle} (undoes steps ${number} to ${lastNumber})`;
+      ? t`${rollbackTitle} (undoes step ${number})`
+      : t`${rollbackTitle} (undoes steps ${number} to ${lastNumber})`;
   return step(`undo-${number}`, title, [
     ...notice(downtime.begins),
     ...precondition(rollbackWaitsFor, own.rollbackBefore),

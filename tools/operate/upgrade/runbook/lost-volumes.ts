@@ -1,6 +1,7 @@
 // Detects the ways in which stopping or replacing a container loses its data.
 
 import path from 'node:path';
+import { t } from '../../../base/text/language.ts';
 import { isHomeAssumed } from '../../../model/deployment/assumptions.ts';
 import { isBelow, mountAbove } from '../../../model/deployment/place-on-machine.ts';
 import type { Mount } from '../../../model/deployment/platforms/workload.ts';
@@ -10,46 +11,47 @@ import { sourceLines } from '../platforms/source-texts.ts';
 import { platformIn } from '../platforms/platform.ts';
 import { dataFolders, type StoreOwner, storeOwnersIn } from './store-owners.ts';
 
-const unmounted = 'this data is not on a volume, and is deleted with its container';
-const drain = 'Let consumers read all its messages, and mount a volume there.';
-const nameVolume =
-  "Find the volume's name with docker inspect, and write it in front of the path, as in -v NAME:/path.";
+const unmounted = () => t`this data is not on a volume, and is deleted with its container`;
+const drain = () => t`Let consumers read all its messages, and mount a volume there.`;
+const nameVolume = () =>
+  t`Find the volume's name with docker inspect, and write it in front of the path, as in -v NAME:/path.`;
 
 /** For each kind of loss: what happens to the data, and how to prevent it. */
-const losses = {
-  'in container': [
-    unmounted,
-    'For one container at a time: stop it, copy the folder out with docker cp, and mount the copy at the same path.',
-  ],
-  'in pod': [unmounted, drain],
-  'gone at stop': [
-    'this data is in memory or in a container with --rm, and is deleted as soon as the container stops',
-    `Do not stop it yet. ${drain}`,
-  ],
-  relative: [
-    "this data is at a relative path, below the image's working folder, which no volume keeps across images",
-    'Find the folder in the container, put it on a volume, and write its absolute path into the configuration.',
-  ],
-  anonymous: ['this data is on an anonymous volume, and the new container gets another, empty one', nameVolume],
-  'anonymous, removed': [
-    'this data is on an anonymous volume, which Docker deletes when it stops a container with --rm',
-    `Before you stop it, keep the volume in use with docker create --volumes-from CONTAINER IMAGE. ${nameVolume}`,
-  ],
-  'computed source': [
-    'the name of this volume or host folder depends on the release or on each run of the script, so the new container may get an empty one',
-    'Write the name that docker inspect shows for the running container into the file.',
-  ],
-  'per pod': [
-    'this data is on an inline CSI volume or in a folder that is named after its pod, and a recreated pod may get an empty one',
-    'Let consumers read all its messages, and mount a volume claim there, without such a subPathExpr.',
-  ],
-  'claim deleted': [
-    'the steps scale down a StatefulSet with whenScaled: Delete, which deletes the volume claim with this data',
-    'Set whenScaled to Retain and apply the manifest first, as the preparation shows.',
-  ],
-} as const;
+const losses = () =>
+  ({
+    'in container': [
+      unmounted(),
+      t`For one container at a time: stop it, copy the folder out with docker cp, and mount the copy at the same path.`,
+    ],
+    'in pod': [unmounted(), drain()],
+    'gone at stop': [
+      t`this data is in memory or in a container with --rm, and is deleted as soon as the container stops`,
+      t`Do not stop it yet. ${drain()}`,
+    ],
+    relative: [
+      t`this data is at a relative path, below the image's working folder, which no volume keeps across images`,
+      t`Find the folder in the container, put it on a volume, and write its absolute path into the configuration.`,
+    ],
+    anonymous: [t`this data is on an anonymous volume, and the new container gets another, empty one`, nameVolume()],
+    'anonymous, removed': [
+      t`this data is on an anonymous volume, which Docker deletes when it stops a container with --rm`,
+      t`Before you stop it, keep the volume in use with docker create --volumes-from CONTAINER IMAGE. ${nameVolume()}`,
+    ],
+    'computed source': [
+      t`the name of this volume or host folder depends on the release or on each run of the script, so the new container may get an empty one`,
+      t`Write the name that docker inspect shows for the running container into the file.`,
+    ],
+    'per pod': [
+      t`this data is on an inline CSI volume or in a folder that is named after its pod, and a recreated pod may get an empty one`,
+      t`Let consumers read all its messages, and mount a volume claim there, without such a subPathExpr.`,
+    ],
+    'claim deleted': [
+      t`the steps scale down a StatefulSet with whenScaled: Delete, which deletes the volume claim with this data`,
+      t`Set whenScaled to Retain and apply the manifest first, as the preparation shows.`,
+    ],
+  }) as const;
 
-type Loss = keyof typeof losses;
+type Loss = keyof ReturnType<typeof losses>;
 
 export function volumeLossDangers(files: PlannedFiles): string[] {
   const found = storeOwnersIn(files).flatMap((keeper) => {
@@ -65,12 +67,12 @@ export function volumeLossDangers(files: PlannedFiles): string[] {
   return [...byAdvice.values()].map((own) => {
     const { loss, keeper, isAssumed: isGuess } = own[0]!;
     const places = own.map((one) => `${one.keeper.member.labels.name} (${one.folder})`).join(', ');
-    const danger = `${losses[loss][0]}: ${places}.`;
+    const danger = `${losses()[loss][0]}: ${places}.`;
     const remedy =
-      keeper.member.joins && loss !== 'claim deleted' ? 'Mount a persistent volume there.' : losses[loss][1];
+      keeper.member.joins && loss !== 'claim deleted' ? t`Mount a persistent volume there.` : losses()[loss][1];
     return isGuess
-      ? `Assuming that the image has the home folder of apache/rocketmq, ${danger} Run "echo $HOME" in the container. Only if it prints /home/rocketmq: ${remedy}`
-      : `Do not begin yet: ${danger} ${remedy}`;
+      ? t`Assuming that the image has the home folder of apache/rocketmq, ${danger} Run "echo $HOME" in the container. Only if it prints /home/rocketmq: ${remedy}`
+      : t`Do not begin yet: ${danger} ${remedy}`;
   });
 }
 

@@ -1,4 +1,6 @@
+import { t } from '../../../base/text/language.ts';
 import type { PlanVerb } from '../../../lab/upgrade/action.ts';
+import { isFileChange } from '../../../lab/upgrade/instructions/instruction.ts';
 import { resumesWrites } from '../../../lab/upgrade/planned-stops.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script.ts';
 
@@ -24,6 +26,8 @@ const seconds: Readonly<Partial<Record<PlanVerb, readonly [least: number, most: 
   delete: [15, 60],
   convert: [30, 300],
 };
+/** Installing a prepared file takes one pasted command. */
+const installSeconds = [5, 15] as const;
 /** The runbook tells the operator to wait for a minute without writes. */
 const stillSeconds = 60;
 
@@ -44,8 +48,11 @@ export function manualOutageSeconds(
   const again = own.findIndex((step, i) => i > from && resumesWrites(step, group));
   const stopped = own.slice(from, again === -1 ? undefined : again + 1);
   return stopped.reduce<readonly [number, number]>(
-    ([least, most], { action, members }) => {
-      const [low, high] = seconds[action.verb] ?? [0, 0];
+    ([least, most], { action, members, hand }) => {
+      const isPrepared = hand.every(({ parts }) =>
+        parts.some((part) => isFileChange(part) && part.prepared === 'install'),
+      );
+      const [low, high] = isPrepared && hand.length > 0 ? installSeconds : (seconds[action.verb] ?? [0, 0]);
       const still = action.verb === 'wait' && action.of === 'not written' ? stillSeconds : 0;
       return [least + still + low * members.length, most + still + high * members.length];
     },
@@ -55,7 +62,7 @@ export function manualOutageSeconds(
 
 /** Formats a range such as `2 to 5 minutes`, or in seconds if it is below two minutes. */
 export function durationRangeText([least, most]: readonly [number, number]): string {
-  if (most < 120) return `${least} to ${most} seconds`;
+  if (most < 120) return t`${least} to ${most} seconds`;
   const [low, high] = [Math.max(1, Math.round(least / 60)), Math.round(most / 60)];
-  return low === high ? `about ${high} minutes` : `${low} to ${high} minutes`;
+  return low === high ? t`about ${high} minutes` : t`${low} to ${high} minutes`;
 }

@@ -1,3 +1,4 @@
+import { t } from '../../../base/text/language.ts';
 import { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { portsOf } from '../../../model/deployment/ports.ts';
 import type { Upgrade } from '../plan/fit.ts';
@@ -21,6 +22,6 @@ export function portCheckInstructions({ members, serverOf, to }: PlannedFiles & 
   if (byHost.size < 2) return [];
   const hosts = [...byHost].map(([host, ports]) => `${host} ${[...ports].toSorted((a, b) => a - b).join(', ')}`);
   return [
-    { host: null, parts: [textPart(`Check that the hosts can reach each other on these ports: ${hosts.join('; ')}`)] },
+    { host: null, parts: [textPart(t`Check that the hosts can reach each other on these ports: ${hosts.join('; ')}`)] },
   ];
 }

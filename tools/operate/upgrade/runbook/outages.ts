@@ -1,3 +1,4 @@
+import { t } from '../../../base/text/language.ts';
 import type { Masters, ScriptStep } from '../../../lab/upgrade/script.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
 import { durationRangeText, manualOutageSeconds } from './manual-duration.ts';
@@ -60,9 +61,9 @@ function periodsIn(
 /** The downtime of the whole upgrade in one or two sentences. */
 export function outageSummary(outages: readonly Outage[]): string {
   const [longest] = outages.filter(({ resumes }) => resumes !== null).toSorted((a, b) => b.seconds[1] - a.seconds[1]);
-  if (outages.length === 0) return 'No step stops writes.';
+  if (outages.length === 0) return t`No step stops writes.`;
   if (outages.length === 1 || longest === undefined) return outageText(outages[0]!);
-  return `Writes to a group stop ${outages.length} times, first at step ${outages[0]!.stops}. Expect ${durationRangeText(longest.seconds)} for the longest stop.`;
+  return t`Writes to a group stop ${outages.length} times, first at step ${outages[0]!.stops}. Expect ${durationRangeText(longest.seconds)} for the longest stop.`;
 }
 
 /** What the rollback of a step does to writes: the notices before and after its instructions. */
@@ -78,16 +79,16 @@ export function rollbackDowntimeOf(
 ): RollbackDowntime {
   const [stopped] = members;
   const mayFailOver = isElected && rollback?.action.verb === 'stop' && members.length === 1;
-  const pause = `If ${stopped?.labels.name} is the master of ${groups.join(', ')}, writes pause until another replica has taken over.`;
-  const begins = `Downtime begins: writes to ${opens.join(', ')} stop with this entry.`;
+  const pause = t`If ${stopped?.labels.name} is the master of ${groups.join(', ')}, writes pause until another replica has taken over.`;
+  const begins = t`Downtime begins: writes to ${opens.join(', ')} stop with this entry.`;
   return {
     begins: opens.length > 0 ? begins : mayFailOver ? pause : null,
-    ends: closes.length === 0 ? null : `Downtime ends: ${closes.join(', ')} accepts writes again after this entry.`,
+    ends: closes.length === 0 ? null : t`Downtime ends: ${closes.join(', ')} accepts writes again after this entry.`,
   };
 }
 
 export function outageText({ group, stops, resumes, readsStop, seconds }: Outage): string {
-  const reads = readsStop === null ? '' : ` Reads stop at step ${readsStop}.`;
-  if (resumes === null) return `${group}: writes stop at step ${stops}, and no step resumes them.${reads}`;
-  return `${group}: writes stop at step ${stops} and resume at step ${resumes}. Expect ${durationRangeText(seconds)}.${reads}`;
+  const reads = readsStop === null ? '' : t` Reads stop at step ${readsStop}.`;
+  if (resumes === null) return t`${group}: writes stop at step ${stops}, and no step resumes them.${reads}`;
+  return t`${group}: writes stop at step ${stops} and resume at step ${resumes}. Expect ${durationRangeText(seconds)}.${reads}`;
 }

@@ -1,4 +1,5 @@
 import { satisfies } from 'semver';
+import { t } from '../../../base/text/language.ts';
 import { knownIssues } from '../../../model/known-issues/known-issue.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script.ts';
 import { isConfiguredMaster, operationsOf, roleModeOf, type SiteMember } from '../../../lab/upgrade/site.ts';
@@ -38,11 +39,11 @@ function oldMasters({ members, script }: PlannedFiles): RollbackWarning[] {
     );
     const parts = [
       textPart(
-        `The rollback makes ${labels.name} the master of ${group} again. Messages that it has not copied from a later master are lost. If a failover has happened, stop the writes just before you roll this group back:`,
+        t`The rollback makes ${labels.name} the master of ${group} again. Messages that it has not copied from a later master are lost. If a failover has happened, stop the writes just before you roll this group back:`,
       ),
       wipe,
       textPart(
-        `Wait 30 s. Continue when commitLogMaxOffset of ${labels.name} reaches the value that the current master showed a moment earlier.`,
+        t`Wait 30 s. Continue when commitLogMaxOffset of ${labels.name} reaches the value that the current master showed a moment earlier.`,
       ),
     ];
     return { instruction: { host: wipe.host, parts }, steps: own.slice(start).map(({ number }) => number) };
@@ -61,7 +62,7 @@ function unreadByOld({ script, from, to }: PlannedFiles & Pick<Upgrade, 'from' |
   return issues.map(({ title, avoid }) => ({
     instruction: {
       host: null,
-      parts: [textPart(`This risk applies once step ${first} has started. ${title} ${avoid?.text ?? ''}`.trim())],
+      parts: [textPart(t`This risk applies once step ${first} has started. ${title} ${avoid?.text ?? ''}`.trim())],
     },
     steps,
   }));

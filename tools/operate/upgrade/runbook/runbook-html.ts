@@ -1,5 +1,6 @@
 import { hash } from 'node:crypto';
 import { escape } from '../../../base/text/html.ts';
+import { currentLanguage, t } from '../../../base/text/language.ts';
 import type { RunbookBlock } from './blocks.ts';
 import { runbookLayoutOf } from './layout.ts';
 import type { Runbook } from './runbook.ts';
@@ -25,7 +26,7 @@ ins,del{text-decoration:none}ins{background:#2a43}del{background:#e333}summary{c
  * The page's script. A browser may deny storage and the clipboard to a local file; the page then still works and
  * reports what it could not do.
  */
-const script = `const key = 'switchlab-runbook-' + document.body.dataset.steps;
+const script = () => `const key = 'switchlab-runbook-' + document.body.dataset.steps;
 const boxes = [...document.querySelectorAll('input')];
 function withStorage(work) {
   try { work(); } catch { document.getElementById('unsaved').hidden = false; }
@@ -37,7 +38,7 @@ withStorage(() => {
 const save = () => withStorage(() => localStorage.setItem(key, JSON.stringify(boxes.filter((box) => box.checked).map((box) => box.id))));
 addEventListener('change', save);
 document.getElementById('clear').onclick = () => {
-  if (!confirm('Clear all ticks?')) return;
+  if (!confirm('${t`Clear all ticks?`}')) return;
   for (const box of boxes) box.checked = false;
   save();
 };
@@ -45,12 +46,12 @@ for (const button of document.querySelectorAll('.code button')) button.onclick =
   const pre = button.previousElementSibling;
   try {
     await navigator.clipboard.writeText(pre.textContent);
-    button.textContent = 'Copied';
+    button.textContent = '${t`Copied`}';
   } catch {
     getSelection().selectAllChildren(pre);
-    button.textContent = document.execCommand('copy') ? 'Copied' : 'Press Ctrl-C';
+    button.textContent = document.execCommand('copy') ? '${t`Copied`}' : '${t`Press Ctrl-C`}';
   }
-  setTimeout(() => (button.textContent = 'Copy'), 2000);
+  setTimeout(() => (button.textContent = '${t`Copy`}'), 2000);
 };
 let folded = [];
 addEventListener('beforeprint', () => {
@@ -71,13 +72,13 @@ export function renderRunbookHtml(runbook: Runbook): string {
     block.kind === 'heading' && block.level === 2 ? [`<a href="#${block.id}">${escape(block.text)}</a>`] : [],
   );
   return `<!doctype html>
-<html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width,initial-scale=1">
+<html lang="${currentLanguage()}"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width,initial-scale=1">
 <title>${title}</title><style>${style}</style></head>
 <body data-steps="${identity}"><main><h1>${title}</h1>
-<nav>${links.join(' ')} <button id="clear">Clear ticks</button></nav>
-<p id="unsaved" class="warning" hidden>This browser does not let the page save its ticks.</p>
+<nav>${links.join(' ')} <button id="clear">${t`Clear ticks`}</button></nav>
+<p id="unsaved" class="warning" hidden>${t`This browser does not let the page save its ticks.`}</p>
 ${htmlOf(blocks)}
-</main><script>${script}</script></body></html>
+</main><script>${script()}</script></body></html>
 `;
 }
 
@@ -98,7 +99,7 @@ function blockHtml(block: RunbookBlock): string {
       const sh = (line: string, i: number) =>
         prefixLengths[i] ? withSmallPrefix(line, prefixLengths[i]) : commandHtml(line);
       const content = lines.map({ sh, diff: diffHtml, text: escape }[language]).join('\n');
-      return `<div class="code ${language}"><pre>${content}</pre>${language === 'diff' ? '' : '<button>Copy</button>'}</div>`;
+      return `<div class="code ${language}"><pre>${content}</pre>${language === 'diff' ? '' : `<button>${t`Copy`}</button>`}</div>`;
     }
     case 'step':
       return `<section class="step" id="${block.id}"><h4>${escape(block.title)}</h4>${htmlOf(block.blocks)}</section>`;

@@ -1,3 +1,4 @@
+import { t, translated } from '../../../base/text/language.ts';
 import type { PlanAction, PlanVerb } from '../../../lab/upgrade/action.ts';
 import type { Assessment } from '../rehearsal/assessment.ts';
 import { type OperatorCheck, stepCheckBuilderFor } from './checks.ts';
@@ -80,7 +81,7 @@ export interface RunbookInput {
 }
 
 export function runbookOf({ plan, files, masters, assessment, rehearsed }: RunbookInput): Runbook {
-  const { title, about } = plan;
+  const [title, about] = [translated(plan.title), translated(plan.about)];
   const [build, withhold] = [stepCheckBuilderFor(files), withholdGuessesOf(files)];
   const printed = (check: OperatorCheck): PrintedCheck => ({ ...check, commands: withhold(check.commands) });
   const checks: PrintedChecks = (step, conditions) => build(step, conditions).map(printed);
@@ -90,7 +91,7 @@ export function runbookOf({ plan, files, masters, assessment, rehearsed }: Runbo
     ...assessment,
     title,
     about,
-    from: `${releaseOf(files.from)}${isReleaseAssumed(files.from) ? ' (assumed)' : ''}`,
+    from: `${releaseOf(files.from)}${isReleaseAssumed(files.from) ? t` (assumed)` : ''}`,
     to: releaseOf(files.to),
     scope: rehearsed?.scope ?? [],
     result: rehearsed?.lines ?? [],
@@ -111,26 +112,31 @@ export function stageTitle({ stage, members }: ScriptStep): string {
   return groups.size === 1 && group ? `${stage} (${displayText(group)})` : stage;
 }
 
-const verbTitles: Readonly<Partial<Record<PlanVerb, string>>> = {
-  upgrade: 'Switch the release of',
-  set: 'Configure',
-  unset: 'Configure',
-  restore: 'Revert the configuration of',
-  'forbid writes': 'Forbid writes to',
-  'allow writes': 'Allow writes to',
-  freeze: 'Freeze the log of',
-  unfreeze: 'Unfreeze the log of',
-  wait: 'Wait for',
-  keep: 'Back up',
-  copy: 'Copy data to',
-  seed: 'Copy data to',
-  clear: 'Empty the store of',
-  delete: 'Delete files of',
-  convert: 'Convert the store of',
-  unconvert: 'Restore the old store of',
-};
+const verbTitles = (): Readonly<Partial<Record<PlanVerb, string>>> => ({
+  start: t`Start`,
+  stop: t`Stop`,
+  check: t`Check`,
+  'add accounts': t`Add accounts`,
+  'copy accounts': t`Copy accounts`,
+  upgrade: t`Switch the release of`,
+  set: t`Configure`,
+  unset: t`Configure`,
+  restore: t`Revert the configuration of`,
+  'forbid writes': t`Forbid writes to`,
+  'allow writes': t`Allow writes to`,
+  freeze: t`Freeze the log of`,
+  unfreeze: t`Unfreeze the log of`,
+  wait: t`Wait for`,
+  keep: t`Back up`,
+  copy: t`Copy data to`,
+  seed: t`Copy data to`,
+  clear: t`Empty the store of`,
+  delete: t`Delete files of`,
+  convert: t`Convert the store of`,
+  unconvert: t`Restore the old store of`,
+});
 
-const outcomes = { held: 'done in', failed: 'failed after', refused: 'not done, stopped after' } as const;
+const outcomes = () => ({ held: t`done in`, failed: t`failed after`, refused: t`not done, stopped after` }) as const;
 
 const isElected = ({ role, settings = {} }: SiteMember) => role === 'broker' && roleModeOf(settings) !== 'fixed';
 
@@ -143,7 +149,7 @@ function stepOf(
   const { number, action, members, hand, rollback, noReturn, harm } = step;
   const names = members.map(({ labels, name }) => labels.name ?? name).join(', ');
   const titleOf = ({ verb }: PlanAction) =>
-    `${verbTitles[verb] ?? verb.replace(/^./, (letter) => letter.toUpperCase())} ${names}`;
+    `${verbTitles()[verb] ?? verb.replace(/^./, (letter) => letter.toUpperCase())} ${names}`;
   // Omit the commands, because the instruction of a wait step already contains them.
   const awaited = (own: PlanAction) =>
     own.verb === 'wait'
@@ -173,10 +179,10 @@ function stepOf(
         ? []
         : [...awaited(rollback.action), ...checks({ ...step, action: rollback.action }, rollback.after)],
     noReturn,
-    harm: harm === null ? null : `${harm.what} This is safe only if ${conditionMeanings[harm.unless]}.`,
+    harm: harm === null ? null : t`${harm.what} This is safe only if ${conditionMeanings()[harm.unless]}.`,
     rehearsed:
       result === undefined
         ? null
-        : `${outcomes[result.outcome]} ${secondsText(result.ms)}${result.reason === null ? '' : `: ${result.reason}`}`,
+        : `${outcomes()[result.outcome]} ${secondsText(result.ms)}${result.reason === null ? '' : `: ${result.reason}`}`,
   };
 }

@@ -2,6 +2,7 @@ import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
 import { maskedSettingValue } from '../../../base/secrets.ts';
+import { currentLanguage, languages, translated } from '../../../base/text/language.ts';
 import { keyChanges } from '../../../lab/upgrade/instructions/key-changes.ts';
 import { roles } from '../../../lab/settings/role.ts';
 import type { Target } from '../../../lab/targets/target.ts';
@@ -37,6 +38,8 @@ const instructions = z.array(
 const content = z.strictObject({
   version: z.literal([1, 2]),
   title: z.string(),
+  /** The language of the texts. Absent for English. */
+  language: z.enum(languages).optional(),
   from: release,
   to: release,
   /** Every server that the steps affect, in its state before the first step. */
@@ -171,7 +174,8 @@ export function stepsOf(
   const members = [...new Set(script.flatMap((step) => step.members))];
   return {
     version: 2,
-    title: plan.title,
+    title: translated(plan.title),
+    ...(currentLanguage() !== 'en' && { language: currentLanguage() }),
     from: from.rocketmq,
     to: to.rocketmq,
     servers: members.map((member) => ({

@@ -1,5 +1,6 @@
 // Checks that the runbook adds before a stop. The plan omits them because a rehearsal knows these facts, but an operator must look them up.
 
+import { t } from '../../../base/text/language.ts';
 import type { Masters, ScriptStep } from '../../../lab/upgrade/script.ts';
 import { roleModeOf } from '../../../lab/upgrade/site.ts';
 import type { OperatorCheck, StepCheckBuilder } from './checks.ts';
@@ -24,7 +25,7 @@ function notMaster(step: ScriptStep, script: readonly ScriptStep[], masters: Mas
   if (others.length > 0 || mode === 'fixed' || master === undefined || master === member) return [];
   const next = script.find(({ number, action }) => number > step.number && /^(start|stop)$/.test(action.verb));
   if (next?.action.verb !== 'start') return [];
-  const expected = `${member!.name} is not the ${mode === 'dledger' ? 'leader' : 'master'}, which has BID 0. If it is, swap it with ${master.name} in the remaining steps, and in their rollback.`;
+  const expected = t`${member!.name} is not the ${mode === 'dledger' ? 'leader' : 'master'}, which has BID 0. If it is, swap it with ${master.name} in the remaining steps, and in their rollback.`;
   return [{ ...build(step, ['online'])[0]!, expected }];
 }
 
@@ -32,6 +33,6 @@ function notMaster(step: ScriptStep, script: readonly ScriptStep[], masters: Mas
 function lastComparison(step: ScriptStep, script: readonly ScriptStep[], build: StepCheckBuilder) {
   const next = script[step.number];
   if (next === undefined || next.action.verb === 'stop' || !next.before.includes('aligned')) return [];
-  const expected = `commitLogMaxOffset of ${step.members.map(({ name }) => name).join(', ')} is still the value that the other replicas had when they stopped. If it has grown, start them again, and wait until the offsets are equal.`;
+  const expected = t`commitLogMaxOffset of ${step.members.map(({ name }) => name).join(', ')} is still the value that the other replicas had when they stopped. If it has grown, start them again, and wait until the offsets are equal.`;
   return [{ ...build(step, ['aligned'])[0]!, expected }];
 }

@@ -1,6 +1,7 @@
 // Lays out instructions. Commands share a block unless the operator has to read something between them, and hosts share
 // a task if their commands are identical.
 
+import { t } from '../../../base/text/language.ts';
 import { type Instruction, type InstructionPart, isFileChange } from '../../../lab/upgrade/instructions/instruction.ts';
 import { list, paragraph, type RunbookBlock } from './blocks.ts';
 import { displayText } from './display-text.ts';
@@ -42,7 +43,7 @@ export function taskBlocks(id: string, hand: readonly Instruction[]): RunbookBlo
     kind: 'task',
     boxes: same.map((task) => ({
       id: task.id,
-      label: task.host === null ? 'On your admin host' : `On ${displayText(task.host)}`,
+      label: task.host === null ? t`On your admin host` : t`On ${displayText(task.host)}`,
     })),
     blocks: same[0]!.passages.flatMap((passage, i) => {
       const isCommon = (_: Sentence, n: number) =>
@@ -51,7 +52,7 @@ export function taskBlocks(id: string, hand: readonly Instruction[]): RunbookBlo
         const rest = passages[i]!.prose.filter((sentence, n) => !isCommon(sentence, n));
         return rest.length === 0
           ? []
-          : `${host}: ${rest.some(({ isManual }) => isManual) ? 'By hand' + ': ' : ''}${joined(rest)}`;
+          : `${host}: ${rest.some(({ isManual }) => isManual) ? t`By hand: ` : ''}${joined(rest)}`;
       });
       const prose = [proseBlocks(passage.prose.filter(isCommon)), list(own)];
       const beginsCommon = passage.prose.slice(0, 1).every(isCommon);
@@ -112,7 +113,7 @@ const isChainable = (part: Runnable) =>
 
 function proseBlocks(prose: readonly Sentence[]): RunbookBlock[] {
   return runsOf(prose, (_, { isManual }) => !isManual).map((run) =>
-    paragraph(joined(run), run[0]!.isManual ? { label: 'By hand' } : {}),
+    paragraph(joined(run), run[0]!.isManual ? { label: t`By hand` } : {}),
   );
 }
 

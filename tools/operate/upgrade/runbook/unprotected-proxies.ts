@@ -1,3 +1,4 @@
+import { t } from '../../../base/text/language.ts';
 import { ConfFile } from '../../../model/deployment/conf-file.ts';
 import type { Upgrade } from '../plan/fit.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
@@ -19,7 +20,7 @@ export function unprotectedProxyDangers(
   if (opened.length === 0 || !members.some((member) => isUpgraded(script, member) && hasProxy(serverOf(member))))
     return [];
   return [
-    `Do not begin yet: ${to.rocketmq} ignores enableACL in ${[...new Set(opened.map(({ path }) => path))].join(', ')}, so the proxy of an upgraded broker would accept gRPC clients without an account. Set authenticationEnabled and authorizationEnabled, with their providers, in the file that the new release reads.`,
+    t`Do not begin yet: ${to.rocketmq} ignores enableACL in ${[...new Set(opened.map(({ path }) => path))].join(', ')}, so the proxy of an upgraded broker would accept gRPC clients without an account. Set authenticationEnabled and authorizationEnabled, with their providers, in the file that the new release reads.`,
   ];
 }
 

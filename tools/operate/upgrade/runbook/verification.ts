@@ -1,3 +1,4 @@
+import { t } from '../../../base/text/language.ts';
 import { command, type Instruction, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import { confLinesAfterPlan, type PlannedFiles } from '../plan/new-files.ts';
 import { isConfiguredMaster, operationsOf, type SiteMember } from '../../../lab/upgrade/site.ts';
@@ -11,15 +12,15 @@ export function verificationOf(files: PlannedFiles): TaskSection[] {
   const namesrvs = files.members[0]?.labels.namesrvs ?? '';
   const servers = files.members.flatMap((member) => files.serverOf(member) ?? []);
   const where = servers.some(hasInternalName)
-    ? 'These names resolve only in the network of the containers. From a container there that has Node.js and Switchlab'
-    : 'From a host that has Switchlab and can reach the servers';
+    ? t`These names resolve only in the network of the containers. From a container there that has Node.js and Switchlab`
+    : t`From a host that has Switchlab and can reach the servers`;
   const doctor = [
-    textPart(`${where}, run this command. If it reports errors, check whether the upgrade caused them:`),
+    textPart(t`${where}, run this command. If it reports errors, check whether the upgrade caused them:`),
     command(null, [...switchlabArguments('doctor'), '--live', namesrvs], { readOnly: true }),
   ];
   return [
-    { title: 'Check the running cluster', hand: [{ host: null, parts: doctor }] },
-    { title: 'Optional: try a failover', hand: trialFailover(files) },
+    { title: t`Check the running cluster`, hand: [{ host: null, parts: doctor }] },
+    { title: t`Optional: try a failover`, hand: trialFailover(files) },
   ];
 }
 
@@ -41,7 +42,7 @@ function trialFailover({ members, script, serverOf }: PlannedFiles): Instruction
   // The old master starts first when a group enters controller mode. After a rolling upgrade, any replica can be master.
   const configured = replicas.find(({ settings = {} }) => isConfiguredMaster(settings));
   return configured === undefined
-    ? replicas.map((replica) => failoverOf(replica, script, 'Do this only on the broker that is the master now. '))
+    ? replicas.map((replica) => failoverOf(replica, script, t`Do this only on the broker that is the master now. `))
     : [failoverOf(configured, script, '')];
 }
 
@@ -55,16 +56,16 @@ function failoverOf(master: SiteMember, script: PlannedFiles['script'], choice: 
   };
   const parts = [
     textPart(
-      `${choice}Writes to ${master.group} pause for up to 30 s. Continue only if this shows ${address} as MasterAddr, and every replica as InSyncReplica:`,
+      t`${choice}Writes to ${master.group} pause for up to 30 s. Continue only if this shows ${address} as MasterAddr, and every replica as InSyncReplica:`,
     ),
     ask,
-    textPart(`Stop ${name}:`),
+    textPart(t`Stop ${name}:`),
     ...operations.stop(state),
     textPart(
-      "Within 30 s this must show another MasterAddr, and producers must recover. If not, read the controller leader's log:",
+      t`Within 30 s this must show another MasterAddr, and producers must recover. If not, read the controller leader's log:`,
     ),
     ask,
-    textPart(`In either case, start ${name} again, and wait until it is an InSyncReplica:`),
+    textPart(t`In either case, start ${name} again, and wait until it is an InSyncReplica:`),
     ...operations.start(state),
     ask,
   ];

@@ -1,4 +1,5 @@
 import { gte } from 'semver';
+import { t } from '../../../base/text/language.ts';
 import { isBelow } from '../../../model/deployment/place-on-machine.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import type { DeployedServer } from './server.ts';
@@ -16,13 +17,13 @@ const writesInPlace = '5.1.0';
 export function liveSettingsNotes({ stages }: UpgradePlan, servers: readonly DeployedServer[]): string[] {
   const isUsed = stages.some(({ steps }) => steps.some((step) => step.do.verb === 'forbid writes'));
   const brokers = isUsed ? servers.filter(({ role, joins }) => role === 'broker' && !joins) : [];
-  const ends = 'a restart undoes changes made with mqadmin updateBrokerConfig';
-  if (brokers.some(isReadOnly)) return [`Brokers cannot write to the configuration that you mount, so ${ends}.`];
+  const ends = t`a restart undoes changes made with mqadmin updateBrokerConfig`;
+  if (brokers.some(isReadOnly)) return [t`Brokers cannot write to the configuration that you mount, so ${ends}.`];
   const old = brokers.find(isReplaced);
   return old === undefined
     ? []
     : [
-        `The configuration is mounted as a single file. ${old.file.version} cannot write to it, so ${ends}. From ${writesInPlace} on, a broker writes all its keys into it.`,
+        t`The configuration is mounted as a single file. ${old.file.version} cannot write to it, so ${ends}. From ${writesInPlace} on, a broker writes all its keys into it.`,
       ];
 }
 

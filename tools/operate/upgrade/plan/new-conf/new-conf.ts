@@ -1,6 +1,7 @@
 import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { resolveUserPath } from '../../../../base/paths/user-folder.ts';
+import { t } from '../../../../base/text/language.ts';
 import { withoutSavedRelease } from '../../../../model/deployment/read/saved-release.ts';
 import type { DeployedServer } from '../../site/server.ts';
 import type { PlannedFiles } from '../new-files.ts';
@@ -28,27 +29,27 @@ export function writeNewConf(files: PlannedFiles, folder: string, shown: (place:
   const isBelowHome = written.some(({ added }) =>
     [...added.values()].some(({ settings }) => [...settings.values()].some((value) => value.startsWith('~/'))),
   );
-  const home = isBelowHome ? " Replace ~ in them with the user's home folder." : '';
+  const home = isBelowHome ? t` Replace ~ in them with the user's home folder.` : '';
   const omitted = [...new Set(results.flatMap(({ changes, copy }) => (copy === null ? [changes.file] : [])))];
-  const listed = omitted.slice(0, 8).join(', ') + (omitted.length > 8 ? ` and ${omitted.length - 8} more` : '');
+  const listed = omitted.slice(0, 8).join(', ') + (omitted.length > 8 ? t` and ${omitted.length - 8} more` : '');
   return [
     ...(!written.some(isConf)
       ? []
       : [
-          `The updated versions of your configuration files are in ${shown(folder)}. Install each one only at the step that changes it.${home}`,
+          t`The updated versions of your configuration files are in ${shown(folder)}. Install each one only at the step that changes it.${home}`,
         ]),
     ...(written.every(isConf)
       ? []
       : [
-          `The final versions of the files that start your servers are in ${shown(folder)}. Compare yours with them after the last step.${home}`,
+          t`The final versions of the files that start your servers are in ${shown(folder)}. Compare yours with them after the last step.${home}`,
         ]),
     ...(written.length === 0
       ? []
-      : [`${shown(folder)} is as secret as your own files: nothing in it is masked, and only you can read it.`]),
+      : [t`${shown(folder)} is as secret as your own files: nothing in it is masked, and only you can read it.`]),
     ...(omitted.length === 0
       ? []
       : [
-          `These files have no updated copy, because they have changes that only the steps describe: ${listed}. Edit them as the steps say.`,
+          t`These files have no updated copy, because they have changes that only the steps describe: ${listed}. Edit them as the steps say.`,
         ]),
   ];
 }

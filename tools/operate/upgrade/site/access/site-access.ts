@@ -1,3 +1,4 @@
+import { t } from '../../../../base/text/language.ts';
 import { type HomeFiles, hasAccessControl } from '../../../../lab/access/access-control.ts';
 import { clientAddress, initialUser, innerUser, newAccount } from '../../../../lab/access/account.ts';
 import type { Account } from '../../../../../reference-impl/remoting/types.ts';
@@ -138,16 +139,16 @@ function notesOf(checking: readonly Checking[], own: Account | null, hosts: read
   return [
     own === null
       ? []
-      : `Your files define no user with full permissions on every broker, so the rehearsal adds one: ${own.accessKey}.`,
+      : t`Your files define no user with full permissions on every broker, so the rehearsal adds one: ${own.accessKey}.`,
     lacking.length === 0
       ? []
-      : `No plain_acl.yml was found next to ${lacking.join(', ')}, so the rehearsal writes one that allows the servers and its own clients.`,
+      : t`No plain_acl.yml was found next to ${lacking.join(', ')}, so the rehearsal writes one that allows the servers and its own clients.`,
     outside.length === 0
       ? []
-      : `globalWhiteRemoteAddresses does not include ${outside.join(', ')}. In the rehearsal all servers share one address, so all of them are allowed.`,
+      : t`globalWhiteRemoteAddresses does not include ${outside.join(', ')}. In the rehearsal all servers share one address, so all of them are allowed.`,
     inFile.length === 0 || clientAddress !== undefined
       ? []
-      : 'On this machine, clients have the same address as the servers, so brokers with aclEnable accept them without checking their account.',
+      : t`On this machine, clients have the same address as the servers, so brokers with aclEnable accept them without checking their account.`,
   ].flat();
 }
 

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
+import { t } from '../../../../base/text/language.ts';
 import { prepareTls, type TlsOfProcesses } from '../../../../lab/access/tls.ts';
 import type { JavaProperties } from '../../../../../reference-impl/base/java-options.ts';
 import { findNearFile } from '../../plan/find-near-file.ts';
@@ -25,11 +26,11 @@ export function siteTlsOf(servers: readonly DeployedServer[], base: string, fold
     optionsOf,
     notes: [
       lacking
-        ? [`${lacking} does not exist on this machine, so the rehearsal uses RocketMQ's test-mode certificate.`]
+        ? [t`${lacking} does not exist on this machine, so the rehearsal uses RocketMQ's test-mode certificate.`]
         : [],
       unusable === null
         ? []
-        : [`${unusable}: the rehearsal generates its own certificates, so it does not test yours.`],
+        : [t`${unusable}: the rehearsal generates its own certificates, so it does not test yours.`],
     ].flat(),
   };
 }

@@ -1,0 +1,1999 @@
+# Simplified Chinese for runbooks and `follow`, translated by a language model. tools/base/text/language.ts has the format.
+"every server in this step responds":
+  "本步骤的每个服务都有响应"
+"every server in this step has exited":
+  "本步骤的每个服务都已退出"
+"every server in this step has exited on its own, or does not respond":
+  "本步骤的每个服务都已自行退出，或没有响应"
+"every NameServer lists the master and every running slave":
+  "每个 NameServer 都列出了 Master 和所有运行中的 Slave"
+"no NameServer lists a broker of the group":
+  "没有 NameServer 列出该副本组的 Broker"
+"another server of the same kind responds":
+  "另一个同类服务有响应"
+"no NameServer has a writable queue of the group in its routes":
+  "所有 NameServer 的路由中都没有该副本组的可写队列"
+"the master's commit log has not grown for a while":
+  "Master 的 CommitLog 已有一段时间没有增长"
+"the group acknowledges new messages":
+  "该副本组在确认新消息"
+"the master holds no delayed message, retry, timer message or open transaction":
+  "Master 上没有延迟消息、重试消息、定时消息或未决事务"
+"consumers have read every message of the group":
+  "消费者已读完该副本组的所有消息"
+"the commit logs of all replicas end at the same offset":
+  "所有副本的 CommitLog 结束于同一位点"
+"the commit logs of the replicas end at different offsets":
+  "各副本的 CommitLog 结束于不同位点"
+"every running slave has the messages that its master had a moment ago":
+  "每个运行中的 Slave 都已有 Master 片刻之前的消息"
+"every running slave has the consumer offsets that its master had a moment ago":
+  "每个运行中的 Slave 都已有 Master 片刻之前的消费位点"
+"every running slave serves consumers":
+  "每个运行中的 Slave 都向消费者提供服务"
+"the controllers report a broker in this step as master":
+  "Controller 报告本步骤的某个 Broker 为 Master"
+"the controllers report a master for the group":
+  "Controller 报告该副本组有 Master"
+"every broker in this step is in the SyncStateSet":
+  "本步骤的每个 Broker 都在 SyncStateSet 中"
+"the controllers have a leader, and every running controller knows it":
+  "Controller 已有 Leader，且每个运行中的 Controller 都知道它"
+"a controller in this step is the leader":
+  "本步骤的某个 Controller 是 Leader"
+"the controllers list no broker of the group":
+  "Controller 没有列出该副本组的任何 Broker"
+"every broker in this step has the topics and consumer groups":
+  "本步骤的每个 Broker 都已有 Topic 和消费者组"
+"the commit logs in this step are empty":
+  "本步骤的 CommitLog 都为空"
+"every store in this step has its messages in a DLedger log":
+  "本步骤的每个存储目录都把消息保存在 DLedger 日志中"
+"no store in this step has messages in a DLedger log":
+  "本步骤的存储目录都没有保存在 DLedger 日志中的消息"
+"no broker in this step is a learner, with asyncLearner=true (the first broker of a group to start becomes master)":
+  "本步骤的 Broker 都不是设置了 asyncLearner=true 的 Learner（副本组中最先启动的 Broker 会成为 Master）"
+"every broker in this step accepts the accounts of plain_acl.yml, including the added ones":
+  "本步骤的每个 Broker 都接受 plain_acl.yml 中的账号，包括新增的账号"
+"no store in this step has an epoch file or its backup":
+  "本步骤的存储目录都没有 epoch 文件及其备份"
+"The server is restarted as soon as it stops, so make its changes first.":
+  "该服务一停止就会被重新启动，因此请先做修改。"
+"Nothing to do: {0} has made this change.":
+  "无需操作：{0}已完成此修改。"
+"step {0}":
+  "第 {0} 步"
+"the rollback of step {0}":
+  "第 {0} 步的回滚"
+"If your rollback begins here, roll back step {0} first: the server has been running since step {1}.":
+  "如果从这里开始回滚，请先回滚第 {0} 步：该服务从第 {1} 步起一直在运行。"
+" On the host, it is {0}.":
+  "在宿主机上，其位置是：{0}。"
+" {0} is a path in the container.{1}":
+  " {0} 是容器内的路径。{1}"
+"Fill in the paths as they are on the host (see \"Open decisions\"), and run: {0}":
+  "填入宿主机上的实际路径（见“待决事项”），然后执行：{0}"
+"Make sure that the new release will read plain_acl.yml, acl/ and tools.yml as they are now. If its conf folder or image has copies of them, update those.":
+  "确保新版本读到的是当前的 plain_acl.yml、acl/ 和 tools.yml。如果其 conf 目录或镜像中有这些文件的副本，请更新副本。"
+"Freeze the log of {0}:":
+  "冻结 {0} 的日志："
+"Let {0} append again:":
+  "让 {0} 恢复追加日志："
+"Use your usual start command, with all its options, as the usual user.":
+  "以平时的用户执行平时的启动命令，并带上全部参数。"
+"Point your start command, and ROCKETMQ_HOME if it is set, to the folder of the {0} release.":
+  "把启动命令和 ROCKETMQ_HOME（如已设置）指向{0}版本的目录。"
+"mqshutdown stops every {0} on this host. If the host runs more than one, use kill <PID> instead (without -9).":
+  "mqshutdown 会停止本机上的所有 {0}。如果本机运行了不止一个，请改用 kill <PID>（不要加 -9）。"
+"mqshutdown would stop {0}, too. Run this as the server's user; it signals only the process on its port:":
+  "mqshutdown 会同时停止 {0}。请以该服务的用户执行下面的命令，它只向监听其端口的进程发送信号："
+"Leave the settings as they are: servers that still run the new release read the same configuration. The rollback of step {0} undoes them. A server that starts before that has them until its next restart.":
+  "保持配置不变：仍在运行新版本的服务读取同一份配置。第 {0} 步的回滚会撤销这些配置。在那之前启动的服务会沿用它们，直到下次重启。"
+"{0} writes to {1}:":
+  "{0}写入 {1}："
+"Forbid":
+  "禁止"
+"Allow":
+  "允许"
+"A restart of {0} allows writes again. Stop the producers if that must not happen.":
+  "{0} 重启后会重新允许写入。如果不能接受，请停止生产者。"
+"Restore the configuration, which the broker may have rewritten:":
+  "恢复可能已被 Broker 重写的配置文件："
+"Back up the configuration. If the file is writable, updateBrokerConfig makes the broker rewrite it:":
+  "备份配置文件。如果文件可写，updateBrokerConfig 会让 Broker 重写它："
+"{0} is not known to the cluster":
+  "集群中找不到 {0}"
+"no server is known":
+  "没有已知的服务"
+"{0} is still running":
+  "{0} 仍在运行"
+"{0}, and may still be running":
+  "{0}，且可能仍在运行"
+"no other server of its kind responds":
+  "没有其他同类服务响应"
+"{0} has no master":
+  "{0} 没有 Master"
+"{0} is not in the SyncStateSet of {1}":
+  "{0} 不在 {1} 的 SyncStateSet 中"
+"{0} has not reported whether it is in controller mode":
+  "{0} 尚未报告是否处于 Controller 模式"
+"no controller leader reports the SyncStateSet of {0}":
+  "没有 Controller Leader 报告 {0} 的 SyncStateSet"
+"the controllers report no master of {0}":
+  "Controller 报告 {0} 没有 Master"
+"no other replica of {0} is in the SyncStateSet, so none could take over from {1}":
+  "{0} 的 SyncStateSet 中没有其他副本，因此无法接替 {1}"
+"the controllers have no leader":
+  "Controller 没有 Leader"
+"no controller is running":
+  "没有运行中的 Controller"
+"{0}, so no other master could be elected":
+  "{0}，因此无法选出另一个 Master"
+"no broker of {0} is known":
+  "找不到 {0} 的任何 Broker"
+"{0} has not reported slaveReadEnable":
+  "{0} 尚未报告 slaveReadEnable"
+"{0} runs with slaveReadEnable={1} and refuses consumers":
+  "{0} 以 slaveReadEnable={1} 运行，拒绝消费者"
+"no controller leader reports the SyncStateSets":
+  "没有 Controller Leader 报告 SyncStateSet"
+"no NameServer is running":
+  "没有运行中的 NameServer"
+"{0} has not listed its brokers":
+  "{0} 尚未列出其 Broker"
+"{0} has not reported its role":
+  "{0} 尚未报告其角色"
+"the controllers do not agree on a leader":
+  "各 Controller 认定的 Leader 不一致"
+"{0} has not reported its leader":
+  "{0} 尚未报告其 Leader"
+"no controller responds":
+  "没有 Controller 响应"
+"the controllers still follow {0}, which is not running":
+  "Controller 仍以未运行的 {0} 为 Leader"
+"the leader is {0}":
+  "Leader 是 {0}"
+"the leader {0} has not responded":
+  "Leader {0} 没有响应"
+"no controller is known":
+  "没有已知的 Controller"
+"{0} reports {1}":
+  "{0} 报告：{1}"
+"no leader":
+  "没有 Leader"
+"{0} as leader of {1} peers":
+  "{0} 是 {1} 个成员的 Leader"
+"no NameServer lists {0}":
+  "没有 NameServer 列出 {0}"
+"{0} lists no running master of {1}":
+  "{0} 没有列出 {1} 运行中的 Master"
+"{0} does not list {1}":
+  "{0} 没有列出 {1}"
+"{0} lists {1} of {2}":
+  "{0} 列出了 {2} 的 {1}"
+"{0} has not reported where its commit log ends":
+  "{0} 尚未报告其 CommitLog 的结束位点"
+"{0} ends at {1}":
+  "{0} 结束于 {1}"
+"the commit logs of {0} differ: {1}":
+  "{0} 的各 CommitLog 不一致：{1}"
+"{0} has no master that responds":
+  "{0} 没有可响应的 Master"
+"{0} ends at {1}, not {2}":
+  "{0} 结束于 {1}，而不是 {2}"
+"no new message has reached {0} since the step":
+  "该步骤之后还没有新消息到达 {0}"
+"the commit log of {0} has stayed at offset {1} for {2} of the required {3}":
+  "{0} 的 CommitLog 已在位点 {1} 保持 {2}，需要保持 {3}"
+"{0} holds {1}":
+  "{0} 上还有 {1}"
+"{0} has not reported its pending messages":
+  "{0} 尚未报告其待处理的消息"
+"the controllers report {0} as master of {1}, not {2}":
+  "Controller 报告 {1} 的 Master 是 {0}，而不是 {2}"
+" or ":
+  " 或 "
+"the controllers know {0} of the brokers of {1}":
+  "Controller 知道 {1} 的 {0} 个 Broker"
+"the controllers do not know the group {0}":
+  "Controller 不知道副本组 {0}"
+"{0} has not returned its routes":
+  "{0} 尚未返回路由"
+"{0} has no route for {1}":
+  "{0} 没有 {1} 的路由"
+"{0} lists the queues of {1} as writable (perm {2})":
+  "{0} 把 {1} 的队列列为可写（perm {2}）"
+"{0} has not reported its brokerPermission":
+  "{0} 尚未报告 brokerPermission"
+"{0} accepts writes":
+  "{0} 仍接受写入"
+"run this command again with --done {0}":
+  "加上 --done {0} 再次运行本命令"
+"follow cannot observe the remaining work. When it is done, {0}.":
+  "follow 无法观察剩余的操作。完成后，请{0}。"
+"follow cannot observe step {0}. When it is done, continue with step {1}.":
+  "follow 无法观察第 {0} 步。完成后，请继续第 {1} 步。"
+"Assuming that step {0} was done. If not, do it now.":
+  "假定第 {0} 步已完成。如果没有，请现在执行。"
+"The cluster does not show whether {0} was run.":
+  "从集群状态看不出{0}是否已执行。"
+"{0} If not, do it now.":
+  "{0}如果没有，请现在执行。"
+"the restart that begins with step {0}":
+  "从第 {0} 步开始的重启"
+"Press Enter when the preparation is done, and the open decisions are made.":
+  "完成准备工作并处理完待决事项后，请按回车。"
+"Press Enter if you have done {0}. If not, do not do it yet: type no.":
+  "如果已完成{0}，请按回车。如果没有，先不要执行，请输入 no。"
+"Press Enter when step {0} is {1}: follow cannot observe it.":
+  "第 {0} 步{1}后请按回车：follow 无法观察这一步。"
+"Preparation, before step 1:{0}":
+  "第 1 步之前的准备工作：{0}"
+"Continue with \"Verification\" in the runbook:{0}":
+  "请继续执行操作手册中的“验证”：{0}"
+"There is no way back, so the upgrade continues although {0}.":
+  "已无法回退，因此升级继续进行，尽管{0}。"
+"{0} is now the master, unlike in the rehearsal. {1} is restarted first, so that the group fails over only once.":
+  "与演练时不同，现在的 Master 是 {0}。先重启 {1}，这样副本组只需切换一次。"
+"Before step {0}, verify that {1}.":
+  "执行第 {0} 步之前，请确认：{1}。"
+"NO ROLLBACK AFTER STEP {0}: {1}":
+  "【第 {0} 步之后无法回滚】{1}"
+"DATA LOSS WITH STEP {0}: {1}":
+  "【第 {0} 步会丢失数据】{1}"
+" ({0} in the rehearsal)":
+  "（演练用时 {0}）"
+", only for {0}":
+  "，仅针对 {0}"
+"Step {0} of {1}{2}{3}{4}":
+  "第 {0} 步，共 {1} 步{2}{3}{4}"
+"Do not run step {0} yet":
+  "暂时不要执行第 {0} 步"
+"Waiting for step {0}":
+  "正在等待第 {0} 步"
+"Step {0} was run. Do not run the next step yet":
+  "第 {0} 步已执行。暂时不要执行下一步"
+"Waiting until step {0} is undone":
+  "正在等待第 {0} 步被撤销"
+"Cannot tell yet whether step {0} is done":
+  "还无法判断第 {0} 步是否完成"
+"{0} Undo step {1} for {2}:{3}":
+  "{0}请对 {2} 撤销第 {1} 步：{3}"
+"{0} is not running":
+  "{0} 没有运行"
+"It was master of {0}.":
+  "它原是 {0} 的 Master。"
+"It should not be stopped until step {0}.":
+  "在第 {0} 步之前不应停止它。"
+"No later step stops it.":
+  "后续步骤都不会停止它。"
+"Before you continue:{0}":
+  "继续之前：{0}"
+"No replica has taken over, so {0} accepts no writes.":
+  "没有副本接替，因此 {0} 不接受写入。"
+"{0} is now the master of {1}.":
+  "{0} 现在是 {1} 的 Master。"
+" start it again.":
+  "请重新启动它。"
+"Step {0} was run for {1} out of order.":
+  "第 {0} 步在 {1} 上未按顺序执行。"
+"Undo step {0}{1}":
+  "撤销第 {0} 步{1}"
+", if you have run it":
+  "（如果已执行）"
+"{0} Stop {1}{2}":
+  "{0}请停止 {1}{2}"
+"Waiting will not help: {0}. {1}":
+  "继续等待没有用：{0}。{1}"
+"The runbook needs {0} as master, but {1} is. A restart of {2} makes another replica take over.":
+  "操作手册要求 {0} 是 Master，但现在是 {1}。重启 {2} 可让另一个副本接替。"
+"{0} should be running.":
+  "{0} 应处于运行状态。"
+"step {0} was skipped":
+  "第 {0} 步被跳过"
+"steps {0} were skipped":
+  "第 {0} 步被跳过"
+"follow has to return to an earlier step: {0}{1}.":
+  "follow 必须回到之前的步骤：{0}{1}。"
+"{0} runs {1}, not {2}: {3}.":
+  "{0} 运行的是 {1}，而不是 {2}：{3}。"
+" They resume with step {0}. Expect {1}.":
+  "写入将在第 {0} 步恢复。预计 {1}。"
+"Downtime begins: writes to {0} stop with step {1}.{2}":
+  "停机开始：{0} 的写入从第 {1} 步起中断。{2}"
+"Downtime begins: writes to {0} pause with step {1}, until another replica has taken over.":
+  "停机开始：{0} 的写入从第 {1} 步起暂停，直到另一个副本接替。"
+"Reads from {0} stop with step {1}.":
+  "{0} 的读取从第 {1} 步起中断。"
+"Nothing was confirmed. {0} To leave, press Ctrl-C.":
+  "未确认任何操作。{0}如需退出，请按 Ctrl-C。"
+"Not checked: {0} ({1}: {2})":
+  "未检查：{0}（{1}：{2}）"
+"Start {0}:":
+  "启动 {0}："
+"If that is intended, continue with follow --done {0}.":
+  "如果这是有意的，请用 follow --done {0} 继续。"
+"Do not continue: on {0}, {1} was {2} before the upgrade, and is {3} now. The runbook does not list this change. Stop the broker, check {4}, and start it again. {5}":
+  "请勿继续：{0} 的{1}在升级前是“{2}”，现在是“{3}”。操作手册没有列出这项变化。请停止该 Broker，检查 {4}，然后重新启动。{5}"
+"Not checked: whether {0} has kept its store and its guarantees. follow has not seen its settings both before and after the restart.":
+  "未检查：{0} 是否保留了存储目录和各项保证。follow 没能在重启前后都读到它的配置。"
+"Stop it, and delete nothing. Check that it has its old volume, user and working folder, and that its store is {0}; then start it again.{1} {2}":
+  "请停止它，不要删除任何东西。确认它使用原来的卷、用户和工作目录，且存储目录是 {0}，然后重新启动。{1}{2}"
+"Do not continue: {0} {1} {2}":
+  "请勿继续：{0} {1}{2}"
+"Its commit log had reached {0} before it stopped, and ended at {1} after its restart.":
+  "其 CommitLog 在停止前已到 {0}，重启后却结束于 {1}。"
+"restarted with an empty or older store. {0}":
+  "重启时使用了空的或较旧的存储目录。{0}"
+"Wait for {0}. {1} If that lasts more than a few seconds, it restarted with an empty or older store. In that case: {2}":
+  "请等待 {0}。{1}如果这种状态持续超过几秒，说明它重启时使用了空的或较旧的存储目录。此时：{2}"
+"lacks its older messages. Its commit log began at {0} before the upgrade, and begins at {1} now, with a message that is only {2} old. Unless it has deleted files to free disk space, it restarted with an empty store and copied the end of the log again.":
+  "缺少较早的消息。其 CommitLog 在升级前从 {0} 开始，现在从 {1} 开始，而第一条消息距今只有 {2}。除非它为释放磁盘空间删除过文件，否则就是以空的存储目录重启，并重新复制了日志的末尾。"
+" Before that start, run mqadmin getSyncStateSet. If this broker is the only InSyncReplica, the controllers elect only the broker id of the wrong store: start no other broker of the group first, and never start the wrong store again. Messages that it has acknowledged since this restart are only in the wrong store.":
+  "启动之前，请执行 mqadmin getSyncStateSet。如果该 Broker 是唯一的 InSyncReplica，Controller 只会选举错误存储目录的 Broker id：不要先启动该副本组的其他 Broker，也绝不要再用错误的存储目录启动。本次重启以来它确认的消息只存在于错误的存储目录中。"
+"Waiting will not help. {0}. {1}":
+  "继续等待没有用。{0}。{1}"
+"accepts writes":
+  "接受写入"
+"refuses writes":
+  "拒绝写入"
+"can append":
+  "可以追加日志"
+"is frozen":
+  "被冻结"
+"No step of this runbook":
+  "本操作手册的所有步骤"
+"No step after step {0}":
+  "第 {0} 步之后的步骤"
+"{0} has been rehearsed: it is from a dry run, or the rehearsal ended early.":
+  "{0}都未经演练：手册来自 --dry-run，或演练提前结束了。"
+"The runbook warns: {0}":
+  "操作手册警告：{0}"
+"Open decision: {0}":
+  "待决事项：{0}"
+"Fix first: {0}":
+  "请先修复：{0}"
+"Read \"Open decisions\" in runbook.html: this steps.json does not have them.":
+  "请阅读 runbook.html 中的 \"Open decisions\"：这个 steps.json 不包含它们。"
+"The upgrade has begun. Check that all of this was done. {0}":
+  "升级已经开始。请确认以下工作都已完成。{0}"
+"{0} runs {1} (it does not report its release)":
+  "{0} 运行的是 {1}（它不报告自己的版本）"
+" Verify that {0}.":
+  "请确认：{0}。"
+", {0} after it was shown":
+  "，距显示该步骤 {0}"
+"Step {0} is done{1}.{2}":
+  "第 {0} 步已完成{1}。{2}"
+"{0} has stopped again, so step {1} counts as undone.":
+  "{0} 再次停止，因此第 {1} 步视为已撤销。"
+"{0} {1} again, so step {2} counts as undone.":
+  "{0} 再次{1}，因此第 {2} 步视为已撤销。"
+"runs as before":
+  "仍按原样运行"
+"runs {0}, not {1}: step {2} was skipped or rolled back":
+  "运行的是 {0}，而不是 {1}：第 {2} 步被跳过或已回滚"
+"{0} {1}. Its steps from {2} on count as undone.":
+  "{0} {1}。它从第 {2} 步起的步骤视为已撤销。"
+"Step {0} was run too early: {1}. follow --back prints its rollback.":
+  "第 {0} 步执行得太早：{1}。follow --back 会输出其回滚步骤。"
+"The cluster shows that step {0} was run. Continuing from there.":
+  "集群状态表明第 {0} 步已执行。从这里继续。"
+"at step {0}":
+  "进行到第 {0} 步"
+"it refused connections, and has been unreachable since":
+  "它曾拒绝连接，此后一直无法访问"
+"it is unreachable, and no NameServer lists it":
+  "它无法访问，也没有 NameServer 列出它"
+"no NameServer lists it":
+  "没有 NameServer 列出它"
+"the runbook has it stopped at this point, and it is unreachable while other servers respond":
+  "按操作手册它此时应已停止，而且其他服务有响应，它却无法访问"
+"Assuming that {0} has stopped: {1}. Verify that it has exited.":
+  "假定 {0} 已停止：{1}。请确认它已退出。"
+"Not checked: {0} {1}. follow continues without it.":
+  "未检查：{0} {1}。follow 将跳过它继续。"
+"All steps are done.":
+  "所有步骤均已完成。"
+"{0} of {1} steps are done.":
+  "已完成 {0} 步，共 {1} 步。"
+"From {0} to {1}. {2}":
+  "从 {0} 到 {1}。{2}"
+"the old release":
+  "旧版本"
+"the new one":
+  "新版本"
+"The runbook warned: {0}":
+  "操作手册曾警告：{0}"
+"| Step | Host | What | Commands in the runbook | At (UTC) | Took | In the rehearsal |":
+  "| 步骤 | 主机 | 内容 | 操作手册中的命令 | 时间（UTC） | 用时 | 演练用时 |"
+"## Events":
+  "## 事件"
+"Read the server's log: it may have failed to start.":
+  "请查看该服务的日志：它可能启动失败了。"
+"Read the server's log: it may still be flushing its store. Do not use kill -9.":
+  "请查看该服务的日志：它可能还在刷盘。不要使用 kill -9。"
+"Check the brokers' namesrvAddr, and that they can reach every NameServer.":
+  "请检查 Broker 的 namesrvAddr，并确认它们能访问每个 NameServer。"
+"More than half of the controllers must be running and able to reach each other. Check their peer lists and logs.":
+  "必须有超过半数的 Controller 在运行且能互相访问。请检查它们的成员列表和日志。"
+"Check the broker's controllerAddr, and read its log.":
+  "请检查该 Broker 的 controllerAddr，并查看其日志。"
+"The broker itself appends delayed messages when they fall due, and retries, although writes are forbidden. A client with an old route can also still send. follow cannot tell which: look for scheduleMessageOffset lines that change in mqadmin brokerStatus, and for clients in mqadmin producer.":
+  "即使禁止了写入，Broker 自身仍会追加到期的延迟消息和重试消息。持有旧路由的客户端也可能仍在发送。follow 无法区分：请在 mqadmin brokerStatus 中查看 scheduleMessageOffset 行是否变化，并用 mqadmin producer 查找客户端。"
+"Do not stop the group: these messages would be lost with its store. Delayed messages and retries wait for up to the longest messageDelayLevel, 2 hours by default. An open transaction ends only while its producer runs.":
+  "不要停止该副本组：这些消息会随存储目录一起丢失。延迟消息和重试消息最长要等到最大的 messageDelayLevel，默认 2 小时。未决事务只有在其生产者运行时才会结束。"
+"Search the slave's log for \"HAClient\", and check that it can reach its master's HA port.":
+  "请在 Slave 的日志中搜索 \"HAClient\"，并确认它能访问 Master 的 HA 端口。"
+"Do not stop the master. Search the log of the slave for \"HAClient\".":
+  "不要停止 Master。请在 Slave 的日志中搜索 \"HAClient\"。"
+"Do not stop the broker. More than half of the controllers must be running, and a master needs another replica in the SyncStateSet.":
+  "不要停止该 Broker。必须有超过半数的 Controller 在运行；停止 Master 还要求 SyncStateSet 中有另一个副本。"
+"Set slaveReadEnable=true in the slave's configuration, and restart it.":
+  "请在 Slave 的配置中设置 slaveReadEnable=true，然后重启它。"
+"Read the logs of these servers.":
+  "请查看这些服务的日志。"
+"Check that this machine can reach these servers, and read their logs.":
+  "请确认本机能访问这些服务，并查看它们的日志。"
+"follow --back prints the rollback; follow --done skips a step that you have verified yourself.":
+  "follow --back 会输出回滚步骤；follow --done 可跳过你已自行核实的步骤。"
+"Waiting will not help. {0}":
+  "继续等待没有用。{0}"
+"The commit log of {0} is shorter than the master's, and has stopped growing. A slave that entered controller mode with a shorter log never gets in sync. In that case":
+  "{0} 的 CommitLog 比 Master 的短，且已停止增长。带着较短日志进入 Controller 模式的 Slave 永远无法同步。此时"
+"This condition is still not met after {0}: {1}. {2} {3}":
+  "{0} 之后仍未满足此条件：{1}。{2} {3}"
+"A slave that enters controller mode with a shorter log never gets in sync, so the brokers have to run as before again.":
+  "带着较短日志进入 Controller 模式的 Slave 永远无法同步，因此必须让这些 Broker 恢复原样运行。"
+"No running replica can become master.":
+  "运行中的副本都无法成为 Master。"
+"Another replica has started first with a shorter commit log, and is now master. Only {0} has the last messages, and a plain start loses them.":
+  "另一个 CommitLog 较短的副本先启动并成为了 Master。最后的消息只在 {0} 上，直接启动它会丢失这些消息。"
+"To keep them in a backup, from which you must send them again":
+  "如需把它们保留在备份中（之后须从备份重新发送）"
+"To give the old store the brokerIdentity of the wrong one":
+  "如需把错误存储目录的 brokerIdentity 交给原存储目录"
+"{0} runs with the change of step {1}, which belongs to a later restart":
+  "{0} 已带着第 {1} 步的修改运行，而该修改属于之后的一次重启"
+"Do not continue: {0}. Stop it, undo that step, and start it again. {1}":
+  "请勿继续：{0}。请停止它，撤销该步骤，然后重新启动。{1}"
+"Rollback is not possible after step {0}: {1}":
+  "第 {0} 步之后无法回滚：{1}"
+"No step has changed anything: there is nothing to roll back.":
+  "还没有步骤做过修改，无需回滚。"
+"It cannot see the rollback of every step, so add --done with the last step that you have not undone, or 0.":
+  "它无法观察到每一步的回滚，因此请加上 --done，其值为最后一个未撤销的步骤，或 0。"
+"It finds its position from the cluster.":
+  "它会根据集群状态确定进度。"
+"If you have run step {0}, rollback is not possible: {1}":
+  "如果已执行第 {0} 步，则无法回滚：{1}"
+"Before the rollback:{0}":
+  "回滚之前：{0}"
+"For another attempt, run follow again. {0}":
+  "如需再次尝试，请重新运行 follow。{0}"
+"Undo step {0}{1}:":
+  "撤销第 {0} 步{1}："
+"Unless the step itself has failed, first check that":
+  "除非该步骤本身失败，否则先确认："
+"Continue when":
+  "满足以下条件后继续："
+"WARNING: A rollback can lose messages. First read \"To go back\" in runbook.html.":
+  "警告：回滚可能丢失消息。请先阅读 runbook.html 中的 \"To go back\"。"
+"WARNING: {0}":
+  "警告：{0}"
+"Assuming that {0} is {1}.":
+  "假定 {0} 是 {1}。"
+"another replica can become master":
+  "另一个副本可以成为 Master"
+"{0} is {1} now, and {2} after the upgrade. {3}":
+  "{0}现在是“{1}”，升级后是“{2}”。{3}"
+"{0} has no slave":
+  "{0} 没有 Slave"
+"Do not begin yet: replication is synchronous now and asynchronous after this upgrade, so the loss of a master can lose acknowledged messages. {0}.":
+  "暂勿开始：现在是同步复制，升级后将变为异步复制，Master 故障时可能丢失已确认的消息。{0}。"
+"Decide before you begin, for {0}: {1}":
+  "开始前请决定（{0}）：{1}"
+"Consumers receive no messages while a group has no master. Rehearse again with --configure slaveReadEnable=true, or accept that.":
+  "副本组没有 Master 期间，消费者收不到消息。请加上 --configure slaveReadEnable=true 重新演练，或接受这一点。"
+"Consumers can then read while a master restarts. Keep slaveReadEnable=true, or remove it after the last step.":
+  "这样 Master 重启期间消费者仍可读取。可保留 slaveReadEnable=true，或在最后一步之后删除它。"
+"Every send then waits for the in-sync slaves, so that a failover loses no message. Keep that, or rehearse again with --configure allAckInSyncStateSet=false.":
+  "此后每次发送都要等待已同步的 Slave，以免主备切换丢失消息。可保留此行为，或加上 --configure allAckInSyncStateSet=false 重新演练。"
+"Every send then waits for the disk, which lowers throughput; DLedger ignores that setting. Keep that, or set flushDiskType=ASYNC_FLUSH.":
+  "此后每次发送都要等待刷盘，吞吐量会下降；DLedger 忽略该配置。可保留此行为，或设置 flushDiskType=ASYNC_FLUSH。"
+"No step restores it. Check {0}, or accept the change.":
+  "没有步骤会恢复它。请检查 {0}，或接受这项变化。"
+"Without allAckInSyncStateSet, the master waits for inSyncReplicas brokers, whatever minInSyncReplicas is. Rehearse again with --configure inSyncReplicas={0}, or accept the change.":
+  "未开启 allAckInSyncStateSet 时，无论 minInSyncReplicas 是多少，Master 都只等待 inSyncReplicas 个 Broker。请加上 --configure inSyncReplicas={0} 重新演练，或接受这项变化。"
+"A master that has lost its slaves keeps acknowledging messages.{0}":
+  "失去所有 Slave 的 Master 仍会继续确认消息。{0}"
+" {0} has a known issue: {1}":
+  " {0} 有一个已知问题：{1}"
+"{0} Rehearse again with --configure minInSyncReplicas={1}, or accept the risk.":
+  "{0}请加上 --configure minInSyncReplicas={1} 重新演练，或接受此风险。"
+"{0} minInSyncReplicas={1} on every replica limits that to the sends already waiting for a slave, but {2} (--goal more-replicas, after this upgrade). Set it with --configure minInSyncReplicas={3}, or accept the risk.":
+  "{0}在每个副本上设置 minInSyncReplicas={1}，可把影响限制在已在等待 Slave 的发送，但{2}（本次升级后使用 --goal more-replicas）。请用 --configure minInSyncReplicas={3} 设置，或接受此风险。"
+"the group then refuses writes while any replica is down, so add a replica":
+  "此后任一副本宕机时副本组都会拒绝写入，因此请增加一个副本"
+", and the plan keeps your value in {0}":
+  "，而方案会保留你在 {0} 中的值"
+"{0} needs {1}={2} on every replica{3}":
+  "{0} 的每个副本都需要 {1}={2}{3}"
+"the rehearsal froze the slaves, kept sending, and killed the master. {0}":
+  "演练冻结了 Slave，继续发送，然后杀掉了 Master。{0}"
+"skipped, because {0}.":
+  "已跳过，因为{0}。"
+"Trial failover of {0}: {1}":
+  "{0} 的切换试验：{1}"
+"It is unknown what a disconnected master of {0} loses, because that trial did not finish: {1}":
+  "尚不清楚 {0} 的 Master 断网时会丢失什么，因为该试验没有完成：{1}"
+"With the final settings of {0}, a disconnected master lost {1} of {2} acknowledged messages.":
+  "在 {0} 的最终配置下，Master 断网后，{2} 条已确认的消息中丢失了 {1} 条。"
+"The result is inconclusive, because no send reached the master.":
+  "没有发送到达 Master，因此无法得出结论。"
+"No message was acknowledged while the slaves were frozen, so no acknowledged message was lost.":
+  "Slave 冻结期间没有消息被确认，因此没有丢失已确认的消息。"
+"The master acknowledged {0} alone, after its slaves had left the SyncStateSet. The group has no master until that broker is back.":
+  "Slave 退出 SyncStateSet 后，Master 独自确认了 {0}。在该 Broker 恢复之前，副本组没有 Master。"
+"The old settings allowed no loss.":
+  "原配置不允许丢失。"
+"The old settings allowed that too: replication was asynchronous.":
+  "原配置同样允许这种丢失：原先是异步复制。"
+"The master acknowledged {0} alone, and a slave that takes over is missing {1}. {2}":
+  "Master 独自确认了 {0}，接替它的 Slave 缺少 {1} 条。{2}"
+"it has no slave":
+  "它没有 Slave"
+"DLedger always waits for a majority":
+  "DLedger 总是等待多数派"
+" Replace ~ in them with the user's home folder.":
+  "请把其中的 ~ 替换为该用户的主目录。"
+" and {0} more":
+  " 以及另外 {0} 个"
+"The updated versions of your configuration files are in {0}. Install each one only at the step that changes it.{1}":
+  "修改后的配置文件在 {0} 中。每个文件只能在修改它的那一步安装。{1}"
+"The final versions of the files that start your servers are in {0}. Compare yours with them after the last step.{1}":
+  "启动文件的最终版本在 {0} 中。请在最后一步之后与你的文件比较。{1}"
+"{0} is as secret as your own files: nothing in it is masked, and only you can read it.":
+  "{0} 须像原文件一样保密：其中的内容未做掩盖，只有你能读取。"
+"These files have no updated copy, because they have changes that only the steps describe: {0}. Edit them as the steps say.":
+  "以下文件没有修改后的副本，因为有些修改只在步骤中说明：{0}。请按步骤编辑。"
+"Do not begin yet: {0} read one configuration in {1}, but need different values of {2}. Give each server its own, and rehearse again.":
+  "暂勿开始：{0} 读取 {1} 中的同一份配置，但需要不同的 {2} 值。请给每个服务单独的配置，然后重新演练。"
+"a pod that mounts its volume claim":
+  "挂载了其 PVC 的 Pod"
+"Give the pod a second volume for the backup":
+  "请给该 Pod 再挂一个卷用于备份"
+"Mount a host folder for the backup, for example with --user root -v /srv/kept:/home/rocketmq/store.kept":
+  "请挂载一个宿主机目录用于备份，例如使用 --user root -v /srv/kept:/home/rocketmq/store.kept"
+" A backup made there next to the store is deleted with the container. {0}.":
+  "在那里放在存储目录旁的备份会随容器一起删除。{0}。"
+"Line numbers in diffs refer to your original files. A setting that you add to a manifest shifts the lines below it.":
+  "diff 中的行号对应你的原始文件。向清单添加配置会使其后的行号后移。"
+"Run commands that change a store on the host, as a user with write access to it. If a store is on a volume that you cannot reach from the host, use {0}.{1}":
+  "修改存储目录的命令要在宿主机上、以对它有写权限的用户执行。如果从宿主机无法访问存储目录所在的卷，请使用 {0}。{1}"
+"RocketMQ's images do not include Switchlab. Convert the stores on a machine that has both Switchlab and the store volumes, using the paths on that machine.":
+  "RocketMQ 的镜像不包含 Switchlab。请在同时有 Switchlab 和存储卷的机器上转换，并使用那台机器上的路径。"
+"Kubernetes stops the pods of {0} with the highest numbers first, so {1} must be the master. If it is not, elect it with mqadmin electMaster.":
+  "Kubernetes 先停止 {0} 中序号最大的 Pod，因此 {1} 必须是 Master。如果不是，请用 mqadmin electMaster 选举它。"
+"The new release comes with Apache's published sample accounts":
+  "新版本自带 Apache 公开的示例账号"
+"If you changed conf/logback_*.xml, repeat the changes in conf/rmq.*.logback.xml, which later 5.x releases read instead. Copy any jars that you added to lib. Keep the old folder: the rollback needs it, and it may hold stores or configurations that are still in use.":
+  "如果改过 conf/logback_*.xml，请在 conf/rmq.*.logback.xml 中做同样的修改，较新的 5.x 版本读取的是后者。复制你添加到 lib 的 jar。保留旧目录：回滚需要它，其中也可能有仍在使用的存储目录或配置。"
+"If you changed {0}, for example its heap size, make the same changes in the new release":
+  "如果改过 {0}（例如堆大小），请在新版本中做同样的修改"
+"{0}. Replace plain_acl.yml, acl/ and tools.yml in its conf folder with yours.":
+  "{0}。请用你的文件替换其 conf 目录中的 plain_acl.yml、acl/ 和 tools.yml。"
+"Copy every file that you added to conf or changed there, such as rmq-proxy.json and TLS files, over those of the new release":
+  "用你在 conf 中添加或修改过的每个文件（如 rmq-proxy.json 和 TLS 文件）覆盖新版本的文件"
+"{0} and settings. Remove its sample accounts, and copy the old release's files, with your own accounts, over the samples, including rmq-proxy.json and TLS files. If your files change before the first step, repeat both commands. If a server already runs from {1}, copy by hand instead, and keep its files:":
+  "{0}和配置。请删除示例账号，再用旧版本的文件（含你自己的账号、rmq-proxy.json 和 TLS 文件）覆盖示例。如果你的文件在第一步之前有变化，请重新执行这两条命令。如果已有服务从 {1} 运行，请改为手动复制，并保留它的文件："
+"{0} already uses {1}, so copy only the files that are missing there:":
+  "{0} 已在使用 {1}，因此只复制那里缺少的文件："
+"Of the files that differ, copy those that you changed for {0}, such as rmq-proxy.json. {1}: replace {2} with yours, or remove them.":
+  "在有差异的文件中，复制你为 {0} 修改过的那些，如 rmq-proxy.json。{1}：请用你的文件替换 {2}，或删除它们。"
+"List the files in which the two conf folders differ:":
+  "列出两个 conf 目录中有差异的文件："
+"Give the new release the owner of the old one:":
+  "把新版本的属主设为与旧版本相同："
+"{0}. To find them, compare both scripts; the other differences come from the release:":
+  "{0}。比较两个脚本即可找到这些修改，其余差异来自版本本身："
+"Pull the image now, so that no step waits for it:":
+  "现在就拉取镜像，以免后面的步骤等待："
+"Copy the folder {0} to this host, unless it is already there.":
+  "把目录 {0} 复制到本机（已存在则跳过）。"
+"-t of the stop command":
+  "停止命令的 -t"
+"with the options and variables that {0} passes to Compose":
+  "使用 {0} 传给 Compose 的参数和变量"
+"Stop the service {0}, {1}.{2}":
+  "停止服务 {0}，{1}。{2}"
+" Run mqshutdown {0} in its container first.":
+  "请先在其容器中执行 mqshutdown {0}。"
+"Bring up only the service {0}, without its dependencies, {1}.":
+  "只启动服务 {0}，不启动其依赖，{1}。"
+"How is Compose called in {0}? That is known only when the script runs. Write the call with literal values, and rehearse again for exact commands.":
+  "{0} 如何调用 Compose？这要到脚本运行时才能确定。请用字面值写出该调用并重新演练，以得到准确的命令。"
+"The runbook does not repeat the value of {0}. Set it in your shell as {1} does.":
+  "操作手册不会写出 {0} 的值。请像 {1} 那样在你的 Shell 中设置它。"
+"No script shows how Compose is called, so its defaults are assumed":
+  "没有脚本表明如何调用 Compose，因此假定使用默认值"
+"The Compose call is taken from {0}:{1}":
+  "Compose 的调用方式取自 {0}:{1}"
+"{0}. This must list the running containers. If it does not, rehearse again with the script that starts them:":
+  "{0}。此命令必须列出运行中的容器。否则，请带上启动它们的脚本重新演练："
+"Change only the words that differ. {0} stands for other text of the line, which stays as it is.":
+  "只修改不同的部分。{0} 代表该行的其他文字，保持不变。"
+"{0} other servers":
+  "另外 {0} 个服务"
+"These lines also apply to {0}, from their next start on. If you have already changed them, leave them as they are.":
+  "这些行也会在 {0} 下次启动时对其生效。如果已经改过，请保持不变。"
+"This server shares these lines with others. If you changed them for another server, change them back first.":
+  "该服务与其他服务共用这些行。如果已为另一个服务改过，请先改回来。"
+"in a home folder that the files do not show":
+  "位于文件中未写明的主目录"
+"on no volume that the files show":
+  "不在文件写明的任何卷上"
+"mounted at {0}":
+  "挂载于 {0}"
+"on the pod's volume that is {0}":
+  "位于 Pod 的卷（{0}）"
+"on the Docker volume {0}, {1}":
+  "位于 Docker 卷 {0}，{1}"
+"without a name":
+  "（匿名）"
+"in the folder that {0}:{1} mounts at {2}":
+  "位于 {0}:{1} 挂载到 {2} 的目录"
+"{0} in the folder of {1}":
+  "{1} 所在目录下的 {0}"
+"Copy {0} to this host.":
+  "把 {0} 复制到本机。"
+"its command line":
+  "其命令行"
+"Run bin/mq{0} of the new release the way you start your other servers, with -c and the path of this host's copy of {1}.":
+  "按启动其他服务的方式运行新版本的 bin/mq{0}，并用 -c 指定 {1} 在本机上的副本。"
+"How are the servers started? Your files include no start script or systemd unit for some servers, so their steps say \"By hand\". To get exact commands, put those files next to the configuration files and rehearse again.":
+  "服务是如何启动的？部分服务没有提供启动脚本或 systemd unit，因此其步骤标为“手动操作”。如需准确的命令，请把这些文件放在配置文件旁并重新演练。"
+"In which folders is RocketMQ installed? Run each \"sh bin/mqadmin\" command in the folder of the new release, and each \"sh bin/mqshutdown\" command in the folder of the running release. If systemd manages a server, stop it with systemctl instead, because systemd may restart it after mqshutdown. The same holds for Docker and Kubernetes.":
+  "RocketMQ 安装在哪些目录？\"sh bin/mqadmin\" 命令要在新版本的目录中执行，\"sh bin/mqshutdown\" 命令要在运行中版本的目录中执行。如果服务由 systemd 管理，请改用 systemctl 停止，因为 systemd 可能在 mqshutdown 之后重启它。Docker 和 Kubernetes 同理。"
+"Each unit now names its own release. Once all of them run the new one, update the file that they share:":
+  "现在每个 unit 都指定了自己的版本。等它们都运行新版本后，再更新共用的文件："
+"Point {0}:{1}, and ROCKETMQ_HOME if it is set, to {2}.":
+  "把 {0}:{1} 和 ROCKETMQ_HOME（如已设置）指向 {2}。"
+"the folder of the {0} release":
+  "{0}版本的目录"
+"If {0} contains the path of a release, for example in ROCKETMQ_HOME, change it to the {1} release.":
+  "如果 {0} 含有某个版本的路径（例如 ROCKETMQ_HOME），请改为{1}版本。"
+"Its configuration moves with the release:":
+  "其配置文件随版本一起迁移："
+"Put {0} and {1} in place on this host.":
+  "把 {0} 和 {1} 放到本机的相应位置。"
+"Do not delete or replace {0} after the upgrade. It is the folder of the old release, but the new one still uses {1}.":
+  "升级后不要删除或替换 {0}。它是旧版本的目录，但新版本仍在使用 {1}。"
+"Which folder has the release that {0} starts? The file does not specify a single folder by a literal path, so the steps ask you to switch it, and sh bin/… has to be run in that folder.":
+  "{0} 启动的版本在哪个目录？该文件没有用字面路径指定唯一的目录，因此步骤会要求你自行切换，sh bin/… 也必须在那个目录中执行。"
+"What does {0} set? {1} reads it. Put a copy beside the unit and rehearse again.":
+  "{0} 设置了什么？{1} 会读取它。请把它的副本放在 unit 旁并重新演练。"
+"Do not begin yet: user.home in {0} would move from {1} to {2} with the release, and data in default folders would be left behind. Write it as a fixed path.":
+  "暂勿开始：{0} 中的 user.home 会随版本从 {1} 变为 {2}，默认目录中的数据将被遗留。请把它写成固定路径。"
+"From 5.1.0 on, the Linux start scripts may choose the wrong Java. They look for javac in PATH even if JAVA_HOME is set, and fail if they find no javac.":
+  "从 5.1.0 起，Linux 启动脚本可能选错 Java：即使设置了 JAVA_HOME，它们也会在 PATH 中查找 javac，找不到就会失败。"
+"the new release":
+  "新版本"
+"the {0} binary release":
+  "{0} 二进制发行包"
+"{0} To keep using your current Java, remove the call to find_java_home from bin/runbroker.sh and bin/runserver.sh.":
+  "{0}如需继续使用当前的 Java，请从 bin/runbroker.sh 和 bin/runserver.sh 中删除对 find_java_home 的调用。"
+"Unpack {0} into a separate folder.":
+  "把 {0}解压到单独的目录。"
+"{0} Make them use JAVA_HOME where it is set, as the old release does:":
+  "{0}让它们像旧版本一样，在设置了 JAVA_HOME 时使用它："
+"Unpack {0} as {1}. Check that it is in place:":
+  "把 {0}解压为 {1}。确认它已就位："
+"Update the ConfigMap. No pod restarts:":
+  "更新 ConfigMap。不会有 Pod 重启："
+"a volume":
+  "某个卷"
+"{0} on its node":
+  "其节点上的 {0}"
+"the ConfigMap or Secret {0}":
+  "ConfigMap 或 Secret {0}"
+"The pod does not read that file, but its copy in {0}. Make the same change there before you continue, and in its manifest if it has one.":
+  "Pod 读取的不是该文件，而是它在 {0} 中的副本。继续之前请在那里做同样的修改；如果它有清单，也要一并修改。"
+"Run this immediately. Kubernetes kills the server {0} s after the last command (terminationGracePeriodSeconds):":
+  "请立即执行。上一条命令之后 {0} 秒，Kubernetes 会杀掉该服务（terminationGracePeriodSeconds）："
+"Wait until the old {0} is gone:":
+  "等待旧的 {0} 消失："
+"Wait until Kubernetes has recreated {0}. If it is not found yet, repeat the command:":
+  "等待 Kubernetes 重建 {0}。如果还找不到它，请重复此命令："
+"Check that it has the {0} image:":
+  "确认它使用的是{0}镜像："
+"This must show no difference. If it does, for example because Helm or Kustomize adds to these files, make the steps' edits in those sources, and deploy them as usual:":
+  "此命令不应显示任何差异。如果有差异（例如 Helm 或 Kustomize 添加了内容），请在那些源文件中完成各步骤的修改，并照常部署："
+"Stop the pod of {0}, and keep Kubernetes from recreating it.":
+  "停止 {0} 的 Pod，并阻止 Kubernetes 重建它。"
+"Let Kubernetes create the pod of {0} from the current manifest.":
+  "让 Kubernetes 按当前清单创建 {0} 的 Pod。"
+"All pods of {0} share this image. If you have already changed it, leave it as it is.":
+  "{0} 的所有 Pod 共用此镜像。如果已经改过，请保持不变。"
+"Make sure that the nodes can pull {0}.":
+  "确保各节点能拉取 {0}。"
+"Set spec.replicas of {0} to {1} in {2}:{3}.":
+  "在 {2}:{3} 中把 {0} 的 spec.replicas 设为 {1}。"
+"The steps scale {0} down, which deletes its volume claims. Have it retain them; no pod restarts.":
+  "后面的步骤会缩容 {0}，从而删除其 PVC。请让它保留 PVC；不会有 Pod 重启。"
+"Set whenScaled to Retain in {0}:{1}.":
+  "在 {0}:{1} 中把 whenScaled 设为 Retain。"
+"This must print Retain:":
+  "此命令必须输出 Retain："
+"Make it run at boot, like your other start scripts.":
+  "让它像其他启动脚本一样开机运行。"
+"Create the folders of {0}{1}:":
+  "创建 {0} 的目录{1}："
+". It keeps its data in {0} (controllerStorePath)":
+  "。它的数据保存在 {0}（controllerStorePath）"
+"Copy {0} to {1} on this host.":
+  "把 {0} 复制到本机的 {1}。"
+"The file below takes its Java settings from {0}. Check that they suit a controller.":
+  "下面文件中的 Java 设置取自 {0}。请确认它们适合 Controller。"
+"The file lacks the options of {0} that may hold secrets{1}. Add those that a controller needs to its JAVA_OPT_EXT, with your values.":
+  "该文件不含 {0} 中可能带有密钥的参数{1}。请把 Controller 需要的参数连同你的值加入其 JAVA_OPT_EXT。"
+"Give the container {0} of the StatefulSet {1} the new image.":
+  "把 StatefulSet {1} 的容器 {0} 换成新镜像。"
+"Write the new images into the operator's resources. The operator uses them for pods that it adds.":
+  "把新镜像写入 Operator 的资源。Operator 新增 Pod 时会使用它们。"
+"Set allowRestart to {0} in {1}:{2}.":
+  "在 {1}:{2} 中把 allowRestart 设为 {0}。"
+"After a rollback, the NameServers can have addresses that differ from NAMESRV_ADDR in the brokers' StatefulSets. Changing it there restarts the broker.":
+  "回滚后，NameServer 的地址可能与 Broker 的 StatefulSet 中的 NAMESRV_ADDR 不同。在那里修改它会重启 Broker。"
+"The operator restarts all brokers when a NameServer stops. Turn that off:":
+  "NameServer 停止时，Operator 会重启所有 Broker。请关闭此行为："
+"Let the operator restart brokers again:":
+  "重新允许 Operator 重启 Broker："
+"Check that these files are the ones in use":
+  "确认这些文件就是正在使用的文件"
+"Install the new release":
+  "安装新版本"
+"Carry over your files from the old release":
+  "从旧版本迁移你的文件"
+"Set up the new servers":
+  "部署新增的服务"
+"Keep the volume claims":
+  "保留 PVC"
+"Give the servers time to shut down":
+  "给服务留出关闭的时间"
+"Keep each command from stopping other servers":
+  "防止命令误停其他服务"
+"Before the first rollback":
+  "第一次回滚之前"
+"When you no longer need the rollback":
+  "不再需要回滚时"
+"its command":
+  "其启动命令"
+"an image of {0}":
+  "{0} 的镜像"
+"the old one":
+  "旧镜像"
+"{0} with {1}":
+  "{0} 改为 {1}"
+" In its command, mounts and variables, replace {0}.":
+  "在其命令、挂载和变量中，把 {0}。"
+" Its command, mounts or variables name {0}: if you adapt such a path to the new image, do so in all of them.":
+  "其命令、挂载或变量中含有 {0}：如果要为新镜像调整此类路径，请处处一并调整。"
+" Restore {0} wherever you changed it.":
+  "在所有改过的地方恢复 {0}。"
+"In {0}, set the image of {1} to {2}.":
+  "在 {0} 中，把 {1} 的镜像设为 {2}。"
+"Can the user of {0} write to the stores? It replaces {1}, and runs as user 3000 with the home folder /home/rocketmq. Check the owner of each store with ls -ldn in its container. If it is another user, change the owner while the server is stopped, or run the container as that user.":
+  "{0} 的用户能写入存储目录吗？它将取代 {1}，以用户 3000 运行，主目录为 /home/rocketmq。请在容器中用 ls -ldn 查看每个存储目录的属主。如果是其他用户，请在服务停止期间修改属主，或以该用户运行容器。"
+"the image that you build":
+  "你自己构建的镜像"
+"Are plain_acl.yml, acl/ and tools.yml mounted into the containers? If not, the new image uses Apache's published sample accounts instead. The container that runs mqadmin needs your tools.yml, too.":
+  "plain_acl.yml、acl/ 和 tools.yml 是否已挂载到容器中？如果没有，新镜像会使用 Apache 公开的示例账号。运行 mqadmin 的容器也需要你的 tools.yml。"
+"Are 2 GiB of heap and 1 GiB of direct memory enough for a broker? Apache's images have these limits since September 2024; older ones took a quarter of the RAM, up to 8 GiB. To keep your sizes, set HEAP_OPTS in the brokers' containers together with the image, for example to -Xms8g -Xmx8g -XX:MaxDirectMemorySize=8g.":
+  "2 GiB 堆内存和 1 GiB 直接内存对 Broker 够用吗？Apache 的镜像自 2024 年 9 月起有此限制；更早的镜像使用四分之一的内存，最多 8 GiB。如需保持原有大小，请在更换镜像的同时在 Broker 容器中设置 HEAP_OPTS，例如 -Xms8g -Xmx8g -XX:MaxDirectMemorySize=8g。"
+"it is not a POSIX shell script":
+  "它不是 POSIX Shell 脚本"
+"Run the command at {0}:{1} as you usually do, without starting any other server.":
+  "照常执行 {0}:{1} 处的命令，不要启动任何其他服务。"
+"How do you start a single server with {0}? No command is given for it, because {1}.":
+  "如何用 {0} 只启动一个服务？手册没有给出命令，因为{1}。"
+"{0} starts other servers too, so run a copy without their lines.":
+  "{0} 还会启动其他服务，因此请运行去掉了那些行的副本。"
+"it has arguments, loops, functions or ssh":
+  "它含有参数、循环、函数或 ssh"
+"one line starts several servers":
+  "同一行启动了多个服务"
+"it stays in the foreground, so another program probably runs it":
+  "它在前台运行，很可能由另一个程序调用"
+"it also stops, removes or conditionally starts other things":
+  "它还会停止、删除或按条件启动其他东西"
+"Who updates the template {0}? The steps edit the file that it generated on each host, and the next run of the playbook undoes that. Do not run the playbook until the template and the inventory generate the new settings for every host.":
+  "由谁更新模板 {0}？各步骤修改的是它在每台主机上生成的文件，下次运行 playbook 会覆盖这些修改。在模板和 inventory 能为每台主机生成新配置之前，不要运行 playbook。"
+"the file generated from the template":
+  "由模板生成的文件"
+"Do not change the template yet: other hosts may need other settings.":
+  "暂时不要修改模板：其他主机可能需要不同的配置。"
+"This configuration also applies to {0}, from their next start on. If you have already made this change, leave it as it is.":
+  "这份配置也会在 {0} 下次启动时对其生效。如果已经改过，请保持不变。"
+"Edit the installed files, not the copies that you gave to the rehearsal. This shows the path of the unit:":
+  "请编辑已安装的文件，而不是用于演练的副本。此命令显示 unit 的路径："
+"The java process in this output must have {0}/ in its class path.":
+  "输出中 java 进程的 classpath 必须包含 {0}/。"
+"systemd kills a broker that has not flushed its store within the stop timeout. Raise it; no restart is needed.":
+  "Broker 若未在停止超时内完成刷盘，会被 systemd 杀掉。请调大该超时；无需重启。"
+"The unit {0} runs several servers, so systemctl cannot {1} just this one. Do it by hand.":
+  "unit {0} 运行了多个服务，systemctl 无法只对这一个执行 {1}。请手动操作。"
+"ExecStop of {0} runs mqshutdown, which stops every {1} on this host. Without it, systemd sends SIGTERM to the one server.":
+  "{0} 的 ExecStop 会执行 mqshutdown，从而停止本机上的所有 {1}。去掉它之后，systemd 只向这一个服务发送 SIGTERM。"
+"Also remove KillMode: the signal has to reach the java process.":
+  "同时删除 KillMode：信号必须能到达 java 进程。"
+"This must show {0}, without drop-ins that change how it starts:":
+  "此命令必须显示 {0} 的内容，且没有改变启动方式的 drop-in："
+"Can you run each server of {0} in a separate unit? The steps stop one server at a time.":
+  "能否把 {0} 的每个服务放在单独的 unit 中运行？各步骤每次只停止一个服务。"
+"Where do the {0} run? Your files point to containers, but do not show how these servers start, so their steps say \"By hand\". Add their manifest, Compose file, script or unit, with the command that runs mq{1}, and rehearse again.":
+  "{0} 在哪里运行？你的文件涉及容器，但没有表明这些服务如何启动，因此其步骤标为“手动操作”。请补充含有 mq{1} 启动命令的清单、Compose 文件、脚本或 unit，然后重新演练。"
+"How do you stop and start the {0} {1}? It has no replicas to scale, so its steps say \"By hand\". Run it as a StatefulSet and rehearse again for exact commands.":
+  "如何停止和启动 {0} {1}？它没有可伸缩的副本数，因此其步骤标为“手动操作”。如需准确的命令，请改用 StatefulSet 并重新演练。"
+"Which image replaces {0} in {1}? The steps need an image of {2} whose user can write to the stores, and your files do not show that one exists. Rehearse again with --image {3}=IMAGE.":
+  "用哪个镜像取代 {1} 中的 {0}？各步骤需要一个 {2} 的镜像，其用户须能写入存储目录，而你的文件没有表明存在这样的镜像。请加上 --image {3}=IMAGE 重新演练。"
+"Where is mqshutdown in the containers of {0}? The steps need it to stop a {1} cleanly. Make the command in {2} run mq{3} from a folder that is the same in the old and the new image, such as $ROCKETMQ_HOME/bin, and rehearse again.":
+  "{0} 的容器中 mqshutdown 在哪里？各步骤需要它来正常停止 {1}。请让 {2} 中的命令从新旧镜像中相同的目录（如 $ROCKETMQ_HOME/bin）运行 mq{3}，然后重新演练。"
+"Which addresses do the pods of NameServers and brokers have? The operator gives them no DNS names, and a restart can change them. Read them from kubectl get pods -o wide before each step.":
+  "NameServer 和 Broker 的 Pod 地址是什么？Operator 不给它们分配 DNS 名称，重启后地址可能变化。请在每一步之前用 kubectl get pods -o wide 查看。"
+"Which host runs {0}? No file names it, so the steps say \"On {1}\". Rehearse again with --host {2}=HOST.":
+  "{0} 在哪台主机上运行？没有文件写明，因此步骤中写作“在 {1} 上”。请加上 --host {2}=HOST 重新演练。"
+"What is the brokerName of {0}? {1} does not set it. Add the name that mqadmin clusterList shows, and rehearse again.":
+  "{0} 的 brokerName 是什么？{1} 没有设置它。请补上 mqadmin clusterList 显示的名称，然后重新演练。"
+"What is {0} in {1}:{2}? Its value is filled in when the server starts. Rehearse again with a copy that has the value itself.":
+  "{1}:{2} 中的 {0} 是什么？它的值在服务启动时才填入。请用写有实际值的副本重新演练。"
+"Which settings do the controllers have? No file was given for them, so the steps assume the default data folder. Rehearse again with --controller FILES.":
+  "Controller 的配置是什么？没有提供它们的文件，因此各步骤假定使用默认数据目录。请加上 --controller FILES 重新演练。"
+"In whose home folder do the servers without {0} keep their data? Set {1} to the folder that is in use, and rehearse again.":
+  "未设置 {0} 的服务把数据保存在谁的主目录中？请把 {1} 设为正在使用的目录，然后重新演练。"
+"Where are the configuration files on their hosts? Some commands need their paths. Add the scripts or units that name them with -c, and rehearse again.":
+  "配置文件在各主机上的什么位置？有些命令需要它们的路径。请补充用 -c 指定它们的脚本或 unit，然后重新演练。"
+" In a container, mqshutdown {0} makes it flush its data first.":
+  "在容器中，mqshutdown {0} 会让它先刷盘。"
+"Stop {0} in a way that keeps its platform from starting it again.{1}":
+  "停止 {0}，并确保所在平台不会再次启动它。{1}"
+"Start {0} the way you usually do, with the same volumes or folders.":
+  "照常启动 {0}，使用相同的卷或目录。"
+"Give {0} the image or folder of the {1} release.":
+  "让 {0} 使用{1}版本的镜像或目录。"
+"in a place that the files do not show":
+  "位于文件中未写明的位置"
+"In {0}:{1}, {2}":
+  "在 {0}:{1} 中，{2}"
+"Kubernetes restarts all pods of {0} when their image or command changes. With OnDelete, each takes the change only when it is deleted:":
+  "镜像或命令变化时，Kubernetes 会重启 {0} 的所有 Pod。使用 OnDelete 后，每个 Pod 只在被删除时才应用变更："
+"Applying the manifest would undo that, so change it too.":
+  "应用清单会撤销此设置，因此也要修改清单。"
+"replace the whole updateStrategy of {0} with { type: OnDelete }.":
+  "把 {0} 的整个 updateStrategy 替换为 { type: OnDelete }。"
+"Turn rolling updates of {0} back on:":
+  "重新开启 {0} 的滚动更新："
+"restore the updateStrategy of {0}, and apply the manifest.":
+  "恢复 {0} 的 updateStrategy，并应用清单。"
+"Fill in what is in angle brackets (see \"Open decisions\"), and run{0}: {1}":
+  "填写尖括号中的内容（见“待决事项”），然后执行{0}：{1}"
+" A rehearsal on Switchlab's own server cannot show them.":
+  "在 Switchlab 自带的服务端上演练无法暴露这些问题。"
+"{0}.{1} The most serious ones follow.":
+  "{0}。{1}最严重的如下。"
+"Known issue in {0}: {1}":
+  "{0} 的已知问题：{1}"
+"Before the upgrade":
+  "升级前"
+"After the upgrade":
+  "升级后"
+"Proxies are not included in a rehearsal: {0}. The proxy of a broker with --enable-proxy restarts with it, and reads conf/rmq-proxy.json of the release that runs, unless -pc names a file.":
+  "演练不包括 Proxy：{0}。带 --enable-proxy 的 Broker 重启时其 Proxy 也会重启；除非用 -pc 指定文件，Proxy 读取所运行版本的 conf/rmq-proxy.json。"
+"{0}:{1} was {2}: {3}.":
+  "{0}:{1} {2}：{3}。"
+"not followed":
+  "未能解析"
+"left out":
+  "已被略过"
+"Switchlab's own server runs without {0}.":
+  "Switchlab 自带的服务端不使用 {0}。"
+"RocketMQ reads its files as ISO-8859-1, so it sees different characters in names such as {0}. The text shows these names as you wrote them. Commands use printf to spell them as RocketMQ sees them, and assume a UTF-8 locale.":
+  "RocketMQ 按 ISO-8859-1 读取文件，因此在 {0} 这类名称中看到的是另一些字符。正文按你的写法显示这些名称；命令则用 printf 拼出 RocketMQ 看到的形式，并假定 locale 为 UTF-8。"
+"Start each server as the user who ran it before. A different user has a different home folder, and changes the owner of store files.":
+  "请用原来的用户启动每个服务。换用户会改变主目录和存储文件的属主。"
+"Find the current controller leader with mqadmin getControllerMetaData. If it is not the same as in the rehearsal, change the order so that the leader is last.":
+  "请用 mqadmin getControllerMetaData 查看当前的 Controller Leader。如果与演练时不同，请调整顺序，把 Leader 放在最后。"
+"The controllers assign the roles, so your masters may differ from those in the rehearsal. Find the current master of each group with mqadmin getSyncStateSet. If it is a different broker, swap the two brokers in every step, including the rollback.":
+  "角色由 Controller 分配，因此你的 Master 可能与演练时不同。请用 mqadmin getSyncStateSet 查看每个副本组当前的 Master。如果是另一个 Broker，请在每一步（包括回滚）中对调这两个 Broker。"
+" as {0}":
+  "（作为 {0}）"
+"This rehearsal runs Switchlab's own server{0}, not Apache RocketMQ. To rehearse with Apache RocketMQ, run:":
+  "本次演练运行的是 Switchlab 自带的服务端{0}，不是 Apache RocketMQ。如需用 Apache RocketMQ 演练，请执行："
+"{0} runs {1}, not {2}":
+  "{0} 运行的是 {1}，而不是 {2}"
+"; and {0} more":
+  "；以及另外 {0} 个"
+"Which release do you run now? No image tag or start command names it, so the plan, its settings and the advice assume {0}. mqadmin clusterList shows yours. Rehearse again with --from RELEASE.":
+  "你现在运行的是哪个版本？镜像标签和启动命令都没有写明，因此方案、配置和建议均假定为 {0}。mqadmin clusterList 会显示实际版本。请加上 --from RELEASE 重新演练。"
+"Do your servers run the releases that this plan starts from? By your files, {0}{1}. Correct --from, choose another --goal, or bring these servers to that release first.":
+  "你的服务运行的是本方案的起始版本吗？根据你的文件，{0}{1}。请更正 --from、另选 --goal，或先把这些服务升到该版本。"
+"Which release do you upgrade to? --to names no Apache release, so the steps are written for {0}. Rehearse again with --to RELEASE.":
+  "要升级到哪个版本？--to 没有指定 Apache 版本，因此步骤按 {0} 编写。请加上 --to RELEASE 重新演练。"
+"Nothing was rehearsed: this is a dry run, which starts no server.":
+  "未做任何演练：这是 --dry-run，不会启动任何服务。"
+"a failover":
+  "主备切换"
+"a disconnected master":
+  "Master 断网"
+"the rollback":
+  "回滚"
+"your own messages (--store)":
+  "你自己的消息（--store）"
+"all {0} steps":
+  "全部 {0} 步"
+"{0} of the {1} steps":
+  "{1} 步中的 {0} 步"
+" and ":
+  " 和 "
+"the steps from {0} on":
+  "从第 {0} 步起的步骤"
+"the runbook's commands, with your scripts, units, images or manifests":
+  "操作手册中的命令，以及你的脚本、unit、镜像或清单"
+"your clients and proxies":
+  "你的客户端和 Proxy"
+"Rehearsed on this machine, with {0}: {1}.":
+  "已在本机用 {0} 演练：{1}。"
+"Not rehearsed: {0}.":
+  "未演练：{0}。"
+"Switchlab's own server":
+  "Switchlab 自带的服务端"
+"{0}, after the rollback":
+  "{0}（回滚后）"
+"{0} lost.":
+  "丢失了 {0}。"
+"Consumers did not receive {0}.":
+  "消费者没有收到 {0}。"
+"The rollback lost {0}.":
+  "回滚丢失了 {0}。"
+"Messages from your stores were lost: {0}.":
+  "你的存储目录中有消息丢失：{0}。"
+"Pending messages from your stores were not delivered: {0}.":
+  "你的存储目录中有待处理的消息未被投递：{0}。"
+"{0} failed: see below.":
+  "{0}未通过，见下文。"
+"No acknowledged message was lost.":
+  "没有丢失已确认的消息。"
+"The steps lost no acknowledged message.":
+  "各步骤本身没有丢失已确认的消息。"
+"Do not upgrade this way: afterwards a failover of {0} loses acknowledged messages, which the old settings did not allow. During the upgrade itself:":
+  "不要这样升级：升级后 {0} 主备切换时会丢失已确认的消息，而原配置不允许丢失。升级过程本身的结果："
+"All {0} steps succeeded.":
+  "全部 {0} 步均成功。"
+"Deliberate data loss: {0}":
+  "有意造成的数据丢失：{0}"
+"Your messages: all {0} bytes of the log of {1} are in the log of the master of {2}.":
+  "你的消息：{1} 日志的全部 {0} 字节都在 {2} 的 Master 的日志中。"
+"Your messages: of the {0} bytes of the log of {1}, the master of {2} has the first {3}{4}.":
+  "你的消息：{1} 的日志共 {0} 字节，{2} 的 Master 有其中的前 {3} 字节{4}。"
+", because this plan starts with empty stores":
+  "，因为本方案从空的存储目录开始"
+"Failed check {0}: {1}":
+  "未通过的检查 {0}：{1}"
+"step {0} of {1}":
+  "第 {0} 步（共 {1} 步）"
+"You stopped the rehearsal after {0}.":
+  "你在{0}之后停止了演练。"
+"The rehearsal stopped before {0}, because the step is unsafe or its preconditions are not met: {1}":
+  "演练在{0}之前停止，因为该步骤不安全或前提条件不满足：{1}"
+"The upgrade failed at {0}: {1}":
+  "升级在{0}失败：{1}"
+"Writes stopped as planned, for less than {0}.":
+  "写入按计划中断，时间不到 {0}。"
+"Writes were never interrupted.":
+  "写入从未中断。"
+" and did not resume":
+  "，且没有恢复"
+"{0}{1} for {2}{3}":
+  "{0}{1} {2}{3}"
+" stopped":
+  " 中断了"
+"Writes to {0}.":
+  "写入中断时间：{0}。"
+", to ":
+  "，"
+"When you run the steps by hand, expect writes to a group to stop for {0}.":
+  "人工执行这些步骤时，预计一个副本组的写入会中断 {0}。"
+"The rollback failed: {0}":
+  "回滚失败：{0}"
+"no acknowledged message was lost":
+  "没有丢失已确认的消息"
+"{0} lost":
+  "丢失了 {0}"
+"Rollback: all {0} steps were undone in {1}, and {2}.":
+  "回滚：全部 {0} 步在 {1} 内撤销完毕，{2}。"
+"{0} stored without enough replicas":
+  "{0} 条已存储但副本不足"
+"{0} refused during planned downtime":
+  "{0} 条在计划停机期间被拒绝"
+"{0} refused outside planned downtime":
+  "{0} 条在计划停机之外被拒绝"
+"{0} timed out (the broker stored {1} of the timed-out messages anyway)":
+  "{0} 条超时（其中 {1} 条仍被 Broker 存储）"
+" The other {0} ended as follows: {1}.":
+  "其余 {0} 条的结果：{1}。"
+"without duplicates":
+  "没有重复"
+"including {0}":
+  "其中有 {0}"
+"\"Stored without enough replicas\" means that the master stored the message, but returned SLAVE_NOT_AVAILABLE or a flush timeout. A synchronous master does that while its slave is stopped, so expect it in production too.":
+  "“已存储但副本不足”指 Master 存储了消息，但返回了 SLAVE_NOT_AVAILABLE 或刷盘超时。同步复制的 Master 在 Slave 停止期间就会如此，生产环境中也会出现。"
+"\"Timed out\" means that the send got no response, for example because its broker stopped. A producer that retries such a send can create a duplicate.":
+  "“超时”指发送没有得到响应，例如因为 Broker 已停止。生产者重试这类发送可能产生重复消息。"
+", including some that were not acknowledged":
+  "，包括一些未被确认的消息"
+"Of {0} messages sent, {1} were acknowledged.{2}":
+  "共发送 {0} 条消息，{1} 条得到确认。{2}"
+"The brokers stored {0} of the {1} messages{2}. Consumers received {3}, {4}.":
+  "Broker 存储了 {1} 条消息中的 {0} 条{2}。消费者收到 {3} 条，{4}。"
+"{0} and {1} were acknowledged as well, and checked when due.":
+  "另有 {0}和 {1}得到确认，并在到期时做了检查。"
+"No delayed messages were sent, because {0}.":
+  "没有发送延迟消息，原因：{0}。"
+"delivered: {0}{1}":
+  "已投递：{0}{1}"
+", of which {0} more than once":
+  "，其中 {0} 条不止一次"
+"still waiting: {0}{1}":
+  "仍在等待：{0}{1}"
+", in a group that no longer runs: deliver them before you retire it":
+  "，所在副本组已不再运行：请在下线前投递完"
+"abandoned because no producer answered: {0}":
+  "因生产者没有应答而放弃：{0}"
+"due and not delivered: {0}":
+  "已到期但未投递：{0}"
+"lost: {0}{1}":
+  "丢失：{0}{1}"
+"Pending messages in the store of {0}: {1}; {2}.":
+  "{0} 的存储目录中待处理的消息：{1}；{2}。"
+"Conversion of {0} verified: {1}.":
+  "{0} 的转换已通过校验：{1}。"
+"in normal operation":
+  "正常运行时即可发生"
+"when {0}":
+  "触发条件：{0}"
+"This upgrade adds a way to lose messages on {0}, {1}. {2} {3}":
+  "本次升级会在 {0} 上引入一种丢消息的情形，{1}。{2} {3}"
+"There is no workaround.":
+  "没有规避办法。"
+"This upgrade adds {0} to lose messages on {1} under rare conditions":
+  "本次升级会在 {1} 上引入 {0}，它们会在罕见条件下丢消息"
+", which the releases command lists with --all. For example:":
+  "，可用 releases 命令加 --all 列出。例如："
+"While a slave is stopped, its SYNC_MASTER stores messages but returns SLAVE_NOT_AVAILABLE or FLUSH_SLAVE_TIMEOUT. If applications retry those sends, consumers receive duplicates.":
+  "Slave 停止期间，其 SYNC_MASTER 会存储消息，但返回 SLAVE_NOT_AVAILABLE 或 FLUSH_SLAVE_TIMEOUT。如果应用重试这些发送，消费者会收到重复消息。"
+"Applications must list all NameServers: {0}.":
+  "应用必须配置所有 NameServer：{0}。"
+"You do not need to upgrade client libraries. Applications must retry failed sends, because a client can take 30 s to refresh its routes after a master starts.":
+  "无需升级客户端库。应用必须重试失败的发送，因为 Master 启动后，客户端可能要 30 秒才会刷新路由。"
+"This rehearsal did not test Apache's clients. Switchlab has separate failover tests for the clients Java 4.9.7, Java 5.3.3 and Go 2.1.2.":
+  "本次演练没有测试 Apache 的客户端。Switchlab 另有针对 Java 4.9.7、Java 5.3.3 和 Go 2.1.2 客户端的主备切换测试。"
+"Back up":
+  "备份"
+"Check the network and the applications":
+  "检查网络和应用"
+"Prepare the files that the steps install":
+  "预备各步骤要安装的文件"
+"Just before step 1: check that the prepared files are current":
+  "即将执行第 1 步时：确认预备的文件没有过时"
+"Check that mqadmin works. This must list every broker:":
+  "确认 mqadmin 可用。此命令必须列出每个 Broker："
+"If a slave is behind, keep waiting as long as its lag shrinks. If the lag does not shrink, read the slave's store.log, and check that the slave can reach the master's HA port.":
+  "如果 Slave 落后，只要差距在缩小就继续等待。如果差距不缩小，请查看 Slave 的 store.log，并确认它能访问 Master 的 HA 端口。"
+"Check controllerAddr, and that the controllers have a leader. Read broker.log.":
+  "检查 controllerAddr，并确认 Controller 有 Leader。查看 broker.log。"
+"{0} responds, and its log has a new \"boot success\" line.{1}":
+  "{0} 有响应，且日志中有新的 \"boot success\" 行。{1}"
+" brokerVersionDesc shows the {0} release.":
+  "brokerVersionDesc 显示{0}版本。"
+"The process or container of {0} has exited.":
+  "{0} 的进程或容器已退出。"
+"Keep waiting as long as the server still writes to its log file. Do not use kill -9.":
+  "只要该服务还在写日志文件，就继续等待。不要使用 kill -9。"
+" A clean shutdown {0}.":
+  "正常关闭时会{0}。"
+"{0} It is killed if it takes more than {1} s ({2}).{3}":
+  "{0}如果超过 {1} 秒（{2}），它会被强制杀掉。{3}"
+"Keep waiting until that limit. If it was killed, start it on the same release so that it recovers its data. Then raise the limit, and repeat the step.":
+  "继续等待，直到该时限。如果它被强制杀掉，请用同一版本启动它以恢复数据，然后调大时限并重做本步骤。"
+"In {0}, mqadmin clusterList shows every broker that should be running. Each master has BID 0.":
+  "mqadmin clusterList 显示{0} 中所有应在运行的 Broker。每个 Master 的 BID 为 0。"
+"{0} If a broker is missing from the list, check its namesrvAddr.":
+  "{0}如果列表中缺少某个 Broker，请检查它的 namesrvAddr。"
+"Another server of the same kind as {0} responds to mqadmin without an error.":
+  "与 {0} 同类的另一个服务能正常响应 mqadmin。"
+"The route of {0} has \"perm\":4.":
+  "{0} 的路由中有 \"perm\":4。"
+"Repeat the command that forbids writes, and read its output.":
+  "重新执行禁止写入的命令，并查看其输出。"
+"commitLogMaxOffset has not changed for a minute.":
+  "commitLogMaxOffset 已有一分钟没有变化。"
+"Something is still writing: a producer with a stale route, a probe, consumer retries, or timer messages. Stop it, or roll back. Do not continue.":
+  "仍有写入：可能来自持有旧路由的生产者、探测程序、消费重试或定时消息。请停止它，或者回滚。请勿继续。"
+"If producers are sending, InTPS is above 0 for {0}. The producers' logs show no new errors.":
+  "如果生产者在发送，{0} 的 InTPS 大于 0。生产者的日志中没有新的错误。"
+"On the master of {0} (BID 0), both numbers of every scheduleMessageOffset row are equal, and for each folder N in consumequeue/{1} of its store there is a row scheduleMessageOffset_N+1: a delay level has none before its first delivery. Its commitLogMaxOffset stays the same for twice transactionCheckInterval, because each check writes the open transactions again.":
+  "在 {0} 的 Master（BID 0）上，每个 scheduleMessageOffset 行的两个数字相等，并且其存储目录的 consumequeue/{1} 下每个目录 N 都有对应的 scheduleMessageOffset_N+1 行：延迟级别在首次投递前没有这一行。其 commitLogMaxOffset 在两倍 transactionCheckInterval 的时间内保持不变，因为每次回查都会重写未决事务。"
+"Keep waiting, and keep transactional producers running. Delayed messages and retries wait for up to the longest messageDelayLevel, 2 hours by default. Do not continue: they would be lost with the store.":
+  "继续等待，并保持事务生产者运行。延迟消息和重试消息最长要等到最大的 messageDelayLevel，默认 2 小时。请勿继续：它们会随存储目录一起丢失。"
+"Every replica of {0} prints \"Diff Total: 0\". The total does not include broadcasting consumers, or a topic that a consumer group has never read on this broker or no longer subscribes to.":
+  "{0} 的每个副本都输出 \"Diff Total: 0\"。该总数不包括广播消费者，也不包括消费者组从未在此 Broker 上读取过或已不再订阅的 Topic。"
+"Keep waiting while the backlog shrinks. Otherwise start the consumers that are missing.":
+  "只要堆积在减少就继续等待。否则请启动缺少的消费者。"
+"All replicas of {0} had the same commitLogMaxOffset when they were stopped, and nothing was sent after you checked that.":
+  "{0} 的所有副本在停止时 commitLogMaxOffset 相同，且你核对之后没有再发送过消息。"
+"All replicas of {0} have the same commitLogMaxOffset.":
+  "{0} 的所有副本的 commitLogMaxOffset 相同。"
+"In {0}, each running slave reaches the commitLogMaxOffset that the master showed a moment earlier.":
+  "{0} 中每个运行中的 Slave 都达到 Master 片刻之前显示的 commitLogMaxOffset。"
+"In {0}, each running slave lists the rows that the master listed a minute earlier, with a Consumer Offset that is at least as high.":
+  "{0} 中每个运行中的 Slave 都列出 Master 一分钟前列出的各行，且 Consumer Offset 不低于当时的值。"
+"In {0}, the configuration file of each slave on 5.x has slaveReadEnable=true.":
+  "{0} 中每个 5.x Slave 的配置文件都有 slaveReadEnable=true。"
+"MasterAddr is {0}.":
+  "MasterAddr 是 {0}。"
+"Start no other broker of the group. {0} If its address is listed under two broker ids, it has run on two stores. {1}":
+  "不要启动该副本组的其他 Broker。{0}如果它的地址出现在两个 Broker id 下，说明它曾在两个存储目录上运行。{1}"
+"The MasterAddr of {0} is an address, not null.":
+  "{0} 的 MasterAddr 是一个地址，而不是 null。"
+"{0} is listed as InSyncReplica (not NotInSyncReplica), with alive=true.":
+  "{0} 被列为 InSyncReplica（而不是 NotInSyncReplica），且 alive=true。"
+"Each running controller reports the same ControllerLeaderAddress. It is the address of a running controller, not null.":
+  "每个运行中的 Controller 都报告相同的 ControllerLeaderAddress，且它是某个运行中 Controller 的地址，而不是 null。"
+"A majority of the controllers must be running and able to reach each other. {0}":
+  "必须有多数 Controller 在运行且能互相访问。{0}"
+"{0} lists every account of plain_acl.yml as a user, including those that you added.":
+  "{0} 把 plain_acl.yml 的每个账号都列为用户，包括你新增的账号。"
+"The broker has read an outdated file. Copy the current account files into the conf folder of the new release, and restart the broker. Do not upgrade another one before that.":
+  "该 Broker 读到的是过时的文件。请把当前的账号文件复制到新版本的 conf 目录，然后重启它。在此之前不要升级其他 Broker。"
+"The configuration of {0} does not have asyncLearner=true.":
+  "{0} 的配置中没有 asyncLearner=true。"
+"{0} has exited, or its log ends with an error.":
+  "{0} 已退出，或其日志以错误结尾。"
+"mqadmin getSyncStateSet prints no replica of {0}, and no error.":
+  "mqadmin getSyncStateSet 没有输出 {0} 的任何副本，也没有报错。"
+"config/topics.json and config/subscriptionGroup.json in the store of {0} have all topics and consumer groups.":
+  "{0} 的存储目录中，config/topics.json 和 config/subscriptionGroup.json 包含所有 Topic 和消费者组。"
+"The folder commitlog in the store of {0} is empty.":
+  "{0} 的存储目录中，commitlog 目录为空。"
+"The store of {0} has a folder dledger-… with files in data.":
+  "{0} 的存储目录中有 dledger-… 目录，且其 data 下有文件。"
+"The store of {0} has no folder dledger-….":
+  "{0} 的存储目录中没有 dledger-… 目录。"
+"The store of {0} has neither epochFileCheckpoint nor epochFileCheckpoint.bak.":
+  "{0} 的存储目录中既没有 epochFileCheckpoint，也没有 epochFileCheckpoint.bak。"
+"removes the file abort from the store":
+  "删除存储目录中的 abort 文件"
+"logs \"Shutdown hook over\" in broker.log":
+  "在 broker.log 中记录 \"Shutdown hook over\""
+"Read the server's log in {0}.":
+  "请查看 {0} 中该服务的日志。"
+"Check that {0}.":
+  "请确认：{0}。"
+"Do not begin yet: the steps run files that can delete the data of a server: {0}. Remove those lines, and rehearse again.":
+  "暂勿开始：各步骤要运行的文件可能删除服务的数据：{0}。请删除这些行，然后重新演练。"
+"Do not begin yet: systemd deletes this data when it stops the unit, because of PrivateTmp, DynamicUser or RuntimeDirectory: {0}. Let consumers read all its messages, and configure a folder that stays.":
+  "暂勿开始：由于 PrivateTmp、DynamicUser 或 RuntimeDirectory，systemd 停止 unit 时会删除这些数据：{0}。请让消费者读完其中的消息，并配置一个持久的目录。"
+", and without the settings that the steps add ({0})":
+  "，而且缺少各步骤添加的配置（{0}）"
+"Name the release separately for each server and rehearse again":
+  "请为每个服务单独指定版本并重新演练"
+"Pause node maintenance and autoscaling during the upgrade":
+  "请在升级期间暂停节点维护和自动伸缩"
+"Can you rule out an unplanned restart of {0}? From the switch of {1} on, it would start the new release out of order{2}. {3}, or accept the risk.":
+  "能否排除 {0} 意外重启的可能？从切换 {1} 起，它一旦重启就会提前运行新版本{2}。{3}，或接受此风险。"
+"Change the files of {0}":
+  "更换 {0} 的文件"
+"Revert the files of {0}":
+  "还原 {0} 的文件"
+"See the runbook for the whole cluster for the rest.":
+  "其余内容见整个集群的操作手册。"
+"Step {0} is done on {1}.":
+  "第 {0} 步已在 {1} 上完成。"
+"All steps up to {0} are done on the other hosts.":
+  "第 {0} 步及之前的步骤已在其他主机上完成。"
+"Step {0} is undone on {1}.":
+  "第 {0} 步已在 {1} 上撤销。"
+"All steps from {0} on are undone on the other hosts.":
+  "从第 {0} 步起的步骤已在其他主机上撤销。"
+" ({0} in your files)":
+  "（即你提供的 {0}）"
+"Create":
+  "创建"
+"Edit":
+  "编辑"
+"Leave {0} as it is.":
+  "保持 {0} 不变。"
+"Remove these lines from {0}:":
+  "从 {0} 中删除这些行："
+"Edit {0} as shown. If the file already has a line for the same key, replace it:":
+  "按如下所示编辑 {0}。如果文件中已有同名配置项，请替换那一行："
+"This must print nothing. If it names a file, prepare the copy of that file again:":
+  "此命令不应有任何输出。如果它列出了文件，请重新预备该文件的副本："
+"Prepare a copy of {0} for the new release. The number of changed lines must be {1}:":
+  "为新版本预备 {0} 的副本。改动的行数必须是 {1}："
+"Prepare a copy of {0}. Only these keys may differ: {1}.":
+  "预备 {0} 的副本。只有这些配置项可以不同：{1}。"
+"Install the prepared copy of {0}:":
+  "安装预备好的 {0}："
+"Revert the changes in {0}:":
+  "撤销对 {0} 的修改："
+"Or run:":
+  "或执行："
+"On {0}:":
+  "在 {0} 上："
+"line {0} to {1}":
+  "第 {0} 行改为 {1}"
+"In {0}, set {1}":
+  "在 {0} 中，把{1}"
+"Set in {0}: {1}":
+  "在 {0} 中设置：{1}"
+"Remove {0} from {1}{2}":
+  "从 {1} 中删除 {0}{2}"
+", and set: {0}":
+  "，并设置：{0}"
+"{0} in {1}":
+  "{1} 中的 {0}"
+"On {0}, {1}":
+  "在 {0} 上，{1}"
+"{0} and {1}":
+  "{0} 和 {1}"
+"Do not begin yet: the new release starts in a different working folder, so it will not find the data at these relative paths: {0}. Replace them with absolute paths.":
+  "暂勿开始：新版本从另一个工作目录启动，因此找不到这些相对路径下的数据：{0}。请改为绝对路径。"
+"Do not begin yet: this data is on a hostPath volume, and the manifest does not pin its pod to one node: {0}. On another node, the server starts with an empty store. Find the current node with kubectl get pods -o wide, and add a nodeSelector with its kubernetes.io/hostname. Applying that restarts the pod.":
+  "暂勿开始：这些数据在 hostPath 卷上，而清单没有把 Pod 固定到一个节点：{0}。在其他节点上，服务会以空的存储目录启动。请用 kubectl get pods -o wide 查看当前节点，并用其 kubernetes.io/hostname 添加 nodeSelector。应用该修改会重启 Pod。"
+"Do not begin yet: the files do not show where these containers keep their data: {0}. It is in the home folder of the image's user, and a new container starts with an empty store if that is on no volume, or if its image has another user. Find the current folders (mqadmin getBrokerConfig shows those of a broker), write them into the configurations ({1}), and rehearse again.":
+  "暂勿开始：文件没有表明这些容器把数据保存在哪里：{0}。数据在镜像用户的主目录中；如果该目录不在卷上，或新镜像的用户不同，新容器会以空的存储目录启动。请找到当前的目录（Broker 可用 mqadmin getBrokerConfig 查看），写入配置（{1}），然后重新演练。"
+"all data of {0} after the step that stops it, because it has no replica":
+  "{0} 的全部数据（它没有副本；请在停止它的步骤之后复制）"
+"Copy {0}: {1}":
+  "复制 {0}：{1}"
+"As a precaution, back up the topics and consumer offsets of {0}:":
+  "以防万一，备份 {0} 的 Topic 和消费位点："
+"{0} in the container, {1}":
+  "容器中的 {0}，{1}"
+"Which host paths replace the angle brackets in the commands for {0} (step {1})? Its own store is {2}; the files do not show the other paths on its host.":
+  "{0} 的命令（第 {1} 步）中的尖括号应替换为哪些宿主机路径？它自己的存储目录是 {2}；文件没有表明其宿主机上的其他路径。"
+"docker inspect lists the Source of each mount of the container.":
+  "docker inspect 会列出容器每个挂载的 Source。"
+"Run those commands in a pod that mounts the volume.":
+  "请在挂载了该卷的 Pod 中执行这些命令。"
+"Where is the store of {0} on its host (step {1})? The files show only {2} in the container, {3}. {4}":
+  "{0} 的存储目录在宿主机上的什么位置（第 {1} 步）？文件只表明它是容器中的 {2}，{3}。{4}"
+"Verdict":
+  "结论"
+"Open decisions":
+  "待决事项"
+"Preparation, without downtime":
+  "准备工作（不停机）"
+"Fix these files first, and restart their servers one at a time":
+  "请先修复这些文件，并逐个重启相应的服务"
+"Notes":
+  "注意事项"
+"Maintenance window":
+  "维护窗口"
+"Verification":
+  "验证"
+"Rollback":
+  "回滚"
+"This runbook keeps the release, {0}.":
+  "本操作手册保持版本 {0} 不变。"
+"This runbook upgrades from {0} to {1}.":
+  "本操作手册从 {0} 升级到 {1}。"
+"Release":
+  "版本"
+"The steps below show the paths of the files that you rehearsed with. If you rehearsed with copies, edit the files that your servers really use.":
+  "以下步骤显示的是演练所用文件的路径。如果演练用的是副本，请编辑服务实际使用的文件。"
+"This is the only group, so the whole cluster refuses writes meanwhile.":
+  "这是唯一的副本组，因此在此期间整个集群都拒绝写入。"
+"Meanwhile, producers send to the other groups, provided that those groups also have the topic.":
+  "在此期间，生产者会发往其他副本组，前提是那些副本组也有该 Topic。"
+"None of the steps below stops writes.":
+  "以下步骤都不会中断写入。"
+"Downtime begins: writes to {0} stop with this step.":
+  "停机开始：{0} 的写入从本步骤起中断。"
+"Reads from {0} stop with this step.":
+  "{0} 的读取从本步骤起中断。"
+"No rollback from here on":
+  "从这里起无法回滚"
+"Data loss":
+  "数据丢失"
+"Downtime ends: {0} accepts writes again after this step.":
+  "停机结束：本步骤之后 {0} 恢复写入。"
+"Rehearsed":
+  "演练结果"
+"Step {0}. {1}":
+  "第 {0} 步：{1}"
+"Steps {0} to {1}. {2}":
+  "第 {0} 至 {1} 步：{2}"
+"Only if":
+  "前提条件"
+"Roll back if you cannot fix the cause.":
+  "如果无法排除原因，请回滚。"
+"Expect":
+  "预期结果"
+"If not within {0} minutes":
+  "若 {0} 分钟内未达到"
+" There is no rollback past step {0}.":
+  "第 {0} 步之后无法回滚。"
+"The entries below undo the steps in reverse order. Skip the entries for steps that you never started, and carry out all the others. If a step failed, skip the checks before its own entry.{0}":
+  "以下各项按相反的顺序撤销各步骤。跳过从未开始的步骤，其余各项都要执行。如果某一步失败了，请跳过它对应那一项的前提检查。{0}"
+"A rollback can lose data":
+  "回滚可能丢失数据"
+"Open this only to roll back":
+  "仅在需要回滚时展开"
+"{0} (undoes step {1})":
+  "{0}（撤销第 {1} 步）"
+"{0} (undoes steps {1} to {2})":
+  "{0}（撤销第 {1} 至 {2} 步）"
+"this data is not on a volume, and is deleted with its container":
+  "这些数据不在卷上，会随容器一起删除"
+"Let consumers read all its messages, and mount a volume there.":
+  "请让消费者读完其中的消息，并在那里挂载一个卷。"
+"Find the volume's name with docker inspect, and write it in front of the path, as in -v NAME:/path.":
+  "请用 docker inspect 查出卷名，并写在路径之前，如 -v NAME:/path。"
+"For one container at a time: stop it, copy the folder out with docker cp, and mount the copy at the same path.":
+  "每次处理一个容器：停止它，用 docker cp 复制出该目录，再把副本挂载到同一路径。"
+"this data is in memory or in a container with --rm, and is deleted as soon as the container stops":
+  "这些数据在内存中或在带 --rm 的容器中，容器一停止就会被删除"
+"Do not stop it yet. {0}":
+  "暂时不要停止它。{0}"
+"this data is at a relative path, below the image's working folder, which no volume keeps across images":
+  "这些数据位于镜像工作目录下的相对路径，更换镜像后没有卷会保留它"
+"Find the folder in the container, put it on a volume, and write its absolute path into the configuration.":
+  "请在容器中找到该目录，把它放到卷上，并把绝对路径写入配置。"
+"this data is on an anonymous volume, and the new container gets another, empty one":
+  "这些数据在匿名卷上，新容器会得到另一个空卷"
+"this data is on an anonymous volume, which Docker deletes when it stops a container with --rm":
+  "这些数据在匿名卷上，Docker 停止带 --rm 的容器时会删除该卷"
+"Before you stop it, keep the volume in use with docker create --volumes-from CONTAINER IMAGE. {0}":
+  "停止它之前，请用 docker create --volumes-from CONTAINER IMAGE 保持对该卷的占用。{0}"
+"the name of this volume or host folder depends on the release or on each run of the script, so the new container may get an empty one":
+  "该卷或宿主机目录的名称随版本或脚本的每次运行而变，新容器可能得到一个空的"
+"Write the name that docker inspect shows for the running container into the file.":
+  "请把 docker inspect 对运行中容器显示的名称写入文件。"
+"this data is on an inline CSI volume or in a folder that is named after its pod, and a recreated pod may get an empty one":
+  "这些数据在内联 CSI 卷上或以 Pod 命名的目录中，重建的 Pod 可能得到一个空的"
+"Let consumers read all its messages, and mount a volume claim there, without such a subPathExpr.":
+  "请让消费者读完其中的消息，并在那里挂载 PVC，不要使用这样的 subPathExpr。"
+"the steps scale down a StatefulSet with whenScaled: Delete, which deletes the volume claim with this data":
+  "各步骤会缩容带有 whenScaled: Delete 的 StatefulSet，从而删除存有这些数据的 PVC"
+"Set whenScaled to Retain and apply the manifest first, as the preparation shows.":
+  "请按准备工作所示，先把 whenScaled 设为 Retain 并应用清单。"
+"Mount a persistent volume there.":
+  "请在那里挂载持久卷。"
+"Assuming that the image has the home folder of apache/rocketmq, {0} Run \"echo $HOME\" in the container. Only if it prints /home/rocketmq: {1}":
+  "假定镜像的主目录与 apache/rocketmq 相同，则{0} 请在容器中执行 \"echo $HOME\"。仅当它输出 /home/rocketmq 时：{1}"
+"Do not begin yet: {0} {1}":
+  "暂勿开始：{0} {1}"
+"{0} to {1} seconds":
+  "{0} 至 {1} 秒"
+"about {0} minutes":
+  "约 {0} 分钟"
+"{0} to {1} minutes":
+  "{0} 至 {1} 分钟"
+"Check that the hosts can reach each other on these ports: {0}":
+  "确认各主机能通过这些端口互相访问：{0}"
+"No step stops writes.":
+  "没有步骤会中断写入。"
+"Writes to a group stop {0} times, first at step {1}. Expect {2} for the longest stop.":
+  "副本组的写入共中断 {0} 次，第一次在第 {1} 步。最长的一次预计 {2}。"
+"If {0} is the master of {1}, writes pause until another replica has taken over.":
+  "如果 {0} 是 {1} 的 Master，写入会暂停，直到另一个副本接替。"
+"Downtime begins: writes to {0} stop with this entry.":
+  "停机开始：{0} 的写入从本项起中断。"
+"Downtime ends: {0} accepts writes again after this entry.":
+  "停机结束：本项之后 {0} 恢复写入。"
+" Reads stop at step {0}.":
+  "读取在第 {0} 步中断。"
+"{0}: writes stop at step {1}, and no step resumes them.{2}":
+  "{0}：写入在第 {1} 步中断，之后不再恢复。{2}"
+"{0}: writes stop at step {1} and resume at step {2}. Expect {3}.{4}":
+  "{0}：写入在第 {1} 步中断，在第 {2} 步恢复。预计 {3}。{4}"
+"The rollback makes {0} the master of {1} again. Messages that it has not copied from a later master are lost. If a failover has happened, stop the writes just before you roll this group back:":
+  "回滚会让 {0} 重新成为 {1} 的 Master。它尚未从后来的 Master 复制的消息会丢失。如果发生过主备切换，请在即将回滚该副本组时停止写入："
+"Wait 30 s. Continue when commitLogMaxOffset of {0} reaches the value that the current master showed a moment earlier.":
+  "等待 30 秒。当 {0} 的 commitLogMaxOffset 达到当前 Master 片刻之前显示的值时再继续。"
+"This risk applies once step {0} has started. {1} {2}":
+  "第 {0} 步开始后即有此风险。{1} {2}"
+" (assumed)":
+  "（假定）"
+"Switch the release of":
+  "切换版本："
+"Configure":
+  "配置"
+"Revert the configuration of":
+  "还原配置："
+"Forbid writes to":
+  "禁止写入"
+"Allow writes to":
+  "允许写入"
+"Freeze the log of":
+  "冻结日志："
+"Unfreeze the log of":
+  "解冻日志："
+"Wait for":
+  "等待"
+"Copy data to":
+  "复制数据到"
+"Empty the store of":
+  "清空存储目录："
+"Delete files of":
+  "删除文件："
+"Convert the store of":
+  "转换存储目录："
+"Restore the old store of":
+  "恢复旧的存储目录："
+"done in":
+  "已完成，用时"
+"failed after":
+  "失败，用时"
+"not done, stopped after":
+  "未执行，中止前用时"
+"{0} This is safe only if {1}.":
+  "{0}只有满足以下条件才安全：{1}。"
+"{0} is not the {1}, which has BID 0. If it is, swap it with {2} in the remaining steps, and in their rollback.":
+  "{0} 不是 {1}（BID 为 0 的那个）。如果是，请在其余步骤及其回滚中把它与 {2} 对调。"
+"commitLogMaxOffset of {0} is still the value that the other replicas had when they stopped. If it has grown, start them again, and wait until the offsets are equal.":
+  "{0} 的 commitLogMaxOffset 仍等于其他副本停止时的值。如果它增长了，请重新启动那些副本，并等到位点相同。"
+"On your admin host":
+  "在运维主机上"
+"On {0}":
+  "在 {0} 上"
+"By hand":
+  "手动操作"
+"Do not begin yet: {0} ignores enableACL in {1}, so the proxy of an upgraded broker would accept gRPC clients without an account. Set authenticationEnabled and authorizationEnabled, with their providers, in the file that the new release reads.":
+  "暂勿开始：{0} 会忽略 {1} 中的 enableACL，升级后 Broker 的 Proxy 将接受没有账号的 gRPC 客户端。请在新版本读取的文件中设置 authenticationEnabled 和 authorizationEnabled 及其 Provider。"
+"These names resolve only in the network of the containers. From a container there that has Node.js and Switchlab":
+  "这些名称只能在容器网络内解析。请在该网络中装有 Node.js 和 Switchlab 的容器里"
+"From a host that has Switchlab and can reach the servers":
+  "请在装有 Switchlab 且能访问各服务的主机上"
+"{0}, run this command. If it reports errors, check whether the upgrade caused them:":
+  "{0}执行此命令。如果报告错误，请检查是否由升级引起："
+"Check the running cluster":
+  "检查运行中的集群"
+"Optional: try a failover":
+  "可选：试做一次主备切换"
+"Do this only on the broker that is the master now. ":
+  "只在当前是 Master 的 Broker 上执行。"
+"{0}Writes to {1} pause for up to 30 s. Continue only if this shows {2} as MasterAddr, and every replica as InSyncReplica:":
+  "{0}{1} 的写入最多暂停 30 秒。仅当此命令显示 MasterAddr 为 {2}，且每个副本都是 InSyncReplica 时才继续："
+"Stop {0}:":
+  "停止 {0}："
+"Within 30 s this must show another MasterAddr, and producers must recover. If not, read the controller leader's log:":
+  "30 秒内此命令必须显示另一个 MasterAddr，生产者也必须恢复。否则请查看 Controller Leader 的日志："
+"In either case, start {0} again, and wait until it is an InSyncReplica:":
+  "无论结果如何，都要重新启动 {0}，并等到它成为 InSyncReplica："
+"Your files define no user with full permissions on every broker, so the rehearsal adds one: {0}.":
+  "你的文件没有定义对每个 Broker 都有全部权限的用户，因此演练添加了一个：{0}。"
+"No plain_acl.yml was found next to {0}, so the rehearsal writes one that allows the servers and its own clients.":
+  "{0} 旁没有 plain_acl.yml，因此演练生成了一份，允许各服务和演练自己的客户端访问。"
+"globalWhiteRemoteAddresses does not include {0}. In the rehearsal all servers share one address, so all of them are allowed.":
+  "globalWhiteRemoteAddresses 不包含 {0}。演练中所有服务共用一个地址，因此都被允许访问。"
+"On this machine, clients have the same address as the servers, so brokers with aclEnable accept them without checking their account.":
+  "在本机上客户端与服务地址相同，因此开启 aclEnable 的 Broker 不检查账号就会接受它们。"
+"a restart undoes changes made with mqadmin updateBrokerConfig":
+  "重启会撤销用 mqadmin updateBrokerConfig 做的修改"
+"Brokers cannot write to the configuration that you mount, so {0}.":
+  "Broker 无法写入你挂载的配置，因此{0}。"
+"The configuration is mounted as a single file. {0} cannot write to it, so {1}. From {2} on, a broker writes all its keys into it.":
+  "配置以单个文件挂载。{0} 无法写入它，因此{1}。从 {2} 起，Broker 会把所有配置项写入该文件。"
+"{0} does not exist on this machine, so the rehearsal uses RocketMQ's test-mode certificate.":
+  "本机上没有 {0}，因此演练使用 RocketMQ 测试模式的证书。"
+"{0}: the rehearsal generates its own certificates, so it does not test yours.":
+  "{0}：演练自行生成证书，因此没有测试你的证书。"
+"Move a cluster in controller mode from accounts in plain_acl.yml to users and rules":
+  "把 Controller 模式的集群从 plain_acl.yml 账号迁移到用户和规则"
+"The brokers switch from aclEnable to authenticationEnabled and authorizationEnabled, one replica at a time, the master last. At startup, each broker creates users from the accounts in its plain_acl.yml. Clients keep their credentials. IP allow lists no longer apply. Message traces and offset queries now need permissions that plain_acl.yml does not list. Rejected requests get response code 16 instead of 1.":
+  "Broker 逐个副本从 aclEnable 切换到 authenticationEnabled 和 authorizationEnabled，Master 最后。每个 Broker 启动时根据其 plain_acl.yml 中的账号创建用户。客户端的凭据不变。IP 白名单不再生效。消息轨迹和位点查询需要 plain_acl.yml 中没有的权限。被拒绝的请求得到的响应码由 1 变为 16。"
+"Prepare the accounts":
+  "准备账号"
+"Find the clients that connect without an account: scripts, monitoring and others whose address is in globalWhiteRemoteAddresses. Give each an account in the plain_acl.yml of every broker, and configure the client with its credentials. The new access control has no IP allow list that skips authentication.":
+  "找出不带账号连接的客户端：脚本、监控，以及地址在 globalWhiteRemoteAddresses 中的其他客户端。在每个 Broker 的 plain_acl.yml 中为它们各建一个账号，并给客户端配置凭据。新的权限控制没有可跳过认证的 IP 白名单。"
+"In the plain_acl.yml of every broker, add RMQ_SYS_TRACE_TOPIC=PUB to the topicPerms of accounts whose clients send traces. The files must be the same on all brokers.":
+  "在每个 Broker 的 plain_acl.yml 中，为需要发送消息轨迹的账号在 topicPerms 里添加 RMQ_SYS_TRACE_TOPIC=PUB。所有 Broker 上的文件必须相同。"
+"The new release creates users from the files in its own conf folder, which lack these changes. Copy the account files again, and also one that -Drocketmq.acl.plain.file names. From now on, change no account until the last step.":
+  "新版本根据其自身 conf 目录中的文件创建用户，而那些文件还没有这些修改。请重新复制账号文件，包括 -Drocketmq.acl.plain.file 指定的文件。从现在起到最后一步，不要再修改任何账号。"
+"Migrate each slave":
+  "逐个迁移 Slave"
+"Stop {name}:":
+  "停止 {name}："
+"Start {name}:":
+  "启动 {name}："
+"Switch {name} to the new release:":
+  "把 {name} 切换到新版本："
+"Do not change the store folder of {name}, {store}.":
+  "不要改动 {name} 的存储目录 {store}。"
+"Switch {name} to the old release:":
+  "把 {name} 切换到旧版本："
+"Use the credentials of an account that has admin: true in plain_acl.yml. Use the same account on every broker.":
+  "请使用 plain_acl.yml 中带有 admin: true 的账号的凭据。每个 Broker 都用同一个账号。"
+"Without this change, a master on the new release can acknowledge messages that no slave has.":
+  "不做此修改，新版本的 Master 可能确认任何 Slave 上都没有的消息。"
+"Once it is in sync, its broker.log must have no new \"SyncTopicConfig Exception\".":
+  "同步完成后，其 broker.log 中不应再出现新的 \"SyncTopicConfig Exception\"。"
+"Clients that query the offsets or statistics of a topic need the Get permission. Grant it to each such user with the mqadmin command updateAcl and the actions Sub,Get. Users and rules are not replicated, so repeat this on every broker. This must then list Get for each of these users:":
+  "查询 Topic 位点或统计信息的客户端需要 Get 权限。请用 mqadmin 的 updateAcl 命令给每个此类用户授予 Sub,Get。用户和规则不会被复制，因此要在每个 Broker 上重复。之后此命令必须为这些用户都列出 Get："
+"Migrate each master":
+  "逐个迁移 Master"
+"Finish the migration":
+  "完成迁移"
+"No restart is needed. While this key is set, a user that you delete is created again at the next start.":
+  "无需重启。只要还设置着此配置项，被删除的用户就会在下次启动时重新创建。"
+"Upgrade a master/slave cluster with plain_acl.yml, and move it to users and rules and then to controller mode":
+  "升级使用 plain_acl.yml 的主备集群，先迁移到用户和规则，再迁移到 Controller 模式"
+"From 5.3.3 on, brokers ignore plain_acl.yml. In the first stage, the servers are upgraded one at a time and keep their roles, and each broker creates users from its accounts. The cluster can stay like that for any length of time. In the second stage, the controllers start, and each broker group moves to controller mode with its existing data.":
+  "从 5.3.3 起，Broker 忽略 plain_acl.yml。第一阶段逐个升级服务，角色不变，每个 Broker 根据其账号创建用户。集群可以在此状态下运行任意长的时间。第二阶段启动 Controller，各副本组带着现有数据迁移到 Controller 模式。"
+"Add replicas to running groups in controller mode":
+  "为运行中的 Controller 模式副本组增加副本"
+"Each new replica gets a copy of its master's commit log, and then starts and catches up. No running server is restarted.":
+  "每个新副本先取得 Master 的 CommitLog 的拷贝，然后启动并追上进度。运行中的服务都无需重启。"
+"Add each replica":
+  "逐个增加副本"
+"MasterAddr must be {master.address}. If it is not, copy from the current master instead:":
+  "MasterAddr 必须是 {master.address}。如果不是，请改从当前的 Master 复制："
+"An empty replica receives nothing from a master that still has files from before controller mode and has deleted others. As the broker's user, copy the running master's epochs and log. Adapt the paths if storePathCommitLog or storePathEpochFile is elsewhere. The file abort makes {name} build its queues from the whole log:":
+  "如果 Master 仍有进入 Controller 模式之前的文件，同时又删除过其他文件，空的副本将收不到任何数据。请以 Broker 的用户复制运行中 Master 的 epoch 文件和日志。如果 storePathCommitLog 或 storePathEpochFile 在别处，请调整路径。abort 文件会让 {name} 根据整个日志重建队列："
+"If rsync reports an error or vanished files, or the master has changed, remove the copy and repeat this step. A broker never replicates a gap in its log.":
+  "如果 rsync 报告错误或文件消失，或者 Master 已经变化，请删除拷贝并重做本步骤。Broker 永远不会补齐日志中的缺口。"
+"Empty {store}, except for brokerIdentity, with which another attempt keeps the same broker id.":
+  "清空 {store}，但保留 brokerIdentity，以便再次尝试时沿用同一个 Broker id。"
+"Without this change, the broker builds its queues from only the last files of the log.":
+  "不做此修改，Broker 只会根据日志的最后几个文件重建队列。"
+"Move the whole cluster to controller mode: NameServers, controllers, broker groups":
+  "把整个集群迁移到 Controller 模式：NameServer、Controller、副本组"
+"NameServers are upgraded one by one, then the controllers start, then each broker group is upgraded and moved to controller mode with its existing data.":
+  "先逐个升级 NameServer，再启动 Controller，然后升级各副本组，并带着现有数据迁移到 Controller 模式。"
+"Upgrade a cluster in controller mode from 5.0.0 or 5.1.0, with slaves fully caught up":
+  "从 5.0.0 或 5.1.0 升级 Controller 模式的集群（Slave 已完全追上）"
+"Controllers on 5.1.1 and later cannot read the data of older controllers. The new controllers start without data while the brokers keep running. Then each group refuses writes until its slaves have caught up, stops, and starts again with the new release, the old master first.":
+  "5.1.1 及之后的 Controller 无法读取更早版本的数据。新的 Controller 以空数据启动，Broker 保持运行。随后各副本组拒绝写入，等 Slave 追上后停止，再以新版本启动，原 Master 最先启动。"
+"Start new controllers without old data":
+  "不带旧数据启动新的 Controller"
+"Stop the controller:":
+  "停止 Controller："
+"The brokers keep running, but failover is not possible from now on.":
+  "Broker 继续运行，但从现在起无法进行主备切换。"
+"Start the controller:":
+  "启动 Controller："
+"Back up the controller's data to a new folder:":
+  "把 Controller 的数据备份到新目录："
+"Empty {store}. If controllerStorePath is not set, the data is in the user's home folder: in DledgerController up to 5.1.4, and in DLedgerController from 5.2.0 on.":
+  "清空 {store}。如果没有设置 controllerStorePath，数据在用户的主目录中：5.1.4 及之前是 DledgerController，5.2.0 起是 DLedgerController。"
+"Empty {store}, and restore the backup:":
+  "清空 {store}，并恢复备份："
+"Start the controller on the new release:":
+  "以新版本启动 Controller："
+"Once the controllers have a leader, check that they list no brokers yet:":
+  "Controller 选出 Leader 后，确认它们还没有列出任何 Broker："
+"Upgrade the broker group":
+  "升级副本组"
+"Forbid writes to {name}:":
+  "禁止写入 {name}："
+"Producers stop sending to {group} within 30 s, when they refresh their routes.":
+  "生产者会在 30 秒内刷新路由，并停止向 {group} 发送。"
+"Wait until commitLogMaxOffset has not changed for a minute. Sends that are already in flight are still acknowledged, and delayed messages are appended when they fall due, so the wait can last as long as your longest delay:":
+  "等到 commitLogMaxOffset 一分钟不再变化。已在途的发送仍会被确认，延迟消息到期时也会追加，因此等待时间可能长达你最长的延迟："
+"Wait until commitLogMaxOffset of {name} equals that of the other replicas of {group}:":
+  "等到 {name} 的 commitLogMaxOffset 与 {group} 的其他副本相同："
+"Controllers on the new release do not recognize a broker that restarts on the old release.":
+  "新版本的 Controller 不识别以旧版本重启的 Broker。"
+"Delete epochFileCheckpoint and epochFileCheckpoint.bak. If storePathEpochFile is not set, they are in ~/store up to 5.1.0, and in {store} from 5.1.1 on. Delete them in both places.":
+  "删除 epochFileCheckpoint 和 epochFileCheckpoint.bak。如果没有设置 storePathEpochFile，5.1.0 及之前它们在 ~/store，5.1.1 起在 {store}。两处都要删除。"
+"Start the old master first:":
+  "先启动原 Master："
+"Wrong order, to show the loss: upgrade from 5.0.0 or 5.1.0 and start a slave first":
+  "错误顺序（用于演示丢失）：从 5.0.0 或 5.1.0 升级并先启动 Slave"
+"Controllers without data elect the first broker that starts. A slave that lags behind becomes master, and the messages that it does not have are lost. This plan only shows the loss.":
+  "没有数据的 Controller 会选举最先启动的 Broker。落后的 Slave 成为 Master，它没有的消息就会丢失。本方案仅用于演示丢失。"
+"No action is needed. The master keeps accepting messages, so the slaves of {group} fall behind.":
+  "无需操作。Master 继续接收消息，因此 {group} 的 Slave 会落后。"
+"Start {name} first:":
+  "先启动 {name}："
+"A slave with a shorter log becomes master, and the messages that only the old master has are lost.":
+  "日志较短的 Slave 成为 Master，只有原 Master 才有的消息会丢失。"
+"Start the old master:":
+  "启动原 Master："
+"Upgrade a cluster in controller mode from 5.0.0 or 5.1.0, with slaves that lag behind":
+  "从 5.0.0 或 5.1.0 升级 Controller 模式的集群（Slave 有落后）"
+"Controllers on 5.1.1 and later cannot read the data of older controllers. The new controllers start without data while the brokers keep running. Then each group stops and starts again with the new release, the old master first. On Apache releases up to 5.5.0, a slave whose log is shorter than its master's does not join the SyncStateSet, so empty the slaves' stores before they start, or use the plan with slaves fully caught up.":
+  "5.1.1 及之后的 Controller 无法读取更早版本的数据。新的 Controller 以空数据启动，Broker 保持运行。随后各副本组停止，再以新版本启动，原 Master 最先启动。在 5.5.0 及之前的 Apache 版本上，日志比 Master 短的 Slave 不会加入 SyncStateSet，因此请在启动 Slave 之前清空其存储目录，或使用 Slave 已完全追上的方案。"
+"Move controllers into the NameServers":
+  "把 Controller 迁入 NameServer"
+"One at a time, each controller moves into the NameServer on its host. It keeps its address, its membership in the Raft group and its data.":
+  "逐个把 Controller 迁入同一主机上的 NameServer，其地址、Raft 组成员身份和数据保持不变。"
+"Move each controller into a NameServer":
+  "逐个把 Controller 迁入 NameServer"
+"Stop the NameServer:":
+  "停止 NameServer："
+"Start the NameServer:":
+  "启动 NameServer："
+"Also add the controller's settings unchanged, including controllerStorePath.":
+  "同时原样加入 Controller 的配置，包括 controllerStorePath。"
+"Also remove the controller's settings from this file.":
+  "同时从此文件中删除 Controller 的配置。"
+"Replace a single controller with three":
+  "把单个 Controller 扩为三个"
+"Controllers read the members of their Raft group from their configuration files, and members cannot be added while the group is running. The controller that has the data starts first, because the two new ones would form a majority without data.":
+  "Controller 从配置文件读取 Raft 组的成员，运行期间无法添加成员。有数据的 Controller 必须最先启动，否则两个新成员会组成没有数据的多数派。"
+"Restart the single controller with all three in its peer list":
+  "把三个成员都写入成员列表，重启原有的 Controller"
+"The brokers keep running without it, but failover is not possible.":
+  "没有它 Broker 仍继续运行，但无法进行主备切换。"
+"Start the controller that has the data before any other:":
+  "最先启动有数据的 Controller："
+"It cannot become the leader until a second controller is running.":
+  "在第二个 Controller 运行之前，它无法成为 Leader。"
+"Start each new controller":
+  "逐个启动新的 Controller"
+"Start a new controller:":
+  "启动新的 Controller："
+"Check that it reports the leader, and the same master as before:":
+  "确认它报告了 Leader，且 Master 与之前相同："
+"List all three controllers in each slave's controllerAddr":
+  "在每个 Slave 的 controllerAddr 中列出全部三个 Controller"
+"List all three controllers in each master's controllerAddr":
+  "在每个 Master 的 controllerAddr 中列出全部三个 Controller"
+"Move controllers out of the NameServers":
+  "把 Controller 迁出 NameServer"
+"One at a time, each embedded controller becomes a standalone process. It keeps its address, its membership in the Raft group and its data. To the brokers, this looks like a controller restart.":
+  "逐个把内嵌的 Controller 改为独立进程，其地址、Raft 组成员身份和数据保持不变。对 Broker 而言，这相当于一次 Controller 重启。"
+"Move each controller out of its NameServer":
+  "逐个把 Controller 迁出 NameServer"
+"Put the NameServer's controller settings, including controllerStorePath, in {conf}. Then start the controller:":
+  "把 NameServer 中的 Controller 配置（包括 controllerStorePath）写入 {conf}，然后启动 Controller："
+"Upgrade controllers from 5.1.1 … 5.1.4 to 5.2.0 or later, and keep their data in the default folder":
+  "把 Controller 从 5.1.1 … 5.1.4 升级到 5.2.0 或更高版本，并保留默认目录中的数据"
+"Without controllerStorePath, a controller keeps its data in DledgerController up to 5.1.4 and in DLedgerController from 5.2.0 on. The upgraded controller would start without data, so the plan first sets controllerStorePath to the old folder.":
+  "未设置 controllerStorePath 时，Controller 的数据在 5.1.4 及之前位于 DledgerController，5.2.0 起位于 DLedgerController。升级后的 Controller 会以空数据启动，因此本方案先把 controllerStorePath 设为旧目录。"
+"Upgrade the controllers and keep their data folder":
+  "升级 Controller 并保留其数据目录"
+"Once the controllers have a leader, check that they report the master immediately:":
+  "Controller 选出 Leader 后，确认它们立即报告 Master："
+"Replace DLedger groups with new groups in controller mode":
+  "用 Controller 模式的新副本组取代 DLedger 副本组"
+"New groups in controller mode take over the traffic. The old groups stop when all their messages are consumed, and are retired with their data.":
+  "Controller 模式的新副本组接管流量。旧副本组在消息全部被消费后停止，连同数据一起下线。"
+"Start a new group alongside the old one":
+  "在旧副本组旁启动新副本组"
+"Copy config/topics.json and config/subscriptionGroup.json from {master.name} ({master.store}) to {store}/config.":
+  "把 config/topics.json 和 config/subscriptionGroup.json 从 {master.name}（{master.store}）复制到 {store}/config。"
+"Empty {store}.":
+  "清空 {store}。"
+"This makes replication in the new group synchronous, as it is in the DLedger group.":
+  "这使新副本组与 DLedger 副本组一样采用同步复制。"
+"Start {name} under its new broker name, before the other brokers of its group:":
+  "以新的 Broker 名称启动 {name}，先于同组的其他 Broker："
+"It becomes the master, so it must not have asyncLearner=true.":
+  "它将成为 Master，因此不能设置 asyncLearner=true。"
+"The new group accepts messages from now on. To remove it, first drain it in the way this plan drains the old group.":
+  "新副本组从现在起接收消息。如需移除它，须先像本方案处理旧副本组那样把它排空。"
+"Start {name} under its new broker name:":
+  "以新的 Broker 名称启动 {name}："
+"Drain and stop the old group":
+  "排空并停止旧副本组"
+"Forbid writes to {name}, since any replica can become the leader:":
+  "禁止写入 {name}，因为任何副本都可能成为 Leader："
+"Allow writes to {name}:":
+  "允许写入 {name}："
+"Wait until commitLogMaxOffset has not changed for a minute, because sends that are already in flight are still acknowledged:":
+  "等到 commitLogMaxOffset 一分钟不再变化，因为已在途的发送仍会被确认："
+"Wait until the master of {group} has delivered its delayed messages and retries, and has no open transaction. No backlog includes them, and they can take 2 hours with the default messageDelayLevel.":
+  "等到 {group} 的 Master 投递完延迟消息和重试消息，且没有未决事务。堆积量不包含它们；按默认的 messageDelayLevel 可能需要 2 小时。"
+"Wait until no consumer group has a backlog on {name}, or until its oldest message is older than any consumer needs:":
+  "等到所有消费者组在 {name} 上都没有堆积，或其最早的消息已早于任何消费者所需："
+"Empty the DLedger groups, one by one, and restart them in controller mode":
+  "逐个清空 DLedger 副本组，并以 Controller 模式重启"
+"Only a DLedger broker can read a DLedger log. Each group is drained, emptied except for its topics and consumer groups, and started again. The other groups take the traffic meanwhile.":
+  "只有 DLedger Broker 能读取 DLedger 日志。各副本组先排空，再清除 Topic 和消费者组以外的数据，然后重新启动。其间流量由其他副本组承担。"
+"Move the broker group to controller mode":
+  "把副本组迁移到 Controller 模式"
+"Wait until {store}/config/topics.json and subscriptionGroup.json list every topic and consumer group. A slave copies them from its master every 10 s.":
+  "等到 {store}/config/topics.json 和 subscriptionGroup.json 列出所有 Topic 和消费者组。Slave 每 10 秒从 Master 复制一次。"
+"Back up the store to a new folder:":
+  "把存储目录备份到新目录："
+"Then remove everything in {store} except config/topics.json and config/subscriptionGroup.json.":
+  "然后删除 {store} 中除 config/topics.json 和 config/subscriptionGroup.json 之外的所有内容。"
+"The group's messages are deleted. They have been delivered and consumed, and remain only in the backup.":
+  "该副本组的消息被删除。它们已被投递和消费，此后只存在于备份中。"
+"DLedger mode and controller mode cannot both be enabled.":
+  "DLedger 模式和 Controller 模式不能同时开启。"
+"This keeps replication synchronous, as it was with DLedger.":
+  "这使复制与使用 DLedger 时一样保持同步。"
+"Unsupported, to show why it fails: open a DLedger store with a plain broker":
+  "不受支持（用于演示失败原因）：用普通 Broker 打开 DLedger 存储目录"
+"Only a DLedger broker can read a DLedger log. A plain broker finds no messages in such a store, and may delete its consume queues. This plan only shows what happens.":
+  "只有 DLedger Broker 能读取 DLedger 日志。普通 Broker 在这样的存储目录中找不到消息，还可能删除其 ConsumeQueue。本方案仅用于演示后果。"
+"It must refuse the store.":
+  "它必须拒绝该存储目录。"
+"A plain broker does not read a DLedger log. It starts with an empty log, and deletes the consume queues.":
+  "普通 Broker 不读取 DLedger 日志。它会以空日志启动，并删除 ConsumeQueue。"
+"Upgrade DLedger groups and keep them in DLedger mode":
+  "升级 DLedger 副本组，并保持 DLedger 模式"
+"The servers are upgraded one at a time: NameServers, followers, leaders. The groups elect their own leaders before and after the upgrade, and their data is not changed.":
+  "逐个升级服务：NameServer、Follower、Leader。升级前后副本组都自行选举 Leader，数据不变。"
+"Upgrade each NameServer":
+  "逐个升级 NameServer"
+"Start the NameServer on the new release:":
+  "以新版本启动 NameServer："
+"Upgrade each follower":
+  "逐个升级 Follower"
+"The other brokers of {group} keep running. If this one was the leader, they elect a new leader.":
+  "{group} 的其他 Broker 继续运行。如果它原是 Leader，它们会选出新的 Leader。"
+"Its commitLogMaxOffset must reach the value that the leader showed a moment earlier:":
+  "其 commitLogMaxOffset 必须达到 Leader 片刻之前显示的值："
+"Upgrade each leader":
+  "逐个升级 Leader"
+"Move DLedger groups to controller mode with their messages":
+  "把 DLedger 副本组连同消息迁移到 Controller 模式"
+"Each group stops, its stores are converted, and the same brokers start in controller mode. Every message keeps its queue and offset. The old stores are kept next to the new ones. The other groups take the traffic meanwhile.":
+  "各副本组停止后转换存储目录，原来的 Broker 再以 Controller 模式启动。每条消息的队列和位点不变。旧的存储目录保留在新目录旁。其间流量由其他副本组承担。"
+"From now on, do not create or change any topic or consumer group. Wait until config/topics.json and subscriptionGroup.json in {store} list all of them. Replicas copy them from their master every 10 s.":
+  "从现在起，不要创建或修改任何 Topic 或消费者组。等到 {store} 中的 config/topics.json 和 subscriptionGroup.json 把它们全部列出。副本每 10 秒从 Master 复制一次。"
+"Save the consumer offsets of {name}. You will compare them before you allow writes again:":
+  "保存 {name} 的消费位点。重新允许写入之前要与之比较："
+"Keep brokerPermission=4 until the last step. Rollback is possible as long as no new messages are written.":
+  "在最后一步之前保持 brokerPermission=4。只要没有写入新消息，就可以回滚。"
+"Write a one-line summary of the log:":
+  "生成一行日志摘要："
+"Collect the summary lines of all replicas of {group} in one file, group.txt, and copy it to each of their hosts.":
+  "把 {group} 所有副本的摘要行汇总到文件 group.txt，并复制到它们的每台主机。"
+"Convert the store:":
+  "转换存储目录："
+"Only if that command exited with code 0, replace the old store with the new one:":
+  "仅当该命令的退出码为 0 时，才用新的存储目录替换旧的："
+"If the conversion prints another location for the commit log, back up what is there, and move the new log to it. A broker that starts without its commit log deletes all consume queues.":
+  "如果转换输出了 CommitLog 的另一个位置，请备份那里的内容，再把新日志移过去。没有 CommitLog 就启动的 Broker 会删除所有 ConsumeQueue。"
+"Put the old store back:":
+  "放回旧的存储目录："
+"If you backed up a commit log from another location, restore it too.":
+  "如果备份过其他位置的 CommitLog，也要恢复。"
+"If the conversion told you to start another broker first, start that one instead.":
+  "如果转换提示先启动另一个 Broker，请改为启动那一个。"
+"Check that {name} lists every row that you saved when you forbade writes, with a Consumer Offset that is at least as high:":
+  "确认 {name} 列出了禁止写入时保存的每一行，且 Consumer Offset 不低于当时的值："
+"Check that {conf} no longer has brokerPermission=4.":
+  "确认 {conf} 中已没有 brokerPermission=4。"
+"New messages are only in the new stores. A rollback to the old stores loses these messages, and consumers receive again what they have read since the group stopped.":
+  "新消息只在新的存储目录中。回滚到旧的存储目录会丢失这些消息，消费者也会再次收到副本组停止以来已读过的消息。"
+"Upgrade a cluster in controller mode, and move it from accounts in plain_acl.yml to users and rules":
+  "升级 Controller 模式的集群，并从 plain_acl.yml 账号迁移到用户和规则"
+"From 5.3.3 on, brokers ignore plain_acl.yml, and aclEnable has no effect. Each broker therefore gets authenticationEnabled and authorizationEnabled with the new release, and creates users from its accounts. NameServers and controllers are upgraded first.":
+  "从 5.3.3 起，Broker 忽略 plain_acl.yml，aclEnable 不再生效。因此每个 Broker 在升级时开启 authenticationEnabled 和 authorizationEnabled，并根据其账号创建用户。先升级 NameServer 和 Controller。"
+"Upgrade a cluster in controller mode":
+  "升级 Controller 模式的集群"
+"The servers are upgraded one at a time: NameServers, controllers, slaves, masters. When a master stops, another replica takes over before it is restarted.":
+  "逐个升级服务：NameServer、Controller、Slave、Master。Master 停止后，先由另一个副本接替，再重启它。"
+"Upgrade each slave":
+  "逐个升级 Slave"
+"Upgrade each master":
+  "逐个升级 Master"
+"Wait until a broker other than {master.address} is the master:":
+  "等到 {master.address} 以外的某个 Broker 成为 Master："
+"Upgrade a master/slave cluster, and move it from accounts in plain_acl.yml to users and rules":
+  "升级主备集群，并从 plain_acl.yml 账号迁移到用户和规则"
+"The servers are upgraded one at a time: NameServers, slaves, masters. From 5.3.3 on, brokers ignore plain_acl.yml, and aclEnable has no effect. Each broker therefore gets authenticationEnabled and authorizationEnabled with the new release, and creates users from its accounts. Clients keep their credentials. IP allow lists no longer apply. Message traces and offset queries now need permissions that plain_acl.yml does not list.":
+  "逐个升级服务：NameServer、Slave、Master。从 5.3.3 起，Broker 忽略 plain_acl.yml，aclEnable 不再生效。因此每个 Broker 在升级时开启 authenticationEnabled 和 authorizationEnabled，并根据其账号创建用户。客户端的凭据不变。IP 白名单不再生效。消息轨迹和位点查询需要 plain_acl.yml 中没有的权限。"
+"From 5.0.0 on, consumers need slaveReadEnable=true to read from a slave while its master is down.":
+  "从 5.0.0 起，需要 slaveReadEnable=true，消费者才能在 Master 停止期间从 Slave 读取。"
+"This keeps replication synchronous: from 5.0.0 on, a SYNC_MASTER does not wait for a slave unless inSyncReplicas=2 is set. Every broker of the group gets the same two lines. The old release ignores them.":
+  "这使复制保持同步：从 5.0.0 起，除非设置 inSyncReplicas=2，SYNC_MASTER 不会等待 Slave。副本组的每个 Broker 都加上同样的两行。旧版本会忽略它们。"
+"Wait until the broker.log of {name} has had no new \"SyncTopicConfig Exception\" for two minutes. This shows that its master accepts its requests, which a slave sends once a minute. Then compare the consumer offsets of {master.name} with those of {name}:":
+  "等到 {name} 的 broker.log 连续两分钟没有新的 \"SyncTopicConfig Exception\"。这说明 Master 接受了 Slave 每分钟发送一次的请求。然后比较 {master.name} 与 {name} 的消费位点："
+"Do not use kill -9. A killed master can restart with a shorter commit log than its slave's, and a slave that is ahead of its master stops replicating. While the master is down, ordered consumers (MessageListenerOrderly) get nothing from {group}, because only the master grants their queue locks.":
+  "不要使用 kill -9。被强制杀掉的 Master 重启后，其 CommitLog 可能比 Slave 的短，而进度超过 Master 的 Slave 会停止复制。Master 停止期间，顺序消费者（MessageListenerOrderly）收不到 {group} 的消息，因为只有 Master 才能授予队列锁。"
+"Start {name} immediately:":
+  "立即启动 {name}："
+"Upgrade a master/slave cluster and keep its roles":
+  "升级主备集群，角色保持不变"
+"The servers are upgraded one at a time: NameServers, slaves, masters. The cluster has no controllers before or after the upgrade.":
+  "逐个升级服务：NameServer、Slave、Master。升级前后集群都没有 Controller。"
+"Move master/slave groups to controller mode, with slaves fully caught up":
+  "把主备副本组迁移到 Controller 模式（Slave 已完全追上）"
+"Each group refuses writes until all replicas have the same log. Then its brokers stop, and start again in controller mode with their existing data. The other groups take the traffic meanwhile.":
+  "各副本组拒绝写入，直到所有副本的日志相同。随后其 Broker 停止，再带着现有数据以 Controller 模式启动。其间流量由其他副本组承担。"
+"Wait until writes have been forbidden for 30 s. {name} still appends delayed messages and retries when they fall due. With the role SLAVE, it keeps them for later, and still replicates its log. While a transaction is open, the frozen master tries to write it again without a pause, which can take most of a core and log megabytes of errors per second until it stops. The transaction is kept. Check that the disk of its logs has room, and go on without delay.":
+  "等到禁止写入已满 30 秒。{name} 仍会追加到期的延迟消息和重试消息。角色改为 SLAVE 后，它会把这些消息留待以后处理，同时继续复制日志。如果有未决事务，被冻结的 Master 会不停地尝试重写它，在停止之前可能占用将近一个 CPU 核，每秒产生数 MB 的错误日志。该事务不会丢失。请确认日志所在磁盘有足够空间，并尽快继续。"
+"Wait until commitLogMaxOffset of {name} reaches the value that the master of {group} showed a moment earlier:":
+  "等到 {name} 的 commitLogMaxOffset 达到 {group} 的 Master 片刻之前显示的值："
+"Skip neither change: the old release cannot start with a file that the new one has rewritten, and the master must refuse writes until its slaves are back. Start {name}:":
+  "这两项修改都不能跳过：旧版本无法用被新版本重写过的文件启动，而且在 Slave 恢复之前 Master 必须拒绝写入。启动 {name}："
+"From now on the controllers assign roles and broker ids.":
+  "从现在起，角色和 Broker id 由 Controller 分配。"
+"This keeps replication synchronous: SYNC_MASTER has no effect in controller mode.":
+  "这使复制保持同步：SYNC_MASTER 在 Controller 模式下不起作用。"
+"Add standalone controllers, keep the old NameServers":
+  "增加独立的 Controller，保留旧的 NameServer"
+"The NameServers are not changed. New controllers start, and then each broker group is upgraded and moved to controller mode with its existing data.":
+  "NameServer 不变。先启动新的 Controller，然后升级各副本组，并带着现有数据迁移到 Controller 模式。"
+"Start the controllers":
+  "启动 Controller"
+"Start a controller on the new release:":
+  "以新版本启动 Controller："
+"Wait until the controllers have a leader:":
+  "等到 Controller 选出 Leader："
+"Move master/slave groups to controller mode, by copying each master's store to its slaves":
+  "把主备副本组迁移到 Controller 模式（把 Master 的存储目录复制给 Slave）"
+"Slaves that are too far behind do not have to catch up: they get a copy of the stopped master's store.":
+  "落后太多的 Slave 无需追赶：它们直接取得已停止的 Master 的存储目录的拷贝。"
+"If storePathCommitLog is outside the store, back up the commit log too.":
+  "如果 storePathCommitLog 在存储目录之外，也要备份 CommitLog。"
+"Empty {store}, and any storePathCommitLog folders outside it.":
+  "清空 {store}，以及在它之外的 storePathCommitLog 目录。"
+"Restore the backup of the store:":
+  "恢复存储目录的备份："
+"If you backed up the commit log separately, restore it too.":
+  "如果单独备份过 CommitLog，也要恢复。"
+"Copy the stopped master's store to {store}:":
+  "把已停止的 Master 的存储目录复制到 {store}："
+"If storePathCommitLog is outside the store, copy the commit log in the same way.":
+  "如果 storePathCommitLog 在存储目录之外，用同样的方法复制 CommitLog。"
+"Move master/slave groups to controller mode with slaves that lag behind, the master first":
+  "把主备副本组迁移到 Controller 模式（Slave 有落后，Master 先启动）"
+"Writes continue until the master stops, so it has messages that its slaves do not have. The master starts first, so nothing is lost. On Apache releases up to 5.5.0, a slave whose log is shorter than its master's does not join the SyncStateSet, so empty the slaves' stores before they start.":
+  "写入持续到 Master 停止，因此它有 Slave 没有的消息。Master 最先启动，所以不会丢失消息。在 5.5.0 及之前的 Apache 版本上，日志比 Master 短的 Slave 不会加入 SyncStateSet，因此请在启动 Slave 之前清空其存储目录。"
+"Wrong order, to show the loss: a slave that lags behind starts before the old master":
+  "错误顺序（用于演示丢失）：落后的 Slave 先于原 Master 启动"
+"Controllers elect the first broker of a group that starts. A slave that lags behind becomes master, and the messages that only the old master has are lost. This plan only shows the loss.":
+  "Controller 会选举副本组中最先启动的 Broker。落后的 Slave 成为 Master，只有原 Master 才有的消息就会丢失。本方案仅用于演示丢失。"
+"Upgrade NameServers and controllers, and keep the brokers as they are":
+  "升级 NameServer 和 Controller，Broker 保持不变"
+"The servers are upgraded one at a time. A NameServer with an embedded controller is treated as a controller. The controller leader is upgraded last, so that only one election is needed.":
+  "逐个升级服务。内嵌 Controller 的 NameServer 按 Controller 处理。Controller Leader 最后升级，这样只需选举一次。"
+"Upgrade each controller, the leader last":
+  "逐个升级 Controller，Leader 最后"
+"Replace ~ with the home folder of the user who runs the controller. Without this key, releases from 5.2.0 on look for the controller's data in a different folder.":
+  "请把 ~ 替换为运行 Controller 的用户的主目录。没有此配置项，5.2.0 起的版本会到另一个目录查找 Controller 的数据。"
+"Start {name} on the new release:":
+  "以新版本启动 {name}："
+"Upgrade the NameServers, one by one":
+  "逐个升级 NameServer"
+"After its restart, a NameServer gets its routes from the brokers again. Meanwhile clients and brokers use the others.":
+  "NameServer 重启后会从 Broker 重新获得路由。其间客户端和 Broker 使用其他 NameServer。"
+"Restart every broker, one replica at a time":
+  "逐个副本重启所有 Broker"
+"Slaves restart first, and each is in sync again before the next one stops. The master restarts last, and another replica takes its place.":
+  "先重启 Slave，每个都恢复同步后再停止下一个。Master 最后重启，由另一个副本接替它。"
+"Restart each slave":
+  "逐个重启 Slave"
+"Restart each master":
+  "逐个重启 Master"
+"is not running (connection refused)":
+  "没有运行（连接被拒绝）"
+"accepts connections but does not respond":
+  "接受连接但没有响应"
+"does not respond":
+  "没有响应"
+"closes the connection without responding":
+  "未响应就关闭了连接"
+"does not speak RocketMQ's protocol":
+  "使用的不是 RocketMQ 协议"
+"is not running ({0})":
+  "没有运行（{0}）"
+"cannot be reached from this machine: {0}":
+  "无法从本机访问：{0}"
+"old":
+  "旧"
+"new":
+  "新"
+"undone":
+  "撤销"
+"done":
+  "完成"
+"Position:{0}":
+  "当前进度：{0}"
+"WARNING:{0}":
+  "警告：{0}"
+"each group":
+  "每个副本组"
+"group {0}":
+  "副本组 {0}"
+"groups {0}":
+  "副本组 {0}"
+"No file was given for the {0} {1}: it runs with default settings here. If it has a file, add --{2} <file>.":
+  "没有提供 {0} {1} 的文件，因此它在这里以默认配置运行。如果有文件，请加上 --{2} <file>。"
+"No file was given for the {0}s {1}: they run with default settings here. If they have files, add --{2} <file>.":
+  "没有提供 {0} {1} 的文件，因此它们在这里以默认配置运行。如果有文件，请加上 --{2} <file>。"
+"In {0}:":
+  "在{0}中："
+" in {0}":
+  "（在{0}中）"
+"the folder where the host has {0}{1}":
+  "该主机上 {0}{1} 所在的目录"
+"Start":
+  "启动"
+"Stop":
+  "停止"
+"Check":
+  "检查"
+"Add accounts":
+  "添加账号："
+"Copy accounts":
+  "复制账号："
+"By hand: ":
+  "手动操作："
+"Copy":
+  "复制"
+"Copied":
+  "已复制"
+"Press Ctrl-C":
+  "请按 Ctrl-C"
+"Clear ticks":
+  "清除勾选"
+"Clear all ticks?":
+  "清除所有勾选？"
+"This browser does not let the page save its ticks.":
+  "此浏览器不允许页面保存勾选状态。"
+"This plan leaves the {0} on {1}.":
+  "本方案让 {0} 保持在 {1}。"
+"This plan assumes that the {0} already run {1}. Their upgrade is not rehearsed.":
+  "本方案假定 {0} 已运行 {1}，没有演练它们的升级。"
+" and the ":
+  " 和 "
+"All {0} steps are done.":
+  "全部 {0} 步均已完成。"
+"{0} Record: {1}":
+  "{0}记录：{1}"
+"{0} has no master: {1} is running on a different store than before. It has broker id {2} now, and the SyncStateSet has its former id {3}":
+  "{0} 没有 Master：{1} 正在与之前不同的存储目录上运行。它现在的 Broker id 是 {2}，而 SyncStateSet 中是它原来的 id {3}"
+"Check which of the two stores has your messages in its commitlog folder. Stop the broker, delete nothing, and do not run cleanBrokerMetadata. If it is the former store, start the broker on that one. Otherwise never start the former store again.":
+  "请检查两个存储目录中哪一个的 commitlog 目录有你的消息。停止该 Broker，不要删除任何东西，也不要执行 cleanBrokerMetadata。如果是先前的存储目录，请用它启动 Broker；否则绝不要再用先前的存储目录启动。"
+"a group of two brokers then refuses writes after a failover until its second replica is back, so add a third replica":
+  "两副本的副本组在主备切换后会拒绝写入，直到第二个副本恢复，因此请增加第三个副本"
+"message":
+  "条消息"
+"acknowledged message":
+  "条已确认的消息"
+"acknowledged message was":
+  "条已确认的消息"
+"stored message":
+  "条已存储的消息"
+"delayed message":
+  "条延迟消息"
+"retry":
+  "条重试消息"
+"duplicate":
+  "条重复消息"
+"check":
+  "项检查"
+"way":
+  "种情形"
+"replication":
+  "复制方式"
+"the minimum number of copies of an acknowledged message":
+  "已确认消息的最少副本数"
+"flushing":
+  "刷盘方式"
+"access":
+  "访问权限"
+"the location of the data":
+  "数据位置"
+"the list of ports":
+  "端口列表"
+"reading from slaves":
+  "从 Slave 读取"
+"the maximum heap":
+  "最大堆内存"
+"synchronous":
+  "同步"
+"asynchronous":
+  "异步"
+"allowed":
+  "允许"
+"refused":
+  "拒绝"
+"open to anyone":
+  "对所有人开放"
+"unlimited for every account":
+  "所有账号均不受限"
+"limited to accounts and their permissions":
+  "仅限账号及其权限"

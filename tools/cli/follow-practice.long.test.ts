@@ -1,0 +1,52 @@
+import path from 'node:path';
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { execa } from 'execa';
+import { projectRoot } from '../base/paths/project-root.ts';
+import { until } from '../base/waiting/until.ts';
+import { temporaryFolder } from '../lab/machine/folders.ts';
+
+test('follow can be practised on a local cluster as the manual says, in Chinese', async () => {
+  await using folder = await temporaryFolder();
+  await using running = new AsyncDisposableStack();
+  const env = {
+    INIT_CWD: folder.path,
+    SWITCHLAB_OUTPUT: path.join(folder.path, 'results'),
+    XDG_STATE_HOME: folder.path,
+  };
+  const run = (name: string, ...args: string[]) =>
+    execa(process.execPath, ['--disable-warning=ExperimentalWarning', `tools/cli/${name}.ts`, ...args], {
+      cwd: projectRoot,
+      env,
+      reject: false,
+      all: true,
+    });
+  const succeed = async (name: string, ...args: string[]) => {
+    const { exitCode, all, stdout } = await run(name, ...args);
+    assert.equal(exitCode, 0, all);
+    return stdout;
+  };
+  const cluster = (...args: string[]) => succeed('cluster', ...args, '--name', 'practice');
+  running.defer(async () => void (await cluster('down')));
+  const { namesrvAddr } = JSON.parse(await cluster('up', '--json')) as { namesrvAddr: string };
+  await run('doctor', '--live', namesrvAddr, '--save', 'site');
+  await succeed('rehearse', 'site', '--goal', 'restart', '--dry-run', '--name', 'practice', '--language', 'zh-CN');
+
+  const follow = run('follow', 'results/practice', '--live', namesrvAddr);
+  running.defer(() => void follow.kill());
+  let printed = '';
+  follow.stdout.on('data', (chunk: Buffer) => (printed += String(chunk)));
+  const commands = ['kill broker-a-1', 'start broker-a-1', 'kill broker-a-0', 'start broker-a-0'];
+  for (const [i, command] of commands.entries()) {
+    await until(
+      'follow shows the next step',
+      () => printed,
+      (text) => text.split('，共 4 步').length > i + 1,
+      { deadlineMs: 60_000 },
+    );
+    await cluster(...command.split(' '));
+  }
+  assert.equal((await follow).exitCode, 0, printed);
+  console.log(printed);
+  assert.match(await succeed('follow', 'results/practice', '--back', '--language', 'en'), /Undo step/);
+});

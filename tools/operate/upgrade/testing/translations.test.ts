@@ -1,0 +1,71 @@
+import path from 'node:path';
+import assert from 'node:assert/strict';
+import { globSync, readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { projectRoot } from '../../../base/paths/project-root.ts';
+import { inLanguage, translationsOf } from '../../../base/text/language.ts';
+import { type PlanStep, planNames, readPlan } from '../../../lab/upgrade/plan-file.ts';
+import { renderMarkdown } from '../runbook/runbook-markdown.ts';
+import { runbookFor } from './cases.fixture.ts';
+import { dryRunOf } from './dry-run.fixture.ts';
+import { codeBlocksIn, nightSite } from './night-site.fixture.ts';
+
+const chinese = translationsOf('zh-CN');
+const sources = globSync('tools/**/*.ts', { cwd: projectRoot })
+  .filter((file) => !/\.(test|fixture)\.ts$/.test(file))
+  .map((file) => readFileSync(path.join(projectRoot, file), 'utf8'));
+
+/** The key of the template literal whose text begins at `start`. */
+function keyAt(source: string, start: number): string {
+  let [key, values, depth] = ['', 0, 0];
+  for (let i = start; depth > 0 || source[i] !== '`'; i++)
+    if (depth > 0) depth += Number(source[i] === '{') - Number(source[i] === '}');
+    else if (source.startsWith('${', i)) [key, depth, i] = [`${key}{${values++}}`, 1, i + 1];
+    else key += source[i];
+  return key;
+}
+
+const marked = sources
+  .filter((source) => source.includes('/language.ts'))
+  .flatMap((source) => Array.from(source.matchAll(/(?<=[\s({[])t`/g), ({ index }) => keyAt(source, index + 2)));
+const proseOf = ({ hand, rollback, noReturn, harm }: PlanStep) => [hand, rollback?.hand, noReturn, harm?.what].flat();
+const ofPlans = planNames()
+  .map(readPlan)
+  .flatMap(({ title, about, stages }) => [title, about, stages.map((stage) => [stage.title, stage.steps.map(proseOf)])])
+  .flat(4)
+  .filter((text) => typeof text === 'string');
+
+test('every marked text and all prose of the plans has a translation, and every translation is in use', () => {
+  const wanted = new Set([...marked, ...ofPlans]);
+  assert.deepEqual(
+    [...wanted].filter((key) => !chinese.has(key)),
+    [],
+  );
+  const isData = (key: string) => sources.some((source) => source.includes(`'${key}'`));
+  assert.deepEqual(
+    [...chinese.keys()].filter((key) => !wanted.has(key) && !isData(key)),
+    [],
+  );
+});
+
+test('a translation has the values, options, settings and releases of its original', () => {
+  const fixed = (text: string) =>
+    new Set(text.match(/\{[\w.]+\}|--(?!dry-run)[a-z]+|\b[a-z]+[A-Z]\w+(=\w+)?|\d\.\d\.\d/g));
+  for (const [english, translation] of chinese) assert.deepEqual(fixed(translation), fixed(english), english);
+});
+
+test('the Chinese runbook has the commands of the English one on every platform', async () => {
+  for (const site of ['two-hosts-with-accounts', 'units-execstop', 'compose-two-files', 'statefulsets', 'operator']) {
+    const pageOf = async () => renderMarkdown((await runbookFor({ paths: [site], to: '5.3.1' })).runbook);
+    assert.deepEqual(codeBlocksIn(await inLanguage('zh-CN', pageOf)), codeBlocksIn(await pageOf()), site);
+  }
+});
+
+test('--language leaves no English sentence in the steps and the rollback', async () => {
+  const { written } = await dryRunOf(nightSite(), { language: 'zh-CN' });
+  const [, steps] = String(written.get('runbook.md')).split('## 维护窗口');
+  // Known issues, which the warnings before the rollback quote, are not translated.
+  const prose = steps!.replace(/### 回滚可能[^]*<details>/, '').replaceAll(/^```\w[^]*?^```|"[^"\n]*"/gm, '');
+  assert.equal(prose.match(/\b[a-z]+ [a-z]+ [a-z]+\b/gi), null);
+  assert.match(String(written.get('runbook.html')), /lang="zh-CN"[^]*<a href="#rollback">回滚/);
+});
