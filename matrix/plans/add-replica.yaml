@@ -35,11 +35,14 @@ stages:
           - { run: [rsync, -aSL, '{master.host}:{master.store}/commitlog/', '{store}/commitlog/'] }
           - { run: [touch, '{store}/abort'] }
           - >-
+            If mkdir finds an existing log, check the host and delete nothing.
             If rsync reports an error or vanished files, or the master has changed, remove the copy and repeat this step. A broker
             never replicates a gap in its log.
         rollback:
           do: { clear: { except: [brokerIdentity] } }
-          hand: ['Empty {store}, except for brokerIdentity, with which another attempt keeps the same broker id.']
+          hand:
+            - 'Wait until another broker is master, and mqadmin getSyncStateSet no longer lists {address} as InSyncReplica.'
+            - 'Empty {store}, except for brokerIdentity, with which another attempt keeps the same broker id.'
       - do: { set: { commitLogRecoverMaxNum: 1000000 } }
         onlyTo: '>=5.4.0'
         requirement: CTL-DSN-20

@@ -1543,8 +1543,8 @@
   "MasterAddr 必须是 {master.address}。如果不是，请改从当前的 Master 复制："
 "An empty replica receives nothing from a master that still has files from before controller mode and has deleted others. As the broker's user, copy the running master's epochs and log. Adapt the paths if storePathCommitLog or storePathEpochFile is elsewhere. The file abort makes {name} build its queues from the whole log:":
   "如果 Master 仍有进入 Controller 模式之前的文件，同时又删除过其他文件，空的副本将收不到任何数据。请以 Broker 的用户复制运行中 Master 的 epoch 文件和日志。如果 storePathCommitLog 或 storePathEpochFile 在别处，请调整路径。abort 文件会让 {name} 根据整个日志重建队列："
-"If rsync reports an error or vanished files, or the master has changed, remove the copy and repeat this step. A broker never replicates a gap in its log.":
-  "如果 rsync 报告错误或文件消失，或者 Master 已经变化，请删除拷贝并重做本步骤。Broker 永远不会补齐日志中的缺口。"
+"If mkdir finds an existing log, check the host and delete nothing. If rsync reports an error or vanished files, or the master has changed, remove the copy and repeat this step. A broker never replicates a gap in its log.":
+  "如果 mkdir 发现已有日志，请核对主机，不要删除任何东西。如果 rsync 报告错误或文件消失，或者 Master 已经变化，请删除拷贝并重做本步骤。Broker 永远不会补齐日志中的缺口。"
 "Empty {store}, except for brokerIdentity, with which another attempt keeps the same broker id.":
   "清空 {store}，但保留 brokerIdentity，以便再次尝试时沿用同一个 Broker id。"
 "Without this change, the broker builds its queues from only the last files of the log.":
@@ -1997,3 +1997,7 @@
   "所有账号均不受限"
 "limited to accounts and their permissions":
   "仅限账号及其权限"
+"Wait until another broker is master, and mqadmin getSyncStateSet no longer lists {address} as InSyncReplica.":
+  "等到 Master 是另一个 Broker，且 mqadmin getSyncStateSet 不再把 {address} 列为 InSyncReplica。"
+"Give its bin and conf folders the changes that your other brokers have, such as the choice of Java, the heap size and the accounts.":
+  "把其他 Broker 的 bin 和 conf 目录中的修改（如所用的 Java、堆大小和账号）同样应用到这里。"

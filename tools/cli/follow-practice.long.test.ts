@@ -47,6 +47,5 @@ test('follow can be practised on a local cluster as the manual says, in Chinese'
     await cluster(...command.split(' '));
   }
   assert.equal((await follow).exitCode, 0, printed);
-  console.log(printed);
   assert.match(await succeed('follow', 'results/practice', '--back', '--language', 'en'), /Undo step/);
 });

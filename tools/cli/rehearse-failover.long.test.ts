@@ -33,7 +33,7 @@ test('the trial failover loses nothing after a plan that keeps the group synchro
   assert.equal(exitCode, 0, all);
   assert.ok(group.sent > 0, all);
   assert.deepEqual([group.wasSynchronous, group.acknowledged, group.lost], [true, 0, 0]);
-assert.equal(disconnected.lost, 0, all);
+  assert.equal(disconnected.lost, 0, all);
 });
 
 test('the trial failover detects message loss if the plan omits the "keep synchronous" step', async (t) => {
@@ -49,5 +49,5 @@ test('the trial failover detects message loss if the plan omits the "keep synchr
   assert.ok(group.acknowledged > 0, all);
   assert.equal(group.lost, group.acknowledged);
   assert.equal(group.wasSynchronous, true);
-assert.ok(disconnected.lost! > 0, all);
+  assert.ok(disconnected.lost! > 0, all);
 });

@@ -1,15 +1,23 @@
 // Editing a file while its server is stopped prolongs the downtime, and invites mistakes. Where a command can make the
 // changes, the preparation makes them in a copy on the host, and the step only installs that copy.
 
-import type { PlanVerb } from '../action.ts';
-import type { ScriptStep } from '../script.ts';
+import type { PlanVerb, PlanAction } from '../action.ts';
+
 import { type SiteMember, operationsOf, roleModeOf } from '../site.ts';
 import { type FileChange, type Instruction, type SettingsEdit, distinct, isFileChange } from './instruction.ts';
 import { type KeyChange, mergedChanges } from './key-changes.ts';
 
+interface Step {
+  readonly number: number;
+  readonly action: PlanAction;
+  readonly members: readonly SiteMember[];
+  readonly hand: readonly Instruction[];
+  readonly rollback: { readonly hand: readonly Instruction[] } | null;
+}
+
 /** A change of a file in a step. */
 interface Use {
-  readonly step: ScriptStep;
+  readonly step: Step;
   readonly host: string | null;
   readonly part: FileChange;
 }
@@ -40,7 +48,7 @@ export function isPlainChange({ pathOnHost, within, changes, prepared }: Setting
 }
 
 /** Marks the changes that can be prepared, and their rollback. */
-export function withPreparedFiles(script: readonly ScriptStep[]): ScriptStep[] {
+export function withPreparedFiles<S extends Step>(script: readonly S[]): S[] {
   const visits = script.flatMap((step) => step.members.map((member) => ({ member, step })));
   const byMember = Map.groupBy(visits, ({ member }) => member);
   const stepsOf = (member: SiteMember) => byMember.get(member)!.map(({ step }) => step);
@@ -60,7 +68,7 @@ export function withPreparedFiles(script: readonly ScriptStep[]): ScriptStep[] {
 }
 
 /** For each prepared file, all changes up to the step that installs its copy. */
-export function preparedCopiesOf(script: readonly ScriptStep[]): { host: string | null; of: FileChange }[] {
+export function preparedCopiesOf(script: readonly Step[]): { host: string | null; of: FileChange }[] {
   return usesByFile(script).flatMap((uses) => {
     const included = uses.slice(0, uses.findLastIndex(({ part }) => part.prepared === 'install') + 1);
     if (included.length === 0) return [];
@@ -73,7 +81,7 @@ export function preparedCopiesOf(script: readonly ScriptStep[]): { host: string 
   });
 }
 
-function usesByFile(script: readonly ScriptStep[]): Use[][] {
+function usesByFile(script: readonly Step[]): Use[][] {
   const uses = script.flatMap((step) =>
     step.hand.flatMap(({ host, parts }) => parts.filter(isFileChange).map((part) => ({ step, host, part }))),
   );
@@ -89,7 +97,7 @@ function isOneEdit(uses: readonly Use[]): boolean {
 }
 
 /** The changes between a server's first stop and its start, if the content of its file is known until then. */
-function preparedSettings(uses: readonly Use[], stepsOf: (member: SiteMember) => readonly ScriptStep[]): Use[] {
+function preparedSettings(uses: readonly Use[], stepsOf: (member: SiteMember) => readonly Step[]): Use[] {
   const {
     step: first,
     host,
@@ -104,7 +112,7 @@ function preparedSettings(uses: readonly Use[], stepsOf: (member: SiteMember) =>
   if (stop === undefined || start === undefined) return [];
   const { pathOnHost } = operationsOf(member).conf(false);
   const earlier = uses.filter(({ step }) => step.number < start);
-  const isKnown = ({ number, action: { verb } }: ScriptStep) =>
+  const isKnown = ({ number, action: { verb } }: Step) =>
     number >= start ||
     (verb === 'set' || verb === 'unset' ? earlier.some(({ step }) => step.number === number) : predictable.has(verb));
   const isPlain = ({ part }: Use) => part.kind === 'settings' && part.pathOnHost === pathOnHost && isPlainChange(part);

@@ -1,6 +1,5 @@
 import { t } from '../../../base/text/language.ts';
 import { type FileEdit, type InstructionPart, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
-import type { HostLaunch } from './launch.ts';
 import type { Platform } from './platform.ts';
 import type { DeployedServer } from '../site/server.ts';
 import { abridgeChangedLine, omissionMark } from './excerpt.ts';
@@ -36,7 +35,10 @@ export function editPartsFor(release: 'old' | 'new', edits: readonly FileEdit[])
 }
 
 /** Says where the host has the file of an edit, if the edit shows whole ASCII lines that a command can replace. */
-export function withPlaceOnHost(part: InstructionPart, unit: HostLaunch['unit']): InstructionPart {
+export function withPlaceOnHost(
+  part: InstructionPart,
+  unit: { readonly path: string; readonly name: string } | null,
+): InstructionPart {
   if (part.kind !== 'edit' || part.lines.some(({ before, after }) => !before || /[^ -~]/.test(before + after)))
     return part;
   return { ...part, onHost: { unit: part.file === unit?.path ? unit.name : null } };

@@ -202,7 +202,7 @@ export function mqadminIn(
 const ignoresJavaHome = ({ rocketmq }: Target) => rocketmq !== null && gte(rocketmq, '5.1.0');
 
 export function installReleaseTask(
-  { machine }: DeployedServer,
+  { machine, role, joins }: DeployedServer,
   home: string | null,
   { from, to }: PlatformContext,
 ): PlatformTask {
@@ -210,10 +210,19 @@ export function installReleaseTask(
   const changesJava = ignoresJavaHome(to) && !ignoresJavaHome(from);
   const why = t`From 5.1.0 on, the Linux start scripts may choose the wrong Java. They look for javac in PATH even if JAVA_HOME is set, and fail if they find no javac.`;
   const release = rocketmq === null ? t`the new release` : t`the ${rocketmq} binary release`;
+  const likeOthers =
+    joins && role === 'broker'
+      ? [
+          manualWork(
+            'copy',
+            t`Give its bin and conf folders the changes that your other brokers have, such as the choice of Java, the heap size and the accounts.`,
+          ),
+        ]
+      : [];
   if (home === null) {
     const java = t`${why} To keep using your current Java, remove the call to find_java_home from bin/runbroker.sh and bin/runserver.sh.`;
     const unpack = manualWork('install', t`Unpack ${release} into a separate folder.`);
-    return { kind: 'install', parts: [unpack, ...(changesJava ? [manualWork('edit', java)] : [])] };
+    return { kind: 'install', parts: [unpack, ...(changesJava ? [manualWork('edit', java)] : []), ...likeOthers] };
   }
   const scripts = ['runbroker.sh', 'runserver.sh'].map((name) => `${home}/bin/${name}`);
   const keepJava = [
@@ -227,6 +236,7 @@ export function installReleaseTask(
       manualWork('install', t`Unpack ${release} as ${home}. Check that it is in place:`, home),
       check,
       ...(changesJava ? keepJava : []),
+      ...likeOthers,
     ],
   };
 }

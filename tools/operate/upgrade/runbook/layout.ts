@@ -96,20 +96,15 @@ function maintenanceWindow({ outages, hasOneGroup, steps }: Runbook): RunbookBlo
       ...banner(dark, number, (groups) => t`Reads from ${groups} stop with this step.`),
       ...(noReturn === null ? [] : [paragraph(noReturn, { label: t`No rollback from here on`, tone: 'warning' })]),
       ...(harm === null ? [] : [paragraph(harm, { label: t`Data loss`, tone: 'warning' })]),
-
       ...taskBlocks(`step-${number}`, own.hand),
       ...expectation(own.after, number < firstIrreversible),
       ...banner(resuming, number, (groups) => t`Downtime ends: ${groups} accepts writes again after this step.`),
       ...(rehearsed === null ? [] : [paragraph(rehearsed, { label: t`Rehearsed`, tone: 'aside' })]),
     ];
-    return [
-      ...(stage === entries[i - 1]?.stage ? [] : [heading(stage)]),
-      step(
-        `step-${number}`,
-        number === lastNumber ? t`Step ${number}. ${title}` : t`Steps ${number} to ${lastNumber}. ${title}`,
-        inner,
-      ),
-    ];
+    const numbered =
+      number === lastNumber ? t`Step ${number}. ${title}` : t`Steps ${number} to ${lastNumber}. ${title}`;
+    const entry = step(`step-${number}`, numbered, inner);
+    return stage === entries[i - 1]?.stage ? entry : [heading(stage), entry];
   });
   return [...summary, ...blocks];
 }

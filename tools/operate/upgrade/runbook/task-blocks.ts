@@ -56,13 +56,13 @@ export function taskBlocks(id: string, hand: readonly Instruction[]): RunbookBlo
       });
       const prose = [proseBlocks(passage.prose.filter(isCommon)), list(own)];
       const beginsCommon = passage.prose.slice(0, 1).every(isCommon);
-      return [...(beginsCommon ? prose : prose.toReversed()).flat(), ...codeBlocks(passage)];
+      return (beginsCommon ? prose : prose.toReversed()).flat().concat(codeBlocks(passage));
     }),
   }));
 }
 
 export function partBlocks(parts: readonly InstructionPart[]): RunbookBlock[] {
-  return passagesOf(parts).flatMap((passage) => [...proseBlocks(passage.prose), ...codeBlocks(passage)]);
+  return passagesOf(parts).flatMap((passage) => proseBlocks(passage.prose).concat(codeBlocks(passage)));
 }
 
 function passagesOf(parts: readonly InstructionPart[]): Passage[] {

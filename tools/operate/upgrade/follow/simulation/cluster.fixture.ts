@@ -166,7 +166,7 @@ export class ModelCluster {
     else if (verb === 'delete') store.epochStart = of.includes('epochFileCheckpoint') ? null : store.epochStart;
     else if (verb === 'convert' || verb === 'unconvert') this.#convert(server, verb === 'unconvert');
     else if (verb === 'seed') server.store = copyOf(this.groups.get(server.group!)![0]!.store);
-else if (verb !== 'copy') throw new Error(`The model does not know the verb "${verb}".`);
+    else if (verb !== 'copy') throw new Error(`The model does not know the verb "${verb}".`);
     else if (of.from === 'kept') server.store = copyOf(server.backup ?? store);
     else if (of.only?.some((part) => part.startsWith('commitlog')) ?? true)
       server.store = copyOf(this.groups.get(server.group!)![0]!.store);

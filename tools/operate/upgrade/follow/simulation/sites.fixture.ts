@@ -122,7 +122,7 @@ function filesFor({ start }: UpgradePlan, size: SiteSize): Record<string, string
   for (const group of numbers(size.groups).map((i) => `broker-${'abc'[i]}`)) {
     for (const i of replicas) files[`${group}-${i}.conf`] = broker(group, i, roles(group, i));
     if (start.replicasJoin) files[`added-${group}-${replicas.length}.conf`] = broker(group, replicas.length, elected);
-for (const i of numbers(start.groupsJoin ? 2 : 0))
+    for (const i of numbers(start.groupsJoin ? 2 : 0))
       files[`added-${group}-new-${i}.conf`] = broker(`${group}-new`, i, elected);
   }
   const accounts = (start.accounts ? ['plain_acl.yml', 'tools.yml'] : []).map((file) => [
