@@ -49,5 +49,5 @@ test('the trial failover detects message loss if the plan omits the "keep synchr
   assert.ok(group.acknowledged > 0, all);
   assert.equal(group.lost, group.acknowledged);
   assert.equal(group.wasSynchronous, true);
-  assert.ok(disconnected.lost! > 0, all);
+  assert.ok(disconnected.lost && disconnected.lost < disconnected.acknowledged, all);
 });

@@ -82,7 +82,9 @@ export function disconnectionCasesOf(site: Site, before: ReadonlySet<string>): D
         },
       ],
     };
-    const targets: Targets = { ...upgradeTargets(site.from, site.to), of: (role) => servers[role].prepared.target };
+    // The rollback changes the targets of the site's processes.
+    const byRole = new Map(Object.entries(servers).map(([role, { prepared }]) => [role, prepared.target]));
+    const targets: Targets = { ...upgradeTargets(site.from, site.to), of: (role) => byRole.get(role)! };
     return { groups: same.map(({ group }) => group), wasSynchronous, topology, targets };
   });
 }
@@ -138,5 +140,5 @@ async function disconnectMaster(trial: Trial, hasOwnTimeouts: boolean) {
   await trial.traffic.stopProducing();
   const { lost, overload } = await trial.with(LedgerCheck).checkAll(allowedLossWindows(trial));
   if (overload !== undefined) throw overload;
-  return { acknowledged: trial.traffic.acknowledged, lost: lost.length };
+  return { acknowledged: trial.traffic.ledger.tally.count('SEND_OK'), lost: lost.length };
 }

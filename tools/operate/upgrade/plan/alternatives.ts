@@ -19,7 +19,10 @@ export function alternativesAdvice(upgrade: Upgrade, planFor: PlanFor): string[]
   const direct = planFor(upgrade);
   if (direct !== null) return [`These files fit the plan ${direct.name}: ${direct.title}.`];
   if (gt(from.rocketmq, to.rocketmq)) return wayBack(upgrade, planFor);
-  if (lt(from.rocketmq, controllersSince) && servers.some(({ file }) => roleModeOf(settingsOf(file)) === 'elected'))
+  if (
+    lt(from.rocketmq, controllersSince) &&
+    servers.some(({ file, joins }) => !joins && roleModeOf(settingsOf(file)) === 'elected')
+  )
     return [`Controller mode was added in ${controllersSince}. Specify your current release with --from.`];
   const way =
     byAnotherRelease(upgrade, planFor) ??
