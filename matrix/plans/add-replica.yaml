@@ -25,7 +25,7 @@ stages:
           - 'MasterAddr must be {master.address}. If it is not, copy from the current master instead:'
           - { read: [mqadmin, getSyncStateSet, -a, '{controller}', -b, '{group}'] }
           - >-
-            An empty replica receives nothing from a master that still has files from before controller mode and has deleted others.
+            An empty replica misses the log of a master that still has files from before controller mode and has deleted others.
             As the broker's user, copy the running master's epochs and log. Adapt the paths if storePathCommitLog or storePathEpochFile
             is elsewhere. The file abort makes {name} build its queues from the whole log:
           - { run: [mkdir, -p, '{store}'] }

@@ -1541,8 +1541,8 @@
   "逐个增加副本"
 "MasterAddr must be {master.address}. If it is not, copy from the current master instead:":
   "MasterAddr 必须是 {master.address}。如果不是，请改从当前的 Master 复制："
-"An empty replica receives nothing from a master that still has files from before controller mode and has deleted others. As the broker's user, copy the running master's epochs and log. Adapt the paths if storePathCommitLog or storePathEpochFile is elsewhere. The file abort makes {name} build its queues from the whole log:":
-  "如果 Master 仍有进入 Controller 模式之前的文件，同时又删除过其他文件，空的副本将收不到任何数据。请以 Broker 的用户复制运行中 Master 的 epoch 文件和日志。如果 storePathCommitLog 或 storePathEpochFile 在别处，请调整路径。abort 文件会让 {name} 根据整个日志重建队列："
+"An empty replica misses the log of a master that still has files from before controller mode and has deleted others. As the broker's user, copy the running master's epochs and log. Adapt the paths if storePathCommitLog or storePathEpochFile is elsewhere. The file abort makes {name} build its queues from the whole log:":
+  "如果 Master 仍有进入 Controller 模式之前的文件，同时又删除过其他文件，空的副本将收不到已有的日志。请以 Broker 的用户复制运行中 Master 的 epoch 文件和日志。如果 storePathCommitLog 或 storePathEpochFile 在别处，请调整路径。abort 文件会让 {name} 根据整个日志重建队列："
 "If mkdir finds an existing log, check the host and delete nothing. If rsync reports an error or vanished files, or the master has changed, remove the copy and repeat this step. A broker never replicates a gap in its log.":
   "如果 mkdir 发现已有日志，请核对主机，不要删除任何东西。如果 rsync 报告错误或文件消失，或者 Master 已经变化，请删除拷贝并重做本步骤。Broker 永远不会补齐日志中的缺口。"
 "Empty {store}, except for brokerIdentity, with which another attempt keeps the same broker id.":
