@@ -24,7 +24,7 @@ const fixedNames = anyOf(
   /lock|\.switchlab-results\.json/,
   /report\.(?:json|html|sarif|new)|journal\.ndjson|junit\.xml|matrix\.(?:json|html)/,
   /settings(?:-\d+)?\.json|messages(?:-again)?(?:-\d+)?\.ndjson|(?:links|toxiproxy)\.log/,
-  /(?:cluster|recovery|violations)\.json|timeline\.ndjson|(?:attempts|deliveries|progress|CrashDrill\w+)\.jsonl/,
+  /(?:cluster|recovery|violations)\.json|timeline\.ndjson|(?:attempts|deliveries|progress|delayed\d+|CrashDrill\w+)\.jsonl/,
   /failures\.(?:feature|json|md)|failure-plan\.json|topology-[\w-]+\.yaml/,
   /runbook\.(?:md|html)|(?:steps|verdict)\.json|error\.txt/,
   /played\.ndjson|findings\.json(?:\.new)?|outcome\.txt|run-\w+\.feature|violation-\d+\/(?:scenario\.feature|report\.md)/,

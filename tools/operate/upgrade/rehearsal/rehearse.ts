@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { writeFileSync } from 'node:fs';
-import { inLanguage } from '../../../base/text/language.ts';
+import { inLanguage, t } from '../../../base/text/language.ts';
 import { actionText, type PlanEvent } from '../../../lab/upgrade/plan-runner.ts';
 import type { RehearsalPosition } from './interrupted.ts';
 import { Rehearsal, type RehearsalResult } from './rehearsal.ts';
@@ -136,7 +136,7 @@ async function runRehearsal(
   const paragraphs = [
     scope,
     [answer, ...dangers.map(displayText), ...planScopeText(plan, from, to), ...figures],
-    decisions.length === 0 ? [] : ['Open decisions:', ...decisions.map((text) => `- ${displayText(text)}`)],
+    decisions.length === 0 ? [] : [`${t`Open decisions`}:`, ...decisions.map((text) => `- ${displayText(text)}`)],
     onRelease,
   ];
   for (const paragraph of paragraphs) if (paragraph.length > 0) say(`\n${paragraph.join('\n')}`);
