@@ -4,7 +4,7 @@ import type { ScriptStep } from '../../../lab/upgrade/script.ts';
 import { durationRangeText, manualOutageSeconds } from './manual-duration.ts';
 
 const step = (verb: string, of: string | null, groups: readonly string[], after: readonly string[] = []) =>
-  ({ action: { verb, of }, groups, after, members: [{}] }) as unknown as ScriptStep;
+  ({ hand: [], action: { verb, of }, groups, after, members: [{}] }) as unknown as ScriptStep;
 
 test('the estimate for running steps by hand adds time for each step and for prescribed waits', () => {
   const script = [
