@@ -24,7 +24,7 @@ const fixedNames = anyOf(
   /lock|\.switchlab-results\.json/,
   /report\.(?:json|html|sarif|new)|journal\.ndjson|junit\.xml|matrix\.(?:json|html)/,
   /settings(?:-\d+)?\.json|messages(?:-again)?(?:-\d+)?\.ndjson|(?:links|toxiproxy)\.log/,
-  /(?:cluster|recovery|violations)\.json|timeline\.ndjson|(?:attempts|deliveries|progress|CrashDrill\w+)\.jsonl/,
+  /(?:cluster|recovery|violations)\.json|timeline\.ndjson|(?:attempts|deliveries|progress|delayed\d+|CrashDrill\w+)\.jsonl/,
   /failures\.(?:feature|json|md)|failure-plan\.json|topology-[\w-]+\.yaml/,
   /runbook\.(?:md|html)|(?:steps|verdict)\.json|error\.txt/,
   /played\.ndjson|findings\.json(?:\.new)?|outcome\.txt|run-\w+\.feature|violation-\d+\/(?:scenario\.feature|report\.md)/,
@@ -45,7 +45,8 @@ const typicalNames = anyOf(
   /(?:site-\d+|[^/]+-logs)\/.+/,
 );
 
-const page = /^<!doctype html>\n<html lang="en"><head><meta charset="utf-8"><meta name="viewport"[^]*<\/title><style>/;
+const page =
+  /^<!doctype html>\n<html lang="(?:en|zh-CN)"><head><meta charset="utf-8"><meta name="viewport"[^]*<\/title><style>/;
 
 /**
  * The first bytes of files that only Switchlab writes. Any one of them identifies a result folder that has no marker.

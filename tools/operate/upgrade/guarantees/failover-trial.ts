@@ -1,4 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
+import { t } from '../../../base/text/language.ts';
 import { until } from '../../../base/waiting/until.ts';
 import type { Profile } from '../../../lab/settings/profile.ts';
 import { keysInCommitLog } from '../../../lab/traffic/commit-log.ts';
@@ -9,6 +10,7 @@ import { isRunning, processOf, roleModeOf, type Site, type SiteMember } from '..
 import { commitLogFolders, logEndsOnDisk } from '../../../lab/upgrade/stores/stores.ts';
 import { isSynchronous } from '../../../lab/upgrade/synchronous-replication.ts';
 import { nextMaster } from '../../../lab/upgrade/load/upgrade-load.ts';
+import type { Disconnection } from './disconnection-trial.ts';
 
 /** The result of killing a group's master after the upgrade. These fields appear in the JSON output. */
 export interface GroupFailover {
@@ -25,6 +27,8 @@ export interface GroupFailover {
 export interface FailoverTrial {
   readonly groups: readonly GroupFailover[];
   readonly skipped: readonly { readonly group: string; readonly reason: string }[];
+  /** One entry for each kind of group in controller mode that has a slave. */
+  readonly disconnected?: readonly Disconnection[];
 }
 
 interface Replicas {
@@ -69,8 +73,8 @@ export async function runFailoverTrial(
   const tested: Replicas[] = [];
   const skipped: FailoverTrial['skipped'][number][] = [];
   for (const [group, own] of running)
-    if (own.length === 1) skipped.push({ group, reason: 'it has no slave' });
-    else if (modeOf(own[0]!) === 'dledger') skipped.push({ group, reason: 'DLedger always waits for a majority' });
+    if (own.length === 1) skipped.push({ group, reason: t`it has no slave` });
+    else if (modeOf(own[0]!) === 'dledger') skipped.push({ group, reason: t`DLedger always waits for a majority` });
     else {
       const master = await nextMaster(site, group, { deadlineMs: profile.deadlines.online });
       tested.push({ group, master, slaves: own.filter((member) => member !== master) });
