@@ -83,7 +83,7 @@ export class OutageMeter {
     const trial = this.#trial;
     await trial.traffic.stopProducing();
     const { lost, text, violations, overload } = await trial.with(LedgerCheck).checkAll(allowedLossWindows(trial));
-    const { acknowledged } = trial.traffic;
+    const acknowledged = trial.traffic.ledger.tally.count('SEND_OK');
     if (this.#outage !== null && overload === undefined)
       this.#keep({ ...this.#outage, messages: { acknowledged, lost: lost.length } });
     trial.observe('lost', lost.length, `${lost.length} acknowledged messages lost. ${text}`);

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { projectRoot } from '../base/paths/project-root.ts';
-import type { Outage } from '../lab/run/outage.ts';
-import { scenarioWith } from '../suite/conformance/scenario.fixture.ts';
-import { failureCases } from '../suite/failures/cases.ts';
-import { readInputCluster } from '../suite/failures/input.ts';
-import { rowOf } from '../suite/failures/rows.ts';
+import { projectRoot } from '../../base/paths/project-root.ts';
+import type { Outage } from '../../lab/run/outage.ts';
+import { scenarioWith } from '../conformance/scenario.fixture.ts';
+import { failureCases } from './cases.ts';
+import { readInputCluster } from './input.ts';
+import { rowOf } from './rows.ts';
 
 const sites = { east: ['*.east.*'], west: ['*.west.*'] };
 const cases = failureCases(
