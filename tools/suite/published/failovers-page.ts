@@ -37,7 +37,7 @@ machine was too busy to tell.
 
 ${markdownTable(['Release, layout', ...Object.values(measuredFailures)], rows).join('\n')}
 
-"Pair" has ${layouts.pair}, and "three" has ${layouts.three}. Both have three sites with a controller each,
+"Pair" has ${layouts.pair}, and "three" has ${layouts.three}. Both have three sites, one controller that does not fail,
 \`allAckInSyncStateSet=true\`, and RocketMQ's default timeouts. Known issues that these runs showed: ${Array.from(causes, (id) => causeLink(id, id)).join(', ')}.
 [The fixes](../targets.md#fixes-and-planted-regressions) are not for production.
 
