@@ -1,5 +1,6 @@
-// Endings take seconds, so a run gives them to a subset of its scenarios that covers every setup and every kind of fault. The plan
-// depends only on the selected scenarios, their ids and the seed.
+// An ending is a series of faults after a scenario's last step, such as a restart of all servers. Endings are slow, so
+// only enough scenarios get one to cover every setup and kind of fault. The plan depends only on the selected
+// scenarios, their ids and the seed.
 import { createHash } from 'node:crypto';
 import { type AssignedEnding, type Ending, endingNames, locationKey } from '../../lab/settings/endings.ts';
 import { SetupError } from '../../base/errors.ts';
@@ -17,8 +18,8 @@ interface Candidate {
 }
 
 /**
- * Assigns endings to scenarios, keyed by `locationKey`. A scenario that runs alone always gets one.
- * @param intervals the setting keys that the profile also sets. They change only timing, so they do not count as traits.
+ * Assigns endings to scenarios, keyed by `locationKey`. If only one scenario is selected, it always gets one.
+ * @param intervals the keys of the profile's timing settings. Scenarios that differ only in these have the same setup.
  */
 export function planEndings(
   selected: readonly DescribedScenario[],

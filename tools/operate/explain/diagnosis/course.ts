@@ -141,7 +141,10 @@ function reasonsBeyond(quoted: readonly QuotedLine[], episodes: readonly Episode
   return Array.from(byKind.values(), ([first]) => first!).slice(0, laterReasonsMax);
 }
 
-/** Whether a fault lasted longer than `settlingMs`. If the signature has `until`, the pauses between a process's episodes count too. */
+/**
+ * Whether a fault lasted longer than `settlingMs`. If the signature names lines that end the fault (`until`), it lasts
+ * from a process's first episode to its last. Otherwise each episode is measured separately.
+ */
 function lasts({ until }: LogLineSignature, episodes: readonly Episode[]): boolean {
   if (episodes.some(({ attempts }) => attempts > settlingAttempts)) return true;
   const timed = episodes.filter(({ atMs }) => atMs !== null);

@@ -14,7 +14,10 @@ export interface Episode extends Occurrences {
   attempts: number;
   /** One line of each kind of exception or response in the entries. */
   readonly reasons: Map<string, QuotedLine>;
-  /** `answered` if some entry quotes a server's response, and none has an exception without a response. Null if no entry has either. */
+  /**
+   * `unanswered` if any entry has an exception without a response; otherwise `answered` if any quotes a response;
+   * otherwise null.
+   */
   reply: 'answered' | 'unanswered' | null;
   /**
    * The ids of the signatures that match a later line of every entry, such as a nested exception. Null before the first

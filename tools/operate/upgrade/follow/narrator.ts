@@ -135,7 +135,8 @@ export class Narrator {
   }
 
   #runText(step: StoredStep | undefined, before: Action | undefined): string[] {
-    // Do not report `allow writes`: a broker that cannot save its configuration accepts writes again after any restart.
+    // A writable broker does not prove that the operator ran `allow writes`, because a broker that cannot save its
+    // configuration is writable after any restart.
     if (step === undefined || step.verb === 'allow writes') return [];
     const position = this.#position;
     const isWaiting = before?.kind === 'wait' && before.phase !== 'unclear' && before.step.number <= step.number;

@@ -17,7 +17,7 @@ export type RunbookBlock =
       readonly kind: 'code';
       readonly language: 'sh' | 'diff' | 'text';
       readonly lines: readonly string[];
-      /** For each line, the number of leading characters that many commands repeat, and that a format may play down. */
+      /** For each line, the length of its common command prefix, which the HTML runbook shows in small type. */
       readonly prefixLengths?: readonly number[];
     }
   | { readonly kind: 'step'; readonly id: string; readonly title: string; readonly blocks: readonly RunbookBlock[] }

@@ -142,7 +142,7 @@ export class ModelCluster {
     }
   }
 
-  /** Delayed messages fall due all the time in plans that claim to cope with them. */
+  /** Whether to simulate delayed messages that keep falling due. Only a plan with a `freeze` step can handle them. */
   get #hasDelayedMessages(): boolean {
     return this.hasTraffic && this.#site.script.some(({ action }) => action.verb === 'freeze');
   }

@@ -53,7 +53,8 @@ export function fileChangesOf(files: PlannedFiles): FileChanges[] {
       edit(startFile, platformIn(member)!.lastingEdits);
       if (isUpgraded(script, member)) edit(startFile, platformIn(member)!.releaseEdits);
     }
-    // Use the final settings for a Kubernetes manifest, which is compared after the last step, and those of the last start for other files.
+    // A Kubernetes manifest is compared after the whole plan, so it gets the final settings. Other files get the
+    // settings that the server has at its last start.
     const linesOf =
       workload?.pods !== undefined && server.file.facts.within != null ? confLinesAfterPlan : confLinesAtLastStart;
     const { removed, added } = differences(server.file.facts.pairs, linesOf(script, member, server.file));
