@@ -4,7 +4,7 @@ role: broker
 hits:
   modes: [controller]
 affected: '>=5.0.0 <=5.5.1'
-seen: [5.5.0]
+seen: [5.3.3, 5.5.0, 5.5.1]
 fixed: null
 source:
   - org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAService#changeToSlave (forgets the HA address and waits for that of the next registration; the same from 5.0.0 to 5.5.1)
@@ -16,12 +16,16 @@ cause: >-
   A slave gets its master's HA address from the NameServer when it registers. If the new master has not registered yet, the slave gets
   the address of the former master, which accepts connections even as a slave. The new master never learns of the slave. If the former
   master truncates its log meanwhile, it announces data with a negative length. The slave logs a NegativeArraySizeException each time,
-  and keeps the connection until it has received 4 MiB.
+  and keeps the connection until it has received 4 MiB. If the former master hangs, the slave waits for its handshake without a timeout.
 analysis:
   history:
     - A is master, and B and C are its slaves. The controllers elect B.
     - C registers with a NameServer that still lists A as master, and gets the replication address of A.
     - C connects to A, and never joins the SyncStateSet of B. With `minInSyncReplicas=2`, B refuses every send while A is away.
+  reproduction: |-
+    The scenario depends on timing. The [failover table](../reference/failovers.md) shows the effect on three replicas with default timeouts.
+    A paused master accepts connections on any network, because its kernel does. A disconnected one accepts them only in the lab, whose
+    proxy answers for it. Behind a real partition, the slave should recover when a later registration returns the new address.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.5.0/store/src/main/java/org/apache/rocketmq/store/ha/autoswitch/AutoSwitchHAService.java]
 proof:
   scenario: slave-returns-during-partition

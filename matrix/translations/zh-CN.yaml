@@ -1947,6 +1947,8 @@
   "{0} 没有 Master：{1} 正在与之前不同的存储目录上运行。它现在的 Broker id 是 {2}，而 SyncStateSet 中是它原来的 id {3}"
 "Check which of the two stores has your messages in its commitlog folder. Stop the broker, delete nothing, and do not run cleanBrokerMetadata. If it is the former store, start the broker on that one. Otherwise never start the former store again.":
   "请检查两个存储目录中哪一个的 commitlog 目录有你的消息。停止该 Broker，不要删除任何东西，也不要执行 cleanBrokerMetadata。如果是先前的存储目录，请用它启动 Broker；否则绝不要再用先前的存储目录启动。"
+"Even with three replicas, that setting stopped writes for over a minute in measured failovers: see docs/reference/failovers.md.":
+  "即使有三个副本，该设置在实测的主备切换中也曾使写入中断一分钟以上，见 docs/reference/failovers.md。"
 "a group of two brokers then refuses writes after a failover until its second replica is back, so add a third replica":
   "两副本的副本组在主备切换后会拒绝写入，直到第二个副本恢复，因此请增加第三个副本"
 "message":

@@ -41,6 +41,9 @@ ${markdownTable(['Release, layout', ...Object.values(measuredFailures)], rows).j
 \`allAckInSyncStateSet=true\`, and RocketMQ's default timeouts. Known issues that these runs showed: ${Array.from(causes, (id) => causeLink(id, id)).join(', ')}.
 [The fixes](../targets.md#fixes-and-planted-regressions) are not for production.
 
+Three replicas refuse writes until the remaining slave ${causeLink('slave-stays-with-former-master', 'has found the new master')}.
+After a network fault, the lab's proxies can prolong that. A pair resumes sooner, but then has only one copy of each new message.
+
 The clusters were new and lightly loaded, and ran on ${[...new Set(all.map(({ hardware }) => hardware))].join(' or ')}.
 Stock clients can take 30 s longer to find a new master. A few runs cannot rule out a rare loss, and several events together
 [lose messages on every release](apache-results.md#causes-of-data-loss).

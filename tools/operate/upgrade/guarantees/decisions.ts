@@ -1,7 +1,7 @@
 import { t, translated } from '../../../base/text/language.ts';
 import type { Target } from '../../../lab/targets/target.ts';
 import { minimumInSync } from '../../../lab/upgrade/synchronous-replication.ts';
-import { twoReplicaCaveat } from '../../doctor/analysis/pair-cost.ts';
+import { threeReplicaCaveat, twoReplicaCaveat } from '../../doctor/analysis/pair-cost.ts';
 import type { Upgrade } from '../plan/fit.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
 import { guaranteeDescriptions } from './guarantees.ts';
@@ -56,9 +56,10 @@ function adviceOn({ guarantee, before, after, file }: PlannedChange, replicas: n
     return t`Without allAckInSyncStateSet, the master waits for inSyncReplicas brokers, whatever minInSyncReplicas is. Rehearse again with --configure inSyncReplicas=${before}, or accept the change.`;
   const issue = minimumInSync(to)?.issue;
   const risk = t`A master that has lost its slaves keeps acknowledging messages.${issue === undefined ? '' : t` ${to.rocketmq} has a known issue: ${issue.title}`}`;
-  return replicas > Number(before)
+  const choice = replicas > Number(before)
     ? t`${risk} Rehearse again with --configure minInSyncReplicas=${before}, or accept the risk.`
     : t`${risk} minInSyncReplicas=${before} on every replica limits that to the sends already waiting for a slave, but ${replicas === 2 ? translated(twoReplicaCaveat) : t`the group then refuses writes while any replica is down, so add a replica`} (--goal more-replicas, after this upgrade). Set it with --configure minInSyncReplicas=${before}, or accept the risk.`;
+  return `${choice} ${translated(threeReplicaCaveat)}`;
 }
 
 /** @param changes the changes of a single group */

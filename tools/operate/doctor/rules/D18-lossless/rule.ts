@@ -3,7 +3,7 @@ import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { type ConfiguredGroup, type Deployment, inControllerMode } from '../../../../model/deployment/deployment.ts';
 import { isFixedMaster, isFixedSlave, slavesWithoutMaster } from '../../../../model/deployment/fixed-roles.ts';
 import { parseEndpoint, isLoopback, normalizedHost } from '../../../../model/deployment/host.ts';
-import { twoReplicaCaveat } from '../../analysis/pair-cost.ts';
+import { threeReplicaCaveat, twoReplicaCaveat } from '../../analysis/pair-cost.ts';
 import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
 
 const allAck = 'allAckInSyncStateSet';
@@ -179,7 +179,7 @@ export const rule: Rule = {
       finds: 'allAckInSyncStateSet with minInSyncReplicas 1 and ASYNC_FLUSH, not on loopback',
       consequence:
         'A master without an in-sync slave acknowledges messages that are only in its memory, so a power failure loses them.',
-      remedy: `Set flushDiskType = SYNC_FLUSH, or set minInSyncReplicas = 2 (${twoReplicaCaveat}).`,
+      remedy: `Set flushDiskType = SYNC_FLUSH, or set minInSyncReplicas = 2 (${twoReplicaCaveat}). ${threeReplicaCaveat}`,
       requirement: 'CTL-PAR-10',
       proof:
         'a power failure cannot be simulated on one machine; CTL-RIP-03 shows that a master without slaves acknowledges messages',
