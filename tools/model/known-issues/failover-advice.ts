@@ -1,5 +1,12 @@
 // The sentences with which every recommendation of a release for controller mode cites the measured failovers.
-import { failoversPagePath, type Layout, layouts, type MeasuredChoice, measuredChoices, recordedFailovers } from './failovers.ts';
+import {
+  failoversPagePath,
+  type Layout,
+  layouts,
+  type MeasuredChoice,
+  measuredChoices,
+  recordedFailovers,
+} from './failovers.ts';
 
 /** Names the stock release and settings that did best. */
 export function measuredAnswer(all = recordedFailovers()): string {
@@ -8,7 +15,7 @@ export function measuredAnswer(all = recordedFailovers()): string {
   const choice = `${best.release} with allAckInSyncStateSet = true and ${layouts[best.layout]}`;
   return best.losing === 0
     ? `The best measured choice is ${choice}: it ${outcomeText(best)}.`
-    : `Every measured release lost messages. The least harmful is ${choice}: it ${outcomeText(best)}.`;
+    : `Every fully measured choice lost messages. The least harmful is ${choice}: it ${outcomeText(best)}.`;
 }
 
 /**
@@ -22,7 +29,7 @@ export function measuredText(release: string, layout: Layout | null, all = recor
     own === undefined
       ? `Failovers of ${release} were not measured with these settings.`
       : `With ${layouts[own.layout]}, ${release} ${outcomeText(own)}.`;
-  const isHarmless = own?.losing === 0 && own.stalling === 0;
+  const isHarmless = own?.losing === 0 && own.stalling === 0 && own.isComplete;
   const sentences = isHarmless ? [result] : own === choices[0] ? [measuredAnswer(all)] : [result, measuredAnswer(all)];
   return `${sentences.join(' ')} See ${failoversPagePath}.`;
 }

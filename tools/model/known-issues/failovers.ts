@@ -28,8 +28,8 @@ const failover = z.strictObject({
   fixes: z.array(z.string()).optional(),
   layout: z.enum(Object.keys(layouts) as Layout[]),
   failure: z.enum(Object.keys(measuredFailures)),
-  /** The number of acknowledged messages that were lost. Null if some were lost, but they could not be counted. */
-  lost: z.int().nullable(),
+  /** The number of acknowledged messages that were lost. `some` if they could not be counted, `unknown` if not checked. */
+  lost: z.union([z.int(), z.enum(['some', 'unknown'])]),
   /** The longest time without an acknowledgement, in ms. `unending`: writes did not resume while the fault lasted. */
   stopped: z.union([z.int(), z.enum(['unending', 'unknown'])]),
   /** The known issues that explain failed checks. */
@@ -60,29 +60,37 @@ export function recordFailovers(added: readonly Failover[], file = failoversFile
   cache.delete(file);
 }
 
-export const hasLost = ({ lost }: Failover): boolean => lost !== 0;
+export const hasLost = ({ lost }: Failover): boolean => lost !== 0 && lost !== 'unknown';
 
 /** The measurements of one stock release in one layout. */
 export interface MeasuredChoice {
   readonly release: string;
   readonly layout: Layout;
+  /** The number of runs whose messages were checked. */
   readonly runs: number;
+  /** Whether that includes a run of every failure. */
+  readonly isComplete: boolean;
   /** The numbers of runs that lost messages, and in which writes did not resume. */
   readonly losing: number;
   readonly stalling: number;
 }
 
-/** The choices that were measured with every failure, the least harmful first. */
+/** The least harmful first. A choice that is not complete comes after all that are, because it may hide a loss. */
 export function measuredChoices(all = recordedFailovers()): MeasuredChoice[] {
-  const stock = all.filter(({ fixes }) => fixes === undefined);
+  const stock = all.filter(({ fixes, lost }) => fixes === undefined && lost !== 'unknown');
   return [...Map.groupBy(stock, ({ release, layout }) => `${release} ${layout}`).values()]
-    .filter((own) => Object.keys(measuredFailures).every((name) => own.some(({ failure }) => failure === name)))
     .map((own) => ({
       release: own[0]!.release,
       layout: own[0]!.layout,
       runs: own.length,
+      isComplete: Object.keys(measuredFailures).every((name) => own.some(({ failure }) => failure === name)),
       losing: own.filter(hasLost).length,
       stalling: own.filter(({ stopped }) => stopped === 'unending').length,
     }))
-    .sort((a, b) => a.losing / a.runs - b.losing / b.runs || a.stalling / a.runs - b.stalling / b.runs);
+    .sort(
+      (a, b) =>
+        Number(b.isComplete) - Number(a.isComplete) ||
+        a.losing / a.runs - b.losing / b.runs ||
+        a.stalling / a.runs - b.stalling / b.runs,
+    );
 }

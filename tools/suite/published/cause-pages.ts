@@ -77,7 +77,9 @@ function resultsOf(trials: readonly FixTrial[]): string {
       ),
     ),
   );
-  return markdownTable([`Runs on ${fixedRelease}`, 'Reproduced', 'Passed', 'Other failure', 'No result'], rows).join('\n');
+  return markdownTable([`Runs on ${fixedRelease}`, 'Reproduced', 'Passed', 'Other failure', 'No result'], rows).join(
+    '\n',
+  );
 }
 
 /** The comments of the rule file describe the fix. */

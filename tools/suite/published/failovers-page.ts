@@ -32,8 +32,8 @@ export function failoversPage(all = recordedFailovers()): string {
 ${measuredAnswer(all)}
 
 Each column is one [failure of the master](../own-cluster.md#reading-the-table). A cell has the acknowledged messages that each run lost,
-and below them the seconds for which its writes stopped. "∞" means that writes had not resumed after about a minute, and "?" that the
-machine was too busy to tell.
+and below them the seconds for which its writes stopped. "∞" means that writes had not resumed after about a minute. "?" is unknown,
+because the machine was too busy or the group did not recover.
 
 ${markdownTable(['Release, layout', ...Object.values(measuredFailures)], rows).join('\n')}
 
@@ -62,7 +62,7 @@ npm run conformance -- --cluster ${layoutFile('pair')} --target dist:/opt/rocket
 
 function failoverCell(runs: readonly Failover[]): string {
   if (runs.length === 0) return 'not run';
-  const lost = runs.map((one) => (hasLost(one) ? `**${one.lost ?? 'some'}**` : '0'));
+  const lost = runs.map((one) => (hasLost(one) ? `**${one.lost}**` : one.lost === 0 ? '0' : '?'));
   const stops = runs.map(({ stopped }) =>
     typeof stopped === 'number' ? Math.ceil(stopped / 1000) : { unending: '**∞**', unknown: '?' }[stopped],
   );

@@ -29,21 +29,31 @@ const measured = (release: string, ...fields: readonly Partial<Failover>[]): Fai
   );
 
 test('a loss ranks below a stop of writes, also if it could not be counted', () => {
-  const all = [measured('1', { lost: null }), measured('2', { stopped: 'unending' }), measured('3')].flat();
+  const all = [measured('1', { lost: 'some' }), measured('2', { stopped: 'unending' }), measured('3')].flat();
   assert.deepEqual(
     measuredChoices(all).map(({ release }) => release),
     ['3', '2', '1'],
   );
 });
 
-test('a release with fixes, or with a failure that was not measured, is no choice', () => {
+test('a release with fixes is no choice, and one with an unchecked failure ranks last', () => {
   const withFixes = measured('1', ...failures.map(() => ({ fixes: ['x'] })));
-  assert.deepEqual(measuredChoices([...withFixes, ...measured('2').slice(1)]), []);
+  const all = [...withFixes, ...measured('2', { lost: 'unknown' }), ...measured('3', { lost: 1 })];
+  assert.deepEqual(
+    measuredChoices(all).map(({ release, runs }) => [release, runs]),
+    [
+      ['3', 5],
+      ['2', 4],
+    ],
+  );
 });
 
 test('the advice says so if every release lost messages, or if the settings were not measured', () => {
   const all = [...measured('1', { lost: 9 }, { lost: 1 }), ...measured('2', { lost: 1, stopped: 'unending' })];
-  assert.match(measuredAnswer(all), /^Every measured release lost.* is 2 with .* in 1 of 5 .*did not resume in 1\.$/);
+  assert.match(
+    measuredAnswer(all),
+    /^Every fully measured choice lost.* is 2 with .* in 1 of 5 .*did not resume in 1\.$/,
+  );
   assert.match(measuredText('1', 'pair', all), /^With two replicas, 1 lost messages in 2 of 5 .* least harmful is 2 /);
   assert.match(measuredText('2', 'three', all), /^Failovers of 2 were not measured/);
 });
@@ -53,7 +63,7 @@ test('the table shows every run, and a failure without one as not run', () => {
   assert.ok(failoversPage(all).includes('| 1, pair | 0, **7** lost<br>2, **∞** s | not run |'));
 });
 
-test('only checked rows of a measured layout with default timeouts are published, and only once', async () => {
+test('only rows of a measured layout with default timeouts are published, and only once', async () => {
   const scenarios = [...failures, 'slave killed'].map((name) => ({ name, durationMs: 1, commit: 'abc' }));
   const fields = { run: 'r', target: 'apache:5.5.1', guest: null, profile: 'documented', seed: 1, startedMs: 0 };
   const report = { ...fields, scenarios } as unknown as RunReport;
@@ -73,7 +83,7 @@ test('only checked rows of a measured layout with default timeouts are published
   recordFailovers(publishableFailovers(report, table), file);
   assert.deepEqual(
     recordedFailovers(file).map(({ layout, lost, stopped }) => `${layout} ${lost} ${stopped}`),
-    ['three 4 unending', 'three 0 unknown', 'three null 5', 'three 0 5'],
+    ['three 4 unending', 'three 0 unknown', 'three unknown 5', 'three some 5', 'three 0 5'],
   );
   assert.throws(() => publishableFailovers(report, { ...table, cluster: 'conf' }), /--cluster must be/);
   assert.throws(() => publishableFailovers({ ...report, profile: 'tuned' }, table), /profile documented/);

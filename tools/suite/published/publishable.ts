@@ -3,7 +3,13 @@ import path from 'node:path';
 import { SetupError } from '../../base/errors.ts';
 import { selectFixes } from '../../lab/targets/fixes.ts';
 import { parseTargets } from '../../lab/targets/targets.ts';
-import { type Failover, type Layout, layoutFile, layouts, measuredFailures } from '../../model/known-issues/failovers.ts';
+import {
+  type Failover,
+  type Layout,
+  layoutFile,
+  layouts,
+  measuredFailures,
+} from '../../model/known-issues/failovers.ts';
 import type { RecordedRun } from '../../model/known-issues/recorded-results.ts';
 import type { RunReport } from '../report/types.ts';
 import { compactRun } from './record.ts';
@@ -28,7 +34,7 @@ export interface MeasuredTable {
   }[];
 }
 
-/** The rows of a `--cluster` run that belong to the published table, except those whose messages were not checked. */
+/** The rows of a `--cluster` run that belong to the published table, except those in which nothing was measured. */
 export function publishableFailovers(report: RunReport, table: MeasuredTable): Failover[] {
   const { fixes, startedMs, seed, hardware } = report;
   const release = testedRelease(report, 'documented');
@@ -37,13 +43,14 @@ export function publishableFailovers(report: RunReport, table: MeasuredTable): F
   if (layout === undefined) throw refusal(report, `--cluster must be ${names.map(layoutFile).join(' or ')}`);
   return endedScenarios(report).flatMap(({ name, knownIssues, commit }) => {
     const row = table.rows.find(({ failure }) => failure === name);
-    if (!(name in measuredFailures) || (row?.loss !== 'yes' && row?.loss !== 'no')) return [];
+    if (!(name in measuredFailures) || row === undefined) return [];
+    if (row.loss === 'unknown' && row.writesContinue === 'unknown') return [];
     return {
       release,
       fixes: fixes && [...fixes],
       layout,
       failure: name,
-      lost: row.loss === 'no' ? 0 : row.lostMessages,
+      lost: row.loss === 'no' ? 0 : row.loss === 'yes' ? (row.lostMessages ?? 'some') : 'unknown',
       stopped: row.writesContinue === 'no' ? 'unending' : (row.stoppedMs ?? 'unknown'),
       issues: knownIssues && [...knownIssues],
       started: new Date(startedMs).toISOString(),

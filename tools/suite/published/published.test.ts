@@ -3,7 +3,12 @@ import { test } from 'node:test';
 import { fixIds } from '../../lab/targets/fixes.ts';
 import { parseTargets } from '../../lab/targets/targets.ts';
 import { knownIssues } from '../../model/known-issues/known-issue.ts';
-import { allRecordedRuns, type RecordedResult, type RecordedRun, recordedRuns } from '../../model/known-issues/recorded-results.ts';
+import {
+  allRecordedRuns,
+  type RecordedResult,
+  type RecordedRun,
+  recordedRuns,
+} from '../../model/known-issues/recorded-results.ts';
 import { renderSummary } from '../report/outputs/console.ts';
 import { scenariosWithId } from '../report/scenarios/scenario-ids.ts';
 import type { RunReport, ScenarioResult } from '../report/types.ts';

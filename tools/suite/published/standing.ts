@@ -1,6 +1,11 @@
 // Combines the runs of the whole suite into one published result for each scenario and release.
 import { type KnownIssue, knownIssues } from '../../model/known-issues/known-issue.ts';
-import { allRecordedRuns, type RecordedResult, type RecordedRun, recordedRuns } from '../../model/known-issues/recorded-results.ts';
+import {
+  allRecordedRuns,
+  type RecordedResult,
+  type RecordedRun,
+  recordedRuns,
+} from '../../model/known-issues/recorded-results.ts';
 import { namesScenario } from '../report/credit.ts';
 import { refersTo } from '../report/scenarios/scenario-ids.ts';
 

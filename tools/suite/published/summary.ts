@@ -30,7 +30,12 @@ export function summaryTable(published: readonly PublishedRelease[]): string[] {
     const results = all.filter((result) => result === undefined || isResultOf(release, result));
     const verdicts = ['pass', 'deviates', 'fail', 'inconclusive', 'unsupported', undefined];
     const counts = verdicts.map((verdict) => results.filter((result) => result?.verdict === verdict).length);
-    return [buildName(runs[0]!), results.length, ...counts, results.filter((result) => result?.loss === 'yes').length].map(String);
+    return [
+      buildName(runs[0]!),
+      results.length,
+      ...counts,
+      results.filter((result) => result?.loss === 'yes').length,
+    ].map(String);
   });
   return markdownTable(headings, rows);
 }

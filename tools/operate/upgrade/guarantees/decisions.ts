@@ -56,9 +56,10 @@ function adviceOn({ guarantee, before, after, file }: PlannedChange, replicas: n
     return t`Without allAckInSyncStateSet, the master waits for inSyncReplicas brokers, whatever minInSyncReplicas is. Rehearse again with --configure inSyncReplicas=${before}, or accept the change.`;
   const issue = minimumInSync(to)?.issue;
   const risk = t`A master that has lost its slaves keeps acknowledging messages.${issue === undefined ? '' : t` ${to.rocketmq} has a known issue: ${issue.title}`}`;
-  const choice = replicas > Number(before)
-    ? t`${risk} Rehearse again with --configure minInSyncReplicas=${before}, or accept the risk.`
-    : t`${risk} minInSyncReplicas=${before} on every replica limits that to the sends already waiting for a slave, but ${replicas === 2 ? translated(twoReplicaCaveat) : t`the group then refuses writes while any replica is down, so add a replica`} (--goal more-replicas, after this upgrade). Set it with --configure minInSyncReplicas=${before}, or accept the risk.`;
+  const choice =
+    replicas > Number(before)
+      ? t`${risk} Rehearse again with --configure minInSyncReplicas=${before}, or accept the risk.`
+      : t`${risk} minInSyncReplicas=${before} on every replica limits that to the sends already waiting for a slave, but ${replicas === 2 ? translated(twoReplicaCaveat) : t`the group then refuses writes while any replica is down, so add a replica`} (--goal more-replicas, after this upgrade). Set it with --configure minInSyncReplicas=${before}, or accept the risk.`;
   return `${choice} ${translated(threeReplicaCaveat)}`;
 }
 
