@@ -81,10 +81,15 @@ function reasonAgainst(rival: ReleaseHits, best: ReleaseHits): string {
   return `It has no published results.${observed === undefined ? '' : ` Also: ${titleWithEvidence(observed)}`}`;
 }
 
-/** Columns in which every release has zero are left out. */
+/** Columns in which every release has zero are left out, and so is `tested` if the `?` of `lossy` marks the same releases. */
 function table(releases: readonly ReleaseHits[], from: string): string[] {
   const scores = releases.map(scoresOf);
-  const used = <T>(cells: readonly T[]) => cells.filter((_, i) => scores.some((row) => row[i]! > 0));
+  const untested = criteria.indexOf('untested');
+  const isImplied = releases.every(
+    (one, row) => one.layout !== undefined && (measurementOf(one) === undefined) === (scores[row]![untested] === 1),
+  );
+  const isShown = (i: number) => scores.some((row) => row[i]! > 0) && !(i === untested && isImplied);
+  const used = <T>(cells: readonly T[]) => cells.filter((_, i) => isShown(i));
   const rows = releases.map((release, row) =>
     [`${release.version}${release.version === from ? '*' : ''}`].concat(
       used(scores[row]!.map((score, i) => cellOf(release, criteria[i]!, score))),

@@ -30,7 +30,10 @@ test('an upgrade that adds a loss says so first in every output, also with a par
     const { warnings } = JSON.parse(String(written.get('steps.json'))) as { warnings: string[] };
     const beginnings = [printed.split('\n').slice(0, 8).join(), verdictIn('runbook.md'), verdictIn('runbook.html')];
     for (const text of [...beginnings, json.notes[0]!, warnings[0]!]) assert.ok(text.includes(warning), text);
-    assert.match(json.advice, /^Do not upgrade to 5\.5\.1 .* loses its last slave .* Stay with 5\.3\.3\.$/);
+    assert.match(
+      json.advice,
+      /^Do not upgrade to 5\.5\.1 .* loses its last slave .* Stay with 5\.3\.3\. .*failovers\.md\.$/,
+    );
   }
 });
 
@@ -41,7 +44,7 @@ test('a move into controller mode is warned of its rare losses, but not advised 
   assert.match(good, /^This upgrade adds \d+ ways to lose messages on 5\.3\.3 under rare conditions/m);
   assert.doesNotMatch(good, /Do not upgrade|adds a way/);
   assert.ok(bad.includes(warning));
-  assert.match(bad, /^Do not upgrade to 5\.5\.1 .* Use 5\.3\.3\.$/m);
+  assert.match(bad, /^Do not upgrade to 5\.5\.1 .* Use 5\.3\.3\. .*failovers\.md\.$/m);
 });
 
 test('an upgrade that keeps a loss adds none, and names the older release without it', async () => {
