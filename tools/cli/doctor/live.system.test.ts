@@ -88,7 +88,10 @@ describe('doctor --live and watch', { concurrency: true }, () => {
       new RegExp(`^Querying NameServers: ${cluster.namesrvAddr}\\.\nQuerying brokers: .*\nQuerying controllers: `),
     );
     assert.equal(exitCode, 0);
-    assert.deepEqual(foundIn(path.join(folder, 'saved')), []);
+    // Saved files name their release, so its known issues are the only findings.
+    const [summary, ...issues] = foundIn(path.join(folder, 'saved'));
+    assert.match(summary!, /^5\.3\.3 has \d+ known issues/);
+    for (const text of issues) assert.match(text, /^5\.3\.3: /);
 
     await using other = await startTestNamesrv('new');
     const both = { account: null, namesrvAddr: `${cluster.namesrvAddr};${other.address}` };

@@ -28,3 +28,11 @@ export function fixTrials(issue: KnownIssue, runs = allRecordedRuns()): [without
   const others = issue.proof?.hiddenBy ?? [];
   return [trial(others), trial([...others, issue.id])];
 }
+
+export function isProven([without, withFix]: ReturnType<typeof fixTrials>): boolean {
+  const always = ({ outcomes }: FixTrial, wanted: ProofOutcome) => {
+    const decided = outcomes.filter((outcome) => outcome !== 'undecided');
+    return decided.length >= proofRuns && decided.every((outcome) => outcome === wanted);
+  };
+  return always(without, 'reproduced') && always(withFix, 'passed');
+}

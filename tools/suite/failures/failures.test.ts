@@ -37,7 +37,8 @@ test('every host of the production sample is covered, and equal hosts and groups
   const cases = failureCases(production);
   const hosts = cases.flatMap(({ area, alike }) => (area === null ? [] : [area.name, ...alike.hosts]));
   assert.equal(new Set(hosts).size, 11);
-  assert.equal(cases.length, 4 * 3 + 1 + 4);
+  assert.equal(cases.length, 4 * 3 + 2 + 4);
+  assert.ok(cases.some(({ title }) => title === 'planned switch'));
   assert.deepEqual(cases[0]!.alike.groups, ['broker-b', 'broker-c']);
 });
 

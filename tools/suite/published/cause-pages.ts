@@ -6,7 +6,7 @@ import { projectRoot } from '../../base/paths/project-root.ts';
 import { markdownTable } from '../../base/text/table.ts';
 import { fixFile, fixIds } from '../../lab/targets/fixes.ts';
 import { evidenceOf, evidenceText } from '../../model/known-issues/evidence.ts';
-import { fixedRelease, type FixTrial, fixTrials } from '../../model/known-issues/fix-proofs.ts';
+import { fixedRelease, type FixTrial, fixTrials, isProven, proofRuns } from '../../model/known-issues/fix-proofs.ts';
 import { type KnownIssue, knownIssues, rangeText, workaroundText } from '../../model/known-issues/known-issue.ts';
 import { issueLink } from '../../model/known-issues/page.ts';
 import { pageUrl, upstreamStatus } from '../../model/known-issues/upstream.ts';
@@ -39,6 +39,7 @@ function causePage(issue: KnownIssue): string {
     `In a checkout of Switchlab, these commands run its scenario without and with the fix.${hiding.join('')}`,
     shell(trials.map(command)),
     resultsOf(trials),
+    isProven(trials) ? [] : `**The proof is incomplete:** it takes ${proofRuns} of ${proofRuns} runs in both rows.`,
     '## The fix',
     fixOf(id),
     '## What an operator can do',
