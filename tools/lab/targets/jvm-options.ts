@@ -40,17 +40,13 @@ const timerWheelOnly = [
 ];
 
 /**
- * The first compiler (C1) otherwise takes a fifth of a scenario's processor time, mostly for code that runs only at
- * startup. These options make it compile later and inline less, and omit the profiles that only C2 would read.
+ * Five times the default thresholds, because the JVM otherwise spends a fifth of a scenario's processor time on compiling
+ * code that runs only at startup. Profiling must stay enabled: C2 cannot optimize the timer wheel without it.
  */
-const lessCompilation = [
+export const lateCompilation = [
   '-XX:Tier3InvocationThreshold=1000',
   '-XX:Tier3MinInvocationThreshold=500',
-  '-XX:Tier3CompileThreshold=5000',
-  '-XX:C1MaxInlineSize=6',
-  '-XX:-C1ProfileCalls',
-  '-XX:-C1ProfileBranches',
-  '-XX:-C1ProfileCheckcasts',
+  '-XX:Tier3CompileThreshold=10000',
 ];
 
 /** Building a TLS context adds a second or more to the start of each 5.x process. */
@@ -80,7 +76,7 @@ export function labJvm({ role, folder, hosts, tls }: LaunchSpec, release: Releas
       '-XX:+UnlockDiagnosticVMOptions',
       withoutVerification,
       compilesWheel ? `${compilerDirectivesOption}${directivesFile}` : '-XX:TieredStopAtLevel=1',
-      ...(majorOf(java) >= 17 ? lessCompilation : []),
+      ...lateCompilation,
       ...openedModules(release, java),
       ...(tls.length === 0 ? [withoutTls] : tls),
       `-Duser.home=${folder}`,

@@ -1,4 +1,4 @@
-import { compilerDirectivesOption } from '../../lab/targets/jvm-options.ts';
+import { compilerDirectivesOption, lateCompilation } from '../../lab/targets/jvm-options.ts';
 import type { Target } from '../../lab/targets/target.ts';
 import type { Targets } from '../../lab/targets/targets.ts';
 
@@ -8,7 +8,9 @@ const serverOptions = ['-XX:TieredStopAtLevel=4', '-Xmx1g'];
 /** Adds full JIT compilation and a larger heap to `java` arguments. If an option is repeated, the last one applies. */
 export function withServerJvmOptions(args: readonly string[]): string[] {
   const at = args.indexOf('-cp');
-  const options = args.slice(0, at).filter((option) => !option.startsWith(compilerDirectivesOption));
+  const limitsCompiler = (option: string) =>
+    option.startsWith(compilerDirectivesOption) || lateCompilation.includes(option);
+  const options = args.slice(0, at).filter((option) => !limitsCompiler(option));
   return [...options, ...serverOptions, ...args.slice(at)];
 }
 
