@@ -83,7 +83,9 @@ Feature: Network partitions
       And the network from the second replica to every NameServer is cut
       And an operator elects the second replica
       And the third replica comes back
-      And the SyncStateSet stays the same for 3000 ms
+      And the third replica counts as alive
+      # The slave learns of the election meanwhile, and asks a NameServer for the address of its master.
+      And the SyncStateSet stays the same
       And the network is restored
       Then every replica is in the SyncStateSet
       And at most one broker was master in each epoch

@@ -37,13 +37,11 @@ Feature: Timer messages in a failover
     Scenario: a timer message that is due before a restarted master accepts writes is delivered afterwards
       Given brokers with the settings
         | controllerHeartBeatTimeoutMills | 60000 |
-        | timerFlushIntervalMs            | 500   |
       And the second replica starts later
       And a group under one controller
       And a timer message that is due in 8 s
-      # The timer writes its checkpoint meanwhile. Without one, a restarted broker schedules the message twice.
-      And the SyncStateSet stays the same for 2500 ms
-      When the master is killed
+      # A killed broker can lack a recent checkpoint of its timer, and then schedules the message twice.
+      When the master is terminated
       And the old master starts and is held before it opens its store for writes for 8000 ms
       Then every timer message is delivered once, not before its time
 

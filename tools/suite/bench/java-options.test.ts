@@ -9,5 +9,6 @@ test("a benchmark does not inherit the lab's limits on the compiler", () => {
   const { options } = labJvm(spec, 'new', '17.0.15');
   assert.deepEqual(compilerOptions(options), ['-XX:CompilerDirectivesFile=/f/compiler-directives.json']);
   assert.deepEqual(compilerOptions(withServerJvmOptions([...options, '-cp', 'lib'])), ['-XX:TieredStopAtLevel=4']);
+  assert.doesNotMatch(withServerJvmOptions([...options, '-cp', 'lib']).join(' '), /Threshold/);
   assert.deepEqual(compilerOptions(labJvm(spec, 'new', '1.8.0_392').options), ['-XX:TieredStopAtLevel=1']);
 });

@@ -3,12 +3,17 @@ import { execaSync } from 'execa';
 import { isPackage, projectRoot } from '../../base/paths/project-root.ts';
 import { counted } from '../../base/text/units.ts';
 
-/** The commit of this checkout, with `-dirty` if a tracked file was changed. Null for a package, or without git. */
-export function switchlabCommit(): string | null {
+/** Recording a run changes these files, and they do not affect what the next run does. */
+const records = ['matrix/results', 'matrix/failovers.ndjson', '*.md'];
+
+/** The commit of a checkout, with `-dirty` if another tracked file was changed. Null for a package, or without git. */
+export function switchlabCommit(root = projectRoot): string | null {
   if (isPackage) return null;
-  const args = ['--git-dir=.git', 'describe', '--always', '--dirty', '--abbrev=8', '--exclude=*'];
-  const { failed, stdout } = execaSync('git', args, { cwd: projectRoot, reject: false });
-  return failed ? null : stdout;
+  const git = (...args: string[]) => execaSync('git', ['--git-dir=.git', ...args], { cwd: root, reject: false });
+  const head = git('rev-parse', '--short=8', 'HEAD');
+  if (head.failed) return null;
+  const isDirty = git('diff', '--quiet', 'HEAD', '--', ...records.map((one) => `:!${one}`)).failed;
+  return isDirty ? `${head.stdout}-dirty` : head.stdout;
 }
 
 /** For example `2 cores of AMD EPYC 7B13, 24 GiB, linux x64`. */
