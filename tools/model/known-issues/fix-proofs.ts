@@ -12,6 +12,8 @@ export interface FixTrial {
   readonly fixes: readonly string[];
   /** One for each recorded run of the issue's scenario with exactly these fixes. */
   readonly outcomes: readonly ProofOutcome[];
+  /** The outcomes that count towards the proof. */
+  readonly decided: readonly ProofOutcome[];
 }
 
 /** The two halves of a proof, which differ only in the issue's own fix. */
@@ -23,16 +25,15 @@ export function fixTrials(issue: KnownIssue, runs = allRecordedRuns()): [without
         run.release === fixedRelease &&
         new Set(run.fixes).symmetricDifference(new Set(fixes)).size === 0,
     );
-    return { fixes, outcomes: proofsOf(issue, own).map(({ outcome }) => outcome) };
+    const outcomes = proofsOf(issue, own).map(({ outcome }) => outcome);
+    return { fixes, outcomes, decided: outcomes.filter((outcome) => outcome !== 'undecided') };
   };
   const others = issue.proof?.hiddenBy ?? [];
   return [trial(others), trial([...others, issue.id])];
 }
 
 export function isProven([without, withFix]: ReturnType<typeof fixTrials>): boolean {
-  const always = ({ outcomes }: FixTrial, wanted: ProofOutcome) => {
-    const decided = outcomes.filter((outcome) => outcome !== 'undecided');
-    return decided.length >= proofRuns && decided.every((outcome) => outcome === wanted);
-  };
+  const always = ({ decided }: FixTrial, wanted: ProofOutcome) =>
+    decided.length >= proofRuns && decided.every((outcome) => outcome === wanted);
   return always(without, 'reproduced') && always(withFix, 'passed');
 }

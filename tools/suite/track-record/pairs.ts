@@ -47,10 +47,9 @@ export async function plannedRuns(asked: string, isAvailable: IsAvailable): Prom
 /** The runs that the proof of an issue's fix still lacks. Throws `SetupError`. */
 export function plannedFixRuns(id: string, runs = allRecordedRuns()): PlannedRun[] {
   const issue = provableIssue(id);
-  return fixTrials(issue, runs).flatMap(({ fixes, outcomes }) => {
-    const decided = outcomes.filter((outcome) => outcome !== 'undecided').length;
-    return Array.from({ length: proofRuns - decided }, () => ({ issue, release: fixedRelease, fixes }));
-  });
+  return fixTrials(issue, runs).flatMap(({ fixes, decided }) =>
+    Array.from({ length: proofRuns - decided.length }, () => ({ issue, release: fixedRelease, fixes })),
+  );
 }
 
 function provableIssue(id: string): ProvableIssue {

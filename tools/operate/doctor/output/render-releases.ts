@@ -5,6 +5,7 @@ import {
   classOf,
   compareHarm,
   criteria,
+  type Criterion,
   decidingCriterion,
   issuesOnlyIn,
   leastHarmful,
@@ -48,7 +49,7 @@ export function renderReleases(
     ...table(shown, from),
     '',
     ...text(
-      '* your release. The leftmost column that differs decides. always: in normal operation. 1 fault: data loss through one ordinary failure. tested: has published results. lossy: measured failovers that lost messages. unseen: only read in the source.',
+      legend(shown, from),
       ...(shown.some((one) => compareHarm(one, best) < 0)
         ? ['An older release is recommended only for its score in "always" or "1 fault".']
         : []),
@@ -81,24 +82,45 @@ function reasonAgainst(rival: ReleaseHits, best: ReleaseHits): string {
   return `It has no published results.${observed === undefined ? '' : ` Also: ${titleWithEvidence(observed)}`}`;
 }
 
-/** Columns in which every release has zero are left out, and so is `tested` if the `?` of `lossy` marks the same releases. */
-function table(releases: readonly ReleaseHits[], from: string): string[] {
-  const scores = releases.map(scoresOf);
-  const untested = criteria.indexOf('untested');
+/** Omits a criterion in which every release has zero, and `untested` if the `?` of `lossy` marks the same releases. */
+function shownCriteria(releases: readonly ReleaseHits[]): Criterion[] {
   const isImplied = releases.every(
-    (one, row) => one.layout !== undefined && (measurementOf(one) === undefined) === (scores[row]![untested] === 1),
+    (one) => one.layout !== undefined && (measurementOf(one) === undefined) === (scoreOf(one, 'untested') === 1),
   );
-  const isShown = (i: number) => scores.some((row) => row[i]! > 0) && !(i === untested && isImplied);
-  const used = <T>(cells: readonly T[]) => cells.filter((_, i) => isShown(i));
-  const rows = releases.map((release, row) =>
-    [`${release.version}${release.version === from ? '*' : ''}`].concat(
-      used(scores[row]!.map((score, i) => cellOf(release, criteria[i]!, score))),
-    ),
+  return criteria.filter(
+    (name) => releases.some((one) => scoreOf(one, name) > 0) && !(name === 'untested' && isImplied),
   );
-  return tableLines([['release', ...used(criteria.map((name) => (name === 'untested' ? 'tested' : name)))], ...rows]);
 }
 
-function cellOf(release: ReleaseHits, criterion: (typeof criteria)[number], score: number): string {
+const scoreOf = (release: ReleaseHits, criterion: Criterion) => scoresOf(release)[criteria.indexOf(criterion)]!;
+const headingOf = (criterion: Criterion) => (criterion === 'untested' ? 'tested' : criterion);
+
+function table(releases: readonly ReleaseHits[], from: string): string[] {
+  const shown = shownCriteria(releases);
+  const rows = releases.map((release) =>
+    [`${release.version}${release.version === from ? '*' : ''}`].concat(shown.map((name) => cellOf(release, name))),
+  );
+  return tableLines([['release', ...shown.map(headingOf)], ...rows]);
+}
+
+const meanings: Partial<Record<Criterion, string>> = {
+  always: 'in normal operation',
+  '1 fault': 'data loss through one ordinary failure',
+  untested: 'has published results',
+  lossy: 'measured failovers that lost messages',
+  unseen: 'only read in the source',
+};
+
+function legend(releases: readonly ReleaseHits[], from: string): string {
+  return [
+    ...(releases.some(({ version }) => version === from) ? ['* your release.'] : []),
+    'The leftmost column that differs decides.',
+    ...shownCriteria(releases).flatMap((name) => (name in meanings ? `${headingOf(name)}: ${meanings[name]}.` : [])),
+  ].join(' ');
+}
+
+function cellOf(release: ReleaseHits, criterion: Criterion): string {
+  const score = scoreOf(release, criterion);
   if (criterion === 'untested') return score === 0 ? 'yes' : 'no';
   if (criterion !== 'lossy') return String(score);
   const measured = measurementOf(release);

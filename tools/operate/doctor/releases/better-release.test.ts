@@ -58,6 +58,15 @@ test('the answer fits on a screen of 80 by 24, and names the deciding issue and 
   assert.match(renderReleases(laterReleases(withAccounts, '4.9.7'), '4.9.7', 1000), /Why not 5\.5\.1: .*aclEnable/);
 });
 
+test('the legend explains only the columns and marks that the table has', () => {
+  const text = renderReleases(laterReleases(groupOf(2), '4.9.7'), '4.9.7', 1000);
+  const [headings] = /^release .*/m.exec(text)!;
+  const [legend] = /^.*The leftmost column.*/m.exec(text)!;
+  for (const heading of ['always', '1 fault', 'tested', 'lossy', 'unseen'])
+    assert.equal(legend.includes(`${heading}: `), headings.includes(heading), heading);
+  assert.doesNotMatch(legend, /your release/);
+});
+
 test('issues that were only read in the source are listed only on request', () => {
   const text = (listsAll: boolean) => renderReleases(laterReleases(groupOf(3), '5.3.3'), '5.3.3', 1000, listsAll);
   assert.doesNotMatch(text(false), /found in the source code/);

@@ -17,6 +17,7 @@ export type IssueClass = (typeof issueClasses)[number];
  * only because fewer issues have been observed on it. `lossy` is the share of its measured failovers that lost messages.
  */
 export const criteria = [...graveClasses, 'untested', 'lossy', ...lesserClasses] as const;
+export type Criterion = (typeof criteria)[number];
 
 const classOfHarm: Readonly<Record<HarmLevel, IssueClass>> = {
   lost: 'data loss',
@@ -101,7 +102,7 @@ export function issuesOnlyIn(one: Ranked, other: Ranked): KnownIssue[] {
 }
 
 /** The first criterion in which two releases differ. Undefined if they are equal. */
-export function decidingCriterion(better: Ranked, worse: Ranked): (typeof criteria)[number] | undefined {
+export function decidingCriterion(better: Ranked, worse: Ranked): Criterion | undefined {
   const ofBetter = scoresOf(better);
   return criteria[scoresOf(worse).findIndex((score, i) => score !== ofBetter[i])];
 }

@@ -1,4 +1,6 @@
 import assert from 'node:assert/strict';
+import { globSync, readFileSync } from 'node:fs';
+import path from 'node:path';
 import { test } from 'node:test';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import { readDeployment } from '../../../model/deployment/read/read-deployment.ts';
@@ -7,7 +9,7 @@ import { laterReleases, releaseAdvice } from '../../doctor/releases/better-relea
 import { withoutLaunching } from '../../../lab/targets/target.ts';
 import { parseOneTarget } from '../../../lab/targets/targets.ts';
 import { readPlan } from '../../../lab/upgrade/plan-file.ts';
-import { planForServers } from '../testing/planned.fixture.ts';
+import { planForServers, serversIn } from '../testing/planned.fixture.ts';
 import { sampleControllers, sampleServers } from '../testing/samples.fixture.ts';
 import { releaseAdviceFor } from './release-advice.ts';
 
@@ -19,7 +21,7 @@ async function adviceFor(plan: string, to: string, more: readonly string[] = [])
 
 test('if no release is named, one is recommended for the upgraded cluster, with the command to rehearse it', async () => {
   const { advice, ownServer } = await adviceFor('cluster-to-controller-mode', 'reference:new', sampleControllers);
-  assert.match(advice!, /^Recommended release: 5\.3\.3\. /);
+  assert.match(advice!, /^Recommended release: 5\.3\.3\. .* measured failovers.* docs\/reference\/failovers\.md/);
   assert.match(ownServer!.command, /conf\/ --from apache:4\.9\.7 --to apache:5\.3\.3$/);
 });
 
@@ -41,4 +43,19 @@ test('a rehearsal, the doctor and the releases command recommend the same releas
     renderReleases(laterReleases(deployment, '4.9.7'), '4.9.7', 120),
   ].map((text) => /^(?:Recommended release:|Use) ([\d.]+\d)/.exec(text)![1]);
   assert.equal(new Set(answers).size, 1, answers.join());
+});
+
+test('a group in controller mode that does not wait for its slaves is told the option that makes it wait', async () => {
+  const adviceWith = async (allAck: boolean) => {
+    const texts = globSync(`${projectRoot}/configs/samples/production/*.conf`).map((file) => [
+      path.basename(file),
+      readFileSync(file, 'utf8').replace('allAckInSyncStateSet = true', `allAckInSyncStateSet = ${allAck}`),
+    ]);
+    const servers = await serversIn(Object.fromEntries(texts) as Record<string, string>);
+    const [to, from] = ['5.3.3', '5.1.4'].map((release) => withoutLaunching(parseOneTarget(release)));
+    const files = await planForServers(servers, 'elected-roles', to, from);
+    return releaseAdviceFor(files, { ...files, servers, plan: readPlan('elected-roles') }, []).advice!;
+  };
+  assert.match(await adviceWith(false), /--configure allAckInSyncStateSet=true/);
+  assert.doesNotMatch(await adviceWith(true), /--configure/);
 });

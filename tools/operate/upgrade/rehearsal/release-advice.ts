@@ -1,6 +1,7 @@
-import { releaseText } from '../../doctor/releases/better-release.ts';
+import { caveatsOf, releaseText } from '../../doctor/releases/better-release.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import { planFitOf, type Upgrade } from '../plan/fit.ts';
+import { deploymentsOf } from '../runbook/planned-deployments.ts';
 import { recommendedRelease, releaseVerdict, type UserFiles } from './doctor-notes.ts';
 import { type OwnServerNotice, ownServerNoticeOf } from './own-server.ts';
 
@@ -24,12 +25,21 @@ export function releaseAdviceFor(
   const { plan, from, to } = upgrade;
   const as = (rocketmq: string) => ({ ...to, rocketmq });
   const fits = (version: string) => planFitOf(plan, { ...upgrade, to: as(version) }).reason === null;
-  if (!to.isReference) return { advice: releaseVerdict(files, fits), ownServer: ownServerNoticeOf(from, to, argv) };
+  if (!to.isReference)
+    return { advice: withOption(releaseVerdict(files, fits), files), ownServer: ownServerNoticeOf(from, to, argv) };
   const best = recommendedRelease(files, fits);
   const ownServer = ownServerNoticeOf(from, best === null ? to : as(best.version), argv)!;
   if (best === null) return { advice: null, ownServer };
   const instead =
     best.version === to.rocketmq ? '' : ` These steps are for ${to.rocketmq}, because --to names no Apache release.`;
-  const advice = `Recommended release: ${releaseText(best)}. Of the releases that this plan can reach, it ranks best for your configuration.${instead}`;
-  return { advice, ownServer };
+  const advice = `Recommended release: ${releaseText(best)}. Of the releases that this plan can reach, it ranks best for your configuration.${caveatsOf(best)}${instead}`;
+  return { advice: withOption(advice, files), ownServer };
+}
+
+/** Waiting for slaves costs latency, so a plan leaves an asynchronous group asynchronous unless the user asks. */
+function withOption(advice: string | null, files: UserFiles): string | null {
+  const { controllerModeBrokers } = deploymentsOf(files).after;
+  const waits = controllerModeBrokers.every((one) => one.flag('asyncLearner') || one.flag('allAckInSyncStateSet'));
+  if (advice === null || waits) return advice;
+  return `${advice} A failover can lose messages unless masters wait for their slaves: --configure allAckInSyncStateSet=true has the runbook set that.`;
 }
