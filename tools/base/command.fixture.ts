@@ -49,6 +49,7 @@ export function startProgram(program: string, args: readonly string[], options: 
   return Object.assign(result, {
     pid: child.pid,
     stdout: child.stdout,
+    all: child.all,
     kill: (signal: NodeJS.Signals) => child.kill(signal),
     /** Resolves at the exit and never rejects, which suits cleanup code. */
     exited: child.then(() => undefined),

@@ -1,8 +1,7 @@
 import path from 'node:path';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { execa } from 'execa';
-import { projectRoot } from '../base/paths/project-root.ts';
+import { startCommand } from '../base/command.fixture.ts';
 import { until } from '../base/waiting/until.ts';
 import { temporaryFolder } from '../lab/machine/folders.ts';
 
@@ -14,13 +13,7 @@ test('follow can be practised on a local cluster as the manual says, in Chinese'
     SWITCHLAB_OUTPUT: path.join(folder.path, 'results'),
     XDG_STATE_HOME: folder.path,
   };
-  const run = (name: string, ...args: string[]) =>
-    execa(process.execPath, ['--disable-warning=ExperimentalWarning', `tools/cli/${name}.ts`, ...args], {
-      cwd: projectRoot,
-      env,
-      reject: false,
-      all: true,
-    });
+  const run = (name: string, ...args: string[]) => startCommand([`tools/cli/${name}.ts`, ...args], { env });
   const succeed = async (name: string, ...args: string[]) => {
     const { exitCode, all, stdout } = await run(name, ...args);
     assert.equal(exitCode, 0, all);
@@ -33,7 +26,7 @@ test('follow can be practised on a local cluster as the manual says, in Chinese'
   await succeed('rehearse', 'site', '--goal', 'restart', '--dry-run', '--name', 'practice', '--language', 'zh-CN');
 
   const follow = run('follow', 'results/practice', '--live', namesrvAddr);
-  running.defer(() => void follow.kill());
+  running.defer(() => void follow.kill('SIGTERM'));
   let printed = '';
   follow.stdout.on('data', (chunk: Buffer) => (printed += String(chunk)));
   const commands = ['kill broker-a-1', 'start broker-a-1', 'kill broker-a-0', 'start broker-a-0'];

@@ -48,7 +48,7 @@ async function guarded(
     writeFileSync(file, readFileSync(file, 'utf8').replace('SYNC_MASTER', 'ASYNC_MASTER'));
   }
   const before = fileFingerprints(folder.path);
-  const { run } = rehearse(t, folder.path, cluster, { more });
+  const { run } = rehearse(t, folder.path, cluster, { more, expectsInconclusive: exitCode === 2 });
   const { exitCode: code, all, stdout } = await run;
   assert.equal(code, exitCode, all);
   for (const text of says) assert.match(all, text);
@@ -115,7 +115,8 @@ test(
     const cluster: UsersCluster = { plan: 'rolling-restart', files: elected, stores: {} };
     await writeCluster(folder.path, cluster);
     appendFileSync(path.join(folder.path, 'broker-a-1.conf'), 'messageDelayLevel = 1s 5min\n');
-    const { run, name } = rehearse(t, folder.path, cluster, { more: ['--from', 'reference:new'] });
+    const options = { more: ['--from', 'reference:new'], expectsInconclusive: true };
+    const { run, name } = rehearse(t, folder.path, cluster, options);
     const { exitCode, all } = await run;
     assert.equal(exitCode, 2, all);
     assert.match(all, /^The cluster did not start .* Not responding: .*broker-a-1/m);

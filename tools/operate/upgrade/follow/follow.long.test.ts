@@ -2,9 +2,8 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
-import { execa } from 'execa';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
-import { projectRoot } from '../../../base/paths/project-root.ts';
+import { startCommand } from '../../../base/command.fixture.ts';
 import { until } from '../../../base/waiting/until.ts';
 import { readProfile } from '../../../lab/settings/profile.ts';
 import { parseOneTarget } from '../../../lab/targets/targets.ts';
@@ -111,10 +110,7 @@ test('follow detects a skipped installation step, and prints plain lines to a pi
 
   writeFileSync(path.join(temporary.path, stepsFileName), JSON.stringify(runbook));
   const args = ['tools/cli/follow.ts', temporary.path, '--live', machines.site.namesrvs[0]!.address];
-  const run = execa(process.execPath, ['--disable-warning=ExperimentalWarning', ...args], {
-    cwd: projectRoot,
-    reject: false,
-  });
+  const run = startCommand(args);
   let seen = '';
   run.stdout.on('data', (text) => {
     // Only once: a second signal could arrive while the process exits, and would replace its exit code.
