@@ -17,10 +17,11 @@ cause: >-
   NameServer when the broker is elected, its registration as master starts only after that one has timed out.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/BrokerController.java]
 shows:
-  # The log must show that the broker became master, and has not registered with the NameServers since.
+  # The log must show that the broker became master, and then completed no registration until the end of the log, or until an earlier
+  # registration had failed.
   - scenarios: [three-sites-master-isolated]
     steps: [can write]
-    log: 'Change ha to master success, newMasterEpoch:[2-9](?![^]*Registering current broker to name server completed)'
+    log: 'Change ha to master success, newMasterEpoch:[2-9](?:(?!Registering current broker to name server completed)[^])*(?:Failed to register current broker|(?![^]))'
     failure:
       - { kind: timeout, id: [site-writes] }
     sometimes: true

@@ -2,7 +2,7 @@ import { createRemotingClient } from '../../../../reference-impl/remoting/client
 import { RequestCode, ResponseCode } from '../../../../reference-impl/remoting/codes.ts';
 import { innerUser } from '../../access/account.ts';
 import { clientOptions } from '../../cluster/client-options.ts';
-import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
+import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import { ConditionFailure } from '../../../base/errors.ts';
 import type { Trial } from '../../trial/trial.ts';
 
@@ -49,7 +49,7 @@ async function refusalOf(trial: Trial, master: PlannedServer, slave: PlannedServ
   });
   try {
     const { code, remark } = await client.invoke(
-      addressOf(master),
+      trial.cluster.addressOf(master),
       { code: RequestCode.GET_ALL_TOPIC_CONFIG },
       timeoutMs,
     );

@@ -2,7 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { BrokerEpochs, EpochEntry } from '../../../../reference-impl/client/broker-calls.ts';
 import type { Violation } from '../../check/ledger.ts';
 import { epochsEqual } from '../../check/replicas.ts';
-import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
+import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import { BrokenPromise, ConditionFailure } from '../../../base/errors.ts';
 import { throughout, until } from '../../../base/waiting/until.ts';
 import { segmentsUpTo, wholeRecordsEnd } from '../../traffic/commit-log.ts';
@@ -35,7 +35,8 @@ export function logFolder({ cluster }: Trial, server: PlannedServer): string {
 
 /** Waits until these replicas have the traffic's topic, which slaves copy every few seconds. */
 export async function awaitTopicOnReplicas(trial: Trial, servers: Servers = trial.running): Promise<void> {
-  const poll = () => Promise.all(servers.map((one) => trial.operator.topicStats(addressOf(one), trial.traffic.topic)));
+  const poll = () =>
+    Promise.all(servers.map((one) => trial.operator.topicStats(trial.cluster.addressOf(one), trial.traffic.topic)));
   await until('every replica has the topic', poll, () => true, trial.within('online'));
 }
 
@@ -198,7 +199,7 @@ export async function messagesWithOffsets(trial: Trial, server: PlannedServer): 
   const from = {
     topic: trial.traffic.topic,
     brokerName: trial.group,
-    address: addressOf(server),
+    address: trial.cluster.addressOf(server),
     consumer: server.name,
   };
   const rows = await drainBroker(trial.operator, from);

@@ -45,7 +45,7 @@ export async function awaitListedAsSlave(trial: Trial, server: PlannedServer): P
  */
 export async function awaitFailover(trial: Trial): Promise<number> {
   const { server, name, atMs } = trial.faults.lostMaster;
-  const isOther = ({ master }: GroupView) => master !== null && master !== addressOf(server);
+  const isOther = ({ master }: GroupView) => master !== null && master !== trial.cluster.addressOf(server);
   const all = (views: readonly GroupView[]) => views.every(isOther);
   try {
     const deadline = { ...trial.within('switch'), id: 'another-master' };

@@ -1,6 +1,6 @@
 import type { ReplicaIdentity } from '../../../../reference-impl/client/controller-calls.ts';
 import type { FaultStart } from '../../cluster/fault-list.ts';
-import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
+import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import { ConditionFailure } from '../../../base/errors.ts';
 import { tooEarlyFailure } from '../../../base/waiting/too-early.ts';
 import { throughout, until } from '../../../base/waiting/until.ts';
@@ -19,9 +19,9 @@ export async function syncStateSetNames(trial: Trial): Promise<string[]> {
   return namesOf(trial, (await trial.record()).inSyncReplicas);
 }
 
-function namesOf({ replicas }: Trial, identities: readonly ReplicaIdentity[]): string[] {
+function namesOf({ cluster, replicas }: Trial, identities: readonly ReplicaIdentity[]): string[] {
   const addresses = identities.map(({ brokerAddress }) => brokerAddress);
-  const known = replicas.filter((replica) => addresses.includes(addressOf(replica)));
+  const known = replicas.filter((replica) => addresses.includes(cluster.addressOf(replica)));
   return known.map(({ name }) => name).sort();
 }
 
