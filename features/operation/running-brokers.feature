@@ -64,6 +64,7 @@ Feature: Changes to running brokers
     @id:duplicate-key-in-file @ending:succession @quick
     Scenario: the last line wins when a configuration file has the same key twice
       Given a group under one controller, with traffic
+      And every replica has the topic of the producers
       When every replica restarts with diskMaxUsedSpaceRatio=90 added to its file
       Then every broker has diskMaxUsedSpaceRatio=90
       And no acknowledged message is lost

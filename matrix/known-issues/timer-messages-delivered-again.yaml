@@ -15,7 +15,8 @@ avoid:
   text: Make consumers ignore duplicate messages.
 cause: >-
   A slave fetches its master's timer progress every 3 s. A new master resumes from the progress that it fetched last, and a master that
-  is shutting down keeps delivering after it has closed its ports.
+  is shutting down keeps delivering after it has closed its ports. A message that is overdue when the new master reads it again is
+  delivered at once, without a check for a recall.
 references: [https://github.com/apache/rocketmq/pull/4733]
 proof:
   scenario: timers-failover
@@ -23,22 +24,12 @@ shows:
   - log: 'Begin to change to master, .* new Epoch:([2-9]|\d\d)'
     failure:
       - { kind: violation, check: [timer-once], undisturbed: true }
-  - scenarios: [timers-failover]
+  - scenarios: [timers-failover, pending-master-hangs]
     steps: [every timer message is delivered once]
     failure:
       - { kind: violation, check: [timer-once, recalled-never] }
     sometimes: true
-  - scenarios: [pending-master-hangs]
-    steps: [every timer message is delivered once]
-    failure:
-      - { kind: violation, check: [timer-once] }
-    sometimes: true
-  - scenarios: [pending-repeated-requests]
-    steps: [every timer message is delivered once]
-    failure:
-      - { kind: violation, check: [timer-once] }
-    sometimes: true
-  - scenarios: [pending-after-truncation]
+  - scenarios: [pending-repeated-requests, pending-after-truncation]
     steps: [every timer message is delivered once]
     failure:
       - { kind: violation, check: [timer-once] }

@@ -1,4 +1,10 @@
-import { checkHistory, type CheckResult, type MessageEvidence, type LossWindow } from '../../check/checker.ts';
+import {
+  checkHistory,
+  type CheckResult,
+  type MessageEvidence,
+  type LossWindow,
+  missingMessages,
+} from '../../check/checker.ts';
 import type { Violation } from '../../check/ledger.ts';
 import type { Inconclusive } from '../../../base/errors.ts';
 import type { Trial } from '../../trial/trial.ts';
@@ -39,8 +45,8 @@ export class LedgerCheck {
     await this.#trial.traffic.stop();
     const ledger = ledgerEvidence(this.#trial, mayLose);
     const reading = await readUntilComplete(this.#trial, ledger);
-    // After a loss, skip the other checks: they wait too, and their timeout must not mask the loss.
-    const isComplete = reading.gone.size === 0 && reading.overload === undefined;
+    // If messages are missing, skip the other checks: their timeouts and errors must not mask that.
+    const isComplete = missingMessages({ ...ledger, readable: reading.readable }).length === 0;
     return await this.evaluate(isComplete ? await fullEvidence(this.#trial, ledger, reading) : ledger, reading);
   }
 
