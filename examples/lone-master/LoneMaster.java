@@ -50,12 +50,13 @@ public class LoneMaster {
   }
 
   static int countLost() throws Exception {
+    System.out.println("Starting the cluster. The servers' logs are in " + folder);
     startCluster();
     DefaultMQProducer producer = new DefaultMQProducer("shop");
     producer.setNamesrvAddr(NAMESRV);
     producer.start();
     System.out.println("Acknowledged with both replicas in sync: " + sendFor(producer, 3));
-    // Simulate a network partition of the master: no controller answers it, and its slave's connection closes.
+    // As in a network partition, no controller answers the master, and its slave's connection closes.
     kill(CONTROLLER);
     kill(SLAVE);
     System.out.println("Acknowledged without the controller and the slave: " + sendFor(producer, 5));

@@ -1,6 +1,6 @@
 # 5.5.1 store org/apache/rocketmq/store/ha/autoswitch/AutoSwitchHAService.java
 108a\
-                    // Build on a report that is still pending, so that this one does not add the slave that it removed.\
+                    // An earlier proposal may be pending. Do not propose a slave again that it removes.\
                     if (this.isSynchronizingSyncStateSet) {\
                         newSyncStateSet.retainAll(this.remoteSyncStateSet);\
                     }

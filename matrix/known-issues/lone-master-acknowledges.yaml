@@ -30,8 +30,9 @@ analysis:
     - The controllers never got the request. They still have {A, B}, and elect B.
     - A returns as a slave, and truncates everything that it acknowledged in step 3.
   reproduction: |-
-    `examples/lone-master` needs only Java 17, Maven and `unzip`. It starts Apache's servers on their default ports with default timeouts. It
-    kills the controller and the slave, which the master cannot tell from a partition, and later lets the slave take over.
+    `examples/lone-master` needs only Java 17, Maven and `unzip`, and takes about a minute per run. It starts Apache's servers with default
+    timeouts, and kills the controller and the slave. A partition has the same effect after 20 s (`haHousekeepingInterval`). It then kills
+    the master, lets the slave take over, and counts the acknowledged messages that the new master lacks.
 
     ```sh
     cd examples/lone-master
@@ -39,10 +40,15 @@ analysis:
     java -cp "lib/*" LoneMaster.java                                                  # exits with 1: messages are lost
     sh ../../matrix/fixes/patch.sh lone-master-acknowledges lib fixed > fix.patch     # writes the patch, and compiles it into fixed/
     java -cp "lib/*" LoneMaster.java fixed                                            # exits with 0
+    cd ../..
     ```
 
-    In one run of each on two cores of a 2.0 GHz Xeon, 5.5.1 lost 109 of 117 messages, and none of 42 with the patch.
-    5.3.3 waits for the union of the old and the proposed set until the controllers agree, so its sends time out instead.
+    In one run of each on two cores of AMD EPYC, the lone master of 5.5.1 acknowledged 354 messages in 5 s, and all were lost. The patch
+    deletes lines 111 and 112 of `AutoSwitchHAService.java`, which shrink the local set. Sends then time out until the controllers agree, as
+    on 5.3.3: the lone master acknowledged none, and none was lost.
+
+    The program uses ports 9876, 9878, 10909 to 10912 and 11909 to 11912; RocketMQ opens 10912 and 11912 on all interfaces. Logs and
+    stores stay in `run-*`.
 references: [https://github.com/apache/rocketmq/pull/9897]
 introducedBy: 9897
 proof:
@@ -76,4 +82,4 @@ shows:
       - { kind: assertion, id: [old-master-acknowledges-nothing] }
 audit:
   avoids: [disconnected-master, writes-during-shutdown]
-note: Observed in clusters on 5.5.0, and on 5.5.1 by testing the class in isolation. With minInSyncReplicas=2 and three replicas, one run on 5.5.1 still lost 61 messages.
+note: The measured failovers have the losses on 5.5.1, with and without minInSyncReplicas=2.

@@ -36,7 +36,7 @@ function causePage(issue: KnownIssue): string {
     analysis.history.map((event, i) => `${i + 1}. ${event}`).join('\n'),
     '## Reproduce it',
     analysis.reproduction ?? [],
-    `In a checkout of Switchlab, these commands run its scenario without and with the fix.${hiding.join('')}`,
+    `In a checkout of [Switchlab](../../README.md), the test lab that found this, these commands run its scenario without and with the fix.${hiding.join('')}`,
     shell(trials.map(command)),
     resultsOf(trials),
     isProven(trials) ? [] : `**The proof is incomplete:** it takes ${proofRuns} of ${proofRuns} runs in both rows.`,
@@ -78,9 +78,10 @@ function resultsOf(trials: readonly FixTrial[]): string {
       ),
     ),
   );
-  return markdownTable([`Runs on ${fixedRelease}`, 'Reproduced', 'Passed', 'Other failure', 'No result'], rows).join(
-    '\n',
-  );
+  return markdownTable(
+    [`Runs of the scenario on ${fixedRelease}`, 'Reproduced', 'Passed', 'Other failure', 'No result'],
+    rows,
+  ).join('\n');
 }
 
 /** The comments of the rule file describe the fix. */
