@@ -18,6 +18,27 @@ Feature: What a broker recovers and sets up when it starts
       And the master writes 16 KiB
       And no acknowledged message is lost
 
+    @id:unconfirmed-messages-at-clean-restart
+    Scenario: no message is lost in a failover after a master was stopped with unconfirmed messages
+      Given brokers with the settings
+        | allAckInSyncStateSet     | true  |
+        | haMaxTimeSlaveNotCatchup | 60000 |
+        | haHousekeepingInterval   | 60000 |
+        | slaveTimeout             | 500   |
+      And 2 replicas under an embedded controller, with traffic
+      And every replica has the topic of the producers
+      And a slave is paused
+      And the master writes 16 KiB
+      And the slave counts as dead
+      When the master is terminated
+      And the old master comes back as master
+      And the slave comes back
+      And every replica is in the SyncStateSet
+      And the master writes 16 KiB
+      And the master is killed
+      Then another replica becomes master and accepts writes
+      And no acknowledged message is lost
+
   @CTL-REG-26
   Rule: Recovery drops a message whose properties were not written
 

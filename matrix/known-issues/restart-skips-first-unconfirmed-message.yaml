@@ -1,4 +1,4 @@
-title: After a clean restart, the first message that the master's slaves had not confirmed can be missing from its queue, so it is never delivered.
+title: After a clean restart, a master omits its first unconfirmed message from its queue, which loses that message or a later one.
 harm: lost
 role: broker
 hits:
@@ -6,18 +6,36 @@ hits:
   settings:
     allAckInSyncStateSet: true
 affected: '>=5.3.2 <=5.5.1'
-seen: [5.3.3]
+seen: [5.3.3, 5.5.1]
 fixed: null
 source:
   - org.apache.rocketmq.store.CommitLog#recoverNormally (dispatches messages since 5.3.2; the comparison is the same in 5.5.1)
   - org.apache.rocketmq.store.ConsumeQueue#putMessagePositionInfo (ignores a message that is older than the queue's last entry)
-avoid: null
+avoid:
+  text: Stop a master only while its slaves are running and in sync, or have left the SyncStateSet. This was derived from the source.
 cause: >-
   A master adds only confirmed messages to its consume queues, so it can stop with some that are not in a queue yet. Recovery dispatches
   the messages that start after the end of the last dispatched one, and so skips the message that starts exactly there. If a later message
   belongs to the same queue, that queue then refuses the skipped one.
+analysis:
+  breaks: CTL-BRK-14
+  history:
+    - A is master, and its slave B hangs or has stopped first. A stores messages that B does not confirm, and so keeps them out of its queues.
+    - A is stopped cleanly, and starts again. Recovery adds all of them to their queues, except the first.
+    - If that one is a timer message that became due, it is never delivered.
+    - Otherwise its queue is one entry short, so A gives the next acknowledged message a queue offset that is already in the log.
+    - B has the complete queue, and ignores that message as a repetition. It is lost when B is elected.
 references: [https://github.com/apache/rocketmq/pull/8915]
+proof:
+  scenario: unconfirmed-messages-at-clean-restart
 shows:
+  - scenarios: [unconfirmed-messages-at-clean-restart]
+    steps: [no acknowledged message is lost]
+    loses:
+      sent: { from: 'logic queue order maybe wrong', to: '$' }
+    failure:
+      - { kind: violation, check: [no-acknowledged-loss, given-out-stays, one-value-per-place] }
+      - { kind: timeout, id: [acknowledged-delivered] }
   # The log line shows recovery padding a new consume queue whose first entry has a queue offset above 0.
   - loses:
       namedBy: 'fill pre blank space .*(?=\n(?:.*\n){0,4}.*recover physics file end)'
@@ -25,6 +43,4 @@ shows:
       - { kind: violation, check: [stored-queues] }
 audit:
   avoids: [writes-during-shutdown]
-note: >-
-  Observed once, when the master and its slave were stopped together, and timer messages fell due during the master's shutdown. The range
-  of releases was derived from the source. The signature covers only a queue that was empty before.
+note: The range of releases was derived from the source. The log does not name a lost timer message, so the lab reports that case as unexplained.
