@@ -23,6 +23,12 @@ shows:
     failure:
       - { kind: violation, check: [given-out-stays, one-value-per-place] }
     sometimes: true
+  - scenarios: [master-returns-while-sends-wait]
+    steps: [no acknowledged message is lost]
+    log: 'The slave \d+ has caught up'
+    failure:
+      - { kind: violation, check: [given-out-stays, one-value-per-place] }
+    sometimes: true
   - log: 'Error happen when change SyncStateSet.*oldSyncStateSet:\[\d+\], newSyncStateSet:\[\d+, '
     failure:
       - { kind: violation, check: [given-out-stays, one-value-per-place], undisturbed: true }
