@@ -137,6 +137,15 @@ test('a run with fixes is published apart from the stock release', () => {
   assert.ok(allRecordedRuns().some(hasFixes) && !recordedRuns().some(hasFixes));
 });
 
+test('a result with fixes is replaced only by a decided result with more fixes', () => {
+  const lost = { ...runOn('5.5.1', { verdict: 'fail', loss: 'yes' }), fixes: ['a'] };
+  const verdictAfter = (verdict: string, ...fixes: string[]) =>
+    publishedWithFixes([lost, { ...runOn('5.5.1', { verdict }), fixes }])[0]!.standings.get('x')!.verdict;
+  assert.equal(verdictAfter('pass', 'a', 'b'), 'pass');
+  assert.equal(verdictAfter('pass', 'a'), 'fail');
+  assert.equal(verdictAfter('inconclusive', 'a', 'b'), 'fail');
+});
+
 test('the page lists data loss first with a command, and never counts a scenario without a result as passed', () => {
   const page = statementsPage(publishedReleases([runOn('5.5.0', { ...always, loss: 'yes' })]));
   const [, first] = page.split('\n## ');

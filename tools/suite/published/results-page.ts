@@ -46,6 +46,9 @@ many of them, so the counts are neither failure rates nor numbers of bugs. [Resu
 
 ${summaryTable(published).join('\n')}
 
+[The fixes](../targets.md#fixes-and-planted-regressions) remove the causes that have a page of their own. When one is added, only the scenarios
+that lost messages are run again.
+
 To reproduce a row, run its scenario. Some causes depend on timing, and need several attempts:
 
 \`\`\`sh
@@ -71,9 +74,10 @@ const losesData = ({ issue }: Cause) => issue.harm === 'lost';
 
 function countsOf({ issue, failures }: Cause, published: readonly PublishedRelease[]): string[] {
   return published.map(({ release, runs }, index) => {
-    if (runs.every(({ fixes }) => fixes?.includes(issue.id))) return 'fix applied';
     const { length } = failures[index]!;
-    return length > 0 ? String(length) : releaseMayHaveIssue(release, issue) ? 'not seen' : 'not affected';
+    if (length > 0) return String(length);
+    if (runs.some(({ fixes }) => fixes?.includes(issue.id))) return 'fix applied';
+    return releaseMayHaveIssue(release, issue) ? 'not seen' : 'not affected';
   });
 }
 

@@ -46,9 +46,15 @@ export function publishedReleases(runs = recordedRuns()): PublishedRelease[] {
   }));
 }
 
-/** The same for the runs with Switchlab's fixes. */
+/** The same for the runs with Switchlab's fixes. After a fix is added, the rerun of a scenario replaces its earlier results. */
 export function publishedWithFixes(runs = allRecordedRuns()): PublishedRelease[] {
-  return publishedReleases(runs.filter(({ fixes }) => fixes !== undefined));
+  const fixed = runs.filter(({ fixes, purpose }) => fixes !== undefined && purpose === 'suite');
+  const withoutReplaced = (run: RecordedRun): RecordedRun => {
+    const later = fixed.filter(({ release, fixes }) => release === run.release && fixes!.length > run.fixes!.length);
+    const rerun = new Set(later.flatMap(({ results }) => results.filter(isDecided)).map(({ scenario }) => scenario));
+    return { ...run, results: run.results.filter(({ scenario }) => !rerun.has(scenario)) };
+  };
+  return publishedReleases(fixed.map(withoutReplaced));
 }
 
 /** `5.5.1`, or `5.5.1 with fixes`. */
