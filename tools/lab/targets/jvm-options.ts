@@ -40,7 +40,7 @@ const timerWheelOnly = [
 ];
 
 /**
- * Five times the default thresholds, because the JVM otherwise spends a fifth of a scenario's processor time on compiling
+ * Five times the default compilation thresholds. Compiling otherwise takes a fifth of the processor time, much of it for
  * code that runs only at startup. Profiling must stay enabled: C2 cannot optimize the timer wheel without it.
  */
 export const lateCompilation = [

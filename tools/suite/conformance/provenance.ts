@@ -3,10 +3,10 @@ import { execaSync } from 'execa';
 import { isPackage, projectRoot } from '../../base/paths/project-root.ts';
 import { counted } from '../../base/text/units.ts';
 
-/** Recording a run changes these files, and they do not affect what the next run does. */
+/** Files that publishing a run changes. They do not affect how scenarios run. */
 const records = ['matrix/results', 'matrix/failovers.ndjson', '*.md'];
 
-/** The commit of a checkout, with `-dirty` if another tracked file was changed. Null for a package, or without git. */
+/** The commit of a checkout, with `-dirty` if a tracked file outside `records` was changed. Null for a package, or without git. */
 export function switchlabCommit(root = projectRoot): string | null {
   if (isPackage) return null;
   const git = (...args: string[]) => execaSync('git', ['--git-dir=.git', ...args], { cwd: root, reject: false });

@@ -26,18 +26,18 @@ export function releaseAdviceFor(
   const as = (rocketmq: string) => ({ ...to, rocketmq });
   const fits = (version: string) => planFitOf(plan, { ...upgrade, to: as(version) }).reason === null;
   if (!to.isReference)
-    return { advice: withOption(releaseVerdict(files, fits), files), ownServer: ownServerNoticeOf(from, to, argv) };
+    return { advice: withAckHint(releaseVerdict(files, fits), files), ownServer: ownServerNoticeOf(from, to, argv) };
   const best = recommendedRelease(files, fits);
   const ownServer = ownServerNoticeOf(from, best === null ? to : as(best.version), argv)!;
   if (best === null) return { advice: null, ownServer };
   const instead =
     best.version === to.rocketmq ? '' : ` These steps are for ${to.rocketmq}, because --to names no Apache release.`;
   const advice = `Recommended release: ${releaseText(best)}. Of the releases that this plan can reach, it ranks best for your configuration.${caveatsOf(best)}${instead}`;
-  return { advice: withOption(advice, files), ownServer };
+  return { advice: withAckHint(advice, files), ownServer };
 }
 
 /** Waiting for slaves costs latency, so a plan leaves an asynchronous group asynchronous unless the user asks. */
-function withOption(advice: string | null, files: UserFiles): string | null {
+function withAckHint(advice: string | null, files: UserFiles): string | null {
   const { controllerModeBrokers } = deploymentsOf(files).after;
   const waits = controllerModeBrokers.every((one) => one.flag('asyncLearner') || one.flag('allAckInSyncStateSet'));
   if (advice === null || waits) return advice;
