@@ -143,6 +143,7 @@ test('a result with fixes is replaced only by a decided result with more fixes',
     publishedWithFixes([lost, { ...runOn('5.5.1', { verdict }), fixes }])[0]!.standings.get('x')!.verdict;
   assert.equal(verdictAfter('pass', 'a', 'b'), 'pass');
   assert.equal(verdictAfter('pass', 'a'), 'fail');
+  assert.equal(verdictAfter('pass', 'b', 'c'), 'fail');
   assert.equal(verdictAfter('inconclusive', 'a', 'b'), 'fail');
 });
 

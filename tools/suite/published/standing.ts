@@ -50,7 +50,9 @@ export function publishedReleases(runs = recordedRuns()): PublishedRelease[] {
 export function publishedWithFixes(runs = allRecordedRuns()): PublishedRelease[] {
   const fixed = runs.filter(({ fixes, purpose }) => fixes !== undefined && purpose === 'suite');
   const withoutReplaced = (run: RecordedRun): RecordedRun => {
-    const later = fixed.filter(({ release, fixes }) => release === run.release && fixes!.length > run.fixes!.length);
+    const own = new Set(run.fixes);
+    const hasMore = (fixes: ReadonlySet<string>) => fixes.size > own.size && fixes.isSupersetOf(own);
+    const later = fixed.filter(({ release, fixes }) => release === run.release && hasMore(new Set(fixes)));
     const rerun = new Set(later.flatMap(({ results }) => results.filter(isDecided)).map(({ scenario }) => scenario));
     return { ...run, results: run.results.filter(({ scenario }) => !rerun.has(scenario)) };
   };
