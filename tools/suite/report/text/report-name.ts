@@ -2,6 +2,9 @@ import type { RunReport } from '../types.ts';
 
 type Tested = Pick<RunReport, 'target' | 'roles' | 'guest' | 'labDefect' | 'fixes' | 'titles'>;
 
+/** A title is also a column heading, so it only counts a longer list. The report's versions name every fix. */
+const namedFixesMax = 2;
+
 /** A unique name for the combination that a run tested: `apache:5.3.3, broker reference, beside apache:4.9.7`. */
 export function reportName({ target, roles, guest, labDefect, fixes, titles }: Tested): string {
   const named = (list: string) => withTitles(list, titles).join(',');
@@ -17,7 +20,8 @@ export function reportTitle({ target, roles, guest, labDefect, fixes, titles }: 
   const ofRoles = Object.entries(roles ?? {}).map(([role, list]) => `${roleTitles[role] ?? role} ${named(list)}`);
   const beside = guest === null ? [] : [`together with ${named(guest)}`];
   const broken = labDefect === undefined ? [] : [`with the injected defect ${labDefect}`];
-  return [named(target), ...ofRoles, ...beside, ...broken, ...fixesText(fixes)].join(', ');
+  const fixed = fixes !== undefined && fixes.length > namedFixesMax ? [`with ${fixes.length} fixes`] : fixesText(fixes);
+  return [named(target), ...ofRoles, ...beside, ...broken, ...fixed].join(', ');
 }
 
 const fixesText = (fixes: Tested['fixes']) => (fixes === undefined ? [] : [`with fixes for ${fixes.join(', ')}`]);
