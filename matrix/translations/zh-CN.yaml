@@ -847,6 +847,8 @@
   "{0} 的 brokerName 是什么？{1} 没有设置它。请补上 mqadmin clusterList 显示的名称，然后重新演练。"
 "What is {0} in {1}:{2}? Its value is filled in when the server starts. Rehearse again with a copy that has the value itself.":
   "{1}:{2} 中的 {0} 是什么？它的值在服务启动时才填入。请用写有实际值的副本重新演练。"
+"Is {0} the file of the NameServer {1}? It names no host, so it was matched with namesrvAddr by position. If not, rehearse again with --host {2}=HOST.":
+  "{0} 是 NameServer {1} 的配置文件吗？该文件没有写明主机，因此按顺序与 namesrvAddr 对应。如果不是，请加上 --host {2}=HOST 重新演练。"
 "Which settings do the controllers have? No file was given for them, so the steps assume the default data folder. Rehearse again with --controller FILES.":
   "Controller 的配置是什么？没有提供它们的文件，因此各步骤假定使用默认数据目录。请加上 --controller FILES 重新演练。"
 "In whose home folder do the servers without {0} keep their data? Set {1} to the folder that is in use, and rehearse again.":

@@ -10,6 +10,8 @@ export interface AddressedNamesrv {
   readonly file: ConfFile;
   /** False if the NameServer runs with default settings; `file` is then an empty placeholder. */
   readonly hasFile: boolean;
+  /** True if only its position ties the file to this address. */
+  readonly isAddressGuessed: boolean;
 }
 
 /**
@@ -30,11 +32,11 @@ export function namesrvsOf(deployment: Deployment, namesrvAddrs: readonly string
     );
   }
   const free = new Set(listed);
-  const addresses = addressesOf(deployment, free);
-  return [
-    ...namesrvs.map((file, i) => ({ address: addresses[i]!, file, hasFile: true })),
-    ...[...free].map((address) => ({ address, file: withoutFile(address, first!.version), hasFile: false })),
-  ];
+  const withFiles = assignAddresses(deployment, free);
+  const others = [...free].map((address) => {
+    return { address, file: withoutFile(address, first!.version), hasFile: false, isAddressGuessed: false };
+  });
+  return [...withFiles, ...others];
 }
 
 /** The NameServers that all brokers list. */
@@ -64,7 +66,7 @@ function listedBy({ brokers }: Deployment, namesrvAddrs: readonly string[]): rea
 }
 
 /** Assigns an address to each NameServer file, and removes it from `free`. */
-function addressesOf(deployment: Deployment, free: Set<string>): string[] {
+function assignAddresses(deployment: Deployment, free: Set<string>): AddressedNamesrv[] {
   const { namesrvs } = deployment;
   const take = (isWanted: (address: string) => boolean) => {
     const found = [...free].find(isWanted);
@@ -73,15 +75,18 @@ function addressesOf(deployment: Deployment, free: Set<string>): string[] {
   };
   const isOn = (address: string, host: string | null) =>
     host !== null && normalizedHost(parseAddress(address).host) === host;
+  const hasPortOf = (file: ConfFile) => (address: string) => parseAddress(address).port === listenPort(file, 9876);
   const hosts = namesrvs.map((file) => deployment.hostOf(file));
-  const exact = namesrvs.map((file, i) =>
-    take((address) => isOn(address, hosts[i]!) && parseAddress(address).port === listenPort(file, 9876)),
-  );
+  const exact = namesrvs.map((file, i) => take((address) => isOn(address, hosts[i]!) && hasPortOf(file)(address)));
   const byHost = exact.map((found, i) => found ?? take((address) => isOn(address, hosts[i]!)));
-  const byPort = byHost.map(
-    (found, i) => found ?? take((address) => parseAddress(address).port === listenPort(namesrvs[i]!, 9876)),
-  );
-  return byPort.map((found) => found ?? take(() => true)!);
+  const open = [...free];
+  const byPort = byHost.map((found, i) => found ?? take(hasPortOf(namesrvs[i]!)));
+  return namesrvs.map((file, i) => ({
+    address: byPort[i] ?? take(() => true)!,
+    file,
+    hasFile: true,
+    isAddressGuessed: byHost[i] === undefined && open.length > 1 && open.filter(hasPortOf(file)).length !== 1,
+  }));
 }
 
 function withoutFile(address: string, version: string): ConfFile {

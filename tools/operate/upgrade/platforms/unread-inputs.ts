@@ -19,6 +19,7 @@ export function unreadInputsOf(server: DeployedServer, context: PlatformContext)
     image,
     binFolder,
     address,
+    namesrvHost,
     group,
     settings,
     controllerFile,
@@ -89,6 +90,12 @@ function address({ name, file, container, address: guess, isHostKnown }: Deploye
     { question, placeholder: `<address of ${name}>`, guess },
     ...(key === 'listenPort' ? [{ question, placeholder: 'sport = :<listenPort>', guess: `sport = :${port}` }] : []),
   ];
+}
+
+function namesrvHost({ isAddressGuessed, container, file, address: guess }: DeployedServer): UnreadInput[] {
+  if (isAddressGuessed !== true || container !== null) return [];
+  const question = t`Is ${file.path} the file of the NameServer ${guess}? It names no host, so it was matched with namesrvAddr by position. If not, rehearse again with --host ${shellQuoted(file.path)}=HOST.`;
+  return [{ question }];
 }
 
 /** Reports a missing `brokerName`. The broker then uses its host name, which the files do not show. */

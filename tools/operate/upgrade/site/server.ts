@@ -24,6 +24,8 @@ export interface DeployedServer extends ServerIdentity {
   readonly address: string;
   /** False if no file names the server's host; its name is then used as the host. */
   readonly isHostKnown: boolean;
+  /** True for a NameServer whose file was matched with its address only by position. */
+  readonly isAddressGuessed?: boolean;
   /** The address of the controller that this server is or contains; null if there is none. */
   readonly controllerAddress: string | null;
   /**

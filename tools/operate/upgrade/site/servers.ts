@@ -17,7 +17,7 @@ import type { LeftOut } from '../../../model/deployment/platforms/workload.ts';
 import { assertContainersRead, withUnseenContainers } from './unread-containers.ts';
 import { userFolder } from '../../../base/paths/user-folder.ts';
 
-type Own = Pick<DeployedServer, 'role' | 'group' | 'address' | 'controllerAddress'>;
+type Own = Pick<DeployedServer, 'role' | 'group' | 'address' | 'isAddressGuessed' | 'controllerAddress'>;
 
 /**
  * Returns the servers of a deployment. A broker whose host is unknown gets its own name as host. Throws `SetupError` if
@@ -77,9 +77,9 @@ export function serversOf(
     replaces: own.group === null || !joins(file) ? null : groupReplacedBy(own.group, running, joining),
   });
   const servers = [
-    ...namesrvs.map(({ file, address, hasFile }) => {
+    ...namesrvs.map(({ file, hasFile, ...own }) => {
       const controllerAddress = hasEmbeddedController(file) ? controllerOf(file) : null;
-      return server(file, { role: 'namesrv', group: null, address, controllerAddress }, hasFile);
+      return server(file, { role: 'namesrv', group: null, ...own, controllerAddress }, hasFile);
     }),
     ...[...apart, ...unfiled].map((file) => {
       const address = controllerOf(file);

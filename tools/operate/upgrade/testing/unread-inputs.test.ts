@@ -63,6 +63,20 @@ test('the running release is read from a start command, and is otherwise an open
   assert.doesNotMatch(assumed, /which you run now|--from apache:/);
 });
 
+test('a NameServer file that only its position ties to an address is an open decision', async () => {
+  const decisionsWith = async (secondPort: number) => {
+    const broker = `brokerName=a\nbrokerIP1=mq\nnamesrvAddr=east:9876;west:${secondPort}\n`;
+    const files = {
+      'broker.conf': broker,
+      'namesrv-1.conf': 'listenPort=9876\n',
+      'namesrv-2.conf': `listenPort=${secondPort}\n`,
+    };
+    return decisionsIn(pageOf(await dryRunOf(files, { goal: 'nameservers' })));
+  };
+  assert.match(await decisionsWith(9876), /namesrv-2\.conf the file of the NameServer west:9876\?.* --host /);
+  assert.doesNotMatch(await decisionsWith(9877), /by position/);
+});
+
 test('pods whose configuration is unknown are refused, and get kubectl steps once their command names it', async () => {
   const folder = path.join(casesFolder, 'pods-without-command');
   await assert.rejects(dryRun([folder], { to: '5.3.3' }), (thrown: Error) => {
