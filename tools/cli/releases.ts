@@ -1,6 +1,6 @@
 import { valid } from 'semver';
 import { evidenceOf } from '../model/known-issues/evidence.ts';
-import { comparedReleases, entersControllerMode } from '../operate/doctor/releases/better-release.ts';
+import { comparedReleases, entersControllerMode, otherModeText } from '../operate/doctor/releases/better-release.ts';
 import { leastHarmful, measurementOf } from '../operate/doctor/releases/ranking.ts';
 import { incompleteText, notCheckedLines } from '../operate/doctor/output/not-checked.ts';
 import { defaultVersion, readDeployment } from '../model/deployment/read/read-deployment.ts';
@@ -21,6 +21,9 @@ interface Options {
 }
 
 const goals = ['controller-mode', 'new-release'];
+const movingText =
+  'This assumes that the cluster moves to controller mode. To keep its current mode, use --goal new-release.';
+const stayingText = `This assumes that the cluster keeps its mode. ${otherModeText}`;
 
 function releases(paths: readonly string[], { from, goal, hostsByFolder = false, all, json }: Options): string {
   if (valid(from) === null) throw new SetupError(`--from takes a release such as 5.3.3, not "${from}".`);
@@ -36,9 +39,8 @@ function releases(paths: readonly string[], { from, goal, hostsByFolder = false,
     throw new SetupError(`Switchlab knows no release from ${from} on.`);
   const columns = Math.max(60, process.stdout.isTTY ? process.stdout.columns : 120);
   const skipped = leftOut.length === 0 ? [] : ['', ...notCheckedLines(leftOut), incompleteText(leftOut.length)];
-  const mode = migrates
-    ? ['', 'This assumes that the cluster moves to controller mode. To keep its current mode, use --goal new-release.']
-    : [];
+  const staysOutside = goal === undefined && deployment.controllerModeBrokers.length === 0;
+  const mode = migrates ? ['', movingText] : staysOutside ? ['', stayingText] : [];
   if (!json) return [renderReleases(compared, from, columns, all), ...mode, ...skipped].join('\n');
   const best = leastHarmful(compared)!;
   const listed = compared.map((release) => {

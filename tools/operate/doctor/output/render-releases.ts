@@ -133,7 +133,8 @@ function issueLists(best: ReleaseHits, present: ReleaseHits | undefined): string
   const isUnseen = (issue: KnownIssue) => classOf(issue) === 'unseen';
   const withWorkaround = (issue: KnownIssue) => {
     const isNew = before !== undefined && !before.includes(issue);
-    return [isNew ? '(new)' : null, titleWithEvidence(issue), workaroundText(issue)].filter(Boolean).join(' ');
+    const column = isUnseen(issue) ? null : `[${classOf(issue)}]`;
+    return [isNew ? '(new)' : null, column, titleWithEvidence(issue), workaroundText(issue)].filter(Boolean).join(' ');
   };
   const list = (title: string, items: readonly string[]) =>
     items.length === 0 ? [] : ['', title, ...items.map((item) => `- ${item}`)];

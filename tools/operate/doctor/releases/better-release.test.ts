@@ -73,6 +73,18 @@ test('issues that were only read in the source are listed only on request', () =
   assert.match(text(true), /only read in the source:\n- .*found in the source code/);
 });
 
+test('each listed issue names the column that counts it', () => {
+  const text = renderReleases(comparedReleases(groupOf(2), '5.3.3'), '5.3.3', 1000, true);
+  const [headings, best] = text.slice(text.indexOf('\nrelease  ') + 1).split('\n', 2) as [string, string];
+  const counted = Number.parseInt(best.slice(headings.indexOf('data loss')));
+  assert.equal(text.match(/^- \[data loss\] /gm)!.length, counted);
+});
+
+test('advice for fixed roles says that it does not hold for controller mode', () => {
+  assert.match(releaseAdvice(withAccounts, '4.9.7'), /add --goal controller-mode\.$/);
+  assert.doesNotMatch(releaseAdvice(groupOf(2), '5.3.3'), /--goal/);
+});
+
 test('no release is better than the recommended one in a column without being worse in an earlier one', () => {
   for (const cluster of [groupOf(2), withAccounts]) {
     const releases = laterReleases(cluster, '4.9.7');

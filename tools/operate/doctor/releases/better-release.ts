@@ -118,6 +118,9 @@ export function entersControllerMode({ controllers, brokers, controllerModeBroke
   return controllers.length > 0 && brokers.length > 0 && controllerModeBrokers.length === 0;
 }
 
+/** Follows advice for a cluster that is not in controller mode, because that mode has other known issues. */
+export const otherModeText = 'Controller mode can need another release: add --goal controller-mode.';
+
 /** Recommends a release in place of `version`. Remedies must not name a release themselves. */
 export function releaseAdvice(deployment: Deployment, version: string): string {
   const compared = `${releasesCommand(deployment, version)} compares the releases.`;
@@ -126,12 +129,10 @@ export function releaseAdvice(deployment: Deployment, version: string): string {
     return `${releasesCommand(deployment, version)} recommends a release for controller mode.`;
   const all = comparedReleases(deployment, version);
   const [best, present] = [leastHarmful(all), all.find((one) => one.version === version)];
-  const otherMode = gte(version, '5.0.0')
-    ? ''
-    : ' Controller mode needs 5.x, and rehearse recommends a release for it.';
+  const otherMode = deployment.controllerModeBrokers.length > 0 ? '' : ` ${otherModeText}`;
   if (best === undefined || present === undefined || compareHarm(best, present) >= 0)
-    return `No later release ranks better for this configuration.${present ? caveatsOf(present) : ''}${otherMode} ${compared}`;
-  return `Use ${releaseText(best)}: it ranks best for this configuration.${caveatsOf(best, version)} ${compared}`;
+    return `No later release ranks better for this configuration.${present ? caveatsOf(present) : ''} ${compared}${otherMode}`;
+  return `Use ${releaseText(best)}: it ranks best for this configuration.${caveatsOf(best, version)} ${compared}${otherMode}`;
 }
 
 export function releasesCommand(deployment: Deployment, version: string): string {

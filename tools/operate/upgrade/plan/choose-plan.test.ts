@@ -77,7 +77,7 @@ test('for a cluster without controllers, the chosen plan keeps fixed roles and u
   assert.equal(chosen({ files }), 'fixed-roles');
   assert.match(
     whyOf({ files }).join('\n'),
-    /^Alternative: --goal controller-mode\. .* It needs the controllers' configuration files: --controller <files>\.\nAlternative: --goal nameservers\. /m,
+    /^Alternative: --goal controller-mode\. .* It needs the controllers' configuration files: --controller <files>, or --controllers <hosts> .*\nAlternative: --goal nameservers\. /m,
   );
   assert.equal(chosen({ files, goal: 'nameservers' }), 'nameservers-one-by-one');
   assert.equal(chosen({ files, from: 'apache:5.1.4', to: 'apache:5.3.3' }), 'fixed-roles');
