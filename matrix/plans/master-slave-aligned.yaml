@@ -42,11 +42,12 @@ stages:
         requirement: CTL-UPG-03
         hand:
           - >-
-            Wait until writes have been forbidden for 30 s. {name} still appends delayed messages and retries when they fall due.
-            With the role SLAVE, it keeps them for later, and still replicates its log. While a transaction is open, the frozen
-            master tries to write it again without a pause, which can take most of a core and log megabytes of errors per second until it
-            stops. The transaction is kept. Check that the disk of its logs has room, and go on without delay.
+            Check that the disk of the logs of {name} has room, and wait until writes have been forbidden for 30 s. The role SLAVE then
+            makes it keep due delayed messages and retries for later, while it still replicates its log.
           - { use: freeze }
+          - >-
+            The output must contain "update broker config success". Go on without delay: while a transaction is open, the frozen master
+            can take most of a core and log megabytes of errors per second. The transaction is kept.
         rollback: { do: unfreeze, hand: [{ use: unfreeze }] }
       - do: { wait: aligned }
         on: replicas

@@ -513,6 +513,8 @@
   "{0}请加上 --configure minInSyncReplicas={1} 重新演练，或接受此风险。"
 "{0} minInSyncReplicas={1} on every replica limits that to the sends already waiting for a slave, but {2} (--goal more-replicas, after this upgrade). Set it with --configure minInSyncReplicas={3}, or accept the risk.":
   "{0}在每个副本上设置 minInSyncReplicas={1}，可把影响限制在已在等待 Slave 的发送，但{2}（本次升级后使用 --goal more-replicas）。请用 --configure minInSyncReplicas={3} 设置，或接受此风险。"
+"The best measured choice accepts that risk.":
+  "实测结果最好的方案接受了这一风险。"
 "the group then refuses writes while any replica is down, so add a replica":
   "此后任一副本宕机时副本组都会拒绝写入，因此请增加一个副本"
 ", and the plan keeps your value in {0}":
@@ -827,8 +829,8 @@
   "{0} 的 ExecStop 会执行 mqshutdown，从而停止本机上的所有 {1}。去掉它之后，systemd 只向这一个服务发送 SIGTERM。"
 "Also remove KillMode: the signal has to reach the java process.":
   "同时删除 KillMode：信号必须能到达 java 进程。"
-"This must show {0}, without drop-ins that change how it starts:":
-  "此命令必须显示 {0} 的内容，且没有改变启动方式的 drop-in："
+"This must show the same unit as your copy {0}, without drop-ins that change how it starts:":
+  "此命令显示的 unit 必须与你的副本 {0} 相同，且没有改变启动方式的 drop-in："
 "Can you run each server of {0} in a separate unit? The steps stop one server at a time.":
   "能否把 {0} 的每个服务放在单独的 unit 中运行？各步骤每次只停止一个服务。"
 "Where do the {0} run? Your files point to containers, but do not show how these servers start, so their steps say \"By hand\". Add their manifest, Compose file, script or unit, with the command that runs mq{1}, and rehearse again.":
@@ -1027,8 +1029,8 @@
   "没有重复"
 "including {0}":
   "其中有 {0}"
-"\"Stored without enough replicas\" means that the master stored the message, but returned SLAVE_NOT_AVAILABLE or a flush timeout. A synchronous master does that while its slave is stopped, so expect it in production too.":
-  "“已存储但副本不足”指 Master 存储了消息，但返回了 SLAVE_NOT_AVAILABLE 或刷盘超时。同步复制的 Master 在 Slave 停止期间就会如此，生产环境中也会出现。"
+"\"Stored without enough replicas\" means that the master stored the message, but returned SLAVE_NOT_AVAILABLE or a flush timeout. A synchronous master does that while its slave is stopped, so expect it in production too. In a rehearsal, it also happens in the first seconds, until the slave has connected.":
+  "“已存储但副本不足”指 Master 存储了消息，但返回了 SLAVE_NOT_AVAILABLE 或刷盘超时。同步复制的 Master 在 Slave 停止期间就会如此，生产环境中也会出现。在演练的最初几秒，Slave 尚未连接时也会如此。"
 "\"Timed out\" means that the send got no response, for example because its broker stopped. A producer that retries such a send can create a duplicate.":
   "“超时”指发送没有得到响应，例如因为 Broker 已停止。生产者重试这类发送可能产生重复消息。"
 ", including some that were not acknowledged":
@@ -1063,14 +1065,16 @@
   "正常运行时即可发生"
 "when {0}":
   "触发条件：{0}"
-"This upgrade adds a way to lose messages on {0}, {1}. {2} {3}":
-  "本次升级会在 {0} 上引入一种丢消息的情形，{1}。{2} {3}"
+"This upgrade adds a way to lose messages on {0}, {1}. {2}":
+  "本次升级会在 {0} 上引入一种丢消息的情形，{1}。{2}"
 "There is no workaround.":
   "没有规避办法。"
 "This upgrade adds {0} to lose messages on {1} under rare conditions":
   "本次升级会在 {1} 上引入 {0}，它们会在罕见条件下丢消息"
-", which the releases command lists with --all. For example:":
-  "，可用 releases 命令加 --all 列出。例如："
+", which the runbook lists under \"Verification\". For example:":
+  "，操作手册的“验证”一节列出了它们。例如："
+"Known issues that this upgrade adds":
+  "本次升级引入的已知问题"
 "While a slave is stopped, its SYNC_MASTER stores messages but returns SLAVE_NOT_AVAILABLE or FLUSH_SLAVE_TIMEOUT. If applications retry those sends, consumers receive duplicates.":
   "Slave 停止期间，其 SYNC_MASTER 会存储消息，但返回 SLAVE_NOT_AVAILABLE 或 FLUSH_SLAVE_TIMEOUT。如果应用重试这些发送，消费者会收到重复消息。"
 "Applications must list all NameServers: {0}.":
@@ -1105,8 +1109,8 @@
   "正常关闭时会{0}。"
 "{0} It is killed if it takes more than {1} s ({2}).{3}":
   "{0}如果超过 {1} 秒（{2}），它会被强制杀掉。{3}"
-"Keep waiting until that limit. If it was killed, start it on the same release so that it recovers its data. Then raise the limit, and repeat the step.":
-  "继续等待，直到该时限。如果它被强制杀掉，请用同一版本启动它以恢复数据，然后调大时限并重做本步骤。"
+"Keep waiting if that limit has not passed. If it was killed, start it on the same release so that it recovers its data. Then raise the limit, and repeat the step.":
+  "如果尚未到达该时限，请继续等待。如果它被强制杀掉，请用同一版本启动它以恢复数据，然后调大时限并重做本步骤。"
 "In {0}, mqadmin clusterList shows every broker that should be running. Each master has BID 0.":
   "mqadmin clusterList 显示{0} 中所有应在运行的 Broker。每个 Master 的 BID 为 0。"
 "{0} If a broker is missing from the list, check its namesrvAddr.":
@@ -1293,8 +1297,8 @@
   "本操作手册从 {0} 升级到 {1}。"
 "Release":
   "版本"
-"The steps below show the paths of the files that you rehearsed with. If you rehearsed with copies, edit the files that your servers really use.":
-  "以下步骤显示的是演练所用文件的路径。如果演练用的是副本，请编辑服务实际使用的文件。"
+"The steps below show the paths of the files that you rehearsed with. If you rehearsed with copies, edit the files that your servers really use. The follow command can guide you through the steps and check each one: see docs/follow.md.":
+  "以下步骤显示的是演练所用文件的路径。如果演练用的是副本，请编辑服务实际使用的文件。follow 命令可以引导你完成各步骤并逐一检查，见 docs/follow.md。"
 "This is the only group, so the whole cluster refuses writes meanwhile.":
   "这是唯一的副本组，因此在此期间整个集群都拒绝写入。"
 "Meanwhile, producers send to the other groups, provided that those groups also have the topic.":
@@ -1385,8 +1389,6 @@
   "{0} 至 {1} 分钟"
 "Check that the hosts can reach each other on these ports: {0}":
   "确认各主机能通过这些端口互相访问：{0}"
-"No step stops writes.":
-  "没有步骤会中断写入。"
 "Writes to a group stop {0} times, first at step {1}. Expect {2} for the longest stop.":
   "副本组的写入共中断 {0} 次，第一次在第 {1} 步。最长的一次预计 {2}。"
 "If {0} is the master of {1}, writes pause until another replica has taken over.":
@@ -1803,8 +1805,10 @@
   "把主备副本组迁移到 Controller 模式（Slave 已完全追上）"
 "Each group refuses writes until all replicas have the same log. Then its brokers stop, and start again in controller mode with their existing data. The other groups take the traffic meanwhile.":
   "各副本组拒绝写入，直到所有副本的日志相同。随后其 Broker 停止，再带着现有数据以 Controller 模式启动。其间流量由其他副本组承担。"
-"Wait until writes have been forbidden for 30 s. {name} still appends delayed messages and retries when they fall due. With the role SLAVE, it keeps them for later, and still replicates its log. While a transaction is open, the frozen master tries to write it again without a pause, which can take most of a core and log megabytes of errors per second until it stops. The transaction is kept. Check that the disk of its logs has room, and go on without delay.":
-  "等到禁止写入已满 30 秒。{name} 仍会追加到期的延迟消息和重试消息。角色改为 SLAVE 后，它会把这些消息留待以后处理，同时继续复制日志。如果有未决事务，被冻结的 Master 会不停地尝试重写它，在停止之前可能占用将近一个 CPU 核，每秒产生数 MB 的错误日志。该事务不会丢失。请确认日志所在磁盘有足够空间，并尽快继续。"
+"Check that the disk of the logs of {name} has room, and wait until writes have been forbidden for 30 s. The role SLAVE then makes it keep due delayed messages and retries for later, while it still replicates its log.":
+  "确认 {name} 的日志所在磁盘有足够空间，并等到禁止写入已满 30 秒。角色改为 SLAVE 后，它会把到期的延迟消息和重试消息留待以后处理，同时继续复制日志。"
+"The output must contain \"update broker config success\". Go on without delay: while a transaction is open, the frozen master can take most of a core and log megabytes of errors per second. The transaction is kept.":
+  "输出中必须包含 \"update broker config success\"。请尽快继续：如果有未决事务，被冻结的 Master 可能占用将近一个 CPU 核，每秒产生数 MB 的错误日志。该事务不会丢失。"
 "Wait until commitLogMaxOffset of {name} reaches the value that the master of {group} showed a moment earlier:":
   "等到 {name} 的 commitLogMaxOffset 达到 {group} 的 Master 片刻之前显示的值："
 "Skip neither change: the old release cannot start with a file that the new one has rewritten, and the master must refuse writes until its slaves are back. Start {name}:":

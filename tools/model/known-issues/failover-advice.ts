@@ -12,7 +12,7 @@ import {
 export function measuredAnswer(all = recordedFailovers()): string {
   const [best] = measuredChoices(all);
   if (best === undefined) return 'No release has been measured.';
-  const choice = `${best.release} with allAckInSyncStateSet = true and ${layouts[best.layout]}`;
+  const choice = `${best.release} with ${settingsText(best)}`;
   return best.losing === 0
     ? `The best measured choice is ${choice}: it ${outcomeText(best)}.`
     : `Every fully measured choice lost messages. The least harmful is ${choice}: it ${outcomeText(best)}.`;
@@ -28,7 +28,7 @@ export function measuredText(release: string, layout: Layout | null, all = recor
   const result =
     own === undefined
       ? `Failovers of ${release} were not measured with these settings.`
-      : `With ${layouts[own.layout]}, ${release} ${outcomeText(own)}.`;
+      : `With ${settingsText(own)}, ${release} ${outcomeText(own)}.`;
   const isHarmless = own?.losing === 0 && own.stalling === 0 && own.isComplete;
   const sentences = isHarmless ? [result] : own === choices[0] ? [measuredAnswer(all)] : [result, measuredAnswer(all)];
   return `${sentences.join(' ')} See ${failoversPagePath}.`;
@@ -38,6 +38,8 @@ export function measuredText(release: string, layout: Layout | null, all = recor
 export function adviceAfterDledger(release: string | undefined): string {
   return release === undefined ? `${measuredAnswer()} See ${failoversPagePath}.` : measuredText(release, 'three');
 }
+
+const settingsText = ({ layout }: MeasuredChoice) => `allAckInSyncStateSet = true and ${layouts[layout]}`;
 
 function outcomeText({ runs, losing, stalling }: MeasuredChoice): string {
   const loss = `lost ${losing === 0 ? 'no message in' : `messages in ${losing} of`} ${runs} measured failovers`;

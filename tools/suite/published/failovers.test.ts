@@ -54,7 +54,10 @@ test('the advice says so if every release lost messages, or if the settings were
     measuredAnswer(all),
     /^Every fully measured choice lost.* is 2 with .* in 1 of 5 .*did not resume in 1\.$/,
   );
-  assert.match(measuredText('1', 'pair', all), /^With two replicas, 1 lost messages in 2 of 5 .* least harmful is 2 /);
+  assert.match(
+    measuredText('1', 'pair', all),
+    /^With allAck.* two replicas, 1 lost messages in 2 of 5 .* least harmful is 2 /,
+  );
   assert.match(measuredText('2', 'three', all), /^Failovers of 2 were not measured/);
 });
 

@@ -69,7 +69,7 @@ export function systemdPlatform(server: DeployedServer, given: HostLaunch, conte
     reload,
   ];
   const verify = [
-    textPart(t`This must show ${unit.path}, without drop-ins that change how it starts:`),
+    textPart(t`This must show the same unit as your copy ${unit.path}, without drop-ins that change how it starts:`),
     query('cat', unit.name),
   ];
   const platform: Platform = {

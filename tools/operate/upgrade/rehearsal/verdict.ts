@@ -143,7 +143,7 @@ function figuresOf({ figures, repeated, delayed, retries = 0 }: MessageCheck, on
   const duplicates = repeated === 0 ? t`without duplicates` : t`including ${translatedCount(repeated, 'duplicate')}`;
   const reasons = [
     half > 0 &&
-      t`"Stored without enough replicas" means that the master stored the message, but returned SLAVE_NOT_AVAILABLE or a flush timeout. A synchronous master does that while its slave is stopped, so expect it in production too.`,
+      t`"Stored without enough replicas" means that the master stored the message, but returned SLAVE_NOT_AVAILABLE or a flush timeout. A synchronous master does that while its slave is stopped, so expect it in production too. In a rehearsal, it also happens in the first seconds, until the slave has connected.`,
     unknown > 0 &&
       t`"Timed out" means that the send got no response, for example because its broker stopped. A producer that retries such a send can create a duplicate.`,
   ].filter((reason) => reason !== false);

@@ -6,7 +6,7 @@ import { distinct, type Instruction, textPart } from '../../../lab/upgrade/instr
 import type { PlannedFiles } from '../plan/new-files.ts';
 import { type TaskSection, platformIn, type PlatformTask, taskTitles } from '../platforms/platform.ts';
 import type { Upgrade } from '../plan/fit.ts';
-import { addedLossDangers } from './added-losses.ts';
+import { addedIssuesOf, addedIssueTexts, addedLossDangers } from './added-issues.ts';
 import { applicationRequirements } from './applications.ts';
 import { backupInstructions, dataLossDangers, storeQuestions } from './kept-data.ts';
 import { sharedSettingDangers } from '../plan/shared-settings.ts';
@@ -27,6 +27,8 @@ export interface RunbookSections {
   readonly dangers: readonly string[];
   /** What the user has to decide or answer before the first step. */
   readonly decisions: readonly string[];
+  /** The serious known issues that the cluster has only after the upgrade, with their workarounds. */
+  readonly addedIssues: readonly string[];
   /** The guarantees that the plan changes. `dangers` and `decisions` announce all of them. */
   readonly changes: readonly PlannedChange[];
   /** Work before the first step. It causes no downtime. */
@@ -79,12 +81,13 @@ export function runbookSectionsOf(files: SectionsInput): RunbookSections {
       hand: copyInstructions(script, 'check'),
     },
   ];
+  const issues = addedIssuesOf(files);
   const changes = plannedChanges(files);
   const announced = guaranteeChangeMessages(changes, files);
   const ofPlatforms = touched.flatMap(({ platform, isSwitched }) => (isSwitched ? (platform.dangers ?? []) : []));
   return {
     dangers: [
-      ...addedLossDangers(files),
+      ...addedLossDangers(issues, files.to.rocketmq),
       ...new Set(ofPlatforms),
       ...dataLossDangers(files),
       ...sharedSettingDangers(files),
@@ -99,6 +102,7 @@ export function runbookSectionsOf(files: SectionsInput): RunbookSections {
       ...earlySwitchDecisions(files),
       ...storeQuestions(files),
     ],
+    addedIssues: addedIssueTexts(issues),
     changes,
     preparation: sections(preparation),
     verification: sections(verificationOf(files)),

@@ -79,7 +79,7 @@ const rows: Readonly<Partial<Record<Condition, (subject: Subject) => Row>>> = {
     return [
       t`${exited} It is killed if it takes more than ${stopLimit.seconds} s (${stopLimit.setting}).${clean}`,
       [],
-      t`Keep waiting until that limit. If it was killed, start it on the same release so that it recovers its data. Then raise the limit, and repeat the step.`,
+      t`Keep waiting if that limit has not passed. If it was killed, start it on the same release so that it recovers its data. Then raise the limit, and repeat the step.`,
     ];
   },
   online: ({ named, clusterList, readLog }) => [

@@ -32,6 +32,7 @@ const runbook = (...steps: readonly RunbookStep[]): Runbook => ({
   ownServer: null,
   hasOneGroup: true,
   dangers: [],
+  addedIssues: [],
   decisions: [],
   changes: [],
   fixFirst: [],
@@ -68,6 +69,13 @@ test("each host's runbook has only its own steps, and names the steps on other h
       [['On mq1, do 5.'], [], []],
     ],
   );
+});
+
+test('a host whose steps lie inside a downtime is told of it', () => {
+  const outage = { group: 'a', stops: 1, resumes: 3, readsStop: null, seconds: [60, 120] } as const;
+  const whole = { ...runbook(step(1, 'mq1'), step(2, 'mq2'), step(3, 'mq1'), step(4, 'mq3')), outages: [outage] };
+  assert.deepEqual(runbookOfHost(whole, 'mq2').outages, [outage]);
+  assert.deepEqual(runbookOfHost(whole, 'mq3').outages, []);
 });
 
 test('a rollback does not wait for a step that has no rollback', () => {

@@ -1,5 +1,6 @@
 import { t } from '../../../base/text/language.ts';
 import { type Instruction, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
+import type { Outage } from './outages.ts';
 import type { Runbook, RunbookStep } from './runbook.ts';
 import type { TaskSection } from '../platforms/platform.ts';
 
@@ -31,12 +32,6 @@ export function* hostRunbooks(runbook: Runbook): Generator<[host: string, Runboo
   const visits = all.flatMap(({ hand }, i) => [...new Set(hand.map(({ host }) => host))].map((host) => ({ host, i })));
   const visitsByHost = Map.groupBy(visits, ({ host }) => host);
   const [preparation, verification] = [choresByHost(runbook.preparation), choresByHost(runbook.verification)];
-  const outagesByStep = Map.groupBy(
-    runbook.outages.flatMap((outage) =>
-      [outage.stops, outage.readsStop, outage.resumes].map((number) => ({ number, outage })),
-    ),
-    ({ number }) => number,
-  );
   const warningsByStep = Map.groupBy(
     runbook.backWarnings.flatMap((warning) => warning.steps.map((number) => ({ number, warning }))),
     ({ number }) => number,
@@ -48,6 +43,7 @@ export function* hostRunbooks(runbook: Runbook): Generator<[host: string, Runboo
     decisions: abridged(runbook.decisions),
     fixFirst: abridged(runbook.fixFirst),
     notes: abridged(runbook.notes),
+    addedIssues: abridged(runbook.addedIssues),
     result: abridged(runbook.result),
   };
   for (const host of hostsIn(runbook)) {
@@ -59,13 +55,17 @@ export function* hostRunbooks(runbook: Runbook): Generator<[host: string, Runboo
       verification: verification(host),
       beforeRollback: beforeRollback(host),
       cleanup: cleanup(host),
-      outages: [...new Set(steps.flatMap(({ number }) => outagesByStep.get(number) ?? []).map(({ outage }) => outage))],
+      outages: runbook.outages.filter((outage) => steps.some(({ number }) => isDuring(outage, number))),
       backWarnings: [
         ...new Set(steps.flatMap(({ number }) => warningsByStep.get(number) ?? []).map(({ warning }) => warning)),
       ],
     };
     yield [host, { ...shared, ...own, steps }];
   }
+}
+
+function isDuring({ stops, readsStop, resumes }: Outage, number: number): boolean {
+  return stops <= number && number <= (resumes ?? readsStop ?? stops);
 }
 
 /** Returns a function that gives a host's instructions, followed by those not tied to a host. */

@@ -24,6 +24,7 @@ export function runbookLayoutOf(runbook: Runbook): RunbookBlock[] {
     ...chapter('maintenance', t`Maintenance window`, maintenanceWindow(runbook)),
     ...chapter('verification', t`Verification`, [
       ...chores('V', runbook.verification),
+      ...titled(t`Known issues that this upgrade adds`, list(runbook.addedIssues)),
       ...titled(taskTitles().cleanup, taskBlocks('cleanup', runbook.cleanup)),
     ]),
     ...chapter('rollback', t`Rollback`, rollback(runbook)),
@@ -48,7 +49,7 @@ function verdict({ scope, dangers, advice, result, ownServer, from, to, about, o
         ]),
     ...(answer === undefined ? [] : [paragraph(answer, { tone: 'verdict' }), ...list(figures)]),
     paragraph(
-      t`The steps below show the paths of the files that you rehearsed with. If you rehearsed with copies, edit the files that your servers really use.`,
+      t`The steps below show the paths of the files that you rehearsed with. If you rehearsed with copies, edit the files that your servers really use. The follow command can guide you through the steps and check each one: see docs/follow.md.`,
       { tone: 'aside' },
     ),
   ];

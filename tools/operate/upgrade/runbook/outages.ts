@@ -61,7 +61,7 @@ function periodsIn(
 /** The downtime of the whole upgrade in one or two sentences. */
 export function outageSummary(outages: readonly Outage[]): string {
   const [longest] = outages.filter(({ resumes }) => resumes !== null).toSorted((a, b) => b.seconds[1] - a.seconds[1]);
-  if (outages.length === 0) return t`No step stops writes.`;
+  if (outages.length === 0) return t`None of the steps below stops writes.`;
   if (outages.length === 1 || longest === undefined) return outageText(outages[0]!);
   return t`Writes to a group stop ${outages.length} times, first at step ${outages[0]!.stops}. Expect ${durationRangeText(longest.seconds)} for the longest stop.`;
 }

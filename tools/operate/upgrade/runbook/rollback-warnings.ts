@@ -29,14 +29,14 @@ function oldMasters({ members, script }: PlannedFiles): RollbackWarning[] {
     (member) => stepsOn(script, member).some(enters) && isConfiguredMaster(member.prepared.config),
   );
   const byGroup = Map.groupBy(script, ({ members: [first] }) => first?.group);
+  const replicasOf = Map.groupBy(members, ({ group }) => group);
   return masters.map((master) => {
     const { labels, group } = master;
     const own = byGroup.get(group)!;
     const start = own.findIndex(({ action }, i) => action.verb === 'start' && i > own.findIndex(enters));
-    const wipe = operationsOf(master).mqadmin(
-      ['wipeWritePerm', '-n', labels.namesrvs ?? '', '-b', group!],
-      isUpgraded(script, master),
-    );
+    const mqadmin = (...words: string[]) => operationsOf(master).mqadmin(words, isUpgraded(script, master));
+    const wipe = mqadmin('wipeWritePerm', '-n', labels.namesrvs ?? '', '-b', group!);
+    const replicas = replicasOf.get(group)!;
     const parts = [
       textPart(
         t`The rollback makes ${labels.name} the master of ${group} again. Messages that it has not copied from a later master are lost. If a failover has happened, stop the writes just before you roll this group back:`,
@@ -45,6 +45,7 @@ function oldMasters({ members, script }: PlannedFiles): RollbackWarning[] {
       textPart(
         t`Wait 30 s. Continue when commitLogMaxOffset of ${labels.name} reaches the value that the current master showed a moment earlier.`,
       ),
+      ...replicas.map((one) => Object.assign(mqadmin('brokerStatus', '-b', one.labels.address!), { readOnly: true })),
     ];
     return { instruction: { host: wipe.host, parts }, steps: own.slice(start).map(({ number }) => number) };
   });

@@ -4,13 +4,9 @@ import { type KnownIssue, workaroundText } from '../../../model/known-issues/kno
 import { issueHitsOf } from '../../doctor/releases/known-issues.ts';
 import { deploymentsOf, type UserFiles } from './planned-deployments.ts';
 
-/**
- * Warns about observed known issues that can lose messages after the upgrade but not before it. A rehearsal triggers
- * few of them, so passing it does not rule them out.
- */
-export function addedLossDangers(files: UserFiles): string[] {
-  const { rocketmq } = files.to;
-  if (rocketmq === null || files.from.rocketmq === null) return [];
+/** The observed known issues that can affect the cluster after the upgrade but not before it. */
+export function addedIssuesOf(files: UserFiles): KnownIssue[] {
+  if (files.to.rocketmq === null || files.from.rocketmq === null) return [];
   const { before, after } = deploymentsOf(files);
   // Exclude the servers that the plan adds: `before` includes them, already on the new release.
   const joining = new Set(
@@ -18,17 +14,33 @@ export function addedLossDangers(files: UserFiles): string[] {
   );
   const running = before.with(before.files.filter(({ path }) => !joining.has(path)));
   const present = new Set(issueHitsOf(running).map(({ issue }) => issue));
-  const added = issueHitsOf(after)
+  return issueHitsOf(after)
     .map(({ issue }) => issue)
-    .filter((issue) => issue.harm === 'lost' && !present.has(issue) && evidenceOf(issue).level !== 'read');
+    .filter((issue) => !present.has(issue) && evidenceOf(issue).level !== 'read');
+}
+
+/** One item for each issue that loses messages, and for each outage that an operator can avoid or end. */
+export function addedIssueTexts(issues: readonly KnownIssue[]): string[] {
+  return [
+    ...issues.filter(({ harm }) => harm === 'lost'),
+    ...issues.filter(({ harm, avoid }) => harm === 'stopped' && avoid !== null),
+  ].map(withWorkaround);
+}
+
+const withWorkaround = (issue: KnownIssue) =>
+  `${titleWithEvidence(issue)} ${workaroundText(issue) ?? t`There is no workaround.`}`;
+
+/** Warns about the issues that lose messages. A rehearsal triggers few of them, so passing it does not rule them out. */
+export function addedLossDangers(issues: readonly KnownIssue[], rocketmq: string | null): string[] {
+  const added = issues.filter(({ harm }) => harm === 'lost');
   const rare = added.filter((issue) => !isEasy(issue));
   const easy = added.filter(isEasy).map((issue) => {
     const when = issue.trigger === undefined ? t`in normal operation` : t`when ${issue.trigger}`;
-    return t`This upgrade adds a way to lose messages on ${rocketmq}, ${when}. ${titleWithEvidence(issue)} ${workaroundText(issue) ?? t`There is no workaround.`}`;
+    return t`This upgrade adds a way to lose messages on ${rocketmq}, ${when}. ${withWorkaround(issue)}`;
   });
   if (rare.length === 0) return easy;
   const ways = t`This upgrade adds ${translatedCount(rare.length, 'way')} to lose messages on ${rocketmq} under rare conditions`;
-  const example = rare.length === 1 ? '.' : t`, which the releases command lists with --all. For example:`;
+  const example = rare.length === 1 ? '.' : t`, which the runbook lists under "Verification". For example:`;
   return [...easy, `${ways}${example} ${titleWithEvidence(rare[0]!)}`];
 }
 

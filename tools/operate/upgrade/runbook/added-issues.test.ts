@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { knownIssues } from '../../../model/known-issues/known-issue.ts';
 import { dryRunOf } from '../testing/dry-run.fixture.ts';
 
 const warning = 'This upgrade adds a way to lose messages on 5.5.1, when a master is cut off from the network.';
@@ -45,6 +46,16 @@ test('a move into controller mode is warned of its rare losses, but not advised 
   assert.doesNotMatch(good, /Do not upgrade|adds a way/);
   assert.ok(bad.includes(warning));
   assert.match(bad, /^Do not upgrade to 5\.5\.1 .* Use 5\.3\.3\. .*failovers\.md\.$/m);
+});
+
+test('the runbook lists every loss that its verdict counts, and the outages that have a workaround', async () => {
+  const { written } = await dryRunOf(fixed, { from: '4.9.7', to: '5.3.3', goal: 'controller-mode' });
+  const page = String(written.get('runbook.md'));
+  const listed = /### Known issues that this upgrade adds\n((?:- .*\n)+)/.exec(page)![1]!;
+  const losses = knownIssues().filter(({ harm, title }) => harm === 'lost' && listed.includes(title.slice(0, -1)));
+  assert.match(page, new RegExp(`This upgrade adds ${losses.length} ways to lose messages`));
+  assert.match(listed, /Create topics and consumer groups without attributes/);
+  assert.match(page, /or accept the risk\. The best measured choice accepts that risk/);
 });
 
 test('an upgrade that keeps a loss adds none, and names the older release without it', async () => {
