@@ -45,6 +45,18 @@ Feature: Timer messages in a failover
       And the old master starts and is held before it opens its store for writes for 8000 ms
       Then every timer message is delivered once, not before its time
 
+    @id:timers-retried-until-store-opens
+    Scenario: with timerEnableRetryUntilSuccess, a timer message waits until a restarted master accepts writes
+      Given brokers with the settings
+        | controllerHeartBeatTimeoutMills | 60000 |
+        | timerEnableRetryUntilSuccess    | true  |
+      And the second replica starts later
+      And a group under one controller
+      And a timer message that is due in 8 s
+      When the master is terminated
+      And the old master starts and is held before it opens its store for writes for 8000 ms
+      Then every timer message is delivered once, not before its time
+
   Rule: A delay level beyond the last one counts as the last
 
     @id:delay-level-out-of-range @ending:planned @quick
