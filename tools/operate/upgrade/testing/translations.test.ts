@@ -64,8 +64,10 @@ test('the Chinese runbook has the commands of the English one on every platform'
 test('--language leaves no English sentence in the steps and the rollback', async () => {
   const { written } = await dryRunOf(nightSite(), { language: 'zh-CN' });
   const [, steps] = String(written.get('runbook.md')).split('## 维护窗口');
-  // Known issues, which the warnings before the rollback quote, are not translated.
-  const prose = steps!.replace(/### 回滚可能[^]*<details>/, '').replaceAll(/^```\w[^]*?^```|"[^"\n]*"/gm, '');
+  // Known issues, which are listed before the rollback, are not translated.
+  const prose = steps!
+    .replace(/### 本次升级引入的已知问题\n(- .*\n)+|### 回滚可能[^]*<details>/g, '')
+    .replaceAll(/^```\w[^]*?^```|"[^"\n]*"/gm, '');
   assert.equal(prose.match(/\b[a-z]+ [a-z]+ [a-z]+\b/gi), null);
   assert.match(String(written.get('runbook.html')), /lang="zh-CN"[^]*<a href="#rollback">回滚/);
 });
