@@ -233,6 +233,27 @@ Feature: Master epochs and logs after a failover
       Then all replicas have the same epochs and the same log
       And no acknowledged message is lost
 
+    @id:master-resumes-later-epoch
+    Scenario: replicas have the same epochs after the master of the second epoch restarted before the controller replaced it
+      Given brokers with the settings
+        | allAckInSyncStateSet            | true  |
+        | controllerHeartBeatTimeoutMills | 10000 |
+      And controllers with scanInactiveMasterInterval=60000
+      And a group under one controller, with traffic
+      And every replica has the topic of the producers
+      And the master is killed
+      And another replica becomes master and accepts writes
+      And the old master comes back as a slave
+      And producers and consumers work
+      When the controller is killed
+      And the second replica is killed
+      And the first replica is killed
+      And the controller comes back
+      And the second replica comes back as master
+      And the first replica comes back
+      Then all replicas have the same epochs and the same log
+      And no acknowledged message is lost
+
   @CTL-PAR-10
   Rule: A restarted master waits for members of the SyncStateSet that have not come back
 

@@ -32,4 +32,10 @@ shows:
     failure:
       - { kind: timeout, id: [group-online], fields: { lacks: sync-state-set } }
       - { kind: timeout, id: [replica-logs-equal] }
-note: Observed in the first epoch of a group, also after a clean restart of all servers. The slave had not rejoined after 60 s.
+  # The slave refuses the master's epoch, because it still has that epoch with its true start.
+  - log: 'EpochEntry\{epoch=(\d+), startOffset=(\d+), \S+ is not bigger than lastEntry EpochEntry\{epoch=\1, startOffset=(?!\2,)'
+    failure:
+      - { kind: timeout, id: [replica-logs-equal] }
+note: >-
+  Observed in the first epoch of a group, also after a clean restart of all servers. The slave had not rejoined after 60 s. In a later
+  epoch, the slave truncates the whole epoch and copies it again, and on 5.5.1 its epoch list then differs from the master's.
