@@ -9,6 +9,7 @@ import { sendInPieces } from '../tools/lab/actions/clients/sliced-producer.ts';
 import { StoreHandover } from '../tools/lab/actions/store-handover.ts';
 import {
   assertMessagesKept,
+  assertOnlyFirstMasterLoses,
   assertOnlyTailLost,
   assertOnlyUnreplicatedLost,
 } from '../tools/lab/assertions/messages/acknowledged-messages.ts';
@@ -163,6 +164,10 @@ Then('its commit log has every message that it gave to a consumer', afterLostMas
 
 Then('no acknowledged message is lost', afterTraffic, async function (this: SwitchlabWorld) {
   await assertMessagesKept(this.trial);
+});
+
+Then('only messages of the first master are lost', afterLostMaster, async function (this: SwitchlabWorld) {
+  await assertOnlyFirstMasterLoses(this.trial);
 });
 
 Then(

@@ -1,7 +1,7 @@
 Feature: Crashes while a replica truncates its log
 
   @CTL-REG-18
-  Rule: Truncated messages do not come back after a crash before the first copied bytes
+  Rule: Truncated messages do not come back after a crash during the copy that follows
 
     @id:killed-between-truncation-and-copy
     Scenario: no message is lost when an old master is killed between truncating and copying, and is elected later
@@ -28,6 +28,27 @@ Feature: Crashes while a replica truncates its log
       And the master is killed
       Then another replica becomes master and accepts writes
       And no acknowledged message is lost
+
+    @id:killed-before-queues-are-rewritten
+    Scenario: the new master's messages survive when an old master is killed before it has rewritten its queues, and is elected later
+      Given brokers that wait for every in-sync replica
+      And controllers with enableElectUncleanMaster=true
+      And a group under one controller, with traffic
+      And messages that only the master has
+      And the master writes 16 KiB
+      # After a kill, recovery would reach the failpoint below.
+      And the master is terminated
+      And the slave comes back
+      And another replica becomes master and accepts writes
+      And the master writes 64 KiB
+      When the old master starts and is held before it dispatches a message
+      And every replica is in the SyncStateSet
+      And the old master is killed
+      And it comes back
+      And every replica is in the SyncStateSet
+      And the master is killed
+      Then another replica becomes master and accepts writes
+      And only messages of the first master are lost
 
   @CTL-REG-25
   Rule: A master that is replaced while it runs truncates its unconfirmed messages without delay

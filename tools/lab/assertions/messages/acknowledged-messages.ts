@@ -30,6 +30,15 @@ export async function assertProtectedMessagesKept(trial: Trial): Promise<void> {
   await assertMessagesKept(trial, allowedLossWindows(trial));
 }
 
+/** Asserts that later masters lose nothing, even if the settings would allow it. */
+export async function assertOnlyFirstMasterLoses(trial: Trial): Promise<void> {
+  const windows = allowedLossWindows(trial);
+  await assertMessagesKept(
+    trial,
+    windows.filter(({ broker }) => broker === windows[0]!.broker),
+  );
+}
+
 /** Counts the lost messages, and asserts that all were acknowledged just before the kill. */
 export async function assertOnlyTailLost(trial: Trial): Promise<void> {
   const { doneMs } = trial.faults.lostMaster;

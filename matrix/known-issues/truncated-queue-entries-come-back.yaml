@@ -1,0 +1,41 @@
+title: Consume queue entries of truncated messages reappear after a restart, and hide acknowledged messages of the next master.
+harm: lost
+role: broker
+hits:
+  modes: [controller]
+affected: '>=5.0.0 <=5.5.1'
+seen: [5.5.1]
+fixed: null
+source:
+  - org.apache.rocketmq.store.ConsumeQueue#truncateDirtyLogicFiles (moves positions in memory only; read in 5.5.1)
+  - org.apache.rocketmq.store.ConsumeQueue#recover (accepts every entry that it finds)
+avoid: null
+cause: >-
+  Truncation leaves the removed entries in the file. If the broker restarts before new entries overwrite them, recovery adds them to the queue
+  again. They point into what is now other data, and the queue refuses the new messages that are stored there. A master adds only confirmed
+  messages to its queues, so this needs an unclean election, or a master that confirmed messages alone.
+analysis:
+  breaks: CTL-DSN-05
+  history:
+    - A is master, and confirms messages that B does not have. A fails, and B is elected and acknowledges others at the same offsets.
+    - A returns, truncates its log and its queues, and copies B's messages. The removed entries stay in the queue files.
+    - A is killed before it dispatches the copied messages. Recovery finds the old entries, and skips the messages that they overlap.
+    - A rejoins the SyncStateSet, and is elected later. Its log is complete, but its queues lack messages that B acknowledged.
+references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.5.0/store/src/main/java/org/apache/rocketmq/store/ConsumeQueue.java]
+proof:
+  scenario: killed-before-queues-are-rewritten
+requirement: CTL-REG-18
+shows:
+  # The old master's queues are wrong from the point at which the second master took over.
+  - scenarios: [killed-before-queues-are-rewritten]
+    steps: [only messages of the first master are lost]
+    loses: &secondMaster
+      acknowledged: { from: 'Begin to change to master.*new Epoch:(?!1\b)', to: 'Begin to change to slave|$' }
+    failure: &wrongQueues
+      - { kind: violation, check: [no-acknowledged-loss, one-value-per-place, order-within-queue, contents, exactly-once] }
+  - scenarios: [killed-after-truncation]
+    steps: [no acknowledged message is lost]
+    loses: *secondMaster
+    failure: *wrongQueues
+    sometimes: true
+note: The first affected release is the first with controller mode; the source of older releases than 5.5.1 was not checked.
