@@ -3,19 +3,20 @@ harm: lost
 role: broker
 hits:
   modes: [controller]
+  beside: unclean-election
 affected: '>=5.0.0 <=5.5.1'
 seen: [5.5.1]
 fixed: null
 source:
   - org.apache.rocketmq.store.ConsumeQueue#truncateDirtyLogicFiles (moves positions in memory only; read in 5.5.1)
   - org.apache.rocketmq.store.ConsumeQueue#recover (accepts every entry that it finds)
-avoid: null
+avoid:
+  text: Keep enableElectUncleanMaster=false. From 5.4.0 on, the issue can also follow the loss that a lone master causes.
 cause: >-
   Truncation leaves the removed entries in the file. If the broker restarts before new entries overwrite them, recovery adds them to the queue
   again. They point into what is now other data, and the queue refuses the new messages that are stored there. A master adds only confirmed
   messages to its queues, so this needs an unclean election, or a master that confirmed messages alone.
 analysis:
-  breaks: CTL-DSN-05
   history:
     - A is master, and confirms messages that B does not have. A fails, and B is elected and acknowledges others at the same offsets.
     - A returns, truncates its log and its queues, and copies B's messages. The removed entries stay in the queue files.

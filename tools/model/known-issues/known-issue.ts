@@ -97,7 +97,15 @@ const issueFile = z.strictObject({
     settings,
     /** Another process or feature that the cluster must also have. */
     beside: z
-      .enum(['proxy', 'learner', 'ha-probe', 'dashed-peer', 'old-compressing-broker', 'small-log-files'])
+      .enum([
+        'proxy',
+        'learner',
+        'ha-probe',
+        'dashed-peer',
+        'old-compressing-broker',
+        'small-log-files',
+        'unclean-election',
+      ])
       .optional(),
     /** Limits the issue to a transition: an upgrade, a change of mode, or a rollback. It does not apply afterwards. */
     during: z.enum(['upgrade', 'mode-change', 'way-back']).optional(),

@@ -35,6 +35,7 @@ function clusterFor(issue: KnownIssue, mode: Mode, version: string): Deployment 
   const facts = { version };
   const ofBroker = role === 'broker' ? own : {};
   const learner: Keys = hits.beside === 'learner' ? { asyncLearner: true } : {};
+  const unclean: Keys = hits.beside === 'unclean-election' ? { enableElectUncleanMaster: true } : {};
   const brokers: Readonly<Record<Mode, () => ConfFile[]>> = {
     controller: () => [broker(0, { ...ofBroker, ...learner }, facts), broker(1, ofBroker, facts)],
     'fixed-roles': () => [fixedBroker(0, ofBroker, facts), fixedBroker(1, ofBroker, facts)],
@@ -45,7 +46,9 @@ function clusterFor(issue: KnownIssue, mode: Mode, version: string): Deployment 
     ...(hits.beside === 'old-compressing-broker'
       ? [fixedBroker(2, { compressedRegister: true }, { version: '4.9.7' })]
       : []),
-    ...(role === 'controller' || mode === 'controller' ? [controller(0, role === 'controller' ? own : {}, facts)] : []),
+    ...(role === 'controller' || mode === 'controller'
+      ? [controller(0, role === 'controller' ? own : unclean, facts)]
+      : []),
     namesrv(role === 'namesrv' ? own : {}, facts),
     ...(role === 'proxy' || hits.beside === 'proxy'
       ? [file('rmq-proxy.json', 'proxy', role === 'proxy' ? own : {}, facts)]

@@ -94,6 +94,7 @@ const preconditions = {
   'dashed-peer': ({ brokers }: Deployment) => brokers.flatMap(membersOf).some(({ host }) => host.includes('-')),
   'small-log-files': ({ brokers }: Deployment) =>
     brokers.some((broker) => broker.number('mappedFileSizeCommitLog') <= broker.number('maxMessageSize')),
+  'unclean-election': ({ controllers }: Deployment) => controllers.some((one) => one.flag('enableElectUncleanMaster')),
   // NameServers are upgraded first, so they meet the release that the brokers come from.
   'old-compressing-broker': ({ brokers }: Deployment) =>
     brokers.some((broker) => broker.flag('compressedRegister') && lt(broker.facts.from ?? broker.version, '5.0.0')),
