@@ -30,7 +30,7 @@ shows:
       - { kind: timeout }
       - { kind: assertion }
     sometimes: true
-  - scenarios: [truncate-overlapping-epochs, truncate-into-common-epoch]
+  - scenarios: [truncate-overlapping-epochs, truncate-into-common-epoch, killed-before-queues-are-rewritten]
     steps: [another replica becomes master]
     log: 'Failed to start replicasManager, retry times:5, current state:REGISTER_TO_CONTROLLER_DONE'
     failure:

@@ -36,4 +36,4 @@ audit:
   avoids: [timers-during-restart]
 note: >-
   Observed after a clean restart and after all servers were killed, in the first seconds of the master's new epoch. The workaround was
-  derived from the source and not tested.
+  tested on 5.3.3 and 5.5.1, by the scenario timers-retried-until-store-opens.
