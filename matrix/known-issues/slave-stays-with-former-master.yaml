@@ -24,8 +24,9 @@ analysis:
     - C connects to A, and never joins the SyncStateSet of B. With `minInSyncReplicas=2`, B refuses every send while A is away.
   reproduction: |-
     The scenario depends on timing. The [failover table](../reference/failovers.md) shows the effect on three replicas with default timeouts.
-    A paused master accepts connections on any network, because its kernel does. A disconnected one accepts them only in the lab, whose
-    proxy answers for it. Behind a real partition, the slave should recover when a later registration returns the new address.
+    The stall also occurs on plain 5.5.1 processes without the lab. A paused master's kernel accepts connections, so the slave stays with it
+    for the whole pause. If connection attempts time out, as behind a real partition, a later registration gives the slave the new address
+    after about a minute. The lab's proxy accepts connections for a disconnected master, and so prolongs that case.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.5.0/store/src/main/java/org/apache/rocketmq/store/ha/autoswitch/AutoSwitchHAService.java]
 proof:
   scenario: slave-returns-during-partition

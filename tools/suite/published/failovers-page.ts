@@ -42,7 +42,8 @@ ${markdownTable(['Release, layout', ...Object.values(measuredFailures)], rows).j
 [The fixes](../targets.md#fixes-and-planted-regressions) are not for production.
 
 Three replicas refuse writes until the remaining slave ${causeLink('slave-stays-with-former-master', 'has found the new master')}.
-After a network fault, the lab's proxies can prolong that. A pair resumes sooner, but then has only one copy of each new message.
+That also happens without the lab, but after a network fault its proxies prolong the stall beyond a minute.
+A pair resumes sooner, but then has only one copy of each new message.
 
 The clusters were new and lightly loaded, and ran on ${[...new Set(all.map(({ hardware }) => hardware))].join(' or ')}.
 Stock clients can take 30 s longer to find a new master. A few runs cannot rule out a rare loss, and several events together
