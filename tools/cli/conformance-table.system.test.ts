@@ -22,12 +22,14 @@ test('--cluster leads its report with the table, and writes no secret of the top
     'compressed',
     '--row',
     'master killed',
+    'planned switch',
   ]);
   assert.equal(exitCode, 0, all);
   assert.match(all, /^master killed +yes +.* no\b/m);
+  assert.match(all, /^planned switch +yes +.* no\b/m);
   assert.match(
     files['report.html']!,
-    /class="verdict">In the worst of 1 failure: writes continue.*lacks the bugs of Apache/,
+    /class="verdict">In the worst of 2 failures: writes continue.*lacks the bugs of Apache/,
   );
   assert.doesNotMatch([all, ...Object.values(files)].join(), /EXAMPLE_SECRET/);
 });
