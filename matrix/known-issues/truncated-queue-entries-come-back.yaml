@@ -25,7 +25,6 @@ analysis:
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.5.0/store/src/main/java/org/apache/rocketmq/store/ConsumeQueue.java]
 proof:
   scenario: killed-before-queues-are-rewritten
-requirement: CTL-REG-18
 shows:
   # The old master's queues are wrong from the point at which the second master took over.
   - scenarios: [killed-before-queues-are-rewritten]

@@ -757,6 +757,8 @@
   "安装新版本"
 "Carry over your files from the old release":
   "从旧版本迁移你的文件"
+"Carry over your changes to the start scripts":
+  "迁移你对启动脚本的修改"
 "Set up the new servers":
   "部署新增的服务"
 "Keep the volume claims":

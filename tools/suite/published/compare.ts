@@ -74,7 +74,8 @@ export function changeOf(before: Standing | undefined, now: RecordedResult): Pub
 }
 
 function lossChanges(earlier: readonly RecordedResult[], now: RecordedResult): PublishedChange[] {
-  const losing = earlier.filter(({ loss }) => loss === 'yes');
+  // An uncertain loss in the baseline accounts only for another uncertain one.
+  const losing = earlier.filter(({ loss, losses }) => loss === 'yes' || (now.loss !== 'yes' && losses !== undefined));
   if (now.losses === undefined) return now.loss === 'yes' && losing.length === 0 ? ['new-failure'] : [];
   const parts = losing.flatMap(({ losses = [] }) => losses) as LossPart[];
   return (now.losses as LossPart[]).map((part) => {

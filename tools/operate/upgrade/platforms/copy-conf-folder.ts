@@ -8,16 +8,16 @@ import { hasAccessControl, type PlatformTask } from './platform.ts';
 const accountFiles = ['plain_acl.yml', 'acl/plain_acl.yml', 'tools.yml'];
 
 /**
- * Returns the task that copies the user's `conf` folder into the new release. It is unknown which files the user
+ * Returns the tasks that copy the user's `conf` folder into the new release. It is unknown which files the user
  * edited, so all of them replace Apache RocketMQ's samples.
  * @param homes the installation folders of both releases; null if unknown
  * @param neighbours the servers on the same host
  */
-export function copyConfFolderTask(
+export function copyConfFolderTasks(
   server: DeployedServer,
   homes: { readonly old: string; readonly new: string } | null,
   neighbours: readonly DeployedServer[] = [],
-): PlatformTask {
+): PlatformTask[] {
   const run = (...args: string[]) => command(server.machine, args);
   const startScript = `bin/run${server.role === 'broker' ? 'broker' : 'server'}.sh`;
   const samples = t`The new release comes with Apache's published sample accounts`;
@@ -28,7 +28,7 @@ export function copyConfFolderTask(
       ? [manualWork('copy', t`${samples}. Replace plain_acl.yml, acl/ and tools.yml in its conf folder with yours.`)]
       : [];
     const files = t`Copy every file that you added to conf or changed there, such as rmq-proxy.json and TLS files, over those of the new release`;
-    return { kind: 'carry over', parts: [...accounts, manualWork('copy', `${files}. ${heap}. ${rest}`)] };
+    return [{ kind: 'carry over', parts: [...accounts, manualWork('copy', `${files}. ${heap}. ${rest}`)] }];
   }
   const [old, next] = [`${homes.old}/conf`, `${homes.new}/conf`];
   const user = neighbours.find((other) => !other.joins && usesFolder(other, homes.new));
@@ -55,16 +55,22 @@ export function copyConfFolderTask(
     ...copy,
     textPart(t`Give the new release the owner of the old one:`),
     run('chown', '-R', `--reference=${homes.old}/bin`, homes.new),
-    manualWork('edit', t`${heap}. To find them, compare both scripts; the other differences come from the release:`),
-    { ...run('diff', `${homes.old}/${startScript}`, `${homes.new}/${startScript}`), readOnly: true },
     manualWork('copy', rest),
   ];
-  return { kind: 'carry over', parts };
+  // The script depends on the role. In a task of its own, it lets all hosts share the task above.
+  const script = [
+    manualWork('edit', t`${heap}. To find them, compare both scripts; the other differences come from the release:`),
+    { ...run('diff', `${homes.old}/${startScript}`, `${homes.new}/${startScript}`), readOnly: true },
+  ];
+  return [
+    { kind: 'carry over', parts },
+    { kind: 'start script', parts: script },
+  ];
 }
 
 /**
  * Copies only the account files again, because servers may already have changed other files of the new release.
- * Undefined if that is left to the operator, as in `copyConfFolderTask`.
+ * Undefined if that is left to the operator, as in `copyConfFolderTasks`.
  */
 export function copyAccountsParts(
   server: DeployedServer,

@@ -4,7 +4,7 @@ import { command, type CommandPart, manualWork, textPart } from '../../../lab/up
 import { type HostServer, withoutStartFile } from '../../../lab/upgrade/instructions/operations.ts';
 import { isBelow } from '../../../model/deployment/place-on-machine.ts';
 import { type Installation, installationOf, type HostLaunch, newHomeOf, withNewReleaseFolder } from './launch.ts';
-import { copyAccountsParts, copyConfFolderTask } from './copy-conf-folder.ts';
+import { copyAccountsParts, copyConfFolderTasks } from './copy-conf-folder.ts';
 import { confPlaceOf, type Platform, type PlatformContext, type PlatformTask } from './platform.ts';
 import { isLoopback } from '../../../model/deployment/host.ts';
 import type { DeployedServer } from '../site/server.ts';
@@ -63,7 +63,7 @@ export function unknownPlatform(server: DeployedServer, context: PlatformContext
     }),
     tasks: (isUpgraded) => [
       ...(isUpgraded || joins ? [installReleaseTask(server, null, context)] : []),
-      ...(isUpgraded && !joins ? [copyConfFolderTask(server, null)] : []),
+      ...(isUpgraded && !joins ? copyConfFolderTasks(server, null) : []),
       ...(joins && server.hasFile ? [{ kind: 'add', parts: [copy] } as const] : []),
     ],
     questions: [
@@ -133,7 +133,7 @@ export function hostPlatform(server: DeployedServer, launch: HostLaunch, context
     conf: (isSwitched) => confPlaceOf(server, server.file.facts.within == null ? (isSwitched ? next : old).conf : null),
     tasks: (isUpgraded) => [
       ...(isUpgraded || context.joins ? [installReleaseTask(server, newHome, context)] : []),
-      ...(isUpgraded && !context.joins ? [copyConfFolderTask(server, homes, onHost(context.servers, host))] : []),
+      ...(isUpgraded && !context.joins ? copyConfFolderTasks(server, homes, onHost(context.servers, host)) : []),
       ...(isUpgraded && inUnit !== null ? [{ kind: 'cleanup', parts: cleanup() } as const] : []),
       ...(context.joins
         ? [

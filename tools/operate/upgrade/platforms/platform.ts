@@ -12,6 +12,7 @@ export const taskTitles = () =>
     verify: t`Check that these files are the ones in use`,
     install: t`Install the new release`,
     'carry over': t`Carry over your files from the old release`,
+    'start script': t`Carry over your changes to the start scripts`,
     add: t`Set up the new servers`,
     'keep claims': t`Keep the volume claims`,
     'stop limit': t`Give the servers time to shut down`,

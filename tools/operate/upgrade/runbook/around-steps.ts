@@ -62,7 +62,7 @@ export function runbookSectionsOf(files: SectionsInput): RunbookSections {
   const handOf = (wanted: PlatformTask['kind']) =>
     distinct(tasks.flatMap(({ kind, host, parts }) => (kind === wanted ? [{ host, parts }] : [])));
   const preparation = [
-    ...(['verify', 'install', 'carry over', 'add'] as const).map((kind) => ({
+    ...(['verify', 'install', 'carry over', 'start script', 'add'] as const).map((kind) => ({
       title: taskTitles()[kind],
       hand: handOf(kind),
     })),
