@@ -4,4 +4,5 @@ import '@cucumber/messages';
 import '@cucumber/gherkin';
 import 'execa';
 
+export { DataTable } from '@cucumber/cucumber';
 export * from '@cucumber/cucumber/api';

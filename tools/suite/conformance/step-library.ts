@@ -1,9 +1,8 @@
 import path from 'node:path';
-import { DataTable } from '@cucumber/cucumber';
 import { currentStepsOf } from '../../lab/settings/former-steps.ts';
 import type { StepTraits } from '../../lab/settings/step-traits.ts';
 import type { DefinedScenario } from '../report/scenarios/scenario-ids.ts';
-import { type ISupportCodeLibrary, loadConfiguration, loadSupport } from './cucumber.ts';
+import { DataTable, type ISupportCodeLibrary, loadConfiguration, loadSupport } from './cucumber.ts';
 import { moduleExtension, projectRoot } from '../../base/paths/project-root.ts';
 
 /** A selection of scenarios in Cucumber's terms: paths such as `file:line:line`, and a tag expression. */
