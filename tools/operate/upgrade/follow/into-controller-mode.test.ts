@@ -108,6 +108,19 @@ test('when a slave starts with the old release, the skipped step is reported', (
   assert.match(lines.join('\n'), /^broker-a-1 runs 4\.9\.7, not 5\.3\.3: step 14 was skipped[^]*^Step 12 of /m);
 });
 
+test('follow goes on when a skipped step is made up for between two polls', () => {
+  const { cluster, poll } = beginBefore('upgrade', 'broker-a-0');
+  const [stop, install, start] = (['stop', 'upgrade', 'start'] as const).map(
+    (verb) => runbook.steps[stepNumberOf(runbook, verb, 'broker-a-0') - 1]!,
+  );
+  // The old release starts with the new file, which has no brokerRole.
+  cluster.settings.set('broker-a-0', { brokerRole: 'ASYNC_MASTER' });
+  for (const step of runbook.steps.slice(install!.number, start!.number)) cluster.runStep(step);
+  assert.match(poll().concat(poll()).join('\n'), /^broker-a-0 runs 4\.9\.7, not 5\.3\.3: .* Stop broker-a-0/m);
+  for (const step of [stop, install, start]) cluster.runStep(step!);
+  assert.match(poll().concat(poll(), poll()).join('\n'), new RegExp(`^Step ${start!.number + 1} of `, 'm'));
+});
+
 test('without saved progress, the current step is inferred from the cluster', () => {
   const { cluster, tracker, poll } = simulateUpgrade(runbook);
   poll();

@@ -165,7 +165,10 @@ function whenRunning(position: Position, track: Track, server: ServerSnapshot, n
   if (reverted !== -1) return rollBack(position, track, restarts[reverted]!);
   const restart = restarts[current];
   if (restart === undefined || position.isComplete(restart.start)) position.logEnds.delete(name);
-  if (restart !== undefined && verdicts[current] === 'mixed') markEvidence(position, track, restart, server);
+  // The operator can make up for a skipped step between two polls, so that the server is never seen stopped.
+  const isMadeUp = restart !== undefined && verdicts[current] === 'after' && lacksWork(position, restart, name);
+  if (restart !== undefined && (verdicts[current] === 'mixed' || isMadeUp))
+    markEvidence(position, track, restart, server);
   // The server has restarted and does not reveal whether it kept the changes, so the operator is asked again.
   if (restart !== undefined && verdicts[current] === 'unknown' && hasRestarted && position.isComplete(restart.start))
     for (const step of restart.work) position.forget(step, name);
