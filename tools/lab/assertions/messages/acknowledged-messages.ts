@@ -5,6 +5,7 @@ import type { Trial } from '../../trial/trial.ts';
 import { LedgerCheck } from './ledger-check.ts';
 import { allowedLossWindows } from './loss-windows.ts';
 import { reportLostMasters } from '../roles/lost-masters.ts';
+import { masterTerms } from '../roles/master-terms.ts';
 
 /**
  * Asserts that every acknowledged message was delivered and is on every in-sync replica, once, at its offset and in
@@ -32,11 +33,9 @@ export async function assertProtectedMessagesKept(trial: Trial): Promise<void> {
 
 /** Asserts that later masters lose nothing, even if the settings would allow it. */
 export async function assertOnlyFirstMasterLoses(trial: Trial): Promise<void> {
-  const windows = allowedLossWindows(trial);
-  await assertMessagesKept(
-    trial,
-    windows.filter(({ broker }) => broker === windows[0]!.broker),
-  );
+  const [first] = masterTerms(trial.cluster.observer.history, trial.group);
+  const windows = allowedLossWindows(trial).filter(({ broker }) => broker === first?.broker);
+  await assertMessagesKept(trial, windows);
 }
 
 /** Counts the lost messages, and asserts that all were acknowledged just before the kill. */

@@ -165,7 +165,7 @@ function whenRunning(position: Position, track: Track, server: ServerSnapshot, n
   if (reverted !== -1) return rollBack(position, track, restarts[reverted]!);
   const restart = restarts[current];
   if (restart === undefined || position.isComplete(restart.start)) position.logEnds.delete(name);
-  // The operator can make up for a skipped step between two polls, so that the server is never seen stopped.
+  // The operator may stop the server, run a skipped step and restart it between two polls, so the stop is never observed.
   const isMadeUp = restart !== undefined && verdicts[current] === 'after' && lacksWork(position, restart, name);
   if (restart !== undefined && (verdicts[current] === 'mixed' || isMadeUp))
     markEvidence(position, track, restart, server);

@@ -2,7 +2,7 @@ import type { RunReport } from '../types.ts';
 
 type Tested = Pick<RunReport, 'target' | 'roles' | 'guest' | 'labDefect' | 'fixes' | 'titles'>;
 
-/** A title is also a column heading, so it only counts a longer list. The report's versions name every fix. */
+/** A title is also used as a column heading, so above this number it gives a count instead of the fixes' names. */
 const namedFixesMax = 2;
 
 /** A unique name for the combination that a run tested: `apache:5.3.3, broker reference, beside apache:4.9.7`. */
