@@ -60,16 +60,20 @@ async function responds({ run, release }: CheckContext): Promise<boolean> {
   return field(output, 'brokerVersionDesc') === `V${release.replaceAll('.', '_')}`;
 }
 
-/** Twice the transactionCheckInterval of the tuned profile. */
-const twoChecksMs = 8000;
+/** Replaces the runbook's minute. It is longer than a send that times out, and than two transaction checks of the tuned profile. */
+const quietMs = 8000;
 
-async function holdsNothingBack({ run, master, listStore }: CheckContext): Promise<boolean> {
+async function isNotWritten({ run, master }: CheckContext): Promise<boolean> {
   const status = await run(master);
-  await delay(twoChecksMs);
+  await delay(quietMs);
+  return logEnd(status) === logEnd(await run(master, 'again'));
+}
+
+async function holdsNothingBack(context: CheckContext): Promise<boolean> {
+  const status = await context.run(context.master);
   const isDelivered = (queueId: string) =>
     /^(\d+),\1$/.test(field(status, `scheduleMessageOffset_${Number(queueId) + 1}`) ?? '');
-  const isQuiet = logEnd(status) === logEnd(await run(master, 'again'));
-  return isQuiet && listStore('consumequeue/SCHEDULE_TOPIC_XXXX').every(isDelivered);
+  return (await isNotWritten(context)) && context.listStore('consumequeue/SCHEDULE_TOPIC_XXXX').every(isDelivered);
 }
 
 export const expectations = {
@@ -90,10 +94,7 @@ export const expectations = {
     commands: ['topicRoute -n {namesrv} -t {group}'],
     isMet: async ({ run }) => (await run())?.includes('"perm":4') === true,
   },
-  'not written': {
-    commands: [brokerStatus],
-    isMet: async ({ run, master }) => logEnd(await run(master)) === logEnd(await run(master, 'again')),
-  },
+  'not written': { commands: [brokerStatus], isMet: isNotWritten },
   aligned: {
     commands: [brokerStatus],
     isMet: async ({ run, master, slave }) => logEnd(await run(master)) === logEnd(await run(slave)),
