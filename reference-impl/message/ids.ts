@@ -1,4 +1,3 @@
-import { nodeCrypto } from '../base/node-crypto.ts';
 import { readInt64, viewOf } from '../base/bytes.ts';
 import type { Clock } from '../base/clock.ts';
 import type { Host } from './types.ts';
@@ -65,7 +64,7 @@ export function parseUniqKey(id: string): UniqKey | null {
 export function uniqKeySource(ip: Uint8Array, clock: Clock): () => string {
   let fixed = '';
   for (const byte of ip) fixed += hexByte[byte]!;
-  fixed += hex16(process.pid) + hex32(nodeCrypto().randomBytes(4).readInt32BE());
+  fixed += hex16(process.pid) + hex32(Math.floor(Math.random() * 2 ** 32));
   let monthStartMs = 0;
   let nextMonthMs = 0;
   let counter = 0;

@@ -37,6 +37,7 @@ function compiled(): Script {
 
 const run = (cached() ?? compiled()).runInThisContext() as (require: NodeJS.Require) => void;
 run(createRequire(filename));
-// Most servers live for seconds, and optimizing their warm functions costs more than it saves. Changed flags invalidate the code cache of
-// Node's own modules, so this waits until they are loaded.
-setImmediate(() => setFlagsFromString('--invocation-count-for-maglev=10000 --invocation-count-for-turbofan=30000'));
+// Most servers live for seconds, so it does not pay to optimize their warm functions or to shrink their heap when they are idle.
+const flags = '--invocation-count-for-maglev=10000 --invocation-count-for-turbofan=30000 --memory-reducer-gc-count=0';
+// Changed flags invalidate the code cache of Node's own modules, so this waits until they are loaded.
+setImmediate(() => setFlagsFromString(flags));
