@@ -66,10 +66,7 @@ function maintenanceWindow({ outages, hasOneGroup, steps }: Runbook): RunbookBlo
   const others = hasOneGroup
     ? t`This is the only group, so the whole cluster refuses writes meanwhile.`
     : t`Meanwhile, producers send to the other groups, provided that those groups also have the topic.`;
-  const summary =
-    outages.length === 0
-      ? [paragraph(t`None of the steps below stops writes.`)]
-      : [...list(outages.map(outageText)), paragraph(others)];
+  const summary = outages.length === 0 ? [] : [...list(outages.map(outageText)), paragraph(others)];
   const [stopping, dark, resuming] = (['stops', 'readsStop', 'resumes'] as const).map((key) =>
     Map.groupBy(outages, (outage) => outage[key]),
   );
