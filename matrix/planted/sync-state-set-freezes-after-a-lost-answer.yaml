@@ -3,10 +3,10 @@ changes:
   - file: reference-impl/ha/sync-state.ts
     from: |-
       this.#inFlight = null;
-          if (typeof answer === 'string') this.#heldUntilMs = nowMs + this.#joinLagMs;
+          if (typeof answer === 'string') this.#heldUntilMs = nowMs + Math.min(this.#joinLagMs, retryMaxMs);
           if (answer === 'UNKNOWN') return;
     to: |-
-      if (typeof answer === 'string') this.#heldUntilMs = nowMs + this.#joinLagMs;
+      if (typeof answer === 'string') this.#heldUntilMs = nowMs + Math.min(this.#joinLagMs, retryMaxMs);
           if (answer === 'UNKNOWN') return;
           this.#inFlight = null;
 noticedBy:

@@ -11,11 +11,11 @@ function setOf(epoch: number, ...members: number[]): SyncStateSet {
   return { members: new Set(members), epoch };
 }
 
-function masterAlone(allAckInSyncStateSet: boolean, writtenOffset: number): SyncStateTracker {
+function masterAlone(allAckInSyncStateSet: boolean, writtenOffset: number, lagMs = 15000): SyncStateTracker {
   const options = {
     selfBrokerId: self,
     allAckInSyncStateSet,
-    haMaxTimeSlaveNotCatchup: 15000,
+    haMaxTimeSlaveNotCatchup: lagMs,
     epochStartOffset: 0,
     confirmOffset: 0,
   };
@@ -141,15 +141,20 @@ test('after a lost response, the proposed member keeps counting until a newer se
   assert.equal(state.allAckOffset, 200);
 });
 
-test('a rejected proposal is dropped and retried only after a delay', () => {
-  const state = masterAlone(true, 100);
-  state.connected(2, false, 0);
-  state.acknowledged(2, 100, 0);
-  state.nextProposal(0);
-  state.answered('REFUSED', 0);
-  assert.equal(state.nextProposal(1499), null);
-  assert.deepEqual(state.nextProposal(1500), new Set([1, 2]));
-});
+for (const [lagMs, retryMs] of [
+  [1500, 150],
+  [15_000, 1500],
+  [600_000, 1500],
+] as const)
+  test(`with haMaxTimeSlaveNotCatchup=${lagMs}, a rejected proposal is retried after ${retryMs} ms`, () => {
+    const state = masterAlone(true, 100, lagMs);
+    state.connected(2, false, 0);
+    state.acknowledged(2, 100, 0);
+    state.nextProposal(0);
+    state.answered('REFUSED', 0);
+    assert.equal(state.nextProposal(retryMs - 1), null);
+    assert.deepEqual(state.nextProposal(retryMs), new Set([1, 2]));
+  });
 
 test('a member is removed after haMaxTimeSlaveNotCatchup, but not while the master is idle', () => {
   const state = masterOfPair(100);

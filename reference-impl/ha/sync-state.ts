@@ -17,11 +17,10 @@ export interface SyncStateOptions {
   readonly confirmOffset: number;
 }
 
-/**
- * A joining replica may lag by `haMaxTimeSlaveNotCatchup` divided by this. A failed proposal is retried after the same
- * time.
- */
+/** A joining replica may lag by `haMaxTimeSlaveNotCatchup` divided by this. */
 const joinLagDivisor = 10;
+/** A failed proposal is retried after the join lag, or after this time if that is shorter. Apache RocketMQ does not wait. */
+const retryMaxMs = 1500;
 
 interface Replica {
   readonly asyncLearner: boolean;
@@ -205,7 +204,7 @@ export class SyncStateTracker {
   answered(answer: ProposalResult, nowMs: number): void {
     const asked = this.#inFlight;
     this.#inFlight = null;
-    if (typeof answer === 'string') this.#heldUntilMs = nowMs + this.#joinLagMs;
+    if (typeof answer === 'string') this.#heldUntilMs = nowMs + Math.min(this.#joinLagMs, retryMaxMs);
     if (answer === 'UNKNOWN') return;
     if (answer === 'REFUSED' || !this.install(answer, nowMs)) {
       // The proposal was rejected, or a newer set arrived while it was in flight.
