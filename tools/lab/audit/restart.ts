@@ -4,7 +4,7 @@ import type { Violation } from '../check/ledger.ts';
 import { awaitGroupOnline } from '../assertions/roles/group.ts';
 import { brokerIntervalMs } from '../assertions/intervals.ts';
 import { assertLogsConverge, awaitCaughtUp } from '../assertions/replication/replica-logs.ts';
-import { startWaves } from '../cluster/cluster.ts';
+import { startWaves } from '../cluster/start-order.ts';
 import type { FaultName } from '../faults/faults.ts';
 import type { Trial } from '../trial/trial.ts';
 import type { AvoidsTrigger } from './loss-triggers.ts';

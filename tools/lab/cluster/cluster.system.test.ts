@@ -67,3 +67,15 @@ test('beginsOn sets the initial target of new-release servers, and does not affe
   assert.equal(cluster.prepared('namesrv-0').target, beginsOn);
   assert.equal(cluster.prepared('namesrv-1').target, cluster.server('namesrv-1').target);
 });
+
+test('the other replicas start only when the first one is master', async () => {
+  const { cluster } = await start('reference', {
+    ...lonelyNamesrv('new'),
+    controllers: [0, 1, 2].map(() => ({ guest: false, config: {} })),
+    brokers: [{ group: 'broker-a', release: 'new', roles: 'elected', replicas: 2, guests: [], config: {} }],
+  });
+  await using running = cluster;
+  const { history } = running.observer;
+  const second = history.findIndex((event) => event.kind === 'process' && event.process === 'broker-a-1');
+  assert.equal(history.slice(0, second).findLast((event) => event.kind === 'record')?.master, 'broker-a-0');
+});

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { stateRoot } from '../../base/paths/own-folders.ts';
 import { removeOwned } from '../machine/ownership.ts';
 import { writeToolsAccount } from '../access/tools-account.ts';
-import { startWaves } from '../cluster/cluster.ts';
+import { startWaves } from '../cluster/start-order.ts';
 import { planCluster, type PlannedProcess } from '../cluster/plan.ts';
 import { addressOf } from '../cluster/plan-servers.ts';
 import { clusterPorts, wellKnownPorts } from '../machine/ports.ts';

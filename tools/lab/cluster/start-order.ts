@@ -1,0 +1,34 @@
+import { ignoreUnlessLabBug } from '../../base/errors.ts';
+import { until } from '../../base/waiting/until.ts';
+import type { Observer } from './observer.ts';
+import type { PlannedProcess } from './plan.ts';
+
+/** Controllers and NameServers first; then the first broker of each group, which becomes its master; then the others. */
+export function startWaves(processes: readonly PlannedProcess[]): PlannedProcess[][] {
+  const wave = ({ servers }: PlannedProcess) => 1 + (servers[0]!.member?.index ?? -1);
+  const waves = Object.groupBy(processes, (process) => Math.min(wave(process), 2));
+  return [waves[0] ?? [], waves[1] ?? [], waves[2] ?? []];
+}
+
+/**
+ * Waits until the controllers have elected a master for each of the groups in which a running broker is a candidate.
+ * A broker responds before it has a role, so a replica that starts after it could otherwise win the first election.
+ *
+ * A timeout is not an error, because some clusters are misconfigured on purpose.
+ */
+export async function awaitFirstMasters(
+  observer: Observer,
+  groups: readonly string[],
+  deadlineMs: number,
+): Promise<void> {
+  if (observer.running('controller').length === 0) return;
+  const candidates = observer.running('broker').filter(({ elected, learner }) => elected && !learner);
+  const awaitMaster = (group: string) =>
+    until(
+      `${group} has a master`,
+      () => observer.record(group),
+      (record) => Boolean(record?.masterAddress),
+      { deadlineMs },
+    ).catch(ignoreUnlessLabBug);
+  await Promise.all(groups.filter((group) => candidates.some((one) => one.group === group)).map(awaitMaster));
+}
