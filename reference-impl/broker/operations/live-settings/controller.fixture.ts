@@ -35,8 +35,11 @@ const proposedAfter: SettingProbe = async (lab) => {
   // Run the timers that were scheduled under the previous settings.
   lab.clock.advance(130_000);
   lab.outside.replaceMissing();
+  // The master repeats its previous proposal until it fetches the new set, a second later.
+  lab.clock.advance(1000);
+  await createTopicAsBarrier(lab);
   const before = lab.outside.count(proposal);
-  for (let seconds = 1; seconds < 20; seconds++) {
+  for (let seconds = 2; seconds < 20; seconds++) {
     lab.clock.advance(1000);
     await createTopicAsBarrier(lab);
     if (lab.outside.count(proposal) > before) return seconds;
@@ -44,11 +47,14 @@ const proposedAfter: SettingProbe = async (lab) => {
   return 'never';
 };
 
-/** Probe: whether the master soon retries a refused proposal. */
+/** Probe: whether the master retries a refused proposal almost every second. */
 const insists: SettingProbe = async (lab) => {
   lab.outside.replaceMissing();
-  return Number(await requestCountProbe(20, [proposal])(lab)) > 2;
+  return Number(await requestCountProbe(20, [proposal])(lab)) > 14;
 };
+
+/** Probe: whether the master fetches its group's record every second. Each refused proposal causes an additional fetch. */
+const pollsEverySecond: SettingProbe = async (lab) => Number(await requestCountProbe(20, [poll])(lab)) >= 20;
 
 /** Probe: whether a message that the offline replica lacks becomes visible to consumers. */
 const isRead: SettingProbe = async (lab) => {
@@ -103,17 +109,15 @@ const refuser = createServer((socket) => socket.destroy())
 await once(refuser, 'listening');
 const { port: refusing } = refuser.address() as AddressInfo;
 const byName = secondControlPlane.address.replace('127.0.0.1', 'localhost');
-/** This setting makes the master wait a long time after a refused proposal. */
-const quiet = 'haMaxTimeSlaveNotCatchup=90000000';
 
 export const controllerRows: readonly SettingCase[] = [
   { set: 'brokerElectionPriority=5', look: beat('electionPriority'), before: '2147483647', now: '5' },
   { set: 'controllerHeartBeatTimeoutMills=7000', look: beat('heartbeatTimeoutMills'), before: '10000', now: '7000' },
-  { given: quiet, set: 'syncBrokerMetadataPeriod=1000', look: requestCountProbe(10, [poll]), before: '2', now: '10' },
+  { set: 'syncBrokerMetadataPeriod=1000', look: pollsEverySecond, before: false, now: true },
   { set: 'syncControllerMetadataPeriod=1000', look: requestCountProbe(10, [whoLeads]), before: '1', now: '10' },
-  { set: quiet, look: insists, before: true, now: false },
+  { set: 'haMaxTimeSlaveNotCatchup=3000', look: insists, before: false, now: true },
   {
-    given: `${quiet}\nsyncBrokerMetadataPeriod=1000`,
+    given: 'syncBrokerMetadataPeriod=1000',
     set: 'checkSyncStateSetPeriod=2000',
     look: proposedAfter,
     before: 5,
