@@ -50,6 +50,12 @@ test('a failed part shows its output, does not stop other parts, and is the only
   assert.deepEqual(toRerun(), ['absent']);
 });
 
+test('the output of a failed job lists the tests that passed only if it is verbose', async () => {
+  const [part] = await run([shell('bad', 'echo "✔ one"; echo "✖ two"; echo "  ✔ three"; exit 1')]);
+  assert.match(jobText(part!.jobs[0]!, false), /bad\n✖ two\n+$/);
+  assert.match(jobText(part!.jobs[0]!, true), /bad\n✔ one\n✖ two\n {2}✔ three/);
+});
+
 test('an inconclusive job is rerun once, after all others; a failed job is not', async () => {
   await using folder = await temporaryFolder();
   const log = path.join(folder.path, 'log');

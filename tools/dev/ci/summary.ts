@@ -9,14 +9,18 @@ export function hasPassed(results: readonly PartResult[]): boolean {
   return results.every(({ jobs }) => jobs.every(({ verdict }) => verdict === 'passed'));
 }
 
-/** Formats a job's result line, followed by its output if the job did not pass or `isVerbose` is set. */
+/** A job of unit tests prints thousands of these lines, which would bury its failures. */
+const passedTest = /^ *✔ .*\n?/gm;
+
+/** Formats a job's result line, followed by its output if the job did not pass. `isVerbose` adds the output of everything that passed. */
 export function jobText(
   { title, verdict, seconds, output }: FinishedJob,
   isVerbose: boolean,
   isRecorded = false,
 ): string {
   const line = `${secondsText(seconds).padStart(9)}  ${labelOf(verdict)}  ${title}${isRecorded ? ' (recorded)' : ''}`;
-  return verdict === 'passed' && !isVerbose ? line : `${line}\n${output}\n`;
+  if (isVerbose) return `${line}\n${output}\n`;
+  return verdict === 'passed' ? line : `${line}\n${output.replaceAll(passedTest, '')}\n`;
 }
 
 /**
