@@ -1,12 +1,12 @@
-import { closeSync, existsSync, globSync, openSync, readdirSync, readFileSync, readSync } from 'node:fs';
+import { closeSync, existsSync, globSync, openSync, readdirSync, readSync } from 'node:fs';
 import path from 'node:path';
 import { readInt64, viewOf } from '../../../../reference-impl/base/bytes.ts';
 import type { PendingSource, StoredQueues } from '../../../../reference-impl/message/pending/source.ts';
 import { readTimerMarks } from '../../../../reference-impl/message/pending/timer-marks.ts';
 import { decodeRecords, recordSizeAt } from '../../../../reference-impl/message/record.ts';
 import type { StoredMessage } from '../../../../reference-impl/message/types.ts';
-import { parseFastjson } from '../../../../reference-impl/base/fastjson.ts';
 import { logEnd, type SegmentFile, segmentFiles } from '../../traffic/commit-log.ts';
+import { readConfigTable } from './config-table.ts';
 
 // Consume queue unit, 20 bytes, big-endian:  0 physicalOffset i64 | 8 size i32 | 12 tagsCode i64
 const unitBytes = 20;
@@ -107,25 +107,12 @@ export function closedLogEnd(root: string): number {
  */
 export function readPendingSource(root: string): PendingSource & Disposable {
   const store = new ClosedStore(root);
-  const offsets = committedOffsets(path.join(root, 'config/consumerOffset.json'));
+  // Without offsets, every message that has no outcome counts as pending.
+  const offsets = readConfigTable<Record<string, number>>(root, 'consumerOffset.json', 'offsetTable');
   return {
     store,
     committed: (group, topic, queueId) => offsets[`${topic}@${group}`]?.[queueId] ?? -1,
     timer: readTimerMarks(root),
     [Symbol.dispose]: () => store[Symbol.dispose](),
   };
-}
-
-type Offsets = Readonly<Record<string, Readonly<Record<string, number>>>>;
-
-/** Like a broker, falls back to the backup if the file is missing or corrupt. */
-function committedOffsets(file: string): Offsets {
-  for (const candidate of [file, `${file}.bak`]) {
-    try {
-      return (parseFastjson(readFileSync(candidate, 'utf8')) as { offsetTable?: Offsets }).offsetTable ?? {};
-    } catch {
-      // Without offsets, every message that has no outcome counts as pending.
-    }
-  }
-  return {};
 }

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, readdirSync, renameSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from '../../machine/folders.ts';
@@ -52,6 +52,22 @@ test('clearing a store keeps the excepted files and removes empty folders', asyn
   ]);
   assert.deepEqual(namesInStore(member, 'topics'), topics);
   assert.deepEqual(logEndsOnDisk(member), { minOffset: 0, maxOffset: 0 });
+});
+
+test('while a broker rewrites a table, its names come from the backup', async () => {
+  await using folder = await temporaryFolder();
+  const member = brokerWith('new-5.3.3', folder.path);
+  const topics = namesInStore(member, 'topics');
+  assert.ok(topics.includes('TopicA'));
+  const file = path.join(member.storeFolder!, 'config/topics.json');
+  const text = readFileSync(file, 'utf8');
+  writeFileSync(`${file}.bak`, text);
+  for (const written of [0, 100]) {
+    writeFileSync(file, text.slice(0, written));
+    assert.deepEqual(namesInStore(member, 'topics'), topics);
+  }
+  writeFileSync(`${file}.bak`, '');
+  assert.deepEqual(namesInStore(member, 'topics'), []);
 });
 
 test('an external commit log in two folders is copied, cleared and restored with its store', async () => {

@@ -1,7 +1,8 @@
-import { existsSync, globSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, globSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 import { logEnd, segmentFiles } from '../../traffic/commit-log.ts';
 import type { SiteMember } from '../site.ts';
+import { readConfigTable } from './config-table.ts';
 
 export interface LogEnds {
   readonly minOffset: number;
@@ -31,10 +32,7 @@ export function hasDledgerLog({ storeFolder }: SiteMember): boolean {
 
 export function namesInStore({ storeFolder }: SiteMember, what: 'topics' | 'subscriptionGroup'): string[] {
   const table = what === 'topics' ? 'topicConfigTable' : 'subscriptionGroupTable';
-  const file = path.join(storeFolder!, 'config', `${what}.json`);
-  if (!existsSync(file)) return [];
-  const { [table]: entries } = JSON.parse(readFileSync(file, 'utf8')) as Record<string, object | undefined>;
-  return Object.keys(entries ?? {});
+  return Object.keys(readConfigTable(storeFolder!, `${what}.json`, table));
 }
 
 export function epochFileOf({ storeFolder, prepared: { config, folder } }: SiteMember): string {
