@@ -66,6 +66,13 @@ test("a missing message is the server's fault only if a broker answered SEND_OK"
   assert.throws(() => history.add({ event: 'acknowledged', id: 'new' }, 0), /without an earlier "sent"/);
 });
 
+test('a message that was processed twice and then lost counts as both', () => {
+  const history = new ProgramHistory();
+  for (const event of ['sent', 'acknowledged', 'processed', 'processed'] as const) history.add({ event, id: 'a' }, 300);
+  const fates = fatesOf(history, [send('a', 'SEND_OK', 0)], [], { faultMs: 100, endMs: 1000 });
+  assert.deepEqual([fates.lostByServer, fates.duplicates, fates.storedTwice], [['a'], ['a'], []]);
+});
+
 test('the tap pairs each message of a batch with its response, and notices timer messages', () => {
   const tap = new SendTap('T');
   const see = tap.watch('broker-a-0');

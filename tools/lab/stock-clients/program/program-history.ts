@@ -80,7 +80,7 @@ export function fatesOf(
     unprocessed,
     displaced: unprocessed.filter((id) => placesOf.get(id)!.some((place) => reused.has(placeName(place)))),
     duplicates,
-    storedTwice: duplicates.filter((id) => placesOf.get(id)!.length > 1),
+    storedTwice: duplicates.filter((id) => (placesOf.get(id)?.length ?? 0) > 1),
     resent: acknowledged.filter(isResent),
   };
 }
