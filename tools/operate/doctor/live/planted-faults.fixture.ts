@@ -89,6 +89,8 @@ const planted: readonly Planted[] = [
   {
     what: 'a consumer group stands still',
     async plant(cluster) {
+      // The topic is created after the failovers, which could lose it. A send would then create it with several queues.
+      await cluster.createTopic('Orders', { queues: 1 });
       await cluster.send('Orders', 'first');
       for await (const _ of cluster.consume('Orders', { group: 'billing' })) break;
       for (let left = 1100; left > 0; left -= 100)
@@ -117,7 +119,6 @@ async function setRatio({ brokers: [first] }: Cluster, percent: string): Promise
  */
 export async function diagnosePlantedFaults(t: TestContext, target: string, usual?: RegExp): Promise<void> {
   await using cluster = await startCluster({ topology, target, links: false, config: { broker } });
-  await cluster.createTopic('Orders', { queues: 1 });
   // No consumer group ever reads this topic, so its traffic causes no consumer lag.
   await cluster.createTopic('Busy');
   await untilNoFindings(cluster, usual);
