@@ -49,8 +49,12 @@ for (const target of ['reference', 'apache:5.3.3'])
 
 test('what a disconnected master of 5.5.1 loses is the fault of the server', withJava, async () => {
   await buildJava();
-  const verdict = await verdictOf(shop('none'), 'master disconnected', '--target', 'apache:5.5.1', '--fail-on', 'loss');
-  assert.deepEqual(verdict.slice(0, 2), [1, 'the server loses acknowledged messages']);
+  const options = ['--target', 'apache:5.5.1', '--fail-on', 'loss'];
+  const [exitCode, ...findings] = await verdictOf(shop('none'), 'master disconnected', ...options);
+  // The service may find the new master before the old one acknowledges anything. Its consumer then only skips messages.
+  assert.equal(exitCode, 1);
+  assert.match(findings.join('; '), /^the server /);
+  assert.doesNotMatch(findings.join('; '), /the program/);
 });
 
 test('the Java example loses nothing', withJava, async () => {

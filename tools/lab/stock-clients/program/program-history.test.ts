@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { encodeBatch } from '../../../../reference-impl/message/batch.ts';
+import { readGoldenClientFile } from '../../../../reference-impl/message/message.fixture.ts';
 import { RequestCode, ResponseCode } from '../../../../reference-impl/remoting/codes.ts';
 import type { RemotingCommand } from '../../../../reference-impl/remoting/types.ts';
 import type { OutcomeKind } from '../../check/ledger.ts';
 import { fatesOf, longestGapMs, ProgramHistory } from './program-history.ts';
-import { SendTap, type TappedSend } from './send-tap.ts';
+import { ProgramTap, type TappedSend } from './program-tap.ts';
 
 const send = (id: string, outcome: OutcomeKind, queueOffset: number | null, sentMs = 200): TappedSend => ({
   names: [id],
@@ -19,6 +20,8 @@ const send = (id: string, outcome: OutcomeKind, queueOffset: number | null, sent
   remark: null,
   offsetMsgId: null,
 });
+
+const place = (id: string, queueOffset: number) => ({ names: ['another key', id], queueId: 0, queueOffset });
 
 test("a missing message is the server's fault only if a broker answered SEND_OK", () => {
   const history = new ProgramHistory();
@@ -50,8 +53,9 @@ test("a missing message is the server's fault only if a broker answered SEND_OK"
     send('retried', 'SEND_OK', 6, 250),
   ];
   const stored = ['kept', 'displaced', 'dropped', 'resent', 'resent', 'retried', 'retried'];
-  const log = stored.map((id, queueOffset) => ({ names: ['another key', id], queueId: 0, queueOffset }));
-  assert.deepEqual(fatesOf(history, sends, log, { faultMs: 100, endMs: 1000 }), {
+  const log = stored.map((id, queueOffset) => place(id, queueOffset));
+  const deliveries = ['kept', 'lost', 'dropped'].map((id, queueOffset) => place(id, queueOffset));
+  assert.deepEqual(fatesOf(history, { sends, deliveries }, log, { faultMs: 100, endMs: 1000 }), {
     acknowledged,
     failed: ['failed'],
     lostByServer: ['lost'],
@@ -69,12 +73,30 @@ test("a missing message is the server's fault only if a broker answered SEND_OK"
 test('a message that was processed twice and then lost counts as both', () => {
   const history = new ProgramHistory();
   for (const event of ['sent', 'acknowledged', 'processed', 'processed'] as const) history.add({ event, id: 'a' }, 300);
-  const fates = fatesOf(history, [send('a', 'SEND_OK', 0)], [], { faultMs: 100, endMs: 1000 });
+  const fates = fatesOf(history, { sends: [send('a', 'SEND_OK', 0)], deliveries: [] }, [], {
+    faultMs: 100,
+    endMs: 1000,
+  });
   assert.deepEqual([fates.lostByServer, fates.duplicates, fates.storedTwice], [['a'], ['a'], []]);
 });
 
+test("a skip is the server's fault if the consumer received another message at that offset, even an unacknowledged one", () => {
+  const history = new ProgramHistory();
+  for (const id of ['timed-out', 'skipped']) history.add({ event: 'sent', id }, 0);
+  history.add({ event: 'processed', id: 'timed-out' }, 250);
+  history.add({ event: 'acknowledged', id: 'skipped' }, 300);
+  const sends = [send('timed-out', 'unknown', null), send('skipped', 'SEND_OK', 0)];
+  const displacedAfter = (...ids: string[]) => {
+    const deliveries = ids.map((id) => place(id, 0));
+    return fatesOf(history, { sends, deliveries }, [place('skipped', 0)], { faultMs: 100, endMs: 1000 }).displaced;
+  };
+  assert.deepEqual(displacedAfter('timed-out'), ['skipped']);
+  assert.deepEqual(displacedAfter('timed-out', 'skipped'), []);
+  assert.deepEqual(displacedAfter(), []);
+});
+
 test('the tap pairs each message of a batch with its response, and notices timer messages', () => {
-  const tap = new SendTap('T');
+  const tap = new ProgramTap('T');
   const see = tap.watch('broker-a-0');
   const frame = (fields: object) => see({ flag: 0, opaque: 1, remark: null, body: null, ...fields } as RemotingCommand);
   const header = { a: 'PG', b: 'T', c: 'TBW102', d: '4', e: '2', f: '0', g: '1', h: '0' };
@@ -92,6 +114,19 @@ test('the tap pairs each message of a batch with its response, and notices timer
   assert.equal(tap.hasDeferred, false);
   frame({ code: RequestCode.SEND_MESSAGE_V2, extFields: { ...header, i: 'DELAY\u00013' }, body });
   assert.equal(tap.hasDeferred, true);
+});
+
+test('the tap records the messages of its topic in a pull response of Apache RocketMQ', () => {
+  const { hex } = readGoldenClientFile('pull-body.json').find(({ name }) => name.startsWith('captured'))!;
+  const deliveriesOf = (topic: string) => {
+    const tap = new ProgramTap(topic);
+    const see = tap.watch('broker-a-0');
+    see({ code: RequestCode.PULL_MESSAGE, flag: 0, opaque: 1, body: null } as RemotingCommand);
+    see({ code: ResponseCode.SUCCESS, flag: 1, opaque: 1, body: Buffer.from(hex, 'hex') } as RemotingCommand);
+    return tap.deliveries.map(({ names, queueId, queueOffset }) => `${names[0]} ${queueId}@${queueOffset}`);
+  };
+  assert.deepEqual(deliveriesOf('TopicA'), ['k0 1@0', 'k1 1@1', 'k2 1@2']);
+  assert.deepEqual(deliveriesOf('TopicB'), []);
 });
 
 test('a stop lasts from the failure or the last message until the next one or the end', () => {

@@ -1,12 +1,6 @@
 // Compares what a program reported with what the brokers answered and what the master has.
 import type { ProgramEvent } from '../protocol.ts';
-import type { TappedSend } from './send-tap.ts';
-
-export interface StoredPlace {
-  readonly names: readonly string[];
-  readonly queueId: number;
-  readonly queueOffset: number;
-}
+import type { ProgramTap, StoredPlace } from './program-tap.ts';
 
 /** The ids that a program has reported, each with the times at which the lab read its lines. */
 export class ProgramHistory {
@@ -51,7 +45,7 @@ export interface Fates {
 /** The lists have the meaning of the counts in `ProgramMessages`. Acknowledgements after `endMs` are ignored. */
 export function fatesOf(
   history: ProgramHistory,
-  sends: readonly TappedSend[],
+  { sends, deliveries }: Pick<ProgramTap, 'sends' | 'deliveries'>,
   log: readonly StoredPlace[],
   { faultMs, endMs }: { readonly faultMs: number; readonly endMs: number },
 ): Fates {
@@ -67,10 +61,9 @@ export function fatesOf(
     const later = sendsOf.get(id)?.filter((send) => send !== first && send.sentMs < faultMs) ?? [];
     return first !== undefined && later.some(({ sentMs }) => sentMs >= first.answeredMs);
   };
-  // A new master reuses the queue offsets of lost messages. A consumer that processed a lost message skips the new one
-  // at that offset.
-  const vacated = [...sendsOf].flatMap(([id, own]) => (history.processed.has(id!) ? own : []));
-  const reused = new Set(vacated.map(placeName));
+  // A new master reuses the queue offsets of truncated messages, so a consumer that received one skips its replacement.
+  const [delivered, passed] = [history.byId(deliveries), new Set(deliveries.map(placeName))];
+  const isDisplaced = (id: string) => !delivered.has(id) && placesOf.get(id)!.some((one) => passed.has(placeName(one)));
   return {
     acknowledged,
     failed: [...history.failed].filter((id) => !history.acknowledged.has(id)),
@@ -78,14 +71,14 @@ export function fatesOf(
     unconfirmed,
     unreplicated: unconfirmed.filter((id) => sendsOf.get(id)?.some(({ queueOffset }) => queueOffset !== null)),
     unprocessed,
-    displaced: unprocessed.filter((id) => placesOf.get(id)!.some((place) => reused.has(placeName(place)))),
+    displaced: unprocessed.filter(isDisplaced),
     duplicates,
     storedTwice: duplicates.filter((id) => (placesOf.get(id)?.length ?? 0) > 1),
     resent: acknowledged.filter(isResent),
   };
 }
 
-function placeName({ queueId, queueOffset }: Pick<TappedSend, 'queueId' | 'queueOffset'>): string {
+function placeName({ queueId, queueOffset }: StoredPlace): string {
   return `${queueId}@${queueOffset}`;
 }
 

@@ -15,10 +15,10 @@ import { drainAs } from '../../traffic/drain.ts';
 import { createLedger } from '../../traffic/ledger-files.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { createStockTopic, stockGroup, stockTopic } from '../stock-topic.ts';
-import { type Fates, fatesOf, longestGapMs, type StoredPlace } from './program-history.ts';
+import { type Fates, fatesOf, longestGapMs } from './program-history.ts';
 import { judgeMessages, outageViolations, type ProgramLimits } from './program-verdict.ts';
 import { RunningProgram } from './running-program.ts';
-import { namesOf } from './send-tap.ts';
+import { placeOf, type StoredPlace } from './program-tap.ts';
 import { userProgramOf } from './user-program.ts';
 
 const { topicName: topic } = stockTopic;
@@ -164,7 +164,7 @@ export class ProgramWorkload implements AsyncDisposable {
     const period = { faultMs: this.#failedMs, endMs: Date.now() };
     const look = async () => {
       const log = await this.#readLog();
-      return { log, fates: fatesOf(history, tap.sends, log, period) };
+      return { log, fates: fatesOf(history, tap, log, period) };
     };
     await this.#awaits(() => false, settleMs);
     const isSettled = async () => {
@@ -192,11 +192,7 @@ export class ProgramWorkload implements AsyncDisposable {
   async #readLog(): Promise<StoredPlace[]> {
     const { address } = await this.#trial.listedMaster();
     const from = { topic, brokerName: this.#trial.group, address, consumer: 'verdict' };
-    return await drainAs(
-      (message) => ({ names: namesOf(message), queueId: message.queueId, queueOffset: message.queueOffset }),
-      this.#trial.operator,
-      from,
-    );
+    return await drainAs(placeOf, this.#trial.operator, from);
   }
 
   /** Whether the consumer group has committed offsets beyond these messages, and so will not get them. */

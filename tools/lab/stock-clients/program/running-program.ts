@@ -11,13 +11,13 @@ import { assertNamespaces } from '../proxy/namespace.ts';
 import { plannedProxy, startProxy } from '../proxy/trial-proxy.ts';
 import { stockGroup, stockTopic } from '../stock-topic.ts';
 import { ProgramHistory } from './program-history.ts';
-import { SendTap, type TappedSend } from './send-tap.ts';
+import { ProgramTap, type TappedSend } from './program-tap.ts';
 import type { UserProgram } from './user-program.ts';
 
-/** Runs a user's program against a trial's cluster, and records its events and the sends that reach the brokers. */
+/** Runs a user's program against a trial's cluster, and records its events and its traffic with the brokers. */
 export class RunningProgram implements AsyncDisposable {
   readonly history = new ProgramHistory();
-  readonly tap = new SendTap(stockTopic.topicName);
+  readonly tap = new ProgramTap(stockTopic.topicName);
   readonly #resources = new AsyncDisposableStack();
   #process!: ClientProgram;
   #logFile = '';

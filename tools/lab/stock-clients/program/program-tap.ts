@@ -1,8 +1,10 @@
-// Records the sends that pass between a program and the brokers. The commit logs cannot tell whose fault a loss is: an isolated master
-// also stores messages that it never acknowledges, and truncates them later.
+// Records the messages that pass between a program and the brokers. The commit logs cannot tell whose fault a loss is: an isolated master
+// also stores and delivers messages that it never acknowledges, and truncates them later.
 import { parseAddress } from '../../../../reference-impl/base/address.ts';
 import { decodeBatch } from '../../../../reference-impl/message/batch.ts';
 import { decodeProperties } from '../../../../reference-impl/message/properties.ts';
+import { decodeRecords } from '../../../../reference-impl/message/record.ts';
+import type { StoredMessage } from '../../../../reference-impl/message/types.ts';
 import { RequestCode, ResponseCode } from '../../../../reference-impl/remoting/codes.ts';
 import { decodeSendMessage } from '../../../../reference-impl/remoting/commands/produce/send-message.ts';
 import type { RemotingCommand } from '../../../../reference-impl/remoting/types.ts';
@@ -26,10 +28,21 @@ export interface TappedSend extends Response {
   readonly sentMs: number;
 }
 
+export interface StoredPlace {
+  readonly names: readonly string[];
+  readonly queueId: number;
+  readonly queueOffset: number;
+}
+
 const sendCodes: ReadonlySet<number> = new Set([
   RequestCode.SEND_MESSAGE,
   RequestCode.SEND_MESSAGE_V2,
   RequestCode.SEND_BATCH_MESSAGE,
+]);
+const readCodes: ReadonlySet<number> = new Set([
+  RequestCode.PULL_MESSAGE,
+  RequestCode.LITE_PULL_MESSAGE,
+  RequestCode.POP_MESSAGE,
 ]);
 const redeliveryCodes: ReadonlySet<number> = new Set([RequestCode.CONSUMER_SEND_MSG_BACK, RequestCode.POP_MESSAGE]);
 const storedOutcomes: ReadonlyMap<number, OutcomeKind> = new Map([
@@ -43,8 +56,10 @@ const deferringProperties = ['TRAN_MSG', 'DELAY', 'TIMER_DELIVER_MS', 'TIMER_DEL
 const fastPortDistance = 2;
 const namingBodyBytesMax = 1024;
 
-export class SendTap {
+export class ProgramTap {
   readonly sends: TappedSend[] = [];
+  /** The messages that a broker returned to the consumer. */
+  readonly deliveries: StoredPlace[] = [];
   /** The consumer uses retries or POP, so a message can be delivered after its group's offset has passed it. */
   hasRedeliveries = false;
   /** The program has sent a transactional, delayed or timer message. */
@@ -73,13 +88,18 @@ export class SendTap {
   /** Returns the observer of one connection to a broker. */
   watch(broker: string): (frame: RemotingCommand) => void {
     const waiting = new Map<number, readonly TappedSend[]>();
+    const reading = new Set<number>();
     return (frame) => {
-      const { code, flag, opaque } = frame;
+      const { code, flag, opaque, body } = frame;
       if ((flag & flagResponse) === 0) {
         this.hasRedeliveries ||= redeliveryCodes.has(code);
         if (sendCodes.has(code)) waiting.set(opaque, this.#record(frame, broker));
+        if (readCodes.has(code)) reading.add(opaque);
         return;
       }
+      if (reading.delete(opaque) && body !== null)
+        for (const message of decodeRecords(body))
+          if (message.topic === this.#topic) this.deliveries.push(placeOf(message));
       for (const [i, send] of (waiting.get(opaque) ?? []).entries()) Object.assign(send, responseOf(frame, i));
       waiting.delete(opaque);
     };
@@ -110,8 +130,12 @@ export class SendTap {
   }
 }
 
+export function placeOf(message: StoredMessage): StoredPlace {
+  return { names: namesOf(message), queueId: message.queueId, queueOffset: message.queueOffset };
+}
+
 /** The keys of a message, and its body if that is short. */
-export function namesOf({ properties, body }: { readonly properties: string; readonly body: Uint8Array }): string[] {
+function namesOf({ properties, body }: { readonly properties: string; readonly body: Uint8Array }): string[] {
   const keys = decodeProperties(properties).get('KEYS') ?? '';
   const text = body.length <= namingBodyBytesMax ? Buffer.from(body).toString() : '';
   return [keys, ...keys.split(' '), text].filter((name) => name !== '');
