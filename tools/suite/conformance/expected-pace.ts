@@ -1,8 +1,8 @@
 import { mostlyWaits } from '../../lab/settings/waiting.ts';
 import type { ExpectedScenario } from './progress.ts';
 
-/** A scenario that does not mostly wait uses about 40 % of a core for its recorded duration. */
-const scenariosPerCore = 2.5;
+/** A scenario that does not mostly wait uses about half a core for its recorded duration. */
+const scenariosPerCore = 2;
 
 /** The recorded seconds that a run is expected to complete per second. More parallelism than the cores can serve adds nothing. */
 export function expectedPace(

@@ -82,7 +82,7 @@ test('the first estimate allows for the cores and the limit on busy scenarios, e
     });
     return progress.plan();
   };
-  assert.equal(planOf('features/election/a.feature', 1), '140 scenarios, 7 at a time, about 56 min');
+  assert.equal(planOf('features/election/a.feature', 2), '140 scenarios, 7 at a time, about 35 min');
   assert.match(planOf('features/election/a.feature', 16), /about 28 min/);
   assert.match(planOf('features/upgrade/a.feature', 2), /about 20 min/);
 });
