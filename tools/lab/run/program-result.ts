@@ -24,7 +24,7 @@ export interface ProgramMessages {
   readonly unreplicated: number;
   /** Messages that the master has, but that the program never processed. */
   readonly unprocessed: number;
-  /** The number of `unprocessed` messages at whose queue offset the consumer had received another message. */
+  /** The part of `unprocessed` that was skipped because the consumer had read another message at the same queue offset. */
   readonly displaced: number;
   readonly duplicates: number;
   /** The part of `duplicates` that the master has stored more than once. */

@@ -61,7 +61,8 @@ export function fatesOf(
     const later = sendsOf.get(id)?.filter((send) => send !== first && send.sentMs < faultMs) ?? [];
     return first !== undefined && later.some(({ sentMs }) => sentMs >= first.answeredMs);
   };
-  // A new master reuses the queue offsets of truncated messages, so a consumer that received one skips its replacement.
+  // A new master reuses the queue offsets of truncated messages. A consumer that has already read such an offset skips
+  // the new message there.
   const [delivered, passed] = [history.byId(deliveries), new Set(deliveries.map(placeName))];
   const isDisplaced = (id: string) => !delivered.has(id) && placesOf.get(id)!.some((one) => passed.has(placeName(one)));
   return {
