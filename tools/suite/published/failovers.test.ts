@@ -92,11 +92,12 @@ test('only rows of a measured layout with default timeouts are published, and on
   assert.throws(() => publishableFailovers({ ...report, profile: 'tuned' }, table), /profile documented/);
 });
 
-test('both READMEs recommend the best measured release, and cite the table', () => {
+test('both READMEs name the best measured release with its risk, and cite the table', () => {
   const { release } = measuredChoices()[0]!;
   for (const readme of ['README.md', 'README.zh-CN.md']) {
     const text = readFileSync(path.join(projectRoot, readme), 'utf8');
-    assert.equal(/(?:recommends|推荐) ([\d.]+\d)/.exec(text)?.[1], release);
+    assert.equal(/([\d.]+\d) (?:did best|表现最好)/.exec(text)?.[1], release);
+    assert.ok(text.includes('topics-with-attributes-vanish-from-slaves'));
     assert.ok(text.includes('(docs/reference/failovers.md)'));
   }
 });
