@@ -12,7 +12,10 @@ rebuild-queues:
   commands:
     - run: ls -d "$STORE/lock" "$STORE/commitlog"
     # After an unclean stop, recovery starts at the file that the checkpoint covers, and skips all older messages.
-    - run: rm -rf "$STORE/consumequeue" "$STORE/checkpoint"
+    - run: rm -f "$STORE/checkpoint"
+    # The folder stays, because it can be a mount point or a symbolic link to another disk.
+    - run: mkdir -p "$STORE/consumequeue"
+    - run: find "$STORE/consumequeue/" -mindepth 1 -maxdepth 1 ! -name lost+found -exec rm -r {} +
     - run: touch "$STORE/abort"
   settings:
     # The default of 10 limits recovery to the newest files.
@@ -37,7 +40,9 @@ resync-replica:
   before:
     - text: Check that another broker is master and has every message that you need. Messages that only this replica has remain only in the backup.
     - { text: Check that a majority of the group runs without this member., modes: [dledger] }
-    - text: Check that no storePath setting of this replica points outside its store. Stop the replica.
+    - text: >-
+        Check that no storePath setting of this replica points outside its store. The folders commitlog, consumequeue, index, config and
+        dledger-* can be symbolic links or mount points, if they hold nothing else. The commands stop at any other link. Stop the replica.
     - { text: 'Wait until `mqadmin getSyncStateSet` no longer lists it as in sync, or it could be elected without messages.', modes: [controller] }
     - modes: [fixed-roles]
       text: >-
@@ -50,24 +55,38 @@ resync-replica:
   commands:
     - { run: 'ls -d "$STORE/lock" "$STORE/commitlog" "${COPY:?}/commitlog"', modes: [fixed-roles, controller] }
     - { run: ls -d "$STORE/lock" "$STORE"/dledger-*/data, modes: [dledger] }
-    - { run: test ! "$COPY" -ef "$STORE", modes: [fixed-roles, controller] }
+    - modes: [fixed-roles, controller]
+      run: |-
+        ! find -L "$STORE/" -name lost+found -prune -o -samefile "$COPY/commitlog" -print | sed 's/^/the copy is in the store: /' | grep .
+    - run: KEPT='commitlog|consumequeue|index|dledger-[^/]*'
+    - run: |-
+        ! (cd "$STORE" && find . -maxdepth 2 -type l) | grep -Ev "^./($KEPT|config.*|brokerIdentity)$" | sed 's/^/cannot keep the link /' | grep .
     - { run: grep -q . "$COPY/epochFileCheckpoint", modes: [controller] }
     # A file's name is its offset in the log. A broker starts on a log with a gap, and never replicates the missing part.
     - modes: [fixed-roles, controller]
       run: |-
         ls -lnL "$COPY/commitlog" | awk 'NR > 2 && $NF != end { print "gap before " $NF; exit 1 } { end = $NF + $5 } END { if (NR < 2) exit 1 }'
-    - run: find "$STORE/" -mindepth 1 -maxdepth 1 ! -name config ! -name brokerIdentity ! -name lost+found -exec rm -r {} +
+    - run: |-
+        (cd "$STORE" && for NAME in *; do
+        if echo "$NAME" | grep -Eqx "$KEPT"; then find "./$NAME/" -mindepth 1 -maxdepth 1 ! -name lost+found -exec rm -r {} +
+        else case $NAME in config | brokerIdentity | lost+found) ;; *) rm -r "./$NAME" ;; esac
+        fi || exit
+        done)
     # These files describe the timer log, which the previous command deletes.
     - run: rm -f "$STORE"/config/timercheck "$STORE"/config/timermetrics*
     - { run: cp "$COPY/epochFileCheckpoint" "$STORE/", modes: [controller] }
     # With an abort file and no checkpoint, the broker builds its queues from the whole log.
-    - { run: cp -RLp "$COPY/commitlog" "$STORE/" && touch "$STORE/abort", modes: [fixed-roles, controller] }
+    - { run: cp -RLp "$COPY/commitlog/." "$STORE/commitlog/" && touch "$STORE/abort", modes: [fixed-roles, controller] }
   settings:
     - { set: { commitLogRecoverMaxNum: 1000000 }, modes: [fixed-roles, controller], releases: '>=5.4.0' }
   after:
     - text: Start the replica.
     - { text: 'If the group is idle, send a message: only then does the leader notice that the member is empty.', modes: [dledger] }
     - text: Keep the master running until `mqadmin brokerStatus` shows the same commitLogMaxOffset for both.
+    - modes: [controller]
+      text: >-
+        The replica joins the SyncStateSet before it has built its queues, and as master it would refuse writes until it has. Keep the
+        master running until the replica's dispatchBehindBytes is 0 in two runs of that command, 10 s apart.
     - modes: [fixed-roles, controller]
       text: >-
         If the replica's commitLogMaxOffset stays below the master's commitLogMinOffset, the whole copy has expired on the master, and
@@ -118,6 +137,7 @@ move-store:
   keepsOriginal: true
   before:
     - text: Check that the commit log and, in controller mode, epochFileCheckpoint and brokerIdentity are inside the store. Stop the broker.
+    - text: If the store has symbolic links to other disks, the new folder gets their contents instead. Check that it has room for them.
   commands:
     - { run: ls -d "$NEW/commitlog", modes: [fixed-roles, controller] }
     - { run: ls -d "$NEW"/dledger-*/data, modes: [dledger] }

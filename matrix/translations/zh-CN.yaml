@@ -1,6 +1,40 @@
 # Simplified Chinese for runbooks and `follow`, translated by a language model. tools/base/text/language.ts has the format.
 "every server in this step responds":
   "本步骤的每个服务都有响应"
+"{0} reaches the commitLogMaxOffset that the master showed a moment earlier, and its dispatchBehindBytes is 0 in two runs, 10 s apart.":
+  "{0} 达到了 Master 稍早显示的 commitLogMaxOffset，并且间隔 10 秒的两次查询中，它的 dispatchBehindBytes 都是 0。"
+"Keep waiting while dispatchBehindBytes shrinks. Otherwise read store.log.":
+  "只要 dispatchBehindBytes 还在减小，就继续等待。否则请查看 store.log。"
+"Continue only if mqadmin printed no error: it exits with 0 even after one.":
+  "确认 mqadmin 没有输出错误后再继续：它出错时退出码也是 0。"
+"Copy users to":
+  "复制用户到"
+"Copy rules to":
+  "复制权限规则到"
+"Repeat this until it shows the java process, which must have {0}/ in its class path:":
+  "重复执行，直到输出中出现 java 进程；它的类路径必须包含 {0}/："
+"What starts {0} after a reboot? {1} has no WantedBy in [Install], so enabling it has no effect.":
+  "主机重启后由谁启动 {0}？{1} 的 [Install] 中没有 WantedBy，因此启用该单元不起作用。"
+"every broker in this step has built its queues from its commit log":
+  "本步骤的每个 Broker 都已根据 CommitLog 建好消费队列"
+"An empty replica misses the log of a master that still has files from before controller mode and has deleted others. As the broker's user, copy the running master's epochs and commit log:":
+  "如果 Master 还保留着 Controller 模式之前的文件，同时又删除过其他文件，空副本就无法同步它的 CommitLog。请以 Broker 的运行用户，复制运行中 Master 的 epoch 文件和 CommitLog："
+"If find lists an existing commit log, check the host and delete nothing. If rsync reports an error or vanished files, or the master has changed, remove the copy and repeat this step. A broker never replicates a gap in its log.":
+  "如果 find 列出了已有的 CommitLog，请核对主机，不要删除任何内容。如果 rsync 报错或提示文件已消失，或者 Master 已切换，请删除复制来的文件并重做本步骤。Broker 不会补齐 CommitLog 中的缺口。"
+"That includes the files in {commitLog}, and {epochFile} with its .bak file. Keep symbolic links to folders.":
+  "其中包括 {commitLog} 中的文件，以及 {epochFile} 和它的 .bak 文件。请保留指向目录的符号链接。"
+"Users and rules are not replicated. Change none until the last step, and copy them before {name} can be elected:":
+  "用户和权限规则不会自动同步。在最后一步完成前不要修改它们，并在 {name} 可能当选之前先复制过去："
+"Copy the users that those files lacked, such as those of your own metadata provider:":
+  "复制上述文件中没有的用户，例如自定义元数据提供者中的用户："
+"Both brokers must list the same users. The output contains their passwords:":
+  "两个 Broker 列出的用户必须相同。输出中包含用户的密码："
+"Copy the rules:":
+  "复制权限规则："
+"Both brokers must list the same rules:":
+  "两个 Broker 列出的权限规则必须相同："
+"{name} joins the SyncStateSet before it has built its queues, and as master it would refuse writes until it has. Do not restart the master or elect {name} before this step is done:":
+  "{name} 在建好消费队列之前就会加入 SyncStateSet；此时若成为 Master，它会拒绝写入，直到队列建好。本步骤完成前，不要重启 Master，也不要选举 {name}："
 "every server in this step has exited":
   "本步骤的每个服务都已退出"
 "every server in this step has exited on its own, or does not respond":
@@ -821,8 +855,6 @@
   "这份配置也会在 {0} 下次启动时对其生效。如果已经改过，请保持不变。"
 "Edit the installed files, not the copies that you gave to the rehearsal. This shows the path of the unit:":
   "请编辑已安装的文件，而不是用于演练的副本。此命令显示 unit 的路径："
-"The java process in this output must have {0}/ in its class path.":
-  "输出中 java 进程的 classpath 必须包含 {0}/。"
 "systemd kills a broker that has not flushed its store within the stop timeout. Raise it; no restart is needed.":
   "Broker 若未在停止超时内完成刷盘，会被 systemd 杀掉。请调大该超时；无需重启。"
 "The unit {0} runs several servers, so systemctl cannot {1} just this one. Do it by hand.":
@@ -1547,10 +1579,6 @@
   "逐个增加副本"
 "MasterAddr must be {master.address}. If it is not, copy from the current master instead:":
   "MasterAddr 必须是 {master.address}。如果不是，请改从当前的 Master 复制："
-"An empty replica misses the log of a master that still has files from before controller mode and has deleted others. As the broker's user, copy the running master's epochs and log. Adapt the paths if storePathCommitLog or storePathEpochFile is elsewhere. The file abort makes {name} build its queues from the whole log:":
-  "如果 Master 仍有进入 Controller 模式之前的文件，同时又删除过其他文件，空的副本将收不到已有的日志。请以 Broker 的用户复制运行中 Master 的 epoch 文件和日志。如果 storePathCommitLog 或 storePathEpochFile 在别处，请调整路径。abort 文件会让 {name} 根据整个日志重建队列："
-"If mkdir finds an existing log, check the host and delete nothing. If rsync reports an error or vanished files, or the master has changed, remove the copy and repeat this step. A broker never replicates a gap in its log.":
-  "如果 mkdir 发现已有日志，请核对主机，不要删除任何东西。如果 rsync 报告错误或文件消失，或者 Master 已经变化，请删除拷贝并重做本步骤。Broker 永远不会补齐日志中的缺口。"
 "Empty {store}, except for brokerIdentity, with which another attempt keeps the same broker id.":
   "清空 {store}，但保留 brokerIdentity，以便再次尝试时沿用同一个 Broker id。"
 "Without this change, the broker builds its queues from only the last files of the log.":

@@ -9,7 +9,7 @@ test('a replica of Apache RocketMQ joins an upgraded group that has deleted old 
   const { steps } = await rehearseThirdReplica(t, ['--from', '5.3.3', '--to', '5.3.3', '--profile', 'tuned'], false);
   assert.deepEqual(
     steps.map(({ outcome }) => outcome),
-    ['held', 'held'],
+    ['held', 'held', 'held'],
   );
 });
 

@@ -6,6 +6,7 @@ import { maskedSettingValue } from '../../base/secrets.ts';
 import type { Profile } from '../settings/profile.ts';
 import type { Settings } from '../../base/input/settings-file.ts';
 import type { PlanAction } from './action.ts';
+import { copyRules, copyUsers } from './copy-users.ts';
 import type { Load } from './load/load.ts';
 import { isRunning, processOf, type Site, type SiteMember } from './site.ts';
 import {
@@ -86,6 +87,10 @@ export async function runAction(action: PlanAction, member: SiteMember, context:
       return site.accountFiles.addAccount(member);
     case 'copy accounts':
       return site.accountFiles.copyToOtherRelease(member);
+    case 'copy users':
+      return `${name}: ${await copyUsers(site, member)} users copied`;
+    case 'copy rules':
+      return `${name}: the rules of ${await copyRules(site, member)} users copied`;
     case 'copy':
       return `${name}: ${await copy(action.of, member, context)} files copied`;
     case 'seed':

@@ -27,6 +27,7 @@ export const conditionMeanings = () =>
     'led by it': t`a controller in this step is the leader`,
     'group unknown': t`the controllers list no broker of the group`,
     'topics known': t`every broker in this step has the topics and consumer groups`,
+    'queues built': t`every broker in this step has built its queues from its commit log`,
     'log empty': t`the commit logs in this step are empty`,
     'data in DLedger form': t`every store in this step has its messages in a DLedger log`,
     'no DLedger data': t`no store in this step has messages in a DLedger log`,

@@ -15,7 +15,13 @@ import type { Condition } from './condition.ts';
 import type { Load } from '../load/load.ts';
 import { type ConditionContext, type ConditionCheckResult, resultWith } from './condition-context.ts';
 import { isRunning, processOf, type SiteMember } from '../site.ts';
-import { checkOffsetsCopied, memberLogEnd, checkSlavesServeReads, slavesOf } from './slave-conditions.ts';
+import {
+  checkOffsetsCopied,
+  checkQueuesBuilt,
+  memberLogEnd,
+  checkSlavesServeReads,
+  slavesOf,
+} from './slave-conditions.ts';
 import { epochFiles, hasDledgerLog, namesInStore } from '../stores/stores.ts';
 
 /** The number of new acknowledgements that prove that a group accepts writes. */
@@ -99,6 +105,7 @@ const checks: Record<Condition, Check> = {
   'not aligned': async (context) => await alignment('not aligned', context),
   'caught up': caughtUp,
   'offsets copied': checkOffsetsCopied,
+  'queues built': checkQueuesBuilt,
   'read from slaves': checkSlavesServeReads,
   elected: shared('elected'),
   'master elected': shared('master elected'),

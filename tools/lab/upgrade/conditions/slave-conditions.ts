@@ -49,6 +49,30 @@ async function progressOn(
   return all.flatMap(({ queues }) => queues).reduce((sum, { consumerOffset }) => sum + consumerOffset, 0);
 }
 
+/**
+ * Whether each member's queues have the load's messages that its master had at the first poll. Queues are built in the
+ * order of the log, so all older messages are in theirs too.
+ */
+export async function checkQueuesBuilt({
+  site,
+  members,
+  load,
+  memory,
+}: ConditionContext): Promise<ConditionCheckResult> {
+  const entriesOn = async ({ address }: SiteMember) => {
+    const queues = await Promise.all(load.topics.map((topic) => site.operator.topicStats(address, topic)));
+    return queues.flat().reduce((sum, { maxOffset }) => sum + maxOffset, 0);
+  };
+  const behind: string[] = [];
+  for (const member of members) {
+    const wanted = memory.get(member.name)?.value ?? (await entriesOn(await site.servingMaster(member.group!)));
+    memory.set(member.name, { value: wanted, sinceMs: Date.now() });
+    const built = await entriesOn(member);
+    if (built < wanted) behind.push(`${member.name} has ${built} of ${wanted} queue entries`);
+  }
+  return resultWith(behind.join(', '));
+}
+
 export async function checkSlavesServeReads({ site, groups, load }: ConditionContext): Promise<ConditionCheckResult> {
   const slaves = groups.flatMap((group) => slavesOf(site, group));
   const reasons = await Promise.all(slaves.map((slave) => whyUnread(site, slave, load.topics)));

@@ -17,6 +17,7 @@ const operation = z.enum([
   'freeze',
   'unfreeze',
   'copy accounts',
+  'copy log',
 ]);
 const argv = z.array(z.coerce.string()).min(1);
 const text = z.string().trim().min(1);

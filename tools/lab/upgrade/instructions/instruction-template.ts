@@ -7,12 +7,12 @@ import {
   type InstructionPart,
   textPart,
 } from './instruction.ts';
-import type { HostPath } from './operations.ts';
+import { logCopyCommands } from './log-copy.ts';
 import { type KeyChange, shownChanges } from './key-changes.ts';
 import { fillPlaceholders } from './placeholders.ts';
 import type { InstructionContext } from './instruction-context.ts';
 import { fillCommandLine, parseLegacyTemplate } from './legacy-sentences.ts';
-import { switchlabArguments } from '../../../base/text/own-command.ts';
+import { shellQuoted, switchlabArguments } from '../../../base/text/own-command.ts';
 import { reversedChanges } from './reversed-changes.ts';
 import { confCopy, liveUpdate, permissionEdit, permissionUpdate } from './write-permission.ts';
 import type { InstructionTemplate, TemplatePart, OperationName } from './instruction-schema.ts';
@@ -30,7 +30,7 @@ function partsOf(part: TemplatePart, context: InstructionContext): InstructionPa
   const paths = JSON.stringify(part).match(pathPlaceholders);
   const store = paths === null ? undefined : operations.hostPath?.(values.store!);
   if (store === undefined) return filledParts(part, context);
-  if (typeof part !== 'string') return onHost(part, paths!, store, context);
+  if (typeof part !== 'string') return onHost(part, paths!, context);
   const outside = store.path === null ? '' : t` On the host, it is ${store.description}.`;
   const where = t` ${values.store} is a path in the container.${outside}`;
   const text = fillPlaceholders(translated(part), values);
@@ -38,7 +38,7 @@ function partsOf(part: TemplatePart, context: InstructionContext): InstructionPa
   return [textPart(paths!.includes('{store}') && !part.endsWith(':') ? text + where : text)];
 }
 
-const pathPlaceholders = /\{(?:master\.)?(?:store|conf)\}/g;
+const pathPlaceholders = /\{(?:master\.)?(?:store|conf|commitLog|epochFile|folder)\}/g;
 
 type Written = Exclude<TemplatePart, { readonly use: OperationName }>;
 
@@ -46,17 +46,22 @@ type Written = Exclude<TemplatePart, { readonly use: OperationName }>;
 function onHost(
   part: Exclude<Written, string>,
   paths: readonly string[],
-  store: HostPath,
   context: InstructionContext,
 ): InstructionPart[] {
-  const { values } = context;
+  const { values, operations } = context;
+  const names = paths.map((one) => one.slice(1, -1));
+  const places = names.map((name) => (/^master\.|^conf$/.test(name) ? null : operations.hostPath!(values[name] ?? '')));
+  const beside = places.find((place) => place?.beside !== undefined)?.beside;
   // A shell line cannot specify its working folder.
-  const isKnown = store.path !== null && (store.beside === undefined || !('shell' in part));
-  if (isKnown && paths.every((one) => one === '{store}'))
-    return filledParts(part, { ...context, values: { ...values, store: store.path } }).map((one) =>
-      one.kind === 'command' && store.beside !== undefined ? Object.assign(one, { beside: store.beside }) : one,
+  if (places.every((place) => place?.path) && (beside === undefined || !('shell' in part))) {
+    const hostPaths = Object.fromEntries(names.map((name, i) => [name, places[i]!.path!]));
+    return filledParts(part, { ...context, values: { ...values, ...hostPaths } }).map((one) =>
+      one.kind === 'command' && beside !== undefined ? Object.assign(one, { beside }) : one,
     );
+  }
+  const ownerOf = (name: string) => values[name.startsWith('master.') ? 'master.name' : 'name'];
   const gaps = {
+    ...Object.fromEntries(names.map((name) => [name, `<${values[name]} of ${ownerOf(name)}>`])),
     store: `<store of ${values.name}>`,
     conf: `<configuration of ${values.name}>`,
     'master.store': `<store of ${values['master.name']}>`,
@@ -68,7 +73,7 @@ function onHost(
       ? [part.shell]
       : 'read' in part
         ? part.read
-        : [...part.run, ...(part.output === undefined ? [] : ['>', part.output])];
+        : [...part.run.map(withoutGlob), ...(part.output === undefined ? [] : ['>', part.output])];
   const line = fillPlaceholders(words.join(' '), { ...values, ...gaps });
   return [
     manualWork(
@@ -78,6 +83,8 @@ function onHost(
     ),
   ];
 }
+
+const withoutGlob = (word: string) => (word.includes('*') ? shellQuoted(word) : word);
 
 function filledParts(part: Written, context: InstructionContext): InstructionPart[] {
   const { values } = context;
@@ -136,6 +143,10 @@ function operationParts(name: OperationName, context: InstructionContext): Instr
       return liveUpdate(t`Freeze the log of ${values.name}:`, 'brokerRole', 'SLAVE', context);
     case 'unfreeze':
       return liveUpdate(t`Let ${values.name} append again:`, 'brokerRole', context.givenRole, context);
+    case 'copy log':
+      return logCopyCommands(values).flatMap(({ run, values: own }) =>
+        partsOf({ run }, { ...context, values: { ...values, ...own } }),
+      );
     case 'copy accounts':
       return [...(operations.copyAccounts ?? [manualWork('copy', accountsByHand())])];
     default:

@@ -9,8 +9,8 @@ export type PlaceholderValues = Readonly<Record<string, string>>;
 
 /**
  * The placeholder values for one member:
- * - `{name} {host} {address} {group} {conf} {store} {home}` of the member, or with the prefix `master.` of its group's
- * master
+ * - `{name} {host} {address} {group} {conf} {store} {commitLog} {epochFile} {home}` of the member, or with the prefix
+ * `master.` of its group's master
  * - `{replicas} {majority}` of its group
  * - `{namesrvs} {controllers} {controller} {peers} {cluster}` of the site
  * - `{credentials}`, which contains a secret and is only for settings
@@ -58,8 +58,22 @@ function ownValues(member: SiteMember): PlaceholderValues {
     address: member.address,
     group: member.group ?? '',
     conf: member.prepared.configFile,
-    store: member.storeFolder ?? '',
+    ...storePaths(member.storeFolder ?? '', member.prepared.config),
     home: member.prepared.folder,
+  };
+}
+
+/** The paths of a store. Like `storePathCommitLog`, `commitLog` can list several folders, separated by commas. */
+export function storePaths(store: string, settings: Settings): PlaceholderValues {
+  const given = (key: string) => String(settings[key] ?? '').trim();
+  const writable = given('storePathCommitLog') || `${store}/commitlog`;
+  // A broker reads the read-only folders only if it has a list of writable ones.
+  const logs = writable.includes(',') ? `${writable},${given('readOnlyCommitLogStorePaths')}` : writable;
+  const folders = logs.split(',').flatMap((folder) => folder.trim().replace(/(?<=.)\/+$/, '') || []);
+  return {
+    store,
+    commitLog: [...new Set(folders)].join(','),
+    epochFile: given('storePathEpochFile') || `${store}/epochFileCheckpoint`,
   };
 }
 

@@ -33,7 +33,7 @@ export function changesServerState(step: StoredStep): boolean {
 export const isEdit = ({ verb }: StoredStep): boolean => ['upgrade', 'set', 'unset', 'restore'].includes(verb);
 
 export const changesAccounts = ({ verb }: Pick<StoredStep, 'verb'>): boolean =>
-  ['add accounts', 'copy accounts'].includes(verb);
+  ['add accounts', 'copy accounts', 'copy users', 'copy rules'].includes(verb);
 
 /** Whether a step works on a store. Any verb that `follow` does not know is treated as such a step. */
 export const usesStore = (step: StoredStep): boolean =>

@@ -39,8 +39,9 @@ export function systemdPlatform(server: DeployedServer, given: HostLaunch, conte
     home === null
       ? []
       : [
+          // With Type=simple, `start` returns before the script has started Java.
+          textPart(t`Repeat this until it shows the java process, which must have ${home}/ in its class path:`),
           query('status', '--no-pager', '-l', unit.name),
-          textPart(t`The java process in this output must have ${home}/ in its class path.`),
         ];
   const raise = [
     textPart(
@@ -72,13 +73,20 @@ export function systemdPlatform(server: DeployedServer, given: HostLaunch, conte
     textPart(t`This must show the same unit as your copy ${unit.path}, without drop-ins that change how it starts:`),
     query('cat', unit.name),
   ];
+  // A new server has to come back after a reboot, and must not after its rollback.
+  const [start, stop] = context.joins
+    ? [
+        ['enable', '--now'],
+        ['disable', '--now'],
+      ]
+    : [['start'], ['stop']];
   const platform: Platform = {
     ...base,
     lastingEdits: editBetween(unit.path, unit.text, text),
-    stop: () => [isAlone ? systemctl('stop', unit.name) : byHand('stop')],
+    stop: () => [isAlone ? systemctl(...stop, unit.name) : byHand('stop')],
     start: ({ isSwitched }) => [
       ...(context.joins ? [reload] : []),
-      ...(isAlone ? [systemctl('start', unit.name), ...running(base.home(isSwitched))] : [byHand('start')]),
+      ...(isAlone ? [systemctl(...start, unit.name), ...running(base.home(isSwitched))] : [byHand('start')]),
     ],
     switchTo(release, state) {
       const parts = base.switchTo(release, state);
@@ -96,6 +104,11 @@ export function systemdPlatform(server: DeployedServer, given: HostLaunch, conte
     ],
     questions: [
       ...base.questions,
+      ...(context.joins && !/^\s*(Wanted|Required|Upheld)By\s*=\s*\S/m.test(text)
+        ? [
+            t`What starts ${unit.name} after a reboot? ${unit.path} has no WantedBy in [Install], so enabling it has no effect.`,
+          ]
+        : []),
       ...(isAlone
         ? []
         : [t`Can you run each server of ${unit.path} in a separate unit? The steps stop one server at a time.`]),

@@ -106,7 +106,8 @@ function group({ role, file, group: guess, name }: DeployedServer): UnreadInput[
 }
 
 function settings({ file }: DeployedServer): UnreadInput[] {
-  return ['brokerName', 'namesrvAddr', 'controllerAddr', 'storePathRootDir', 'controllerStorePath'].flatMap((key) => {
+  const paths = ['storePathRootDir', 'storePathCommitLog', 'storePathEpochFile', 'controllerStorePath'];
+  return ['brokerName', 'namesrvAddr', 'controllerAddr', ...paths].flatMap((key) => {
     const guess = unresolvedValue({ file }, key);
     return guess === null ? [] : [{ question: setAtStart(key, file), placeholder: `<${key}>`, guess }];
   });

@@ -132,6 +132,12 @@ const rows: Readonly<Partial<Record<Condition, (subject: Subject) => Row>>> = {
     t`In ${named}, each running slave lists the rows that the master listed a minute earlier, with a Consumer Offset that is at least as high.`,
     consumerOffsets(),
   ],
+  // The figure is also 0 until the master has sent its confirm offset, which an idle one does every 5 s.
+  'queues built': ({ names, statusOfReplicas }) => [
+    t`${names} reaches the commitLogMaxOffset that the master showed a moment earlier, and its dispatchBehindBytes is 0 in two runs, 10 s apart.`,
+    statusOfReplicas(),
+    t`Keep waiting while dispatchBehindBytes shrinks. Otherwise read store.log.`,
+  ],
   'read from slaves': ({ named }) => [
     t`In ${named}, the configuration file of each slave on 5.x has slaveReadEnable=true.`,
   ],

@@ -15,6 +15,7 @@ import { printable } from '../../../base/text/printable.ts';
 import { shellQuoted, shellQuotedPath } from '../../../base/text/own-command.ts';
 import { wrapLines } from '../../../base/text/wrap.ts';
 import { besideOf, fileCommands } from './file-commands.ts';
+import { hidesFailure, mqadminIndex, successLineOf } from './mqadmin-outcome.ts';
 
 type Runnable = Extract<InstructionPart, { kind: 'command' | 'shell' }>;
 
@@ -30,9 +31,18 @@ export function commandLine(part: Runnable): string {
   const simple = (args: readonly string[]) =>
     [...variables, ...args.map((argument) => shellQuotedPath(argument))].join(' ');
   const first = output === undefined ? simple(argv) : `${simple(argv)} > ${shellQuotedPath(output)}`;
-  const list = [first, ...followedBy.map(simple)].join('; ');
+  const success = successLineOf(part);
+  const checked = success === null ? first : `${first} | grep ${shellQuoted(success)}`;
+  const list = [checked, ...followedBy.map(simple)].join('; ');
   if (folder === undefined) return list;
   return `cd ${shellQuotedPath(folder)} && ${followedBy.length === 0 ? list : `{ ${list}; }`}`;
+}
+
+/** The sentence that has to follow a command, if any. */
+export function outputHints(part: InstructionPart): string[] {
+  return part.kind === 'command' && hidesFailure(part)
+    ? [t`Continue only if mqadmin printed no error: it exits with 0 even after one.`]
+    : [];
 }
 
 /** Says where to run a command whose folder on the host is unknown; null for any other command. */
@@ -74,7 +84,7 @@ export function fileCommandCaption(part: FileChange | Extract<InstructionPart, {
 /** The length of the part of a command line that only locates `mqadmin`; 0 for any other command. */
 export function mqadminPrefixLength(part: Runnable): number {
   if (part.kind === 'shell') return 0;
-  const at = part.argv.findLastIndex((word) => /(^|\/)mqadmin$/.test(word));
+  const at = mqadminIndex(part);
   return at === -1 ? 0 : commandLine({ ...part, argv: part.argv.slice(0, at + 1) }).length - 'mqadmin'.length;
 }
 
@@ -130,6 +140,7 @@ export function instructionLines(
       ...(isCommand ? [] : [sentence(fileCommandCaption(part))]),
       ...(hint === null || hint === before ? [] : [sentence(hint)]),
       verbatim(line),
+      ...outputHints(part).map(sentence),
     ];
   });
   if (host !== null && items[0]?.isProse) items[0].text = onHost(host, items[0].text);

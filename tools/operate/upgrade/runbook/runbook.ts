@@ -118,6 +118,8 @@ const verbTitles = (): Readonly<Partial<Record<PlanVerb, string>>> => ({
   check: t`Check`,
   'add accounts': t`Add accounts`,
   'copy accounts': t`Copy accounts`,
+  'copy users': t`Copy users to`,
+  'copy rules': t`Copy rules to`,
   upgrade: t`Switch the release of`,
   set: t`Configure`,
   unset: t`Configure`,

@@ -14,6 +14,7 @@ import {
   folderHint,
   isNewFile,
   mqadminPrefixLength,
+  outputHints,
 } from './instruction-text.ts';
 import { runsOf } from './runs.ts';
 
@@ -90,7 +91,8 @@ function passagesOf(parts: readonly InstructionPart[]): Passage[] {
     passages
       .at(-1)!
       .code.push(...lines.map((line) => ({ line, prefixLength: isCommand ? mqadminPrefixLength(part) : 0 })));
-    previous = part;
+    pending.push(...outputHints(part).map((text) => ({ text })));
+    previous = pending.length === 0 ? part : null;
   }
   return pending.length === 0 ? passages : [...passages, { prose: pending, language: 'text', code: [] }];
 }

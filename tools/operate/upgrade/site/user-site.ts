@@ -25,7 +25,7 @@ import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import type { Platform } from '../platforms/platform.ts';
 import { restartPatternOf } from '../plan/restarts.ts';
 import { platformsOf } from '../platforms/platform-of.ts';
-import { replicaCounts } from '../../../lab/upgrade/instructions/placeholders.ts';
+import { replicaCounts, storePaths } from '../../../lab/upgrade/instructions/placeholders.ts';
 import { withoutStartFile } from '../../../lab/upgrade/instructions/operations.ts';
 
 export interface UserSiteOptions {
@@ -156,7 +156,7 @@ export async function prepareUserSite(options: UserSiteOptions): Promise<UserSit
         host: server.machine ?? host,
         address,
         conf: within === null ? (pathOnHost ?? conf) : `${within} in ${conf}`,
-        store: storeOf(server, platform, begins) ?? '',
+        ...storePaths(storeOf(server, platform, begins) ?? '', settingsOf(server.file)),
         home: '$ROCKETMQ_HOME',
         // Mask the lab's account, which does not exist in the user's cluster.
         credentials: innerCredentials(config, access.account?.accessKey === labUser ? blankAccount : access.account),

@@ -7,9 +7,11 @@ import { test } from 'node:test';
 import { execa } from 'execa';
 import { parseAllProperties } from '../../../../reference-impl/config/properties.ts';
 import { temporaryFolder } from '../../../lab/machine/folders.ts';
+import { command } from '../../../lab/upgrade/instructions/instruction.ts';
 import { shutdownParts } from '../../../lab/upgrade/instructions/operations.ts';
 
 import { fileCommands } from '../runbook/file-commands.ts';
+import { partBlocks } from '../runbook/task-blocks.ts';
 import { commandsAmong } from './cases.fixture.ts';
 
 const onLinux = { skip: process.platform !== 'linux' && 'these commands are for Linux hosts' };
@@ -46,4 +48,21 @@ test('the command that stops one of several servers signals only the process on 
   const exited = once(own!, 'exit');
   await execa('sh', ['-c', commandsAmong(shutdownParts(server, 'bin/mqshutdown')).join('\n')]);
   assert.deepEqual([await exited, other!.signalCode], [[null, 'SIGTERM'], null]);
+});
+
+test('a block does not go on after mqadmin has failed with exit code 0', async () => {
+  await using folder = await temporaryFolder();
+  const mqadmin = path.join(folder.path, 'mqadmin');
+  const goesOn = async (subcommand: string, script: string) => {
+    writeFileSync(mqadmin, script);
+    const blocks = partBlocks([
+      command(null, ['sh', mqadmin, subcommand, '-b', 'mq0:10911']),
+      command(null, ['echo', 'next']),
+    ]);
+    const { lines } = blocks.find((block) => block.kind === 'code')!;
+    return (await execa('sh', ['-c', lines.join('\n')], { reject: false })).stdout.endsWith('next');
+  };
+  assert.equal(await goesOn('updateBrokerConfig', 'echo update broker config success, mq0:10911'), true);
+  for (const subcommand of ['updateBrokerConfig', 'deleteTopic'])
+    assert.equal(await goesOn(subcommand, 'echo SubCommandException >&2'), false, subcommand);
 });

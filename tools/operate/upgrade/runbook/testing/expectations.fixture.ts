@@ -103,6 +103,11 @@ export const expectations = {
     commands: [brokerStatus],
     isMet: async ({ run, master, slave }) => logEnd(await run(master)) <= logEnd(await run(slave)),
   },
+  'queues built': {
+    commands: [brokerStatus],
+    isMet: async ({ run, master, slave }) =>
+      logEnd(await run(master)) <= logEnd(await run(slave)) && field(await run(slave), 'dispatchBehindBytes') === '0',
+  },
   'nothing pending': { commands: [brokerStatus], isMet: holdsNothingBack },
   drained: {
     commands: [consumeStats],
