@@ -7,6 +7,7 @@ import { decodeProperties } from '../../message/properties.ts';
 import { decodeRecords } from '../../message/record.ts';
 import { decodeSingleFrame, type GoldenEntry, readGolden } from '../../remoting/golden.ts';
 import type { ExtFields } from '../../remoting/types.ts';
+import { LocalMessageStore } from '../../store/message-store.ts';
 import { temporaryFolder } from '../../store/store.fixture.ts';
 import { type TestBroker, startTestBroker, until } from '../test-broker.fixture.ts';
 import { PopReplay } from './replay.fixture.ts';
@@ -178,6 +179,38 @@ test('after a kill, popped messages stay invisible, and unacknowledged ones are 
   await using third = await killed(t, second, clock);
   assert.deepEqual(await popAll(third, clock), []);
 });
+
+for (const [position, topic] of [
+  ['revive queue', 'Other'],
+  ['topic', 'T'],
+] as const)
+  test(`after a truncation, the old position in a ${position} skips no new message`, async (t) => {
+    const clock = new ManualClock(Date.now());
+    const spy = t.mock.method(LocalMessageStore.prototype, 'onTruncate');
+    await using isolated = await startTestBroker('new', { reviveQueueNum: 1 }, undefined, undefined, clock);
+    const store = spy.mock.calls[0]!.this as LocalMessageStore;
+    await isolated.send('Common');
+    const commonEnd = store.maxPhyOffset;
+    await isolated.send(topic, '', { body: 'truncated' });
+    assert.deepEqual(await pop(isolated, { topic }), ['truncated']);
+    clock.advance(10_000);
+    assert.deepEqual(await popAll(isolated, clock), ['truncated']);
+    store.truncateTo(commonEnd);
+
+    await isolated.stop();
+    await using elected = await startTestBroker(
+      'new',
+      { reviveQueueNum: 1 },
+      isolated.storePathRootDir,
+      undefined,
+      clock,
+    );
+    await elected.send('T', '', { body: 'unacknowledged' });
+    clock.advance(1_000);
+    assert.deepEqual(await pop(elected), ['unacknowledged']);
+    clock.advance(10_000);
+    assert.deepEqual(await popAll(elected, clock), ['unacknowledged']);
+  });
 
 test('a rolled timer message does not block POP redelivery', async () => {
   const clock = new ManualClock(Date.now());

@@ -100,6 +100,18 @@ test('a delivery that is truncated from the log is repeated', async (t) => {
   await store.close();
 });
 
+test('a delayed message at a truncated queue offset is delivered', async (t) => {
+  const { store, put, tick } = await scheduled(t);
+  put();
+  tick();
+  tick();
+  store.truncateTo(0);
+  put();
+  tick();
+  assert.equal(store.maxOffsetInQueue('TopicA', 0), 1);
+  await store.close();
+});
+
 test('after a kill, deliveries since the last saved progress are not repeated', async (t) => {
   const killed = await scheduled(t);
   for (const key of ['a', 'b', 'b']) killed.put(`${properties}UNIQ_KEY\u0001${key}\u0002`);
