@@ -7,6 +7,7 @@ import { ProcessExit } from '../../base/errors.ts';
 import { bytesText } from '../../base/text/units.ts';
 import { lastLines } from '../machine/processes.ts';
 import { processRegistry } from '../machine/process-registry.ts';
+import { programMasker } from './program-secrets.ts';
 
 const lineBytesMax = 64 * 1024;
 /** For standard output, and for standard error. */
@@ -75,11 +76,12 @@ export async function startProgram(run: ProgramRun, onLine: (line: string) => vo
   };
   // A process that outlives the program would keep the pipes open.
   child.nodeChildProcess.once('exit', killGroup);
+  const masked = programMasker(args.join(' '), { ...process.env, ...env });
   const stop = (thrown: unknown) => {
     if (!isDisposed) failure ??= new ProcessExit(`${title} was stopped: ${errorText(thrown)}`, { cause: thrown });
     killGroup();
   };
-  const reads = [readLines(child.stdout, onLine).catch(stop), copyLog(child.stderr, logFile).catch(stop)];
+  const reads = [readLines(child.stdout, onLine).catch(stop), copyLog(child.stderr, logFile, masked).catch(stop)];
   const watch = async () => {
     const [{ exitCode, signal }] = await Promise.all([child, Promise.all(reads)]);
     if (exitCode === 0) return;
@@ -103,7 +105,7 @@ export async function startProgram(run: ProgramRun, onLine: (line: string) => vo
 
 async function readLines(stream: Readable, onLine: (line: string) => void): Promise<void> {
   let rest = '';
-  for await (const text of limited<string>(stream.setEncoding('utf8'), 'standard output')) {
+  for await (const text of limited(stream, 'standard output')) {
     const lines = (rest + text).split('\n');
     rest = lines.pop()!;
     for (const line of lines) onLine(line);
@@ -113,13 +115,25 @@ async function readLines(stream: Readable, onLine: (line: string) => void): Prom
   if (rest !== '') onLine(rest);
 }
 
-async function copyLog(stream: Readable, file: string): Promise<void> {
-  for await (const bytes of limited<Buffer>(stream, 'standard error')) appendFileSync(file, bytes);
+/** Reports quote the log, so it is masked before it is written. A secret may span two chunks, but not two lines. */
+async function copyLog(stream: Readable, file: string, masked: (line: string) => string): Promise<void> {
+  let rest = '';
+  const write = (lines: readonly string[]) =>
+    appendFileSync(file, lines.map((line) => `${masked(line.slice(0, lineBytesMax))}\n`).join(''));
+  try {
+    for await (const text of limited(stream, 'standard error')) {
+      const lines = (rest + text).split('\n');
+      rest = lines.pop()!.slice(0, lineBytesMax);
+      write(lines);
+    }
+  } finally {
+    if (rest !== '') write([rest]);
+  }
 }
 
-async function* limited<Chunk extends string | Buffer>(stream: Readable, name: string): AsyncGenerator<Chunk> {
+async function* limited(stream: Readable, name: string): AsyncGenerator<string> {
   let total = 0;
-  for await (const chunk of stream as AsyncIterable<Chunk>) {
+  for await (const chunk of stream.setEncoding('utf8') as AsyncIterable<string>) {
     total += chunk.length;
     if (total > outputBytesMax)
       throw new Error(`it printed more than ${bytesText(outputBytesMax)} to ${name}. Print less.`);

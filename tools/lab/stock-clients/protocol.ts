@@ -48,7 +48,10 @@ export function programEnvironment({
 }
 
 /** Returns a reader for the lines of one program. It throws, with the line and the remedy, if the program breaks the protocol. */
-export function protocolReader(onEvent: (event: ProgramEvent) => void): (line: string) => void {
+export function protocolReader(
+  onEvent: (event: ProgramEvent) => void,
+  masked: (line: string) => string = quotableLine,
+): (line: string) => void {
   let count = 0;
   let hasVersion = false;
   return (untrimmed) => {
@@ -56,10 +59,11 @@ export function protocolReader(onEvent: (event: ProgramEvent) => void): (line: s
     const line = untrimmed.trim();
     if (line === '') return;
     const refuse = (remedy: string) =>
-      new Error(`line ${count} of its output is “${oneLine(quotableLine(line)).slice(0, quotedLengthMax)}”. ${remedy}`);
+      new Error(`line ${count} of its output is “${oneLine(masked(line)).slice(0, quotedLengthMax)}”. ${remedy}`);
     const value = parsedObject(line);
     if (value === null) throw refuse('Print only the JSON lines of the protocol there, and logs to standard error.');
-    if (!hasVersion) {
+    // Each process of a program may announce the version.
+    if (!hasVersion || ('protocol' in value && !('event' in value))) {
       if (value.protocol !== version) throw refuse(`The first line must be {"protocol":${version}}.`);
       hasVersion = true;
       return;
@@ -75,8 +79,13 @@ export function protocolReader(onEvent: (event: ProgramEvent) => void): (line: s
 
 function parsedObject(line: string): Record<string, unknown> | null {
   try {
-    return line.startsWith('{') ? (JSON.parse(line) as Record<string, unknown>) : null;
+    return line.startsWith('{') ? (JSON.parse(line, withExactId) as Record<string, unknown>) : null;
   } catch {
     return null; // the caller quotes the line
   }
+}
+
+/** Keeps the digits of a 64-bit id, which a JavaScript number would round. */
+function withExactId(key: string, value: unknown, context?: { readonly source?: string }): unknown {
+  return key === 'id' && /^-?\d+$/.test(context?.source ?? '') ? context!.source : value;
 }

@@ -6,10 +6,10 @@ import { prepareTargets } from '../../lab/cluster/prepare-targets.ts';
 import { untilAborted } from '../../lab/machine/interrupts.ts';
 import { reapOrphans } from '../../lab/machine/process-registry.ts';
 import { startLinkServer } from '../../lab/network/link-server.ts';
-import { withoutSecrets } from '../../base/secrets.ts';
 import { SetupError } from '../../base/errors.ts';
 import { readProfile } from '../../lab/settings/profile.ts';
 import type { RunSettings } from '../../lab/settings/run-settings.ts';
+import { quotableCommand } from '../../lab/stock-clients/program-secrets.ts';
 import { absoluteTargets, parseTargets, type Targets, pathsOfTargets } from '../../lab/targets/targets.ts';
 import { messagesAgainFile, messagesFile, readScenarioResults } from '../report/messages.ts';
 import { withTitles } from '../report/text/report-name.ts';
@@ -135,7 +135,7 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
       run,
       target,
       guest: planned.guest,
-      roles: { ...roles, ...(client === null ? {} : { client: withoutSecrets(client) }) },
+      roles: { ...roles, ...(client === null ? {} : { client: quotableCommand(client) }) },
       ...(Object.keys(targets.titles).length === 0 ? {} : { titles: targets.titles }),
       ...(labDefect === null ? {} : { labDefect }),
       ...(fixes === undefined ? {} : { fixes }),
@@ -165,7 +165,8 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
     if (linkServer.name !== null) versions.links = linkServer.name;
     await untilAborted(prepareTargets(targets.all), stop);
     const settings: RunSettings = { ...planned, runFolder, endings, toxiproxyUrl: linkServer.url };
-    writeFileSync(path.join(runFolder, 'settings.json'), `${JSON.stringify(settings, null, 1)}\n`);
+    const shown = { ...settings, client: client && quotableCommand(client) };
+    writeFileSync(path.join(runFolder, 'settings.json'), `${JSON.stringify(shown, null, 1)}\n`);
     if (unfinished().length > 0) {
       await runBatch(settings, unfinished());
       // A runner that fails early leaves scenarios that never ended. They are reported as inconclusive, and are not in

@@ -11,7 +11,6 @@ import type { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import { SetupError } from '../../base/errors.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { resolveUserPath } from '../../base/paths/user-folder.ts';
-import { quotableLine } from '../../base/secrets.ts';
 import { listText } from '../../base/text/list.ts';
 import { didYouMean } from '../../base/text/nearest.ts';
 import { oneLine } from '../../base/text/one-line.ts';
@@ -20,6 +19,7 @@ import { readOutage } from '../../lab/run/outage.ts';
 import { readProgramResult } from '../../lab/run/program-result.ts';
 import { readProfile } from '../../lab/settings/profile.ts';
 import type { Topology } from '../../lab/settings/topology.ts';
+import { quotableCommand } from '../../lab/stock-clients/program-secrets.ts';
 import { userProgramOf } from '../../lab/stock-clients/program/user-program.ts';
 import { parseTargets } from '../../lab/targets/targets.ts';
 import { holdRunFolder } from '../conformance/finish.ts';
@@ -136,7 +136,7 @@ function ofProgram({ brokers }: Topology, command: string, options: FailureOptio
   if (replicas === 1) throw new SetupError(`${group} has one replica, so it cannot fail over. Add a second.`);
   const titles = selected(Object.keys(programFailures), options.rows);
   const notes = brokers.length === 1 ? [] : [`Only the first group, ${group}, was run.`];
-  const program = oneLine(quotableLine(command));
+  const program = oneLine(quotableCommand(command));
   return { plan: { program, titles, notes }, feature: programFeature(titles, group, options), groups: [group] };
 }
 

@@ -6,6 +6,7 @@ import { lastLines } from '../../machine/processes.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { type ClientProgram, startProgram } from '../client-program.ts';
 import { namesrvAddressesForClient } from '../namesrv-access.ts';
+import { programMasker } from '../program-secrets.ts';
 import { programEnvironment, protocolReader } from '../protocol.ts';
 import { assertNamespaces } from '../proxy/namespace.ts';
 import { plannedProxy, startProxy } from '../proxy/trial-proxy.ts';
@@ -47,7 +48,7 @@ export class RunningProgram implements AsyncDisposable {
       folder: userFolder(),
       logFile: this.#logFile,
     };
-    const reader = protocolReader((event) => this.history.add(event, Date.now()));
+    const reader = protocolReader((event) => this.history.add(event, Date.now()), programMasker(command));
     this.#process = resources.use(await startProgram(run, reader));
     void this.#process.ended.then(() => (this.#hasEnded = true));
   }

@@ -9,6 +9,7 @@ import { appendFileSync, existsSync, readFileSync, truncateSync } from 'node:fs'
 import path from 'node:path';
 import { SetupError } from '../../../base/errors.ts';
 import { displayPath } from '../../../base/paths/user-folder.ts';
+import { secretFile } from '../../../lab/access/home-files.ts';
 import { readLines } from '../../report/evidence.ts';
 import type { ScenarioResult } from '../../report/types.ts';
 import type { ConformanceRequest } from '../request.ts';
@@ -41,7 +42,8 @@ export interface Journal {
 }
 
 export function appendToJournal(runFolder: string, entry: Entry): void {
-  appendFileSync(path.join(runFolder, journalFile), `${JSON.stringify(entry)}\n`);
+  // The request has the command of `--program` as it was typed, possibly with a password.
+  appendFileSync(path.join(runFolder, journalFile), `${JSON.stringify(entry)}\n`, secretFile);
 }
 
 /** Throws `SetupError` if the folder has no readable journal. */

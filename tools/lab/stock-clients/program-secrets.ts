@@ -1,0 +1,36 @@
+import { isSecret, mask, quotableLine } from '../../base/secrets.ts';
+
+/** Shorter values, such as `1` or `true`, occur in ordinary text. */
+const lengthMin = 5;
+const value = String.raw`(?:"([^"]*)"|'([^']*)'|([^\s"';&]+))`;
+/** `--password X`, `--db.password=X`, `-Dtoken=X`, `DB_PASS=X` or `?password=X`. Lookaheads let matches overlap. */
+const namedValue = new RegExp(String.raw`(?<![\w.-])(-[\w.-]+(?=\s)|[\w.-]+(?==))(?=(?:=|\s+)${value})`, 'g');
+/** `mysql://user:X@host` or `-u user:X`. */
+const accountPassword = /:\/\/[^\s/:@]*:([^\s/]+)@|(?:-u|--user)[ =]["']?[^\s:]+:([^\s"']+)/g;
+const secretName = /pass(?:phrase)?$|(?:api|access|private)[_.-]?key|(?<![a-z])(?:sk|pw)$/i;
+
+const namesSecret = (name: string) => (isSecret(name) || secretName.test(name)) && !/^(?:OLD)?PWD$/.test(name);
+
+function secretsIn(text: string): string[] {
+  const named = [...text.matchAll(namedValue)].filter(([, name]) => namesSecret(name!)).map((match) => match.slice(2));
+  const ofAccounts = [...text.matchAll(accountPassword)].map((match) => match.slice(1));
+  return [...named, ...ofAccounts].map((groups) => groups.join(''));
+}
+
+/**
+ * Returns a function that makes a program's command, or a line of its output, safe to quote. A program may print a
+ * secret without its name, so the values that its command and environment give it are masked wherever they occur.
+ */
+export function programMasker(command: string, env: NodeJS.ProcessEnv = process.env): (line: string) => string {
+  const inherited = Object.entries(env).flatMap(([name, text = '']) =>
+    namesSecret(name) ? text.split('\n') : secretsIn(text),
+  );
+  const secrets = [...secretsIn(command), ...inherited]
+    .filter((secret) => secret.length >= lengthMin && secret !== 'false')
+    .sort((a, b) => b.length - a.length);
+  return (line) => quotableLine(secrets.reduce((text, secret) => text.replaceAll(secret, mask), line));
+}
+
+export function quotableCommand(command: string): string {
+  return programMasker(command)(command);
+}
