@@ -79,3 +79,10 @@ test('a broker with a fixed role is refused with its place', () => {
     /broker\.conf:2 enableControllerMode is not true/,
   );
 });
+
+test('a mode that only looks true is refused with the cause', () => {
+  const refuses = (value: string, cause: RegExp) =>
+    assert.throws(() => read({ 'broker.conf': `brokerName=a\nenableControllerMode=${value}\n` }), cause);
+  for (const value of ['true ', 'true\t']) refuses(value, /broker\.conf:2 .*whitespace after/);
+  for (const value of ['true # since May', 'yes']) refuses(value, /broker\.conf:2 .*anything but the word true/);
+});

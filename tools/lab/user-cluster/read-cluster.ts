@@ -112,9 +112,23 @@ function assertOneCluster(path: string, { brokers, controllerGroups }: Deploymen
   if (brokers.length === 0) throw new SetupError(`${path} has no configuration of a broker. Add the brokers' files.`);
   const other = brokers.find((broker) => !inControllerMode(broker));
   if (other !== undefined)
-    throw new SetupError(
-      `${other.path}:${other.line('enableControllerMode')} enableControllerMode is not true, and only clusters in controller mode can be read from their files. Leave this broker out, or describe it in a topology.`,
-    );
+    throw new SetupError(`${other.path}:${other.line(modeKey)} ${whyNotInControllerMode(other)}`);
+}
+
+const modeKey = 'enableControllerMode';
+
+function whyNotInControllerMode({ facts, keys, version }: ConfFile): string {
+  const written =
+    facts.pairs
+      .findLast(({ key }) => key === modeKey)
+      ?.value.trim()
+      .toLowerCase() ?? 'false';
+  if (written === 'false')
+    return `${modeKey} is not true, and only clusters in controller mode can be read from their files. Leave this broker out, or describe it in a topology.`;
+  if (!keys.has(modeKey)) return `${version} has no ${modeKey}. Choose a release with controller mode.`;
+  return written === 'true'
+    ? `${modeKey} has whitespace after "true", so RocketMQ reads it as false. Remove the whitespace.`
+    : `RocketMQ reads anything but the word true as false. Write ${modeKey}=true, with nothing after it.`;
 }
 
 function placedNamesrvs(deployment: Deployment): PlacedServer[] {

@@ -21,6 +21,11 @@ export function mountAbove(folder: string, mounts: readonly Mount[]): Mount | un
 }
 
 export function isBelow(inner: string, outer: string): boolean {
-  const folder = path.posix.normalize(outer).replace(/\/$/, '');
-  return inner === folder || inner.startsWith(`${folder}/`);
+  const [own, folder] = [normalizedPath(inner), normalizedPath(outer)];
+  return own === folder || own.startsWith(folder === '/' ? '/' : `${folder}/`);
+}
+
+/** The one spelling of a path on a host or in a container: without `.`, `..`, repeated slashes or a slash at the end. */
+export function normalizedPath(written: string): string {
+  return path.posix.normalize(written).replace(/(?<=.)\/$/, '');
 }

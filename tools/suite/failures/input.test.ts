@@ -56,3 +56,9 @@ test('values that a server would ignore, or that no machine can run, are refused
   for (const [group, message] of refused) assert.throws(() => readWith('t.yaml', topology(group)), message);
   assert.ok(readWith('t.yaml', topology('replicas: 2, config: { +flushDiskType: LAZY }')));
 });
+
+test('a topology is read alike with any line ends', () => {
+  const text = `# Production\n${topology()}`;
+  for (const end of ['\r', '\r\n'])
+    assert.deepEqual(readWith('t.yaml', text.replaceAll('\n', end)), readWith('t.yaml', text));
+});

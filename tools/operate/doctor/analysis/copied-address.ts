@@ -1,4 +1,4 @@
-import path from 'node:path';
+import { normalizedPath } from '../../../model/deployment/place-on-machine.ts';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../model/deployment/deployment.ts';
 import { announcedAddress } from '../../../model/deployment/ports.ts';
@@ -27,7 +27,7 @@ function find({ brokers }: Deployment): ReadonlyMap<ConfFile, Copied> {
   for (const broker of brokers) {
     const address = broker.facts.host === null ? announcedAddress(broker) : null;
     if (address === null) continue;
-    const place = `${address} ${path.normalize(broker.text('storePathRootDir'))}`;
+    const place = `${address} ${normalizedPath(broker.text('storePathRootDir'))}`;
     const first = firsts.get(place);
     if (first === undefined) firsts.set(place, broker);
     else copies.set(broker, { first, address });

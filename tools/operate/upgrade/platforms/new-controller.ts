@@ -33,7 +33,10 @@ export function newControllerPlatform(server: DeployedServer, context: PlatformC
     const value = installation.variables.get(key) ?? '$';
     return /[$`]/.test(value) ? '' : value;
   };
-  const options = other.role === 'namesrv' ? (given('JAVA_OPT_EXT').match(/(?:"[^"]*"|'[^']*'|\S)+/g) ?? []) : [];
+  const options =
+    other.role === 'namesrv'
+      ? (given('JAVA_OPT_EXT').match(/(?:--add-(?:opens|exports) )?(?:"[^"]*"|'[^']*'|\S)+/g) ?? [])
+      : [];
   const copied = options.filter(isSafeJavaOption).join(' ');
   const inherited = (
     [

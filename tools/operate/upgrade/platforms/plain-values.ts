@@ -27,11 +27,11 @@ export function isSafeToQuote(text: string): boolean {
 }
 
 const plainOption =
-  /^-(?:server|X(?:m[snx]|ss)\w+|XX:[+-]?\w+(?:=[\w./%-]+)?|D(?:user\.\w+|file\.encoding|java\.net\.\w+|rocketmq\.log[\w.]*|tls\.[\w.]+)=[\w./:+-]*)$/;
+  /^-(?:server|-add-(?:opens|exports)[= ][\w.]+\/[\w.]+=[\w.,-]+|X(?:m[snx]|ss)\w+|XX:[+-]?\w+(?:=[\w./%-]+)?|D(?:user\.\w+|file\.encoding|java\.net\.\w+|rocketmq\.log[\w.]*|tls\.[\w.]+)=[\w./:+-]*)$/;
 
 /**
- * Whether a Java option only sets memory, the garbage collector, the locale, a log folder, or a TLS setting other than
- * a password.
+ * Whether a Java option only sets memory, the garbage collector, the locale, access to modules, a log folder, or a TLS
+ * setting other than a password.
  */
 export function isSafeJavaOption(option: string): boolean {
   return plainOption.test(option) && !mentionsSecret(option);

@@ -29,7 +29,7 @@ for (const [name, files] of Object.entries(sites))
 
 test("a new controller's unit omits options that may hold secrets, and the runbook names them", async () => {
   const unit = (program: string) =>
-    `[Service]\nEnvironment="JAVA_OPT_EXT=-Xmx1g -Dagent.id=EXAMPLE -Djavax.net.ssl.trustStorePassword=EXAMPLE"\nExecStart=/opt/mq/bin/${program}\n`;
+    `[Service]\nEnvironment="JAVA_OPT_EXT=-Xmx1g --add-opens java.base/java.nio=ALL-UNNAMED -Dagent.id=EXAMPLE -Djavax.net.ssl.trustStorePassword=EXAMPLE"\nExecStart=/opt/mq/bin/${program}\n`;
   const { preparation } = await runbookForFiles(
     {
       'a.conf': conf,
@@ -41,7 +41,10 @@ test("a new controller's unit omits options that may hold secrets, and the runbo
     },
     { plan: 'master-slave-beside-old-nameservers' },
   );
-  assert.match(editsAmong(preparation).join('\n'), /controller\.service:\d+ Environment="JAVA_OPT_EXT=-Xmx1g"$/m);
+  assert.match(
+    editsAmong(preparation).join('\n'),
+    /controller\.service:\d+ Environment="JAVA_OPT_EXT=-Xmx1g --add-opens \S+UNNAMED"$/m,
+  );
   const text = instructionText({ host: null, parts: preparation });
   assert.match(text, /may hold secrets: -Dagent\.id, -Djavax\.net\.ssl\.trustStorePassword\. Add/);
   assert.doesNotMatch(text, /EXAMPLE|\*\*\*/);

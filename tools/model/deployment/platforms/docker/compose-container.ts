@@ -1,4 +1,5 @@
 import path from 'node:path';
+import { normalizedPath } from '../../place-on-machine.ts';
 import type { ComposeLayer } from './compose-layer.ts';
 import { type ComposeProject, type ComposeService, isExternalNetwork } from './compose-project.ts';
 import { interpolate, unresolvedNamesrvAddr, readVariables } from './compose-variables.ts';
@@ -168,7 +169,7 @@ function mountsOf(fields: Fields): ContainerMount[] {
 function longMount(item: YamlTree, place: FileLocation, fields: Fields): ContainerMount {
   const text = (key: string) => fields.fill(item.at(key).text ?? '').text;
   const source = text('source') || text('src');
-  const target = text('target') || text('dst') || text('destination');
+  const target = normalizedPath(text('target') || text('dst') || text('destination'));
   const type = text('type');
   const kind = type === 'tmpfs' ? 'scratch' : type === 'bind' || (type === '' && isPath(source)) ? 'file' : 'volume';
   const isReadOnly = text('read_only') === 'true';

@@ -1,4 +1,5 @@
 import path from 'node:path';
+import { normalizedPath } from '../../place-on-machine.ts';
 import type { Container, ContainerMount } from './container.ts';
 import type { ContainerProgram } from './container-program.ts';
 import { commandsOfContainer, filesOfCommand } from './container-script.ts';
@@ -170,7 +171,7 @@ function guessed({ mounts, environment }: Container, { role }: ContainerProgram)
 export function mountSourceOf<M extends Mount>(mounts: readonly M[], inContainer: string) {
   const asked = path.posix.normalize(inContainer);
   const found = mounts.flatMap((mount) => {
-    const target = path.posix.normalize(mount.target).replace(/(.)\/$/, '$1');
+    const target = normalizedPath(mount.target);
     const rest = asked.startsWith('/') ? below(target, asked) : ending(target, asked);
     return rest === null
       ? []

@@ -1,3 +1,4 @@
+import { normalizedPath } from '../../place-on-machine.ts';
 import type { ShellLine } from '../shell/shell-piece.ts';
 import type {
   ComposeCall,
@@ -90,11 +91,11 @@ function range(text: string): number[] | null {
 /** Parses `source:target:mode`. The source may have a Windows drive letter. A single path is an anonymous volume. */
 export function mountOf(text: string, place: FileLocation): Mount {
   const parts = /^(?<source>(?:[A-Za-z]:[\\/])?[^:]*):(?<target>[^:]+)(?::(?<mode>.*))?$/.exec(text)?.groups;
-  if (parts === undefined) return { ...place, source: '', target: text, kind: 'volume' };
+  if (parts === undefined) return { ...place, source: '', target: normalizedPath(text), kind: 'volume' };
   const source = parts.source!;
   const kind = isPath(source) ? 'file' : 'volume';
   const isReadOnly = parts.mode?.split(',').includes('ro') === true;
-  return { ...place, source, target: parts.target!, kind, ...(isReadOnly && { isReadOnly }) };
+  return { ...place, source, target: normalizedPath(parts.target!), kind, ...(isReadOnly && { isReadOnly }) };
 }
 
 export function isPath(source: string): boolean {
@@ -103,5 +104,5 @@ export function isPath(source: string): boolean {
 
 /** `--tmpfs` and `tmpfs:` take `target:options`. */
 export function tmpfsOf(text: string, place: FileLocation): Mount {
-  return { ...place, source: '', target: text.split(':')[0]!, kind: 'scratch' };
+  return { ...place, source: '', target: normalizedPath(text.split(':')[0]!), kind: 'scratch' };
 }

@@ -1,4 +1,5 @@
 import path from 'node:path';
+import { normalizedPath } from '../../place-on-machine.ts';
 import { interpolate, unresolvedNamesrvAddr, readVariables } from './compose-variables.ts';
 import { type Container, mountOf, publishedPorts, tmpfsOf } from './container.ts';
 import type { FileAccess } from '../reader.ts';
@@ -164,7 +165,12 @@ function longMount(text: string, place: FileLocation): Mount {
   const type = first('type');
   const isInMemory = type === 'tmpfs' || text.includes('volume-opt=type=tmpfs');
   const kind = type === 'bind' ? 'file' : isInMemory ? 'scratch' : 'volume';
-  return { ...place, source: first('source', 'src'), target: first('target', 'dst', 'destination'), kind };
+  return {
+    ...place,
+    source: first('source', 'src'),
+    target: normalizedPath(first('target', 'dst', 'destination')),
+    kind,
+  };
 }
 
 function variableOf({ text, line, isUnresolved }: Option, script: string): PlacedLine {

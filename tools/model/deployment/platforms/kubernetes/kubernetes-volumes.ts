@@ -1,4 +1,5 @@
 import path from 'node:path';
+import { normalizedPath } from '../../place-on-machine.ts';
 import { type ConfigMaps, entriesOf, type PodTemplate } from './kubernetes-pods.ts';
 import type { KubernetesResource } from './manifests.ts';
 import type { Mount } from '../workload.ts';
@@ -89,7 +90,7 @@ export function textId(map: KubernetesResource, key: string): string {
   return `${map.path}:${map.line}#${key}`;
 }
 
-const targetOf = (mount: YamlTree) => path.posix.join('/', mount.at('mountPath').text ?? '');
+const targetOf = (mount: YamlTree) => normalizedPath(`/${mount.at('mountPath').text ?? ''}`);
 
 /** Looks up a volume by name; null if the manifest lacks it, which Kubernetes rejects. */
 function volumeOf(

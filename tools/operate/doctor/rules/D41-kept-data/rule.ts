@@ -1,6 +1,7 @@
 import { gte } from 'semver';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { hasEmbeddedController } from '../../../../model/deployment/deployment.ts';
+import { mountAbove, normalizedPath } from '../../../../model/deployment/place-on-machine.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
 import type { Mount, Workload } from '../../../../model/deployment/platforms/workload.ts';
 
@@ -10,16 +11,11 @@ function dataFolder(file: ConfFile | undefined, { role, pods }: Workload): strin
   const isController = role === 'controller' || (file !== undefined && hasEmbeddedController(file));
   const key = isController ? 'controllerStorePath' : 'storePathRootDir';
   const given = file?.given(key)?.value.trim() ?? '';
-  if (given !== '') return given.startsWith('/') ? given.replace(/(.)\/+$/, '$1') : null;
+  if (given !== '') return given.startsWith('/') ? normalizedPath(given) : null;
   if (file === undefined || home === null) return null;
   if (!isController) return `${home}/store`;
   const spelling = gte(file.version, '5.2.0') ? 'DLedger' : 'Dledger';
   return `${home}/${file.text('controllerType') === 'jRaft' ? 'jRaft' : spelling}Controller`;
-}
-
-function mountOf(folder: string, mounts: readonly Mount[]): Mount | undefined {
-  const above = mounts.filter(({ target }) => `${folder}/`.startsWith(target === '/' ? '/' : `${target}/`));
-  return above.toSorted((a, b) => b.target.length - a.target.length)[0];
 }
 
 const isKept = ({ kind }: Mount) => kind === 'volume' || kind === 'file';
@@ -34,7 +30,7 @@ function findProblems(workload: Workload, file: ConfFile | undefined): Diagnosti
   }
   const folder = dataFolder(file, workload);
   const kept = mounts.filter(isKept).map(({ target }) => target);
-  const mount = folder === null ? mounts.find(isScratchForData) : mountOf(folder, mounts);
+  const mount = folder === null ? mounts.find(isScratchForData) : mountAbove(folder, mounts);
   if (folder === null ? kept.length > 0 : mount !== undefined && mount.kind !== 'scratch') return [];
   const stores = `the ${workload.role} stores its data in ${folder ?? mount?.target ?? 'its home folder'}`;
   if (mount !== undefined)

@@ -1,5 +1,5 @@
 import { isUtf8 } from 'node:buffer';
-import { decodeText, encodingOf } from '../../../../base/input/decoded.ts';
+import { encodingOf } from '../../../../base/input/decoded.ts';
 
 /** A text file whose lines can be changed while all other bytes are preserved. */
 export interface StoredText {
@@ -20,7 +20,7 @@ export function storedText(bytes: Buffer): StoredText {
   const unicode = encodingOf(bytes);
   const markSize = unicode !== 'utf-8' ? 2 : bytes.toString('latin1', 0, 3) === '\xef\xbb\xbf' ? 3 : 0;
   const isUnicode = unicode !== 'utf-8' || isUtf8(bytes);
-  const text = isUnicode ? decodeText(bytes) : bytes.toString('latin1', markSize);
+  const text = isUnicode ? new TextDecoder(unicode).decode(bytes) : bytes.toString('latin1', markSize);
   return {
     lines: text.match(/[^\r\n]*(?:\r\n?|\n)|[^\r\n]+/g) ?? [],
     lineEnd: /\r\n?|\n/.exec(text)?.[0] ?? '\n',
