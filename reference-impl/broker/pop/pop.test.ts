@@ -144,11 +144,11 @@ function killed(t: TestContext, lab: TestBroker, clock: ManualClock): Promise<Te
 }
 
 /** POPs repeatedly for ten seconds, and returns all bodies sorted. */
-async function popAll(lab: TestBroker, clock: ManualClock): Promise<string[]> {
+async function popAll(lab: TestBroker, clock: ManualClock, topic = 'T'): Promise<string[]> {
   const all: string[] = [];
   for (let i = 0; i < 20; i++) {
     clock.advance(500);
-    all.push(...(await pop(lab, { invisibleTime: '60000' })));
+    all.push(...(await pop(lab, { topic, invisibleTime: '60000' })));
   }
   return all.toSorted();
 }
@@ -194,7 +194,7 @@ for (const [position, topic] of [
     await isolated.send(topic, '', { body: 'truncated' });
     assert.deepEqual(await pop(isolated, { topic }), ['truncated']);
     clock.advance(10_000);
-    assert.deepEqual(await popAll(isolated, clock), ['truncated']);
+    assert.deepEqual(await popAll(isolated, clock, topic), ['truncated']);
     store.truncateTo(commonEnd);
 
     await isolated.stop();
