@@ -40,6 +40,8 @@ export interface ViolatedInvariant {
   readonly fields?: FailureFields;
   /** The check is a safety check, but this violation is not certain, or the settings allow it under unusual timing. */
   readonly dependsOnTiming?: true;
+  /** The check has a deadline, but messages that were due later arrived long ago, so load cannot explain this violation. */
+  readonly isOvertaken?: true;
   /** Where and when the affected messages were stored, if the violation is about messages of the ledger. */
   readonly origins?: readonly MessageOrigin[];
   /** For a loss: how many messages or queues are affected. */
@@ -53,6 +55,8 @@ export interface MessageOrigin {
   readonly broker: string;
   readonly fromMs: number;
   readonly untilMs: number;
+  /** The broker id of the next master, if there was one. */
+  readonly successorId?: number;
   /** For a loss: when each message was sent and acknowledged. Absent in old reports. */
   readonly sends?: readonly (readonly [sentMs: number, answeredMs: number])[];
 }

@@ -11,7 +11,13 @@ const base = ['tools/base', ...server('base')];
 /** The lab and the operator's commands use the server's wire formats and clients, never its roles. */
 const clients = server('config remoting message client');
 const belowCluster = lab('check run settings machine network targets access faults');
-const belowTrial = [...base, ...clients, ...model('cluster known-issues'), ...belowCluster, ...lab('cluster traffic')];
+const belowTrial = [
+  ...base,
+  ...clients,
+  ...model('cluster known-issues'),
+  ...belowCluster,
+  ...lab('cluster traffic verdict'),
+];
 const wholeLab = [
   ...belowTrial,
   ...lab('user-cluster local-cluster trial assertions audit actions upgrade stock-clients'),
@@ -57,6 +63,7 @@ export const mayImport: Readonly<Record<string, readonly string[]>> = {
   'tools/lab/cluster': [...base, ...clients, ...model('cluster'), ...belowCluster],
   'tools/lab/local-cluster': [...base, ...clients, ...model('cluster'), ...belowCluster, ...lab('cluster')],
   'tools/lab/traffic': [...base, ...clients, ...lab('check machine')],
+  'tools/lab/verdict': [...base, ...server('message'), ...lab('check run faults cluster traffic')],
   'tools/lab/trial': belowTrial,
   'tools/lab/assertions': [...belowTrial, ...lab('trial')],
   'tools/lab/audit': [...belowTrial, ...lab('trial assertions')],

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
+import { SurvivingCopies } from '../assertions/messages/surviving-copies.ts';
 import { isLoss, isSafetyViolation } from '../check/checks.ts';
 import { type Violation, violationsOf } from '../check/ledger.ts';
 import { faultFreePeriodsOf } from '../assertions/messages/fault-free-periods.ts';
@@ -46,6 +47,8 @@ const copyingMs = 1_000;
 /** A master that responds sooner than this has waited for its slaves. After this time it may have given up on one. */
 const slaveAnswerMs = 900;
 
+const isGrave = (violation: Violation) => isSafetyViolation(violation) || isLoss(violation);
+
 /**
  * Checks the invariants that hold for a broker group in every scenario. Recording starts with the traffic, and the
  * checks run after the last step.
@@ -79,6 +82,7 @@ export class Audit {
   }
 
   async begin(): Promise<void> {
+    this.#trial.cluster.afterFault = (server, fault) => this.#trial.with(SurvivingCopies).record(server, fault);
     this.#logs.record(this.#logOwners);
     await this.#changes.begin();
   }
@@ -92,8 +96,10 @@ export class Audit {
     const lasting = [...this.#inHistory, ...this.#logs.replaced(this.#logOwners), ...this.#stolenQueues];
     if (!hasTraffic || !(await this.#isServed())) {
       if (hasTraffic) this.#skips(assigned, 'no master is running');
-      return this.#assertNone(lasting);
+      this.#assertNone(lasting);
+      return await this.#checkAfterRecovery();
     }
+    this.#assertNone(await this.#remainingLosses(true));
     const { failureReason: unmade } = this.#changes;
     if (unmade !== null) this.#leavesOut(`an operator could not change topics and groups: ${unmade}`);
     const { operator, group } = this.#trial;
@@ -125,10 +131,25 @@ export class Audit {
   async checkSafety(): Promise<void> {
     const found = this.#trial.hasTraffic ? await this.#trial.with(ScenarioMessages).stored() : { violations: [] };
     if (found === null) this.#leavesOut(auditNotes.unreadMessages);
-    const ofEndings = this.#trial.with(EndingLosses).violations;
+    const others = [...this.#trial.with(EndingLosses).violations, ...(await this.#remainingLosses(false))];
     const conflicts = this.#trial.hasTraffic && this.#readsRaftLogs() ? await conflictingControllers(this.#trial) : [];
-    const all = [...(found?.violations ?? []), ...conflicts, ...ofEndings, ...this.#inHistory, ...this.#stolenQueues];
-    this.#assertNone(all.filter((one) => (isSafetyViolation(one) || isLoss(one)) && !this.#reported.has(one.text)));
+    const all = [...(found?.violations ?? []), ...conflicts, ...others, ...this.#inHistory, ...this.#stolenQueues];
+    this.#assertNone(all.filter((one) => isGrave(one) && !this.#reported.has(one.text)));
+  }
+
+  async #remainingLosses(isHealthy: boolean): Promise<Violation[]> {
+    return (await Promise.all(this.#trial.uncheckedSources.map((source) => source.checkRemaining(isHealthy)))).flat();
+  }
+
+  /** For a scenario that ends without a master or without traffic: brings the servers back if messages cannot be checked otherwise. */
+  async #checkAfterRecovery(): Promise<void> {
+    const found = this.#trial.hasTraffic ? await this.#trial.with(ScenarioMessages).stored() : { violations: [] };
+    this.#assertNone(found?.violations.filter(isGrave) ?? []);
+    if (found !== null && this.#trial.uncheckedSources.length === 0) return;
+    await inAuditPhase('all servers are running again', async () => {
+      await this.#heal();
+      this.#assertNone(await this.#remainingLosses(true));
+    });
   }
 
   /** The answer is kept, so that the report notes a skipped check only once. */
@@ -241,11 +262,11 @@ export class Audit {
   }
 
   async #heal(): Promise<void> {
-    const { cluster, faults, traffic } = this.#trial;
+    const { cluster, faults, hasTraffic } = this.#trial;
     for (const server of faults.open) await cluster.mend(server);
     for (const link of cluster.network.allLinks) if (link.fault !== 'none') await link.heal();
     await awaitGroupOnline(this.#trial);
-    await traffic.stop();
+    if (hasTraffic) await this.#trial.traffic.stop();
   }
 
   async #isServed(): Promise<boolean> {

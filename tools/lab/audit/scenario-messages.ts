@@ -1,17 +1,14 @@
-import { parseOffsetMsgId } from '../../../reference-impl/message/ids.ts';
 import { ignoreUnlessLabBug } from '../../base/errors.ts';
-import { storedKeys, certainlyMissing } from '../assertions/messages/certain-loss.ts';
 import { LedgerCheck, type LedgerResult } from '../assertions/messages/ledger-check.ts';
+import { newestMaster, readMaster, storedKeys } from '../assertions/messages/master-read.ts';
+import { groupEvidence, ledgerEvidence, readUntilComplete } from '../assertions/messages/message-evidence.ts';
 import { logEnds } from '../assertions/replication/log-files.ts';
-import { allowedLossWindows, lossWindowsUnderAnyTiming } from '../assertions/messages/loss-windows.ts';
-import { ledgerEvidence, readMaster, readUntilComplete } from '../assertions/messages/message-evidence.ts';
-import { withLossContext, withOrigins } from '../assertions/messages/loss-context.ts';
-import { type MessageEvidence, missingMessages } from '../check/checker.ts';
-import type { SendAttempt, Delivery } from '../check/ledger.ts';
-import { noAcknowledgedLoss } from '../check/messages.ts';
-import type { PlannedServer } from '../cluster/plan-servers.ts';
+import { allowedLossWindows } from '../assertions/messages/loss-windows.ts';
+import type { Allowance } from '../verdict/allowance.ts';
 import type { Trial } from '../trial/trial.ts';
 import { logStartsMayDiffer } from '../assertions/replication/log-files.ts';
+import { checkPresence } from '../verdict/presence.ts';
+import { countMissing } from '../verdict/stored.ts';
 
 type Found = Pick<LedgerResult, 'violations' | 'overload'>;
 
@@ -32,8 +29,7 @@ export class ScenarioMessages {
     await this.#trial.traffic.stop();
     if (this.#check.isUpToDate) return { violations: [] };
     if (logStartsMayDiffer(this.#trial)) return (await this.stored()) ?? { violations: [] };
-    const ledger = this.#unsettled();
-    return await this.#check.evaluate(ledger, await readUntilComplete(this.#trial, ledger));
+    return this.#check.evaluate(await readUntilComplete(this.#trial, this.#allowances, this.#check.settled));
   }
 
   /** Call this once every in-sync replica has the whole log. */
@@ -49,65 +45,52 @@ export class ScenarioMessages {
     const { traffic, cluster } = this.#trial;
     await traffic.stop();
     if (this.#check.isUpToDate) return { violations: [] };
-    const read = await readMaster(this.#trial).catch(ignoreUnlessLabBug);
-    if (read === null) return this.#inAnyLog();
-    const missingIn = (ledger: MessageEvidence) => missingMessages({ ...ledger, readable: read.readable });
-    const missing = missingIn(this.#unsettled());
-    const gone = await certainlyMissing(this.#trial, read, missing);
-    const inLog = missing.length === gone.size ? null : storedKeys(this.#trial, cluster.server(read.master));
+    if ((await newestMaster(this.#trial).catch(ignoreUnlessLabBug)) === null) return this.#inAnyLog();
+    const master = await readMaster(this.#trial).catch(ignoreUnlessLabBug);
+    // What is in the logs says nothing about a running master that fails to serve its queues.
+    if (master === null || master.standing === 'replaced') return this.#inAnyLog(false);
     // Get the log's start offset after the reads, because the master may be deleting old files.
-    const ledger = await this.#retained(cluster.server(read.master));
-    const pending = new Set(missingIn(ledger).map(({ key }) => key)).difference(gone);
-    if (gone.size === 0 && !pending.isSubsetOf(inLog ?? new Set())) return this.#inAnyLog();
-    return await this.#check.evaluate(
-      without(ledger, ({ key }) => pending.has(key)),
-      { ...read, gone },
-    );
+    const { minOffset } = logStartsMayDiffer(this.#trial)
+      ? await logEnds(this.#trial, cluster.server(master.name))
+      : {};
+    const evidence = {
+      group: groupEvidence(this.#trial, this.#allowances),
+      ledger: ledgerEvidence(this.#trial),
+      master,
+      minOffset,
+      settled: this.#check.settled,
+      acceptsUnserved: true,
+    };
+    const { missing, pending } = countMissing(evidence);
+    return pending > 0 && pending === missing ? this.#inAnyLog(false) : this.#check.evaluate({ evidence });
   }
 
-  #inAnyLog(): Found | null {
-    const { replicas, cluster } = this.#trial;
+  /** @param isEnough whether a message in some replica's log counts as found. If not, this can only detect losses. */
+  #inAnyLog(isEnough = true): Found | null {
+    const { replicas, cluster, traffic, options } = this.#trial;
     const started = replicas.filter(({ name }) => cluster.process(name).state !== 'ready to start');
     const logs = started.map((server) => storedKeys(this.#trial, server));
-    if (logs.includes(null) || logStartsMayDiffer(this.#trial)) return null;
-    const isStored = ({ key }: SendAttempt | Delivery) => logs.some((keys) => keys!.has(key));
-    const ledger = { ...without(this.#unsettled(), isStored), deliveries: [] };
-    const lost = missingMessages(ledger) as SendAttempt[];
-    const isCertain = missingMessages({ ...ledger, mayLose: lossWindowsUnderAnyTiming(this.#trial) }).length > 0;
-    const violations = noAcknowledgedLoss(lost, []).map((one) =>
-      isCertain ? one : Object.assign(one, { dependsOnTiming: true as const }),
-    );
-    const { history } = cluster.observer;
+    const found =
+      logs.includes(null) || logStartsMayDiffer(this.#trial)
+        ? null
+        : new Set(logs.flatMap((keys) => Array.from(keys!)));
+    const sent = traffic.ledger.attempts.filter(({ key }) => !this.#check.settled.has(key));
+    const check = (keys: ReadonlySet<string> | null) =>
+      checkPresence(options.evidenceFolder, {
+        kind: 'message',
+        sent,
+        found: keys,
+        group: groupEvidence(this.#trial, this.#allowances),
+      });
+    const violations = found === null ? [] : check(found);
+    const isDecided = found !== null && isEnough;
+    if (!isDecided) check(null);
+    if (!isDecided && violations.length === 0) return null;
     this.#check.markChecked();
-    return { violations: withLossContext(withOrigins(violations, ledger, history), ledger, history) };
+    return { violations };
   }
 
-  #unsettled(): MessageEvidence {
-    const windows = allowedLossWindows(this.#trial).filter(({ untilMs }) => untilMs < this.#verifiedMs);
-    return without(ledgerEvidence(this.#trial, windows), ({ key }) => this.#check.settled.has(key));
+  get #allowances(): Allowance[] {
+    return allowedLossWindows(this.#trial).filter(({ untilMs }) => untilMs < this.#verifiedMs);
   }
-
-  /** Returns the evidence without the messages before the start of the master's log, which it may have deleted or never copied. */
-  async #retained(master: PlannedServer): Promise<MessageEvidence> {
-    if (!logStartsMayDiffer(this.#trial)) return this.#unsettled();
-    const { minOffset } = await logEnds(this.#trial, master);
-    return without(this.#unsettled(), (row) => physicalOffsetOf(row) < minOffset);
-  }
-}
-
-/** Returns the evidence with the exempt messages made optional: they may or may not be readable. */
-function without(evidence: MessageEvidence, isExempt: (row: SendAttempt | Delivery) => boolean): MessageEvidence {
-  return {
-    ...evidence,
-    attempts: evidence.attempts.map((one) =>
-      one.outcome === 'SEND_OK' && isExempt(one) ? { ...one, outcome: 'unknown' } : one,
-    ),
-    deliveries: evidence.deliveries.filter((one) => !isExempt(one)),
-  };
-}
-
-function physicalOffsetOf(row: SendAttempt | Delivery): number {
-  return 'physicalOffset' in row
-    ? row.physicalOffset
-    : (parseOffsetMsgId(row.offsetMsgId ?? '')?.physicalOffset ?? Infinity);
 }

@@ -1,8 +1,9 @@
 import { TOOLS_CONSUMER } from '../../../reference-impl/client/pull.ts';
+import { checkArrival } from '../assertions/messages/arrival.ts';
 import { type Violation, violationsOf } from '../check/ledger.ts';
-import { ConditionFailure } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
 import type { Trial } from '../trial/trial.ts';
+import { noteAcknowledged } from '../verdict/evidence-file.ts';
 import { hadClockJump } from './clock-jump.ts';
 import { changedTopic } from './changes/changed-entries.ts';
 import { canCheck } from './declared-capabilities.ts';
@@ -49,7 +50,9 @@ export class ScheduledMessages {
         .send(address, 'PG_waiting', target, { body: Buffer.from(text), properties: { ...properties, KEYS: text } })
         .catch(() => null);
       // Only acknowledged messages must be delivered.
-      if (sent?.outcome.kind === 'SEND_OK') this.#acknowledged.push(text);
+      if (sent?.outcome.kind !== 'SEND_OK') return;
+      this.#acknowledged.push(text);
+      noteAcknowledged(this.#trial.options.evidenceFolder, text);
     };
     await Promise.all(kinds.map(send));
   }
@@ -58,24 +61,26 @@ export class ScheduledMessages {
    * Waits for delivery. Returns a violation for messages that are delivered twice, or are still missing at the
    * deadline.
    */
-  async violations(): Promise<Violation[]> {
+  async violations(): Promise<readonly Violation[]> {
     if (this.#acknowledged.length === 0) return [];
-    let delivered: string[] = [];
-    const missing = () => this.#acknowledged.filter((text) => !delivered.includes(text));
+    const seen: { delivered: string[] | null } = { delivered: null };
+    const missing = () => this.#acknowledged.filter((text) => !seen.delivered!.includes(text));
     const look = async () => {
-      delivered = await this.#delivered();
+      seen.delivered = await this.#delivered();
       return missing();
     };
     const isNone = (texts: readonly string[]) => texts.length === 0;
-    try {
-      await until('scheduled messages are delivered', look, isNone, this.#trial.within('switch'));
-    } catch (thrown) {
-      if (!(thrown instanceof ConditionFailure)) throw thrown;
-      const text = 'scheduled messages are not delivered';
-      return violationsOf('waiting', rowsOf(missing()), text, { id: 'undelivered', keys: missing() });
-    }
+    const waiting = until('scheduled messages are delivered', look, isNone, this.#trial.within('switch'));
+    const lost = await checkArrival(
+      this.#trial.options.evidenceFolder,
+      'scheduled',
+      this.#acknowledged,
+      waiting,
+      () => seen.delivered,
+    );
+    if (lost.length > 0) return lost;
     if (this.#wasInterrupted && !canCheck(this.#trial, this.#trial.replicas, 'no-redelivery')) return [];
-    const twice = delivered.filter((text, index) => delivered.indexOf(text) < index);
+    const twice = seen.delivered!.filter((text, index, all) => all.indexOf(text) < index);
     return violationsOf('waiting', rowsOf(twice), 'scheduled messages are delivered twice');
   }
 

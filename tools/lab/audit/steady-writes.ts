@@ -1,13 +1,12 @@
-import { mayBeLost, storedBy } from '../check/checker.ts';
+import { newestMaster, standingOf } from '../assertions/messages/master-read.ts';
 import type { SendAttempt, Violation } from '../check/ledger.ts';
-import { isCurrentMaster } from '../assertions/messages/certain-loss.ts';
-import { allowedLossWindows, lossWindowsUnderAnyTiming } from '../assertions/messages/loss-windows.ts';
-import { brokerNames } from '../assertions/messages/message-evidence.ts';
-import { withOrigins } from '../assertions/messages/loss-context.ts';
-import { ConditionFailure } from '../../base/errors.ts';
+import { groupEvidence } from '../assertions/messages/message-evidence.ts';
+import { noteAcknowledged } from '../verdict/evidence-file.ts';
+import { ConditionFailure, Inconclusive } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
 import { type BackgroundLoop, atFixedRate } from '../traffic/loops.ts';
 import type { Trial } from '../trial/trial.ts';
+import { checkPresence, judgePresence, keysOf, type PresenceInput } from '../verdict/presence.ts';
 import { changedTopic } from './changes/changed-entries.ts';
 
 /** No other check sends to this queue. */
@@ -30,6 +29,7 @@ export class SteadyWrites implements Disposable {
   readonly #acknowledged: SendAttempt[] = [];
   readonly #sending: BackgroundLoop;
   #count = 0;
+  #hasStopped = false;
   #master: string | null = null;
 
   constructor(trial: Trial) {
@@ -40,54 +40,39 @@ export class SteadyWrites implements Disposable {
   }
 
   /** Stops sending. Returns a violation for acknowledged messages that the settings protect and the master does not have. */
-  async lost(): Promise<Violation[]> {
+  async lost(): Promise<readonly Violation[]> {
     this[Symbol.dispose]();
-    const trial = this.#trial;
-    const brokerAt = brokerNames(trial);
-    const mayLose = allowedLossWindows(trial);
-    const promised = this.#acknowledged.filter((attempt) => !mayBeLost(attempt, { mayLose, brokerAt }));
-    if (promised.length === 0) return [];
-    const seen: { lost: SendAttempt[]; gone: SendAttempt[] } = { lost: [], gone: [] };
-    const countPending = async () => {
-      const { name, address } = await trial.listedMaster();
-      const stored = await this.#storedBodies(address, promised);
-      seen.lost = promised.filter(({ queueOffset, key }) => stored.get(queueOffset!) !== key);
-      if (seen.lost.length === 0) return 0;
-      // The queue has passed these offsets, so waiting is pointless. Later writes make it pass those of a truncated tail.
-      const lastOffset = Math.max(...stored.keys());
-      const passed = seen.lost.filter(({ queueOffset }) => queueOffset! <= lastOffset);
-      seen.gone = passed.length > 0 && (await isCurrentMaster(trial, name)) ? passed : [];
-      if (passed.length === 0) await this.#send();
-      return seen.gone.length > 0 ? 0 : seen.lost.length;
+    const [trial, sent] = [this.#trial, this.#acknowledged];
+    if (sent.length === 0) return [];
+    const seen: { last: PresenceInput | null } = { last: null };
+    const isDecided = async () => {
+      const { name, address } = await newestMaster(trial);
+      const stored = await this.#storedBodies(address, sent);
+      const found = keysOf(sent.filter(({ queueOffset, key }) => stored.get(queueOffset!) === key));
+      const standing = await standingOf(trial, name);
+      if (standing === 'replaced') return false;
+      // Waiting is pointless once the queue has passed an offset. Later writes make it pass those of a truncated tail.
+      const lastOffset = standing === 'confirmed' ? Math.max(...stored.keys()) : -1;
+      const late = keysOf(sent.filter(({ queueOffset }) => queueOffset! > lastOffset));
+      seen.last = { kind: 'message', sent, found, late, group: groupEvidence(trial) };
+      const missing = judgePresence(seen.last).violations.flatMap(({ keys = [] }) => keys);
+      if (missing.length === 0 || missing.some((key) => !late.has(key))) return true;
+      await this.#send();
+      return false;
     };
     try {
-      await until(
-        'every acknowledged message is readable',
-        countPending,
-        (count) => count === 0,
-        trial.within('switch'),
-      );
+      await until('every acknowledged message is readable', isDecided, Boolean, trial.within('switch'));
     } catch (thrown) {
-      if (!(thrown instanceof ConditionFailure) || seen.lost.length === 0) throw thrown;
+      if (!(thrown instanceof ConditionFailure || thrown instanceof Inconclusive) || seen.last === null) throw thrown;
     }
-    const { lost, gone } = seen;
-    if (lost.length === 0) return [];
-    const anyTiming = { mayLose: lossWindowsUnderAnyTiming(trial), brokerAt };
-    const violation: Violation = {
-      check: 'no-acknowledged-loss',
-      text: `the master lacks ${lost.length} of ${promised.length} acknowledged messages, the first acknowledged by ${storedBy(lost[0]!, anyTiming)}`,
-      rows: lost,
-      count: lost.length,
-      keys: lost.map(({ key }) => key),
-      ...(gone.every((attempt) => mayBeLost(attempt, anyTiming)) ? { dependsOnTiming: true } : {}),
-    };
-    const found = withOrigins([violation], { attempts: lost, brokerAt }, trial.cluster.observer.history);
-    trial.with(EndingLosses).violations.push(...found);
-    return found;
+    const violations = checkPresence(trial.options.evidenceFolder, seen.last!);
+    trial.with(EndingLosses).violations.push(...violations);
+    return violations;
   }
 
   /** Does not wait for sends in flight, because sends to a dead master finish only when they time out. */
   [Symbol.dispose](): void {
+    this.#hasStopped = true;
     void this.#sending.stop();
   }
 
@@ -103,7 +88,8 @@ export class SteadyWrites implements Disposable {
     const sent = await operator
       .send(cluster.addressOf(master), 'PG_ending', target, { body: Buffer.from(body) })
       .catch(() => null);
-    if (sent?.outcome.kind !== 'SEND_OK') return;
+    if (sent?.outcome.kind !== 'SEND_OK' || this.#hasStopped) return;
+    noteAcknowledged(this.#trial.options.evidenceFolder, body);
     const { kind: outcome, code, remark, queueOffset, offsetMsgId } = sent.outcome;
     const answer = { answeredMs: Date.now(), outcome, code, remark, queueOffset, offsetMsgId };
     this.#acknowledged.push({ producer: 'ending', key: body, attemptNo: 1, ...target, sentMs, ...answer });

@@ -34,6 +34,8 @@ export interface MessageEvidence {
   readonly replicas: readonly ReplicaLog[];
   /** The periods in which acknowledged messages may be lost. Empty if none may be. */
   readonly mayLose: readonly LossWindow[];
+  /** Keys in the master's commit log. No truncation or power loss took these messages, so no window covers them. */
+  readonly intact?: ReadonlySet<string>;
   /** Names the broker at an address. Needed for windows that cover only one broker. */
   readonly brokerAt?: (address: string) => string | undefined;
   /** The offsets that consumer groups committed and found. */
@@ -62,7 +64,7 @@ export const replicationLagMs = 2_000;
 /** A master may notice that its slave is gone, and continue alone, up to this long before the lab does. */
 const noticeMs = 500;
 /** The longest time that a response sent just before a broker failed can take to reach the client. */
-const arrivalMs = 1_000;
+export const arrivalMs = 1_000;
 
 /**
  * The loss window for the default settings: the master acknowledges before replicating, so the tail of its log may be
@@ -124,7 +126,11 @@ export function missingMessages(evidence: MessageEvidence): (SendAttempt | Deliv
   return [...lost.filter((attempt) => !mayBeLost(attempt, evidence)), ...delivered];
 }
 
-export function mayBeLost(attempt: SendAttempt, evidence: Pick<MessageEvidence, 'mayLose' | 'brokerAt'>): boolean {
+export function mayBeLost(
+  attempt: SendAttempt,
+  evidence: Pick<MessageEvidence, 'mayLose' | 'brokerAt' | 'intact'>,
+): boolean {
+  if (evidence.intact?.has(attempt.key)) return false;
   const { sentMs, answeredMs } = attempt;
   // A failed master cannot have acknowledged a message that was sent after the failure.
   return evidence.mayLose.some(

@@ -53,6 +53,7 @@ export const checkClasses = {
   'timer-once': 'liveness',
   waiting: 'liveness',
   'pop-delivered': 'liveness',
+  'retry-delivered': 'liveness',
   'pop-acknowledged': 'liveness',
   'pop-invisible': 'liveness',
   'no-skip': 'liveness',
@@ -78,6 +79,7 @@ export const lossKinds = [
   'scheduled',
   'transaction',
   'pop',
+  'retry',
   'queue',
   'delivery',
   'unconfirmed',
@@ -91,6 +93,7 @@ const lossChecks: ReadonlyMap<string, LossKind> = new Map<Check, LossKind>([
   ['committed-delivered', 'transaction'],
   ['timer-delivered', 'timer'],
   ['pop-delivered', 'pop'],
+  ['retry-delivered', 'retry'],
   ['no-skip', 'delivery'],
   ['program-unconfirmed', 'unconfirmed'],
 ]);
@@ -107,8 +110,8 @@ export function isLoss(violation: Identified): boolean {
 }
 
 /** A check that is not in the table, such as one of a user's own steps, counts as a safety check. */
-export function isSafetyViolation({ check, dependsOnTiming }: ViolatedInvariant): boolean {
-  return checkClasses[check as Check] !== 'liveness' && dependsOnTiming !== true;
+export function isSafetyViolation({ check, dependsOnTiming, isOvertaken }: ViolatedInvariant): boolean {
+  return (checkClasses[check as Check] !== 'liveness' || isOvertaken === true) && dependsOnTiming !== true;
 }
 
 export function violationsIn(failure: FailureDetails): ViolatedInvariant[] {

@@ -154,8 +154,8 @@ export function groupBy<T>(rows: Iterable<T>, keyOf: (row: T) => string): Map<st
   return groups;
 }
 
-/** The fields by which known issues match a violation. */
-type Marks = Pick<Violation, 'id' | 'fields' | 'keys'>;
+/** The fields by which a violation is classified and matched with known issues. */
+type Marks = Pick<Violation, 'id' | 'fields' | 'keys' | 'dependsOnTiming' | 'isOvertaken'>;
 
 export function exampleRows(rows: readonly object[]): string[] {
   return rows.slice(0, 3).map((row) => JSON.stringify(row));

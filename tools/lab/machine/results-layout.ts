@@ -24,7 +24,7 @@ const fixedNames = anyOf(
   /lock|\.switchlab-results\.json/,
   /report\.(?:json|html|sarif|new)|journal\.ndjson|junit\.xml|matrix\.(?:json|html)/,
   /settings(?:-\d+)?\.json|messages(?:-again)?(?:-\d+)?\.ndjson|(?:links|toxiproxy)\.log/,
-  /(?:cluster|recovery|violations)\.json|timeline\.ndjson|(?:attempts|deliveries|progress|delayed\d+|CrashDrill\w+)\.jsonl/,
+  /(?:cluster|recovery|violations)\.json|timeline\.ndjson|checks\.ndjson\.gz|(?:attempts|deliveries|progress|delayed\d+|CrashDrill\w+)\.jsonl/,
   /failures\.(?:feature|json|md)|failure-plan\.json|topology-[\w-]+\.yaml/,
   /runbook\.(?:md|html)|(?:steps|verdict)\.json|error\.txt/,
   /played\.ndjson|findings\.json(?:\.new)?|outcome\.txt|run-\w+\.feature|violation-\d+\/(?:scenario\.feature|report\.md)/,
@@ -38,7 +38,7 @@ const variableNames = anyOf(
 
 /** The subset of `variableNames` that is accepted by name alone when the marker lists no files. */
 const typicalNames = anyOf(
-  /scenarios\/.+\.(?:conf|log|json|jsonl|ndjson)/,
+  /scenarios\/.+\.(?:conf|log|json|jsonl|ndjson|ndjson\.gz)/,
   /scenarios\/.+\/(?:hosts|logback\.xml|mqadmin-[^/]+\.txt|(?:stock-client|mqadmin|[^/]+-logs)\/.+)/,
   /new-conf\/.+\.(?:conf|properties|ya?ml|json)/,
   /new-controllers\/[^/]+\/(?:controller\.conf|docker-compose\.yml|controller\.yaml)/,

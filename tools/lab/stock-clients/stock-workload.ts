@@ -1,12 +1,17 @@
 import path from 'node:path';
+import { checkTopic } from '../assertions/messages/topic-check.ts';
+import { isLoss } from '../check/checks.ts';
+import type { Violation } from '../check/ledger.ts';
 import { faultText, type InjectedFault } from '../cluster/fault-list.ts';
 import { awaitGroupOnline } from '../assertions/roles/group.ts';
 import { isStoredElsewhere } from '../assertions/roles/masters.ts';
 import { writeRecovery } from '../run/recovery.ts';
 import { drain } from '../traffic/drain.ts';
+import type { MessageSource } from '../trial/message-source.ts';
 import type { Trial } from '../trial/trial.ts';
 import { ConditionFailure, ScenarioError } from '../../base/errors.ts';
 import { assertNoViolations } from '../run/violations.ts';
+import { checkPresence, keysOf } from '../verdict/presence.ts';
 import { ClientPair } from './client-pair.ts';
 import { checkClientRun, duplicateCount } from './checker.ts';
 import { recoveryTimes } from './recovery-times.ts';
@@ -23,8 +28,9 @@ const perSecond = 4_000;
 const noRoute = /route info/i;
 
 /** Runs a stock producer and a stock consumer against the group of a trial, and checks their messages. */
-export class StockWorkload implements AsyncDisposable {
+export class StockWorkload implements MessageSource, AsyncDisposable {
   readonly #trial: Trial;
+  #isChecked = false;
   #work: { readonly client: StockClient; readonly pair: ClientPair } | null = null;
 
   constructor(trial: Trial) {
@@ -85,7 +91,21 @@ export class StockWorkload implements AsyncDisposable {
     const log = await drain(operator, stockTopic.topicName, 'verdict');
     const text = `${messages} messages in ${attempts.length} sends; ${log.length} readable, ${deliveries.length} delivered, ${duplicateCount(deliveries)} of them duplicates`;
     options.observe('ledger', messages, text);
-    assertNoViolations(checkClientRun({ attempts, deliveries, log, lostAtMs }), options.evidenceFolder);
+    this.#isChecked = true;
+    const found = keysOf(log).intersection(keysOf(deliveries));
+    const lost = checkPresence(options.evidenceFolder, { kind: 'message', sent: attempts, found });
+    const others = checkClientRun({ attempts, deliveries, log, lostAtMs }).filter((one) => !isLoss(one));
+    assertNoViolations([...lost, ...others], options.evidenceFolder);
+  }
+
+  get hasUnchecked(): boolean {
+    return !this.#isChecked && (this.#work?.pair.ledger.tally.count('SEND_OK') ?? 0) > 0;
+  }
+
+  async checkRemaining(isHealthy: boolean): Promise<readonly Violation[]> {
+    this.#isChecked = true;
+    await this.#running.pair[Symbol.asyncDispose]();
+    return await checkTopic(this.#trial, stockTopic.topicName, this.#running.pair.ledger.attempts, isHealthy);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

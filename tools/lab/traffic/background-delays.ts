@@ -2,7 +2,7 @@ import { createProducer } from '../../../reference-impl/client/producer.ts';
 import type { MessageQueue } from '../../../reference-impl/client/queues.ts';
 import { PropertyName } from '../../../reference-impl/message/properties.ts';
 import { contentsOf } from '../check/contents.ts';
-import { checkTimers, type TimerStep, undeliveredTimers } from '../check/timers.ts';
+import type { TimerStep } from '../check/timers.ts';
 import { type PendingOptions, pendingIntervals } from './pending-options.ts';
 import { pendingSends } from './pending-sends.ts';
 import type { PendingTraffic } from './pending-traffic.ts';
@@ -16,7 +16,7 @@ const levelsMs = [1_000, 5_000];
 
 export function startBackgroundDelays(options: PendingOptions): BackgroundDelays {
   const { client, topic } = options;
-  const { steps, random, resources, note, begin, promised } = pendingSends<TimerStep>(options);
+  const { steps, random, resources, note, begin } = pendingSends<TimerStep>(options);
   const producer = resources.use(createProducer({ ...client, ...pendingIntervals, producerGroup: `PG_${topic}` }));
 
   async function send(queue: MessageQueue, key: string): Promise<void> {
@@ -31,7 +31,6 @@ export function startBackgroundDelays(options: PendingOptions): BackgroundDelays
   return {
     ...begin(producer, send),
     steps,
-    waiting: (log) => undeliveredTimers(promised(), log),
-    violations: (log) => checkTimers(promised(), log),
+    history: { kind: 'timer', steps },
   };
 }

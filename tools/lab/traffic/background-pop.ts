@@ -3,7 +3,7 @@ import type { PoppedMessage } from '../../../reference-impl/client/pop-calls.ts'
 import { createProducer } from '../../../reference-impl/client/producer.ts';
 import { brokerAddress, type MessageQueue } from '../../../reference-impl/client/queues.ts';
 import { alterationOf, contentsOf, keyOf } from '../check/contents.ts';
-import { checkPop, type PopStep, unacknowledgedPopKeys } from '../check/pop.ts';
+import type { PopStep } from '../check/pop.ts';
 import { type PendingOptions, pendingIntervals } from './pending-options.ts';
 import { pendingSends } from './pending-sends.ts';
 import type { PendingTraffic } from './pending-traffic.ts';
@@ -27,7 +27,7 @@ const pauseMs = 100;
  */
 export function startBackgroundPop(options: PendingOptions): BackgroundPop {
   const { client, topic } = options;
-  const { steps, random, resources, note, begin, promised, keep } = pendingSends<PopStep>(options);
+  const { steps, random, resources, note, begin, keep } = pendingSends<PopStep>(options);
   const producer = resources.use(createProducer({ ...client, ...pendingIntervals, producerGroup: `PG_${topic}` }));
   const operator = resources.use(createOperator(client));
   const consumerGroup = `CG_${topic}`;
@@ -85,8 +85,7 @@ export function startBackgroundPop(options: PendingOptions): BackgroundPop {
   return {
     ...begin(producer, send),
     steps,
-    waiting: () => unacknowledgedPopKeys(promised()),
-    violations: () => checkPop(promised()),
+    history: { kind: 'pop', steps },
   };
 }
 

@@ -4,7 +4,7 @@ import { brokerAddress, type MessageQueue } from '../../../reference-impl/client
 import { PropertyName, propertyOf, propertyPattern } from '../../../reference-impl/message/properties.ts';
 import type { StoredMessage } from '../../../reference-impl/message/types.ts';
 import { alterationOf, contentsOf, keyOf } from '../check/contents.ts';
-import { checkRetries, type RetryStep, unconsumedRetryKeys } from '../check/retries.ts';
+import type { RetryStep } from '../check/retries.ts';
 import { type PendingOptions, pendingIntervals } from './pending-options.ts';
 import { pendingSends } from './pending-sends.ts';
 import type { PendingTraffic } from './pending-traffic.ts';
@@ -86,8 +86,7 @@ export function startBackgroundRetries(options: PendingOptions): BackgroundRetri
   return {
     ...begin(producer, send),
     steps,
-    waiting: () => unconsumedRetryKeys(steps),
-    violations: () => checkRetries(steps, topic),
+    history: { kind: 'retry', topic, steps },
   };
 }
 

@@ -5,7 +5,7 @@ import type { MessageQueue } from '../../../reference-impl/client/queues.ts';
 import { refusalCode } from '../../../reference-impl/client/refused.ts';
 import type { SendOutcome } from '../../../reference-impl/client/send-outcome.ts';
 import { contentsOf } from '../check/contents.ts';
-import { checkTimers, type TimerStep, undeliveredTimers } from '../check/timers.ts';
+import type { TimerStep } from '../check/timers.ts';
 import { type PendingOptions, pendingIntervals } from './pending-options.ts';
 import { pendingSends } from './pending-sends.ts';
 import type { PendingTraffic } from './pending-traffic.ts';
@@ -25,7 +25,7 @@ const recallLeastMs = 2_000;
 /** Sends timer messages, also during faults, and recalls some of them if the broker supports it. */
 export function startBackgroundTimers(options: PendingOptions, longestMs = delays.most): BackgroundTimers {
   const { client, topic } = options;
-  const { steps, random, resources, note, begin, promised, keep } = pendingSends<TimerStep>(options);
+  const { steps, random, resources, note, begin, keep } = pendingSends<TimerStep>(options);
   const producer = resources.use(createProducer({ ...client, ...pendingIntervals, producerGroup: `PG_${topic}` }));
   const operator = resources.use(createOperator(client));
   let areRecallable = false;
@@ -60,8 +60,7 @@ export function startBackgroundTimers(options: PendingOptions, longestMs = delay
   return {
     ...begin(producer, send),
     steps,
-    waiting: (log) => undeliveredTimers(promised(), log),
-    violations: (log) => checkTimers(promised(), log),
+    history: { kind: 'timer', steps },
     get areRecallable() {
       return areRecallable;
     },

@@ -2,12 +2,7 @@ import type { MessageQueue } from '../../../reference-impl/client/queues.ts';
 import { refusalCode } from '../../../reference-impl/client/refused.ts';
 import { createTransactionProducer } from '../../../reference-impl/client/transaction-producer.ts';
 import { contentsOf, keyOf } from '../check/contents.ts';
-import {
-  type TransactionDecision,
-  openTransactions,
-  checkTransactions,
-  type TransactionStep,
-} from '../check/transactions.ts';
+import type { TransactionDecision, TransactionStep } from '../check/transactions.ts';
 import { type PendingOptions, pendingIntervals } from './pending-options.ts';
 import { pendingSends } from './pending-sends.ts';
 import type { PendingTraffic } from './pending-traffic.ts';
@@ -22,7 +17,7 @@ export interface BackgroundTransactions extends PendingTraffic {
  */
 export async function startBackgroundTransactions(options: PendingOptions): Promise<BackgroundTransactions> {
   const { client, topic } = options;
-  const { steps, random, resources, note, begin, promised, keep } = pendingSends<TransactionStep>(options);
+  const { steps, random, resources, note, begin, keep } = pendingSends<TransactionStep>(options);
   const decisions = new Map<string, TransactionDecision>();
   const producer = await createTransactionProducer({
     ...client,
@@ -59,7 +54,6 @@ export async function startBackgroundTransactions(options: PendingOptions): Prom
   return {
     ...begin(producer, send),
     steps,
-    waiting: (log) => openTransactions(promised(), log),
-    violations: (log) => checkTransactions(promised(), log),
+    history: { kind: 'transaction', steps },
   };
 }

@@ -5,6 +5,7 @@ import {
   blankRecord,
   bodyLengthPosition,
   decodeRecord,
+  decodeRecords,
   incompleteRecord,
   isBodyIntact,
   propertiesLengthPosition,
@@ -14,6 +15,7 @@ import { keyOf } from '../check/contents.ts';
 
 /** The size and magic code at the start of a record. */
 const headBytes = 8;
+const dledgerHeaderBytes = 48;
 /** The position of `sysFlag`, which determines the length of the addresses in a record. */
 const sysFlagAt = 36;
 const segmentName = /^\d{20}$/;
@@ -186,19 +188,46 @@ function recordsEnd(descriptor: number, fileBytes: number, window: Buffer): numb
  * The keys of a topic's messages in a replica's commit log on disk, whether confirmed or not. Incomplete records and
  * those with a wrong checksum are skipped. Safe while the broker is running and after a kill.
  * @param folders the commit log folder, `<store>/commitlog`, or the folders that the log is spread over
+ * @param topic null for all topics
  * @param fromOffset the start of a record. If the log starts later, it is read from its start.
  */
-export function keysInCommitLog(folders: string | readonly string[], topic: string, fromOffset = 0): Set<string> {
+export function keysInCommitLog(
+  folders: string | readonly string[],
+  topic: string | null,
+  fromOffset = 0,
+): Set<string> {
   const keys = new Set<string>();
   for (const file of segmentFiles(...[folders].flat())) {
     if (file.startOffset + file.size <= fromOffset) continue;
     for (const { bytes, view, at, size } of recordsFrom(file, Math.max(0, fromOffset - file.startOffset))) {
       if (!isIntact(bytes, view, at, size)) continue;
       const message = decodeRecord(bytes, at, view);
-      if (message.topic === topic) keys.add(keyOf(message));
+      if (topic === null || message.topic === topic) keys.add(keyOf(message));
     }
   }
   return keys;
+}
+
+/** The keys of all messages in the `data` folders of a DLedger store, whose entries wrap commit log records. */
+export function keysInDledgerLog(folders: readonly string[]): Set<string> {
+  const keys = new Set<string>();
+  for (const file of segmentFiles(...folders))
+    for (const entry of dledgerEntries(file)) for (const message of decodeRecords(entry)) keys.add(keyOf(message));
+  return keys;
+}
+
+/** The bodies of a segment's entries. An entry begins with the magic code 1 and its size. */
+function* dledgerEntries({ file }: SegmentFile): Generator<Buffer> {
+  const descriptor = openSync(file, 'r');
+  try {
+    const header = Buffer.alloc(dledgerHeaderBytes);
+    while (readSync(descriptor, header) === header.length && header.readInt32BE(0) === 1) {
+      const body = Buffer.alloc(header.readInt32BE(4) - header.length);
+      if (body.length > 0 && readSync(descriptor, body) === body.length) yield body;
+    }
+  } finally {
+    closeSync(descriptor);
+  }
 }
 
 function* recordsFrom({ file, size: fileBytes }: SegmentFile, position: number) {

@@ -1,5 +1,4 @@
 import type { BaseClientOptions } from '../../../reference-impl/client/operator.ts';
-import type { IsRevocable } from '../check/revoked.ts';
 
 /** The options of all pending traffic, which sends messages that a broker holds back. */
 export interface PendingOptions {
@@ -12,8 +11,6 @@ export interface PendingOptions {
   readonly perSecond: number;
   /** The file that receives one JSON line per step. */
   readonly file: string;
-  /** By default, the effect of every response must survive every failover. */
-  readonly isRevocable?: IsRevocable;
 }
 
 /** Short intervals, so that the lab's clients find a new master quickly. */

@@ -1,7 +1,7 @@
 import { seededRandom } from '../../../reference-impl/base/random.ts';
 import type { Producer } from '../../../reference-impl/client/producer.ts';
 import type { MessageQueue } from '../../../reference-impl/client/queues.ts';
-import { type AnsweredStep, withoutRevocable } from '../check/revoked.ts';
+import type { AnsweredStep } from '../check/revoked.ts';
 import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import { LineFile } from './line-file.ts';
 import type { PendingOptions } from './pending-options.ts';
@@ -14,7 +14,7 @@ const keptMax = 200;
  * The shared parts of pending traffic: the send loop and the log of steps. `resources` is disposed of with the traffic.
  */
 export function pendingSends<Step extends AnsweredStep>(options: PendingOptions) {
-  const { topic, run, seed, perSecond, file, isRevocable } = options;
+  const { topic, run, seed, perSecond, file } = options;
   const succeeded: RepeatableRequest[] = [];
   const random = seededRandom(seed);
   const steps: Step[] = [];
@@ -26,8 +26,7 @@ export function pendingSends<Step extends AnsweredStep>(options: PendingOptions)
     random,
     steps,
     resources,
-    /** The steps, without those whose responses a failover may revoke. */
-    promised: (): readonly Step[] => (isRevocable === undefined ? steps : withoutRevocable(steps, isRevocable)),
+
     /** Keeps a request that has succeeded, so that it can be repeated. */
     keep: (request: RepeatableRequest) => {
       if (succeeded.push(request) > keptMax) succeeded.shift();

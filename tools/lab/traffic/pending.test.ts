@@ -7,6 +7,7 @@ import { onlyInFullRun } from '../../../reference-impl/base/full-run.fixture.ts'
 import { startTestBroker } from '../../../reference-impl/broker/test-broker.fixture.ts';
 import { createOperator } from '../../../reference-impl/client/operator.ts';
 import { startTestNamesrv } from '../../../reference-impl/namesrv/test-namesrv.fixture.ts';
+import { checkPending, waitingKeys } from '../check/pending.ts';
 import { temporaryFolder } from '../machine/folders.ts';
 import { until } from '../../base/waiting/until.ts';
 import { startBackgroundPop } from './background-pop.ts';
@@ -60,9 +61,9 @@ test(
     await Promise.all([transactions, timers, pop, retries].map((traffic) => traffic.stopSending()));
 
     const all = Object.entries({ Transactions: transactions, Timers: timers, Pop: pop, Retries: retries });
-    const waiting = () => Promise.all(all.map(async ([topic, traffic]) => traffic.waiting(await read(topic)).length));
+    const waiting = () => Promise.all(all.map(async ([topic, traffic]) => waitingKeys(traffic.history, await read(topic)).length));
     const none = (counts: readonly number[]) => counts.every((count) => count === 0);
     await until('nothing waits any more', waiting, none, { ...deadline, pollMs: 200 });
-    for (const [topic, traffic] of all) assert.deepEqual(traffic.violations(await read(topic)), [], topic);
+    for (const [topic, traffic] of all) assert.deepEqual(checkPending(traffic.history, await read(topic)), [], topic);
   },
 );

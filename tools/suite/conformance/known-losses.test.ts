@@ -5,7 +5,7 @@ import type { ViolatedInvariant } from '../../base/failure.ts';
 import { auditNotes } from '../../lab/audit/notes.ts';
 import { isLoss } from '../../lab/check/checks.ts';
 import { knownIssues } from '../../model/known-issues/known-issue.ts';
-import { compareRuns } from '../report/compare.ts';
+import { compareRuns } from '../published/run-differences.ts';
 import { verdictOfSteps } from '../report/decide.ts';
 import { failedStepWith } from '../report/fixture/failed.ts';
 import { fixtureReport } from '../report/fixture/run.ts';

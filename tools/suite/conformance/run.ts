@@ -210,7 +210,12 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
       // The interruption itself may have ended the scenario.
       if (stop.aborted) return;
       const entry = {
-        result: { ...scenario, hash: hashes.get(locationKey(scenario)), ...(commit === null ? {} : { commit }) },
+        result: {
+          ...scenario,
+          savesChecks: true as const,
+          hash: hashes.get(locationKey(scenario)),
+          ...(commit === null ? {} : { commit }),
+        },
         isRerun,
       };
       appendToJournal(runFolder, entry);

@@ -6,6 +6,7 @@ import { evidenceFolder } from '../../lab/run/evidence-folder.ts';
 import { type ClientRecovery, recoveryFile } from '../../lab/run/recovery.ts';
 import { parseStoredEvent, type Timed } from '../../lab/run/timeline.ts';
 import { violationsFile } from '../../lab/run/violations.ts';
+import { readMessageRecord, withMessageVerdict } from './message-verdict.ts';
 import { withOldExit } from './old-formats.ts';
 import type { LedgerSummary, ScenarioResult } from './types.ts';
 
@@ -52,7 +53,7 @@ export function withEvidence(result: ScenarioResult, runFolder: string, isRerun 
   const started = found.timeline.flatMap((event) => (event.kind === 'process' ? (event.release ?? []) : []));
   const releases = [...new Set(started)].sort();
   return {
-    ...result,
+    ...(result.savesChecks ? withMessageVerdict(result, readMessageRecord(found.folder)) : result),
     ...(recovery === null ? {} : { recovery }),
     ...(releases.length === 0 ? {} : { releases }),
     evidence,

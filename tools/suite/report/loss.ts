@@ -9,15 +9,22 @@ import type { Loss, ScenarioResult } from './types.ts';
 import { wasOverloaded } from './verdict-of-error.ts';
 
 export type LossPart = Loss['parts'][number];
-type Result = Pick<ScenarioResult, 'verdict' | 'steps' | 'observations' | 'runs'>;
+type Result = Pick<ScenarioResult, 'verdict' | 'steps' | 'observations' | 'runs' | 'messages'>;
 
 /** The size of a loss varies with timing, so a loss counts as larger only if it exceeds the earlier one by this factor and margin. */
 const [growthFactor, growthMargin] = [3, 10];
 
-/** The loss of messages that the settings protect. If the scenario ran twice, a loss in either run counts. */
+/** The loss of messages that the settings protect. If the scenario ran twice, a loss in either run counts, and the larger of two. */
 export function lossOf(result: Result): Loss {
   const all = [lossOfRun(result), ...(result.runs ?? []).flatMap(({ loss }) => loss ?? [])];
-  return all.find(({ answer }) => answer === 'yes') ?? all.find(({ parts }) => parts.length > 0) ?? all[0]!;
+  const certain = all.filter(({ answer }) => answer === 'yes');
+  const parts = (certain.length > 0 ? certain : all).flatMap((one) => one.parts);
+  if (parts.length === 0) return certain[0] ?? all[0]!;
+  const places = Map.groupBy(parts, ({ kind, step, ending }) => [kind, step, ending].join());
+  const largest = Array.from(places.values(), (same) =>
+    same.reduce((a, b) => ((b.count ?? 0) > (a.count ?? 0) ? b : a)),
+  );
+  return { answer: certain.length > 0 ? 'yes' : 'unknown', parts: largest };
 }
 
 /** Whether messages were missing, even if their loss is not certain. */
@@ -44,9 +51,12 @@ function lossOfRun(result: Result): Loss {
   if (observations.some(({ what }) => what === auditNotes.knownLoss))
     found.push({ part: { kind: 'scheduled', ...inAudit }, isCertain: true });
   const parts = found.map(({ part }) => part);
-  if (found.some(({ isCertain }) => isCertain)) return { answer: 'yes', parts };
+  const { lost = 0, unchecked = 0 } = result.messages ?? {};
+  if (lost > 0 || found.some(({ isCertain }) => isCertain)) return { answer: 'yes', parts };
   const isUnchecked =
-    verdict === 'inconclusive' || observations.some(({ value }) => value === auditNotes.unreadMessages);
+    verdict === 'inconclusive' ||
+    unchecked > 0 ||
+    observations.some(({ value }) => value === auditNotes.unreadMessages);
   return { answer: parts.length > 0 || isUnchecked ? 'unknown' : 'no', parts };
 }
 
@@ -75,6 +85,7 @@ const kindWords: Readonly<Record<LossPart['kind'], readonly [one: string, severa
   scheduled: ['timer or delayed message'],
   transaction: ['committed message'],
   pop: ['message of a POP consumer', 'messages of a POP consumer'],
+  retry: ['retried message'],
   queue: ["queue's messages", "queues' messages"],
   delivery: ['skipped message'],
   unconfirmed: ['unconfirmed message'],

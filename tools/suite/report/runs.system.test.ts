@@ -4,7 +4,7 @@ import path from 'node:path';
 import { after, before, test } from 'node:test';
 import { type Folder, temporaryFolder } from '../../lab/machine/folders.ts';
 import { SetupError } from '../../base/errors.ts';
-import { compareRuns, renderComparison } from './compare.ts';
+import { compareRuns, renderComparison } from '../published/run-differences.ts';
 import { fixtureReport, runFixture, withFixtureEvidence } from './fixture/run.ts';
 import { joinEvidence, mergeReports } from './merge.ts';
 import { durationsOf, scenariosOfShard } from './scenarios/shards.ts';

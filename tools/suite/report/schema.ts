@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { lossEvents } from '../../lab/verdict/account.ts';
 import { gateConditions, publishedChanges, reportSchema, verdicts } from './verdicts.ts';
 import { lossKinds } from '../../lab/check/checks.ts';
 import { endingNames } from '../../lab/settings/endings.ts';
@@ -52,12 +53,17 @@ const singleFailure = z.strictObject({
           .describe(
             'The violation is not certain, or the settings allow it under unusual timing. It counts as a liveness failure.',
           ),
+        isOvertaken: z
+          .literal(true)
+          .optional()
+          .describe('Messages that were due later arrived long ago. It counts as a safety violation.'),
         origins: z
           .array(
             z.strictObject({
               broker: z.string(),
               fromMs: z.number(),
               untilMs: z.number(),
+              successorId: z.int().optional().describe('The broker id of the next master.'),
               sends: z
                 .array(z.tuple([z.number(), z.number()]))
                 .optional()
@@ -165,6 +171,31 @@ export const loss = z
   })
   .meta({ id: 'loss', description: 'Whether messages were lost that the settings protect. Absent in old reports.' });
 
+const messages = z
+  .strictObject({
+    acknowledged: count.describe('Messages of all kinds. It equals the sum of the next five counts.'),
+    found: count,
+    lost: count,
+    allowed: count.describe('Lost, as the settings allow after an observed event.'),
+    deleted: count.describe('Expired, recalled, rolled back, or lost on purpose by a harmful upgrade plan.'),
+    unchecked: count,
+    allowances: z
+      .array(
+        z.strictObject({
+          event: z.enum(lossEvents),
+          broker: z.string(),
+          atMs: z.number(),
+          count,
+          survivor: z.string().optional().describe('A replica that had these messages when the broker failed.'),
+        }),
+      )
+      .describe('The events that allowed losses.'),
+  })
+  .meta({
+    id: 'messages',
+    description: 'What became of the acknowledged messages. Absent if there were none, and in old reports.',
+  });
+
 export const scenarioRun = z
   .strictObject({
     verdict,
@@ -174,6 +205,10 @@ export const scenarioRun = z
     failureDetails,
     evidence,
     loss: loss.optional(),
+    findings: z
+      .array(z.string())
+      .optional()
+      .describe('What no known issue explains: the step, kind and check of each failure.'),
   })
   .meta({ id: 'run' });
 
@@ -194,6 +229,11 @@ export const scenario = z
       .optional()
       .describe('The Apache releases of the servers that it started; for other servers, their targets.'),
     loss: loss.optional(),
+    messages: messages.optional(),
+    savesChecks: z
+      .literal(true)
+      .optional()
+      .describe('Its evidence has the input of each message check. Absent in old reports.'),
     uri: z.string().describe("Feature file, relative to the project's folder."),
     line: count,
     feature: z.string(),
@@ -299,6 +339,10 @@ export const report = z
     seed: z.int().min(1),
     selection: selection.describe('What the run was asked to test.'),
     shard: shard.nullable().describe('Part of the selection that this run tested; null for all of it.'),
+    selected: z
+      .array(z.string())
+      .optional()
+      .describe('The scenarios that must have a result: the id of each, or its file and title. Absent in old reports.'),
     startedMs: z.number(),
     durationMs: z.number().describe('For merged shards or a resumed run, the sum of the parts.'),
     hardware: z.string().optional().describe('Processors, memory and platform. Older reports do not have it.'),

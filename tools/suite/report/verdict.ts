@@ -1,4 +1,5 @@
 import { counted } from '../../base/text/units.ts';
+import { accountRemarks } from './text/message-account.ts';
 import { shortened } from './text/readable-json.ts';
 import { auditRemarks } from './text/audit-remarks.ts';
 import { isProvenFailure } from './decide.ts';
@@ -61,11 +62,12 @@ function worstSymptom(scenarios: readonly ScenarioResult[]): string {
   return `${symptoms.size === 1 ? ': ' : ', the most serious one because '}${first}`;
 }
 
-/** Notes on inconclusive, flaky and unsupported scenarios and on the final audits. Empty if there are none. */
+/** Notes on the messages, on inconclusive, flaky and unsupported scenarios and on the final audits. Empty if there are none. */
 export function runRemarks({ scenarios }: Results): string {
   const flaky = scenarios.filter(isFlaky).length;
   const [inconclusive, unsupported] = (['inconclusive', 'unsupported'] as const).map(counter(scenarios));
   return [
+    ...accountRemarks(scenarios),
     inconclusive === 0 ? '' : `${inconclusive} inconclusive: the test could not be carried out, so there is no result.`,
     flaky === 0 ? '' : `${flaky} of them flaky: failed once, but not when rerun alone.`,
     unsupported === 0 ? '' : `${unsupported} not supported: the tested release or this machine lacks what they need.`,

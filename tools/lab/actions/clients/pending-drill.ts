@@ -4,6 +4,7 @@ import type { BaseClientOptions, Operator } from '../../../../reference-impl/cli
 import type { Violation } from '../../check/ledger.ts';
 import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import { until } from '../../../base/waiting/until.ts';
+import { checkPending, waitingKeys } from '../../check/pending.ts';
 import { timedDeliveryOf } from '../../traffic/deliveries.ts';
 import { drainAs, type DrainedBroker } from '../../traffic/drain.ts';
 import { pendingKinds } from '../../traffic/pending-kinds.ts';
@@ -51,11 +52,11 @@ export class PendingDrill implements AsyncDisposable {
     const settling = [...this.#traffic].map(async ([topic, traffic]) => {
       await traffic.stopSending();
       const read = () => drainAs(timedDeliveryOf, this.#options.operator, { ...this.#options.from, topic });
-      const look = async () => traffic.waiting(await read());
+      const look = async () => waitingKeys(traffic.history, await read());
       const none = (waiting: readonly string[]) => waiting.length === 0;
       const deadline = { deadlineMs: deadlineMs + comesAgainMs, pollMs: 250 };
       await until(`no message is pending in ${topic}`, look, none, deadline);
-      return traffic.violations(await read());
+      return checkPending(traffic.history, await read());
     });
     return (await Promise.all(settling)).flat();
   }

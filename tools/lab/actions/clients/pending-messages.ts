@@ -1,17 +1,14 @@
-import { wantedTimers } from '../../check/timers.ts';
+import { checkPendingTraffic } from '../../assertions/messages/pending-check.ts';
+import { isLoss } from '../../check/checks.ts';
 import type { Violation } from '../../check/ledger.ts';
-import {
-  earlyTransactionChecks,
-  type BornDelivery,
-  bornDeliveryOf,
-} from '../../assertions/messages/early-transaction-checks.ts';
+import type { MessageSource } from '../../trial/message-source.ts';
 import { brokerIntervalMs } from '../../assertions/intervals.ts';
 import { RevocableResponses } from '../../assertions/messages/revocable-responses.ts';
 import { clientOptions } from '../../cluster/client-options.ts';
 import type { GroupView } from '../../cluster/observer.ts';
 import { addressOf } from '../../cluster/plan-servers.ts';
-import { ConditionFailure, Inconclusive, NotYet, ScenarioError, Unsupported } from '../../../base/errors.ts';
-import { throughout, until } from '../../../base/waiting/until.ts';
+import { Inconclusive, ScenarioError, Unsupported } from '../../../base/errors.ts';
+import { until } from '../../../base/waiting/until.ts';
 import { assertNoViolations } from '../../run/violations.ts';
 import { isOn } from '../../../base/input/settings-file.ts';
 import { startBackgroundDelays } from '../../traffic/background-delays.ts';
@@ -19,7 +16,6 @@ import { startBackgroundPop } from '../../traffic/background-pop.ts';
 import { retryTopicOf, startBackgroundRetries } from '../../traffic/background-retries.ts';
 import { startBackgroundTimers } from '../../traffic/background-timers.ts';
 import { startBackgroundTransactions } from '../../traffic/background-transactions.ts';
-import { drainAs } from '../../traffic/drain.ts';
 import type { PendingOptions } from '../../traffic/pending-options.ts';
 import type { PendingTraffic } from '../../traffic/pending-traffic.ts';
 import type { Trial } from '../../trial/trial.ts';
@@ -35,7 +31,8 @@ interface Begun {
   readonly traffic: PendingTraffic;
   /** The numbers of completed and pending messages. `begin` also waits until `recalled` is not 0. */
   readonly count: () => { readonly ended: number; readonly waiting: number; readonly recalled?: number | null };
-  readonly summary: () => string;
+  /** @param found the number of acknowledged messages that arrived */
+  readonly summary: (found: number) => string;
 }
 
 interface Kind {
@@ -76,16 +73,8 @@ const kinds: readonly Kind[] = [
     begins: 'transactions, some of them open',
     ends: 'every transaction ends once, as its producer decided',
     topic: 'SwitchlabTransactions',
-    async start(options, trial) {
-      const sent = await startBackgroundTransactions(options);
-      const timeOutMs = brokerIntervalMs(trial, 'transactionTimeOut');
-      const traffic = {
-        ...sent,
-        violations: (log: readonly BornDelivery[]) => [
-          ...sent.violations(log),
-          ...earlyTransactionChecks(sent.steps, log, timeOutMs),
-        ],
-      };
+    async start(options) {
+      const traffic = await startBackgroundTransactions(options);
       const number = (kind: string) => numberOf(traffic.steps)(kind);
       const count = () => ({
         ended: number('ended'),
@@ -123,8 +112,8 @@ const kinds: readonly Kind[] = [
         const recalled = mayRecall && traffic.areRecallable ? done('recalled').length : null;
         return { ended, waiting: done('sent').length - ended, recalled, lastFailure: traffic.lastFailure };
       };
-      const summary = () =>
-        `${wantedTimers(traffic.steps).length} timer messages were delivered once, ${done('recalled').length} were recalled`;
+      const summary = (found: number) =>
+        `${found} timer messages were delivered once, ${done('recalled').length} were recalled`;
       return { traffic, count, summary };
     },
     // The timer delivers each second's messages together, so duplicates arrive within the next few seconds.
@@ -173,7 +162,7 @@ const kinds: readonly Kind[] = [
         const ended = traffic.steps.filter(({ dueMs }) => dueMs < Date.now()).length;
         return { ended, waiting: traffic.steps.length - ended };
       };
-      const summary = () => `${wantedTimers(traffic.steps).length} delayed messages were delivered once`;
+      const summary = (found: number) => `${found} delayed messages were delivered once`;
       return { traffic, count, summary };
     },
     waits: () => ({ waitMs: 5_000, quietMs: 500 }),
@@ -229,9 +218,10 @@ export const pendingGivenSteps = kinds.map(({ begins }) => begins);
 export const pendingThenSteps = [...new Set(kinds.map(({ ends }) => ends))];
 
 /** Traffic of messages that brokers hold back, such as transactions and timers. Each kind has its own topic. */
-export class PendingMessages implements AsyncDisposable {
+export class PendingMessages implements MessageSource, AsyncDisposable {
   readonly #trial: Trial;
   readonly #begun = new Map<Kind, Begun>();
+  readonly #checked = new Set<Kind>();
 
   constructor(trial: Trial) {
     this.#trial = trial;
@@ -260,31 +250,50 @@ export class PendingMessages implements AsyncDisposable {
    */
   async end(text: string): Promise<void> {
     const isMeant = ({ ends }: Kind) => ends === text;
-    const kind = [...this.#begun.keys()].find(isMeant);
-    if (kind === undefined)
+    const meant = [...this.#begun.keys()].filter(isMeant);
+    if (meant.length === 0)
       throw new ScenarioError(`This step requires an earlier step: "Given ${kinds.find(isMeant)!.begins}".`);
-    const begun = this.#begun.get(kind)!;
-    const { traffic, summary } = begun;
-    const { options, observe } = this.#trial;
-    const { waitMs, quietMs } = kind.waits(this.#trial);
-    // All kinds stop together, so that their last messages wait at the same time.
-    await Promise.all([...this.#begun.values()].map((one) => one.traffic.stopSending()));
-    const seen: { violations: readonly Violation[] } = { violations: [] };
-    const look = async () => {
-      const log = await this.#read(kind.topic);
-      seen.violations = traffic.violations(log);
-      return { waiting: traffic.waiting(log), broken: seen.violations.map(({ text }) => text) };
-    };
-    try {
-      const deadlineMs = options.profile.deadlines.switch + waitMs;
-      await until(text, look, ({ waiting }) => waiting.length === 0, { deadlineMs, pollMs: 250 });
-      await throughout(text, look, ({ broken }) => broken.length === 0, { deadlineMs: quietMs, pollMs: 250 });
-    } catch (thrown) {
-      if (thrown instanceof ConditionFailure) assertNoViolations(seen.violations, options.evidenceFolder);
-      if (thrown instanceof Inconclusive) assertNoViolations(seen.violations, options.evidenceFolder, thrown);
-      throw thrown;
+    await this.#stopSending();
+    for (const kind of meant) {
+      const { traffic, count, summary } = this.#begun.get(kind)!;
+      this.#checked.add(kind);
+      const { fates, violations, failure } = await checkPendingTraffic(this.#trial, kind.topic, traffic, {
+        text,
+        ...kind.waits(this.#trial),
+      });
+      assertNoViolations(
+        violations,
+        this.#trial.options.evidenceFolder,
+        failure instanceof Inconclusive ? failure : undefined,
+      );
+      if (failure !== undefined) throw failure;
+      this.#trial.observe(
+        kind.topic,
+        count().ended,
+        summary([...fates.values()].filter((fate) => fate.class === 'found').length),
+      );
     }
-    observe(kind.topic, begun.count().ended, summary());
+  }
+
+  get hasUnchecked(): boolean {
+    return this.#checked.size < this.#begun.size;
+  }
+
+  async checkRemaining(isHealthy: boolean): Promise<readonly Violation[]> {
+    await this.#stopSending();
+    const checks = [...this.#begun]
+      .filter(([kind]) => !this.#checked.has(kind))
+      .map(([kind, { traffic }]) => {
+        this.#checked.add(kind);
+        const waits = isHealthy ? { text: kind.ends, ...kind.waits(this.#trial), quietMs: 0 } : null;
+        return checkPendingTraffic(this.#trial, kind.topic, traffic, waits);
+      });
+    return (await Promise.all(checks)).flatMap(({ violations }) => violations.filter(isLoss));
+  }
+
+  /** All kinds stop together, so that their last messages wait at the same time. */
+  async #stopSending(): Promise<void> {
+    await Promise.all([...this.#begun.values()].map(({ traffic }) => traffic.stopSending()));
   }
 
   /**
@@ -310,15 +319,7 @@ export class PendingMessages implements AsyncDisposable {
       seed: options.seed,
       perSecond,
       file: `${options.evidenceFolder}/${topic}.jsonl`,
-      isRevocable: (address, atMs) => this.#trial.with(RevocableResponses).includes(address, atMs),
     };
-  }
-
-  async #read(topic: string): Promise<BornDelivery[]> {
-    const [view] = await this.#trial.routes(topic);
-    if (!view?.master) throw new NotYet('The NameServer lists no master to read from.');
-    const from = { topic, brokerName: this.#trial.group, address: view.master, consumer: 'verdict' };
-    return await drainAs(bornDeliveryOf, this.#trial.operator, from);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { addressBook } from '../../../../reference-impl/base/address.ts';
 import { RefusedError } from '../../../../reference-impl/client/refused.ts';
-import { masterTerms } from '../../assertions/roles/master-terms.ts';
+import { masterTerms } from '../../cluster/master-terms.ts';
 import type { SendAttempt } from '../../check/ledger.ts';
 import { allEndWith, conclusiveStreak, sentSince } from '../../check/sends.ts';
 import { clientOptions } from '../../cluster/client-options.ts';

@@ -1,11 +1,12 @@
+import path from 'node:path';
 import { createOperator } from '../../../../reference-impl/client/operator.ts';
 import type { PoppedMessage } from '../../../../reference-impl/client/pop-calls.ts';
 import { createProducer, type Producer } from '../../../../reference-impl/client/producer.ts';
 import { brokerAddress } from '../../../../reference-impl/client/queues.ts';
 import { PropertyName } from '../../../../reference-impl/message/properties.ts';
 import { contentsOf, keyOf } from '../../check/contents.ts';
-import { checkPop, type PopStep, unacknowledgedPopKeys } from '../../check/pop.ts';
-import { checkTimers, type TimerStep, wantedTimers } from '../../check/timers.ts';
+import type { PopStep } from '../../check/pop.ts';
+import type { TimerStep } from '../../check/timers.ts';
 import { awaitOffsetsOnSlaves } from '../../assertions/metadata/consumer-offsets.ts';
 import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import { ConditionFailure } from '../../../base/errors.ts';
@@ -14,6 +15,7 @@ import { type PendingOptions, pendingIntervals } from '../../traffic/pending-opt
 import type { PendingTraffic } from '../../traffic/pending-traffic.ts';
 import { atFixedRate } from '../../traffic/loops.ts';
 import type { Trial } from '../../trial/trial.ts';
+import { noteAcknowledged } from '../../verdict/evidence-file.ts';
 
 /** A delay level that no other traffic uses, so the broker has no offset for it yet. */
 const level = { number: 2, delayMs: 5_000 };
@@ -36,11 +38,10 @@ async function sendOneDueAt(
 ): Promise<PendingTraffic> {
   const producer = createProducer({ ...options.client, ...pendingIntervals, producerGroup: `PG_${options.topic}` });
   const key = `${options.run}-0`;
-  await send(producer, options.topic, key, properties);
+  await send(producer, options, key, properties);
   const steps: readonly TimerStep[] = [{ what: 'sent', key, dueMs, atMs: Date.now(), outcome: 'SEND_OK' }];
   return {
-    waiting: (log) => wantedTimers(steps).filter((wanted) => !log.some((row) => row.key === wanted)),
-    violations: (log) => checkTimers(steps, log),
+    history: { kind: 'timer', steps },
     stopSending: () => Promise.resolve(),
     [Symbol.asyncDispose]: () => producer.close(),
   };
@@ -82,7 +83,7 @@ export async function startForgetfulPopConsumer(options: PendingOptions, trial: 
   }
 
   async function sent(key: string): Promise<void> {
-    await send(producer, topic, key);
+    await send(producer, options, key);
     steps.push({ what: 'sent', key, outcome: 'SEND_OK', atMs: Date.now() });
   }
 
@@ -106,8 +107,7 @@ export async function startForgetfulPopConsumer(options: PendingOptions, trial: 
   await until('a POP consumer receives another message', has('given', forgotten), Boolean, trial.within('switch'));
   const ending = resources.move();
   return {
-    waiting: () => unacknowledgedPopKeys(steps),
-    violations: () => checkPop(steps),
+    history: { kind: 'pop', steps },
     stopSending: () => Promise.resolve(),
     [Symbol.asyncDispose]: () => ending.disposeAsync(),
   };
@@ -115,7 +115,7 @@ export async function startForgetfulPopConsumer(options: PendingOptions, trial: 
 
 async function send(
   producer: Producer,
-  topic: string,
+  { topic, file }: PendingOptions,
   key: string,
   properties: Readonly<Record<string, string>> = {},
 ): Promise<void> {
@@ -126,4 +126,5 @@ async function send(
     properties: { ...contents.properties, ...properties },
   });
   if (outcome.kind !== 'SEND_OK') throw new ConditionFailure(`A message ended with ${outcome.kind}: ${outcome.remark}`);
+  noteAcknowledged(path.dirname(file), key);
 }

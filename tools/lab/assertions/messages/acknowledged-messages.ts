@@ -2,24 +2,26 @@ import { type LossWindow, replicationLagMs, tailLossWindow, uncleanElectionWindo
 import { ConditionFailure, Inconclusive } from '../../../base/errors.ts';
 import { assertNoViolations } from '../../run/violations.ts';
 import type { Trial } from '../../trial/trial.ts';
+import type { Allowance } from '../../verdict/allowance.ts';
 import { LedgerCheck } from './ledger-check.ts';
 import { allowedLossWindows } from './loss-windows.ts';
 import { reportLostMasters } from '../roles/lost-masters.ts';
-import { masterTerms } from '../roles/master-terms.ts';
+import { masterTerms } from '../../cluster/master-terms.ts';
 
 /**
  * Asserts that every acknowledged message was delivered and is on every in-sync replica, once, at its offset and in
  * order.
  * @param mayLose the periods in which the settings allow messages to be lost
  */
-export async function assertMessagesKept(trial: Trial, mayLose: readonly LossWindow[] = []): Promise<void> {
+export async function assertMessagesKept(trial: Trial, mayLose: readonly Allowance[] = []): Promise<void> {
   const { traffic } = trial;
   await traffic.stopProducing();
-  const mayMiss = mayLose.length > 0;
+  const [mayMiss, stoppedMs] = [mayLose.length > 0, Date.now()];
   const undelivered = mayMiss
     ? undefined
     : await traffic.awaitDelivered({ unlessLost: true }).catch((thrown: unknown) => thrown);
-  const { lost, text, violations, overload } = await trial.with(LedgerCheck).checkAll(mayLose);
+  const deliveredUntilMs = mayMiss || undelivered !== undefined ? undefined : stoppedMs;
+  const { lost, text, violations, overload } = await trial.with(LedgerCheck).checkAll(mayLose, deliveredUntilMs);
   trial.observe('ledger', traffic.acknowledged, text);
   reportLostMasters(trial, lost);
   // Report a loss first: a lost message is also undelivered, and the loss is the cause.
@@ -59,7 +61,12 @@ export async function assertOnlyUnreplicatedLost(trial: Trial): Promise<void> {
     );
 }
 
-async function countLost(trial: Trial, mayLose: LossWindow): Promise<number> {
+async function countLost(trial: Trial, window: LossWindow): Promise<number> {
+  const mayLose: Allowance = {
+    ...window,
+    event: trial.isElected ? 'failover' : 'crash',
+    broker: trial.faults.lostMaster.server.name,
+  };
   const { lost, text, violations, overload } = await trial.with(LedgerCheck).checkAll([mayLose]);
   trial.observe('lost', lost.length, `${lost.length} acknowledged messages lost as documented. ${text}`);
   assertNoViolations(violations, trial.options.evidenceFolder, overload);

@@ -1,9 +1,12 @@
 import { Inconclusive } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
 import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
+import { assertNoViolations } from '../../run/violations.ts';
 import { drainAs } from '../../traffic/drain.ts';
 import type { Trial } from '../../trial/trial.ts';
+import { noteAcknowledged } from '../../verdict/evidence-file.ts';
 import { createSingleQueue, sendAndReplicate, singleQueueTopic } from '../replication/copied-queue.ts';
+import { checkArrival } from './arrival.ts';
 
 /** More messages than a broker has threads for delivering timer messages. */
 const bodies = Array.from({ length: 8 }, (_, i) => `timer-${i}`);
@@ -29,6 +32,7 @@ export class ForwardedTimers {
       this.#trial,
       bodies.map((body) => ({ body: Buffer.from(body), properties })),
     );
+    for (const body of bodies) noteAcknowledged(this.#trial.options.evidenceFolder, body);
   }
 
   async becomeOverdue(): Promise<void> {
@@ -39,7 +43,8 @@ export class ForwardedTimers {
   }
 
   async assertArriveOnceAt(other: PlannedServer): Promise<void> {
-    const { operator } = this.#trial;
+    const { operator, options } = this.#trial;
+    let lastRead: string[] | null = null;
     const from = {
       topic: singleQueueTopic,
       brokerName: other.member!.group.group,
@@ -48,9 +53,10 @@ export class ForwardedTimers {
     };
     const poll = async () => {
       const stored = await drainAs(({ body }) => Buffer.from(body).toString(), operator, from);
+      lastRead = stored;
       return { arrived: bodies.filter((body) => stored.includes(body)).length, stored: stored.length };
     };
-    await until(
+    const wait = until(
       `${other.name} has every timer message once`,
       poll,
       ({ arrived, stored }) => arrived === bodies.length && stored === arrived,
@@ -59,6 +65,10 @@ export class ForwardedTimers {
         seen: `it had ${arrived} of ${bodies.length}, and ${stored - arrived} duplicates`,
         fields: { arrived: String(arrived) },
       }),
+    );
+    assertNoViolations(
+      await checkArrival(options.evidenceFolder, 'timer', bodies, wait, () => lastRead),
+      options.evidenceFolder,
     );
   }
 }

@@ -1,12 +1,13 @@
 // Computes when a group's settings allow acknowledged messages to be lost. A window opens only for a broker that was
 // replaced as master or lost unflushed data, and covers only the messages that this broker acknowledged.
-import type { LossWindow } from '../../check/checker.ts';
+import { starvation } from '../../../base/waiting/starvation.ts';
 import { type FaultName, faults } from '../../faults/faults.ts';
 import type { Timed } from '../../run/timeline.ts';
 import { isOn, type Settings } from '../../../base/input/settings-file.ts';
 import type { Trial } from '../../trial/trial.ts';
+import type { Allowance } from '../../verdict/allowance.ts';
 import { syncRemovalRangeMs } from '../intervals.ts';
-import { type MasterTerm, masterTerms } from '../roles/master-terms.ts';
+import { type MasterTerm, masterTerms } from '../../cluster/master-terms.ts';
 
 /** With ASYNC_FLUSH, a message is on the disk at most this long after its acknowledgement (flushCommitLogThoroughInterval). */
 const flushedAfterMs = 10_000;
@@ -24,6 +25,8 @@ export interface Durability {
   readonly controllers: readonly Settings[];
   /** How far a slave in the SyncStateSet may lag behind. */
   readonly lagMs: number;
+  /** The factor by which load delayed flushes. Default: 1. */
+  readonly stretch?: number;
 }
 
 function durabilityOf(trial: Trial): Durability {
@@ -37,13 +40,15 @@ function durabilityOf(trial: Trial): Durability {
 }
 
 /** The periods in which the settings allow a loss, assuming that the servers meet their timeouts. */
-export function allowedLossWindows(trial: Trial): LossWindow[] {
+export function allowedLossWindows(trial: Trial): Allowance[] {
   return lossWindows(trial.cluster.observer.history, durabilityOf(trial));
 }
 
-/** The loss windows if replication and flushes can be arbitrarily slow. Overload cannot explain a loss outside them. */
-export function lossWindowsUnderAnyTiming(trial: Trial): LossWindow[] {
-  return lossWindows(trial.cluster.observer.history, { ...durabilityOf(trial), lagMs: Infinity });
+/** The loss windows if replication and flushes were as slow as the machine. Load cannot explain a loss outside them. */
+export function lossWindowsUnderLoad(trial: Trial): Allowance[] {
+  const [{ history }, durability] = [trial.cluster.observer, durabilityOf(trial)];
+  const stretch = starvation.stretchIn(history[0]?.atMs ?? Date.now(), Date.now());
+  return lossWindows(history, { ...durability, lagMs: durability.lagMs * stretch, stretch });
 }
 
 /** Whether the settings let this master acknowledge a message that a possible successor lacks. */
@@ -51,7 +56,7 @@ export function acknowledgesEarly(trial: Trial, master: string): boolean {
   return !isReplicatedSafely(master, durabilityOf(trial));
 }
 
-export function lossWindows(history: readonly Timed[], durability: Durability): LossWindow[] {
+export function lossWindows(history: readonly Timed[], durability: Durability): Allowance[] {
   const terms = masterTerms(history, durability.group);
   const outages = outagesIn(history);
   const ofFailovers = terms.slice(0, -1).flatMap((term, i) => {
@@ -106,10 +111,7 @@ interface Failover {
   readonly history: readonly Timed[];
 }
 
-function failoverWindow(
-  { term, later, outages, history }: Failover,
-  { group, brokers, lagMs }: Durability,
-): LossWindow {
+function failoverWindow({ term, later, outages, history }: Failover, { group, brokers, lagMs }: Durability): Allowance {
   const { broker } = term;
   const { broker: successor, seenMs: replacedMs } = later[0]!;
   // The lab observes a failover with a delay, so an outage that ended shortly before may have caused it.
@@ -133,7 +135,12 @@ function failoverWindow(
   const learnedMs = Math.max(replacedMs, ...own.map(({ untilMs }) => untilMs)) + lagMs;
   const electedAgainMs = later.find((one) => one.broker === broker)?.seenMs ?? Infinity;
   const hasEnded = exitMs !== Infinity && !startedBetween(history, broker, exitMs, replacedMs);
-  return { broker, afterMs: behindMs - lagMs, untilMs: Math.min(hasEnded ? exitMs : learnedMs, electedAgainMs) };
+  return {
+    event: 'failover',
+    broker,
+    afterMs: behindMs - lagMs,
+    untilMs: Math.min(hasEnded ? exitMs : learnedMs, electedAgainMs),
+  };
 }
 
 /**
@@ -153,12 +160,22 @@ function startedBetween(history: readonly Timed[], name: string, fromMs: number,
 }
 
 /** The window of messages that a broker had acknowledged but not yet written when its process exited. */
-function unflushedWindow({ servers, fault, fromMs, exitMs }: Outage, { brokers, lagMs }: Durability): LossWindow[] {
+function unflushedWindow(
+  { servers, fault, fromMs, exitMs }: Outage,
+  { brokers, stretch = 1 }: Durability,
+): Allowance[] {
   const broker = servers[0]!;
   const lazy = (brokers.get(broker) ?? []).filter(({ flushDiskType }) => flushDiskType !== 'SYNC_FLUSH');
   if (exitMs === null || fault === 'terminated' || lazy.length === 0) return [];
   const isPooled = lazy.some(({ transientStorePoolEnable }) => isOn(transientStorePoolEnable));
   if (fault !== 'power-loss' && !isPooled) return [];
   const writtenAfterMs = fault === 'power-loss' ? flushedAfterMs : committedAfterMs;
-  return [{ broker, afterMs: lagMs === Infinity ? -Infinity : fromMs - writtenAfterMs, untilMs: exitMs }];
+  return [
+    {
+      event: fault === 'power-loss' ? fault : 'crash',
+      broker,
+      afterMs: fromMs - writtenAfterMs * stretch,
+      untilMs: exitMs,
+    },
+  ];
 }

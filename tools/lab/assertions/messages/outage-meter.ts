@@ -12,10 +12,10 @@ import type { Trial } from '../../trial/trial.ts';
 import { brokerIntervalMs, scanIntervalMs } from '../intervals.ts';
 import { awaitTopicOnReplicas } from '../replication/replica-logs.ts';
 import { awaitTraffic } from '../roles/group.ts';
-import { masterTerms } from '../roles/master-terms.ts';
-import { storedKeys } from './certain-loss.ts';
+import { masterTerms } from '../../cluster/master-terms.ts';
 import { LedgerCheck } from './ledger-check.ts';
 import { acknowledgesEarly, allowedLossWindows } from './loss-windows.ts';
+import { storedKeys } from './master-read.ts';
 import { lastFaultMs, sendsFrom } from './site-writes.ts';
 
 /** `window` is large enough that sends waiting for an unresponsive master never fill it and block new sends. */

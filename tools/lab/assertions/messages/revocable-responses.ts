@@ -1,7 +1,10 @@
-import { replicationLagMs } from '../../check/checker.ts';
+import { arrivalMs, replicationLagMs } from '../../check/checker.ts';
 import { isOn } from '../../../base/input/settings-file.ts';
+import type { PlannedServer } from '../../cluster/plan-servers.ts';
 import type { Trial } from '../../trial/trial.ts';
+import type { Allowance } from '../../verdict/allowance.ts';
 import { awaitCaughtUp } from '../replication/replica-logs.ts';
+import { allowedLossWindows } from './loss-windows.ts';
 
 /**
  * Decides which responses a failover may undo: those of a failed master without `allAckInSyncStateSet` that no other
@@ -18,8 +21,8 @@ export class RevocableResponses {
 
   /** Whether any replica would respond as master without waiting for the others. */
   get arePossible(): boolean {
-    const { cluster, replicas, isElected } = this.#trial;
-    return isElected && replicas.some((server) => !isOn(cluster.configOf(server).allAckInSyncStateSet));
+    const { replicas, isElected } = this.#trial;
+    return isElected && replicas.some((server) => this.#respondsEarly(server));
   }
 
   /** Waits until every replica has the current log, so that no earlier response is revocable. */
@@ -31,24 +34,28 @@ export class RevocableResponses {
   }
 
   /**
-   * Whether a response is revocable. A replaced master keeps responding until it learns of its successor, so the period
-   * ends only with its next election.
+   * The periods of revocable responses: what the settings allow, from shortly before a fault of the master. A fault
+   * that led to neither a failover nor a crash revokes nothing.
    */
-  includes(address: string, atMs: number): boolean {
-    const { cluster, faults, isElected } = this.#trial;
-    if (!isElected || atMs < this.#replicatedMs) return false;
-    return faults.ofMasters.some(
-      ({ server, atMs: lostMs }) =>
-        cluster.addressOf(server) === address &&
-        !isOn(cluster.configOf(server).allAckInSyncStateSet) &&
-        atMs > lostMs - replicationLagMs &&
-        atMs < this.#electedAgainMs(server.name, lostMs),
-    );
+  get allowances(): Allowance[] {
+    const { faults, isElected } = this.#trial;
+    return (isElected ? allowedLossWindows(this.#trial) : []).flatMap((window) => {
+      const { broker, afterMs, untilMs } = window;
+      const fault = faults.ofMasters.find(
+        ({ server, atMs }) => server.name === broker && atMs >= afterMs && atMs <= untilMs,
+      );
+      if (fault === undefined || !this.#respondsEarly(fault.server)) return [];
+      return [
+        {
+          ...window,
+          afterMs: Math.max(fault.atMs - replicationLagMs, this.#replicatedMs),
+          untilMs: untilMs + arrivalMs,
+        },
+      ];
+    });
   }
 
-  #electedAgainMs(name: string, lostMs: number): number {
-    const records = this.#trial.cluster.observer.history.filter((event) => event.kind === 'record');
-    const lostEpoch = records.findLast(({ atMs }) => atMs <= lostMs)?.masterEpoch ?? 0;
-    return records.find(({ master, masterEpoch }) => master === name && masterEpoch > lostEpoch)?.atMs ?? Infinity;
+  #respondsEarly(server: PlannedServer): boolean {
+    return !isOn(this.#trial.cluster.configOf(server).allAckInSyncStateSet);
   }
 }

@@ -3,6 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
 import { ScenarioError } from '../../../base/errors.ts';
 import { throughout, until } from '../../../base/waiting/until.ts';
+import type { Violation } from '../../check/ledger.ts';
 import { conclusiveStreak } from '../../check/sends.ts';
 import { clientOptions } from '../../cluster/client-options.ts';
 import { addressOf } from '../../cluster/plan-servers.ts';
@@ -10,7 +11,9 @@ import { startBackgroundConsumer } from '../../traffic/background-consumer.ts';
 import { startBackgroundProducer } from '../../traffic/background-producer.ts';
 import { describeKeys, describeSends } from '../../traffic/descriptions.ts';
 import { createLedger, type Ledger } from '../../traffic/ledger-files.ts';
+import type { MessageSource } from '../../trial/message-source.ts';
 import { trafficTopic, type Trial } from '../../trial/trial.ts';
+import { checkTopic } from './topic-check.ts';
 
 const topic = 'SwitchlabSharedTopic';
 /** The window holds all sends that wait for a silent group until they time out, so those do not delay sends to other groups. */
@@ -26,7 +29,8 @@ interface GroupRoles {
 }
 
 /** Traffic on a topic that every group of a cluster in controller mode serves. The trial's own traffic reaches only its group. */
-export class SharedTopic implements AsyncDisposable {
+export class SharedTopic implements MessageSource, AsyncDisposable {
+  hasUnchecked = false;
   readonly #trial: Trial;
   readonly #others: readonly string[];
   readonly #clients = new AsyncDisposableStack();
@@ -54,6 +58,7 @@ export class SharedTopic implements AsyncDisposable {
     );
     await Promise.all(groups.map((group) => this.#awaitFlow(ledger, group)));
     this.#started = { ledger, roles: await this.#roles() };
+    this.hasUnchecked = true;
   }
 
   /** Asserts that the other groups have the roles and routes that they had at the start, and still store and deliver messages. */
@@ -69,6 +74,12 @@ export class SharedTopic implements AsyncDisposable {
       (now) => `${this.#describe(now)}. Before, ${this.#describe(roles)}`,
     );
     await Promise.all(this.#others.map((group) => this.#awaitFlow(ledger, group)));
+  }
+
+  async checkRemaining(isHealthy: boolean): Promise<readonly Violation[]> {
+    this.hasUnchecked = false;
+    await this.#clients[Symbol.asyncDispose]();
+    return await checkTopic(this.#trial, topic, this.#started!.ledger.attempts, isHealthy);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

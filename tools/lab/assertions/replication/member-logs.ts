@@ -12,10 +12,13 @@ import { drainBroker } from '../../traffic/drain.ts';
 import type { Trial } from '../../trial/trial.ts';
 
 /**
- * Reads the logs of the replicas in a trial's SyncStateSet. Empty if the controllers cannot report the set.
+ * Reads the logs of the replicas in a trial's SyncStateSet. Empty without a majority of controllers, and null if the reads failed.
  * @param confirmed the acknowledged messages that the master serves
  */
-export async function inSyncReplicaLogs(trial: Trial, confirmed: readonly Delivery[]): Promise<readonly ReplicaLog[]> {
+export async function inSyncReplicaLogs(
+  trial: Trial,
+  confirmed: readonly Delivery[],
+): Promise<readonly ReplicaLog[] | null> {
   const { cluster, controllers, options } = trial;
   if (!trial.isElected || cluster.running('controller').length * 2 <= controllers.length) return [];
   const fromOffset = firstPhysicalOffset(confirmed);
@@ -24,9 +27,13 @@ export async function inSyncReplicaLogs(trial: Trial, confirmed: readonly Delive
     const members = (await cluster.observer.record(trial.group))?.inSyncReplicas ?? [];
     return (await Promise.all(members.map((member) => logOf(trial, member, fromOffset)))).flat();
   };
-  const untold = (text: string) =>
+  let wereRead = true;
+  const untold = (text: string) => {
+    wereRead = false;
     options.observe('in sync', false, `the logs of in-sync replicas were not read: ${text}`);
-  return await caughtUpLogs(confirmed, poll, trial.within('switch'), untold);
+  };
+  const logs = await caughtUpLogs(confirmed, poll, trial.within('switch'), untold);
+  return wereRead ? logs : null;
 }
 
 /**

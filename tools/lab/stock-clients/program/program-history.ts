@@ -1,5 +1,6 @@
 // Compares what a program reported with what the brokers answered and what the master has.
 import type { ProgramEvent } from '../protocol.ts';
+import { messageIds } from './message-ids.ts';
 import type { ProgramTap, StoredPlace } from './program-tap.ts';
 
 /** The ids that a program has reported, each with the times at which the lab read its lines. */
@@ -19,14 +20,9 @@ export class ProgramHistory {
       throw new Error('it printed "acknowledged" for an id without an earlier "sent". Print both.');
     this.acknowledged.set(id, atMs);
   }
-
-  /** Groups messages by their id. Those that the program has not reported are left out. */
-  byId<Message extends Pick<StoredPlace, 'names'>>(messages: readonly Message[]): Map<string | undefined, Message[]> {
-    const grouped = Map.groupBy(messages, ({ names }) => names.find((name) => this.sent.has(name)));
-    grouped.delete(undefined);
-    return grouped;
-  }
 }
+
+export type ProgramEvents = Omit<ProgramHistory, 'add'>;
 
 /** What became of each message that the program reported as acknowledged or failed. The lists hold ids. */
 export interface Fates {
@@ -44,12 +40,13 @@ export interface Fates {
 
 /** The lists have the meaning of the counts in `ProgramMessages`. Acknowledgements after `endMs` are ignored. */
 export function fatesOf(
-  history: ProgramHistory,
+  history: ProgramEvents,
   { sends, deliveries }: Pick<ProgramTap, 'sends' | 'deliveries'>,
   log: readonly StoredPlace[],
   { faultMs, endMs }: { readonly faultMs: number; readonly endMs: number },
 ): Fates {
-  const [sendsOf, placesOf] = [history.byId(sends), history.byId(log)];
+  const { byId } = messageIds(history.sent, sends);
+  const [sendsOf, placesOf] = [byId(sends), byId(log)];
   const acknowledged = [...history.acknowledged].flatMap(([id, atMs]) => (atMs <= endMs ? [id] : []));
   const confirmations = (id: string) => sendsOf.get(id)?.filter(({ outcome }) => outcome === 'SEND_OK') ?? [];
   const missing = acknowledged.filter((id) => !placesOf.has(id));
@@ -63,7 +60,7 @@ export function fatesOf(
   };
   // A new master reuses the queue offsets of truncated messages. A consumer that has already read such an offset skips
   // the new message there.
-  const [delivered, passed] = [history.byId(deliveries), new Set(deliveries.map(placeName))];
+  const [delivered, passed] = [byId(deliveries), new Set(deliveries.map(placeName))];
   const isDisplaced = (id: string) => !delivered.has(id) && placesOf.get(id)!.some((one) => passed.has(placeName(one)));
   return {
     acknowledged,

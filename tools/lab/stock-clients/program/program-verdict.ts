@@ -1,16 +1,15 @@
-// Converts the outcomes of a program's messages into counts and violations.
-import { isOn } from '../../../base/input/settings-file.ts';
 import { secondsText } from '../../../base/text/units.ts';
-import { withLossContext, withOrigins } from '../../assertions/messages/loss-context.ts';
-import { allowedLossWindows } from '../../assertions/messages/loss-windows.ts';
-import { brokerNames } from '../../assertions/messages/message-evidence.ts';
-import { mayBeLost } from '../../check/checker.ts';
+import type { Judgement } from '../../verdict/account.ts';
+import { granted, type GroupEvidence } from '../../verdict/allowance.ts';
+import type { SavedCheck } from '../../verdict/evidence-file.ts';
 import type { Check } from '../../check/checks.ts';
 import { type SendAttempt, type Violation, violationsOf } from '../../check/ledger.ts';
-import { noAcknowledgedLoss } from '../../check/messages.ts';
 import type { ProgramMessages, ProgramResult } from '../../run/program-result.ts';
-import type { Trial } from '../../trial/trial.ts';
-import type { Fates } from './program-history.ts';
+import { judgePresence } from '../../verdict/presence.ts';
+import { stockTopic } from '../stock-topic.ts';
+import { messageIds } from './message-ids.ts';
+import { type Fates, fatesOf, type ProgramEvents } from './program-history.ts';
+import type { ProgramTap, StoredPlace } from './program-tap.ts';
 
 export interface ProgramLimits {
   /**
@@ -20,19 +19,40 @@ export interface ProgramLimits {
   outageMs?: number;
 }
 
-/** @param attempts the sends that reached the brokers. The `key` of each is the id that the program gave its message. */
-export function judgeMessages(
-  trial: Trial,
-  fates: Fates,
-  attempts: readonly SendAttempt[],
-  limits: ProgramLimits,
-): { readonly messages: ProgramMessages; readonly violations: readonly Violation[] } {
-  const { cluster, replicas } = trial;
-  const sends = { attempts, brokerAt: brokerNames(trial), mayLose: allowedLossWindows(trial) };
-  const lost = new Set(fates.lostByServer);
-  const forbidden = attempts.filter((one) => lost.has(one.key) && one.outcome === 'SEND_OK' && !mayBeLost(one, sends));
-  const { history } = cluster.observer;
-  const waitsForAll = replicas.every((one) => isOn(cluster.configOf(one).allAckInSyncStateSet));
+export interface ProgramEvidence extends SavedCheck {
+  readonly type: 'program';
+  readonly group: GroupEvidence;
+  readonly events: ProgramEvents;
+  readonly traffic: Pick<ProgramTap, 'sends' | 'deliveries'>;
+  /** Every message that the master returned. */
+  readonly log: readonly StoredPlace[];
+  readonly period: { readonly faultMs: number; readonly endMs: number };
+  /** Every replica has `allAckInSyncStateSet=true`. */
+  readonly waitsForAll: boolean;
+  readonly limits: ProgramLimits;
+}
+
+/** The sends that the brokers answered within the period. The `key` of each is the id that the program gave its message. */
+export function programAttempts({ events, traffic, period, group }: ProgramEvidence): SendAttempt[] {
+  const common = { producer: 'program', topic: stockTopic.topicName, brokerName: group.name };
+  const sends = messageIds(events.sent, traffic.sends).byId(
+    traffic.sends.filter(({ answeredMs }) => answeredMs <= period.endMs),
+  );
+  return [...sends].flatMap(([key, own]) =>
+    Array.from(own, ({ names: _names, broker: _broker, ...send }, i) => ({
+      ...common,
+      key,
+      attemptNo: i + 1,
+      ...send,
+    })),
+  );
+}
+
+export function judgeProgram(evidence: ProgramEvidence): Judgement & { readonly messages: ProgramMessages } {
+  const { group, events, traffic, log, period, waitsForAll, limits } = evidence;
+  const fates = fatesOf(events, traffic, log, period);
+  const found = new Set(messageIds(events.sent, traffic.sends).byId(log).keys());
+  const ofServer = judgePresence({ kind: 'message', sent: programAttempts(evidence), found, group });
   const unsafeSetting = waitsForAll ? 'enableElectUncleanMaster' : 'allAckInSyncStateSet';
   const displaced = new Set(fates.displaced);
   const of = (check: Check, ids: readonly string[], what: string) =>
@@ -53,12 +73,13 @@ export function judgeMessages(
     Object.entries(fates).map(([name, ids]: [string, readonly string[]]) => [name, ids.length]),
   );
   return {
+    fates: ofServer.fates,
     messages: {
       ...(counts as Record<keyof Fates, number>),
-      allowedBy: lost.size > 0 && forbidden.length === 0 ? unsafeSetting : null,
+      allowedBy: fates.lostByServer.length > 0 && ofServer.violations.length === 0 ? unsafeSetting : null,
     },
     violations: [
-      ...withLossContext(withOrigins(noAcknowledgedLoss(forbidden, []), sends, history), sends, history),
+      ...ofServer.violations,
       ...of(
         'program-unconfirmed',
         fates.unconfirmed,
@@ -71,7 +92,7 @@ export function judgeMessages(
       ),
       ...of(
         'one-value-per-place',
-        waitsForAll && sends.mayLose.length === 0 ? fates.displaced : [],
+        waitsForAll && granted(group).mayLose.length === 0 ? fates.displaced : [],
         'messages were skipped, because the consumer had read other messages at their offsets',
       ),
       ...ofDuplicates,

@@ -1,12 +1,15 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { ConditionFailure, Inconclusive, ProgramError, ScenarioError } from '../../../base/errors.ts';
+import { isOn } from '../../../base/input/settings-file.ts';
+import { oneLine } from '../../../base/text/one-line.ts';
 import { secondsText } from '../../../base/text/units.ts';
 import { LoadAwareDeadline, severeStretch } from '../../../base/waiting/load-aware-deadline.ts';
 import { starvation } from '../../../base/waiting/starvation.ts';
+import { groupEvidence } from '../../assertions/messages/message-evidence.ts';
 import { noticedAfterMs, recoveredAfterMs } from '../../assertions/messages/outage-meter.ts';
 import { awaitGroupOnline } from '../../assertions/roles/group.ts';
-import { masterTerms } from '../../assertions/roles/master-terms.ts';
-import type { SendAttempt, Violation } from '../../check/ledger.ts';
+import { masterTerms } from '../../cluster/master-terms.ts';
+import type { Violation } from '../../check/ledger.ts';
 import { faultText, type InjectedFault } from '../../cluster/fault-list.ts';
 import { type ProgramResult, writeProgramResult } from '../../run/program-result.ts';
 import { writeRecovery } from '../../run/recovery.ts';
@@ -14,9 +17,17 @@ import { assertNoViolations } from '../../run/violations.ts';
 import { drainAs } from '../../traffic/drain.ts';
 import { createLedger } from '../../traffic/ledger-files.ts';
 import type { Trial } from '../../trial/trial.ts';
+import { saved } from '../../verdict/evidence-file.ts';
 import { createStockTopic, stockGroup, stockTopic } from '../stock-topic.ts';
-import { type Fates, fatesOf, longestGapMs } from './program-history.ts';
-import { judgeMessages, outageViolations, type ProgramLimits } from './program-verdict.ts';
+import { messageIds } from './message-ids.ts';
+import { fatesOf, longestGapMs } from './program-history.ts';
+import {
+  judgeProgram,
+  outageViolations,
+  programAttempts,
+  type ProgramEvidence,
+  type ProgramLimits,
+} from './program-verdict.ts';
 import { RunningProgram } from './running-program.ts';
 import { placeOf, type StoredPlace } from './program-tap.ts';
 import { userProgramOf } from './user-program.ts';
@@ -105,9 +116,10 @@ export class ProgramWorkload implements AsyncDisposable {
     const { name: master } = await trial.listedMaster();
     const fresh = () => program.confirmedSince(sinceMs).find(({ broker }) => broker === master);
     const isSending = await this.#awaits(() => fresh() !== undefined, clientRecoveryMs);
-    const fates = await this.#settledFates();
-    const attempts = await this.#recordAttempts();
-    const { messages, violations } = judgeMessages(trial, fates, attempts, this.limits);
+    const evidence = await this.#settledEvidence();
+    await using ledger = createLedger(trial.options.evidenceFolder);
+    for (const attempt of programAttempts(evidence)) ledger.attempted(attempt);
+    const { messages, violations } = judgeProgram(evidence);
     const stalled: Violation = {
       check: 'program-outage',
       text: 'the program sends nothing although the cluster is healthy again',
@@ -147,7 +159,7 @@ export class ProgramWorkload implements AsyncDisposable {
       [history.sent.size === 0, `printed no "sent" line ${within}. Flush standard output after each line`],
       [tap.sends.length === 0, `sent nothing to the brokers ${within}. Use SWITCHLAB_NAMESRV_ADDR and SWITCHLAB_TOPIC`],
       [
-        history.byId(tap.sends).size === 0,
+        messageIds(history.sent, tap.sends).byId(tap.sends).size === 0,
         "sent no message with a reported id. Make the id the message's key, or its whole body",
       ],
       [true, `printed "acknowledged" for no message that a broker acknowledged ${within}`],
@@ -156,10 +168,8 @@ export class ProgramWorkload implements AsyncDisposable {
     return startFailure;
   }
 
-  /**
-   * Returns the outcome of each message. Polls the master until all outcomes are final, or the program's time is up.
-   */
-  async #settledFates(): Promise<Fates> {
+  /** Polls the master until the outcome of each message is final or the program's time is up, and saves the evidence. */
+  async #settledEvidence(): Promise<ProgramEvidence> {
     const { history, tap } = this.#program;
     const period = { faultMs: this.#failedMs, endMs: Date.now() };
     const look = async () => {
@@ -177,7 +187,7 @@ export class ProgramWorkload implements AsyncDisposable {
       const isComplete =
         last === undefined ||
         log.some(({ queueId, queueOffset }) => queueId === last.queueId && queueOffset >= last.queueOffset!);
-      const placesOf = history.byId(log);
+      const placesOf = messageIds(history.sent, tap.sends).byId(log);
       return (
         isComplete &&
         (fates.unprocessed.length === 0 ||
@@ -186,7 +196,23 @@ export class ProgramWorkload implements AsyncDisposable {
     };
     await this.#awaits(isSettled, clientRecoveryMs, 4 * pollMs);
     if ((await look()).fates.unprocessed.length > 0) await this.#awaits(() => false, settleMs);
-    return (await look()).fates;
+    const log = await this.#readLog();
+    const { ambiguous } = messageIds(history.sent, tap.sends);
+    if (ambiguous !== undefined)
+      throw new Inconclusive(
+        `One message has several keys that the program reported as ids (${oneLine(ambiguous.join(', '))}), so its messages cannot be told apart. Give the ids a prefix that no other key has.`,
+      );
+    const { cluster, replicas, options } = this.#trial;
+    return saved<ProgramEvidence>(options.evidenceFolder, {
+      type: 'program',
+      group: groupEvidence(this.#trial),
+      events: history,
+      traffic: { sends: tap.sends, deliveries: tap.deliveries },
+      log,
+      period,
+      waitsForAll: replicas.every((one) => isOn(cluster.configOf(one).allAckInSyncStateSet)),
+      limits: this.limits,
+    });
   }
 
   async #readLog(): Promise<StoredPlace[]> {
@@ -211,23 +237,6 @@ export class ProgramWorkload implements AsyncDisposable {
   async #groupOffsets(): Promise<Readonly<Record<number, number>>> {
     const { address } = await this.#trial.listedMaster();
     return (await this.#trial.operator.consumerOffsets(address))[`${topic}@${stockGroup}`] ?? {};
-  }
-
-  /** Writes the sends that reached the brokers into the evidence. */
-  async #recordAttempts(): Promise<readonly SendAttempt[]> {
-    const { history, tap } = this.#program;
-    await using ledger = createLedger(this.#trial.options.evidenceFolder);
-    for (const [key, sends] of history.byId(tap.sends))
-      for (const [i, { names: _names, broker: _broker, ...send }] of sends.entries())
-        ledger.attempted({
-          producer: 'program',
-          key: key!,
-          attemptNo: i + 1,
-          topic,
-          brokerName: this.#trial.group,
-          ...send,
-        });
-    return ledger.attempts;
   }
 
   /** Like `polls`, but throws if the program or a server has exited. */

@@ -1,12 +1,16 @@
 import path from 'node:path';
 import { ConditionFailure, Inconclusive, ScenarioError } from '../../../base/errors.ts';
+import { checkTopic } from '../../assertions/messages/topic-check.ts';
 import { awaitGroupOnline } from '../../assertions/roles/group.ts';
-import { noAcknowledgedLoss, nothingInvented } from '../../check/messages.ts';
+import type { Violation } from '../../check/ledger.ts';
+import { nothingInvented } from '../../check/messages.ts';
 import { faultText } from '../../cluster/fault-list.ts';
 import { writeRecovery } from '../../run/recovery.ts';
 import { assertNoViolations } from '../../run/violations.ts';
 import { drain } from '../../traffic/drain.ts';
+import type { MessageSource } from '../../trial/message-source.ts';
 import type { Trial } from '../../trial/trial.ts';
+import { checkPresence, keysOf } from '../../verdict/presence.ts';
 import { duplicateCount } from '../checker.ts';
 import { ClientPair } from '../client-pair.ts';
 import type { StockClient } from '../client-program.ts';
@@ -27,8 +31,9 @@ export async function prepareProxyClient(): Promise<StockClient> {
 }
 
 /** Runs Apache's Proxy in front of a trial's group, with a stock gRPC producer and consumer, and checks their messages. */
-export class ProxyWorkload implements AsyncDisposable {
+export class ProxyWorkload implements MessageSource, AsyncDisposable {
   readonly #trial: Trial;
+  #isChecked = false;
   #work: { readonly client: StockClient; readonly pair: ClientPair; readonly run: IsolatedRun } | null = null;
   #proxy: AsyncDisposable | null = null;
   #killedAtMs: number | null = null;
@@ -101,12 +106,21 @@ export class ProxyWorkload implements AsyncDisposable {
     const log = await drain(operator, stockTopic.topicName, 'verdict');
     const text = `${messages} messages in ${attempts.length} sends; ${log.length} readable, ${deliveries.length} delivered, ${duplicateCount(deliveries)} of them duplicates`;
     options.observe('ledger', messages, text);
-    const violations = [
-      ...noAcknowledgedLoss(attempts, log),
-      ...noAcknowledgedLoss(attempts, deliveries),
-      ...nothingInvented(attempts, [...deliveries, ...log]),
-    ];
+    this.#isChecked = true;
+    const found = keysOf(log).intersection(keysOf(deliveries));
+    const lost = checkPresence(options.evidenceFolder, { kind: 'message', sent: attempts, found });
+    const violations = [...lost, ...nothingInvented(attempts, [...deliveries, ...log])];
     assertNoViolations(violations, options.evidenceFolder);
+  }
+
+  get hasUnchecked(): boolean {
+    return !this.#isChecked && (this.#work?.pair.ledger.tally.count('SEND_OK') ?? 0) > 0;
+  }
+
+  async checkRemaining(isHealthy: boolean): Promise<readonly Violation[]> {
+    this.#isChecked = true;
+    await this.#running.pair[Symbol.asyncDispose]();
+    return await checkTopic(this.#trial, stockTopic.topicName, this.#running.pair.ledger.attempts, isHealthy);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

@@ -34,6 +34,8 @@ export interface DelayedCheck {
   /** The number of retries that brokers accepted. */
   readonly retries: number;
   readonly violations: readonly Violation[];
+  /** The keys that arrived. */
+  readonly arrived: ReadonlySet<string>;
 }
 
 /** Sends delayed messages and retries some, so that masters keep appending to their logs after writes have been forbidden. */
@@ -49,6 +51,10 @@ export class DelayedLoad implements AsyncDisposable {
   constructor(site: Site, plan: UpgradePlan, seed: number, evidenceFolder: string) {
     [this.#site, this.#plan, this.#seed, this.#evidenceFolder] = [site, plan, seed, evidenceFolder];
     this.#consumer = new RetryingConsumer(site, retryLevelOf(plan));
+  }
+
+  get acknowledged(): string[] {
+    return wantedTimers(this.#rounds.flat());
   }
 
   on(): void {
@@ -81,8 +87,10 @@ export class DelayedLoad implements AsyncDisposable {
     const unretried = () => [...retries].flatMap(([key, isReceived]) => (isReceived ? [] : { key }));
     const retryMs = 1000 * Number.parseInt(defaultLevels[retryLevelOf(this.#plan) - 1]!, 10);
     const lastDueMs = missing.reduce((last, { dueMs }) => Math.max(last, dueMs), Date.now() + retryMs);
+    let arrived = new Set<string>();
     const poll = async () => {
       const [atMs, keys] = [Date.now(), drainsStores(this.#plan) ? received : await read()];
+      arrived = arrived.union(keys);
       missing = missing.filter(({ key }) => !keys.has(key));
       return missing.length + unretried().length === 0 || atMs > lastDueMs + overdueMs;
     };
@@ -92,7 +100,7 @@ export class DelayedLoad implements AsyncDisposable {
       ...violationsOf('timer-delivered', missing, 'acknowledged delayed messages were not delivered'),
       ...violationsOf('timer-delivered', unretried(), 'acknowledged retries were not delivered'),
     ];
-    return { acknowledged: wanted.size, retries: retries.size, violations };
+    return { acknowledged: wanted.size, retries: retries.size, violations, arrived };
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

@@ -14,6 +14,7 @@ import { drainBroker } from '../../traffic/drain.ts';
 import type { Ledger } from '../../traffic/ledger-files.ts';
 import { readerGroup, Traffic } from '../../traffic/traffic.ts';
 import { type Deadline, until } from '../../../base/waiting/until.ts';
+import { keysOf } from '../../verdict/presence.ts';
 import type { Load, LoadConsumer, LoadCounts } from './load.ts';
 import { isRunning, roleModeOf, type Site, type SiteMember } from '../site.ts';
 import type { UpgradePlan } from '../plan-file.ts';
@@ -41,6 +42,7 @@ export interface MessageCheck extends LedgerCheck {
   /** The number of redeliveries of a message from the same offset. */
   readonly repeated: number;
   readonly figures: MessageCounts;
+  
   /** The number of acknowledged delayed messages, or why none were sent. */
   readonly delayed?: number | string;
   /** The number of retries that brokers accepted. Absent without delayed messages. */
@@ -93,6 +95,11 @@ export class UpgradeLoad implements Load, AsyncDisposable {
     return this.#ledger.attempts;
   }
 
+  /** The keys of the acknowledged delayed messages. */
+  get delayedKeys(): readonly string[] {
+    return this.#delayed instanceof DelayedLoad ? this.#delayed.acknowledged : [];
+  }
+
   get figures(): LoadCounts {
     const { attempts, deliveries, tally } = this.#ledger;
     return {
@@ -129,10 +136,11 @@ export class UpgradeLoad implements Load, AsyncDisposable {
 
   /**
    * Stops the producers, waits for consumers to catch up, reads every master, and compares the result with the ledger.
+   * `found` has the keys of the ordinary and delayed messages that were read.
    * @param goesOn keep the consumer running, so that producers can start again
    * @param owedUntilMs do not wait for in-sync replicas to have messages acknowledged after this time
    */
-  async checkMessages(goesOn = false, owedUntilMs = Infinity): Promise<MessageCheck & InSyncLogs> {
+  async checkMessages(goesOn = false, owedUntilMs = Infinity): Promise<MessageCheck & InSyncLogs & { readonly found: ReadonlySet<string> }> {
     await this.off();
     const log = await this.#readable();
     const skipped = await this.#undelivered(new Set(log.map(({ key }) => key)));
@@ -173,9 +181,19 @@ export class UpgradeLoad implements Load, AsyncDisposable {
     const figures = { ...this.figures, unknownStored, readable: log.length };
     const inSync = { confirmed: acknowledgedOf(this.#ledger.attempts, log), owed, replicas };
     const early = await this.#givenTooEarly(deliveries, whole, new Set(lost.map(({ key }) => key)));
-    const { overdue, ...delayed } = await this.#checkDelayed();
-    const found = [...violations, ...early, ...skippers, ...overdue];
-    return { lost, violations: found, skipped, repeated, figures, ...delayed, text, ...inSync };
+    const { overdue, arrived = [], ...delayed } = await this.#checkDelayed();
+    const found = keysOf(whole).union(new Set(arrived));
+    return {
+      lost,
+      found,
+      violations: [...violations, ...early, ...skippers, ...overdue],
+      skipped,
+      repeated,
+      figures,
+      ...delayed,
+      text,
+      ...inSync,
+    };
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -188,14 +206,16 @@ export class UpgradeLoad implements Load, AsyncDisposable {
     return this.#traffic.ledger;
   }
 
-  async #checkDelayed(): Promise<Pick<MessageCheck, 'delayed' | 'retries'> & { overdue: readonly Violation[] }> {
+  async #checkDelayed(): Promise<
+    Pick<MessageCheck, 'delayed' | 'retries'> & { overdue: readonly Violation[]; arrived?: ReadonlySet<string> }
+  > {
     if (!(this.#delayed instanceof DelayedLoad)) return { delayed: this.#delayed, overdue: [] };
     const read = async () => {
       const logs = await Promise.all(this.#runningGroups.map((group) => this.#messagesOf(group, delayedTopic)));
       return new Set(logs.flat().map(({ key }) => key));
     };
-    const { acknowledged, retries, violations } = await this.#delayed.check(read, this.#options.deadline);
-    return { delayed: acknowledged, retries, overdue: violations };
+    const { acknowledged, retries, violations, arrived } = await this.#delayed.check(read, this.#options.deadline);
+    return { delayed: acknowledged, retries, overdue: violations, arrived };
   }
 
   /** Every message of the topic on the masters of running groups, once all are visible. */

@@ -1,5 +1,6 @@
 import type { ScenarioEvidence } from '../evidence.ts';
 import { failurePointOf } from '../failure.ts';
+import { accountText, allowanceTexts } from '../text/message-account.ts';
 import { plainFailure } from '../text/plain-failure.ts';
 import { replayCommand } from '../replay.ts';
 import type { LedgerSummary, RunReport, ScenarioResult, StepResult } from '../types.ts';
@@ -22,7 +23,7 @@ export function renderScenario(
   const failure = failurePointOf(scenario, evidence);
   const timeline = evidence === null ? '' : renderTimeline(scenario, evidence.timeline, evidence.attempts, failure);
   const body = `${failure === null ? '' : renderCause(scenario, failure)}${renderRuns(scenario)}<p class="again"><small>${escape(uri)}:${line}</small><br>Run it again: ${copyableCommand(replayCommand(report, scenario))}</p>
-${timeline === '' ? '' : `<h4>Timeline</h4>${timeline}`}${failure === null ? '' : renderSurroundings(scenario, failure, evidence, budget)}${renderLedger(scenario.ledger)}${renderRecovery(scenario)}${renderObservations(scenario)}${renderSteps(scenario.steps)}${renderFiles(scenario, evidence)}`;
+${timeline === '' ? '' : `<h4>Timeline</h4>${timeline}`}${failure === null ? '' : renderSurroundings(scenario, failure, evidence, budget)}${renderAccount(scenario)}${renderLedger(scenario.ledger)}${renderRecovery(scenario)}${renderObservations(scenario)}${renderSteps(scenario.steps)}${renderFiles(scenario, evidence)}`;
   return `<details class="sc" id="${scenarioAnchor(scenario)}" data-v="${verdict}"><summary>${badge(verdict, verdictLabel(scenario))} <span class="nm">${escape(name)}</span> <small>${escape(requirements.join(' '))} · ${durationText(durationMs)}</small></summary>
 ${lazyMarkup(body)}</details>`;
 }
@@ -37,11 +38,16 @@ function renderRuns({ runs = [] }: ScenarioResult): string {
   return `<h4>It ran twice, the second time alone</h4><ol>${lines.join('')}</ol>`;
 }
 
+function renderAccount({ messages }: ScenarioResult): string {
+  if (messages === undefined) return '';
+  return `<p><b>Messages:</b> ${escape([`${accountText(messages)}.`, ...allowanceTexts(messages)].join(' '))}</p>`;
+}
+
 function renderLedger(ledger: LedgerSummary | null): string {
   if (ledger === null) return '';
   const { attempts, acknowledged, stored, refused, unknown, delivered } = ledger;
   const half = stored === 0 ? '' : `, ${stored} stored but not flushed or replicated in time`;
-  return `<p><b>Messages:</b> ${counted(attempts, 'send')}: ${acknowledged} acknowledged${half}, ${refused} refused, ${unknown} timed out; consumers received ${delivered.toLocaleString('en')}.</p>`;
+  return `<p><b>Ordinary traffic:</b> ${counted(attempts, 'send')}: ${acknowledged} acknowledged${half}, ${refused} refused, ${unknown} timed out; consumers received ${delivered.toLocaleString('en')}.</p>`;
 }
 
 function renderObservations({ observations, startedMs }: ScenarioResult): string {

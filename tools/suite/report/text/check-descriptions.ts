@@ -59,7 +59,8 @@ export const checkDescriptions: Readonly<Record<Check, readonly [expected: strin
   'timer-once': ['a timer message is delivered once', 'timer messages are duplicated'],
   'timer-not-early': ['no timer message is delivered before its time', 'timer messages are delivered early'],
   waiting: ['each delayed message is delivered once', 'delayed messages are lost or duplicated'],
-  'pop-delivered': ['POP consumers get every message', 'POP consumers miss messages'],
+  'retry-delivered': ['a message on which a consumer failed is retried', 'failed messages are never retried'],
+'pop-delivered': ['POP consumers get every message', 'POP consumers miss messages'],
   'pop-acknowledged': [
     'a message that a POP consumer acknowledged is not delivered again',
     'acknowledged POP messages are delivered again',

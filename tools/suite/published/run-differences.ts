@@ -1,11 +1,11 @@
 import { isSameStep } from '../../lab/settings/former-steps.ts';
-import { isLossAmong, lossOf, lossText } from './loss.ts';
-import { failedStep } from './text/reason.ts';
-import { withStableKeys } from './scenarios/scenario-names.ts';
-import type { RunReport, ScenarioResult, Verdict } from './types.ts';
-import { reasonOf } from './verdict.ts';
+import { isLossAmong, lossOf, lossText } from '../report/loss.ts';
+import { failedStep } from '../report/text/reason.ts';
+import { withStableKeys } from '../report/scenarios/scenario-names.ts';
+import type { RunReport, ScenarioResult, Verdict } from '../report/types.ts';
+import { reasonOf } from '../report/verdict.ts';
 import { counted, secondsText } from '../../base/text/units.ts';
-import { verdictWords } from './verdicts.ts';
+import { verdictWords } from '../report/verdicts.ts';
 
 export interface RunComparison {
   readonly verdicts: readonly RunDifference<Verdict | null>[];

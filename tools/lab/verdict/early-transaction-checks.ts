@@ -1,8 +1,8 @@
-import type { StoredMessage } from '../../../../reference-impl/message/types.ts';
-import { type Violation, violationsOf } from '../../check/ledger.ts';
-import type { TimedDelivery } from '../../check/timers.ts';
-import type { TransactionStep } from '../../check/transactions.ts';
-import { type ReadFrom, timedDeliveryOf } from '../../traffic/deliveries.ts';
+import type { StoredMessage } from '../../../reference-impl/message/types.ts';
+import { type Violation, violationsOf } from '../check/ledger.ts';
+import type { TimedDelivery } from '../check/timers.ts';
+import type { TransactionStep } from '../check/transactions.ts';
+import { type ReadFrom, timedDeliveryOf } from '../traffic/deliveries.ts';
 
 export interface BornDelivery extends TimedDelivery {
   readonly bornMs: number;

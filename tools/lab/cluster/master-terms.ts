@@ -1,4 +1,4 @@
-import type { Timed } from '../../run/timeline.ts';
+import type { Timed } from '../run/timeline.ts';
 
 /** A time during which one broker was the master of its group, possibly over several epochs. */
 export interface MasterTerm {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { TransactionStep } from '../../check/transactions.ts';
+import type { TransactionStep } from '../check/transactions.ts';
 import { earlyTransactionChecks, type BornDelivery } from './early-transaction-checks.ts';
 
 const bornMs = 5_000;

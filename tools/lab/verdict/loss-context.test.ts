@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { SendAttempt, Violation } from '../../check/ledger.ts';
-import type { Timed } from '../../run/timeline.ts';
+import type { SendAttempt, Violation } from '../check/ledger.ts';
+import type { Timed } from '../run/timeline.ts';
 import { withLossContext, withOrigins } from './loss-context.ts';
 
 const attempt = (answeredMs: number, port = 1) => {

@@ -1,10 +1,10 @@
-import type { MessageOrigin } from '../../../base/failure.ts';
-import { type MessageEvidence, storedBy } from '../../check/checker.ts';
-import { isLoss } from '../../check/checks.ts';
-import type { SendAttempt, Violation } from '../../check/ledger.ts';
-import { type FaultName, faults } from '../../faults/faults.ts';
-import type { RecordEvent, Timed } from '../../run/timeline.ts';
-import { masterTerms } from '../roles/master-terms.ts';
+import type { MessageOrigin } from '../../base/failure.ts';
+import { type MessageEvidence, storedBy } from '../check/checker.ts';
+import { isLoss } from '../check/checks.ts';
+import type { SendAttempt, Violation } from '../check/ledger.ts';
+import { type FaultName, faults } from '../faults/faults.ts';
+import type { RecordEvent, Timed } from '../run/timeline.ts';
+import { masterTerms } from '../cluster/master-terms.ts';
 
 type Sends = Pick<MessageEvidence, 'attempts' | 'brokerAt'>;
 
@@ -32,10 +32,16 @@ function originsOf(attempts: readonly SendAttempt[], sends: Sends, history: read
     return { attempt, broker, atMs, term: begun.findLastIndex((term) => term.broker === broker) };
   });
   const inOrder = stored.sort((a, b) => a.atMs - b.atMs);
-  return [...Map.groupBy(inOrder, ({ broker, term }) => `${broker} ${term}`).values()].map((rows) => ({
+  const successorId = (term: number) => {
+    const name = term === -1 ? undefined : terms[term + 1]?.broker;
+    const id = name && history.flatMap((event) => (event.kind === 'record' ? (event.ids?.[name] ?? []) : [])).at(-1);
+    return typeof id === 'number' ? { successorId: id } : {};
+  };
+  return Array.from(Map.groupBy(inOrder, ({ broker, term }) => `${broker} ${term}`).values(), (rows) => ({
     broker: rows[0]!.broker,
     fromMs: rows[0]!.atMs,
     untilMs: rows.at(-1)!.atMs,
+    ...successorId(rows[0]!.term),
     sends: rows.map(({ attempt }) => [attempt.sentMs, attempt.answeredMs] as const),
   }));
 }

@@ -1,0 +1,66 @@
+import { existsSync } from 'node:fs';
+import { refusalCode } from '../../../../reference-impl/client/refused.ts';
+import { ResponseCode } from '../../../../reference-impl/remoting/codes.ts';
+import { ignoreUnlessLabBug, NotYet } from '../../../base/errors.ts';
+import { isOn } from '../../../base/input/settings-file.ts';
+import { masterTerms } from '../../cluster/master-terms.ts';
+import type { PlannedServer } from '../../cluster/plan-servers.ts';
+import { keysInCommitLog } from '../../traffic/commit-log.ts';
+import { drainBroker } from '../../traffic/drain.ts';
+import type { Trial } from '../../trial/trial.ts';
+import { keysOf } from '../../verdict/presence.ts';
+import type { MasterAnswer } from '../../verdict/stored.ts';
+import { logFolder } from '../replication/replica-logs.ts';
+
+/**
+ * The master that the NameServers list or, if they still list a replaced one, its successor. Throws `NotYet` while there is none, or it is not running.
+ */
+export async function newestMaster(trial: Trial): Promise<{ readonly name: string; readonly address: string }> {
+  const { cluster, group } = trial;
+  const listed = await cluster.observer.master(group);
+  const name = lastElected(trial) ?? listed.name;
+  if (cluster.process(name).state !== 'running') throw new NotYet(`The master, ${name}, is not running.`);
+  return name === listed.name ? listed : { name, address: cluster.addressOf(cluster.server(name)) };
+}
+
+/** Reads all messages of the traffic's topic from the master; none if it lacks the topic. Call it after the producers have stopped. */
+export async function readMaster(trial: Trial): Promise<MasterAnswer> {
+  const { cluster, operator, traffic, group } = trial;
+  const { name, address } = await newestMaster(trial);
+  const from = { topic: traffic.topic, brokerName: group, address, consumer: 'verdict' };
+  const readable = await drainBroker(operator, from).catch((thrown: unknown) => {
+    if (refusalCode(thrown) === ResponseCode.TOPIC_NOT_EXIST) return [];
+    throw thrown;
+  });
+  const expected = keysOf([
+    ...traffic.ledger.attempts.filter(({ outcome }) => outcome === 'SEND_OK'),
+    ...traffic.given,
+  ]);
+  const logKeys = expected.isSubsetOf(keysOf(readable)) ? null : storedKeys(trial, cluster.server(name));
+  return { name, address, readable, logKeys, standing: await standingOf(trial, name) };
+}
+
+/** Whether a broker is still the master. A replaced one can lack its successor's messages, or have those that its successor lost. */
+export async function standingOf(trial: Trial, name: string): Promise<MasterAnswer['standing']> {
+  const { cluster, group, controllers, isElected } = trial;
+  if (!isElected) return 'confirmed';
+  await cluster.observer.pollAll();
+  const elected = lastElected(trial);
+  if (elected !== name) return elected === undefined ? 'listed' : 'replaced';
+  if (cluster.running('controller').length * 2 <= controllers.length) return 'confirmed';
+  const record = await cluster.observer.record(group).catch(ignoreUnlessLabBug);
+  return record?.masterAddress === cluster.addressOf(cluster.server(name)) ? 'confirmed' : 'listed';
+}
+
+function lastElected({ cluster, group, isElected, epochsSinceMs }: Trial): string | undefined {
+  const history = cluster.observer.history.filter(({ atMs }) => atMs >= epochsSinceMs);
+  return isElected ? masterTerms(history, group).at(-1)?.broker : undefined;
+}
+
+/** The message keys in a broker's commit log files. Null if the files may be incomplete (transient store pool) or are in DLedger format. */
+export function storedKeys(trial: Trial, server: PlannedServer, fromOffset = 0): Set<string> | null {
+  const { transientStorePoolEnable, enableDLegerCommitLog } = trial.cluster.configOf(server);
+  const folder = logFolder(trial, server);
+  if (isOn(transientStorePoolEnable) || isOn(enableDLegerCommitLog) || !existsSync(folder)) return null;
+  return keysInCommitLog(folder, trial.traffic.topic, fromOffset);
+}

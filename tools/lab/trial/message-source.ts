@@ -1,0 +1,8 @@
+import type { Violation } from '../check/ledger.ts';
+
+/** State of a trial that sends messages of its own. The final audit checks those that no step has checked. */
+export interface MessageSource {
+  readonly hasUnchecked: boolean;
+  /** Returns the losses. @param isHealthy whether the group has a master, so that waiting makes sense */
+  checkRemaining(isHealthy: boolean): Promise<readonly Violation[]>;
+}

@@ -1,0 +1,106 @@
+// Judges the saved message checks of a scenario again, so that its verdict depends on the evidence and not only on what its steps threw.
+import type { FailureDetails } from '../../base/failure.ts';
+import { isLoss, violationsIn } from '../../lab/check/checks.ts';
+import type { Violation } from '../../lab/check/ledger.ts';
+import { violationFailure } from '../../lab/run/violations.ts';
+import { judgeProgram, type ProgramEvidence } from '../../lab/stock-clients/program/program-verdict.ts';
+import { accountOf, addsUp, type Judgement, type MessageAccount } from '../../lab/verdict/account.ts';
+import { readAcknowledged, readChecks } from '../../lab/verdict/evidence-file.ts';
+import { judgePending, type PendingEvidence } from '../../lab/verdict/pending.ts';
+import { judgePresence, type PresenceEvidence } from '../../lab/verdict/presence.ts';
+import { judgeStored, type StoredEvidence } from '../../lab/verdict/stored.ts';
+import { failedSteps, failureFieldsOf, worstVerdict } from './decide.ts';
+import { detailsOfStep } from './failure-details.ts';
+import { accountText } from './text/message-account.ts';
+import type { ScenarioResult, StepResult, Verdict } from './types.ts';
+
+export type CheckEvidence = StoredEvidence | PresenceEvidence | PendingEvidence | ProgramEvidence;
+
+export interface MessageRecord {
+  readonly acknowledged: ReadonlySet<string>;
+  readonly checks: readonly CheckEvidence[];
+}
+
+/** Cucumber times steps with a monotonic clock, which can drift from the time of day. */
+const clockSkewMs = 100;
+
+export function readMessageRecord(folder: string): MessageRecord {
+  return { acknowledged: readAcknowledged(folder), checks: readChecks(folder) as CheckEvidence[] };
+}
+
+export function judgeCheck(evidence: CheckEvidence): Judgement {
+  if (evidence.type === 'stored') return judgeStored(evidence);
+  if (evidence.type === 'pending') return judgePending(evidence);
+  return evidence.type === 'presence' ? judgePresence(evidence) : judgeProgram(evidence);
+}
+
+/**
+ * Adds the account of the messages to a result. A violation that no step reported fails the step of its check. The result is
+ * inconclusive if the counts do not add up, or if it would pass with unchecked messages.
+ */
+export function withMessageVerdict(result: ScenarioResult, { acknowledged, checks }: MessageRecord): ScenarioResult {
+  if (acknowledged.size + checks.length === 0) return result;
+  const judgements = checks.map(judgeCheck);
+  const messages = accountOf(acknowledged, judgements);
+  const steps = judgements.reduce(
+    (all, { violations }, i) => withViolations(all, violations, checks[i]!.atMs),
+    result.steps,
+  );
+  const gap = gapIn(messages, result.verdict === 'pass' && steps === result.steps);
+  if (gap === null && steps === result.steps) return { ...result, messages };
+  const all =
+    gap === null
+      ? steps
+      : [
+          ...steps,
+          failedWith(auditStep(steps), { kind: 'error', id: 'message-account', message: gap }, 'inconclusive'),
+        ];
+  const failed = failedSteps(all);
+  return { ...result, messages, steps: all, verdict: worstVerdict(failed), ...failureFieldsOf(failed[0]!) };
+}
+
+function withViolations(
+  steps: readonly StepResult[],
+  violations: readonly Violation[],
+  atMs: number,
+): readonly StepResult[] {
+  if (violations.length === 0) return steps;
+  const since = steps.filter(({ endedMs, status }) => endedMs >= atMs - clockSkewMs && status !== 'SKIPPED');
+  const step = since.find(({ endedMs }) => endedMs >= atMs);
+  const reported = new Set(
+    failedSteps(since)
+      .flatMap((one) => violationsIn(detailsOfStep(one)))
+      .map(({ check }) => check),
+  );
+  // The final audit sets aside violations that are known issues, or consequences of a failed step, but never a loss.
+  const isOfAudit = step === undefined || step.kind === 'Hook';
+  const missed = violations.filter((one) => !reported.has(one.check) && (!isOfAudit || isLoss(one)));
+  if (missed.length === 0) return steps;
+  const details = violationFailure(missed);
+  return step?.status === 'PASSED'
+    ? steps.with(steps.indexOf(step), failedWith(step, details, 'fail'))
+    : [...steps, failedWith(auditStep(steps), details, 'fail')];
+}
+
+function gapIn(messages: MessageAccount, hasPassed: boolean): string | null {
+  if (!addsUp(messages)) return `The counts do not add up, which is an error of Switchlab: ${accountText(messages)}.`;
+  return hasPassed && messages.unchecked + messages.lost > 0
+    ? `Not every acknowledged message could be checked: ${accountText(messages)}.`
+    : null;
+}
+
+function auditStep(steps: readonly StepResult[]): StepResult {
+  return {
+    kind: 'Hook',
+    keyword: 'Hook',
+    text: '',
+    status: 'PASSED',
+    endedMs: steps.at(-1)?.endedMs ?? 0,
+    durationMs: 0,
+    message: null,
+  };
+}
+
+function failedWith(step: StepResult, failureDetails: FailureDetails, verdict: Verdict): StepResult {
+  return { ...step, status: 'FAILED', message: failureDetails.message, failureDetails, verdict };
+}
