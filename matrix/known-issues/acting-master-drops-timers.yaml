@@ -28,6 +28,7 @@ proof:
 shows:
   - scenarios: [acting-master-timers-no-target]
     steps: [the other group gets each of these timer messages once]
+    loses: { key: 'timer-\d' }
     failure:
-      - { kind: timeout, id: [timers-forwarded], fields: { arrived: '[0-7]' } }
+      - { kind: violation, check: [timer-delivered] }
 note: The report was closed without a fix. The workaround was derived from the source and not tested.

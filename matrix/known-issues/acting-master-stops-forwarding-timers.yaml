@@ -25,6 +25,7 @@ proof:
 shows:
   - scenarios: [acting-master-timers]
     steps: [the other group gets each of these timer messages once]
+    loses: { key: 'timer-\d' }
     failure:
-      - { kind: timeout, id: [timers-forwarded], fields: { arrived: '[1-7]' } }
+      - { kind: violation, check: [timer-delivered] }
 note: The scenario shows the exception after a successful write, which the second reference reports.

@@ -65,11 +65,11 @@ shows:
       - { kind: timeout, id: [sends-wait-for-member] }
     sometimes: true
   # The period begins when the master drops a slave whose connection has closed, and ends when the controllers have agreed. A master
-  # that adds a slave logs the same line, after "has caught up".
+  # that adds a slave logs the same line, after "has caught up". The smaller set must lack the replica that is elected.
   - loses:
       sent: { from: Begin to change to master, to: 'Begin to change to slave|$' }
       acknowledged:
-        from: 'Notify the syncStateSet has been changed into(?<!has caught up.*\n.*)'
+        from: 'Notify the syncStateSet has been changed into(?<!has caught up.*\n.*) \[(?:\d+\]|(?![\d, ]*\b{successor}\b))'
         to: 'SyncStateSet changed from|Begin to change to master|$'
     failure:
       - { kind: violation, check: [no-acknowledged-loss, given-out-stays, one-value-per-place] }

@@ -1,6 +1,9 @@
+import path from 'node:path';
+import { globSync, readFileSync } from 'node:fs';
 import { execa } from 'execa';
 import { Inconclusive } from './errors.ts';
 import { projectRoot } from './paths/project-root.ts';
+import { forbidsRetry, type RetriedReport } from './retry-rule.ts';
 
 interface CommandOptions {
   readonly cwd?: string;
@@ -25,7 +28,8 @@ export function startCommand(args: readonly string[], options: CommandOptions = 
 
 /**
  * Starts a program that has Switchlab's exit codes, by default in the project's root. The result rejects with `Error` after a crash,
- * which has the exit code of an ordinary result, and with `Inconclusive` after exit code 2, so that the job gets another attempt.
+ * which has the exit code of an ordinary result, and with `Inconclusive` after exit code 2, so that the job gets another attempt,
+ * unless the report has a failure or missing messages.
  */
 export function startProgram(program: string, args: readonly string[], options: CommandOptions = {}) {
   const { cwd = projectRoot, env, detached = false, expectsInconclusive = false } = options;
@@ -41,8 +45,11 @@ export function startProgram(program: string, args: readonly string[], options: 
     if (exitCode === undefined && signal === undefined) throw new Error(message);
     if (crashSignals.has(signal) || ((exitCode === 1 || exitCode === 2) && crashOutput.test(stderr)))
       throw new Error(`${escapedCommand} crashed:\n${all}`);
-    if (exitCode === 2 && !expectsInconclusive) throw new Inconclusive(`${escapedCommand} exited with 2:\n${all}`);
-    return ended;
+    if (exitCode !== 2 || expectsInconclusive) return ended;
+    const Failure = reportsNamedIn(all, [cwd, env?.INIT_CWD ?? process.env.INIT_CWD ?? cwd]).some(forbidsRetry)
+      ? Error
+      : Inconclusive;
+    throw new Failure(`${escapedCommand} exited with 2:\n${all}`);
   });
   // A test may await the result long after the exit, and Node would report the rejection as unhandled.
   result.catch(() => undefined);
@@ -54,4 +61,11 @@ export function startProgram(program: string, args: readonly string[], options: 
     /** Resolves at the exit and never rejects, which suits cleanup code. */
     exited: child.then(() => undefined),
   });
+}
+
+/** The reports at or below each page whose path a command printed, relative to one of these folders. */
+function reportsNamedIn(output: string, folders: readonly string[]): RetriedReport[] {
+  const pages = output.match(/\S+\/(?:report|matrix)\.html/g) ?? [];
+  const patterns = pages.flatMap((page) => folders.map((folder) => path.resolve(folder, page, '../**/report.json')));
+  return globSync(patterns).map((file) => JSON.parse(readFileSync(file, 'utf8')) as RetriedReport);
 }

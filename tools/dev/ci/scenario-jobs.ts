@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { resultsFolder } from '../../base/paths/user-folder.ts';
+import { forbidsRetry } from '../../base/retry-rule.ts';
 import type { RunReport } from '../../suite/report/types.ts';
 import { type Job, type JobResult, type JobVerdict, nodeOptions, type TestPart } from './part.ts';
 import { weights } from './weights.ts';
@@ -50,11 +51,10 @@ function resultOf(exitCode: number, run: string, startedMs: number): JobResult {
   if (report === null) return { verdict: exitCode === 3 ? 'not set up' : 'failed' };
   const { scenarios, left = 0 } = report;
   if (left > 0) return { verdict: 'failed' };
-  // `conformance` calls a scenario inconclusive if it failed and then passed, but no retry may make a failed job pass.
-  const isFlaky = scenarios.some(({ runs = [] }) => runs.some(({ verdict }) => verdict === 'fail'));
+
   const having = (...wanted: string[]) => scenarios.filter((scenario) => wanted.includes(scenario.verdict));
   return {
-    verdict: exitCode === 2 && isFlaky ? 'failed' : (verdicts[exitCode] ?? 'failed'),
+    verdict: exitCode === 2 && forbidsRetry(report) ? 'failed' : (verdicts[exitCode] ?? 'failed'),
     unpassed: having('fail', 'inconclusive').map(({ id, uri, line }) => id ?? `${uri}:${line}`),
     skipped: having('unsupported').map(
       () =>

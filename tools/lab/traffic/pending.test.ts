@@ -61,7 +61,8 @@ test(
     await Promise.all([transactions, timers, pop, retries].map((traffic) => traffic.stopSending()));
 
     const all = Object.entries({ Transactions: transactions, Timers: timers, Pop: pop, Retries: retries });
-    const waiting = () => Promise.all(all.map(async ([topic, traffic]) => waitingKeys(traffic.history, await read(topic)).length));
+    const waiting = () =>
+      Promise.all(all.map(async ([topic, traffic]) => waitingKeys(traffic.history, await read(topic)).length));
     const none = (counts: readonly number[]) => counts.every((count) => count === 0);
     await until('nothing waits any more', waiting, none, { ...deadline, pollMs: 200 });
     for (const [topic, traffic] of all) assert.deepEqual(checkPending(traffic.history, await read(topic)), [], topic);

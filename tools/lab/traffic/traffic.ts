@@ -2,6 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { type Release, releases } from '../../../reference-impl/base/release.ts';
 import type { BaseClientOptions } from '../../../reference-impl/client/operator.ts';
 import { MASTER_ID } from '../../../reference-impl/remoting/bodies/broker-data.ts';
+import type { deliveryWait } from '../../base/retry-rule.ts';
 import { sendsText } from '../check/checker.ts';
 import type { FilteredDeliveries } from '../check/filtered.ts';
 import { type Filter, sqlFilter, tagFilter } from '../check/filters.ts';
@@ -250,7 +251,7 @@ export class Traffic implements AsyncDisposable {
       'every acknowledged message is delivered',
       poll,
       all,
-      { ...this.#options.deadline, id: 'acknowledged-delivered' },
+      { ...this.#options.deadline, id: 'acknowledged-delivered' satisfies typeof deliveryWait },
       (seen) =>
         describeKeys('the consumer did not get')(seen.undelivered) +
         (seen.lastFailure === null ? '' : `, and its last error was: ${seen.lastFailure}`),

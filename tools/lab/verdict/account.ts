@@ -1,6 +1,5 @@
 import type { Violation } from '../check/ledger.ts';
 
-
 /**
  * What can become of an acknowledged message.
  *

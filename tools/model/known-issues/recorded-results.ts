@@ -64,7 +64,11 @@ const resultLine = z.strictObject({
     .optional(),
   /** The scenario failed, but not when it was rerun alone. */
   flaky: z.literal(true).optional(),
-  /** For a failure that no known issue explains: its kind, and the checks or the wait that failed. */
+  /** How many messages were lost as the settings allow. */
+  allowed: z.int().optional(),
+  /** The failures that no known issue explains, each with its kind, its check or wait, and its place. */
+  findings: z.array(z.string()).optional(),
+  /** In old results, instead of `findings`: those of the worst step, without places, separated by commas. */
   failure: z.string().optional(),
   /** Why the scenario failed, or has no result. */
   reason: z.string().optional(),

@@ -22,7 +22,7 @@ export const signature = violationSignature.extend({
 
 export type Signature = z.output<typeof signature>;
 
-/** A regular expression for a line in the log of the acknowledging broker. */
+/** A regular expression for a line in the log of the acknowledging broker. `{successor}` is the broker id of the next master. */
 const logLine = text;
 
 /** Each period from a line that matches `from` to the next that matches `to`. In `to`, `$` is the end of the log. */
@@ -37,6 +37,8 @@ export const lossMechanism = z
     inFlightAt: z.array(logLine).min(1).optional(),
     /** Text that matches this regular expression, in any log, contains the message's key or the queue's name. */
     namedBy: text.optional(),
+    /** A regular expression for the whole key, where a scenario sends particular messages to show the issue. */
+    key: text.optional(),
   })
   .refine((given) => Object.keys(given).length > 0, { error: 'needs a condition' });
 

@@ -1,6 +1,7 @@
 import { locationKey } from '../../lab/settings/endings.ts';
 import { isProvenFailure } from '../report/decide.ts';
-import { lossOf, mayHaveLost } from '../report/loss.ts';
+import { findingsOf } from '../report/findings.ts';
+import { hadMissingMessages, lossOf } from '../report/loss.ts';
 import type { ScenarioResult, ScenarioRun } from '../report/types.ts';
 import { counted } from '../../base/text/units.ts';
 
@@ -21,7 +22,7 @@ interface Again {
 
 /**
  * Reruns failed and inconclusive scenarios. A proven failure in either run stands; the rerun only tells how often it occurs. A
- * liveness failure that does not repeat is flaky. A run that could not be carried out gets the verdict of its rerun. A
+ * liveness failure that does not repeat is flaky, unless messages were missing. A run that could not be carried out gets the verdict of its rerun. A
  * scenario that has already run twice is not rerun.
  */
 export async function confirmFailures(
@@ -55,15 +56,25 @@ export function joined(first: ScenarioResult, again: ScenarioResult | undefined)
   if (isProvenFailure(again)) return { ...again, runs };
   // After a resume, an issue that has become known may explain the first run.
   if (first.verdict === 'deviates' && again.verdict !== 'fail') return { ...first, runs };
-  if (first.verdict === 'fail') return { ...first, verdict: again.verdict === 'fail' ? 'fail' : 'inconclusive', runs };
   // The rerun sends other messages, so it cannot show what became of those that were missing.
-  return mayHaveLost(first) && again.verdict !== 'fail' ? { ...first, runs } : { ...again, runs };
+  const stands = again.verdict === 'fail' || hadMissingMessages(first);
+  if (first.verdict === 'fail') return { ...first, verdict: stands ? 'fail' : 'inconclusive', runs };
+  return hadMissingMessages(first) && again.verdict !== 'fail' ? { ...first, runs } : { ...again, runs };
 }
 
 function runOf(result: ScenarioResult): ScenarioRun {
   const { verdict, startedMs, durationMs, failure, failureDetails, evidence } = result;
   const details = failureDetails && { failureDetails };
-  return { verdict, startedMs, durationMs, failure, ...details, evidence, loss: lossOf(result) };
+  return {
+    verdict,
+    startedMs,
+    durationMs,
+    failure,
+    ...details,
+    evidence,
+    loss: lossOf(result),
+    findings: findingsOf(result),
+  };
 }
 
 /** Interleaves results by feature: the first of each feature, then the second of each, and so on. */

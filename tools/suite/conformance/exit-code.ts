@@ -1,15 +1,17 @@
 import { counted } from '../../base/text/units.ts';
+import { gateEffect } from '../published/gate.ts';
 import { isProvenFailure } from '../report/decide.ts';
 import { isInvalidScenario } from '../report/invalid-scenario.ts';
 import { lossOf } from '../report/loss.ts';
 import type { RunReport, ScenarioResult } from '../report/types.ts';
+import { countUnfinished } from '../report/verdict.ts';
 
-type Results = Pick<RunReport, 'scenarios' | 'left' | 'failOn'>;
+type Results = Pick<RunReport, 'scenarios' | 'left' | 'failOn' | 'selected'>;
 
 export function exitCodeOf(report: Results): number {
-  const { scenarios, left = 0 } = report;
+  const [{ scenarios }, left] = [report, countUnfinished(report)];
   // A shard may be empty.
-  if (scenarios.length === 0) return 0;
+  if (scenarios.length === 0) return left > 0 ? 2 : 0;
   const { failing, open } = judge(report);
   if (failing.some((one) => isProvenFailure(one) || lossOf(one).answer === 'yes')) return 1;
   // An invalid feature is a usage error, and may have affected the other results.
@@ -32,16 +34,7 @@ export function gateText(report: Results): string | null {
 }
 
 /** Returns the scenarios that fail the run (`failing`), and those whose effect on it is undecided (`open`). */
-function judge({ scenarios, failOn = [] }: Results): Record<'failing' | 'open', ScenarioResult[]> {
-  const [onNew, onLoss] = [failOn.includes('new'), failOn.includes('loss')];
-  const changeOf = ({ published }: ScenarioResult) => published?.change ?? 'not-compared';
-  const fails = (one: ScenarioResult) =>
-    (onLoss && lossOf(one).answer === 'yes') ||
-    (onNew && changeOf(one) === 'new-failure') ||
-    (one.verdict === 'fail' && !(onNew && changeOf(one) === 'unchanged'));
-  const isOpen = (one: ScenarioResult) =>
-    one.verdict === 'inconclusive' ||
-    (onLoss && lossOf(one).answer === 'unknown') ||
-    (onNew && one.verdict === 'deviates' && changeOf(one) === 'not-compared');
-  return { failing: scenarios.filter(fails), open: scenarios.filter(isOpen) };
+function judge({ scenarios, failOn }: Results): Record<'failing' | 'open', ScenarioResult[]> {
+  const { fails = [], open = [] } = Object.groupBy(scenarios, (one) => gateEffect(one, failOn));
+  return { failing: fails, open };
 }

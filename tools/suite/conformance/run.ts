@@ -13,7 +13,7 @@ import { quotableCommand } from '../../lab/stock-clients/program-secrets.ts';
 import { absoluteTargets, parseTargets, type Targets, pathsOfTargets } from '../../lab/targets/targets.ts';
 import { messagesAgainFile, messagesFile, readScenarioResults } from '../report/messages.ts';
 import { withTitles } from '../report/text/report-name.ts';
-import type { NamedScenario } from '../report/scenarios/scenario-names.ts';
+import { identityOf, type NamedScenario } from '../report/scenarios/scenario-names.ts';
 import { reportSchema, type RunReport, type ScenarioResult } from '../report/types.ts';
 import { counted } from '../../base/text/units.ts';
 import { stockClientVersions } from '../../lab/stock-clients/stock-client.ts';
@@ -33,6 +33,7 @@ import { readReport } from '../report/outputs/write.ts';
 import { described } from './describe.ts';
 import { locationKey } from '../../lab/settings/endings.ts';
 import { assertValidRequest, type ConformanceRequest, tagsOf, targetListsOf } from './request.ts';
+import { earlierSelection } from './resume/selection.ts';
 import { Runner } from './runner.ts';
 import type { Screen } from './screen.ts';
 import { planEndings } from './ending-plan.ts';
@@ -71,11 +72,14 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
   const profile = request.profile ?? targets.defaultProfile;
   const intervals = new Set(Object.values(readProfile(profile).keys).flatMap((keys) => Object.keys(keys)));
   const tags = tagsOf(request, targets);
-  await assertValidRequest(request, targets, tags);
-  const selected = await selectScenarios(features, tags);
+  const run = runNameOf(request, targets, startedMs);
+  const { features: paths, had } = resumes
+    ? await earlierSelection(surroundings.folder?.path ?? runFolderOf(run), features, tags)
+    : { features, had: null };
+  await assertValidRequest({ ...request, features: paths }, targets, tags);
+  const selected = await selectScenarios(paths, tags);
   const assess = assessorOf(targets, request);
   const baseline = baselineOf(request, targets);
-  const run = runNameOf(request, targets, startedMs);
   const targetHash = hashOfTargets(request, targets);
   const inputs = inputsOf(request);
   const { parallel, computing } = parallelismOf(request, targets);
@@ -97,7 +101,12 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
   const hashes = new Map(selection.map((scenario) => [locationKey(scenario), scenario.hash]));
   // Before the shard is chosen, so that a scenario has the same ending however the run is split.
   const endings = planEndings(selection, seed, intervals);
-  const scenarios = planScenarios(selection, shard, profile);
+  // A resumed shard keeps its scenarios, even if the selection would now be split differently.
+  const scenarios =
+    shard !== null && had !== null
+      ? planScenarios(selection.filter(had), null, profile)
+      : planScenarios(selection, shard, profile);
+  const identities = scenarios.map(identityOf);
   // A new run starts with an empty folder, so that results of the previous run are not mistaken for its own.
   const folder =
     surroundings.folder ??
@@ -106,7 +115,13 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
   await reapOrphans();
   const earlier = resumes ? reopenRun(folder, targetHash, scenarios) : null;
   appendToJournal(runFolder, {
-    part: { request: { ...request, name: run }, targetHash, startedMs, hashes: Object.fromEntries(hashes) },
+    part: {
+      request: { ...request, name: run },
+      targetHash,
+      startedMs,
+      selected: identities,
+      hashes: Object.fromEntries(hashes),
+    },
   });
   const results = new RunResults(assess, runFolder);
   for (const entry of earlier?.results ?? []) results.add(entry);
@@ -144,6 +159,7 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
       seed,
       selection: { features, tags: request.tags },
       shard,
+      selected: identities,
       startedMs: earlier?.startedMs ?? startedMs,
       durationMs: (earlier?.durationMs ?? 0) + Date.now() - startedMs,
       hardware: hardwareText(),

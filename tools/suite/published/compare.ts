@@ -3,6 +3,7 @@ import { inheritedRelease } from '../../lab/targets/target.ts';
 import type { Targets } from '../../lab/targets/targets.ts';
 import { listedReleases, newestFirst } from '../../model/known-issues/apache-releases.ts';
 import type { RecordedResult } from '../../model/known-issues/recorded-results.ts';
+import { withoutPlace } from '../report/findings.ts';
 import { isLossAmong, type LossPart } from '../report/loss.ts';
 import { withStableKeys } from '../report/scenarios/scenario-names.ts';
 import type { PublishedChange, RunReport, ScenarioResult } from '../report/types.ts';
@@ -55,9 +56,10 @@ function nearestTo(version: string, published: readonly PublishedRelease[]): Pub
 }
 
 export function changeOf(before: Standing | undefined, now: RecordedResult): PublishedChange {
-  const isSameScenario = ({ hash }: RecordedResult) =>
-    hash === undefined || now.hash === undefined || hash === now.hash;
-  const earlier = before?.results.filter((one) => isDecided(one) && isSameScenario(one)) ?? [];
+  const decided = before?.results.filter(isDecided) ?? [];
+  // A result without a hash may be of an older text of the scenario, so it counts only if there is no other.
+  const current = decided.filter(({ hash }) => hash === now.hash || now.hash === undefined);
+  const earlier = current.length > 0 ? current : decided.filter(({ hash }) => hash === undefined);
   if (before === undefined || earlier.length === 0 || !isDecided(now)) return 'not-compared';
   if (!hasFailed(now)) {
     if (!earlier.some(hasFailed)) return 'unchanged';
@@ -65,12 +67,20 @@ export function changeOf(before: Standing | undefined, now: RecordedResult): Pub
     const isRepeated = earlier.some((one) => hasFailed(one) && (one.steps !== 'pass' || one.ending === now.ending));
     return before.dependsOnTiming || !isRepeated ? 'passed-this-time' : 'fixed';
   }
-  if (now.verdict === 'fail' && earlier.every(({ failure }) => failure !== now.failure)) return 'new-failure';
+  const isOld = (finding: string) =>
+    earlier.some((one) => one.findings?.includes(finding) ?? oldFindings(one).includes(withoutPlace(finding)));
+  if (now.verdict === 'fail' && (now.findings ?? oldFindings(now)).some((one) => !isOld(one))) return 'new-failure';
+  // Old reports do not name their known issues.
+  if (now.verdict === 'deviates' && now.issues === undefined && !earlier.some(hasFailed)) return 'new-failure';
   // Ignore the known issues of the final audit, which vary with the ending and with timing. The audit's losses are compared below.
   const inSteps = now.issues?.filter((id) => !now.inAudit?.includes(id)) ?? [];
   if (inSteps.some((id) => earlier.every(({ issues }) => !issues?.includes(id)))) return 'new-failure';
   const changes = new Set(lossChanges(earlier, now));
   return (['new-failure', 'not-compared'] as const).find((change) => changes.has(change)) ?? 'unchanged';
+}
+
+function oldFindings({ verdict, failure = '' }: RecordedResult): string[] {
+  return verdict === 'fail' ? failure.split(', ') : [];
 }
 
 function lossChanges(earlier: readonly RecordedResult[], now: RecordedResult): PublishedChange[] {

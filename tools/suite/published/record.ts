@@ -1,9 +1,8 @@
 // Converts a report to the compact form of `matrix/results`.
 import { auditNotes } from '../../lab/audit/notes.ts';
 import type { RecordedResult, RecordedRun } from '../../model/known-issues/recorded-results.ts';
-import { failureParts } from '../../model/known-issues/signature.ts';
 import { verdictOfSteps } from '../report/decide.ts';
-import { detailsOf } from '../report/failure-details.ts';
+import { findingsOf } from '../report/findings.ts';
 import { endingOf, lossOf } from '../report/loss.ts';
 import { withStableKeys } from '../report/scenarios/scenario-names.ts';
 import { shortened } from '../report/text/readable-json.ts';
@@ -34,19 +33,12 @@ export function compactResult(result: ScenarioResult, key = result.id ?? ''): Re
     ...(noted.length === 0 ? {} : { noted }),
     ...(answer === 'no' ? {} : { loss: answer }),
     ...(parts.length === 0 ? {} : { losses: [...parts] }),
+    ...(result.messages?.allowed ? { allowed: result.messages.allowed } : {}),
     ...(isFlaky(result) ? { flaky: true } : {}),
-    ...(verdict === 'fail' ? { failure: failureKey(result) } : {}),
+    ...(verdict === 'fail' ? { findings: findingsOf(result) } : {}),
     ...(isExplained ? {} : { reason: shortened(reasonOf(result), reasonLengthMax) }),
     ...(commit === undefined ? {} : { commit }),
   };
-}
-
-/** Equal for two failures of the same kind, in the same checks or wait: `violation no-acknowledged-loss`. */
-function failureKey(result: ScenarioResult): string {
-  const parts = failureParts(detailsOf(result)).map(({ kind, check, id }) =>
-    [kind, check, id].filter(Boolean).join(' '),
-  );
-  return [...new Set(parts)].sort().join(', ');
 }
 
 export function compactRun(report: RunReport, about: Pick<RecordedRun, 'release' | 'purpose' | 'role'>): RecordedRun {

@@ -1,3 +1,4 @@
+// Lists how two runs differ. The gate's comparison decides what is worse, with the first run as the baseline.
 import { isSameStep } from '../../lab/settings/former-steps.ts';
 import { isLossAmong, lossOf, lossText } from '../report/loss.ts';
 import { failedStep } from '../report/text/reason.ts';
@@ -6,6 +7,8 @@ import type { RunReport, ScenarioResult, Verdict } from '../report/types.ts';
 import { reasonOf } from '../report/verdict.ts';
 import { counted, secondsText } from '../../base/text/units.ts';
 import { verdictWords } from '../report/verdicts.ts';
+import { baselineOfRun, compared } from './compare.ts';
+import { gateEffect } from './gate.ts';
 
 export interface RunComparison {
   readonly verdicts: readonly RunDifference<Verdict | null>[];
@@ -13,8 +16,10 @@ export interface RunComparison {
   readonly durations: readonly RunDifference<number>[];
   /** Losses that the first run did not have, or had in another phase, or had much smaller. */
   readonly losses: readonly RunDifference<string>[];
-  /** Whether there is such a loss, a verdict got worse, or a scenario is missing from the second run. */
+  /** Whether there is such a loss, a new failure, or a scenario that the second run lacks or did not decide. */
   readonly worse: boolean;
+  /** The scenarios that make it so. */
+  readonly worseIn: readonly string[];
 }
 
 /** One difference in one scenario. A null verdict means that the scenario is not in that run. */
@@ -28,7 +33,6 @@ export interface RunDifference<T> {
   readonly reason?: string;
 }
 
-const rank: Readonly<Record<string, number>> = { pass: 0, deviates: 1, unsupported: 2, inconclusive: 3, fail: 4 };
 /** Smaller changes of duration are noise on a shared machine. */
 const durationFactor = 1.5;
 const durationLeastMs = 2_000;
@@ -53,6 +57,12 @@ export function compareRuns(a: RunReport, b: RunReport): RunComparison {
     .map((key) => verdictChange(nameOf(key), before.get(key), after.get(key)))
     .filter(({ from, to }) => from !== to);
   const losses = both.flatMap(({ name, from, to }) => lossChange(name, from, to));
+  const changed = new Set([...verdicts, ...losses].map(({ scenario }) => scenario));
+  const judged = withStableKeys(compared(b.scenarios, baselineOfRun(a))).filter(([key, result]) => {
+    const effect = gateEffect(result, ['new']);
+    return effect === 'fails' || (effect === 'open' && before.has(key) && changed.has(nameOf(key)));
+  });
+  const worseIn = [...judged.map(([key]) => key), ...[...before.keys()].filter((key) => !after.has(key))].map(nameOf);
   return {
     verdicts,
     losses,
@@ -63,7 +73,8 @@ export function compareRuns(a: RunReport, b: RunReport): RunComparison {
     durations: both
       .filter(({ from, to }) => differs(from.durationMs, to.durationMs, durationFactor, durationLeastMs))
       .map(({ name, from, to }) => ({ scenario: name, what: 'ms', from: from.durationMs, to: to.durationMs })),
-    worse: losses.length > 0 || verdicts.some(({ from, to }) => isWorse(from, to)),
+    worse: worseIn.length > 0,
+    worseIn,
   };
 }
 
@@ -78,24 +89,17 @@ function lossChange(scenario: string, a: ScenarioResult, b: ScenarioResult): Run
   return [{ scenario, what: 'lost', from: lossText(before) || 'none', to: lossText(after) }];
 }
 
-function isWorse(from: Verdict | null, to: Verdict | null): boolean {
-  if (from === null) return to === 'fail';
-  return to === null || rank[to]! > rank[from]!;
-}
-
-export function renderComparison({ verdicts, losses, observed, durations }: RunComparison): string {
-  const worse = verdicts.filter(({ from, to }) => isWorse(from, to));
-  const rest = verdicts.filter(({ from, to }) => !isWorse(from, to));
+export function renderComparison({ verdicts, losses, observed, durations, worseIn }: RunComparison): string {
+  const worse = verdicts.filter(({ scenario }) => worseIn.includes(scenario));
+  const rest = verdicts.filter((one) => !worse.includes(one));
+  const others = worseIn.filter((name) => [...worse, ...losses].every(({ scenario }) => scenario !== name));
   const word = (verdict: Verdict | null) => (verdict === null ? 'not in this run' : verdictWords[verdict]);
   const result = ({ scenario, from, to, reason }: RunDifference<Verdict | null>) =>
     `  ${word(from)} -> ${word(to)}  ${scenario}${reason === undefined ? '' : `\n    ${reason}`}`;
   const part = (title: string, lines: readonly string[]) => (lines.length === 0 ? [] : ['', title, ...lines]);
   return [
-    answerOf(
-      new Set([...worse, ...losses].map(({ scenario }) => scenario)).size,
-      verdicts.length + observed.length + durations.length,
-    ),
-    ...part('Worse', worse.map(result)),
+    answerOf(worseIn.length, verdicts.length + observed.length + durations.length),
+    ...part('Worse', [...worse.map(result), ...others.map((name) => `  fails in a new way  ${name}`)]),
     ...part(
       'More lost messages',
       losses.map(({ scenario, from, to }) => `  ${from} -> ${to}  ${scenario}`),

@@ -8,6 +8,7 @@ import {
 } from '../../model/known-issues/recorded-results.ts';
 import { namesScenario } from '../report/credit.ts';
 import { refersTo } from '../report/scenarios/scenario-ids.ts';
+import { verdictRank, verdicts } from '../report/verdicts.ts';
 
 /** The worst result that a scenario had on a release. A later pass does not cancel a failure. */
 export interface Standing extends RecordedResult {
@@ -25,16 +26,16 @@ export interface PublishedRelease {
   readonly standings: ReadonlyMap<string, Standing>;
 }
 
-const worstFirst = ['fail', 'deviates', 'pass', 'inconclusive', 'unsupported'] as const;
+type Outcome = Pick<RecordedResult, 'verdict' | 'loss'>;
 
 /** Orders results by severity; lower is worse. Data loss comes first, and inconclusive and unsupported results come last. */
-export function rankOf({ verdict, loss }: Pick<RecordedResult, 'verdict' | 'loss'>): number {
-  return worstFirst.indexOf(verdict) + (loss === 'yes' ? 0 : worstFirst.length);
+export function rankOf({ verdict, loss }: Outcome): number {
+  const tier = loss === 'yes' ? 0 : isDecided({ verdict }) ? 1 : 2;
+  return tier * verdicts.length + verdictRank(verdict);
 }
 
-export const hasFailed = ({ verdict, loss }: RecordedResult) =>
-  verdict === 'fail' || verdict === 'deviates' || loss === 'yes';
-export const isDecided = (result: RecordedResult) => result.verdict === 'pass' || hasFailed(result);
+export const hasFailed = ({ verdict, loss }: Outcome) => verdict === 'fail' || verdict === 'deviates' || loss === 'yes';
+export const isDecided = (result: Outcome) => result.verdict === 'pass' || hasFailed(result);
 
 /** Newest first. */
 export function publishedReleases(runs = recordedRuns()): PublishedRelease[] {

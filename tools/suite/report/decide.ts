@@ -4,10 +4,9 @@ import { isLoss, isSafetyFailure, violationsIn } from '../../lab/check/checks.ts
 import { detailsOf, detailsOfStep } from './failure-details.ts';
 import type { ScenarioResult, StepResult, Verdict } from './types.ts';
 import { serverExitOf } from './verdict-of-error.ts';
+import { verdictRank } from './verdicts.ts';
 
 type Failed = Pick<ScenarioResult, 'failure' | 'failureDetails'>;
-
-const worstFirst: readonly Verdict[] = ['fail', 'inconclusive', 'unsupported'];
 
 /**
  * The steps and hooks that did not pass, most serious first: lost messages, other safety violations, server exits, then the rest in order.
@@ -16,14 +15,14 @@ export function failedSteps(steps: readonly StepResult[]): StepResult[] {
   const rank = (step: StepResult) => {
     const details = detailsOfStep(step);
     if (isSafetyFailure(details)) return violationsIn(details).some(isLoss) ? 0 : 1;
-    const byVerdict = 2 * worstFirst.indexOf(step.verdict ?? 'fail');
+    const byVerdict = 2 * verdictRank(step.verdict ?? 'fail');
     return byVerdict + (details.kind === 'process-exit' ? 2 : 3);
   };
   return steps.filter(({ status }) => status !== 'PASSED' && status !== 'SKIPPED').sort((a, b) => rank(a) - rank(b));
 }
 
 export function worstVerdict(failed: readonly StepResult[]): Verdict {
-  return worstFirst.find((verdict) => failed.some((step) => (step.verdict ?? 'fail') === verdict))!;
+  return failed.map(({ verdict = 'fail' }) => verdict).sort((a, b) => verdictRank(a) - verdictRank(b))[0]!;
 }
 
 export function failureFieldsOf({ status, message, failureDetails }: StepResult): Failed {

@@ -1,4 +1,5 @@
 // Decides whether a scenario lost messages. Reports, retries, `--resume`, `--cluster`, comparisons and publishing all use this module.
+import { deliveryWait } from '../../base/retry-rule.ts';
 import { counted } from '../../base/text/units.ts';
 import { auditNotes } from '../../lab/audit/notes.ts';
 import { isSafetyViolation, lossKindOf, violationsIn } from '../../lab/check/checks.ts';
@@ -30,6 +31,11 @@ export function lossOf(result: Result): Loss {
 /** Whether messages were missing, even if their loss is not certain. */
 export function mayHaveLost(result: Result): boolean {
   return lossOf(result).parts.length > 0;
+}
+
+/** Like `mayHaveLost`, and also if the consumer did not get stored messages. No retry can clear such a result. */
+export function hadMissingMessages(result: Result): boolean {
+  return mayHaveLost(result) || failedSteps(result.steps).some((step) => detailsOfStep(step).id === deliveryWait);
 }
 
 function lossOfRun(result: Result): Loss {

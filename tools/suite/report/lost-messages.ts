@@ -25,11 +25,13 @@ export function lostMessagesOf({ origins, keys = [] }: Pick<ViolatedInvariant, '
 
 /** The messages that meet every condition of the mechanism. */
 export function lostThrough(
-  { namedBy, ...timing }: LossMechanism,
+  { namedBy, key: pattern, ...timing }: LossMechanism,
   messages: readonly LostMessage[],
   processes: readonly ProcessEvidence[],
 ): LostMessage[] {
-  const named = namedBy === undefined ? messages : messages.filter(isNamedIn(namedBy, processes));
+  const keyed =
+    pattern === undefined ? messages : messages.filter(({ key = '' }) => new RegExp(`^(?:${pattern})$`).test(key));
+  const named = namedBy === undefined ? keyed : keyed.filter(isNamedIn(namedBy, processes));
   if (Object.keys(timing).length === 0) return [...named];
   return [...Map.groupBy(named, ({ send }) => send?.origin)].flatMap(([origin, own]) =>
     origin === undefined ? [] : own.filter(hasTiming(timing, origin, processes)),
@@ -44,12 +46,13 @@ function isNamedIn(pattern: string, processes: readonly ProcessEvidence[]): (mes
 
 function hasTiming(
   { sent, acknowledged, inFlightAt = [] }: LossMechanism,
-  { broker, fromMs }: MessageOrigin,
+  { broker, fromMs, successorId }: MessageOrigin,
   processes: readonly ProcessEvidence[],
 ): (message: LostMessage) => boolean {
   const ownLogs = processes.filter(({ name }) => name === broker).flatMap(({ logs }) => logs());
   const timesOf = (line: string): LineTime[] => {
-    const times = ownLogs.flatMap((log) => timesOfLines(line, log, fromMs));
+    const pattern = line.replaceAll('{successor}', String(successorId ?? String.raw`\d+`));
+    const times = ownLogs.flatMap((log) => timesOfLines(pattern, log, fromMs));
     return times.sort((a, b) => a.earliestMs - b.earliestMs);
   };
   const isIn = (period: LogPeriod | undefined): ((ms: number) => boolean) => {

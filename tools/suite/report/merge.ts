@@ -47,6 +47,7 @@ export function mergeReports(reports: readonly RunReport[], run: string): RunRep
   return {
     ...first,
     ...(left === 0 ? {} : { left }),
+    ...(first.selected && { selected: reports.flatMap(({ selected = [] }) => selected) }),
     ...(hardware === '' ? {} : { hardware }),
     run,
     shard: null,

@@ -1,4 +1,5 @@
 import { counted } from '../../base/text/units.ts';
+import { missingFrom } from './scenarios/scenario-names.ts';
 import { accountRemarks } from './text/message-account.ts';
 import { shortened } from './text/readable-json.ts';
 import { auditRemarks } from './text/audit-remarks.ts';
@@ -8,10 +9,16 @@ import { failedStep, severityRank, reasonFor } from './text/reason.ts';
 import { type RunReport, type ScenarioResult, type Verdict, verdicts } from './types.ts';
 import { verdictWords } from './verdicts.ts';
 
-type Results = Pick<RunReport, 'scenarios' | 'left'>;
+type Results = Pick<RunReport, 'scenarios' | 'left' | 'selected'>;
+
+/** The number of selected scenarios that have no result. */
+export function countUnfinished({ scenarios, left = 0, selected = [] }: Results): number {
+  return Math.max(left, missingFrom(scenarios, selected).length);
+}
 
 /** The verdict of a whole run, consistent with its exit code. */
-export function overallVerdict({ scenarios, left = 0 }: Results): Verdict {
+export function overallVerdict(results: Results): Verdict {
+  const [{ scenarios }, left] = [results, countUnfinished(results)];
   const has = (verdict: Verdict) => scenarios.some((scenario) => scenario.verdict === verdict);
   if (has('fail')) return 'fail';
   const isTested = scenarios.some(({ verdict }) => verdict !== 'unsupported');
@@ -19,7 +26,8 @@ export function overallVerdict({ scenarios, left = 0 }: Results): Verdict {
 }
 
 /** The one-line result: `2 of 226 scenarios failed: acknowledged messages are lost when the master is killed.` */
-export function runSummary({ scenarios, left = 0 }: Results): string {
+export function runSummary(results: Results): string {
+  const [{ scenarios }, left] = [results, countUnfinished(results)];
   const answer = [answerOf(scenarios), ...lossesOf(scenarios)].join(' ');
   if (left === 0) return answer;
   return `Incomplete: ${scenarios.length} of ${counted(scenarios.length + left, 'scenario')} finished. ${answer}`;

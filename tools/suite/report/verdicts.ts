@@ -1,6 +1,13 @@
 /** The possible verdicts of a scenario. `schema.ts` documents each. */
 export const verdicts = ['pass', 'deviates', 'fail', 'inconclusive', 'unsupported'] as const;
 
+const worstFirst: readonly (typeof verdicts)[number][] = ['fail', 'inconclusive', 'deviates', 'unsupported', 'pass'];
+
+/** Orders verdicts by severity; lower is worse. */
+export function verdictRank(verdict: (typeof verdicts)[number]): number {
+  return worstFirst.indexOf(verdict);
+}
+
 /** How a result compares with the published one. `schema.ts` documents each. */
 export const publishedChanges = ['new-failure', 'fixed', 'passed-this-time', 'unchanged', 'not-compared'] as const;
 

@@ -4,12 +4,13 @@ import { directDial } from '../../../../reference-impl/base/address.ts';
 import { silentLog } from '../../../../reference-impl/base/log.ts';
 import { startTestBroker } from '../../../../reference-impl/broker/test-broker.fixture.ts';
 import { createOperator } from '../../../../reference-impl/client/operator.ts';
+import { temporaryFolder } from '../../../../reference-impl/store/store.fixture.ts';
 import { correctRun } from '../../check/correct-run.fixture.ts';
 import { readProfile } from '../../settings/profile.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { LedgerCheck } from './ledger-check.ts';
 
-test('messages of a topic that the master lacks are reported as missing, not as the error of a later check', async () => {
+test('messages of a topic that the master lacks are reported as missing, not as the error of a later check', async (t) => {
   await using broker = await startTestBroker('new');
   await using operator = createOperator({ namesrvAddrs: [], release: 'new', log: silentLog, addressBook: directDial });
   const { address } = broker;
@@ -30,8 +31,16 @@ test('messages of a topic that the master lacks are reported as missing, not as 
     configOf: () => ({ transientStorePoolEnable: true }),
   };
   const servers = { group: 'broker-a', replicas: [], controllers: [], isElected: false };
-  const options = { profile: readProfile('compressed') };
-  const trial = { ...servers, cluster, traffic, operator, options, within: () => ({ deadlineMs: 1 }) };
+  const options = { profile: readProfile('compressed'), evidenceFolder: temporaryFolder(t) };
+  const trial = {
+    ...servers,
+    cluster,
+    traffic,
+    operator,
+    options,
+    with: () => ({ all: [] }),
+    within: () => ({ deadlineMs: 1 }),
+  };
 
   const { violations } = await new LedgerCheck(trial as unknown as Trial).checkAll([]);
   assert.deepEqual(

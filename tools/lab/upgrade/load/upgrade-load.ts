@@ -42,7 +42,7 @@ export interface MessageCheck extends LedgerCheck {
   /** The number of redeliveries of a message from the same offset. */
   readonly repeated: number;
   readonly figures: MessageCounts;
-  
+
   /** The number of acknowledged delayed messages, or why none were sent. */
   readonly delayed?: number | string;
   /** The number of retries that brokers accepted. Absent without delayed messages. */
@@ -140,7 +140,10 @@ export class UpgradeLoad implements Load, AsyncDisposable {
    * @param goesOn keep the consumer running, so that producers can start again
    * @param owedUntilMs do not wait for in-sync replicas to have messages acknowledged after this time
    */
-  async checkMessages(goesOn = false, owedUntilMs = Infinity): Promise<MessageCheck & InSyncLogs & { readonly found: ReadonlySet<string> }> {
+  async checkMessages(
+    goesOn = false,
+    owedUntilMs = Infinity,
+  ): Promise<MessageCheck & InSyncLogs & { readonly found: ReadonlySet<string> }> {
     await this.off();
     const log = await this.#readable();
     const skipped = await this.#undelivered(new Set(log.map(({ key }) => key)));

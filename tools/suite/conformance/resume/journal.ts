@@ -1,6 +1,6 @@
 // <run folder>/journal.ndjson: what is needed to resume a run, one JSON value per line.
 //
-//   {"part": {"request": …, "targetHash": …, "startedMs": …, "hashes": …}}    a process began to work on the run
+//   {"part": {"request": …, "targetHash": …, "startedMs": …, "selected": …, …}}    a process began to work on the run
 //   {"result": …, "isRerun": false}                                           a scenario ended
 //
 // A result is repeated, with its new line and title, when a resumed run finds that its scenario has moved.
@@ -21,6 +21,8 @@ export interface RunPart {
   /** Changes when a target is rebuilt or edited. */
   readonly targetHash: string;
   readonly startedMs: number;
+  /** The identity of each scenario that the run, or its shard, must finish. Absent in old journals. */
+  readonly selected?: readonly string[];
   /** The hash of each scenario, by `locationKey`. Absent in old journals. */
   readonly hashes?: Readonly<Record<string, string>>;
 }

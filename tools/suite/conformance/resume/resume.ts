@@ -11,9 +11,9 @@ import { locationKey } from '../../../lab/settings/endings.ts';
 import { absoluteTargets, isTargetFile, splitTargetList, type Targets } from '../../../lab/targets/targets.ts';
 import { hashOf, hashOfTarget } from '../../matrix/content-hash.ts';
 import { isProvenFailure } from '../../report/decide.ts';
-import { mayHaveLost } from '../../report/loss.ts';
+import { hadMissingMessages } from '../../report/loss.ts';
 import { messagesAgainFile, messagesFile, readScenarioResults } from '../../report/messages.ts';
-import type { NamedScenario } from '../../report/scenarios/scenario-names.ts';
+import { identityOf, type NamedScenario } from '../../report/scenarios/scenario-names.ts';
 import type { ScenarioResult } from '../../report/types.ts';
 import type { DescribedScenario } from '../describe.ts';
 import { type ConformanceRequest, targetListsOf } from '../request.ts';
@@ -129,12 +129,8 @@ function unfinishedFailures(
       isRerun,
     }));
   return [...inFile(messagesFile, false), ...inFile(messagesAgainFile, true)].filter(
-    (entry) => !known.has(keyOf(entry)) && (isProvenFailure(entry.result) || mayHaveLost(entry.result)),
+    (entry) => !known.has(keyOf(entry)) && (isProvenFailure(entry.result) || hadMissingMessages(entry.result)),
   );
-}
-
-function identityOf({ id, uri, name }: NamedScenario): string {
-  return id ?? `${uri}: ${name}`;
 }
 
 function keyOf({ result, isRerun }: JournalResult): string {

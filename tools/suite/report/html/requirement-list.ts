@@ -1,11 +1,9 @@
 import { verdictOfSteps } from '../decide.ts';
 import type { RequirementFamily, Requirement } from '../scenarios/requirements.ts';
 import type { ScenarioResult, Verdict } from '../types.ts';
+import { verdictRank } from '../verdicts.ts';
 import { scenarioAnchor, badge, lazyMarkup } from './text.ts';
 import { escape } from '../../../base/text/html.ts';
-
-/** A requirement gets the worst verdict of its scenarios' steps. */
-const worstFirst: readonly string[] = ['fail', 'inconclusive', 'deviates', 'unsupported', 'pass'];
 
 export function renderRequirements(
   families: readonly RequirementFamily[],
@@ -38,7 +36,7 @@ ${lazyMarkup(table)}</details>`;
 
 function verdictOf(scenarios: readonly ScenarioResult[]): Verdict | null {
   const verdicts = scenarios.map(verdictOfSteps);
-  return verdicts.sort((a, b) => worstFirst.indexOf(a) - worstFirst.indexOf(b))[0] ?? null;
+  return verdicts.sort((a, b) => verdictRank(a) - verdictRank(b))[0] ?? null;
 }
 
 function renderRequirement(

@@ -30,3 +30,14 @@ export function withStableKeys<S extends NamedScenario>(
     return [id ?? idOfTitle(uri, title) ?? `${uri}: ${title}`, scenario] as const;
   });
 }
+
+/** A scenario's id, or else its file and title. Rows of an outline without an id can share it. */
+export function identityOf({ id, uri, name }: NamedScenario): string {
+  return id ?? `${uri}: ${name}`;
+}
+
+/** The identities that no scenario accounts for. One that is listed twice needs two scenarios. */
+export function missingFrom(scenarios: readonly NamedScenario[], identities: readonly string[]): string[] {
+  const unused = Map.groupBy(scenarios, identityOf);
+  return identities.filter((identity) => unused.get(identity)?.pop() === undefined);
+}

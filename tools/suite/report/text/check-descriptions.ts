@@ -60,7 +60,7 @@ export const checkDescriptions: Readonly<Record<Check, readonly [expected: strin
   'timer-not-early': ['no timer message is delivered before its time', 'timer messages are delivered early'],
   waiting: ['each delayed message is delivered once', 'delayed messages are lost or duplicated'],
   'retry-delivered': ['a message on which a consumer failed is retried', 'failed messages are never retried'],
-'pop-delivered': ['POP consumers get every message', 'POP consumers miss messages'],
+  'pop-delivered': ['POP consumers get every message', 'POP consumers miss messages'],
   'pop-acknowledged': [
     'a message that a POP consumer acknowledged is not delivered again',
     'acknowledged POP messages are delivered again',

@@ -1,5 +1,10 @@
 import { counted } from '../../../base/text/units.ts';
-import { type LossEvent, type MessageAccount, type MessageClass, messageClasses } from '../../../lab/verdict/account.ts';
+import {
+  type LossEvent,
+  type MessageAccount,
+  type MessageClass,
+  messageClasses,
+} from '../../../lab/verdict/account.ts';
 
 import type { ScenarioResult } from '../types.ts';
 

@@ -1,0 +1,20 @@
+import { lossOf } from '../report/loss.ts';
+import type { ScenarioResult } from '../report/types.ts';
+import type { GateCondition } from '../report/verdicts.ts';
+import { isDecided } from './standing.ts';
+
+/** The effect of one result on its run: it `fails` the run, leaves its outcome `open`, or `passes`. Compare it with the baseline first. */
+export function gateEffect(result: ScenarioResult, failOn: readonly GateCondition[] = []): 'fails' | 'open' | 'passes' {
+  const [onNew, onLoss] = [failOn.includes('new'), failOn.includes('loss')];
+  const { verdict, published } = result;
+  const [change, loss] = [published?.change ?? 'not-compared', lossOf(result).answer];
+  if ((onLoss && loss === 'yes') || (onNew && change === 'new-failure')) return 'fails';
+  if (verdict === 'fail' && !(onNew && change === 'unchanged')) return 'fails';
+  const wasDecided = isDecided({ verdict: published?.verdict ?? 'unsupported' });
+  const isOpen =
+    verdict === 'inconclusive' ||
+    (verdict === 'unsupported' && failOn.length > 0 && wasDecided) ||
+    (onLoss && loss === 'unknown') ||
+    (onNew && verdict === 'deviates' && change === 'not-compared');
+  return isOpen ? 'open' : 'passes';
+}

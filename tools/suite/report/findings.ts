@@ -1,0 +1,37 @@
+import type { FailureDetails } from '../../base/failure.ts';
+import { isLoss } from '../../lab/check/checks.ts';
+import { failureParts } from '../../model/known-issues/signature.ts';
+import { failedSteps, isExplained } from './decide.ts';
+import { detailsOf, detailsOfStep } from './failure-details.ts';
+import type { ScenarioResult } from './types.ts';
+
+/**
+ * Every failure of a scenario that no known issue explains, in both of its runs. Equal failures have equal keys:
+ * `violation contents @ step 5`. A loss has no place here, because losses are also compared by place and size.
+ */
+export function findingsOf(result: ScenarioResult): string[] {
+  const own = result.steps.filter(({ kind }) => kind !== 'Hook');
+  const unexplained = failedSteps(result.steps).filter(
+    (step) => (step.verdict ?? 'fail') === 'fail' && !isExplained(step),
+  );
+  const ofSteps = unexplained.flatMap((step) =>
+    keysAt(detailsOfStep(step), step.kind === 'Hook' ? 'audit' : `step ${own.indexOf(step) + 1}`),
+  );
+  const ofRun = result.verdict !== 'fail' ? [] : ofSteps.length > 0 ? ofSteps : keysAt(detailsOf(result), 'scenario');
+  return [...new Set([...ofRun, ...(result.runs ?? []).flatMap(({ findings = [] }) => findings)])].sort();
+}
+
+/** A finding without its place, as old results record it. */
+export function withoutPlace(finding: string): string {
+  return finding.split(' @ ')[0]!;
+}
+
+function keysAt(details: FailureDetails, place: string): string[] {
+  // Most waits have no id, and the audit has many of them. Numbers are left out, because they name the replica.
+  const wait =
+    place === 'audit' && details.id === undefined ? details.wait?.condition.replaceAll(/\d+/g, '') : undefined;
+  return failureParts(details).map((part) => {
+    const key = [part.kind, part.check, part.id].filter(Boolean).join(' ');
+    return isLoss(part) ? key : [key, place, wait].filter(Boolean).join(' @ ');
+  });
+}
