@@ -68,10 +68,10 @@ test('a record tells the known issues of the steps from those of the audit, and 
 
 test('a recorded failure names each violated check once, in a fixed order', () => {
   const violations = ['routes', 'contents', 'routes'].map((check) => ({ check }));
-  assert.equal(
-    compactResult(scenarioWith('x', failedStepWith(violations))).failure,
-    'violation contents, violation routes',
-  );
+  assert.deepEqual(compactResult(scenarioWith('x', failedStepWith(violations))).findings, [
+    'violation contents @ step 1',
+    'violation routes @ step 1',
+  ]);
 });
 
 test('one flaky run makes a published result depend on timing', () => {
