@@ -1,5 +1,7 @@
 import type { MessageStore } from '../store/types.ts';
 import { type Clock, systemClock } from '../base/clock.ts';
+import { errorText } from '../base/errors.ts';
+import { failpointAsync, failpointIsActive } from '../base/failpoints.ts';
 import type { LinkSocket } from './link-socket.ts';
 import type { HaOptions } from './types.ts';
 
@@ -25,6 +27,7 @@ export class LogSender {
   readonly #clock: Clock;
   /** Whether sending is paused by the rate limit. */
   #paused = false;
+  #isAtFailpoint = false;
 
   constructor(
     store: MessageStore,
@@ -44,6 +47,28 @@ export class LogSender {
   /** Sends the available data. Disconnects a replica that needs segments which have been deleted. */
   pump(): void {
     if (this.nextOffset >= this.#store.writtenOffset || this.#link.congested) return;
+    if (failpointIsActive('send-log')) void this.#sendAfterFailpoint();
+    else this.#send();
+  }
+
+  heartbeat(): void {
+    this.#link.write(this.#frames.header(this.nextOffset, 0));
+  }
+
+  async #sendAfterFailpoint(): Promise<void> {
+    if (this.#isAtFailpoint) return;
+    this.#isAtFailpoint = true;
+    try {
+      await failpointAsync('send-log');
+      this.#send();
+    } catch (thrown) {
+      this.#link.close(errorText(thrown));
+    } finally {
+      this.#isAtFailpoint = false;
+    }
+  }
+
+  #send(): void {
     if (this.nextOffset < this.#store.minPhyOffset)
       return this.#link.close(
         `offset ${this.nextOffset} is deleted here: see resync-replica in docs/reference/procedures.md`,
@@ -51,10 +76,6 @@ export class LogSender {
     this.#link.batchWrites(() => {
       while (!this.#link.congested && this.#sendFrame());
     });
-  }
-
-  heartbeat(): void {
-    this.#link.write(this.#frames.header(this.nextOffset, 0));
   }
 
   #sendFrame(): boolean {

@@ -5,7 +5,7 @@ import { assert } from '../../../../reference-impl/base/assert.ts';
 import { ControllerRecord } from '../../assertions/controllers/controller-record.ts';
 import { IdentityFile } from '../../assertions/controllers/identity-file.ts';
 import { awaitListedAsMaster } from '../../assertions/roles/masters.ts';
-import { assertLogsConverge } from '../../assertions/replication/replica-logs.ts';
+import { assertLogsConverge, logFolder } from '../../assertions/replication/replica-logs.ts';
 import { assertNoStaleRoutes } from '../../assertions/roles/stale-routes.ts';
 import { awaitInSync, awaitListed } from '../../assertions/roles/sync-state-set.ts';
 import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
@@ -49,6 +49,7 @@ export const recoveryVariants: Readonly<Record<string, RecoveryVariant>> = {
   ' without its data': { change: loseData },
   ' without their data': { change: loseData },
   ' without its messages': { change: loseMessages },
+  ' without its commit log': { change: loseLog },
   ' without its identity files': { change: loseIdentity },
   ' with a peer missing in its file': { change: lackPeer },
   ' with diskMaxUsedSpaceRatio=90 added to its file': { change: addLine },
@@ -148,6 +149,14 @@ function addLine({ cluster }: Trial, { process }: PlannedServer): void {
 
 async function loseMessages(trial: Trial, server: PlannedServer): Promise<void> {
   await loseStore(trial, server, ['brokerIdentity']);
+}
+
+/** Simulates a new disk under `storePathCommitLog`. The epoch file, the checkpoint and the queues remain. */
+async function loseLog(trial: Trial, server: PlannedServer): Promise<void> {
+  const folder = logFolder(trial, server);
+  await access(folder);
+  await removeOwnedAsync(folder, 'private');
+  trial.wiped.add(server.name);
 }
 
 function loseIdentity(trial: Trial, server: PlannedServer): void {

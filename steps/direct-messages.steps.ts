@@ -1,0 +1,54 @@
+import { setTimeout as delay } from 'node:timers/promises';
+import { Then, When } from '@cucumber/cucumber';
+import { DirectMessages } from '../tools/lab/actions/clients/direct-messages.ts';
+import { UnreplicatedWrites } from '../tools/lab/actions/faults/unreplicated-writes.ts';
+import { serversOf } from '../tools/lab/trial/who.ts';
+import { after } from './support/after.ts';
+import type { SwitchlabWorld } from './support/world.ts';
+
+const ways = { 'is sent': 'send', 'alone stores': 'storeAlone' } as const;
+
+for (const [verb, way] of Object.entries(ways)) {
+  When(`{who} ${verb} {int} direct message(s)`, async function (this: SwitchlabWorld, who: string, count: number) {
+    for (const server of await serversOf(this.trial, who))
+      await this.trial.with(DirectMessages)[way](server, { count, dueInMs: null });
+  });
+
+  When(
+    `{who} ${verb} {int} direct message(s) with a timer of {int} s`,
+    async function (this: SwitchlabWorld, who: string, count: number, seconds: number) {
+      for (const server of await serversOf(this.trial, who))
+        await this.trial.with(DirectMessages)[way](server, { count, dueInMs: seconds * 1000 });
+    },
+  );
+}
+
+When('that timer expires', after('direct messages with a timer'), async function (this: SwitchlabWorld) {
+  await this.trial.with(DirectMessages).awaitDue();
+});
+
+When('the scenario waits for {int} s', async (seconds: number) => {
+  await delay(seconds * 1000);
+});
+
+Then('the log of the master is longer than that of its slave', async function (this: SwitchlabWorld) {
+  await this.trial.with(UnreplicatedWrites).awaitMasterAhead();
+});
+
+Then(
+  '{who} has overwritten what it alone stored',
+  after('the master alone stores direct messages'),
+  async function (this: SwitchlabWorld, who: string) {
+    for (const server of await serversOf(this.trial, who))
+      await this.trial.with(DirectMessages).awaitOverwritten(server);
+  },
+);
+
+Then(
+  '{who} delivers the direct messages',
+  after('the master is sent direct messages'),
+  async function (this: SwitchlabWorld, who: string) {
+    for (const server of await serversOf(this.trial, who))
+      await this.trial.with(DirectMessages).assertDeliveredBy(server);
+  },
+);
