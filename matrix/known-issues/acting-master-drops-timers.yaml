@@ -21,7 +21,9 @@ analysis:
     - The masters of two groups are down, and a slave acts as master of its group.
     - A timer message becomes due. The slave cannot store it, and finds no master to forward it to.
     - After three attempts, the timer drops the message.
-references: [https://github.com/apache/rocketmq/issues/7927]
+  fixLimits: >-
+    By the source, `timerEnableRetryUntilSuccess=true` has the same effect, and neither applies with `timerRocksDBEnable=true`.
+references: [https://github.com/apache/rocketmq/issues/7927, https://github.com/apache/rocketmq/pull/7928]
 requirement: CTL-REG-53
 proof:
   scenario: acting-master-timers-no-target

@@ -1,10 +1,10 @@
-title: After a power loss, messages in the commit log can be missing from their consume queues.
+title: After a power loss within a minute of beginning a log file, a broker's queues can lack messages, although it counts as in sync.
 harm: lost
 role: broker
 hits:
   modes: [controller, fixed-roles, dledger, single]
 affected: '>=4.0.0 <=5.4.0'
-seen: []
+seen: [5.3.3]
 fixed: 5.5.0
 source:
   - org.apache.rocketmq.store.ConsumeQueue#putMessagePositionInfoWrapper (advances the checkpoint before the queue is flushed)
@@ -14,4 +14,17 @@ cause: >-
   log file, and does not rebuild the missing entries.
 upstream: 10073
 references: [https://github.com/apache/rocketmq/issues/10073]
-note: The fix is known only from the release notes.
+proof:
+  scenario: power-loss-after-new-log-file
+shows:
+  - scenarios: [power-loss-after-new-log-file]
+    steps: [no acknowledged message is lost]
+    loses:
+      acknowledged: { from: 'Begin to change to master.*new Epoch:1\b', to: 'Begin to change to slave|$' }
+    failure:
+      - { kind: violation, check: [no-acknowledged-loss, given-out-stays, one-value-per-place, order-within-queue] }
+    sometimes: true
+sometimes: true
+note: >-
+  One power loss cost 490 messages in a run on 5.3.3 with log files of 1 MiB, all of them at least 16 s old. The faster a broker fills its
+  log files, the likelier this is.

@@ -1,4 +1,4 @@
-title: A broker that is switched from DLedger to another mode in place starts without any of its messages, and logs no warning.
+title: A broker that is switched from DLedger to another mode in place starts without any of its messages.
 harm: lost
 role: broker
 hits:
@@ -8,7 +8,7 @@ affected: '>=4.5.0 <=5.5.1'
 seen: [5.3.3, 5.5.0]
 fixed: null
 source:
-  - org.apache.rocketmq.store.CommitLog#recoverNormally and #recoverAbnormally (from 4.5.0, the first release with DLedger, to 5.5.1 an empty folder counts as deleted files)
+  - org.apache.rocketmq.store.CommitLog#recoverNormally and recoverAbnormally (from 4.5.0, the first release with DLedger, to 5.5.1 an empty folder counts as deleted files)
 avoid:
   text: Drain the DLedger group first, or move its messages with a plan of the rehearse command. Never start a broker on that store with DLedger turned off.
 cause: >-
@@ -17,8 +17,10 @@ cause: >-
 analysis:
   history:
     - An operator turns DLedger off and keeps the store, although the documentation says that its data cannot be used.
-    - The broker finds no commit log, and deletes the consume queues.
+    - The broker finds no commit log, warns that its files are deleted, and deletes the consume queues.
     - It comes online without any of its messages.
+  fixLimits: >-
+    By the source, it also refuses a new broker that shares its folder with a controller.
 references: [https://github.com/apache/rocketmq/issues/5469]
 proof:
   scenario: dledger-in-place-forced

@@ -11,7 +11,7 @@ source:
 avoid: null
 cause: >-
   A process that is killed while it writes or copies a message leaves zeros for the rest of it. Recovery verifies only the length and the
-  body's checksum, and keeps the message although its topic or properties are zeros.
+  body's checksum, and keeps the message although its properties are zeros. A message that is zeroed from its topic on is rejected.
 upstream: 7437
 analysis:
   breaks: CTL-BRK-14
@@ -21,6 +21,8 @@ analysis:
     - The slave is elected later, and serves the message without its keys and tags.
   reproduction: |-
     The scenario zeroes the properties in the file, because a kill rarely hits that moment.
+  fixLimits: >-
+    It is a heuristic, and misses a torn message that old bytes follow.
 references: [https://github.com/apache/rocketmq/issues/7437]
 proof:
   scenario: half-written-message

@@ -23,6 +23,8 @@ analysis:
     - If A has stored messages meanwhile, the lists of both still match, and A keeps them in place of those of B.
   reproduction: |-
     The scenario shows the wrong epoch lists. The loss of messages was derived from the source.
+  fixLimits: >-
+    By the source, slaves without the fix refuse the new epoch entries. Mixed groups were not tested.
 references: [https://github.com/apache/rocketmq/pull/9942]
 proof:
   scenario: two-idle-failovers

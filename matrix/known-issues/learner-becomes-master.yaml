@@ -28,7 +28,9 @@ analysis:
     - A returns, and truncates the messages that B had not received.
   reproduction: |-
     The scenario shows a second way for a learner to be elected, which loses nothing: it registers first in a new group.
-references: [https://github.com/apache/rocketmq/issues/10013]
+  fixLimits: >-
+    The second rule makes the controllers count a healthy learner as dead. A complete fix needs a field in the protocol.
+references: [https://github.com/apache/rocketmq/issues/10013, https://github.com/apache/rocketmq/pull/10014]
 proof:
   scenario: learner-registers-first
 shows:

@@ -9,7 +9,7 @@ affected: '>=4.3.0 <=5.5.1'
 seen: []
 fixed: null
 source:
-  - org.apache.rocketmq.broker.BrokerController#registerBrokerAll and #registerIncrementBrokerData
+  - org.apache.rocketmq.broker.BrokerController#registerBrokerAll and registerIncrementBrokerData
 avoid:
   text: Leave forceRegister at its default, true.
 cause: >-

@@ -4,11 +4,11 @@ role: broker
 hits:
   modes: [controller, fixed-roles, single]
   beside: small-log-files
-affected: '>=4.2.0 <=5.5.1'
+affected: '>=4.1.0 <=5.5.1'
 seen: [5.5.0]
 fixed: null
 source:
-  - org.apache.rocketmq.store.CommitLog#asyncPutMessage (read in 4.9.7 and 5.3.3, and as putMessage in 4.2.0; earlier releases were not read)
+  - org.apache.rocketmq.store.CommitLog#asyncPutMessage (read in 4.9.7 and 5.3.3, and as putMessage in 4.1.0; earlier releases were not read)
 avoid:
   text: Keep mappedFileSizeCommitLog well above maxMessageSize, as the defaults do.
 cause: >-
@@ -19,7 +19,10 @@ analysis:
     - A message is within `maxMessageSize`, but larger than `mappedFileSizeCommitLog`.
     - It does not fit into the current file, so the broker starts a new one.
     - It does not fit there either. The broker stores nothing, and answers `SEND_OK`.
+  fixLimits: >-
+    Each refused message still uses up log files.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/store/src/main/java/org/apache/rocketmq/store/CommitLog.java]
+searched: 2026-12-30
 requirement: CTL-REG-70
 proof:
   scenario: oversized-message

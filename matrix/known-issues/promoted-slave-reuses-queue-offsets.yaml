@@ -3,7 +3,7 @@ harm: damaged
 role: broker
 hits:
   modes: [fixed-roles]
-affected: '>=4.9.7 <=5.5.1'
+affected: '>=4.9.0 <=5.5.1'
 seen: [5.5.0]
 fixed: null
 source:
@@ -19,6 +19,8 @@ analysis:
     - A slave starts with an empty queue, so its next offset for that queue is 0.
     - It copies messages into the queue, and is then made master with `updateBrokerConfig`.
     - It acknowledges a new message with offset 0, which consumers have already passed.
+  fixLimits: >-
+    By the source, it races with dispatching, and makes `updateBrokerConfig` fail on a broker with a store plug-in.
 references: [https://github.com/apache/rocketmq/issues/8539]
 requirement: CTL-REG-54
 proof:
@@ -28,4 +30,4 @@ shows:
     steps: [appends to that queue]
     failure:
       - { kind: assertion, id: [next-queue-offset], fields: { offset: '0' } }
-note: The report is about 4.9.8. The source of 5.3.3 was checked; releases before 4.9.7 were not checked.
+note: The report is about 4.9.8. The source of 5.3.3 was checked; releases before 4.9.0 were not checked.

@@ -1,4 +1,4 @@
-title: While an operator elects another master, the old one can acknowledge a message that the new one lacks.
+title: While an operator elects another master, the old one can acknowledge a message that the new one lacks, or damage its own log.
 harm: lost
 role: broker
 hits:
@@ -15,7 +15,8 @@ avoid:
   text: Stop the producers of the group while you elect another master.
 cause: >-
   A send checks the broker's role twice. If the broker becomes a slave in between, the first check accepts the message, and the second
-  concludes that no slave has to confirm it.
+  concludes that no slave has to confirm it. If the message is appended after the broker has begun to copy from the new master, the logs
+  diverge. The broker logs "master pushed offset not equal" and rejoins the SyncStateSet. Once elected, it loses everything after that point.
 analysis:
   breaks: CTL-BRK-14
   history:
@@ -24,8 +25,13 @@ analysis:
     - A stores the message. A slave needs no confirmation from other replicas, so the send gets `SEND_OK` at once.
     - B never receives the message.
   reproduction: |-
-    The window is short, so the scenario holds the send between steps 1 and 3. Without that, the loss was seen twice, each time one message.
+    The window is short, so the scenario holds the send between steps 1 and 3. `replaced-while-locking` holds it longer, and shows the damaged log.
+  fixLimits: >-
+    **It closes only part of the race.** It checks the role before the send takes its locks. With all fixes, a send that was held at the
+    first lock cost 506 and 496 messages in two runs on 5.5.1. A complete fix checks the role and the epoch under `putMessageLock`, and
+    changes roles under that lock.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.5.0/store/src/main/java/org/apache/rocketmq/store/CommitLog.java]
+searched: 2026-12-30
 proof:
   scenario: replaced-while-storing
 shows:
@@ -42,4 +48,14 @@ shows:
     failure:
       - { kind: violation, check: [no-acknowledged-loss] }
       - { kind: timeout, id: [acknowledged-delivered] }
-note: Without a failpoint, the loss was observed twice, each time one message that was acknowledged within 80 ms after the election.
+  - scenarios: [replaced-while-locking]
+    steps: [no acknowledged message is lost]
+    loses:
+      acknowledged: { from: 'Begin to change to master.*new Epoch:2\b', to: '$' }
+    failure:
+      - { kind: violation, check: [no-acknowledged-loss, given-out-stays, one-value-per-place, order-within-queue] }
+    sometimes: true
+    despiteFix: true
+note: >-
+  Without a failpoint, the loss was observed three times, each time one message. On 5.3.3 it happened in 1 of 4 planned switches under
+  traffic on a busy machine.

@@ -25,7 +25,11 @@ analysis:
     - If that one is a timer message that became due, it is never delivered.
     - Otherwise its queue is one entry short, so A gives the next acknowledged message a queue offset that is already in the log.
     - B has the complete queue, and ignores that message as a repetition. It is lost when B is elected.
-references: [https://github.com/apache/rocketmq/pull/8915]
+  fixLimits: >-
+    It dispatches one more unconfirmed message, which [can come back after a truncation](truncated-queue-entries-come-back.md). Recovery
+    should stop at the confirm offset instead, as it does after a crash.
+references: [https://github.com/apache/rocketmq/pull/8915, https://github.com/apache/rocketmq/pull/6618]
+searched: 2026-12-30
 proof:
   scenario: unconfirmed-messages-at-clean-restart
 shows:

@@ -1,4 +1,4 @@
-title: After a master has restarted within its epoch, a slave that was behind can be unable to replicate again.
+title: After a master has restarted within its epoch, a slave can be unable to replicate again.
 harm: stopped
 role: broker
 hits:
@@ -11,15 +11,20 @@ source:
 avoid: null
 cause: >-
   A master that restarts before the controllers replace it becomes master again with the same epoch. It removes that epoch from its list and
-  appends it again, starting at the current end of its log. A slave whose log ends before that offset, and that has no earlier epoch in
-  common with the master, logs "Failed to find a consistent point" and stays out of the SyncStateSet.
+  appends it again, starting at the current end of its log. Even if their logs are equal, a slave that has no earlier epoch in
+  common with the master logs "Failed to find a consistent point" and stays out of the SyncStateSet.
 analysis:
   breaks: CTL-DSN-04
   history:
-    - A is master in epoch 1, which began at offset 0. Its log ends at 100, and that of B at 90.
+    - A is master in epoch 1, which began at offset 0. Its log ends at 100.
     - A restarts before the controllers replace it, and records epoch 1 again, now beginning at 100.
     - B finds no epoch with the same number and start in both lists, and never replicates again.
+  fixLimits: >-
+    **By the source, it can turn a refusal into a silent divergence.** If a master loses the end of its log, writes new messages, and
+    restarts again before its slave returns, their epochs match although their bytes differ. A complete fix begins a new epoch at each
+    restart.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/store/src/main/java/org/apache/rocketmq/store/ha/autoswitch/AutoSwitchHAService.java]
+searched: 2026-12-30
 proof:
   scenario: slave-behind-resumed-master
 shows:

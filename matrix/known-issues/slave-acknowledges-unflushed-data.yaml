@@ -6,7 +6,7 @@ hits:
   settings:
     flushDiskType: SYNC_FLUSH
 affected: '>=4.2.0 <=5.5.1'
-seen: []
+seen: [5.3.3, 5.5.1]
 fixed: null
 source:
   - org.apache.rocketmq.store.ha.DefaultHAClient#reportSlaveMaxOffsetPlus (also AutoSwitchHAClient#reportSlaveMaxOffset, and HAService in 4.x)
@@ -15,4 +15,15 @@ avoid:
 cause: >-
   A slave reports the end of what it has written, not of what it has flushed.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/store/src/main/java/org/apache/rocketmq/store/ha/DefaultHAClient.java]
-note: Found in the source of 4.2.0 and later; no scenario reproduces it on a release.
+proof:
+  scenario: slave-first-after-power-loss
+shows:
+  - scenarios: [slave-first-after-power-loss]
+    steps: [no acknowledged message is lost]
+    loses:
+      acknowledged: { from: 'Begin to change to master.*new Epoch:1\b', to: 'Begin to change to slave|$' }
+    failure:
+      - { kind: violation, check: [no-acknowledged-loss] }
+    sometimes: true
+sometimes: true
+note: The range of releases was derived from the source.

@@ -24,3 +24,6 @@ shows:
 proof:
   scenario: slow-master-replaced
 requirement: CTL-REG-25
+note: >-
+  In 3 of 4 planned switches under traffic on 5.3.3, on a busy machine, the old master stayed out of sync for more than 80 s. A pair then
+  has one copy.

@@ -27,7 +27,10 @@ analysis:
     The stall also occurs on plain 5.5.1 processes without the lab. A paused master's kernel accepts connections, so the slave stays with it
     for the whole pause. If connection attempts time out, as behind a real partition, a later registration gives the slave the new address
     after about a minute. The lab's proxy accepts connections for a disconnected master, and so prolongs that case.
+  fixLimits: >-
+    The handshake still has no timeout, and a slave still accepts connections from other slaves.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.5.0/store/src/main/java/org/apache/rocketmq/store/ha/autoswitch/AutoSwitchHAService.java]
+searched: 2026-12-30
 proof:
   scenario: slave-returns-during-partition
 shows:

@@ -7,7 +7,7 @@ affected: '>=5.3.2 <=5.4.0'
 seen: [5.3.3]
 fixed: 5.5.0
 source:
-  - org.apache.rocketmq.broker.slave.SlaveSynchronize#syncTopicConfig and #syncSubscriptionGroupConfig (from 5.3.2 on they delete every entry; 5.5.0 deletes only what the master lacks)
+  - org.apache.rocketmq.broker.slave.SlaveSynchronize#syncTopicConfig and syncSubscriptionGroupConfig (from 5.3.2 on they delete every entry; 5.5.0 deletes only what the master lacks)
 avoid: null
 cause: >-
   The call that deletes an entry is outside the condition that selects entries the master no longer has, and each deletion rewrites the

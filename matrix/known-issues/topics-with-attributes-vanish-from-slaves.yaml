@@ -1,5 +1,10 @@
 title: As soon as one topic has a message type, slaves lose topics and consumer groups, and a failover makes the loss permanent.
 harm: stopped
+trigger: a master is replaced
+usage:
+  id: typed-topics
+  condition: a topic has a message type, as a Proxy requires for ordered, timer and transactional messages
+  effect: one failover can then remove all topics
 role: broker
 hits:
   modes: [controller, fixed-roles, dledger]
@@ -10,7 +15,9 @@ source:
   - org.apache.rocketmq.broker.slave.SlaveSynchronize#syncTopicConfig (5.3.2 began to pass copied topics through the validation for an operator's changes; 5.3.4 stores them as they are)
   - org.apache.rocketmq.common.attribute.AttributeUtil#alterCurrentAttributes
 avoid:
-  text: Create topics and consumer groups without attributes such as message.type.
+  text: >-
+    Create topics and consumer groups without attributes such as message.type. By default, a Proxy then refuses ordered, timer and
+    transactional messages.
 cause: >-
   On each copy, a slave first deletes all its topics, also from the file, and then adds the master's. Validation expects a plus sign
   before each attribute, which stored attributes do not have. It throws at the first topic with an attribute, and the remaining topics
@@ -32,6 +39,7 @@ shows:
     sometimes: true
 note: >-
   The affected range was determined from the source. Public issues report it from 5.3.2 and 5.3.3. In one run on 5.3.3 the slave had all
-  topics after 45 s and several failed copies.
+  topics after 45 s and several failed copies. In two others, with six ordinary topics and one FIFO topic, sends to all seven failed after the
+  master was killed.
 audit:
   postpones: message-types

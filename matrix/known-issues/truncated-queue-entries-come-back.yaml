@@ -3,26 +3,28 @@ harm: lost
 role: broker
 hits:
   modes: [controller]
-  beside: unclean-election
 affected: '>=5.0.0 <=5.5.1'
-seen: [5.5.1]
+seen: [5.3.3, 5.5.1]
 fixed: null
 source:
   - org.apache.rocketmq.store.ConsumeQueue#truncateDirtyLogicFiles (moves positions in memory only; read in 5.5.1)
   - org.apache.rocketmq.store.ConsumeQueue#recover (accepts every entry that it finds)
-avoid:
-  text: Keep enableElectUncleanMaster=false. From 5.4.0 on, the issue can also follow the loss that a lone master causes.
+avoid: null
 cause: >-
-  Truncation leaves the removed entries in the file. If the broker restarts before new entries overwrite them, recovery adds them to the queue
-  again. They point into what is now other data, and the queue refuses the new messages that are stored there. A master adds only confirmed
-  messages to its queues, so this needs an unclean election, or a master that confirmed messages alone.
+  Truncation leaves the removed entries in the file. If the broker restarts before new entries overwrite them, recovery adds them to the
+  queue again. They point into what is now other data, and hide the new messages with the same queue offsets. In a quiet queue, that
+  restart can be much later. A former master has such entries after a clean stop with unconfirmed messages, which recovery dispatches, and
+  after an unclean election.
 analysis:
   history:
     - A is master, and confirms messages that B does not have. A fails, and B is elected and acknowledges others at the same offsets.
     - A returns, truncates its log and its queues, and copies B's messages. The removed entries stay in the queue files.
     - A is killed before it dispatches the copied messages. Recovery finds the old entries, and skips the messages that they overlap.
     - A rejoins the SyncStateSet, and is elected later. Its log is complete, but its queues lack messages that B acknowledged.
-references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.5.0/store/src/main/java/org/apache/rocketmq/store/ConsumeQueue.java]
+  fixLimits: >-
+    With `writeWithoutMmap=true`, the rule makes every truncation throw `ReadOnlyBufferException`. A complete fix writes through the file
+    channel, in chunks.
+references: [https://github.com/apache/rocketmq/issues/495, https://github.com/apache/rocketmq/blob/rocketmq-all-5.5.0/store/src/main/java/org/apache/rocketmq/store/ConsumeQueue.java]
 proof:
   scenario: killed-before-queues-are-rewritten
 shows:
@@ -38,4 +40,11 @@ shows:
     loses: *secondMaster
     failure: *wrongQueues
     sometimes: true
-note: The first affected release is the first with controller mode; the source of older releases than 5.5.1 was not checked.
+  - scenarios: [quiet-queue-after-truncation]
+    steps: [delivers the direct messages]
+    loses: *secondMaster
+    failure:
+      - { kind: violation, check: [no-acknowledged-loss] }
+note: >-
+  The scenario quiet-queue-after-truncation needs neither an unclean election nor a failpoint. The range covers controller mode only, but
+  the report from 2018 shows the same entries returning after two crashes of one broker.

@@ -24,7 +24,11 @@ analysis:
     - The waiting send sees that offset, and gets `SEND_OK`. No replica has its message.
   reproduction: |-
     The scenario raises `slaveTimeout` to widen the window.
+  fixLimits: >-
+    The rules keep the epochs of waiting sends in a map, which costs time in every mode. The epoch belongs in the request, and should be
+    read at the append.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.5.0/store/src/main/java/org/apache/rocketmq/store/ha/GroupTransferService.java]
+searched: 2026-12-30
 proof:
   scenario: master-returns-while-sends-wait
   hiddenBy: [lone-master-acknowledges]

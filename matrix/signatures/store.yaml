@@ -753,3 +753,13 @@
   remedy: No action is needed if it was stopped on purpose. Otherwise look for the first error before these lines.
   confirm: broker.log has "Shutdown hook was invoked" if a signal stopped it.
   follows: [store-not-loaded]
+
+- id: timer-stuck
+  impact: outage
+  fragments:
+    - text: 'TimerMessageStore.convertMessage'
+      class: [TimerMessageStore]
+      releases: '>=5.0.0 <=5.5.1'
+      pattern: 'NumberFormatException'
+  issue: timer-stuck-after-truncation
+  confirm: The exception repeats, this broker was replaced as master earlier, and its due timer messages are not delivered.

@@ -1,6 +1,7 @@
 import { valid } from 'semver';
 import { evidenceOf } from '../model/known-issues/evidence.ts';
 import { comparedReleases, entersControllerMode, otherModeText } from '../operate/doctor/releases/better-release.ts';
+import { changesOf } from '../operate/doctor/releases/caveats.ts';
 import { leastHarmful, measurementOf } from '../operate/doctor/releases/ranking.ts';
 import { incompleteText, notCheckedLines } from '../operate/doctor/output/not-checked.ts';
 import { defaultVersion, readDeployment } from '../model/deployment/read/read-deployment.ts';
@@ -34,7 +35,7 @@ function releases(paths: readonly string[], { from, goal, hostsByFolder = false,
   const request = { base: userFolder(), paths, versions: [from], hostsByFolder, sample, ...nothing };
   const { deployment, leftOut } = withUnresolved(readDeployment(request));
   const migrates = goal === undefined ? entersControllerMode(deployment) : goal === 'controller-mode';
-  const compared = comparedReleases(migrates ? asControllerModeDeployment(deployment) : deployment, from);
+  const compared = comparedReleases(migrates ? asControllerModeDeployment(deployment) : deployment, from, deployment);
   if (compared.every(({ isOlder }) => isOlder === true))
     throw new SetupError(`Switchlab knows no release from ${from} on.`);
   const columns = Math.max(60, process.stdout.isTTY ? process.stdout.columns : 120);
@@ -45,14 +46,23 @@ function releases(paths: readonly string[], { from, goal, hostsByFolder = false,
   const best = leastHarmful(compared)!;
   const listed = compared.map((release) => {
     const { version, hits, settings, layout } = release;
-    const issues = hits.map(({ issue }) => ({
+    const issues = hits.map(({ issue, isConditional }) => ({
       id: issue.id,
       title: issue.title,
       harm: issue.harm,
       trigger: issue.trigger ?? null,
+      onlyIf: isConditional ? issue.usage!.condition : null,
       evidence: evidenceOf(issue).level,
     }));
-    return { version, settings, issues, failovers: layout === undefined ? null : (measurementOf(release) ?? null) };
+    const { added, removed } = changesOf(release);
+    return {
+      version,
+      settings,
+      issues,
+      adds: added.map(({ id }) => id),
+      removes: removed.map(({ id }) => id),
+      failovers: layout === undefined ? null : (measurementOf(release) ?? null),
+    };
   });
   return JSON.stringify({ take: best.version, settings: best.settings, releases: listed, leftOut }, null, 1);
 }

@@ -7,37 +7,48 @@ import {
   measuredChoices,
   recordedFailovers,
 } from './failovers.ts';
+import { usageIssuesOf, usageWarning } from './usages.ts';
 
-/** Names the stock release and settings that did best. */
-export function measuredAnswer(all = recordedFailovers()): string {
+/**
+ * Names the stock release and settings that did best, and when to avoid that release.
+ * @param warnedOf a release whose usage warnings the caller gives
+ */
+export function measuredAnswer(all = recordedFailovers(), warnedOf?: string): string {
   const [best] = measuredChoices(all);
   if (best === undefined) return 'No release has been measured.';
   const choice = `${best.release} with ${settingsText(best)}`;
-  return best.losing === 0
-    ? `The best measured choice is ${choice}: it ${outcomeText(best)}.`
-    : `Every fully measured choice lost messages. The least harmful is ${choice}: it ${outcomeText(best)}.`;
+  const answer =
+    best.losing === 0
+      ? `The best measured choice is ${choice}: it ${outcomeText(best)}.`
+      : `Every fully measured choice lost messages. The least harmful is ${choice}: it ${outcomeText(best)}.`;
+  return [answer, ...(best.release === warnedOf ? [] : warningsOf(best.release))].join(' ');
 }
 
-/**
- * What was measured for a release, followed by the best choice if that is a better one.
- * @param layout null if the settings resemble no measured layout
- */
+/** @param layout null if the settings resemble no measured layout */
+export function measuredOutcome(release: string, layout: Layout | null, all = recordedFailovers()): string {
+  const own = measuredChoices(all).find((one) => one.release === release && one.layout === layout);
+  return own === undefined
+    ? `Failovers of ${release} were not measured with these settings.`
+    : `With ${settingsText(own)}, ${release} ${outcomeText(own)}.`;
+}
+
+/** What was measured for a release, followed by the best choice if that is a better one. The caller gives the usage warnings of `release`. */
 export function measuredText(release: string, layout: Layout | null, all = recordedFailovers()): string {
   const choices = measuredChoices(all);
   const own = choices.find((one) => one.release === release && one.layout === layout);
-  const result =
-    own === undefined
-      ? `Failovers of ${release} were not measured with these settings.`
-      : `With ${settingsText(own)}, ${release} ${outcomeText(own)}.`;
+  const [result, answer] = [measuredOutcome(release, layout, all), measuredAnswer(all, release)];
   const isHarmless = own?.losing === 0 && own.stalling === 0 && own.isComplete;
-  const sentences = isHarmless ? [result] : own === choices[0] ? [measuredAnswer(all)] : [result, measuredAnswer(all)];
+  const sentences = isHarmless ? [result] : own === choices[0] ? [answer] : [result, answer];
   return `${sentences.join(' ')} See ${failoversPagePath}.`;
 }
 
 /** Advice for a former DLedger group, which has three replicas and waited for two of them. */
 export function adviceAfterDledger(release: string | undefined): string {
-  return release === undefined ? `${measuredAnswer()} See ${failoversPagePath}.` : measuredText(release, 'three');
+  if (release === undefined) return `${measuredAnswer()} See ${failoversPagePath}.`;
+  return [...warningsOf(release), measuredText(release, 'three')].join(' ');
 }
+
+const warningsOf = (release: string) => usageIssuesOf(release).map((issue) => usageWarning(release, issue));
 
 const settingsText = ({ layout }: MeasuredChoice) => `allAckInSyncStateSet = true and ${layouts[layout]}`;
 

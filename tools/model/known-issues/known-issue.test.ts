@@ -3,12 +3,13 @@ import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { satisfies, validRange } from 'semver';
+import { parseDocument, visit } from 'yaml';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { namesStep } from '../../suite/report/credit.ts';
 import { regressions } from '../../suite/report/known-issues.ts';
 import { scenariosWithId } from '../../suite/report/scenarios/scenario-ids.ts';
 import { readRequirements } from '../../suite/report/scenarios/requirements.ts';
-import { knownIssues } from './known-issue.ts';
+import { issuesDespite, knownIssues } from './known-issue.ts';
 
 const families = readRequirements();
 
@@ -67,5 +68,21 @@ test('every id, check and field that an issue refers to is in the source of the 
   assert.deepEqual(
     patterns.filter((pattern) => !new RegExp(pattern).test(source)),
     [],
+  );
+});
+
+test('no text is cut short by a "#", which begins a YAML comment', () => {
+  for (const { id } of knownIssues())
+    visit(parseDocument(readFileSync(path.join(projectRoot, 'matrix/known-issues', `${id}.yaml`), 'utf8')), {
+      Scalar: (_, { comment }) => assert.doesNotMatch(comment ?? '', /^\S/, id),
+    });
+});
+
+test('a fix removes its issue, except for the symptoms that it does not cover', () => {
+  const fixes = ['lone-master-acknowledges', 'timer-messages-dropped-after-three-tries'];
+  const left = issuesDespite(fixes).filter(({ id }) => fixes.includes(id));
+  assert.deepEqual(
+    left.flatMap(({ shows = [] }) => shows.map(({ scenarios }) => scenarios)),
+    [['timers-due-on-full-disk/default']],
   );
 });

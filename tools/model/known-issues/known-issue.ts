@@ -29,6 +29,9 @@ export type HarmLevel = keyof typeof harmLevels;
 export const modes = ['controller', 'fixed-roles', 'dledger', 'single'] as const;
 export type Mode = (typeof modes)[number];
 
+const usages = ['typed-topics'] as const;
+export type Usage = (typeof usages)[number];
+
 const scalar = z.union([z.string(), z.number(), z.boolean()]);
 const settings = optional(z.record(z.string(), scalar), {});
 const releaseRange = z.string().regex(/^((>=|<=)?\d+\.\d+\.\d+( \|\| | |$))+$/, {
@@ -60,6 +63,8 @@ const shown = z
     settings: z.record(z.string(), scalar).optional(),
     /** True if the symptom depends on a race, so that a passing scenario does not disprove it. */
     sometimes: z.boolean().optional(),
+    /** True if Switchlab's fix of the issue does not remove this symptom. */
+    despiteFix: z.boolean().optional(),
   })
   .refine(({ log, loses, scenarios, steps }) => (log ?? loses ?? (scenarios && steps)) !== undefined, {
     error: 'needs "log", "loses", or "scenarios" and "steps"',
@@ -86,6 +91,11 @@ const issueFile = z.strictObject({
    * Such a loss outweighs all others in the advice on releases.
    */
   trigger: text.optional(),
+  /**
+   * A way of using the cluster that the issue needs, and that configuration files cannot rule out. `trigger` counts only if the input
+   * shows it. Otherwise the advice says: avoid this release if `condition`, because of `effect`.
+   */
+  usage: z.strictObject({ id: z.enum(usages), condition: text, effect: text }).optional(),
   role: z.enum(['namesrv', 'controller', 'broker', 'proxy']),
   /** The conditions under which a cluster is affected. All must hold. */
   hits: z.strictObject({
@@ -97,15 +107,7 @@ const issueFile = z.strictObject({
     settings,
     /** Another process or feature that the cluster must also have. */
     beside: z
-      .enum([
-        'proxy',
-        'learner',
-        'ha-probe',
-        'dashed-peer',
-        'old-compressing-broker',
-        'small-log-files',
-        'unclean-election',
-      ])
+      .enum(['proxy', 'learner', 'ha-probe', 'dashed-peer', 'old-compressing-broker', 'small-log-files'])
       .optional(),
     /** Limits the issue to a transition: an upgrade, a change of mode, or a rollback. It does not apply afterwards. */
     during: z.enum(['upgrade', 'mode-change', 'way-back']).optional(),
@@ -141,9 +143,13 @@ const issueFile = z.strictObject({
       history: z.array(text).min(2),
       /** More about reproducing the issue, such as a way that does not need Switchlab. */
       reproduction: text.optional(),
+      /** What the fix leaves open or breaks. */
+      fixLimits: text.optional(),
     })
     .optional(),
   references: z.array(z.url()).min(1),
+  /** The day on which a search of Apache's issues and pull requests found no report of it. */
+  searched: z.iso.date().optional(),
   /** The id of the issue's regression requirement, by which commands refer to it. */
   requirement: requirement.optional(),
   /** Number of the upstream report or fix, if the bug is one of those that the track record counts. */
@@ -204,6 +210,15 @@ export function releaseMayHaveIssue(
   { affected, fixed }: Pick<KnownIssue, 'affected' | 'fixed'>,
 ): boolean {
   return satisfies(release, affected) || (fixed === null && gtr(release, affected));
+}
+
+/** The issues of a release to which these fixes are applied. An incompletely fixed issue keeps only its remaining symptoms. */
+export function issuesDespite(fixes: readonly string[]): KnownIssue[] {
+  return knownIssues().flatMap((issue) => {
+    if (!fixes.includes(issue.id)) return [issue];
+    const shows = issue.shows?.filter(({ despiteFix }) => despiteFix === true) ?? [];
+    return shows.length === 0 ? [] : [{ ...issue, shows }];
+  });
 }
 
 /** The workaround with the procedures that it refers to; null if there is none. */

@@ -5,13 +5,18 @@ import { knownIssues } from './known-issue.ts';
 import { knownIssuesPage, suspectedIssuesPage } from './page.ts';
 import { upstreamStatus } from './upstream.ts';
 
-const statusOf = (id: string) => upstreamStatus(knownIssues().find((one) => one.id === id)!).replace(/\(.*/, '');
+const statusOf = (id: string) => upstreamStatus(knownIssues().find((one) => one.id === id)!).replaceAll(/\(.*?\)/g, '');
 
 test('a link says whether it leads to a report, a cause or a fix', () => {
-  assert.equal(statusOf('truncated-messages-come-back'), '[report #10666]');
-  assert.equal(statusOf('lone-master-acknowledges'), 'not reported yet; [introduced by #9897]');
+  assert.equal(statusOf('truncated-messages-come-back'), '[report #10666], [pull request #10816]');
+  assert.equal(
+    statusOf('lone-master-acknowledges'),
+    'no report found on 2026-12-30; [introduced by #9897], [related report #5663]',
+  );
   assert.equal(statusOf('slaves-lost-together-stay-in-sync'), '[fix #9897]');
-  assert.equal(statusOf('waiting-sends-acknowledged-after-truncation'), 'not reported yet; [source code]');
+  assert.equal(statusOf('waiting-sends-acknowledged-after-truncation'), 'no report found on 2026-12-30; [source code]');
+  assert.equal(statusOf('deleted-offsets-stay-on-slaves'), 'no report known; [source code]');
+  assert.equal(statusOf('timer-messages-dropped-after-three-tries'), '[related report #8979], [introduced by #8980]');
   assert.equal(statusOf('ended-transactions-checked-again'), '[related report #5574]');
 });
 

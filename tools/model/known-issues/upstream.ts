@@ -1,20 +1,22 @@
 // Links to Apache's documentation and issue tracker. A link is labelled as a report or a fix only if the issue's file says so.
 import type { KnownIssue } from './known-issue.ts';
 
-type Links = Pick<KnownIssue, 'references' | 'upstream' | 'introducedBy' | 'fixed'>;
+type Links = Pick<KnownIssue, 'references' | 'upstream' | 'introducedBy' | 'fixed' | 'searched'>;
 
-/** The first reference as a Markdown link whose text says where it leads, such as "report #10666". */
-export function referenceLink(issue: Links): string {
-  const url = issue.references[0]!;
+/** A reference as a Markdown link whose text says where it leads, such as "report #10666". */
+export function referenceLink(issue: Links, url = issue.references[0]!): string {
   const number = /\/(?:issues|pull)\/(\d+)$/.exec(url)?.[1];
   return `[${kindOf(url, issue)}${number === undefined ? '' : ` #${number}`}](${url})`;
 }
 
-/** Like `referenceLink`, but adds "not reported yet" if the issue is unfixed and has no known upstream report. */
+/** The first reference of a fixed issue. For an unfixed one, all references, and whether a report is among them. */
 export function upstreamStatus(issue: Links): string {
-  const isUnreported =
-    issue.fixed === null && issue.upstream === undefined && !issue.references.some((url) => url.includes('/issues/'));
-  return `${isUnreported ? 'not reported yet; ' : ''}${referenceLink(issue)}`;
+  const { fixed, upstream, references, searched } = issue;
+  if (fixed !== null) return referenceLink(issue);
+  const links = references.map((url) => referenceLink(issue, url)).join(', ');
+  if (searched !== undefined) return `no report found on ${searched}; ${links}`;
+  const isReported = upstream !== undefined || references.some((url) => url.includes('/issues/'));
+  return isReported ? links : `no report known; ${links}`;
 }
 
 function kindOf(url: string, { upstream, introducedBy, fixed }: Links): string {

@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { gte } from 'semver';
-import { knownIssues } from '../../model/known-issues/known-issue.ts';
+import { issuesDespite } from '../../model/known-issues/known-issue.ts';
 import type { CodeChanges } from '../../lab/cluster/prepare-rules.ts';
 import type { Targets } from '../../lab/targets/targets.ts';
 import { inheritedRelease } from '../../lab/targets/target.ts';
@@ -44,7 +44,7 @@ export type Assessor = (results: readonly ScenarioResult[], runFolder: string, i
 
 /** The known issues are read now, before any scenario runs. */
 export function assessorOf(targets: Targets, { fixes = [], labDefect }: CodeChanges = { labDefect: null }): Assessor {
-  const unfixed = knownIssues().filter(({ id }) => !fixes.includes(id));
+  const unfixed = issuesDespite(fixes);
   // A release with changed code is a custom build, in which a known issue may fail to show.
   const isStock = fixes.length === 0 && labDefect === null;
   const tested = targetReleases(targets).map((one) => Object.assign(one, { original: one.original && isStock }));

@@ -34,6 +34,7 @@ function causePage(issue: KnownIssue): string {
     '## What happens',
     cause,
     analysis.history.map((event, i) => `${i + 1}. ${event}`).join('\n'),
+    issue.note ?? [],
     '## Reproduce it',
     analysis.reproduction ?? [],
     `In a checkout of [Switchlab](../../README.md), the test lab that found this, these commands run its scenario without and with the fix.${hiding.join('')}`,
@@ -42,6 +43,7 @@ function causePage(issue: KnownIssue): string {
     isProven(trials) ? [] : `**The proof is incomplete:** it takes ${proofRuns} of ${proofRuns} runs in both rows.`,
     '## The fix',
     fixOf(id),
+    analysis.fixLimits === undefined ? [] : ['### Limits of the fix', analysis.fixLimits],
     '## What an operator can do',
     workaroundText(issue) ?? 'No workaround is known.',
   ];
@@ -93,7 +95,7 @@ function fixOf(id: string): string[] {
     shell([`sh matrix/fixes/patch.sh ${id} > fix.patch`]),
   ];
   return [
-    `${link('Byteman rules', 'btm')} change the running release. They are meant to prove the cause, not for production.`,
+    `${link('Byteman rules', 'btm')} change the running release. They confirm the cause in this scenario, and are not for production. With all such fixes, ${fixedRelease} [still loses messages](../reference/apache-results.md#what-the-fixes-leave).`,
     comments.map((lines) => `- ${lines.replaceAll(/\s*^# /gm, ' ').trim()}`).join('\n'),
     ...(existsSync(fixFile(id).replace(/btm$/, 'sed')) ? patch : []),
   ];

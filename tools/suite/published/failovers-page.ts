@@ -25,7 +25,7 @@ export function failoversPage(all = recordedFailovers()): string {
     [name].concat(failures.map((wanted) => failoverCell(own.filter(({ failure }) => failure === wanted)))),
   );
   const causes = new Set(all.flatMap(({ issues = [] }) => issues));
-  return `# Which release and settings lose nothing?
+  return `# Measured failovers
 
 *Generated from \`matrix/failovers.ndjson\`.*
 
@@ -46,8 +46,19 @@ That also happens without the lab, but after a network fault its proxies prolong
 A pair resumes sooner, but then has only one copy of each new message.
 
 The clusters were new and lightly loaded, and ran on ${[...new Set(all.map(({ hardware }) => hardware))].join(' or ')}.
-Stock clients can take 30 s longer to find a new master. A few runs cannot rule out a rare loss, and several events together
-[lose messages on every release](apache-results.md#causes-of-data-loss).
+Stock clients can take 30 s longer to find a new master.
+
+## What the table does not show
+
+A few runs cannot rule out a loss, and [every measured release can lose messages](apache-results.md#causes-of-data-loss). These runs had no topic
+with a message type, no power loss and no full disk, and did not measure when a second copy exists again. In other runs on 5.3.3:
+
+| Event | Result |
+|---|---|
+| a failover, with one FIFO topic | ${causeLink('topics-with-attributes-vanish-from-slaves', 'sends to all topics failed')} |
+| a power loss soon after a new log file | ${causeLink('checkpoint-ahead-of-queues', 'the replica lacked messages')} when it was elected again |
+| a full disk | ${causeLink('timer-messages-dropped-after-three-tries', 'due timer messages were lost')} |
+| planned switches under traffic | one ${causeLink('replaced-master-skips-its-slaves', 'lost a message')}, and most ${causeLink('slave-dispatches-without-end', 'left the pair with one copy')} for over a minute |
 
 ## Other releases
 

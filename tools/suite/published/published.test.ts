@@ -17,7 +17,7 @@ import { publishableRun } from './publishable.ts';
 import { resultsPage } from './results-page.ts';
 import { publishedReleases, publishedWithFixes } from './standing.ts';
 import { statementsPage } from './statements-page.ts';
-import { summaryTable } from './summary.ts';
+import { lossTable, summaryTable } from './summary.ts';
 
 /** A known issue always fails this scenario on 5.5.0. */
 const always = {
@@ -206,8 +206,28 @@ test('a loss in the final audit is listed apart, and that of other servers is no
   const page = statementsPage(publishedReleases([runOn('5.5.0', inAudit)]));
   assert.doesNotMatch(page, /## Acknowledged messages were lost/);
   assert.match(page, /## The final audit\n[^#]*\*\*lost messages\*\*.*consumer-offsets-not-copied/);
-  const [, , figures] = summaryTable(publishedReleases([runOn('5.5.0', { ...inAudit, releases: ['4.9.7'] })]));
-  assert.match(figures!, /^\| 5\.5\.0 \| \d+ \| 0 \| 0 \|.* 0 \|$/);
+  const ofOthers = publishedReleases([runOn('5.5.0', { ...inAudit, releases: ['4.9.7'] })]);
+  assert.match(summaryTable(ofOthers)[2]!, /^\| 5\.5\.0 \| \d+ \| 0 \| 0 \|/);
+  assert.match(lossTable(ofOthers)[2]!, /^\| 5\.5\.0 \| 0 \| 0 \|/);
+});
+
+test('losses are counted by the same rules with and without fixes', () => {
+  const lost = { ...runOn('5.5.1', { scenario: 'a', verdict: 'fail', loss: 'yes' }), started: '2026-01-01' };
+  const kept = { ...runOn('5.5.1', { scenario: 'a', verdict: 'pass' }), started: '2026-01-02' };
+  const fixed = publishedWithFixes([
+    { ...lost, fixes: ['x'] },
+    { ...kept, fixes: ['x', 'y'] },
+  ]);
+  const rows = lossTable([...publishedReleases([kept, lost]), ...fixed]).slice(2);
+  assert.equal(rows.length, 2);
+  for (const row of rows) assert.match(row, /^\|[^|]+\| 0 \| 1 \|/);
+});
+
+test('the results page lists the losses that have no fix, or an incomplete one', () => {
+  const left = resultsPage(publishedReleases()).split('\n## ').at(-1)!;
+  assert.match(left, /\[No fix\]\S*timer-progress-overtakes-log/);
+  assert.match(left, /\[The fix is incomplete\]\S*replaced-master-skips-its-slaves/);
+  assert.doesNotMatch(left, /lone-master-acknowledges/);
 });
 
 test('the results page has one row for each cause, and names a loss that has none', () => {
@@ -221,7 +241,7 @@ test('the results page has one row for each cause, and names a loss that has non
   const [, losses, others] = page.split('\n## ');
   const rows = losses!.split('\n').filter((line) => line.startsWith('| A '));
   assert.equal(rows.length, 1);
-  assert.match(rows[0]!, /\| 2 \| not affected \| `disconnected-master-acknowledges-nothing` \| not reported yet/);
+  assert.match(rows[0]!, /\| 2 \| not affected \| `disconnected-master-acknowledges-nothing` \| no report found/);
   assert.match(losses!, /`killed-after-truncation` on 5\.5\.1, which \*\*lost messages/);
   assert.match(others!, /silent-slave-stalls-sends.* \| 2 \| not seen \|/);
 });

@@ -2,14 +2,21 @@ import path from 'node:path';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { markdownTable } from '../../base/text/table.ts';
 import { fixIds } from '../../lab/targets/fixes.ts';
-import { type KnownIssue, knownIssues, releaseMayHaveIssue } from '../../model/known-issues/known-issue.ts';
+import { evidenceOf, titleWithEvidence } from '../../model/known-issues/evidence.ts';
+import { fixedRelease } from '../../model/known-issues/fix-proofs.ts';
+import {
+  issuesDespite,
+  type KnownIssue,
+  knownIssues,
+  releaseMayHaveIssue,
+} from '../../model/known-issues/known-issue.ts';
 import { issueLink } from '../../model/known-issues/page.ts';
 import { isResultOf } from '../../model/known-issues/recorded-results.ts';
 import { upstreamStatus } from '../../model/known-issues/upstream.ts';
 import { refersTo } from '../report/scenarios/scenario-ids.ts';
 import { markdownText } from '../report/text/markdown.ts';
 import { buildName, hasFailed, type PublishedRelease, rankOf, type Standing } from './standing.ts';
-import { summaryTable } from './summary.ts';
+import { lossTable, summaryTable } from './summary.ts';
 
 export const resultsPageFile = path.join(projectRoot, 'docs/reference/apache-results.md');
 
@@ -46,10 +53,16 @@ many of them, so the counts are neither failure rates nor numbers of bugs. [Resu
 
 ${summaryTable(published).join('\n')}
 
-[The fixes](../targets.md#fixes-and-planted-regressions) remove the causes that have a page of their own. When one is added, only the scenarios
-that lost messages are run again.
+Each scenario counts with its worst result. With fixes, a rerun with more of them replaces earlier results.
 
-To reproduce a row, run its scenario. Some causes depend on timing, and need several attempts:
+The next table counts the scenarios that lost messages. **A zero does not mean that a build is safe:** see [what the fixes leave](#what-the-fixes-leave).
+
+${lossTable(published).join('\n')}
+
+The runs come from several commits of Switchlab, and later [endings](../writing-scenarios.md#what-is-always-checked) avoid the triggers of known
+losses. Losses that [a scenario's settings allow](../results.md#lost-messages) are not counted.
+
+To reproduce a cause, run its scenario. Some causes depend on timing, and need several attempts:
 
 \`\`\`sh
 npm run conformance -- <scenario> --target apache:<release>
@@ -67,7 +80,32 @@ ${unexplainedOf(failures.flat())}
 [Known issues](known-issues.md) describes these, with their workarounds.
 
 ${markdownTable(['Cause', ...releases, 'Scenario'], otherRows).join('\n')}
+
+## What the fixes leave
+
+${leftByFixes(published)}
 `;
+}
+
+function leftByFixes(published: readonly PublishedRelease[]): string {
+  const fixes = fixIds();
+  const complete = published.flatMap(({ runs }) => runs).filter((run) => fixes.every((id) => run.fixes?.includes(id)));
+  const scenarios = new Set(complete.flatMap(({ results }) => results.map(({ scenario }) => scenario)));
+  const left = issuesDespite(fixes).filter(
+    (issue) =>
+      issue.harm === 'lost' && issue.hits.modes.includes('controller') && releaseMayHaveIssue(fixedRelease, issue),
+  );
+  const observed = left.filter((issue) => evidenceOf(issue).level !== 'read');
+  const items = observed.map(
+    (issue) =>
+      `- ${markdownText(titleWithEvidence(issue))} ${causeLink(issue.id, fixes.includes(issue.id) ? 'The fix is incomplete' : 'No fix')}.`,
+  );
+  return `Each of the ${fixes.length} [fixes](../targets.md#fixes-and-planted-regressions) confirms a cause in one scenario. Only ${scenarios.size} scenarios have a published
+run with all of them; the others ran with fewer. These causes of data loss remain in controller mode on ${fixedRelease}:
+
+${items.join('\n')}
+
+Another ${left.length - observed.length} were only read in the source or in a report.`;
 }
 
 const losesData = ({ issue }: Cause) => issue.harm === 'lost';

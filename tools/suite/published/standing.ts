@@ -22,6 +22,8 @@ export interface Standing extends RecordedResult {
 export interface PublishedRelease {
   readonly release: string;
   readonly runs: readonly RecordedRun[];
+  /** Every result, oldest first, including those that a run with more fixes has replaced. */
+  readonly history: readonly RecordedResult[];
   /** By scenario id. */
   readonly standings: ReadonlyMap<string, Standing>;
 }
@@ -43,6 +45,7 @@ export function publishedReleases(runs = recordedRuns()): PublishedRelease[] {
   return [...Map.groupBy(ofSuite, ({ release }) => release)].map(([release, own]) => ({
     release,
     runs: own,
+    history: historyOf(release, own),
     standings: standingsOf(own),
   }));
 }
@@ -57,7 +60,14 @@ export function publishedWithFixes(runs = allRecordedRuns()): PublishedRelease[]
     const rerun = new Set(later.flatMap(({ results }) => results.filter(isDecided)).map(({ scenario }) => scenario));
     return { ...run, results: run.results.filter(({ scenario }) => !rerun.has(scenario)) };
   };
-  return publishedReleases(fixed.map(withoutReplaced));
+  return publishedReleases(fixed.map(withoutReplaced)).map((one) =>
+    Object.assign(one, { history: historyOf(one.release, fixed) }),
+  );
+}
+
+function historyOf(release: string, runs: readonly RecordedRun[]): RecordedResult[] {
+  const own = runs.filter((run) => run.release === release);
+  return own.sort((a, b) => a.started.localeCompare(b.started)).flatMap(({ results }) => results);
 }
 
 /** `5.5.1`, or `5.5.1 with fixes`. */

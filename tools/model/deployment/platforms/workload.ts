@@ -55,6 +55,8 @@ export interface StartCommand extends FileLocation {
   readonly conf: string | null;
   /** Arguments that the program does not recognize. */
   readonly others: readonly string[];
+  /** Present for a broker with an embedded Proxy. */
+  readonly withProxy?: true;
   /** The location of the `mqshutdown` call that stops the process. */
   readonly shutdown?: FileLocation;
   /** A configuration file next to the script that the process does not read, because `-c` is missing. */

@@ -2,7 +2,7 @@
 import { existsSync, openSync, closeSync, readdirSync, readFileSync, readSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { type StoredEpochs, readEpochs } from './store-epochs.ts';
-import { type DamagedTable, readTables } from './store-tables.ts';
+import { type DamagedTable, hasTopicAttributes, readTables } from './store-tables.ts';
 
 export interface StoreIdentity {
   readonly cluster: string;
@@ -35,6 +35,7 @@ export interface BrokerStore extends StoredEpochs {
   /** The actual segment sizes. A part that has no files, or is stored elsewhere, is omitted. */
   readonly sizes: Readonly<Partial<Record<SizeKey, SegmentFacts>>>;
   readonly damagedTables: readonly DamagedTable[];
+  readonly hasTopicAttributes: boolean;
   readonly hasRocksDbQueues: boolean;
 }
 
@@ -63,6 +64,7 @@ export function readBrokerStore(
     identity: readIdentity(moved(places.identity, 'brokerIdentity')),
     ...readEpochs(moved(places.epochs, 'epochFileCheckpoint')),
     damagedTables: readTables(folder),
+    hasTopicAttributes: hasTopicAttributes(folder),
     dledgerFolder: readdirSync(folder).find((name) => /^dledger-n\d+$/.test(name)) ?? null,
     sizes: Object.fromEntries(
       Object.entries(parts).flatMap(([key, part]) => {

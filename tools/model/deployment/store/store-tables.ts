@@ -37,6 +37,12 @@ export function readTables(store: string): DamagedTable[] {
   });
 }
 
+/** Whether a topic has an attribute, such as a message type. False if the table is unreadable, which `readTables` reports. */
+export function hasTopicAttributes(store: string): boolean {
+  const file = path.join(store, 'config/topics.json');
+  return contentOf(file) === 'whole' && /"attributes"\s*:\s*\{\s*"/.test(readFileSync(file, 'utf8'));
+}
+
 function contentOf(file: string): 'absent' | 'empty' | 'whole' | { readonly why: string } {
   const stat = statSync(file, { throwIfNoEntry: false });
   if (stat === undefined) return 'absent';

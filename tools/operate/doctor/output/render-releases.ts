@@ -1,15 +1,21 @@
 import { titleWithEvidence } from '../../../model/known-issues/evidence.ts';
+import { measuredChoices } from '../../../model/known-issues/failovers.ts';
 import { type KnownIssue, workaroundText } from '../../../model/known-issues/known-issue.ts';
-import { caveatsOf, type ReleaseHits, releaseText } from '../releases/better-release.ts';
+import { pointlessMoveText, releaseText } from '../releases/better-release.ts';
+import type { ReleaseHits } from '../releases/release-hits.ts';
+import { caveatsOf, moveText } from '../releases/caveats.ts';
 import {
   classOf,
   compareHarm,
   criteria,
   type Criterion,
   decidingCriterion,
+  graveIssues,
+  isKeptDespiteRank,
   issuesOnlyIn,
   leastHarmful,
   measurementOf,
+  remainingIssues,
   scoresOf,
 } from '../releases/ranking.ts';
 import { tableLines } from '../../../base/text/table.ts';
@@ -20,7 +26,7 @@ import { wrap } from '../../../base/text/wrap.ts';
 const rowsMax = 5;
 
 /**
- * The recommendation, the issue that decided it, its cost, and a table of the best releases.
+ * The recommendation, what it adds to the user's release, the issue that decided it, and a table of the best releases.
  * @param releases newest first
  * @param listsAll adds every release, and every issue of the recommended one
  */
@@ -32,25 +38,38 @@ export function renderReleases(
 ): string {
   const best = leastHarmful(releases)!;
   const present = releases.find(({ version }) => version === from);
+  const isKept = isKeptDespiteRank(best, releases);
   const answer =
     best.version === from
-      ? `Stay with ${releaseText(best)}: no later release ranks better for this configuration.`
+      ? `Stay with ${releaseText(best)}: ${isKept ? pointlessMoveText : 'no later release ranks better for this configuration'}.`
       : `Use ${releaseText(best)}: it ranks best for this configuration.`;
   // A reader expects the newest release, so a different answer is explained against it.
   const rival = [releases[0], present].find((one) => one !== undefined && one !== best);
-  const always = new Set([best, present, releases[0]]);
+  // The documentation names the best measured release, so ruling that out needs a reason too.
+  const measured = releases.find(
+    ({ version, layout }) => layout !== undefined && version === measuredChoices()[0]?.release,
+  );
+  const ruledOut =
+    measured !== undefined && measured !== best && (isKept || graveIssues(measured).length > 0) ? [measured] : [];
+  const reasons = [
+    ...ruledOut.map(whyRuledOut),
+    ...(rival === undefined || ruledOut.includes(rival)
+      ? []
+      : [`Why not ${rival.version}: ${reasonAgainst(rival, best)}`]),
+  ];
+  const always = new Set([best, present, releases[0], ...ruledOut]);
   const ranked = releases.toSorted(compareHarm);
   const others = ranked.filter((one) => !always.has(one) && one.isOlder !== true).slice(0, rowsMax - always.size);
   const shown = ranked.filter((one) => listsAll || always.has(one) || others.includes(one));
   const text = (...lines: readonly string[]) =>
     lines.map((line) => wrap(line, columns, line.startsWith('- ') ? '  ' : ''));
   return [
-    ...text(answer + caveatsOf(best, from), ...(rival === undefined ? [] : ['', ...reasonAndCost(best, rival)]), ''),
+    ...text(answer + caveatsOf(best), '', ...reasons, riskOf(best), ''),
     ...table(shown, from),
     '',
     ...text(
       legend(shown, from),
-      ...(shown.some((one) => compareHarm(one, best) < 0)
+      ...(shown.some((one) => one.isOlder === true && compareHarm(one, best) < 0)
         ? ['An older release is recommended only for its score in "always" or "1 fault".']
         : []),
       ...(listsAll ? issueLists(best, present) : ['Add --all to list every release and issue.']),
@@ -58,18 +77,26 @@ export function renderReleases(
   ].join('\n');
 }
 
-function reasonAndCost(best: ReleaseHits, rival: ReleaseHits): string[] {
-  const added = issuesOnlyIn(best, rival).filter((issue) => classOf(issue) !== 'unseen');
-  const [worst] = added;
-  return [
-    `Why not ${rival.version}: ${reasonAgainst(rival, best)}`,
-    worst === undefined
-      ? `Cost: no observed issue that ${rival.version} does not have too.`
-      : `Cost: ${counted(added.length, 'observed issue')} that ${rival.version} does not have. The worst: ${titleWithEvidence(worst)}`,
-  ];
+function whyRuledOut(release: ReleaseHits): string {
+  const issue = graveIssues(release)[0];
+  if (issue === undefined) return `Why not ${release.version}: ${moveText(release)}`;
+  const assumption = issue.usage === undefined ? [] : `Your files suggest that ${issue.usage.condition}.`;
+  return [`Why not ${release.version}: ${titleWithEvidence(issue)}`, assumption, moveText(release, issue) ?? []]
+    .flat()
+    .join(' ');
+}
+
+function riskOf(release: ReleaseHits): string {
+  const losses = remainingIssues(release).filter(
+    (issue) => issue.harm === 'lost' && classOf(issue, release) !== 'unseen',
+  );
+  return losses.length === 0
+    ? 'Risk: no observed cause of data loss applies, which does not prove it safe.'
+    : `Risk: ${release.version} is not safe. It keeps ${counted(losses.length, 'observed cause')} of data loss.`;
 }
 
 function reasonAgainst(rival: ReleaseHits, best: ReleaseHits): string {
+  if (compareHarm(rival, best) < 0) return moveText(rival)!;
   const criterion = decidingCriterion(best, rival);
   const issues = issuesOnlyIn(rival, best);
   if (criterion === undefined) return 'It ranks the same, and is older.';
@@ -77,8 +104,8 @@ function reasonAgainst(rival: ReleaseHits, best: ReleaseHits): string {
     return measurementOf(rival) === undefined
       ? 'Its failovers were not measured.'
       : 'It lost messages in more of the measured failovers.';
-  if (criterion !== 'untested') return titleWithEvidence(issues.find((issue) => classOf(issue) === criterion)!);
-  const observed = issues.find((issue) => classOf(issue) !== 'unseen');
+  if (criterion !== 'untested') return titleWithEvidence(issues.find((issue) => classOf(issue, rival) === criterion)!);
+  const observed = issues.find((issue) => classOf(issue, rival) !== 'unseen');
   return `It has no published results.${observed === undefined ? '' : ` Also: ${titleWithEvidence(observed)}`}`;
 }
 
@@ -130,10 +157,10 @@ function cellOf(release: ReleaseHits, criterion: Criterion): string {
 function issueLists(best: ReleaseHits, present: ReleaseHits | undefined): string[] {
   const issues = best.hits.map(({ issue }) => issue);
   const before = present?.hits.map(({ issue }) => issue);
-  const isUnseen = (issue: KnownIssue) => classOf(issue) === 'unseen';
+  const isUnseen = (issue: KnownIssue) => classOf(issue, best) === 'unseen';
   const withWorkaround = (issue: KnownIssue) => {
     const isNew = before !== undefined && !before.includes(issue);
-    const column = isUnseen(issue) ? null : `[${classOf(issue)}]`;
+    const column = isUnseen(issue) ? null : `[${classOf(issue, best)}]`;
     return [isNew ? '(new)' : null, column, titleWithEvidence(issue), workaroundText(issue)].filter(Boolean).join(' ');
   };
   const list = (title: string, items: readonly string[]) =>

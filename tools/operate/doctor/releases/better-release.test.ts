@@ -20,7 +20,7 @@ function groupOf(size: number, learners = 0, more = {}): Deployment {
 
 function recommendations(cluster: Deployment): string[] {
   const [headline] = renderReleases(laterReleases(cluster, '5.4.0'), '5.4.0', 1000).split('\n');
-  const texts = [headline!, upgradeVerdict(cluster, '5.5.1')];
+  const texts = [headline!, upgradeVerdict(cluster, '5.5.1').text];
   for (const text of texts) assert.match(text, /5\.5\.1 lost messages in .* best measured choice is 5\.3\.3 /);
   const all = texts.flatMap(sentencesOf).filter((sentence) => !sentence.includes('measured failovers'));
   assert.equal(all.length, 2);
@@ -45,7 +45,7 @@ test('every workaround and remedy that sets minInSyncReplicas=2 states the cost 
 
 const withAccounts = new Deployment([0, 1].map((i) => fixedBroker(i, { aclEnable: true }, { version: '4.9.7' })));
 
-test('the answer fits on a screen of 80 by 24, and names the deciding issue and the cost', () => {
+test('the answer fits on a screen of 80 by 24, and names the deciding issue and the risk', () => {
   for (const [cluster, from] of [
     [groupOf(2), '5.3.3'],
     [withAccounts, '4.9.7'],
@@ -53,7 +53,7 @@ test('the answer fits on a screen of 80 by 24, and names the deciding issue and 
     const text = renderReleases(laterReleases(cluster, from), from, 80);
     const lines = text.split('\n');
     assert.ok(lines.length <= 24 && lines.every(({ length }) => length <= 80), text);
-    assert.match(text, /\nWhy not \d[^]*\nCost: /);
+    assert.match(text, /\nWhy not \d[^]*\nRisk: /);
   }
   assert.match(renderReleases(laterReleases(withAccounts, '4.9.7'), '4.9.7', 1000), /Why not 5\.5\.1: .*aclEnable/);
 });
@@ -99,15 +99,21 @@ test('no release is better than the recommended one in a column without being wo
 test('a loss through one failure outweighs rarer ones, even with a workaround that reduces it', () => {
   for (const cluster of [groupOf(2), groupOf(3, 0, { minInSyncReplicas: 2 })]) {
     const text = renderReleases(comparedReleases(cluster, '5.3.3'), '5.3.3', 1000);
-    assert.match(text, /^Stay with 5\.3\.3: [^]*\nWhy not 5\.5\.1: A master that loses its last slave/);
+    assert.match(
+      text,
+      /^Stay with 5\.3\.3 with timerEnableRetryUntilSuccess = true: [^]*\nWhy not 5\.5\.1: A master that loses its last slave/,
+    );
     assert.match(releaseAdvice(cluster, '5.3.3'), /^No later release ranks better/);
-    assert.match(upgradeVerdict(cluster, '5.3.3'), /^No later release ranks better/);
+    assert.match(upgradeVerdict(cluster, '5.3.3').text, /^No later release ranks better/);
   }
 });
 
 test('an older release is recommended only if it avoids a grave issue, and has every setting that the files use', () => {
   const best = (cluster: Deployment, from: string) => leastHarmful(comparedReleases(cluster, from))!.version;
-  assert.match(releaseAdvice(groupOf(2), '5.5.1'), /^Use 5\.3\.3: .* It is older than 5\.5\.1/);
+  assert.match(
+    releaseAdvice(groupOf(2), '5.5.1'),
+    /^Use 5\.3\.3 with timerEnableRetryUntilSuccess = true: .* It is older than 5\.5\.1/,
+  );
   assert.equal(best(groupOf(2), '5.3.4'), '5.3.4');
   const withNewKey = groupOf(3, 0, { commitLogRecoverMaxNum: 99, minInSyncReplicas: 2 });
   assert.equal(best(withNewKey, '5.5.1'), '5.5.1');

@@ -3,60 +3,59 @@ import { gte, lt, major } from 'semver';
 import { tabledReleases } from '../../../../reference-impl/config/keys/tabled-releases.ts';
 import { switchlabCommand, shellQuoted } from '../../../base/text/own-command.ts';
 import { resolveUserPath, userFolder } from '../../../base/paths/user-folder.ts';
-import { titleWithEvidence } from '../../../model/known-issues/evidence.ts';
-import { measuredText } from '../../../model/known-issues/failover-advice.ts';
-import type { Layout } from '../../../model/known-issues/failovers.ts';
+import { type Layout, measuredChoices } from '../../../model/known-issues/failovers.ts';
 import type { KnownIssue } from '../../../model/known-issues/known-issue.ts';
 import { listedReleases } from '../../../model/known-issues/apache-releases.ts';
 import type { Deployment } from '../../../model/deployment/deployment.ts';
 import { twoReplicaCaveat } from '../analysis/pair-cost.ts';
 import { isServerAddress } from '../place-text.ts';
-import { asRelease, hasWorkaround, type IssueHit, issueHitsOf } from './known-issues.ts';
-import { classOf, compareHarm, issuesOnlyIn, leastHarmful, remainingIssues } from './ranking.ts';
-
-type Settings = NonNullable<NonNullable<KnownIssue['avoid']>['settings']>;
-
-export interface ReleaseHits {
-  readonly version: string;
-  readonly hits: readonly IssueHit[];
-  /** True if choosing it is not an upgrade. */
-  readonly isOlder?: boolean;
-  /** The settings that the files lack, and that prevent or reduce the harm of some issues. */
-  readonly settings: Settings;
-  /** The number of brokers that can be in sync in the smallest group in controller mode; Infinity without such a group. */
-  readonly fewestReplicas: number;
-  /** The measured layout that the files have once `settings` are applied. Null if none, and absent outside controller mode. */
-  readonly layout?: Layout | null;
-}
+import { cautionsAbout, caveatsOf, issueClause, moveText, uncapitalized, usageWarningsOf } from './caveats.ts';
+import { asRelease, hasWorkaround, issueHitsOf } from './known-issues.ts';
+import { classOf, compareHarm, graveIssues, isKeptDespiteRank, issuesOnlyIn, leastHarmful } from './ranking.ts';
+import type { ReleaseHits, Settings } from './release-hits.ts';
 
 /**
  * The known issues of `from` and each later release for these files, newest first. Releases without controller mode are
  * omitted if the brokers use it.
+ * @param present the files as they are now, if `deployment` has them after a change of mode
  */
-export function laterReleases(deployment: Deployment, from: string): ReleaseHits[] {
+export function laterReleases(deployment: Deployment, from: string, present = deployment): ReleaseHits[] {
   const listed = listedReleases().filter((version) => gte(version, from));
   // The list omits old releases that are no longer recommended, but the user may still run one.
   const later = listed.includes(from) || !tabledReleases.includes(from) ? listed : [...listed, from];
-  return hitsOfReleases(deployment, later, from);
+  return hitsOfReleases(deployment, later, from, present);
 }
 
 /**
  * `laterReleases`, followed by the older releases of the same major version. One that ignores a setting of the files is omitted:
  * it lacks the issues of a feature only because it lacks the feature.
  */
-export function comparedReleases(deployment: Deployment, from: string): ReleaseHits[] {
+export function comparedReleases(deployment: Deployment, from: string, present = deployment): ReleaseHits[] {
   const used = asRelease(deployment, from).files.map((file) =>
     file.facts.pairs.flatMap(({ key }) => (file.changes(key) ? [key] : [])),
   );
   const hasAllKeys = (version: string) =>
     asRelease(deployment, version).files.every(({ keys }, i) => used[i]!.every((key) => keys.has(key)));
   const older = listedReleases().filter((one) => lt(one, from) && major(one) === major(from) && hasAllKeys(one));
-  return [...laterReleases(deployment, from), ...hitsOfReleases(deployment, older, from).map(asOlder)];
+  return [
+    ...laterReleases(deployment, from, present),
+    ...hitsOfReleases(deployment, older, from, present).map(asOlder),
+  ];
 }
 
 const asOlder = (release: ReleaseHits): ReleaseHits => ({ ...release, isOlder: true });
 
-function hitsOfReleases(deployment: Deployment, versions: readonly string[], from: string): ReleaseHits[] {
+function hitsOfReleases(
+  deployment: Deployment,
+  versions: readonly string[],
+  from: string,
+  present = deployment,
+): ReleaseHits[] {
+  const running = formerRelease(deployment) ?? from;
+  const current = { version: running, hits: issueHitsOf(asRelease(present, running)) };
+  const unsafeMeasured = [...new Set(measuredChoices().map(({ release }) => release))].filter(
+    (version) => graveIssues({ version, hits: issueHitsOf(asRelease(deployment, version, from)) }).length > 0,
+  );
   const switches = deployment.controllerModeBrokers.length > 0;
   const fewestReplicas = fewestReplicasOf(deployment);
   return versions.flatMap((version) => {
@@ -66,17 +65,21 @@ function hitsOfReleases(deployment: Deployment, versions: readonly string[], fro
     const open = hits.filter(({ issue, files }) => !files.every((file) => hasWorkaround(file, issue)));
     const settings = Object.assign({}, ...open.map(({ issue }) => issue.avoid?.settings)) as Settings;
     const layout = switches ? layoutOf(read, settings, fewestReplicas) : undefined;
-    return [{ version, hits, settings, fewestReplicas, layout }];
+    return [{ version, hits, settings, fewestReplicas, layout, current, unsafeMeasured }];
   });
 }
+
+/** The release before the upgrade that is being checked; null if there is none. */
+const formerRelease = ({ files }: Deployment) =>
+  files.find(({ facts }) => facts.from !== undefined)?.facts.from ?? null;
 
 function layoutOf({ controllerModeBrokers }: Deployment, advised: Settings, replicas: number): Layout | null {
   const brokers = controllerModeBrokers.filter((broker) => !broker.flag('asyncLearner'));
   if (!brokers.every((broker) => broker.flag('allAckInSyncStateSet'))) return null;
   const requires = (count: number) =>
     brokers.every((broker) => (advised.minInSyncReplicas ?? broker.number('minInSyncReplicas')) === count);
-  // A pair with that setting is told to add a third replica.
-  if (requires(2)) return 'three';
+  // A pair that is advised to set it is also told to add a third replica.
+  if (requires(2)) return replicas >= 3 || advised.minInSyncReplicas !== undefined ? 'three' : null;
   return requires(1) && replicas === 2 ? 'pair' : null;
 }
 
@@ -96,23 +99,6 @@ export function releaseText({ version, settings, fewestReplicas }: ReleaseHits):
   return `${text} (${fewestReplicas === 1 ? `a single broker refuses all writes with that setting; ${twoReplicaCaveat}` : twoReplicaCaveat})`;
 }
 
-/** What a reader who is told to use this release must also know. Each sentence begins with a space. */
-export function caveatsOf(release: ReleaseHits, from: string | null = null): string {
-  const loss = remainingIssues(release).find((issue) => classOf(issue) === '1 fault');
-  const isDowngrade = from !== null && lt(release.version, from);
-  return [
-    isDowngrade
-      ? ` It is older than ${from}, and Switchlab has not tested a downgrade of stores that ${from} created.`
-      : '',
-    loss === undefined
-      ? ''
-      : ` ${release.version} still loses data when ${loss.trigger}: ${uncapitalized(titleWithEvidence(loss))}`,
-    release.layout === undefined ? '' : ` ${measuredText(release.version, release.layout)}`,
-  ].join('');
-}
-
-const uncapitalized = (text: string) => text.replace(/^[A-Z](?![A-Z])/, (letter) => letter.toLowerCase());
-
 /** Whether the deployment has controllers that no broker uses yet, which indicates a migration to controller mode. */
 export function entersControllerMode({ controllers, brokers, controllerModeBrokers }: Deployment): boolean {
   return controllers.length > 0 && brokers.length > 0 && controllerModeBrokers.length === 0;
@@ -121,56 +107,97 @@ export function entersControllerMode({ controllers, brokers, controllerModeBroke
 /** Follows advice for a cluster that is not in controller mode, because that mode has other known issues. */
 export const otherModeText = 'Controller mode can need another release: add --goal controller-mode.';
 
-/** Recommends a release in place of `version`. Remedies must not name a release themselves. */
-export function releaseAdvice(deployment: Deployment, version: string): string {
+export const pointlessMoveText = 'the release that ranks best removes none of its observed issues, and adds data loss';
+
+/** Recommends a release in place of `version`. */
+export function releaseAdvice(
+  deployment: Deployment,
+  version: string,
+  all = comparedReleases(deployment, version),
+): string {
   const compared = `${releasesCommand(deployment, version)} compares the releases.`;
   // The right release then depends on the files after the migration, which only `releases` derives.
   if (entersControllerMode(deployment))
     return `${releasesCommand(deployment, version)} recommends a release for controller mode.`;
-  const all = comparedReleases(deployment, version);
   const [best, present] = [leastHarmful(all), all.find((one) => one.version === version)];
   const otherMode = deployment.controllerModeBrokers.length > 0 ? '' : ` ${otherModeText}`;
+  if (best !== undefined && isKeptDespiteRank(best, all))
+    return `Stay with ${releaseText(best)}: ${pointlessMoveText}.${caveatsOf(best)} ${compared}${otherMode}`;
   if (best === undefined || present === undefined || compareHarm(best, present) >= 0)
     return `No later release ranks better for this configuration.${present ? caveatsOf(present) : ''} ${compared}${otherMode}`;
-  return `Use ${releaseText(best)}: it ranks best for this configuration.${caveatsOf(best, version)} ${compared}${otherMode}`;
+  return `Use ${releaseText(best)}: it ranks best for this configuration.${caveatsOf(best)} ${compared}${otherMode}`;
+}
+
+/**
+ * The sentences that must follow a remedy which names the release `named`. Each begins with a space.
+ * @param all the result of `comparedReleases`
+ */
+export function releaseCautions(deployment: Deployment, named: string, all: readonly ReleaseHits[]): string {
+  const best = leastHarmful(all);
+  if (best === undefined) return '';
+  if (entersControllerMode(deployment))
+    return ` ${named} may not suit controller mode: the releases command recommends a release for it.`;
+  const release =
+    all.find(({ version }) => version === named) ?? hitsOfReleases(deployment, [named], best.current.version)[0];
+  return release === undefined ? '' : cautionsAbout(release, best);
 }
 
 export function releasesCommand(deployment: Deployment, version: string): string {
   return switchlabCommand('releases', `${folderOf(deployment)} --from ${version}`);
 }
 
+export interface UpgradeVerdict {
+  readonly text: string;
+  readonly isAdvisedAgainst: boolean;
+}
+
 /**
- * Advises for or against upgrading to `version`. It advises against if a better release avoids an issue that always occurs, or
+ * Advises for or against upgrading to `version`. It advises against if a better release avoids a grave issue, or a new one
  * that was observed to lose messages or to grant unauthorized access. Besides `releases`, the running release and older ones count.
  */
 export function upgradeVerdict(
   deployment: Deployment,
   version: string,
   releases: readonly ReleaseHits[] = laterReleases(deployment, version),
-): string {
-  const from = deployment.files.find(({ facts }) => facts.from !== undefined)?.facts.from ?? null;
+): UpgradeVerdict {
+  const from = formerRelease(deployment);
   const wanted = releases.find((one) => one.version === version);
-  if (wanted === undefined) return `Switchlab has no data on the known issues of ${version}.`;
+  if (wanted === undefined) return noObjection(`Switchlab has no data on the known issues of ${version}.`);
   const best = leastHarmful([...releases, ...(from === null ? [] : alternativesTo(wanted, deployment, from))])!;
   const needs = Object.keys(wanted.settings).length === 0 ? '' : ` Use ${releaseText(wanted)}.`;
-  if (compareHarm(best, wanted) >= 0)
-    return `No later release ranks better for this configuration than ${version}.${needs}${caveatsOf(wanted)}`;
-  const worst = issuesOnlyIn(wanted, best).find((issue) =>
-    ['always', '1 fault', 'data loss', 'security'].includes(classOf(issue)),
+  if (compareHarm(best, wanted) === 0)
+    return noObjection(
+      `No later release ranks better for this configuration than ${version}.${needs}${caveatsOf(wanted)}`,
+    );
+  const isPresent = (issue: KnownIssue) => from !== null && wanted.current.hits.some((hit) => hit.issue === issue);
+  const grave = graveIssues(wanted);
+  const worst = issuesOnlyIn(wanted, best).find(
+    (issue) =>
+      grave.includes(issue) || (['data loss', 'security'].includes(classOf(issue, wanted)) && !isPresent(issue)),
   );
-  const advice = `${best.version === from ? 'Stay with' : 'Use'} ${releaseText(best)}.${caveatsOf(best, from)}`;
-  if (worst === undefined)
-    return `${version} is acceptable, but ${best.version} ranks better for this configuration. ${advice}`;
-  const title = uncapitalized(titleWithEvidence(worst));
-  const isNotNew = from !== null && issueHitsOf(asRelease(deployment, from)).some(({ issue }) => issue === worst);
+  const advice = `${best.version === from ? 'Stay with' : 'Use'} ${releaseText(best)}.${caveatsOf(best)}`;
+  if (worst === undefined) {
+    const acceptable = `${version} is acceptable, but ${best.version} ranks better for this configuration.`;
+    return noObjection([acceptable, moveText(wanted) ?? [], usageWarningsOf(wanted), advice].flat().join(' '));
+  }
+  const title = issueClause(worst);
+  const isNotNew = from !== null && isPresent(worst);
   const already = isNotNew ? ` ${from}, which you run now, has this issue too.` : '';
   // Where only a downgrade avoids the issue, the upgrade is still better than staying.
   if (isNotNew && lt(best.version, from))
-    return `${version} does not fix this: ${title}${already} To avoid it, ${uncapitalized(advice)}`;
-  return `Do not upgrade to ${version} with these files: ${title}${already} ${advice}`;
+    return noObjection(`${version} does not fix this: ${title}${already} To avoid it, ${uncapitalized(advice)}`);
+  return {
+    text: `Do not upgrade to ${version} with these files: ${title}${already} ${advice}`,
+    isAdvisedAgainst: true,
+  };
 }
 
-/** The running release and older ones. Staying competes with the upgrades only if it avoids a grave issue of the wanted release. */
+const noObjection = (text: string): UpgradeVerdict => ({ text, isAdvisedAgainst: false });
+
+/**
+ * The running release and older ones. Staying competes with the upgrades only if it avoids a grave issue of the wanted release,
+ * or if the upgrade only adds issues.
+ */
 function alternativesTo(wanted: ReleaseHits, deployment: Deployment, from: string): ReleaseHits[] {
   if (!lt(from, wanted.version) || major(from) !== major(wanted.version)) return [];
   return comparedReleases(deployment, from).filter((one) =>

@@ -4,6 +4,7 @@ import { compare, satisfies } from 'semver';
 import { type KnownIssue, knownIssues, type Mode } from '../../../model/known-issues/known-issue.ts';
 import { listedReleases } from '../../../model/known-issues/apache-releases.ts';
 import { laterReleases, releaseAdvice, releasesCommand } from './better-release.ts';
+import { changesOf } from './caveats.ts';
 import { compareHarm, leastHarmful } from './ranking.ts';
 import {
   broker,
@@ -35,7 +36,6 @@ function clusterFor(issue: KnownIssue, mode: Mode, version: string): Deployment 
   const facts = { version };
   const ofBroker = role === 'broker' ? own : {};
   const learner: Keys = hits.beside === 'learner' ? { asyncLearner: true } : {};
-  const unclean: Keys = hits.beside === 'unclean-election' ? { enableElectUncleanMaster: true } : {};
   const brokers: Readonly<Record<Mode, () => ConfFile[]>> = {
     controller: () => [broker(0, { ...ofBroker, ...learner }, facts), broker(1, ofBroker, facts)],
     'fixed-roles': () => [fixedBroker(0, ofBroker, facts), fixedBroker(1, ofBroker, facts)],
@@ -46,9 +46,7 @@ function clusterFor(issue: KnownIssue, mode: Mode, version: string): Deployment 
     ...(hits.beside === 'old-compressing-broker'
       ? [fixedBroker(2, { compressedRegister: true }, { version: '4.9.7' })]
       : []),
-    ...(role === 'controller' || mode === 'controller'
-      ? [controller(0, role === 'controller' ? own : unclean, facts)]
-      : []),
+    ...(role === 'controller' || mode === 'controller' ? [controller(0, role === 'controller' ? own : {}, facts)] : []),
     namesrv(role === 'namesrv' ? own : {}, facts),
     ...(role === 'proxy' || hits.beside === 'proxy'
       ? [file('rmq-proxy.json', 'proxy', role === 'proxy' ? own : {}, facts)]
@@ -106,7 +104,9 @@ for (const sample of ['production', 'production-4.9']) {
       const taken = later.find(({ version }) => version === named);
       // Skip releases without controller mode if the files use it.
       if (taken === undefined) continue;
-      for (const other of later)
+      // Staying is also right if the best ranked release removes no observed issue.
+      const isPointless = named === from && changesOf(later.toSorted(compareHarm)[0]!).removed.length === 0;
+      for (const other of isPointless ? [] : later)
         assert.ok(compareHarm(taken, other) <= 0, `from ${from}: ${named}, not ${other.version}`);
       assert.equal(compareHarm(taken, leastHarmful(later)!), 0);
     }

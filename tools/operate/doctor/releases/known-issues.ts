@@ -4,10 +4,13 @@ import { harmLevels, type KnownIssue, knownIssues, type Mode } from '../../../mo
 import { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { Deployment, inControllerMode } from '../../../model/deployment/deployment.ts';
 import { membersOf } from '../../../model/deployment/raft-members.ts';
+import { showsUsage } from './shown-usages.ts';
 
 export interface IssueHit {
   readonly issue: KnownIssue;
   readonly files: readonly ConfFile[];
+  /** True if the issue needs a usage that the input does not show. */
+  readonly isConditional: boolean;
 }
 
 let ranked: readonly KnownIssue[] | undefined;
@@ -31,7 +34,7 @@ export function issueHitsOf(deployment: Deployment): IssueHit[] {
         isHit(issue, file, isAffected, modes.get(file)!),
     );
     if (files.length === 0 || (when.beside !== undefined && !preconditions[when.beside](deployment))) return [];
-    return [{ issue, files }];
+    return [{ issue, files, isConditional: issue.usage !== undefined && !showsUsage[issue.usage.id](deployment) }];
   });
 }
 
@@ -58,9 +61,12 @@ export function asRelease(
   return new Deployment(read, probes, workloads, auxiliaryFiles, running);
 }
 
-/** Returns a test for a range of releases. It parses the range once for each release, of which a cluster has few. */
+const answersByRange = new Map<string, Map<string, boolean>>();
+
+/** Returns a test for a range of releases. Comparing releases asks the same questions many times, so the answers are kept. */
 function rangeTest(range: string): (version: string) => boolean {
-  const answers = new Map<string, boolean>();
+  if (!answersByRange.has(range)) answersByRange.set(range, new Map());
+  const answers = answersByRange.get(range)!;
   return (version) => {
     if (!answers.has(version)) answers.set(version, satisfies(version, range));
     return answers.get(version)!;
@@ -94,7 +100,6 @@ const preconditions = {
   'dashed-peer': ({ brokers }: Deployment) => brokers.flatMap(membersOf).some(({ host }) => host.includes('-')),
   'small-log-files': ({ brokers }: Deployment) =>
     brokers.some((broker) => broker.number('mappedFileSizeCommitLog') <= broker.number('maxMessageSize')),
-  'unclean-election': ({ controllers }: Deployment) => controllers.some((one) => one.flag('enableElectUncleanMaster')),
   // NameServers are upgraded first, so they meet the release that the brokers come from.
   'old-compressing-broker': ({ brokers }: Deployment) =>
     brokers.some((broker) => broker.flag('compressedRegister') && lt(broker.facts.from ?? broker.version, '5.0.0')),

@@ -1,4 +1,4 @@
-// The order in which releases are recommended. The table of `releases` shows exactly these scores, so the recommended
+// The order in which releases are recommended. The table of `releases` shows exactly these scores, so the best ranked
 // release has the better score in the first column that differs.
 import { evidenceOf, isWorkaroundProven } from '../../../model/known-issues/evidence.ts';
 import { type Layout, type MeasuredChoice, measuredChoices } from '../../../model/known-issues/failovers.ts';
@@ -36,33 +36,54 @@ interface Ranked {
   readonly isOlder?: boolean;
   /** Absent outside controller mode, where the measured failovers do not apply. */
   readonly layout?: Layout | null;
+  readonly current?: { readonly version: string };
 }
 
-const classes = new WeakMap<KnownIssue, IssueClass>();
+const onlyRead = new WeakMap<KnownIssue, boolean>();
 
 /**
- * Classifies an issue for ranking. An issue that was only found in the source code is `unseen`, and merely breaks ties,
+ * Classifies an issue of a release for ranking. An issue that was only found in the source code is `unseen`, and merely breaks ties,
  * unless it always occurs.
  */
-export function classOf(issue: KnownIssue): IssueClass {
+export function classOf(issue: KnownIssue, { hits }: Ranked): IssueClass {
   if (issue.always === true) return 'always';
-  const observed = issue.trigger === undefined ? classOfHarm[issue.harm] : '1 fault';
-  if (!classes.has(issue)) classes.set(issue, evidenceOf(issue).level === 'read' ? 'unseen' : observed);
-  return classes.get(issue)!;
+  if (!onlyRead.has(issue)) onlyRead.set(issue, evidenceOf(issue).level === 'read');
+  if (onlyRead.get(issue) === true) return 'unseen';
+  const isTriggered = issue.trigger !== undefined && hits.some((hit) => hit.issue === issue && !hit.isConditional);
+  return isTriggered ? '1 fault' : classOfHarm[issue.harm];
+}
+
+/** The issues of a release, the most serious first. */
+export function bySeverity(release: Ranked): KnownIssue[] {
+  const rank = (issue: KnownIssue) => issueClasses.indexOf(classOf(issue, release));
+  return release.hits.map(({ issue }) => issue).sort((a, b) => rank(a) - rank(b));
 }
 
 /** The issues that the recommended settings are not proven to prevent, the most serious first. */
-export function remainingIssues({ hits }: Ranked): KnownIssue[] {
-  const rank = (issue: KnownIssue) => issueClasses.indexOf(classOf(issue));
-  const remaining = hits.map(({ issue }) => issue).filter((issue) => !isWorkaroundProven(issue));
-  return remaining.sort((a, b) => rank(a) - rank(b));
+export function remainingIssues(release: Ranked): KnownIssue[] {
+  return bySeverity(release).filter((issue) => !isWorkaroundProven(issue));
 }
 
+/** The remaining issues that need no failure, or only one. */
+export function graveIssues(release: Ranked): KnownIssue[] {
+  return remainingIssues(release).filter((issue) => graveClasses.some((name) => name === classOf(issue, release)));
+}
+
+export function isTested({ version }: Ranked): boolean {
+  return recordedRuns().some((run) => run.purpose === 'suite' && run.release === version);
+}
+
+const scored = new WeakMap<Ranked, readonly number[]>();
+
 /** One number for each of `criteria`. Lower is better. */
-export function scoresOf(release: Ranked): number[] {
-  const found = remainingIssues(release).map(classOf);
-  const isTested = recordedRuns().some((run) => run.purpose === 'suite' && run.release === release.version);
-  const scores: Record<string, number> = { untested: Number(!isTested), lossy: losingShare(release) };
+export function scoresOf(release: Ranked): readonly number[] {
+  if (!scored.has(release)) scored.set(release, countScores(release));
+  return scored.get(release)!;
+}
+
+function countScores(release: Ranked): number[] {
+  const found = remainingIssues(release).map((issue) => classOf(issue, release));
+  const scores: Record<string, number> = { untested: Number(!isTested(release)), lossy: losingShare(release) };
   return criteria.map((name) => scores[name] ?? found.filter((one) => one === name).length);
 }
 
@@ -85,10 +106,28 @@ export function compareHarm(a: Ranked, b: Ranked): number {
 }
 
 /**
- * Returns the best release. Ties go to the first, which is the newest in a list from `laterReleases`. A release older than the
- * user's is chosen only to avoid an issue in `graveClasses`, because it lacks fixes that Switchlab does not track.
+ * Returns the release to recommend. That is the best ranked one, unless it only adds to the issues of the user's own: being tested
+ * does not make up for that.
  */
 export function leastHarmful<R extends Ranked>(releases: readonly R[]): R | undefined {
+  const best = bestRanked(releases);
+  const present = releases.find(({ version, current }) => version === current?.version);
+  if (best === undefined || present === undefined) return best;
+  const removesNone = issuesOnlyIn(present, best).every((issue) => classOf(issue, present) === 'unseen');
+  const addsLoss = issuesOnlyIn(best, present).some((issue) => classOf(issue, best) === 'data loss');
+  return removesNone && addsLoss ? present : best;
+}
+
+/** Whether `leastHarmful` chose this release although another ranks better. */
+export function isKeptDespiteRank(chosen: Ranked, releases: readonly Ranked[]): boolean {
+  return chosen !== bestRanked(releases);
+}
+
+/**
+ * Ties go to the first release, which is the newest in a list from `laterReleases`. A release older than the user's is chosen only to
+ * avoid an issue in `graveClasses`, because it lacks fixes that Switchlab does not track.
+ */
+function bestRanked<R extends Ranked>(releases: readonly R[]): R | undefined {
   const ranked = releases.toSorted(compareHarm);
   const [best, later] = [ranked[0], ranked.find(({ isOlder }) => isOlder !== true)];
   if (best === undefined || later === undefined) return best;

@@ -128,6 +128,7 @@ export function store(facts: Partial<BrokerStore>): BrokerStore {
     epochs: [],
     epochDamage: null,
     damagedTables: [],
+    hasTopicAttributes: false,
     dledgerFolder: null,
     sizes: {},
     hasRocksDbQueues: false,

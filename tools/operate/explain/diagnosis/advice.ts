@@ -79,7 +79,10 @@ async function remedyOf(
     return withProcedures(filledIn(signature.remedy, values), signature.procedures, scope);
   const issue = issueOf(signature);
   if (issue !== undefined) {
-    const upgrade = issue.fixed === null ? 'No release has a fix yet.' : `It is fixed in ${issue.fixed}.`;
+    const upgrade =
+      issue.fixed === null
+        ? 'No release has a fix yet.'
+        : `It is fixed in ${issue.fixed}. That release can have worse issues: the releases command compares it with yours.`;
     if (issue.avoid === null) return { remedy: upgrade, procedures: [] };
     const { remedy, procedures } = withProcedures(issue.avoid.text, issue.avoid.procedures, scope);
     return { remedy: `${remedy} ${upgrade}`, procedures };

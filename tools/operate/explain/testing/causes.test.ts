@@ -212,3 +212,10 @@ test('a multi-byte character that spans two chunks is decoded correctly', async 
     [[2, '错']],
   );
 });
+
+test('a timer that is stuck on a truncated message is reported with the setting that frees it', async () => {
+  assert.match(
+    await caseText('timer-stuck', '5.5.1'),
+    /^Likely cause: .*truncated a timer.*timerSkipUnknownError=true/,
+  );
+});

@@ -1,12 +1,13 @@
 import { gt, major } from 'semver';
 import { t } from '../../../base/text/language.ts';
-import { laterReleases, type ReleaseHits, upgradeVerdict } from '../../doctor/releases/better-release.ts';
+import { laterReleases, type UpgradeVerdict, upgradeVerdict } from '../../doctor/releases/better-release.ts';
+import type { ReleaseHits } from '../../doctor/releases/release-hits.ts';
 import { leastHarmful } from '../../doctor/releases/ranking.ts';
 import { titleWithEvidence } from '../../../model/known-issues/evidence.ts';
 import { rangeText } from '../../../model/known-issues/known-issue.ts';
 import { issueHitsOf, issueCount } from '../../doctor/releases/known-issues.ts';
 import { diagnose, type Finding, placesOf } from '../../doctor/diagnose.ts';
-import { deploymentsOf, type UserFiles } from '../runbook/planned-deployments.ts';
+import { comparedDeploymentsOf, deploymentsOf, type UserFiles } from '../runbook/planned-deployments.ts';
 
 export interface DoctorNote {
   /**
@@ -24,11 +25,11 @@ export type { UserFiles };
  * Returns advice on whether to upgrade to the new release with these files, based on its known issues; null if the
  * release is unknown or unchanged.
  */
-export function releaseVerdict(files: UserFiles, fits: (version: string) => boolean): string | null {
+export function releaseVerdict(files: UserFiles, fits: (version: string) => boolean): UpgradeVerdict | null {
   const { from, to } = files;
   if (to.rocketmq === null || from.rocketmq === to.rocketmq) return null;
   const reachable = reachableReleases(files, (version) => version === to.rocketmq || fits(version));
-  return upgradeVerdict(deploymentsOf(files).after, to.rocketmq, reachable);
+  return upgradeVerdict(comparedDeploymentsOf(files).after, to.rocketmq, reachable);
 }
 
 /**
@@ -46,7 +47,8 @@ function reachableReleases(files: UserFiles, fits: (version: string) => boolean)
   const to = files.to.rocketmq!;
   const from = files.from.rocketmq;
   const oldest = from === null || gt(from, to) ? to : from;
-  return laterReleases(deploymentsOf(files).after, oldest).filter(
+  const { before, after } = comparedDeploymentsOf(files);
+  return laterReleases(after, oldest, before).filter(
     ({ version }) => version !== from && major(version) === major(to) && fits(version),
   );
 }

@@ -53,6 +53,7 @@ export interface RehearsalOptions {
   readonly access?: SiteAccess;
   /** Files other than server configurations, such as account files. */
   readonly auxiliaryFiles?: readonly AuxiliaryFile[];
+  readonly proxies?: UserFiles['proxies'];
   readonly showTheLoss: boolean;
   /** Also rehearse the rollback of every step. Default: false. */
   readonly wayBack?: boolean;
@@ -145,8 +146,8 @@ export class Rehearsal implements AsyncDisposable {
 
   get files(): UserFiles {
     const { site, serverOf } = this.#userSite;
-    const { from, to, auxiliaryFiles } = this.#options;
-    return { members: site.members, script: this.script(), serverOf, from, to, auxiliaryFiles };
+    const { from, to, auxiliaryFiles, proxies } = this.#options;
+    return { members: site.members, script: this.script(), serverOf, from, to, auxiliaryFiles, proxies };
   }
 
   /**

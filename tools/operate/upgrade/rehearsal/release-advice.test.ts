@@ -21,7 +21,10 @@ async function adviceFor(plan: string, to: string, more: readonly string[] = [])
 
 test('if no release is named, one is recommended for the upgraded cluster, with the command to rehearse it', async () => {
   const { advice, ownServer } = await adviceFor('cluster-to-controller-mode', 'reference:new', sampleControllers);
-  assert.match(advice!, /^Recommended release: 5\.3\.3\. .* measured failovers.* docs\/reference\/failovers\.md/);
+  assert.match(
+    advice!,
+    /^Recommended release: 5\.3\.3 with timerEnableRetryUntilSuccess = true\. .*Compared with 4\.9\.7, .* measured failovers.* docs\/reference\/failovers\.md/,
+  );
   assert.match(ownServer!.command, /conf\/ --from apache:4\.9\.7 --to apache:5\.3\.3$/);
 });
 

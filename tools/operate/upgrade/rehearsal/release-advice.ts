@@ -1,4 +1,5 @@
-import { caveatsOf, releaseText } from '../../doctor/releases/better-release.ts';
+import { releaseText } from '../../doctor/releases/better-release.ts';
+import { caveatsOf } from '../../doctor/releases/caveats.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import { planFitOf, type Upgrade } from '../plan/fit.ts';
 import { deploymentsOf } from '../runbook/planned-deployments.ts';
@@ -8,6 +9,8 @@ import { type OwnServerNotice, ownServerNoticeOf } from './own-server.ts';
 export interface ReleaseAdvice {
   /** Advice on which release to upgrade to; null if the release is unchanged or unknown. */
   readonly advice: string | null;
+  /** True if the advice is not to upgrade to the release that the user named. */
+  readonly isAdvisedAgainst?: boolean;
   /** Null when only real releases take part. */
   readonly ownServer: OwnServerNotice | null;
 }
@@ -25,8 +28,10 @@ export function releaseAdviceFor(
   const { plan, from, to } = upgrade;
   const as = (rocketmq: string) => ({ ...to, rocketmq });
   const fits = (version: string) => planFitOf(plan, { ...upgrade, to: as(version) }).reason === null;
-  if (!to.isReference)
-    return { advice: withAckHint(releaseVerdict(files, fits), files), ownServer: ownServerNoticeOf(from, to, argv) };
+  if (!to.isReference) {
+    const { text = null, isAdvisedAgainst = false } = releaseVerdict(files, fits) ?? {};
+    return { advice: withAckHint(text, files), isAdvisedAgainst, ownServer: ownServerNoticeOf(from, to, argv) };
+  }
   const best = recommendedRelease(files, fits);
   const ownServer = ownServerNoticeOf(from, best === null ? to : as(best.version), argv)!;
   if (best === null) return { advice: null, ownServer };

@@ -167,6 +167,7 @@ export async function resolveRequest(
   const folder = path.resolve(base, options.folder ?? evidenceFolder, `site-${process.pid}`);
   const stores = storesOf(options.store ?? [], servers, base);
   const { auxiliaryFiles } = deployment;
+  const proxies = deployment.files.filter(({ role }) => role === 'proxy');
   const { profile, seed, wayBack, failover, showTheLoss = false } = options;
   const settings = {
     ...upgrade,
@@ -179,13 +180,13 @@ export async function resolveRequest(
     stores,
     overrides,
     auxiliaryFiles,
+    proxies,
     folder,
     evidenceFolder,
     access: siteAccessOf({ servers, overrides, stores, tools, auxiliaryFiles, base }),
     shown: (place: string) => path.relative(base, place),
   };
   const introduction = [...(running.origin === null ? [] : [running.origin]), plan.about, ...why];
-  const proxies = deployment.files.filter(({ role }) => role === 'proxy');
   return {
     settings,
     introduction,

@@ -33,7 +33,7 @@ test('an upgrade that adds a loss says so first in every output, also with a par
     for (const text of [...beginnings, json.notes[0]!, warnings[0]!]) assert.ok(text.includes(warning), text);
     assert.match(
       json.advice,
-      /^Do not upgrade to 5\.5\.1 .* loses its last slave .* Stay with 5\.3\.3\. .*failovers\.md\.$/,
+      /^Do not upgrade to 5\.5\.1 .* loses its last slave .* Stay with 5\.3\.3 with timerEnableRetryUntilSuccess = true\. .*failovers\.md\.$/,
     );
   }
 });
@@ -43,9 +43,13 @@ test('a move into controller mode is warned of its rare losses, but not advised 
     (await dryRunOf(fixed, { from: '4.9.7', to, goal: 'controller-mode' })).printed;
   const [good, bad] = [await printedFor('5.3.3'), await printedFor('5.5.1')];
   assert.match(good, /^This upgrade adds \d+ ways to lose messages on 5\.3\.3 under rare conditions/m);
-  assert.doesNotMatch(good, /Do not upgrade|adds a way/);
+  assert.match(good, /^This upgrade adds a way .* disk is full\. .* Set timerEnableRetryUntilSuccess=true/m);
+  assert.doesNotMatch(good, /Do not upgrade|adds a way(?!.*disk is full)/);
   assert.ok(bad.includes(warning));
-  assert.match(bad, /^Do not upgrade to 5\.5\.1 .* Use 5\.3\.3\. .*failovers\.md\.$/m);
+  assert.match(
+    bad,
+    /^Do not upgrade to 5\.5\.1 .* Use 5\.3\.3 with timerEnableRetryUntilSuccess = true\. .*failovers\.md\.$/m,
+  );
 });
 
 test('the runbook lists every loss that its verdict counts, and the outages that have a workaround', async () => {
@@ -53,7 +57,9 @@ test('the runbook lists every loss that its verdict counts, and the outages that
   const page = String(written.get('runbook.md'));
   const listed = /### Known issues that this upgrade adds\n((?:- .*\n)+)/.exec(page)![1]!;
   const losses = knownIssues().filter(({ harm, title }) => harm === 'lost' && listed.includes(title.slice(0, -1)));
-  assert.match(page, new RegExp(`This upgrade adds ${losses.length} ways to lose messages`));
+  const rare = losses.filter(({ trigger }) => trigger === undefined);
+  assert.match(page, new RegExp(`This upgrade adds ${rare.length} ways to lose messages`));
+  assert.match(listed, /^- .*full disk.*\n- As soon as one topic has a message type/);
   assert.match(listed, /Create topics and consumer groups without attributes/);
   assert.match(page, /or accept the risk\. The best measured choice accepts that risk/);
 });
@@ -61,5 +67,11 @@ test('the runbook lists every loss that its verdict counts, and the outages that
 test('an upgrade that keeps a loss adds none, and names the older release without it', async () => {
   const { printed } = await dryRunOf(elected(''), { from: '5.5.0', to: '5.5.1' });
   assert.doesNotMatch(printed, /Do not upgrade|This upgrade adds/);
-  assert.match(printed, /^5\.5\.1 does not fix this: .* use 5\.3\.3\. It is older than 5\.5\.0/m);
+  assert.match(printed, /^5\.5\.1 does not fix this: .* use 5\.3\.3 .* It is older than 5\.5\.0/m);
+});
+
+test('a Proxy among the files turns the advice against a release that loses typed topics', async () => {
+  const files = { ...elected(''), 'rmq-proxy.json': '{"rocketMQClusterName": "DefaultCluster"}' };
+  const { printed } = await dryRunOf(files, { from: '5.2.0', to: '5.3.3' });
+  assert.match(printed, /^Do not upgrade to 5\.3\.3 with these files: as soon as one topic has a message type/m);
 });

@@ -2,29 +2,26 @@ import { t, translatedCount } from '../../../base/text/language.ts';
 import { evidenceOf, titleWithEvidence } from '../../../model/known-issues/evidence.ts';
 import { type KnownIssue, workaroundText } from '../../../model/known-issues/known-issue.ts';
 import { issueHitsOf } from '../../doctor/releases/known-issues.ts';
-import { deploymentsOf, type UserFiles } from './planned-deployments.ts';
+import { comparedDeploymentsOf, type UserFiles } from './planned-deployments.ts';
 
 /** The observed known issues that can affect the cluster after the upgrade but not before it. */
 export function addedIssuesOf(files: UserFiles): KnownIssue[] {
   if (files.to.rocketmq === null || files.from.rocketmq === null) return [];
-  const { before, after } = deploymentsOf(files);
-  // Exclude the servers that the plan adds: `before` includes them, already on the new release.
-  const joining = new Set(
-    files.members.flatMap((member) => (member.joins ? (files.serverOf(member)?.file.path ?? []) : [])),
-  );
-  const running = before.with(before.files.filter(({ path }) => !joining.has(path)));
-  const present = new Set(issueHitsOf(running).map(({ issue }) => issue));
+  const { before, after } = comparedDeploymentsOf(files);
+  const present = new Set(issueHitsOf(before).map(({ issue }) => issue));
   return issueHitsOf(after)
     .map(({ issue }) => issue)
     .filter((issue) => !present.has(issue) && evidenceOf(issue).level !== 'read');
 }
 
-/** One item for each issue that loses messages, and for each outage that an operator can avoid or end. */
+/** One item for each issue that loses messages, and for each outage that an operator can avoid or end. Those that need no coincidence come first. */
 export function addedIssueTexts(issues: readonly KnownIssue[]): string[] {
   return [
     ...issues.filter(({ harm }) => harm === 'lost'),
     ...issues.filter(({ harm, avoid }) => harm === 'stopped' && avoid !== null),
-  ].map(withWorkaround);
+  ]
+    .sort((a, b) => Number(isEasy(b)) - Number(isEasy(a)))
+    .map(withWorkaround);
 }
 
 const withWorkaround = (issue: KnownIssue) =>

@@ -11,6 +11,8 @@ import { isReleaseAssumed } from '../site/running-release.ts';
 export interface UserFiles extends PlannedFiles, Pick<Upgrade, 'from' | 'to'> {
   /** Files other than server configurations, such as account files. */
   readonly auxiliaryFiles?: readonly AuxiliaryFile[] | undefined;
+  /** No plan changes a Proxy, but having one decides which known issues apply. */
+  readonly proxies?: readonly ConfFile[] | undefined;
 }
 
 /** The user's deployment before the first step and after the last, each interpreted by the releases that run at that time. */
@@ -35,6 +37,17 @@ export function deploymentsOf({ members, from, to, script, serverOf, auxiliaryFi
   return {
     before: new Deployment(before, [], workloads, auxiliaryFiles),
     after: new Deployment(after, [], [], auxiliaryFiles),
+  };
+}
+
+/** `deploymentsOf` for comparing known issues: with the Proxies, and without the added servers before they have joined. */
+export function comparedDeploymentsOf(files: UserFiles): Record<'before' | 'after', Deployment> {
+  const { members, serverOf, proxies = [] } = files;
+  const { before, after } = deploymentsOf(files);
+  const joining = new Set(members.flatMap((member) => (member.joins ? (serverOf(member)?.file.path ?? []) : [])));
+  return {
+    before: before.with([...before.files.filter(({ path }) => !joining.has(path)), ...proxies]),
+    after: after.with([...after.files, ...proxies]),
   };
 }
 

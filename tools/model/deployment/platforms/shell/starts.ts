@@ -93,6 +93,7 @@ function read(words: readonly string[], place: FileLocation, { commands, written
     program: own,
     ...(home !== undefined && { home: { key: 'ROCKETMQ_HOME', ...home } }),
     ...(shutdown !== undefined && { shutdown }),
+    ...(program.withProxy && { withProxy: true }),
     others: program.others,
   };
   const about = { role, version: releaseOf(own, commands), workload: null, start };

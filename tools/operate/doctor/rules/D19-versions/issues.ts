@@ -8,7 +8,8 @@ import {
   rangeText,
 } from '../../../../model/known-issues/known-issue.ts';
 import { evidenceOf, evidenceText } from '../../../../model/known-issues/evidence.ts';
-import { releaseAdvice } from '../../releases/better-release.ts';
+import { comparedReleases, releaseAdvice, releaseCautions } from '../../releases/better-release.ts';
+import type { ReleaseHits } from '../../releases/release-hits.ts';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import type { Deployment } from '../../../../model/deployment/deployment.ts';
 import { issueHitsOf, issueCount } from '../../releases/known-issues.ts';
@@ -46,7 +47,7 @@ const cases = Object.fromEntries(
       harm: always ? harms[harm] : 'release',
       finds: `a ${role} of ${rangeText(affected)}: ${title}`,
       consequence: `${capital(harmLevels[harm])}. Releases: ${rangeText(affected)}${fixed === null ? '' : `; fixed in ${fixed}`}. ${capital(evidenceText(evidenceOf(issue)))}.`,
-      remedy: avoid?.text ?? 'There is no workaround; use another release.',
+      remedy: avoid?.text ?? 'There is no workaround; only another release can help.',
       procedures: avoid?.procedures,
       proof: proof ?? 'the test needs an affected release',
     } as const;
@@ -78,20 +79,17 @@ export function knownIssueDiagnostics(deployment: Deployment): Diagnostic[] {
     const own = files.filter(({ facts }) => facts.versionGiven);
     return own.length === 0 || !told.includes(issue) ? [] : [{ issue, files: own }];
   });
-  const folded = named.filter(({ issue }) => !standsAlone(issue));
   // For a running cluster, report only the issues that always occur or that a setting prevents.
-  if (deployment.running !== null)
-    return named.flatMap(({ issue, files }) => (standsAlone(issue) ? [observationOf(issue, files)] : []));
-  const diagnostics = named.map(({ issue, files }) => observationOf(issue, files));
-  return folded.length === 0
-    ? diagnostics
-    : [
-        summary(
-          deployment,
-          folded.flatMap(({ files }) => files),
-        ),
-        ...diagnostics,
-      ];
+  const reported = deployment.running === null ? named : named.filter(({ issue }) => standsAlone(issue));
+  if (reported.length === 0) return [];
+  const releases = comparedReleases(deployment, issueCount(deployment)!.version);
+  const diagnostics = reported.map(({ issue, files }) => {
+    const { remedy, procedures } = cases[caseOf(issue)]!;
+    const cautions = issue.fixed === null ? '' : releaseCautions(deployment, issue.fixed, releases);
+    return Object.assign(observationOf(issue, files), { remedy: remedy + cautions, procedures });
+  });
+  const folded = reported.filter(({ issue }) => !standsAlone(issue)).flatMap(({ files }) => files);
+  return folded.length === 0 ? diagnostics : [summary(deployment, folded, releases), ...diagnostics];
 }
 
 /** Locates a standalone issue at its setting's line. All others share one location per file. */
@@ -106,9 +104,9 @@ function observationOf(issue: KnownIssue, files: readonly ConfFile[]): Diagnosti
   );
 }
 
-function summary(deployment: Deployment, files: readonly ConfFile[]): Diagnostic {
+function summary(deployment: Deployment, files: readonly ConfFile[], releases: ReleaseHits[]): Diagnostic {
   const { text, worst, version } = issueCount(deployment)!;
-  const remedy = releaseAdvice(deployment, version);
+  const remedy = releaseAdvice(deployment, version, releases);
   return { ...diagnosticAt('release', files[0]!, usualKeys.broker, text), consequence: `At worst, ${worst}.`, remedy };
 }
 

@@ -1,0 +1,35 @@
+title: A slave of an idle group can count as in sync while its commit log is empty or incomplete, and lose the rest when it is elected.
+harm: lost
+role: broker
+hits:
+  modes: [controller]
+affected: '>=5.0.0 <=5.5.1'
+seen: [5.3.3, 5.5.1]
+fixed: null
+source:
+  - org.apache.rocketmq.store.ha.autoswitch.EpochFileCache#setLastEpochEntryEndOffset (the same condition from 5.0.0 to 5.5.1)
+  - org.apache.rocketmq.store.ha.autoswitch.AutoSwitchHAClient#doTruncate (reports the common point without comparing it with the log)
+avoid:
+  text: >-
+    After a slave has lost its commit log, or has restarted during its first copy, do not rely on the SyncStateSet. Compare
+    commitLogMaxOffset in mqadmin brokerStatus with the master's.
+cause: >-
+  If a slave's last epoch starts beyond the end of its log, that epoch gets no end. The common point with the master is then the end of the
+  master's log, which the slave reports as its own. It logs "no need to truncate files" with an offset above its maximum, and the master
+  adds it to the SyncStateSet.
+references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/store/src/main/java/org/apache/rocketmq/store/ha/autoswitch/EpochFileCache.java]
+searched: 2026-12-30
+proof:
+  scenario: new-log-disk-after-failover
+shows:
+  # The empty replica has no old message. As master, it writes below its last epoch and its confirm offset, so it records no new
+  # epoch, and does not queue the first new messages either.
+  - scenarios: [new-log-disk-after-failover]
+    steps: [no acknowledged message is lost]
+    loses:
+      acknowledged: { from: 'Begin to change to master', to: 'Begin to change to slave|$' }
+    failure:
+      - { kind: violation, check: [no-acknowledged-loss, one-master-per-epoch] }
+note: >-
+  There is a second way in, which has no scenario. The first epoch of an upgraded group starts at the end of its old log, so an empty replica
+  that restarts during its first copy is in the same state. In one run on 5.3.3, that lost 339 of 792 messages.

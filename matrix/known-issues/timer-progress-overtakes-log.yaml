@@ -1,0 +1,30 @@
+title: Timer messages that become due while replication stalls are lost if the master then fails.
+harm: lost
+role: broker
+hits:
+  modes: [controller]
+  settings:
+    timerWheelEnable: true
+affected: '>=5.0.0 <=5.5.1'
+seen: [5.3.3, 5.5.1]
+fixed: null
+source:
+  - org.apache.rocketmq.store.timer.TimerMessageStore#convertMessage (a due message waits for no slave, from 5.0.0 to 5.5.1)
+  - org.apache.rocketmq.broker.slave.SlaveSynchronize#syncTimerCheckPoint
+avoid: null
+cause: >-
+  The master writes a due message to its topic without waiting for slaves, and advances the timer. Slaves copy that progress every 3 s, over
+  another connection than the log. A slave that has the progress but not the message skips the timer when it becomes master. A stall of
+  6 s is enough, which by default does not remove the slave from the SyncStateSet.
+references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/slave/SlaveSynchronize.java]
+searched: 2026-12-30
+proof:
+  scenario: timers-due-while-replication-stalls
+shows:
+  - scenarios: [timers-due-while-replication-stalls]
+    steps: [delivers the direct messages]
+    loses:
+      acknowledged: { from: 'Begin to change to master.*new Epoch:1\b', to: '$' }
+    failure:
+      - { kind: violation, check: [timer-delivered] }
+note: By the source, delay levels have the same design. That was not tested.

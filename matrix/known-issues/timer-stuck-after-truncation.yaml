@@ -1,0 +1,31 @@
+title: A former master that has truncated a timer message can stop delivering timer messages when it is elected again.
+harm: stopped
+role: broker
+hits:
+  modes: [controller]
+  settings:
+    timerWheelEnable: true
+    timerSkipUnknownError: false
+affected: '>=5.0.0 <=5.5.1'
+seen: [5.3.3, 5.5.1]
+fixed: null
+source:
+  - org.apache.rocketmq.store.DefaultMessageStore#truncateDirtyFiles (leaves the timer log as it is)
+  - org.apache.rocketmq.store.timer.TimerMessageStore#convertMessage (expects the properties of a timer message, from 5.0.0 to 5.5.1)
+avoid:
+  text: Set timerSkipUnknownError=true, so that the timer skips the entry. It then also skips a valid message after any other unexpected error.
+cause: >-
+  The timer keeps its entry for a truncated message. When the entry is due, another message is at that offset, and converting it throws a
+  NumberFormatException. The timer logs "Unknown error", and retries that entry without end.
+upstream: 10668
+references: [https://github.com/apache/rocketmq/issues/10668]
+proof:
+  scenario: timer-of-truncated-message/default
+shows:
+  - scenarios: [timer-of-truncated-message/default]
+    steps: [delivers the direct messages]
+    log: 'Unknown error\s+java\.lang\.NumberFormatException'
+    loses:
+      acknowledged: { from: 'Begin to change to master.*new Epoch:(?!1\b)', to: '$' }
+    failure:
+      - { kind: violation, check: [timer-delivered] }

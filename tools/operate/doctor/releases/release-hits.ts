@@ -1,0 +1,23 @@
+import type { Layout } from '../../../model/known-issues/failovers.ts';
+import type { KnownIssue } from '../../../model/known-issues/known-issue.ts';
+import type { IssueHit } from './known-issues.ts';
+
+export type Settings = NonNullable<NonNullable<KnownIssue['avoid']>['settings']>;
+
+/** The known issues that one release has with the user's files. */
+export interface ReleaseHits {
+  readonly version: string;
+  readonly hits: readonly IssueHit[];
+  /** True if choosing it is not an upgrade. */
+  readonly isOlder?: boolean;
+  /** The settings that the files lack, and that prevent or reduce the harm of some issues. */
+  readonly settings: Settings;
+  /** The number of brokers that can be in sync in the smallest group in controller mode; Infinity without such a group. */
+  readonly fewestReplicas: number;
+  /** The measured layout that the files have once `settings` are applied. Null if none, and absent outside controller mode. */
+  readonly layout?: Layout | null;
+  /** What the user runs now. */
+  readonly current: Pick<ReleaseHits, 'version' | 'hits'>;
+  /** The releases with measured failovers that have a grave issue with these files. */
+  readonly unsafeMeasured: readonly string[];
+}
