@@ -17,10 +17,11 @@ references: [https://github.com/apache/rocketmq/issues/10073]
 proof:
   scenario: power-loss-after-new-log-file
 shows:
+  # The queues are too short, so the messages that the replica copies afterwards are at wrong offsets too.
   - scenarios: [power-loss-after-new-log-file]
     steps: [no acknowledged message is lost]
     loses:
-      acknowledged: { from: 'Begin to change to master.*new Epoch:1\b', to: 'Begin to change to slave|$' }
+      acknowledged: { from: 'Begin to change to master', to: 'Begin to change to slave|$' }
     failure:
       - { kind: violation, check: [no-acknowledged-loss, given-out-stays, one-value-per-place, order-within-queue] }
     sometimes: true

@@ -48,6 +48,15 @@ shows:
     failure:
       - { kind: violation, check: [no-acknowledged-loss] }
       - { kind: timeout, id: [acknowledged-delivered] }
+  # The held message, and then those of the second master, which follow the damage.
+  - scenarios: [replaced-while-locking]
+    steps: [no acknowledged message is lost]
+    loses:
+      inFlightAt: [Begin to change to slave]
+    failure:
+      - { kind: violation, check: [no-acknowledged-loss] }
+    sometimes: true
+    despiteFix: true
   - scenarios: [replaced-while-locking]
     steps: [no acknowledged message is lost]
     loses:
