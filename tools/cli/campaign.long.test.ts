@@ -6,7 +6,7 @@ import { startCommand } from '../base/command.fixture.ts';
 import { until } from '../base/waiting/until.ts';
 import { bundleWithChanges } from '../lab/targets/bundle.ts';
 import { programsVariable, referenceCache } from '../lab/targets/reference-programs.ts';
-import { action, fault, recovery } from '../suite/campaign/action.fixture.ts';
+import { action, fault, recovery, upgrade } from '../suite/campaign/action.fixture.ts';
 import { CampaignJournal } from '../suite/campaign/journal.ts';
 import { runAndRecord } from '../suite/campaign/run-schedules.fixture.ts';
 import type { Schedule } from '../suite/campaign/schedule.ts';
@@ -48,6 +48,22 @@ test('an interrupted campaign keeps the schedules that it has finished', async (
   const { entries } = await campaignUntil(folder, options, hasFinishedOne);
   // The schedule is generated, so its findings are left to the scheduled workflow's campaign.
   assert.equal(entries[0]?.schedule.from, 'reference:new');
+});
+
+test('an upgrade between faults has no findings', async (t) => {
+  const schedule: Schedule = {
+    group: 'a group under one controller',
+    settings: { allAckInSyncStateSet: 'true' },
+    from: 'reference:new',
+    actions: [
+      upgrade('every controller'),
+      upgrade('every slave'),
+      action(fault('the master', 'killed'), '50 more messages are acknowledged'),
+      upgrade('the old master'),
+    ],
+  };
+  const { run, journal } = await runAndRecord(t, schedule);
+  assert.deepEqual([run.scenario.verdict, journal.findings], ['pass', []]);
 });
 
 const twoFailovers: Schedule = {

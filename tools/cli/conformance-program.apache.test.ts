@@ -1,4 +1,5 @@
 // Tests `--program` with real clients: the example programs, and a Java service with one planted bug at a time.
+// Its verdicts on Apache's servers are replayed from `golden/verdicts`.
 import assert from 'node:assert/strict';
 import { cpSync } from 'node:fs';
 import path from 'node:path';
@@ -40,20 +41,20 @@ const variants = {
   'sends-twice': [1, 'the program sends messages twice'],
   'consumer-drops': [1, 'the program skips stored messages'],
 };
-for (const target of ['reference', 'apache:5.3.3'])
-  for (const [bug, expected] of Object.entries(variants))
-    test(`the service with the bug "${bug}" gets its own verdict on ${target}`, withJava, async () => {
-      await buildJava();
-      assert.deepEqual(await verdictOf(shop(bug), 'master killed', '--target', target), expected);
-    });
+
+for (const [bug, expected] of Object.entries(variants))
+  test(`the service with the bug "${bug}" gets its own verdict`, withJava, async () => {
+    await buildJava();
+    assert.deepEqual(await verdictOf(shop(bug), 'master killed'), expected);
+  });
 
 test('what a disconnected master of 5.5.1 loses is the fault of the server', withJava, async () => {
   await buildJava();
   const options = ['--target', 'apache:5.5.1', '--fail-on', 'loss'];
-  const [exitCode, ...findings] = await verdictOf(shop('none'), 'master disconnected', ...options);
-  // The service may find the new master before the old one acknowledges anything. Its consumer then only skips messages.
+  const [exitCode, ...findings] = await verdictOf(shop('stale-route'), 'master disconnected', ...options);
+
   assert.equal(exitCode, 1);
-  assert.match(findings.join('; '), /^the server /);
+  assert.equal(findings[0], 'the server loses acknowledged messages');
   assert.doesNotMatch(findings.join('; '), /the program/);
 });
 

@@ -15,13 +15,13 @@ test('every test file belongs to one job, and no part is empty', () => {
   for (const { name, items } of parts) assert.notEqual(items.length, 0, name);
 });
 
-test('every declared weight applies to a job, and tests that start a JVM run alone', () => {
+test('every declared weight applies to a job, and tests that start a JVM have a core to themselves', () => {
   for (const [pattern, weight] of Object.entries(heavyFiles))
     assert.ok(
       slowFiles.some((file) => matchesGlob(file, pattern) && jobsOf(file)[0]!.weight === weight),
       pattern,
     );
-  for (const file of testFiles('apache')) assert.equal(jobsOf(file)[0]!.weight, weights.machine, file);
+  for (const file of testFiles('apache')) assert.ok(jobsOf(file)[0]!.weight >= weights.core, file);
 });
 
 test("the items of a job yield one job again, which is the job's second attempt", () => {

@@ -3,7 +3,7 @@ import { commandPart, type Job, nodeOptions, type TestPart } from './part.ts';
 import { labDefectJob, type LabDefectProof, plantedJob, scenarioPart } from './scenario-jobs.ts';
 import { testFiles } from './test-files.ts';
 import { fileJobs, testJob } from './test-jobs.ts';
-import { weights } from './weights.ts';
+import { weightOf, weights } from './weights.ts';
 
 const java = ['java', 'mvn'] as const;
 const isOfPackage = (file: string) => file.startsWith('tools/dev/package/');
@@ -137,7 +137,10 @@ const scenarios = scenarioPart({
 const apacheTests: TestPart = {
   name: 'apache-tests',
   title: 'test files that start a JVM',
-  items: testFiles('apache'),
+  // A job that needs the whole machine comes first, so that no core is idle while it waits for its turn.
+  items: testFiles('apache').sort(
+    (a, b) => Number(weightOf(b) === weights.machine) - Number(weightOf(a) === weights.machine),
+  ),
   jobs: (files) => fileJobs(files, { minutes: 30 }),
 };
 
@@ -148,7 +151,7 @@ const onApache = (name: string, title: string, feature: string, ...options: read
     needs: java,
     items: [feature],
     options: [...options, '--parallel', '1'],
-    weight: weights.machine,
+    weight: weights.core,
     minutes: 30,
   });
 

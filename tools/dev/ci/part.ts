@@ -25,6 +25,8 @@ export interface Job {
   readonly env?: Readonly<Record<string, string | undefined>>;
   /** The job's share of the machine, in the units of `weights`. */
   readonly weight: number;
+  /** Its result is discarded when a page of the manual changes. */
+  readonly readsPages?: boolean;
   /** Timeout after which the job is killed. Default: 15. */
   readonly minutes?: number;
   /** Derives the job's result. By default, exit code 0 passes and any other fails. */

@@ -42,6 +42,12 @@ test('scenarios get another attempt only if this run was complete and none of th
     [2, { scenarios: [passed, open] }, 'inconclusive', ['open']],
     [2, { scenarios: [open], startedMs: 0 }, 'failed', undefined],
     [2, { scenarios: [open], left: 5 }, 'failed', undefined],
+    [
+      2,
+      { scenarios: [{ ...open, loss: { answer: 'unknown', parts: [{ kind: 'message', count: 40 }] } }] },
+      'failed',
+      ['open'],
+    ],
     [2, { scenarios: [{ ...open, runs: [{ verdict: 'fail' }, { verdict: 'pass' }] }] }, 'failed', ['open']],
     [3, null, 'not set up', undefined],
   ] as const) {

@@ -7,7 +7,7 @@ import { withEnv } from '../../base/with-env.fixture.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { commandPart, type TestPart } from './part.ts';
 import { testCommand } from './test-command.ts';
-import { treeOf } from './tree.ts';
+import { treesOf } from './tree.ts';
 
 /** Creates a checkout with one part for each shell script. `run` returns the exit code, followed by the parts that started. */
 async function checkout(t: TestContext, scripts: Readonly<Record<string, string>>) {
@@ -23,6 +23,7 @@ async function checkout(t: TestContext, scripts: Readonly<Record<string, string>
       command: 'sh',
       args: () => ['-c', `cd "$0"; echo ${name} >> .cache/started; ${script}`, root],
       weight: 1,
+      readsPages: name === 'links',
       evaluate: (code) => ({ verdict: (['passed', 'failed', 'inconclusive'] as const)[code]! }),
     }),
     ...(name === 'scheduled' && { isScheduled: true }),
@@ -48,6 +49,18 @@ test('a command runs only the jobs without a result for this tree and seed, and 
   assert.deepEqual(await run([], { SWITCHLAB_SEED: 'other' }), [0, 'a', 'b']);
   write('untracked.ts');
   assert.deepEqual(await run(), [0, 'a', 'b']);
+});
+
+test('a change to pages alone reruns only the jobs that read them', async (t) => {
+  const { run, write, root } = await checkout(t, { a: 'true', links: 'true' });
+  assert.deepEqual(await run(), [0, 'a', 'links']);
+  mkdirSync(path.join(root, 'docs'));
+  for (const page of ['README.md', 'docs/ci.md']) {
+    write(page, 'new');
+    assert.deepEqual(await run(), [0, 'links']);
+  }
+  write('docs/report.schema.json');
+  assert.deepEqual(await run(), [0, 'a', 'links']);
 });
 
 test('a failed job stays failed on its tree, even after a rerun has passed', async (t) => {
@@ -81,7 +94,7 @@ test('a job that ends on another tree is not recorded', async (t) => {
 test('the tree is the one that git would commit, and without a repository every job runs', async (t) => {
   const { root, run } = await checkout(t, { a: 'true' });
   const git = execa({ cwd: root });
-  const tree = await treeOf(root);
+  const tree = (await treesOf(root))?.whole;
   assert.equal((await git`git ls-files`).stdout, '');
   await git`git add --all`;
   assert.equal((await git`git write-tree`).stdout, tree);

@@ -62,7 +62,7 @@ export async function testCommand(
   const interrupted = interruptSignal();
   const record = failed ? null : await JobRecord.open(root, command);
   if (fresh) record?.clear();
-  const onTree = record === null ? '' : ` on tree ${record.tree.slice(0, 12)}`;
+  const onTree = record === null ? '' : ` on tree ${record.trees.whole.slice(0, 12)}`;
   console.log(`Running ${selected.map(({ name }) => name).join(', ')}${onTree}`);
   const results = await runParts(selected, {
     clusters: Number(clusters),

@@ -3,8 +3,16 @@ import path from 'node:path';
 import { execa } from 'execa';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
 
-/** Returns the git tree that a commit of all files in `root` would have, or null if `root` is not the top of a checkout. */
-export async function treeOf(root: string): Promise<string | null> {
+export interface Trees {
+  /** The git tree that a commit of all files would have. */
+  readonly whole: string;
+  readonly withoutPages: string;
+}
+
+const pages = [':(glob)docs/**/*.md', ':(glob)docs/**/*.png', ':(glob)*.md'];
+
+/** Returns null if `root` is not the top of a checkout. */
+export async function treesOf(root: string): Promise<Trees | null> {
   if (!existsSync(path.join(root, '.git'))) return null;
   const git = execa({ cwd: root, reject: false });
   const paths = await git`git rev-parse --path-format=absolute --git-path index --git-path objects`;
@@ -21,5 +29,9 @@ export async function treeOf(root: string): Promise<string | null> {
   if (existsSync(index)) cpSync(index, env.GIT_INDEX_FILE, { preserveTimestamps: true });
   const added = await git({ env })`git add --all`;
   const tree = await git({ env })`git write-tree`;
-  return added.failed || tree.failed ? null : tree.stdout;
+  const removed = await git({ env })`git rm --cached --force --quiet --ignore-unmatch -- ${pages}`;
+  const rest = await git({ env })`git write-tree`;
+  return [added, tree, removed, rest].some(({ failed }) => failed)
+    ? null
+    : { whole: tree.stdout, withoutPages: rest.stdout };
 }

@@ -5,7 +5,9 @@ export const weights = { cluster: 1, core: 2, machine: Number.POSITIVE_INFINITY 
 
 /** The test files that need more than one cluster's share. The first matching pattern applies. */
 export const heavyFiles: Readonly<Record<string, number>> = {
-  '**/*.apache.test.ts': weights.machine,
+  // This file runs a dozen JVMs at a time.
+  '**/runbook/checks.apache.test.ts': weights.machine,
+  '**/*.apache.test.ts': weights.core,
   // Simulations use virtual time, so they never wait.
   '**/simulation/**': weights.core,
   // These files run a Kubernetes control plane beside the cluster.

@@ -7,7 +7,7 @@ import { until } from '../../test-broker.fixture.ts';
 import { createTopicAsBarrier, requestCountProbe } from './namesrv.fixture.ts';
 import { secondControlPlane } from './control-plane.fixture.ts';
 import { delayedSendProbe } from './replicas.fixture.ts';
-import { type SettingProbe, type SettingCase } from './setting-case.fixture.ts';
+import type { SettingProbe, SettingCase } from './setting-case.fixture.ts';
 
 // Cases for a master's requests to its controllers, and for its behaviour while a SyncStateSet member is offline.
 
@@ -47,14 +47,11 @@ const proposedAfter: SettingProbe = async (lab) => {
   return 'never';
 };
 
-/** Probe: whether the master retries a refused proposal almost every second. */
+/** Probe: how often the master repeats a refused proposal in 20 s. */
 const insists: SettingProbe = async (lab) => {
   lab.outside.replaceMissing();
-  return Number(await requestCountProbe(20, [proposal])(lab)) > 14;
+  return await requestCountProbe(20, [proposal])(lab);
 };
-
-/** Probe: whether the master fetches its group's record every second. Each refused proposal causes an additional fetch. */
-const pollsEverySecond: SettingProbe = async (lab) => Number(await requestCountProbe(20, [poll])(lab)) >= 20;
 
 /** Probe: whether a message that the offline replica lacks becomes visible to consumers. */
 const isRead: SettingProbe = async (lab) => {
@@ -113,9 +110,10 @@ const byName = secondControlPlane.address.replace('127.0.0.1', 'localhost');
 export const controllerRows: readonly SettingCase[] = [
   { set: 'brokerElectionPriority=5', look: beat('electionPriority'), before: '2147483647', now: '5' },
   { set: 'controllerHeartBeatTimeoutMills=7000', look: beat('heartbeatTimeoutMills'), before: '10000', now: '7000' },
-  { set: 'syncBrokerMetadataPeriod=1000', look: pollsEverySecond, before: false, now: true },
+  // Each refused proposal causes an additional fetch.
+  { set: 'syncBrokerMetadataPeriod=1000', look: requestCountProbe(20, [poll]), before: '10', now: '20' },
   { set: 'syncControllerMetadataPeriod=1000', look: requestCountProbe(10, [whoLeads]), before: '1', now: '10' },
-  { set: 'haMaxTimeSlaveNotCatchup=3000', look: insists, before: false, now: true },
+  { set: 'haMaxTimeSlaveNotCatchup=3000', look: insists, before: '8', now: '16' },
   {
     given: 'syncBrokerMetadataPeriod=1000',
     set: 'checkSyncStateSetPeriod=2000',
