@@ -98,6 +98,7 @@ Feature: Which replica becomes master
       And every replica has the topic of the producers
       And the second replica is paused
       And the master writes 64 KiB
+      And provided that the second replica has not left the SyncStateSet
       When the master is killed
       Then the third replica is elected
       When every replica comes back

@@ -13,7 +13,11 @@ Feature: Flushing, stalled disks and power loss
 
     @id:power-loss-async-flush
     Scenario: a master with ASYNC_FLUSH loses its last messages in a power loss
-      Given a group under one controller, with traffic
+      # The master must neither flush its last messages, nor be replaced while the lab takes a snapshot of its disk.
+      Given brokers with the settings
+        | flushCommitLogLeastPages        | 100000 |
+        | controllerHeartBeatTimeoutMills | 60000  |
+      And a group under one controller, with traffic
       When the master loses power
       Then its commit log lacks messages that it acknowledged
 

@@ -42,6 +42,7 @@ Feature: Timer messages in a failover
       And a timer message that is due in 8 s
       # A killed broker can lack a recent checkpoint of its timer, and then schedules the message twice.
       When the master is terminated
+      And provided that a timer message was pending at that fault
       And the old master starts and is held before it opens its store for writes for 8000 ms
       Then every timer message is delivered once, not before its time
 

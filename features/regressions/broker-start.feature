@@ -7,6 +7,7 @@ Feature: What a broker recovers and sets up when it starts
     Scenario: a master with unconfirmed messages loses nothing acknowledged when it restarts in the same epoch
       # An election would reduce the SyncStateSet to the master, which confirms its whole log.
       Given controllers with scanInactiveMasterInterval=600000
+      And the first replica with controllerHeartBeatTimeoutMills=60000
       And a group under one controller, with traffic
       And every controller is killed
       And a slave is killed
@@ -14,6 +15,7 @@ Feature: What a broker recovers and sets up when it starts
       When the master is killed
       And the killed controllers restart
       And that master comes back as master
+      And provided that the group is still in its first epoch
       Then only the master is in the SyncStateSet
       And the master writes 16 KiB
       And no acknowledged message is lost
@@ -30,6 +32,7 @@ Feature: What a broker recovers and sets up when it starts
       And a slave is paused
       And the master writes 16 KiB
       And the slave counts as dead
+      And provided that the second replica has not left the SyncStateSet
       When the master is terminated
       And the old master comes back as master
       And the slave comes back

@@ -26,3 +26,4 @@ Feature: Metrics, threads and latency of a healthy group
       And 3 replicas under an embedded controller
       When a slave has a slow network
       Then the master acknowledges single sends within a second
+      And provided that the slave has not left the SyncStateSet

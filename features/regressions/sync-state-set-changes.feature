@@ -18,6 +18,7 @@ Feature: Changes of the SyncStateSet whose answer is late or missing
       And that failpoint is reached
       And the network from the master to the slave is cut
       And the master writes 16 KiB
+      And provided that the second replica has not left the SyncStateSet
       And the master is killed
       Then another replica becomes master and accepts writes
       And no acknowledged message is lost
@@ -58,6 +59,7 @@ Feature: Changes of the SyncStateSet whose answer is late or missing
       And the killed controllers restart
       Then sends are acknowledged
       And only the master is in the SyncStateSet
+      And provided that the group is still in its first epoch
 
   @CTL-REG-06
   Rule: A master delivers nothing that a disconnected member of the SyncStateSet lacks

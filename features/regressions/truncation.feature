@@ -18,6 +18,7 @@ Feature: Crashes while a replica truncates its log
       And the master writes 4 KiB
       And the master is killed
       And the slave is killed
+      And provided that the first replica has messages that the second replica lacks
       And the killed controllers restart
       And the slave comes back
       And another replica becomes master and accepts writes

@@ -229,6 +229,7 @@ Feature: Master epochs and logs after a failover
       When the first replica is killed
       And the controller comes back
       And the first replica comes back as master
+      And provided that the group is still in its first epoch
       And the second replica comes back
       Then all replicas have the same epochs and the same log
       And no acknowledged message is lost

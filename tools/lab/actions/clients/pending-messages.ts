@@ -275,6 +275,14 @@ export class PendingMessages implements MessageSource, AsyncDisposable {
     }
   }
 
+  /** When the last timer or delayed message is due. 0 if there is none. */
+  get lastDueMs(): number {
+    const timers = [...this.#begun.values()].flatMap(({ traffic: { history } }) =>
+      history.kind === 'timer' ? history.steps : [],
+    );
+    return timers.reduce((last, { dueMs }) => Math.max(last, dueMs), 0);
+  }
+
   get hasUnchecked(): boolean {
     return this.#checked.size < this.#begun.size;
   }

@@ -1,10 +1,11 @@
-import { BrokenPromise, ConditionFailure, Inconclusive } from '../../../base/errors.ts';
+import { BrokenPromise, Inconclusive } from '../../../base/errors.ts';
 import { counted } from '../../../base/text/units.ts';
 import { addressOf } from '../../cluster/plan-servers.ts';
 import { keysInCommitLog } from '../../traffic/commit-log.ts';
 import { topic, type Trial } from '../../trial/trial.ts';
 import { storedAt } from '../roles/masters.ts';
 import { logFolder } from '../replication/replica-logs.ts';
+import { assertSituation } from '../situations.ts';
 
 export function assertUnflushed(trial: Trial, isExpected: boolean): void {
   const { server } = trial.faults.lostMaster;
@@ -13,10 +14,12 @@ export function assertUnflushed(trial: Trial, isExpected: boolean): void {
     (attempt) => attempt.outcome === 'SEND_OK' && storedAt(attempt) === server.ports[0].listens,
   );
   const missing = acknowledged.filter(({ key }) => !kept.has(key)).length;
-  const seen = `the commit log of ${server.name} lacks ${missing} of ${counted(acknowledged.length, 'acknowledged message')}`;
+  const others = trial.traffic.ledger.tally.count('SEND_OK') - acknowledged.length;
+  const seen = `the commit log of ${server.name} lacks ${missing} of ${counted(acknowledged.length, 'acknowledged message')}${others === 0 ? '' : `, and other replicas acknowledged ${others}`}`;
   trial.observe('unflushed', missing, seen);
-  const Failure = isExpected ? ConditionFailure : BrokenPromise;
-  if (missing > 0 !== isExpected) throw new Failure(`${seen}.`, { id: 'flushed-messages', seen });
+  if (isExpected) return assertSituation(missing > 0, seen);
+  assertSituation(acknowledged.length > 0, `${server.name} acknowledged nothing`);
+  if (missing > 0) throw new BrokenPromise(`${seen}.`, { id: 'flushed-messages', seen });
 }
 
 export function assertDeliveredWereFlushed(trial: Trial): void {

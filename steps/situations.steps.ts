@@ -1,0 +1,33 @@
+import { Given } from '@cucumber/cucumber';
+import { PendingMessages } from '../tools/lab/actions/clients/pending-messages.ts';
+import {
+  assertSituation,
+  assumeFirstEpoch,
+  assumeInSyncStateSet,
+  assumeLongerLog,
+} from '../tools/lab/assertions/situations.ts';
+import { serversOf } from '../tools/lab/trial/who.ts';
+import { afterLostMaster, afterTraffic } from './support/after.ts';
+import type { SwitchlabWorld } from './support/world.ts';
+
+Given('provided that the group is still in its first epoch', async function (this: SwitchlabWorld) {
+  await assumeFirstEpoch(this.trial);
+});
+
+Given('provided that {who} has not left the SyncStateSet', async function (this: SwitchlabWorld, who: string) {
+  for (const server of await serversOf(this.trial, who)) await assumeInSyncStateSet(this.trial, server);
+});
+
+Given(
+  'provided that {who} has messages that {who} lacks',
+  afterTraffic,
+  async function (this: SwitchlabWorld, one: string, other: string) {
+    const [[longer], [shorter]] = [await serversOf(this.trial, one), await serversOf(this.trial, other)];
+    assumeLongerLog(this.trial, longer!, shorter!);
+  },
+);
+
+Given('provided that a timer message was pending at that fault', afterLostMaster, function (this: SwitchlabWorld) {
+  const isPending = this.trial.with(PendingMessages).lastDueMs > this.trial.faults.lostMaster.doneMs;
+  assertSituation(isPending, 'every timer message was due before the master was lost');
+});
