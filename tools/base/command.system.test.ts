@@ -1,5 +1,8 @@
+import path from 'node:path';
 import assert from 'node:assert/strict';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { temporaryFolder } from '../../reference-impl/store/store.fixture.ts';
 import { startCommand, startProgram } from './command.fixture.ts';
 import { Inconclusive } from './errors.ts';
 
@@ -22,4 +25,17 @@ test('a command that the test kills reports the signal', async () => {
   const run = startProgram('sleep', ['600']);
   run.kill('SIGKILL');
   assert.equal((await run).signal, 'SIGKILL');
+});
+
+test('exit code 2 earns no second attempt if a scenario failed before it passed', async (t) => {
+  const cwd = temporaryFolder(t);
+  mkdirSync(path.join(cwd, 'run'));
+  for (const [verdict, name] of [
+    ['fail', 'Error'],
+    ['inconclusive', 'Inconclusive'],
+  ]) {
+    const scenarios = [{ verdict: 'inconclusive', runs: [{ verdict }, { verdict: 'pass' }] }];
+    writeFileSync(path.join(cwd, 'run/report.json'), JSON.stringify({ scenarios }));
+    await assert.rejects(startProgram('sh', ['-c', 'echo report: run/report.html; exit 2'], { cwd }), { name });
+  }
 });

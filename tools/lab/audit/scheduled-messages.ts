@@ -73,8 +73,7 @@ export class ScheduledMessages {
     const waiting = until('scheduled messages are delivered', look, isNone, this.#trial.within('switch'));
     const lost = await checkArrival(
       this.#trial.options.evidenceFolder,
-      'scheduled',
-      this.#acknowledged,
+      [{ kind: 'scheduled', sent: this.#acknowledged.map((key) => ({ key })) }],
       waiting,
       () => seen.delivered,
     );

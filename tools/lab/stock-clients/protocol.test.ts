@@ -40,3 +40,10 @@ test('a failed send of a stock program has no offset, and may have no response c
   const row = attemptOf(eventsOf(hello, line)[0]!, 'T');
   assert.partialDeepStrictEqual(row, { key: 'k', outcome: 'unknown', queueOffset: null, code: null, remark: 'no' });
 });
+
+test('a 64-bit id keeps its digits, and a second process may announce the version again', () => {
+  const ids: string[] = [];
+  const read = protocolReader(({ id }) => ids.push(id));
+  for (const line of ['{"protocol":1}', '{"protocol":1}', '{"event":"sent","id":1873456789012873217}']) read(line);
+  assert.deepEqual(ids, ['1873456789012873217']);
+});

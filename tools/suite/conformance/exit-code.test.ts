@@ -1,10 +1,15 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { deliveryWait } from '../../base/retry-rule.ts';
 import { auditNotes } from '../../lab/audit/notes.ts';
+import type { RecordedResult } from '../../model/known-issues/recorded-results.ts';
 import { baselineOfRun, compared } from '../published/compare.ts';
+import { compareRuns } from '../published/run-differences.ts';
+import { standingsOf } from '../published/standing.ts';
 import { failedStepWith } from '../report/fixture/failed.ts';
 import { fixtureReport } from '../report/fixture/run.ts';
-import type { ScenarioResult } from '../report/types.ts';
+import type { ScenarioResult, StepResult } from '../report/types.ts';
+import { joined } from './confirm.ts';
 import { exitCodeOf, gateText } from './exit-code.ts';
 import { scenarioWith } from './scenario.fixture.ts';
 
@@ -74,4 +79,53 @@ test('a gate that did not fail says whether it passed, or why it has no answer',
   assert.match(textOf(passed), /: passed\./);
   assert.match(textOf(passed, 1), /the run is incomplete/);
   assert.match(textOf({ ...passed, verdict: 'inconclusive' }), /no answer for 1 scenario \(x\)/);
+});
+
+const gate = (before: readonly ScenarioResult[], now: readonly ScenarioResult[]) => {
+  const code = exitCodeOf({ scenarios: compared(now, baselineOfRun(fixtureReport(before))), failOn: ['new'] });
+  assert.equal(compareRuns(fixtureReport(before), fixtureReport(now)).worse, code !== 0);
+  return code;
+};
+
+test('a gate has no answer if it cannot run a scenario that the baseline decided', () => {
+  const [other, unsupported] = [scenarioWith('other'), { ...passed, verdict: 'unsupported' } as const];
+  assert.equal(gate([other, passed], [other, unsupported]), 2);
+  assert.equal(gate([other, unsupported], [other, unsupported]), 0);
+});
+
+test('a failure of the baseline covers no other failure', () => {
+  const x = (...steps: StepResult[]) => scenarioWith('x', ...steps);
+  const inAudit = (step: StepResult) => ({ ...step, kind: 'Hook' });
+  const contents = failedStepWith([{ check: 'contents' }]);
+  const fine = { ...contents, status: 'PASSED' } as const;
+  const timeout = failedStepWith({ kind: 'timeout', message: '' });
+  const crash = failedStepWith(
+    { kind: 'process-exit', message: '', fields: { process: 'broker-a-0', exit: 'exit code 1' } },
+    'ProcessExit',
+  );
+  const losing = (count: number) => x(failedStepWith([{ check: 'no-acknowledged-loss', count }]));
+  const cases: [string, before: ScenarioResult, now: ScenarioResult][] = [
+    ['an additional crash', failed, x(contents, inAudit(crash))],
+    ['a second violation', failed, x(contents, inAudit(failedStepWith([{ check: 'one-value-per-place' }])))],
+    ['a timeout in another step', x(fine, fine, timeout), x(timeout)],
+    ['a larger loss in the rerun', losing(5), joined(losing(5), losing(900))],
+    ['a crash in the rerun', failed, joined(failed, x(crash))],
+  ];
+  for (const [name, before, now] of cases) assert.deepEqual([gate([before], [now]), gate([now], [now])], [1, 0], name);
+});
+
+test('an old loss of unknown size does not cover a loss in a scenario that passes today', () => {
+  const results = [
+    { scenario: 'x', verdict: 'deviates', loss: 'yes', issues: ['lone-master-acknowledges'] },
+    { scenario: 'x', verdict: 'pass', hash: 'today' },
+  ] satisfies RecordedResult[];
+  const standings = standingsOf([{ release: '5.5.1', purpose: 'suite', started: '2026-01-01', results }]);
+  const scenarios = compared([{ ...knownLoss(500), hash: 'today' }], { release: '5.5.1', standings });
+  assert.equal(exitCodeOf({ scenarios, failOn: ['new'] }), 1);
+});
+
+test('a rerun that passes does not make missing messages flaky', () => {
+  const uncertain = failedStepWith([{ check: 'no-acknowledged-loss', count: 1, dependsOnTiming: true }]);
+  for (const step of [uncertain, failedStepWith({ kind: 'timeout', id: deliveryWait, message: '' })])
+    assert.equal(exitCodeOf({ scenarios: [joined(scenarioWith('x', step), passed)] }), 1);
 });

@@ -2,16 +2,21 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { TOOLS_CONSUMER } from '../../../../reference-impl/client/pull.ts';
 import type { MessageInit } from '../../../../reference-impl/client/send-request.ts';
 import { ConditionFailure, Inconclusive, ScenarioError } from '../../../base/errors.ts';
-import type { MessageOrigin } from '../../../base/failure.ts';
 import { until } from '../../../base/waiting/until.ts';
+import { checkArrival } from '../../assertions/messages/arrival.ts';
+import { allowedLossWindows } from '../../assertions/messages/loss-windows.ts';
+import { groupEvidence } from '../../assertions/messages/message-evidence.ts';
 import { createSingleQueue, sendToSingleQueue, singleQueueTopic } from '../../assertions/replication/copied-queue.ts';
 import { logEnds } from '../../assertions/replication/log-files.ts';
-import type { Check } from '../../check/checks.ts';
 import { contentsOf, keyOf } from '../../check/contents.ts';
-import { type Violation, violationsOf } from '../../check/ledger.ts';
+import type { SendAttempt, Violation } from '../../check/ledger.ts';
 import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
 import { assertNoViolations } from '../../run/violations.ts';
+import type { MessageSource } from '../../trial/message-source.ts';
 import type { Trial } from '../../trial/trial.ts';
+import type { Allowance } from '../../verdict/allowance.ts';
+import { noteAcknowledged } from '../../verdict/evidence-file.ts';
+import { judgePresence } from '../../verdict/presence.ts';
 
 export interface MessageBatch {
   readonly count: number;
@@ -24,16 +29,13 @@ interface DirectMessage {
   readonly dueMs: number | null;
 }
 
-interface Acknowledged extends DirectMessage {
-  readonly broker: string;
-  readonly sentMs: number;
-  readonly answeredMs: number;
-}
+type Acknowledged = DirectMessage & SendAttempt;
 
 const bodyBytes = 100;
 
 /** Messages that a scenario sends to a broker of its choice, whatever the routes say. Their queue gets no other traffic. */
-export class DirectMessages {
+export class DirectMessages implements MessageSource {
+  hasUnchecked = false;
   readonly #trial: Trial;
   readonly #acknowledged: Acknowledged[] = [];
   #sent = 0;
@@ -48,9 +50,21 @@ export class DirectMessages {
   /** Throws `ConditionFailure` unless every message is acknowledged. */
   async send(server: PlannedServer, batch: MessageBatch): Promise<void> {
     for (const message of await this.#prepare(batch)) {
-      const sentMs = Date.now();
-      await sendToSingleQueue(this.#trial, server, initOf(message));
-      this.#acknowledged.push({ ...message, broker: server.name, sentMs, answeredMs: Date.now() });
+      const { operator, group, options } = this.#trial;
+      const [sentMs, queue] = [Date.now(), { topic: singleQueueTopic, brokerName: group, queueId: 0 }];
+      const {
+        kind: outcome,
+        code,
+        remark,
+        queueOffset,
+        offsetMsgId,
+      } = (await operator.send(addressOf(server), 'PG_direct', queue, initOf(message))).outcome;
+      if (outcome !== 'SEND_OK')
+        throw new ConditionFailure(`A send to ${server.name} ended with ${outcome}: ${remark}`);
+      const answer = { answeredMs: Date.now(), outcome, code, remark, queueOffset, offsetMsgId };
+      this.#acknowledged.push({ ...message, producer: 'direct', attemptNo: 1, ...queue, sentMs, ...answer });
+      noteAcknowledged(options.evidenceFolder, message.key);
+      this.hasUnchecked = true;
     }
   }
 
@@ -89,22 +103,31 @@ export class DirectMessages {
   /** Asserts that a consumer of this broker gets every acknowledged message. */
   async assertDeliveredBy(server: PlannedServer): Promise<void> {
     if (this.#acknowledged.length === 0) throw new ScenarioError('This step requires an earlier step with "is sent".');
+    assertNoViolations(await this.#lossesAt(server, []), this.#trial.options.evidenceFolder);
+  }
+
+  async checkRemaining(isHealthy: boolean): Promise<readonly Violation[]> {
+    return isHealthy ? await this.#lossesAt(await this.#trial.master(), allowedLossWindows(this.#trial)) : [];
+  }
+
+  async #lossesAt(server: PlannedServer, allowances: readonly Allowance[]): Promise<readonly Violation[]> {
+    this.hasUnchecked = false;
     await delay(Math.max(0, ...this.#acknowledged.map(({ dueMs }) => (dueMs ?? 0) - Date.now())));
-    let missing: readonly Acknowledged[] = [];
+    const group = groupEvidence(this.#trial, allowances);
+    const kinds = Map.groupBy(this.#acknowledged, ({ dueMs }): 'message' | 'timer' =>
+      dueMs === null ? 'message' : 'timer',
+    );
+    const expected = Array.from(kinds, ([kind, sent]) => ({ kind, sent, group }));
+    let found: Set<string> | null = null;
     const poll = async () => {
-      const readable = await this.#readableKeys(server);
-      missing = this.#acknowledged.filter(({ key }) => !readable.has(key));
-      return missing.length;
+      found = await this.#readableKeys(server);
+      return expected.flatMap((one) => judgePresence({ ...one, found }).violations).length;
     };
-    try {
-      const deadline = { ...this.#trial.within('switch'), pollMs: 500 };
-      await until(`${server.name} delivers the direct messages`, poll, (count) => count === 0, deadline);
-    } catch (thrown) {
-      const { evidenceFolder } = this.#trial.options;
-      if (thrown instanceof ConditionFailure) assertNoViolations(lossesOf(missing), evidenceFolder);
-      if (thrown instanceof Inconclusive) assertNoViolations(lossesOf(missing), evidenceFolder, thrown);
-      throw thrown;
-    }
+    const wait = until(`${server.name} delivers the direct messages`, poll, (count) => count === 0, {
+      ...this.#trial.within('switch'),
+      pollMs: 500,
+    });
+    return await checkArrival(this.#trial.options.evidenceFolder, expected, wait, () => found);
   }
 
   async #prepare({ count, dueInMs }: MessageBatch): Promise<DirectMessage[]> {
@@ -138,23 +161,4 @@ function initOf({ key, dueMs }: DirectMessage): MessageInit {
   const contents = contentsOf(key, bodyBytes);
   const timer = dueMs !== null && { TIMER_DELIVER_MS: String(dueMs) };
   return { ...contents, properties: { ...contents.properties, ...timer } };
-}
-
-function lossesOf(missing: readonly Acknowledged[]): Violation[] {
-  const lossOf = (check: Check, lost: readonly Acknowledged[], what: string) =>
-    violationsOf(check, lost, what).map((one) => Object.assign(one, { origins: originsOf(lost) }));
-  const { plain = [], timers = [] } = Object.groupBy(missing, ({ dueMs }) => (dueMs === null ? 'plain' : 'timers'));
-  return [
-    ...lossOf('no-acknowledged-loss', plain, 'acknowledged messages are missing'),
-    ...lossOf('timer-delivered', timers, 'timer messages were not delivered'),
-  ];
-}
-
-function originsOf(messages: readonly Acknowledged[]): MessageOrigin[] {
-  return [...Map.groupBy(messages, ({ broker }) => broker)].map(([broker, own]) => ({
-    broker,
-    fromMs: own[0]!.answeredMs,
-    untilMs: own.at(-1)!.answeredMs,
-    sends: own.map(({ sentMs, answeredMs }) => [sentMs, answeredMs] as const),
-  }));
 }

@@ -1,7 +1,7 @@
 import { ConditionFailure, Inconclusive } from '../../../base/errors.ts';
 import type { Violation } from '../../check/ledger.ts';
 import { assertNoViolations } from '../../run/violations.ts';
-import { checkPresence, type PresenceEvidence } from '../../verdict/presence.ts';
+import { checkPresence, keysOf, type PresenceEvidence } from '../../verdict/presence.ts';
 
 /**
  * Checks messages that must have arrived when a wait ends, and returns their loss. If none is missing or nothing could be read, an error of the wait is thrown.
@@ -9,8 +9,7 @@ import { checkPresence, type PresenceEvidence } from '../../verdict/presence.ts'
  */
 export async function checkArrival(
   folder: string,
-  kind: PresenceEvidence['kind'],
-  keys: readonly string[],
+  expected: readonly Pick<PresenceEvidence, 'kind' | 'sent' | 'group'>[],
   wait: Promise<unknown>,
   lastRead: () => Iterable<string> | null,
 ): Promise<readonly Violation[]> {
@@ -21,12 +20,9 @@ export async function checkArrival(
   const read = lastRead();
   const hadTime = failure === undefined || failure instanceof ConditionFailure;
   if (!hadTime && !(failure instanceof Inconclusive)) throw failure;
-  const violations = checkPresence(folder, {
-    kind,
-    sent: keys.map((key) => ({ key })),
-    found: read && new Set(read),
-    late: new Set(hadTime ? [] : keys),
-  });
+  const violations = expected.flatMap((one) =>
+    checkPresence(folder, { ...one, found: read && new Set(read), late: keysOf(hadTime ? [] : one.sent) }),
+  );
   if (failure instanceof Inconclusive) assertNoViolations(violations, folder, failure);
   if (violations.length === 0 && failure !== undefined) throw failure;
   return violations;

@@ -67,7 +67,12 @@ export class ForwardedTimers {
       }),
     );
     assertNoViolations(
-      await checkArrival(options.evidenceFolder, 'timer', bodies, wait, () => lastRead),
+      await checkArrival(
+        options.evidenceFolder,
+        [{ kind: 'timer', sent: bodies.map((key) => ({ key })) }],
+        wait,
+        () => lastRead,
+      ),
       options.evidenceFolder,
     );
   }

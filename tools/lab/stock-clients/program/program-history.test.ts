@@ -5,6 +5,7 @@ import { readGoldenClientFile } from '../../../../reference-impl/message/message
 import { RequestCode, ResponseCode } from '../../../../reference-impl/remoting/codes.ts';
 import type { RemotingCommand } from '../../../../reference-impl/remoting/types.ts';
 import type { OutcomeKind } from '../../check/ledger.ts';
+import { messageIds } from './message-ids.ts';
 import { fatesOf, longestGapMs, ProgramHistory } from './program-history.ts';
 import { ProgramTap, type TappedSend } from './program-tap.ts';
 
@@ -132,4 +133,16 @@ test('the tap records the messages of its topic in a pull response of Apache Roc
 test('a stop lasts from the failure or the last message until the next one or the end', () => {
   assert.equal(longestGapMs([5, 140, 150], 100, 160), 40);
   assert.equal(longestGapMs([110], 100, 500), 390);
+});
+
+test('a key that equals the id of another message does not make a correct program look faulty', () => {
+  const history = new ProgramHistory();
+  const sends = Array.from({ length: 100 }, (_, i) => {
+    const [id, customer] = [String(i + 1), String((i % 5) + 1)];
+    for (const event of ['sent', 'acknowledged', 'processed'] as const) history.add({ event, id }, i);
+    return { ...send(id, 'SEND_OK', i, 10 * i), queueOffset: i, names: [`${customer} ${id}`, customer, id] };
+  });
+  const { unconfirmed, resent } = fatesOf(history, { sends, deliveries: sends }, sends, { faultMs: 500, endMs: 2000 });
+  assert.deepEqual([unconfirmed, resent, messageIds(history.sent, sends).ambiguous], [[], [], undefined]);
+  assert.deepEqual(messageIds(history.sent, [{ names: ['1', '2'] }, { names: ['2', '1'] }]).ambiguous, ['1', '2']);
 });

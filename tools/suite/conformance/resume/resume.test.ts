@@ -8,12 +8,14 @@ import { holdResults } from '../../../lab/machine/held-folder.ts';
 import { evidenceFolder } from '../../../lab/run/evidence-folder.ts';
 import { spoiledMeasurement } from '../../../lab/run/outage.ts';
 import { failedStepWith } from '../../report/fixture/failed.ts';
+import { pathsOf, scenariosWithId } from '../../report/scenarios/scenario-ids.ts';
 import { failureMediaType, type ScenarioResult, type Verdict } from '../../report/types.ts';
 import type { ConformanceRequest } from '../request.ts';
 import { scenarioAt } from '../scenario.fixture.ts';
 import { appendToJournal, readJournal } from './journal.ts';
 import { reopenRun, resumeCommand } from './resume.ts';
 import { RunResults } from './run-results.ts';
+import { earlierSelection } from './selection.ts';
 
 const uri = 'features/a.feature';
 const resultAt = (line: number, verdict?: Verdict) => scenarioAt(uri, line, verdict);
@@ -162,4 +164,17 @@ test('a result without a hash is kept only while the texts of its steps are the 
   await using held = await interruptedRun(folder.path, { ...resultAt(1), steps }, { ...resultAt(2), steps });
   const earlier = reopenRun(held, 'same', [definedAt(1, 'a step'), definedAt(2, 'an edited step')]);
   assert.deepEqual([earlier.results.map(({ result }) => result.line), earlier.outdated], [[1], 1]);
+});
+
+test('a resumed run finds its scenarios after their lines have moved, and refuses to go on without one', async () => {
+  await using folder = await temporaryFolder();
+  const rows = scenariosWithId('set-shrink-sender');
+  const stale = pathsOf(rows.map((row) => Object.assign({}, row, { line: row.line + 2 })));
+  const selected = rows.map(({ id }) => id!);
+  appendToJournal(folder.path, part(0));
+  await assert.rejects(earlierSelection(folder.path, stale, null), /does not record which scenarios/);
+  appendToJournal(folder.path, { part: { ...part(0).part, selected } });
+  assert.deepEqual((await earlierSelection(folder.path, stale, null)).features, pathsOf(rows));
+  appendToJournal(folder.path, { part: { ...part(0).part, selected: [...selected, 'removed'] } });
+  await assert.rejects(earlierSelection(folder.path, stale, null), /no longer exists \(removed\)/);
 });
