@@ -35,6 +35,842 @@
   "两个 Broker 列出的权限规则必须相同："
 "{name} joins the SyncStateSet before it has built its queues, and as master it would refuse writes until it has. Do not restart the master or elect {name} before this step is done:":
   "{name} 在建好消费队列之前就会加入 SyncStateSet；此时若成为 Master，它会拒绝写入，直到队列建好。本步骤完成前，不要重启 Master，也不要选举 {name}："
+"Do not begin yet: {0}":
+  "暂勿开始：{0}"
+"Do not go ahead: the rehearsal failed.":
+  "不要执行：演练失败。"
+"Do not go ahead with this release: see the release advice.":
+  "不要以此版本执行：见版本建议。"
+"Resolve each warning about your files or the plan.":
+  "解决每一条关于你的文件或方案的警告。"
+"Fix the errors that your files already have.":
+  "修正文件中已有的错误。"
+"Settle the open decisions.":
+  "处理完待决事项。"
+"Apply the workarounds for the known issues that this upgrade adds, or accept those risks.":
+  "对本次升级引入的已知问题采取规避措施，或接受这些风险。"
+"Prevent the loss that the trial failover showed, or accept it.":
+  "避免主备切换试验中出现的消息丢失，或接受它。"
+"Rehearse all steps on Apache RocketMQ.":
+  "在 Apache RocketMQ 上演练全部步骤。"
+"Go ahead: the rehearsal passed, and nothing is left to fix or decide.":
+  "可以执行：演练已通过，没有需要修正或决定的事项。"
+"Go ahead only after these changes:":
+  "完成以下事项后方可执行："
+"Recovery would erase the commit log from the first message that lacks the expected property.":
+  "恢复过程会从第一条缺少所需属性的消息起清除 CommitLog。"
+"The broker could not load the commit log.":
+  "Broker 将无法加载 CommitLog。"
+"The broker would reject or misread the existing queue, index or timer files.":
+  "Broker 会拒绝或错误解析现有的队列、索引或定时消息文件。"
+"The broker could miss existing queues, keys, topics or consumer offsets.":
+  "Broker 可能找不到现有的队列、Key、Topic 或消费位点。"
+"Pending messages could be delivered wrongly, or never.":
+  "待处理的消息可能被错误投递，或永远不被投递。"
+"Do not begin yet: {0} would start with {1}={2} on data that was written with {3}. {4} Keep the old value, and rehearse again.":
+  "暂勿开始：{0} 将以 {1}={2} 启动，而其数据是以 {3} 写入的。{4}请保留原值并重新演练。"
+"Do not begin yet: the plan waits for the consumers of {0}, but not for delayed messages, retries and open transactions, which would be lost with the store. Add the step \"wait: nothing pending\" before \"wait: drained\", and rehearse again.":
+  "暂勿开始：该方案会等待 {0} 的消费者，却不等待延迟消息、重试消息和未决事务，它们会随存储目录一起丢失。请在 \"wait: drained\" 之前加入步骤 \"wait: nothing pending\"，并重新演练。"
+"minInSyncReplicas will equal the number of replicas, so the group refuses writes while any of them is down: after a failover, and during restarts, including those of this runbook. Add a replica (--goal more-replicas), or accept that.":
+  "minInSyncReplicas 将等于副本数，因此任一副本停机时副本组都会拒绝写入：主备切换之后如此，重启期间（包括本手册中的重启）也如此。请增加副本（--goal more-replicas），或接受这一点。"
+" (and {0})":
+  "（及另外 {0}）"
+"this breaks the rule {0}, \"{1}\". Details: {2}":
+  "不符合规则 {0}“{1}”。诊断详情（英文）：{2}"
+" These steps are for {0}, because --to names no Apache release.":
+  "由于 --to 没有指定 Apache 版本，以下步骤针对的是 {0}。"
+"Recommended release: {0}. Of the releases that this plan can reach, it ranks best for your configuration.{1}{2}":
+  "推荐版本：{0}。在本方案能升级到的版本中，它最适合你的配置。{1}{2}"
+"{0} A failover can lose messages unless masters wait for their slaves: --configure allAckInSyncStateSet=true has the runbook set that.":
+  "{0}除非 Master 等待 Slave，否则主备切换可能丢消息：加上 --configure allAckInSyncStateSet=true，操作手册就会设置它。"
+"a single broker refuses all writes with that setting; {0}":
+  "单个 Broker 在该配置下会拒绝所有写入；{0}"
+"Switchlab has no data on the known issues of {0}.":
+  "Switchlab 没有 {0} 的已知问题数据。"
+" Use {0}.":
+  "请使用 {0}。"
+"No later release ranks better for this configuration than {0}.{1}{2}":
+  "对于此配置，没有比 {0} 更好的后续版本。{1}{2}"
+"Stay with {0}.":
+  "请继续使用 {0}。"
+"Use {0}.":
+  "请使用 {0}。"
+"{0} is acceptable, but {1} ranks better for this configuration.":
+  "{0} 可以接受，但 {1} 更适合此配置。"
+" {0}, which you run now, has this issue too.":
+  "你现在运行的 {0} 也有此问题。"
+"{0} does not fix this: {1}{2} To avoid it, {3}":
+  "{0} 没有修复此问题：{1}{2}要避免它，{3}"
+"Do not upgrade to {0} with these files: {1}{2} {3}":
+  "不要用这些文件升级到 {0}：{1}{2}{3}"
+"It is older than {0}, and Switchlab has not tested a downgrade of stores that {1} created.":
+  "它比 {0} 旧，而 Switchlab 没有测试过 {1} 所建存储目录的降级。"
+"{0} still loses data when {1}: {2}":
+  "{1}时，{0} 仍会丢数据：{2}"
+"Compared with {0}, {1} adds {2} and removes {3}.":
+  "与 {0} 相比，{1} 引入 {2}，消除 {3}。"
+"{0} The worst new one: {1}":
+  "{0}新问题中最严重的是：{1}"
+" ({0} with data loss)":
+  "（其中 {0} 个会丢数据）"
+"No measured release is safe for this configuration. ":
+  "对于此配置，实测过的版本都不安全。"
+"{0} has":
+  "{0} 有"
+"{0} have":
+  "{0} 有"
+"{0} {1} that can affect this configuration":
+  "{0} {1}可能影响此配置"
+", tested for {0}":
+  "，已测试的模式：{0}"
+"{0}, follow the procedure {1} ({2}{3}).":
+  "{0}，请按修复流程 {1} 操作（{2}{3}）。"
+"found in the source code, not reproduced":
+  "从源码中发现，未复现"
+"reproduced on {0}":
+  "已在 {0} 上复现"
+"observed on {0}":
+  "曾在 {0} 上观察到"
+"{0} ({1}).":
+  "{0}（{1}）。"
+"The best measured choice is {0}: it {1}.":
+  "实测最好的选择是 {0}：它{1}。"
+"Every fully measured choice lost messages. The least harmful is {0}: it {1}.":
+  "所有完整实测过的选择都丢过消息。危害最小的是 {0}：它{1}。"
+"Failovers of {0} were not measured with these settings.":
+  "没有用这些配置实测过 {0} 的主备切换。"
+"With {0}, {1} {2}.":
+  "采用 {0} 时，{1} {2}。"
+"{0} See {1}.":
+  "{0}见 {1}。"
+"allAckInSyncStateSet = true and {0}":
+  "allAckInSyncStateSet = true 和{0}"
+"lost no message in {0} measured failovers":
+  "在 {0} 次实测的主备切换中没有丢消息"
+"lost messages in {0} of {1} measured failovers":
+  "在 {1} 次实测的主备切换中有 {0} 次丢了消息"
+"{0}, and writes did not resume in {1}":
+  "{0}，有 {1} 次写入没有恢复"
+"{0} to {1}":
+  "{0} 至 {1}"
+"Avoid {0} if {1}: {2}.":
+  "如果{1}，请避免使用 {0}：{2}。"
+"{0} has the fix.":
+  "{0} 已修复。"
+"{0} has the fix, but is unmeasured.":
+  "{0} 已修复，但未经实测。"
+"A slave that acts as master drops the timer messages that become due while no other master is reachable.":
+  "代理 Master 的 Slave 在访问不到其他 Master 时，会丢弃此时到期的定时消息。"
+"From 5.3.2 on, set timerEnableRetryUntilSuccess=true on every broker.":
+  "从 5.3.2 起，请在每个 Broker 上设置 timerEnableRetryUntilSuccess=true。"
+"A slave that acts as master can forward due messages to its own dead master, and drops them when the retries run out.":
+  "代理 Master 的 Slave 可能把到期消息转发给本组已宕机的 Master，并在重试用尽后丢弃。"
+"Lower loadBalancePollNameServerInterval, which shortens the time with a stale route.":
+  "调低 loadBalancePollNameServerInterval，以缩短使用过期路由的时间。"
+"A restarted broker accepts messages before the controllers assign its role, and discards them if it becomes a slave.":
+  "重启后的 Broker 在 Controller 分配角色之前就接收消息；如果它成为 Slave，这些消息会被丢弃。"
+"a replaced master restarts":
+  "被替换的 Master 重启"
+"Set brokerRole=SYNC_MASTER in every broker's file. The broker then refuses sends until the controllers assign its role.":
+  "在每个 Broker 的文件中设置 brokerRole=SYNC_MASTER。这样 Broker 在 Controller 分配角色之前会拒绝发送。"
+"After a power loss within a minute of beginning a log file, a broker's queues can lack messages, although it counts as in sync.":
+  "如果在开始写新的 CommitLog 文件后一分钟内断电，Broker 的队列可能缺少消息，却仍被视为已同步。"
+"Slaves never copy consumer offsets, so after a failover, consumer groups consume many old messages again.":
+  "Slave 从不同步消费位点，因此主备切换后消费者组会重复消费大量旧消息。"
+"a master is replaced":
+  "Master 被替换"
+"When a majority of DLedger controllers loses power, they can forget the latest election or SyncStateSet change.":
+  "多数 DLedger Controller 断电后，可能遗忘最近一次选举或 SyncStateSet 变更。"
+"Put the controllers on separate power supplies.":
+  "让各 Controller 使用相互独立的电源。"
+"After several leader changes in quick succession, DLedger controllers can overwrite an election that they had committed.":
+  "Leader 在短时间内多次更换后，DLedger Controller 可能覆盖已提交的选举结果。"
+"A master that is cut off together with a slave delivers messages that the group later discards, and consumers then skip other messages.":
+  "Master 与一个 Slave 一起被隔离时，会投递副本组随后丢弃的消息，消费者因此跳过其他消息。"
+"a master and one slave are cut off from the others":
+  "Master 和一个 Slave 与其他节点断开"
+"The offsets of a deleted consumer group reappear after a failover. A new group with the same name then skips messages.":
+  "已删除的消费者组的位点会在主备切换后重新出现，同名的新消费者组因此跳过消息。"
+"Delete the consumer group and its offsets on every broker in the group, including the slaves.":
+  "在副本组的每个 Broker（包括 Slave）上删除该消费者组及其位点。"
+"A DLedger broker that is leader right after its restart can give new messages the queue offsets of old ones. They are never delivered.":
+  "重启后立即成为 Leader 的 DLedger Broker 可能把旧消息的队列位点分配给新消息，这些新消息永远不会被投递。"
+"A DLedger broker that was killed restarts with truncated consume queues, and messages that are in its log are not delivered.":
+  "被强制终止的 DLedger Broker 重启后 ConsumeQueue 被截断，CommitLog 中已有的消息不会被投递。"
+"A broker that is switched from DLedger to another mode in place starts without any of its messages.":
+  "从 DLedger 原地切换到其他模式的 Broker 启动后没有任何原有消息。"
+"Drain the DLedger group first, or move its messages with a plan of the rehearse command. Never start a broker on that store with DLedger turned off.":
+  "先排空 DLedger 副本组，或用 rehearse 命令的方案迁移其消息。切勿在关闭 DLedger 的情况下用该存储目录启动 Broker。"
+"After a failover without new messages, two masters share an epoch, and a replica can keep messages that the others never had.":
+  "主备切换后如果没有新消息，两任 Master 会共用一个 epoch，某个副本可能保留其他副本从未有过的消息。"
+"If the slave of an upgraded group starts first, the old master is considered in sync although its log contains different messages.":
+  "如果升级后的副本组先启动 Slave，原 Master 即使 CommitLog 中的消息不同，也会被视为已同步。"
+"Start the former master first.":
+  "请先启动原 Master。"
+"A learner can become master, and the messages that it has not replicated yet are lost.":
+  "Learner 可能成为 Master，它尚未复制的消息会丢失。"
+"Keep enableElectUncleanMaster=false on every controller. Start a learner only when its group has a master.":
+  "在每个 Controller 上保持 enableElectUncleanMaster=false。只在副本组有 Master 时启动 Learner。"
+"Slaves do not copy the offsets of light message queues, so their consumers lose their progress in a failover.":
+  "Slave 不同步轻量消息队列的位点，因此其消费者会在主备切换时丢失进度。"
+"Turning on enableLmq on a broker that has consumers resets the offsets of every group.":
+  "在已有消费者的 Broker 上开启 enableLmq 会重置所有消费者组的位点。"
+"Set enableLmq only on new brokers, or stop the consumers and restore their offsets after the change.":
+  "只在新 Broker 上设置 enableLmq；或者先停止消费者，修改后再恢复其位点。"
+"A master that loses its last slave keeps acknowledging messages, which are lost if that slave becomes master.":
+  "失去最后一个 Slave 的 Master 仍继续确认消息；如果该 Slave 成为 Master，这些消息会丢失。"
+"a master is cut off from the network":
+  "Master 断网"
+"No setting is known to prevent the loss. minInSyncReplicas=2 on every broker limits it to the sends that were already waiting for a slave, but a group of two brokers then refuses writes after a failover until its second replica is back, so add a third replica. Writes can then still stop for over a minute after a failover. Releases before 5.4.0 do not have this issue.":
+  "目前没有已知的配置能避免这种丢失。在每个 Broker 上设置 minInSyncReplicas=2，可把丢失限制在已经在等待 Slave 的发送；但只有两个 Broker 的副本组在主备切换后会拒绝写入，直到第二个副本恢复，因此请增加第三个副本。即便如此，主备切换后写入仍可能中断一分钟以上。5.4.0 之前的版本没有此问题。"
+"When the master and the controller leader fail together, a new message can take the queue offset of an older one, which is never delivered.":
+  "Master 和 Controller Leader 同时故障时，新消息可能占用旧消息的队列位点，旧消息永远不会被投递。"
+"With SYNC_FLUSH, consumers can get messages that a crash then removes; they then skip the new messages at those offsets.":
+  "使用 SYNC_FLUSH 时，消费者可能收到随后因崩溃而消失的消息，之后便会跳过这些位点上的新消息。"
+"After a host crash, compare the groups' offsets with the queues' maximum offsets before producers resume.":
+  "主机崩溃后，在生产者恢复发送之前，请比较各消费者组的位点与队列的最大位点。"
+"The admin request QUERY_CORRECTION_OFFSET should only read offsets. But if the caller passes consumer groups to exclude, the broker deletes the offsets of those groups.":
+  "管理请求 QUERY_CORRECTION_OFFSET 本应只读取位点，但如果调用方传入了要排除的消费者组，Broker 会删除这些组的位点。"
+"Do not pass filter groups with that request.":
+  "不要在该请求中传入要过滤的消费者组。"
+"When a topic is deleted and created again, its consumer groups keep their old offsets and can miss the first messages.":
+  "Topic 被删除并重建后，其消费者组仍保留旧位点，可能漏掉最初的消息。"
+"Reset the offsets of its groups after you recreate a topic.":
+  "重建 Topic 后，请重置其消费者组的位点。"
+"A replaced master that cannot reach the controllers displaces the new master in the NameServers' routes, and receives its messages.":
+  "被替换且访问不到 Controller 的 Master 会在 NameServer 的路由中顶替新 Master，并接收本应发给后者的消息。"
+"a master is cut off from the controllers":
+  "Master 与 Controller 断开"
+"Set allAckInSyncStateSet=true on every broker. Sends to the old master then fail, instead of being acknowledged and lost.":
+  "在每个 Broker 上设置 allAckInSyncStateSet=true。这样发往原 Master 的请求会失败，而不是先确认后丢失。"
+"A message that is larger than a commit log file is acknowledged but not stored.":
+  "比一个 CommitLog 文件还大的消息会得到确认，却没有被存储。"
+"Keep mappedFileSizeCommitLog well above maxMessageSize, as the defaults do.":
+  "像默认值那样，让 mappedFileSizeCommitLog 远大于 maxMessageSize。"
+"A message that is popped with an invisible time above timerMaxDelaySec is never redelivered.":
+  "POP 时不可见时间超过 timerMaxDelaySec 的消息永远不会被重新投递。"
+"Keep invisible times below timerMaxDelaySec, 3 days by default.":
+  "让不可见时间小于 timerMaxDelaySec（默认 3 天）。"
+"Messages that a gRPC consumer received and did not acknowledge are sometimes never delivered again.":
+  "gRPC 消费者收到但未确认的消息有时不会再被投递。"
+"With popConsumerKVServiceEnable, a message whose invisible time is changed can be lost instead of being redelivered.":
+  "开启 popConsumerKVServiceEnable 后，修改过不可见时间的消息可能丢失，而不是被重新投递。"
+"Leave popConsumerKVServiceEnable at its default, false.":
+  "让 popConsumerKVServiceEnable 保持默认值 false。"
+"With popConsumerKVServiceEnable, messages that POP consumers have not acknowledged are not redelivered after a failover.":
+  "开启 popConsumerKVServiceEnable 后，POP 消费者未确认的消息在主备切换后不会被重新投递。"
+"A replica that has lost its commit log copies it again, but leaves the older messages out of its queues.":
+  "丢失了 CommitLog 的副本会重新复制它，但较早的消息不会进入队列。"
+"Do not start a replica whose store lacks only the commit log.":
+  "不要启动存储目录中仅缺少 CommitLog 的副本。"
+"While an operator elects another master, the old one can acknowledge a message that the new one lacks, or damage its own log.":
+  "运维人员选举另一个 Master 期间，原 Master 可能确认新 Master 没有的消息，或损坏自己的 CommitLog。"
+"Stop the producers of the group while you elect another master.":
+  "选举另一个 Master 期间，请停止该副本组的生产者。"
+"After a clean restart, a master omits its first unconfirmed message from its queue, which loses that message or a later one.":
+  "正常重启后，Master 不会把第一条未确认的消息放入队列，导致该消息或之后的某条消息丢失。"
+"Stop a master only while its slaves are running and in sync, or have left the SyncStateSet. This was derived from the source.":
+  "只在 Slave 都在运行且已同步，或都已退出 SyncStateSet 时停止 Master。此建议是根据源码推断的。"
+"A master that restarts before the controllers notice acknowledges messages without its slaves, although the controllers still consider them in sync.":
+  "在 Controller 察觉之前就完成重启的 Master 会不等 Slave 就确认消息，而 Controller 仍认为这些 Slave 已同步。"
+"A message that a consumer sends back for a retry can be lost in a failover, even with synchronous replication.":
+  "即使使用同步复制，消费者发回重试的消息也可能在主备切换中丢失。"
+"After a power loss, a broker can lose its topics, groups or consumer offsets, or refuse to start.":
+  "断电之后，Broker 可能丢失 Topic、消费者组或消费位点，或者拒绝启动。"
+"Back up the folder store/config to another machine every few minutes.":
+  "每隔几分钟把 store/config 目录备份到另一台机器。"
+"If the slaves' logs are more than 2 GiB apart, the slave with the shorter log can become master.":
+  "如果各 Slave 的 CommitLog 相差超过 2 GiB，CommitLog 较短的 Slave 可能成为 Master。"
+"Set enableElectUncleanMaster=false on the controllers. Members of the SyncStateSet are never that far apart.":
+  "在 Controller 上设置 enableElectUncleanMaster=false。SyncStateSet 的成员不会相差这么多。"
+"With SYNC_FLUSH, a slave acknowledges messages before they are on its disk, so it can lack them after a power loss.":
+  "使用 SYNC_FLUSH 时，Slave 在消息落盘之前就确认，因此断电后可能缺少这些消息。"
+"After a power loss of both replicas, start the former master first.":
+  "两个副本都断电后，请先启动原 Master。"
+"A slave of an idle group can count as in sync while its commit log is empty or incomplete, and lose the rest when it is elected.":
+  "空闲副本组的 Slave 在 CommitLog 为空或不完整时也可能被视为已同步，当选后其余消息就会丢失。"
+"After a slave has lost its commit log, or has restarted during its first copy, do not rely on the SyncStateSet. Compare commitLogMaxOffset in mqadmin brokerStatus with the master's.":
+  "Slave 丢失过 CommitLog，或在首次复制期间重启过时，不要依赖 SyncStateSet。请用 mqadmin brokerStatus 比较它和 Master 的 commitLogMaxOffset。"
+"A master whose slave has a longer log acknowledges messages that the slave does not have.":
+  "Slave 的 CommitLog 更长时，Master 会确认该 Slave 并没有的消息。"
+"After a master has lost the end of its log, compare both stores before the slave connects.":
+  "Master 丢失 CommitLog 末尾之后，请在 Slave 连接之前比较两边的存储目录。"
+"A SyncStateSet change that is delayed across a master's restart is still accepted, so the master can wait for too few replicas.":
+  "延迟到 Master 重启之后才到达的 SyncStateSet 变更仍会被接受，Master 等待的副本数可能因此过少。"
+"After a crash has shortened the commit log, new timer messages are not delivered.":
+  "崩溃使 CommitLog 变短之后，新的定时消息不会被投递。"
+"A timer message whose properties are close to the 32 KiB limit is acknowledged but never delivered.":
+  "属性大小接近 32 KiB 上限的定时消息会得到确认，却永远不会被投递。"
+"Keep the properties of timer messages well below 32 KiB.":
+  "让定时消息的属性远小于 32 KiB。"
+"A timer message is lost if it becomes due while the master's store refuses writes for a second, as on a full disk or just after a restart.":
+  "如果定时消息到期时 Master 的存储拒绝写入达一秒（例如磁盘已满或刚刚重启），该消息会丢失。"
+"a master's disk is full":
+  "Master 的磁盘写满"
+"Set timerEnableRetryUntilSuccess=true on every broker.":
+  "在每个 Broker 上设置 timerEnableRetryUntilSuccess=true。"
+"Timer messages that became due more than 7 days before the broker starts are never delivered.":
+  "在 Broker 启动前已到期超过 7 天的定时消息永远不会被投递。"
+"Timer messages that become due while replication stalls are lost if the master then fails.":
+  "复制停滞期间到期的定时消息，会在 Master 随后故障时丢失。"
+"An open transaction is discarded when no producer of its group is connected for 15 checks.":
+  "如果连续 15 次回查时都没有该组的生产者在线，未决事务会被丢弃。"
+"Keep a producer of each group connected, or raise transactionCheckMax.":
+  "让每个组都有生产者保持连接，或调高 transactionCheckMax。"
+"A transaction with a long CHECK_IMMUNITY_TIME_IN_SECONDS can be discarded before its producer receives any check.":
+  "CHECK_IMMUNITY_TIME_IN_SECONDS 很长的事务，可能在生产者收到任何回查之前就被丢弃。"
+"Keep the immunity time below transactionCheckMax times transactionCheckInterval.":
+  "让免回查时间小于 transactionCheckMax 与 transactionCheckInterval 的乘积。"
+"A transactional message with a delay level is acknowledged, but its commit does not find it. Java clients avoid this by removing the level.":
+  "带延迟级别的事务消息会得到确认，但提交时找不到它。Java 客户端会去掉延迟级别，因此不受影响。"
+"Do not set a delay level on transactional messages.":
+  "不要给事务消息设置延迟级别。"
+"Messages that a former master has truncated reappear after a crash, and can displace acknowledged ones.":
+  "原 Master 已截断的消息会在崩溃后重新出现，并可能顶替已确认的消息。"
+"Consume queue entries of truncated messages reappear after a restart, and hide acknowledged messages of the next master.":
+  "已截断消息的 ConsumeQueue 条目会在重启后重新出现，遮住下一任 Master 已确认的消息。"
+"A replaced master that truncates its log leaves out of its queues the messages that it keeps but had not confirmed. If it becomes master again, they are not delivered.":
+  "被替换的 Master 截断 CommitLog 时，不会把保留下来但尚未确认的消息放入队列。如果它再次成为 Master，这些消息不会被投递。"
+"A slave that has just caught up can be elected without the latest acknowledged messages.":
+  "刚追上进度的 Slave 可能在缺少最新已确认消息的情况下当选。"
+"For a pair, set minInSyncReplicas=2 and allAckInSyncStateSet=true; a group of two brokers then refuses writes after a failover until its second replica is back, so add a third replica and upgrade to a fixed release. A master that believes it has no slave refuses sends.":
+  "对于双副本，请设置 minInSyncReplicas=2 和 allAckInSyncStateSet=true；但这样的副本组在主备切换后会拒绝写入，直到第二个副本恢复，因此请增加第三个副本，并升级到已修复的版本。认为自己没有 Slave 的 Master 会拒绝发送。"
+"With SYNC_FLUSH, a master in controller mode can deliver messages that a power loss then removes; consumers then skip the new messages at those offsets.":
+  "使用 SYNC_FLUSH 时，Controller 模式的 Master 可能投递随后因断电而消失的消息；消费者之后会跳过这些位点上的新消息。"
+"A master that is replaced and soon elected again can acknowledge messages that were truncated meanwhile.":
+  "被替换后很快再次当选的 Master 可能确认其间已被截断的消息。"
+"After you have elected another master, wait longer than slaveTimeout (3 seconds by default) before you elect the old one again.":
+  "选举另一个 Master 之后，等待超过 slaveTimeout（默认 3 秒）再选回原 Master。"
+"Releases before 5.1.0 cannot read a message whose retry topic has a name longer than 127 characters. A downgraded broker truncates its commit log at the first such message.":
+  "5.1.0 之前的版本无法读取重试 Topic 名称超过 127 个字符的消息。降级后的 Broker 会在第一条这样的消息处截断 CommitLog。"
+"Before you roll back, run mqadmin topicList and look for %RETRY% topics with such long names. If there are any, stay on 5.1.0 or later.":
+  "回滚之前，运行 mqadmin topicList，查找名称这么长的 %RETRY% Topic。如果存在，请留在 5.1.0 或之后的版本。"
+"A broker that is downgraded to 4.x does not deliver pending timer messages, and does not redeliver unacknowledged POP messages.":
+  "降级到 4.x 的 Broker 不会投递未到期的定时消息，也不会重新投递未确认的 POP 消息。"
+"Wait until no such messages are pending. If you must roll back sooner, you can still recover them by upgrading again before they expire (fileReservedTime).":
+  "请等到不再有这类待处理的消息。如果必须提前回滚，只要在它们过期（fileReservedTime）之前再次升级，仍可恢复。"
+"With transientStorePoolEnable, a master acknowledges messages but delivers none of them, and loses them when it stops.":
+  "开启 transientStorePoolEnable 后，Master 确认消息却不投递，并在停止时丢失它们。"
+"Set transientStorePoolEnable=false.":
+  "请设置 transientStorePoolEnable=false。"
+"With forceVerifyPropCRC, recovery truncates the log at an intact message whose checksum is 0.":
+  "开启 forceVerifyPropCRC 后，恢复过程会在校验和为 0 的完好消息处截断 CommitLog。"
+"Accounts keep working after their ACL file is emptied, until the broker restarts.":
+  "ACL 文件被清空后，其中的账号仍然有效，直到 Broker 重启。"
+"A broker that is upgraded with aclEnable=true silently accepts all clients.":
+  "带着 aclEnable=true 升级的 Broker 会接受所有客户端，且没有任何提示。"
+"A producer can make the broker create folders outside its store (CVE-2019-17572).":
+  "生产者可以让 Broker 在存储目录之外创建目录（CVE-2019-17572）。"
+"Anyone who can reach the broker's port can run commands on its host (CVE-2023-33246).":
+  "任何能访问 Broker 端口的人都能在其主机上执行命令（CVE-2023-33246）。"
+"Anyone who can reach the NameServer's port can run commands on its host (CVE-2023-37582).":
+  "任何能访问 NameServer 端口的人都能在其主机上执行命令（CVE-2023-37582）。"
+"Users who are not administrators can read information that is restricted to administrators, even with aclEnable (CVE-2024-23321).":
+  "即使开启了 aclEnable，非管理员用户也能读取仅限管理员的信息（CVE-2024-23321）。"
+"A proxy with enableACL=true accepts gRPC clients without a valid account.":
+  "设置了 enableACL=true 的 Proxy 会接受没有有效账号的 gRPC 客户端。"
+"After a failover, a consumer group can read a topic again that an operator had forbidden it to read.":
+  "主备切换后，消费者组又能读取运维人员已禁止它读取的 Topic。"
+"Allowing a consumer group to read one forbidden topic again allows it to read all of them.":
+  "对消费者组解禁一个 Topic，会同时解禁它被禁止读取的所有 Topic。"
+"When two access rules match, the broader one can win, so a user can access a topic that the narrower rule denies.":
+  "两条权限规则同时匹配时，范围更宽的可能生效，用户因此能访问被更具体的规则禁止的 Topic。"
+"After a crash, a broker's last message can lack its keys and properties, or be missing from its queue.":
+  "崩溃之后，Broker 的最后一条消息可能缺少 Key 和属性，或者不在队列中。"
+"A message whose sysFlag claims IPv6 addresses but that is sent over IPv4 is acknowledged and cannot be read.":
+  "sysFlag 声明为 IPv6 地址、实际却通过 IPv4 发送的消息会得到确认，但无法读取。"
+"If a slave is elected just as it joins the SyncStateSet, a queue offset can hold a different message than the one that consumers received before.":
+  "如果 Slave 恰好在加入 SyncStateSet 时当选，同一队列位点上的消息可能与消费者之前收到的不同。"
+"A running slave that is made master with updateBrokerConfig gives new messages the queue offsets of old ones.":
+  "用 updateBrokerConfig 把运行中的 Slave 改为 Master 后，它会把旧消息的队列位点分配给新消息。"
+"When a master is elected again under traffic, new messages can get the queue offsets of earlier ones.":
+  "Master 在有流量时再次当选，新消息可能得到较早消息的队列位点。"
+"A transactional message that is committed after a check is delivered with its flag set to 0.":
+  "回查之后才提交的事务消息，投递时 flag 会变成 0。"
+"After a failover, a queue can hide new messages because it keeps an outdated minimum offset.":
+  "主备切换后，队列可能因保留了过期的最小位点而使新消息不可见。"
+"With aclEnable, a broker refuses its replicas even if they are on the allow list, so they get no topics, groups or offsets.":
+  "开启 aclEnable 后，即使其他副本在白名单中，Broker 也会拒绝它们，导致它们同步不到 Topic、消费者组和消费位点。"
+"A slave that acts as master fails to forward timer messages to other groups, or forwards them twice.":
+  "代理 Master 的 Slave 无法把定时消息转发给其他副本组，或者会转发两次。"
+"A broker exits at start if its file sets an authentication strategy but no authorization strategy.":
+  "如果配置文件设置了认证策略却没有设置授权策略，Broker 会在启动时退出。"
+"Remove authenticationStrategy from the file (the default is the same), or set both strategies.":
+  "从文件中删除 authenticationStrategy（默认值相同），或同时设置两种策略。"
+"A running master that is removed with mqadmin cleanBrokerMetadata stays master, and its SyncStateSet can no longer change.":
+  "用 mqadmin cleanBrokerMetadata 移除运行中的 Master 后，它仍是 Master，且其 SyncStateSet 无法再变更。"
+"Elect another master before you remove the broker.":
+  "移除该 Broker 之前，先选举另一个 Master。"
+"With compressedRegister, a broker prints \"boot success\" but is missing from the routes.":
+  "开启 compressedRegister 后，Broker 会输出 \"boot success\"，却不在路由中。"
+"Remove compressedRegister from the file before the broker starts on 5.x.":
+  "在 Broker 以 5.x 启动之前，从文件中删除 compressedRegister。"
+"A broker in controller mode does not start.":
+  "Controller 模式的 Broker 无法启动。"
+"After its connection attempts have hung for a minute or two, a broker sends no more heartbeats until it restarts.":
+  "连接尝试挂起一两分钟后，Broker 不再发送心跳，直到重启。"
+"Restart a broker that the controllers still consider dead after the network has recovered.":
+  "网络恢复后，重启仍被 Controller 判为宕机的 Broker。"
+"On Java 9 and later, a DLedger broker never deletes old messages, and stops accepting new ones when its disk is full.":
+  "在 Java 9 及更高版本上，DLedger Broker 从不删除旧消息，磁盘写满后便不再接收新消息。"
+"Run brokers in DLedger mode on Java 8.":
+  "请用 Java 8 运行 DLedger 模式的 Broker。"
+"A DLedger broker exits at start with an ArrayIndexOutOfBoundsException when a host in dLegerPeers contains a dash.":
+  "dLegerPeers 中的主机名含有连字符时，DLedger Broker 会在启动时因 ArrayIndexOutOfBoundsException 退出。"
+"Use IP addresses or host names without dashes.":
+  "请使用 IP 地址或不含连字符的主机名。"
+"After an election, the topics of a DLedger group can stay read-only, so producers cannot send to them.":
+  "选举之后，DLedger 副本组的 Topic 可能一直只读，生产者无法发送。"
+"mqadmin electMaster with broker id -1 removes a healthy master.":
+  "以 -1 作为 Broker ID 执行 mqadmin electMaster 会撤掉正常的 Master。"
+"Specify an existing broker id.":
+  "请指定已存在的 Broker ID。"
+"After a crash, a broker can refuse to start because its epoch file is empty.":
+  "崩溃之后，Broker 可能因 epoch 文件为空而拒绝启动。"
+"Check that epochFileCheckpoint.bak is intact (beside storePathEpochFile, by default in the store).":
+  "确认 epochFileCheckpoint.bak 完好（它与 storePathEpochFile 在同一目录，默认在存储目录中）。"
+"After a crash, a broker can refuse to start, because its last commit log file has length 0.":
+  "崩溃之后，Broker 可能因最后一个 CommitLog 文件长度为 0 而拒绝启动。"
+"Check that the last file in store/commitlog has length 0.":
+  "确认 store/commitlog 中最后一个文件的长度为 0。"
+"After a crash, a broker can refuse to start because the last file of a consume queue is empty.":
+  "崩溃之后，Broker 可能因某个 ConsumeQueue 的最后一个文件为空而拒绝启动。"
+"After one OutOfMemoryError in its dispatcher, a broker acknowledges messages but delivers none until it restarts.":
+  "分发线程发生一次 OutOfMemoryError 后，Broker 仍确认消息却不再投递，直到重启。"
+"Alert on a growing dispatchBehindBytes, and restart that broker. It then dispatches the waiting messages.":
+  "对持续增长的 dispatchBehindBytes 设置告警，并重启该 Broker。重启后它会分发积压的消息。"
+"A group's first election accepts any broker id, so a typo in mqadmin electMaster can leave it without a master.":
+  "副本组的首次选举接受任意 Broker ID，因此 mqadmin electMaster 中的笔误可能使它没有 Master。"
+"Let the brokers of a new group request their first election.":
+  "让新副本组的 Broker 自行发起首次选举。"
+"Consumers behind a proxy receive no messages when authorization is enabled on the brokers, and no error is logged.":
+  "Broker 开启授权后，经 Proxy 接入的消费者收不到消息，日志中也没有错误。"
+"Authenticate and authorize clients in the proxy, and block their access to the brokers' ports. You can then set authorizationEnabled=false on the brokers.":
+  "在 Proxy 中对客户端进行认证和授权，并禁止客户端访问 Broker 的端口。之后即可在 Broker 上设置 authorizationEnabled=false。"
+"Health probes of the HA port leak memory on the master, which runs out of memory after days or weeks.":
+  "对 HA 端口的健康探测会使 Master 内存泄漏，数天或数周后内存耗尽。"
+"Probe listenPort instead of the HA port.":
+  "请探测 listenPort，而不是 HA 端口。"
+"With jRaft controllers, an election that failed is not repeated, and the group stays without a master.":
+  "使用 jRaft Controller 时，失败的选举不会重试，副本组会一直没有 Master。"
+"Use DLedger controllers, which are the default.":
+  "请使用默认的 DLedger Controller。"
+"With jRaft controllers, a master that hangs but keeps its connections is never replaced.":
+  "使用 jRaft Controller 时，挂起但仍保持连接的 Master 永远不会被替换。"
+"A slave that was behind when its group switched to controller mode never gets in sync, so the group cannot fail over.":
+  "切换到 Controller 模式时落后的 Slave 永远无法同步，副本组因此无法主备切换。"
+"Let all slaves catch up before you stop the group for the upgrade.":
+  "为升级而停止副本组之前，先让所有 Slave 追上进度。"
+"A slave that was offline or hung for a long time never gets back in sync, because its master has deleted messages that it still needs.":
+  "长时间离线或挂起的 Slave 再也无法同步，因为 Master 已删除了它仍需要的消息。"
+"Keep fileReservedTime (72 hours by default) longer than any slave outage, and keep disk usage below diskMaxUsedSpaceRatio.":
+  "让 fileReservedTime（默认 72 小时）长于 Slave 可能的停机时间，并让磁盘使用率低于 diskMaxUsedSpaceRatio。"
+"A broker that restarts with a different address is treated as a new broker, so a group whose last master changed its address stays offline.":
+  "换了地址重启的 Broker 会被当作新 Broker，因此最后一任 Master 地址变化的副本组会一直离线。"
+"Give every broker an address that does not change (brokerIP1 and listenPort).":
+  "为每个 Broker 指定固定的地址（brokerIP1 和 listenPort）。"
+"With forceRegister=false, a NameServer that missed one topic change and received the next keeps incomplete routes.":
+  "forceRegister=false 时，漏掉一次 Topic 变更却收到下一次变更的 NameServer 会一直保留不完整的路由。"
+"Leave forceRegister at its default, true.":
+  "让 forceRegister 保持默认值 true。"
+"A NameServer cannot read the registration of a 4.x broker with compressedRegister, so that broker is missing from the routes.":
+  "NameServer 无法解析开启了 compressedRegister 的 4.x Broker 的注册请求，该 Broker 因此不在路由中。"
+"Remove compressedRegister from the brokers' files before you upgrade the NameServers.":
+  "升级 NameServer 之前，从 Broker 的文件中删除 compressedRegister。"
+"A NameServer that waits for brokers at startup permanently refuses all route requests, so clients find no brokers.":
+  "启动时等待 Broker 的 NameServer 会永久拒绝所有路由请求，客户端因此找不到 Broker。"
+"Leave needWaitForService at its default, false.":
+  "让 needWaitForService 保持默认值 false。"
+"When a master and the controller leader fail together, that master is not replaced and the group waits for it to return.":
+  "Master 和 Controller Leader 同时故障时，该 Master 不会被替换，副本组只能等它恢复。"
+"After a failover, messages of a topic that was created seconds before cannot be read until the topic is created again.":
+  "主备切换后，几秒前刚创建的 Topic 中的消息无法读取，直到重新创建该 Topic。"
+"Wait 15 seconds after you create a topic before you send to it. After a failover, create a missing topic again; its messages are preserved.":
+  "创建 Topic 后等待 15 秒再发送。主备切换后请重新创建缺失的 Topic；其中的消息仍在。"
+"A new broker cannot join a group if the id that the controllers offer is already in use.":
+  "如果 Controller 提供的 ID 已被占用，新 Broker 就无法加入副本组。"
+"A broker that serves gRPC consumers keeps delivery records forever, and eventually runs out of memory.":
+  "为 gRPC 消费者服务的 Broker 会永久保留投递记录，最终内存耗尽。"
+"A proxy exits at start if its file sets metricsExporterType.":
+  "如果配置文件设置了 metricsExporterType，Proxy 会在启动时退出。"
+"Remove the line and run without metrics.":
+  "删除该行，不启用指标。"
+"Days after a master is elected twice in a row, its slaves can permanently stop replicating.":
+  "同一 Master 连续两次当选的几天之后，其 Slave 可能永久停止复制。"
+"Restart the slaves soon after such an election, one at a time. They then replicate in the new epoch.":
+  "发生这种选举后，请尽快逐个重启 Slave，它们就会在新的 epoch 中复制。"
+"A broker that starts can be told to follow a dead master, and the group stays without a master.":
+  "正在启动的 Broker 可能被要求跟随已宕机的 Master，副本组因此一直没有 Master。"
+"Start the former master.":
+  "请启动原 Master。"
+"A producer that reconnects before the broker has closed its old connection gets no more replies to its requests.":
+  "在 Broker 关闭旧连接之前就重连的生产者，再也收不到请求的应答。"
+"Restart a producer whose request() calls time out after a network fault. Ordinary sends are not affected.":
+  "网络故障后，请重启 request() 调用超时的生产者。普通发送不受影响。"
+"After a master has restarted within its epoch, a slave can be unable to replicate again.":
+  "Master 在同一个 epoch 内重启后，Slave 可能再也无法复制。"
+"With RocksDB and more than 2,000 topics or consumer groups, slaves lack some of them.":
+  "使用 RocksDB 且 Topic 或消费者组超过 2,000 个时，Slave 会缺少其中一部分。"
+"With RocksDB, a former slave that restarts as master has lost the topics and consumer groups that it had copied.":
+  "使用 RocksDB 时，原 Slave 作为 Master 重启后，会丢失之前同步来的 Topic 和消费者组。"
+"Create the topics and consumer groups again on a new master before it restarts.":
+  "在新 Master 重启之前，在它上面重新创建 Topic 和消费者组。"
+"After a broker restart, a consumer with useHeartbeatV2 may not send its subscriptions again, and its pulls are refused.":
+  "Broker 重启后，开启了 useHeartbeatV2 的消费者可能不再发送订阅关系，其拉取请求因此被拒绝。"
+"Leave useHeartbeatV2 off in the clients.":
+  "不要在客户端开启 useHeartbeatV2。"
+"The master stops checking whether its slaves are in sync, so a lost slave can block sends until it returns.":
+  "Master 不再检查 Slave 是否同步，因此失联的 Slave 可能一直阻塞发送，直到它恢复。"
+"After an election, a slave can stay connected to the former master for days, and is never in sync with the new one.":
+  "选举之后，Slave 可能连续数天仍连着原 Master，始终不与新 Master 同步。"
+"Run getSyncStateSet after each election, and restart any slave that is not in the set.":
+  "每次选举后运行 getSyncStateSet，并重启不在集合中的 Slave。"
+"A master whose disk has stalled is not replaced, although it can acknowledge no message.":
+  "磁盘卡住的 Master 虽然无法确认任何消息，却不会被替换。"
+"Monitor FLUSH_DISK_TIMEOUT, and stop the master or run mqadmin electMaster.":
+  "请监控 FLUSH_DISK_TIMEOUT，并停止该 Master 或运行 mqadmin electMaster。"
+"With transientStorePoolEnable in controller mode, a new master is very slow or refuses all sends as busy.":
+  "在 Controller 模式下开启 transientStorePoolEnable 后，新 Master 会非常慢，或以繁忙为由拒绝所有发送。"
+"A former master that has truncated a timer message can stop delivering timer messages when it is elected again.":
+  "截断过定时消息的原 Master 再次当选后，可能停止投递定时消息。"
+"Set timerSkipUnknownError=true, so that the timer skips the entry. It then also skips a valid message after any other unexpected error.":
+  "设置 timerSkipUnknownError=true，让定时器跳过该条目。但此后发生任何其他意外错误时，它也会跳过有效的消息。"
+"The whole broker process can crash when a topic is deleted while messages for it arrive.":
+  "在仍有消息写入时删除 Topic，可能使整个 Broker 进程崩溃。"
+"Stop the producers of a topic before you delete it.":
+  "删除 Topic 之前，先停止它的生产者。"
+"As soon as one topic has a message type, slaves lose topics and consumer groups, and a failover makes the loss permanent.":
+  "只要有一个 Topic 设置了消息类型，Slave 就会丢失 Topic 和消费者组，主备切换后这种丢失将是永久的。"
+"Create topics and consumer groups without attributes such as message.type. By default, a Proxy then refuses ordered, timer and transactional messages.":
+  "创建 Topic 和消费者组时不要带 message.type 等属性。默认情况下，Proxy 会因此拒绝顺序消息、定时消息和事务消息。"
+"A long-running broker does not start after the upgrade, because a counter in its files exceeds 2,147,483,647.":
+  "长期运行的 Broker 升级后无法启动，因为其文件中的一个计数器超过了 2,147,483,647。"
+"Skip 5.4.0: start the broker on its former release, or on 5.5.0 or later.":
+  "请跳过 5.4.0：用原来的版本，或 5.5.0 及之后的版本启动该 Broker。"
+"A disk that turns read-only can crash the broker process.":
+  "磁盘变为只读可能使 Broker 进程崩溃。"
+"When a broker's clock is set forward by a minute, two ordered consumers can get the same queue.":
+  "Broker 的时钟被调快一分钟后，两个顺序消费者可能拿到同一个队列。"
+"A transactional message is delivered twice if its broker crashes during the commit.":
+  "如果 Broker 在提交事务时崩溃，事务消息会投递两次。"
+"A broker that needs more than 10 seconds to load its store delivers all delayed messages again, including those from past days.":
+  "加载存储超过 10 秒的 Broker 会重新投递所有延迟消息，包括几天前的。"
+"After a failover, producers receive checks for transactions that have already ended, and a second commit delivers the message twice.":
+  "主备切换后，生产者会收到已结束事务的回查，再次提交会使消息投递两次。"
+"A POP acknowledgement that was not stored or replicated is reported as successful, and the message is delivered again.":
+  "未能存储或复制的 POP 确认也会报告成功，消息随后被再次投递。"
+"While a slave hangs, POP consumers can receive messages again that they have acknowledged or made invisible.":
+  "Slave 挂起期间，POP 消费者可能再次收到已确认或已设为不可见的消息。"
+"After a failover, POP consumers receive the messages of the last 10 seconds again, even acknowledged ones.":
+  "主备切换后，POP 消费者会再次收到最后 10 秒的消息，包括已确认的。"
+"After a failover, an ordered POP consumer can get messages that another consumer is still processing.":
+  "主备切换后，顺序 POP 消费者可能收到另一个消费者仍在处理的消息。"
+"Timer messages that were recalled under 5.3.2 to 5.3.4 are delivered after an upgrade.":
+  "在 5.3.2 至 5.3.4 上撤回的定时消息会在升级后被投递。"
+"A lagging slave rewinds the copied progress of delayed messages, and can deliver them again if it becomes master.":
+  "落后的 Slave 会回退同步来的延迟消息进度，成为 Master 后可能再次投递这些消息。"
+"After a failover, the timer messages of the last seconds are delivered again, and recalled ones can also be delivered.":
+  "主备切换后，最后几秒的定时消息会被再次投递，已撤回的也可能被投递。"
+"A transactional message is delivered twice if its producer's commit races with a check.":
+  "如果生产者的提交与回查同时发生，事务消息会投递两次。"
+"After a downgrade to a release before 5.1.0, the broker repeats the transaction check (checkLocalTransaction) for recently finished transactions. If a producer commits again, the message is delivered twice.":
+  "降级到 5.1.0 之前的版本后，Broker 会对刚结束的事务再次回查（checkLocalTransaction）。如果生产者再次提交，消息会投递两次。"
+"With a disappearTimeAfterStart of 2 minutes or more, a restarted broker drops out of the routes until that time has passed.":
+  "disappearTimeAfterStart 为 2 分钟或更长时，重启后的 Broker 会从路由中消失，直到这段时间结束。"
+"When a controller's clock is set forward, it considers healthy brokers dead and elects new masters.":
+  "Controller 的时钟被调快后，它会把正常的 Broker 判为宕机并选举新的 Master。"
+"A controller considers a broker dead when the connection of its first heartbeat closes, even if it already uses a newer one.":
+  "Broker 首次心跳所用的连接关闭后，Controller 就判定它已宕机，即使它已在使用新连接。"
+"A broker that starts while its group has no master can be refused as master, and does not retry until 5 seconds later.":
+  "在副本组没有 Master 时启动的 Broker 可能竞选被拒，5 秒后才会重试。"
+"After one failed DNS lookup of controllerAddr, a broker has no controllers for two minutes and is considered dead.":
+  "controllerAddr 的 DNS 解析失败一次后，Broker 会在两分钟内找不到 Controller，并被判为宕机。"
+"When a replaced master is stopped, NameServers drop the new master from the routes until it registers again.":
+  "停止被替换的 Master 时，NameServer 会把新 Master 从路由中移除，直到它再次注册。"
+"After a controller was briefly unreachable, a broker sends it no heartbeats until the next scan, so that controller can consider the broker dead.":
+  "Controller 短暂不可达之后，Broker 在下次扫描前不再向它发送心跳，该 Controller 可能因此判定 Broker 已宕机。"
+"While one controller is unreachable, heartbeats to the others are late, and a healthy master can be replaced.":
+  "一个 Controller 不可达时，发往其他 Controller 的心跳会延迟，正常的 Master 可能被替换。"
+"After one unexpected failure while it writes a message, a broker refuses all messages for almost three hours.":
+  "写消息时发生一次意外故障后，Broker 会在近三小时内拒绝所有消息。"
+"A slave that is promoted in the middle of a report can send the old master's replication thread into an endless loop.":
+  "在上报位点的中途被提升的 Slave 可能使原 Master 的复制线程陷入死循环。"
+"When a master reconnects to the controllers, its SyncStateSet changes dozens of times within seconds, each time leaving out one of the slaves.":
+  "Master 重新连上 Controller 时，其 SyncStateSet 会在几秒内变更数十次，每次都漏掉一个 Slave。"
+"While one NameServer does not respond, a new master can register up to 24 s late with the others, and clients cannot write until then.":
+  "一个 NameServer 无响应时，新 Master 向其他 NameServer 的注册最多可能延迟 24 秒，在此之前客户端无法写入。"
+"When a slave hangs, sends can stall for 20 seconds, however short haMaxTimeSlaveNotCatchup is.":
+  "Slave 挂起时，无论 haMaxTimeSlaveNotCatchup 多短，发送都可能停顿 20 秒。"
+"After a failover, the old master can take more than a minute to get back in sync.":
+  "主备切换后，原 Master 可能需要一分钟以上才能重新同步。"
+"A slave has no topics for a moment each time it copies changed topics, and refuses reads meanwhile.":
+  "Slave 每次同步变更的 Topic 时都会短暂地没有任何 Topic，其间拒绝读取。"
+"When two slaves are lost at the same moment, one of them is still considered in sync, and sends wait for it longer.":
+  "两个 Slave 同时失联时，其中一个仍被视为已同步，发送会等待更久。"
+"Slaves delete all topics and consumer groups and create them again every few seconds, which costs disk writes and memory.":
+  "Slave 每隔几秒就删除并重建所有 Topic 和消费者组，消耗磁盘写入和内存。"
+"A send that waits for two slaves can take a second longer than replication does.":
+  "等待两个 Slave 的发送可能比复制本身多耗时一秒。"
+"The controllers' metric active_broker_num is too low by one for every group.":
+  "Controller 的指标 active_broker_num 对每个副本组都少算一个。"
+"Every closed HA connection leaks a thread on the master.":
+  "每关闭一个 HA 连接，Master 就泄漏一个线程。"
+"The controllers' role metric does not have the documented values: a leader does not show 3.":
+  "Controller 的角色指标与文档不符：Leader 不显示为 3。"
+"The dead letter metric attributes messages of ordered consumers to a producer group and the retry topic.":
+  "死信指标把顺序消费者的消息记到生产者组和重试 Topic 名下。"
+"After a DLedger broker is killed, its older messages cannot be found by key or id.":
+  "DLedger Broker 被强制终止后，较早的消息无法按 Key 或 ID 查到。"
+"jRaft controllers fail to compare two brokers that are identified only by name; this has no known effect on a cluster.":
+  "jRaft Controller 无法比较仅以名称标识的两个 Broker；目前未发现这对集群有影响。"
+"After a broker is killed, messages older than its last commit log files cannot be found by key.":
+  "Broker 被强制终止后，早于最后几个 CommitLog 文件的消息无法按 Key 查到。"
+"After a replica has truncated its log, the messages that replace the truncated ones cannot be found by key on that replica.":
+  "副本截断 CommitLog 之后，写在被截断位置上的新消息无法在该副本上按 Key 查到。"
+"mqadmin consumerProgress lists no queues for a group of light message queues.":
+  "对于轻量消息队列的消费者组，mqadmin consumerProgress 不列出任何队列。"
+"The admin request CLONE_GROUP_OFFSET without a topic reports success and copies no offsets.":
+  "不带 Topic 的管理请求 CLONE_GROUP_OFFSET 会报告成功，却不复制任何位点。"
+"The lag latency of a POP group's retry topic is minus 292 million years until a message is retried.":
+  "在有消息重试之前，POP 消费者组的重试 Topic 的堆积延迟显示为负 2.92 亿年。"
+"rocketmq_pop_revive_lag_milliseconds is a number of messages, not a time.":
+  "rocketmq_pop_revive_lag_milliseconds 是消息条数，而不是时间。"
+"During an upgrade, an upgraded slave logs an error whenever it copies topics from an older master.":
+  "升级期间，已升级的 Slave 每次从旧版本的 Master 同步 Topic 都会记录一条错误。"
+"For a time before the first message of a static topic's queue, the broker returns offset 0 even if the queue starts later.":
+  "查询早于静态 Topic 队列第一条消息的时间时，即使队列从更后的位点开始，Broker 也返回位点 0。"
+"A consumer group that is reset to a point in time can skip messages that were stored in that same millisecond.":
+  "重置到某个时间点的消费者组可能跳过同一毫秒内存储的消息。"
+"A timer message whose delay overflows 64 bits is delivered immediately instead of being refused.":
+  "延迟时间溢出 64 位的定时消息会被立即投递，而不是被拒绝。"
+"rocketmq_timer_dequeue_latency_milliseconds is in seconds.":
+  "rocketmq_timer_dequeue_latency_milliseconds 的单位是秒。"
+"mqadmin topicList -c and statsAll list a topic's name as a consumer group, and omit online groups that have no offset.":
+  "mqadmin topicList -c 和 statsAll 会把 Topic 名列为消费者组，并漏掉没有位点的在线消费者组。"
+"Controllers are listed with addresses that brokers and other controllers can reach":
+  "Controller 列表中的地址能被 Broker 和其他 Controller 访问"
+"Controllers in a group share one group name and one peer list, which includes each of them":
+  "同组 Controller 使用相同的组名和成员列表，且列表包含每个成员"
+"An embedded controller has its own port, and is in its own peer list":
+  "内嵌 Controller 有独立的端口，并在自己的成员列表中"
+"controllerAddr lists every controller, separated by semicolons":
+  "controllerAddr 列出所有 Controller，以分号分隔"
+"A host name in controllerAddr for several controllers needs fetchControllerAddrByDnsLookup=true":
+  "controllerAddr 用一个主机名代表多个 Controller 时，需要 fetchControllerAddrByDnsLookup=true"
+"Unknown keys and invalid values (RocketMQ ignores both without a message)":
+  "没有未知的配置项和无效的值（RocketMQ 会静默忽略两者）"
+"Controller-mode settings are complete and consistent":
+  "Controller 模式的配置完整且一致"
+"brokerRole and brokerId match the broker's mode":
+  "brokerRole 和 brokerId 与 Broker 的模式相符"
+"A broker keeps the brokerName and brokerClusterName that its store was registered with":
+  "Broker 沿用其存储目录注册时的 brokerName 和 brokerClusterName"
+"Each store, address and brokerIdentity belongs to one broker":
+  "每个存储目录、地址和 brokerIdentity 只属于一个 Broker"
+"Epoch files are consistent with the controllers and with the other replicas":
+  "epoch 文件与 Controller 及其他副本一致"
+"Slaves, controllers and clients can reach the addresses that a broker announces":
+  "Slave、Controller 和客户端能访问 Broker 公布的地址"
+"Each port on a machine is used only once":
+  "同一台机器上的端口不重复使用"
+"Each brokerName is used in one cluster":
+  "每个 brokerName 只用于一个集群"
+"A controller's data is in a permanent folder":
+  "Controller 的数据位于持久目录中"
+"Mutually exclusive options are not combined":
+  "不同时使用互斥的选项"
+"A group has at least one more replica than must be in sync":
+  "副本组的副本数至少比必须同步的副本数多一个"
+"Acknowledged messages survive a failover":
+  "已确认的消息在主备切换后不丢失"
+"Releases work together, and have no known bug that affects this configuration":
+  "各版本相互兼容，且没有影响此配置的已知缺陷"
+"Only slaves connect to the HA port":
+  "只有 Slave 连接 HA 端口"
+"The two lists of a jRaft controller name the same members in the same order":
+  "jRaft Controller 的两个列表以相同顺序列出相同的成员"
+"A learner is neither the first nor the only replica of its group":
+  "Learner 既不是副本组的第一个副本，也不是唯一的副本"
+"namesrvAddr lists NameServers, separated by semicolons":
+  "namesrvAddr 列出 NameServer，以分号分隔"
+"Brokers in a DLedger group share one member list, and each has a different id from it":
+  "DLedger 副本组的 Broker 使用同一成员列表，并各取其中不同的 ID"
+"The members of a DLedger group share one brokerName, which no other group uses":
+  "DLedger 副本组的成员使用同一个 brokerName，且不与其他组重名"
+"A broker in a DLedger group runs in DLedger mode and has no fixed role":
+  "DLedger 副本组的 Broker 以 DLedger 模式运行，且没有固定角色"
+"A broker's messages are in a permanent folder":
+  "Broker 的消息位于持久目录中"
+"Every broker registers with every NameServer":
+  "每个 Broker 都向每个 NameServer 注册"
+"A controller's port is set by its entry in the peer list":
+  "Controller 的端口由它在成员列表中的条目决定"
+"Clients can reach the address that a containerized broker announces":
+  "客户端能访问容器中的 Broker 公布的地址"
+"A process reads the configuration file intended for it":
+  "进程读取的是为它准备的配置文件"
+"A broker in a container reaches its NameServers":
+  "容器中的 Broker 能访问其 NameServer"
+"A containerized broker stores its messages on a volume":
+  "容器中的 Broker 把消息存放在卷上"
+"A process's command has only options that its program accepts":
+  "进程的命令只含其程序接受的选项"
+"Each broker and each NameServer is a separate service":
+  "每个 Broker 和 NameServer 都是独立的服务"
+"Configuration files match the running servers":
+  "配置文件与运行中的服务一致"
+"An address in the subnet of a Compose network belongs to a container":
+  "Compose 网络子网中的地址属于某个容器"
+"A broker lists every NameServer and controller, not one Service in front of them":
+  "Broker 列出每个 NameServer 和 Controller，而不是它们前面的一个 Service"
+"The data of brokers and controllers outlives their pods":
+  "Broker 和 Controller 的数据不随 Pod 消失"
+"Pods share a configuration only if it suits all of them":
+  "只有配置适合所有 Pod 时才共用它"
+"A broker has a stable name and exclusive use of its store":
+  "Broker 有稳定的名称，并独占其存储目录"
+"Clients outside Kubernetes can reach the address that a broker announces":
+  "Kubernetes 之外的客户端能访问 Broker 公布的地址"
+"Kubernetes names resolve to running pods":
+  "Kubernetes 名称能解析到运行中的 Pod"
+"A broker's heap fits in the memory of its pod or container":
+  "Broker 的堆不超过其 Pod 或容器的内存"
+"The RocketMQ operator creates groups that survive a failure":
+  "RocketMQ Operator 创建的副本组能承受故障"
+"A configuration in a ConfigMap reaches RocketMQ as intended":
+  "ConfigMap 中的配置按原意传给 RocketMQ"
+"After an upgrade, servers find their data and keep their behaviour":
+  "升级后，各服务能找到数据且行为不变"
+"Tiered store class names match the release":
+  "分级存储的类名与版本相符"
+"Every server in a running cluster responds":
+  "运行中集群的每个服务都有响应"
+"The running controllers have a leader and run the same release":
+  "运行中的 Controller 有 Leader，且版本相同"
+"Every group has a master, and its replicas are in sync":
+  "每个副本组都有 Master，且副本已同步"
+"Running NameServers agree with each other and with the controllers":
+  "运行中的 NameServer 彼此一致，并与 Controller 一致"
+"A slave has the topics, consumer groups and offsets of its master":
+  "Slave 拥有其 Master 的 Topic、消费者组和位点"
+"The disks of running brokers have enough free space":
+  "运行中 Broker 的磁盘有足够的空闲空间"
+"Pending messages are known before an upgrade":
+  "升级前已掌握待处理的消息"
+"The running brokers have the same release":
+  "运行中的 Broker 版本相同"
+"A slave has the same brokerName and brokerClusterName as its master":
+  "Slave 的 brokerName 和 brokerClusterName 与其 Master 相同"
+"Consumers can read from the slaves that they are redirected to":
+  "消费者能从被重定向到的 Slave 读取"
+"Access control is enabled with keys that the release reads":
+  "用该版本会读取的配置项开启访问控制"
+"Access control is enabled on all brokers in a group, and lets them reach each other":
+  "副本组的所有 Broker 都开启访问控制，且能互相访问"
+"TLS settings are consistent, and are set where RocketMQ reads them":
+  "TLS 配置一致，且写在 RocketMQ 会读取的位置"
+"The sizes of the store's files match the configuration":
+  "存储文件的大小与配置相符"
+"The parts of a store are kept together":
+  "存储的各部分保存在一起"
+"A proxy belongs to the cluster of its brokers":
+  "Proxy 与其 Broker 属于同一集群"
+"The accounts of plain_acl.yml are valid, secret, and the same on all brokers of a group":
+  "plain_acl.yml 中的账号有效、保密，且在副本组的所有 Broker 上相同"
+"A store is opened in the format in which it was written":
+  "存储以写入时的格式打开"
+"Lines have no characters that only look like ASCII":
+  "配置行中没有貌似 ASCII 的其他字符"
+"Values are not quoted":
+  "值不加引号"
+"Each line is one key and its value":
+  "每行只有一个配置项及其值"
+"Values survive being read and written by RocketMQ":
+  "值经 RocketMQ 读写后保持不变"
+"No value is a placeholder":
+  "没有值是占位符"
+"brokerIP1 and brokerIP2 are an address without a port":
+  "brokerIP1 和 brokerIP2 是不带端口的地址"
+"messageDelayLevel is valid and is the same on every replica":
+  "messageDelayLevel 有效，且在每个副本上相同"
+"Hours, permissions and ports have the form that RocketMQ reads":
+  "小时数、权限和端口采用 RocketMQ 能识别的形式"
+"A broker's configuration file contains settings":
+  "Broker 的配置文件不为空"
+"A broker deletes old files before its disk is too full to accept messages":
+  "Broker 在磁盘满到无法接收消息之前删除旧文件"
+"Delayed messages are kept until they are delivered":
+  "延迟消息保留到投递为止"
+"Clients reach a proxy at the port that it announces":
+  "客户端能通过 Proxy 公布的端口访问它"
+"Send threads do not waste CPU time on a spin lock":
+  "发送线程不在自旋锁上浪费 CPU"
+"A proxy signs its requests to brokers that have access control":
+  "Proxy 对发往已开启访问控制的 Broker 的请求签名"
+"NameServers support acting masters if the brokers use them":
+  "Broker 使用 Slave 代理 Master 时，NameServer 也支持它"
+"A broker locks enough memory, and releases it":
+  "Broker 锁定足够的内存，并会释放"
+"A proxy embedded in a broker has the NameServer addresses":
+  "内嵌在 Broker 中的 Proxy 配有 NameServer 地址"
+"A container's environment variables have no quotes in their values":
+  "容器环境变量的值中没有引号"
+"A dashboard in a container reaches a NameServer":
+  "容器中的 Dashboard 能访问 NameServer"
+"A master keeps messages for as long as a slave may be offline":
+  "Master 保留消息的时间不短于 Slave 可能离线的时间"
+"Brokers with access control accept role changes from controllers":
+  "开启访问控制的 Broker 接受 Controller 的角色变更"
+"mqadmin's account has admin permissions":
+  "mqadmin 的账号有管理员权限"
+"Groups in controller mode have a second broker":
+  "Controller 模式的副本组有第二个 Broker"
+"RocketMQ can read the file":
+  "RocketMQ 能读取该文件"
+"A broker can read the metadata tables in its store":
+  "Broker 能读取其存储目录中的元数据表"
+"The command that stops one server leaves the others on its host running":
+  "停止一个服务的命令不影响同一主机上的其他服务"
+"The cluster survives the loss of any one site, as given with --site":
+  "集群能承受 --site 指定的任一机房的故障"
+"other line":
+  "行"
+"known issue":
+  "个已知问题"
+"observed issue":
+  "个已观察到的问题"
+"DLedger mode":
+  "DLedger 模式"
+"controller mode":
+  "Controller 模式"
+"fixed roles":
+  "固定角色"
+"three replicas and minInSyncReplicas = 2":
+  "三个副本及 minInSyncReplicas = 2"
+"two replicas":
+  "两个副本"
+"The edit of {0} above already includes this change.":
+  "上面对 {0} 的编辑已包含此修改。"
+"If a slave has started first, then before the former master joins":
+  "如果 Slave 已先启动，那么在原 Master 加入之前"
+"If another replica is master":
+  "如果另一个副本是 Master"
+"For each damaged table, before the first start after a power loss":
+  "断电后首次启动之前，对每个损坏的表"
+"If it is":
+  "如果完好"
+"If it has":
+  "如果确实如此"
+"For a slave that was left behind":
+  "对于已经落后的 Slave"
+"For a slave that was offline for longer":
+  "对于离线时间更长的 Slave"
+"a topic has a message type, as a Proxy requires for ordered, timer and transactional messages":
+  "有 Topic 设置了消息类型（Proxy 对顺序、定时和事务消息有此要求）"
+"one failover can then remove all topics":
+  "此时一次主备切换就可能删除所有 Topic"
+"Make consumers ignore duplicate messages.":
+  "请让消费者忽略重复的消息。"
 "every server in this step has exited":
   "本步骤的每个服务都已退出"
 "every server in this step has exited on its own, or does not respond":
@@ -108,11 +944,11 @@
 "Fill in the paths as they are on the host (see \"Open decisions\"), and run: {0}":
   "填入宿主机上的实际路径（见“待决事项”），然后执行：{0}"
 "Make sure that the new release will read plain_acl.yml, acl/ and tools.yml as they are now. If its conf folder or image has copies of them, update those.":
-  "确保新版本读到的是当前的 plain_acl.yml、acl/ 和 tools.yml。如果其 conf 目录或镜像中有这些文件的副本，请更新副本。"
+  "确保新版本读到的是当前的 plain_acl.yml、acl/ 和 tools.yml。如果其 conf 目录或镜像中有这些文件的拷贝，请更新拷贝。"
 "Freeze the log of {0}:":
-  "冻结 {0} 的日志："
+  "冻结 {0} 的 CommitLog："
 "Let {0} append again:":
-  "让 {0} 恢复追加日志："
+  "让 {0} 恢复追加 CommitLog："
 "Use your usual start command, with all its options, as the usual user.":
   "以平时的用户执行平时的启动命令，并带上全部参数。"
 "Point your start command, and ROCKETMQ_HOME if it is set, to the folder of the {0} release.":
@@ -362,7 +1198,7 @@
 "Wait for {0}. {1} If that lasts more than a few seconds, it restarted with an empty or older store. In that case: {2}":
   "请等待 {0}。{1}如果这种状态持续超过几秒，说明它重启时使用了空的或较旧的存储目录。此时：{2}"
 "lacks its older messages. Its commit log began at {0} before the upgrade, and begins at {1} now, with a message that is only {2} old. Unless it has deleted files to free disk space, it restarted with an empty store and copied the end of the log again.":
-  "缺少较早的消息。其 CommitLog 在升级前从 {0} 开始，现在从 {1} 开始，而第一条消息距今只有 {2}。除非它为释放磁盘空间删除过文件，否则就是以空的存储目录重启，并重新复制了日志的末尾。"
+  "缺少较早的消息。其 CommitLog 在升级前从 {0} 开始，现在从 {1} 开始，而第一条消息距今只有 {2}。除非它为释放磁盘空间删除过文件，否则就是以空的存储目录重启，并重新复制了 CommitLog 的末尾。"
 " Before that start, run mqadmin getSyncStateSet. If this broker is the only InSyncReplica, the controllers elect only the broker id of the wrong store: start no other broker of the group first, and never start the wrong store again. Messages that it has acknowledged since this restart are only in the wrong store.":
   "启动之前，请执行 mqadmin getSyncStateSet。如果该 Broker 是唯一的 InSyncReplica，Controller 只会选举错误存储目录的 Broker id：不要先启动该副本组的其他 Broker，也绝不要再用错误的存储目录启动。本次重启以来它确认的消息只存在于错误的存储目录中。"
 "Waiting will not help. {0}. {1}":
@@ -372,7 +1208,7 @@
 "refuses writes":
   "拒绝写入"
 "can append":
-  "可以追加日志"
+  "可以追加 CommitLog"
 "is frozen":
   "被冻结"
 "No step of this runbook":
@@ -474,11 +1310,11 @@
 "Waiting will not help. {0}":
   "继续等待没有用。{0}"
 "The commit log of {0} is shorter than the master's, and has stopped growing. A slave that entered controller mode with a shorter log never gets in sync. In that case":
-  "{0} 的 CommitLog 比 Master 的短，且已停止增长。带着较短日志进入 Controller 模式的 Slave 永远无法同步。此时"
+  "{0} 的 CommitLog 比 Master 的短，且已停止增长。带着较短 CommitLog 进入 Controller 模式的 Slave 永远无法同步。此时"
 "This condition is still not met after {0}: {1}. {2} {3}":
   "{0} 之后仍未满足此条件：{1}。{2} {3}"
 "A slave that enters controller mode with a shorter log never gets in sync, so the brokers have to run as before again.":
-  "带着较短日志进入 Controller 模式的 Slave 永远无法同步，因此必须让这些 Broker 恢复原样运行。"
+  "带着较短 CommitLog 进入 Controller 模式的 Slave 永远无法同步，因此必须让这些 Broker 恢复原样运行。"
 "No running replica can become master.":
   "运行中的副本都无法成为 Master。"
 "Another replica has started first with a shorter commit log, and is now master. Only {0} has the last messages, and a plain start loses them.":
@@ -592,7 +1428,7 @@
 "{0} is as secret as your own files: nothing in it is masked, and only you can read it.":
   "{0} 须像原文件一样保密：其中的内容未做掩盖，只有你能读取。"
 "These files have no updated copy, because they have changes that only the steps describe: {0}. Edit them as the steps say.":
-  "以下文件没有修改后的副本，因为有些修改只在步骤中说明：{0}。请按步骤编辑。"
+  "以下文件没有修改后的拷贝，因为有些修改只在步骤中说明：{0}。请按步骤编辑。"
 "Do not begin yet: {0} read one configuration in {1}, but need different values of {2}. Give each server its own, and rehearse again.":
   "暂勿开始：{0} 读取 {1} 中的同一份配置，但需要不同的 {2} 值。请给每个服务单独的配置，然后重新演练。"
 "a pod that mounts its volume claim":
@@ -686,7 +1522,7 @@
 "its command line":
   "其命令行"
 "Run bin/mq{0} of the new release the way you start your other servers, with -c and the path of this host's copy of {1}.":
-  "按启动其他服务的方式运行新版本的 bin/mq{0}，并用 -c 指定 {1} 在本机上的副本。"
+  "按启动其他服务的方式运行新版本的 bin/mq{0}，并用 -c 指定 {1} 在本机上的拷贝。"
 "How are the servers started? Your files include no start script or systemd unit for some servers, so their steps say \"By hand\". To get exact commands, put those files next to the configuration files and rehearse again.":
   "服务是如何启动的？部分服务没有提供启动脚本或 systemd unit，因此其步骤标为“手动操作”。如需准确的命令，请把这些文件放在配置文件旁并重新演练。"
 "In which folders is RocketMQ installed? Run each \"sh bin/mqadmin\" command in the folder of the new release, and each \"sh bin/mqshutdown\" command in the folder of the running release. If systemd manages a server, stop it with systemctl instead, because systemd may restart it after mqshutdown. The same holds for Docker and Kubernetes.":
@@ -708,7 +1544,7 @@
 "Which folder has the release that {0} starts? The file does not specify a single folder by a literal path, so the steps ask you to switch it, and sh bin/… has to be run in that folder.":
   "{0} 启动的版本在哪个目录？该文件没有用字面路径指定唯一的目录，因此步骤会要求你自行切换，sh bin/… 也必须在那个目录中执行。"
 "What does {0} set? {1} reads it. Put a copy beside the unit and rehearse again.":
-  "{0} 设置了什么？{1} 会读取它。请把它的副本放在 unit 旁并重新演练。"
+  "{0} 设置了什么？{1} 会读取它。请把它的拷贝放在 unit 旁并重新演练。"
 "Do not begin yet: user.home in {0} would move from {1} to {2} with the release, and data in default folders would be left behind. Write it as a fixed path.":
   "暂勿开始：{0} 中的 user.home 会随版本从 {1} 变为 {2}，默认目录中的数据将被遗留。请把它写成固定路径。"
 "From 5.1.0 on, the Linux start scripts may choose the wrong Java. They look for javac in PATH even if JAVA_HOME is set, and fail if they find no javac.":
@@ -734,7 +1570,7 @@
 "the ConfigMap or Secret {0}":
   "ConfigMap 或 Secret {0}"
 "The pod does not read that file, but its copy in {0}. Make the same change there before you continue, and in its manifest if it has one.":
-  "Pod 读取的不是该文件，而是它在 {0} 中的副本。继续之前请在那里做同样的修改；如果它有清单，也要一并修改。"
+  "Pod 读取的不是该文件，而是它在 {0} 中的拷贝。继续之前请在那里做同样的修改；如果它有清单，也要一并修改。"
 "Run this immediately. Kubernetes kills the server {0} s after the last command (terminationGracePeriodSeconds):":
   "请立即执行。上一条命令之后 {0} 秒，Kubernetes 会杀掉该服务（terminationGracePeriodSeconds）："
 "Wait until the old {0} is gone:":
@@ -836,7 +1672,7 @@
 "How do you start a single server with {0}? No command is given for it, because {1}.":
   "如何用 {0} 只启动一个服务？手册没有给出命令，因为{1}。"
 "{0} starts other servers too, so run a copy without their lines.":
-  "{0} 还会启动其他服务，因此请运行去掉了那些行的副本。"
+  "{0} 还会启动其他服务，因此请运行去掉了那些行的拷贝。"
 "it has arguments, loops, functions or ssh":
   "它含有参数、循环、函数或 ssh"
 "one line starts several servers":
@@ -854,7 +1690,7 @@
 "This configuration also applies to {0}, from their next start on. If you have already made this change, leave it as it is.":
   "这份配置也会在 {0} 下次启动时对其生效。如果已经改过，请保持不变。"
 "Edit the installed files, not the copies that you gave to the rehearsal. This shows the path of the unit:":
-  "请编辑已安装的文件，而不是用于演练的副本。此命令显示 unit 的路径："
+  "请编辑已安装的文件，而不是用于演练的拷贝。此命令显示 unit 的路径："
 "systemd kills a broker that has not flushed its store within the stop timeout. Raise it; no restart is needed.":
   "Broker 若未在停止超时内完成刷盘，会被 systemd 杀掉。请调大该超时；无需重启。"
 "The unit {0} runs several servers, so systemctl cannot {1} just this one. Do it by hand.":
@@ -864,7 +1700,7 @@
 "Also remove KillMode: the signal has to reach the java process.":
   "同时删除 KillMode：信号必须能到达 java 进程。"
 "This must show the same unit as your copy {0}, without drop-ins that change how it starts:":
-  "此命令显示的 unit 必须与你的副本 {0} 相同，且没有改变启动方式的 drop-in："
+  "此命令显示的 unit 必须与你的拷贝 {0} 相同，且没有改变启动方式的 drop-in："
 "Can you run each server of {0} in a separate unit? The steps stop one server at a time.":
   "能否把 {0} 的每个服务放在单独的 unit 中运行？各步骤每次只停止一个服务。"
 "Where do the {0} run? Your files point to containers, but do not show how these servers start, so their steps say \"By hand\". Add their manifest, Compose file, script or unit, with the command that runs mq{1}, and rehearse again.":
@@ -882,7 +1718,7 @@
 "What is the brokerName of {0}? {1} does not set it. Add the name that mqadmin clusterList shows, and rehearse again.":
   "{0} 的 brokerName 是什么？{1} 没有设置它。请补上 mqadmin clusterList 显示的名称，然后重新演练。"
 "What is {0} in {1}:{2}? Its value is filled in when the server starts. Rehearse again with a copy that has the value itself.":
-  "{1}:{2} 中的 {0} 是什么？它的值在服务启动时才填入。请用写有实际值的副本重新演练。"
+  "{1}:{2} 中的 {0} 是什么？它的值在服务启动时才填入。请用写有实际值的拷贝重新演练。"
 "Is {0} the file of the NameServer {1}? It names no host, so it was matched with namesrvAddr by position. If not, rehearse again with --host {2}=HOST.":
   "{0} 是 NameServer {1} 的配置文件吗？该文件没有写明主机，因此按顺序与 namesrvAddr 对应。如果不是，请加上 --host {2}=HOST 重新演练。"
 "Which settings do the controllers have? No file was given for them, so the steps assume the default data folder. Rehearse again with --controller FILES.":
@@ -1010,9 +1846,9 @@
 "Deliberate data loss: {0}":
   "有意造成的数据丢失：{0}"
 "Your messages: all {0} bytes of the log of {1} are in the log of the master of {2}.":
-  "你的消息：{1} 日志的全部 {0} 字节都在 {2} 的 Master 的日志中。"
+  "你的消息：{1} CommitLog 的全部 {0} 字节都在 {2} 的 Master 的 CommitLog 中。"
 "Your messages: of the {0} bytes of the log of {1}, the master of {2} has the first {3}{4}.":
-  "你的消息：{1} 的日志共 {0} 字节，{2} 的 Master 有其中的前 {3} 字节{4}。"
+  "你的消息：{1} 的 CommitLog 共 {0} 字节，{2} 的 Master 有其中的前 {3} 字节{4}。"
 ", because this plan starts with empty stores":
   "，因为本方案从空的存储目录开始"
 "Failed check {0}: {1}":
@@ -1258,11 +2094,11 @@
 "Edit {0} as shown. If the file already has a line for the same key, replace it:":
   "按如下所示编辑 {0}。如果文件中已有同名配置项，请替换那一行："
 "This must print nothing. If it names a file, prepare the copy of that file again:":
-  "此命令不应有任何输出。如果它列出了文件，请重新预备该文件的副本："
+  "此命令不应有任何输出。如果它列出了文件，请重新预备该文件的拷贝："
 "Prepare a copy of {0} for the new release. The number of changed lines must be {1}:":
-  "为新版本预备 {0} 的副本。改动的行数必须是 {1}："
+  "为新版本预备 {0} 的拷贝。改动的行数必须是 {1}："
 "Prepare a copy of {0}. Only these keys may differ: {1}.":
-  "预备 {0} 的副本。只有这些配置项可以不同：{1}。"
+  "预备 {0} 的拷贝。只有这些配置项可以不同：{1}。"
 "Install the prepared copy of {0}:":
   "安装预备好的 {0}："
 "Revert the changes in {0}:":
@@ -1332,7 +2168,7 @@
 "Release":
   "版本"
 "The steps below show the paths of the files that you rehearsed with. If you rehearsed with copies, edit the files that your servers really use. The follow command can guide you through the steps and check each one: see docs/follow.md.":
-  "以下步骤显示的是演练所用文件的路径。如果演练用的是副本，请编辑服务实际使用的文件。follow 命令可以引导你完成各步骤并逐一检查，见 docs/follow.md。"
+  "以下步骤显示的是演练所用文件的路径。如果演练用的是拷贝，请编辑服务实际使用的文件。follow 命令可以引导你完成各步骤并逐一检查，见 docs/follow.md。"
 "This is the only group, so the whole cluster refuses writes meanwhile.":
   "这是唯一的副本组，因此在此期间整个集群都拒绝写入。"
 "Meanwhile, producers send to the other groups, provided that those groups also have the topic.":
@@ -1382,7 +2218,7 @@
 "Find the volume's name with docker inspect, and write it in front of the path, as in -v NAME:/path.":
   "请用 docker inspect 查出卷名，并写在路径之前，如 -v NAME:/path。"
 "For one container at a time: stop it, copy the folder out with docker cp, and mount the copy at the same path.":
-  "每次处理一个容器：停止它，用 docker cp 复制出该目录，再把副本挂载到同一路径。"
+  "每次处理一个容器：停止它，用 docker cp 复制出该目录，再把拷贝挂载到同一路径。"
 "this data is in memory or in a container with --rm, and is deleted as soon as the container stops":
   "这些数据在内存中或在带 --rm 的容器中，容器一停止就会被删除"
 "Do not stop it yet. {0}":
@@ -1456,9 +2292,9 @@
 "Allow writes to":
   "允许写入"
 "Freeze the log of":
-  "冻结日志："
+  "冻结 CommitLog："
 "Unfreeze the log of":
-  "解冻日志："
+  "解冻 CommitLog："
 "Wait for":
   "等待"
 "Copy data to":
@@ -1582,7 +2418,7 @@
 "Empty {store}, except for brokerIdentity, with which another attempt keeps the same broker id.":
   "清空 {store}，但保留 brokerIdentity，以便再次尝试时沿用同一个 Broker id。"
 "Without this change, the broker builds its queues from only the last files of the log.":
-  "不做此修改，Broker 只会根据日志的最后几个文件重建队列。"
+  "不做此修改，Broker 只会根据 CommitLog 的最后几个文件重建队列。"
 "Move the whole cluster to controller mode: NameServers, controllers, broker groups":
   "把整个集群迁移到 Controller 模式：NameServer、Controller、副本组"
 "NameServers are upgraded one by one, then the controllers start, then each broker group is upgraded and moved to controller mode with its existing data.":
@@ -1634,13 +2470,13 @@
 "Start {name} first:":
   "先启动 {name}："
 "A slave with a shorter log becomes master, and the messages that only the old master has are lost.":
-  "日志较短的 Slave 成为 Master，只有原 Master 才有的消息会丢失。"
+  "CommitLog 较短的 Slave 成为 Master，只有原 Master 才有的消息会丢失。"
 "Start the old master:":
   "启动原 Master："
 "Upgrade a cluster in controller mode from 5.0.0 or 5.1.0, with slaves that lag behind":
   "从 5.0.0 或 5.1.0 升级 Controller 模式的集群（Slave 有落后）"
 "Controllers on 5.1.1 and later cannot read the data of older controllers. The new controllers start without data while the brokers keep running. Then each group stops and starts again with the new release, the old master first. On Apache releases up to 5.5.0, a slave whose log is shorter than its master's does not join the SyncStateSet, so empty the slaves' stores before they start, or use the plan with slaves fully caught up.":
-  "5.1.1 及之后的 Controller 无法读取更早版本的数据。新的 Controller 以空数据启动，Broker 保持运行。随后各副本组停止，再以新版本启动，原 Master 最先启动。在 5.5.0 及之前的 Apache 版本上，日志比 Master 短的 Slave 不会加入 SyncStateSet，因此请在启动 Slave 之前清空其存储目录，或使用 Slave 已完全追上的方案。"
+  "5.1.1 及之后的 Controller 无法读取更早版本的数据。新的 Controller 以空数据启动，Broker 保持运行。随后各副本组停止，再以新版本启动，原 Master 最先启动。在 5.5.0 及之前的 Apache 版本上，CommitLog 比 Master 短的 Slave 不会加入 SyncStateSet，因此请在启动 Slave 之前清空其存储目录，或使用 Slave 已完全追上的方案。"
 "Move controllers into the NameServers":
   "把 Controller 迁入 NameServer"
 "One at a time, each controller moves into the NameServer on its host. It keeps its address, its membership in the Raft group and its data.":
@@ -1750,7 +2586,7 @@
 "It must refuse the store.":
   "它必须拒绝该存储目录。"
 "A plain broker does not read a DLedger log. It starts with an empty log, and deletes the consume queues.":
-  "普通 Broker 不读取 DLedger 日志。它会以空日志启动，并删除 ConsumeQueue。"
+  "普通 Broker 不读取 DLedger 日志。它会以空 CommitLog 启动，并删除 ConsumeQueue。"
 "Upgrade DLedger groups and keep them in DLedger mode":
   "升级 DLedger 副本组，并保持 DLedger 模式"
 "The servers are upgraded one at a time: NameServers, followers, leaders. The groups elect their own leaders before and after the upgrade, and their data is not changed.":
@@ -1778,7 +2614,7 @@
 "Keep brokerPermission=4 until the last step. Rollback is possible as long as no new messages are written.":
   "在最后一步之前保持 brokerPermission=4。只要没有写入新消息，就可以回滚。"
 "Write a one-line summary of the log:":
-  "生成一行日志摘要："
+  "生成一行 CommitLog 摘要："
 "Collect the summary lines of all replicas of {group} in one file, group.txt, and copy it to each of their hosts.":
   "把 {group} 所有副本的摘要行汇总到文件 group.txt，并复制到它们的每台主机。"
 "Convert the store:":
@@ -1786,7 +2622,7 @@
 "Only if that command exited with code 0, replace the old store with the new one:":
   "仅当该命令的退出码为 0 时，才用新的存储目录替换旧的："
 "If the conversion prints another location for the commit log, back up what is there, and move the new log to it. A broker that starts without its commit log deletes all consume queues.":
-  "如果转换输出了 CommitLog 的另一个位置，请备份那里的内容，再把新日志移过去。没有 CommitLog 就启动的 Broker 会删除所有 ConsumeQueue。"
+  "如果转换输出了 CommitLog 的另一个位置，请备份那里的内容，再把新 CommitLog 移过去。没有 CommitLog 就启动的 Broker 会删除所有 ConsumeQueue。"
 "Put the old store back:":
   "放回旧的存储目录："
 "If you backed up a commit log from another location, restore it too.":
@@ -1834,9 +2670,9 @@
 "Move master/slave groups to controller mode, with slaves fully caught up":
   "把主备副本组迁移到 Controller 模式（Slave 已完全追上）"
 "Each group refuses writes until all replicas have the same log. Then its brokers stop, and start again in controller mode with their existing data. The other groups take the traffic meanwhile.":
-  "各副本组拒绝写入，直到所有副本的日志相同。随后其 Broker 停止，再带着现有数据以 Controller 模式启动。其间流量由其他副本组承担。"
+  "各副本组拒绝写入，直到所有副本的 CommitLog 相同。随后其 Broker 停止，再带着现有数据以 Controller 模式启动。其间流量由其他副本组承担。"
 "Check that the disk of the logs of {name} has room, and wait until writes have been forbidden for 30 s. The role SLAVE then makes it keep due delayed messages and retries for later, while it still replicates its log.":
-  "确认 {name} 的日志所在磁盘有足够空间，并等到禁止写入已满 30 秒。角色改为 SLAVE 后，它会把到期的延迟消息和重试消息留待以后处理，同时继续复制日志。"
+  "确认 {name} 的运行日志所在磁盘有足够空间，并等到禁止写入已满 30 秒。角色改为 SLAVE 后，它会把到期的延迟消息和重试消息留待以后处理，同时继续复制 CommitLog。"
 "The output must contain \"update broker config success\". Go on without delay: while a transaction is open, the frozen master can take most of a core and log megabytes of errors per second. The transaction is kept.":
   "输出中必须包含 \"update broker config success\"。请尽快继续：如果有未决事务，被冻结的 Master 可能占用将近一个 CPU 核，每秒产生数 MB 的错误日志。该事务不会丢失。"
 "Wait until commitLogMaxOffset of {name} reaches the value that the master of {group} showed a moment earlier:":
@@ -1876,7 +2712,7 @@
 "Move master/slave groups to controller mode with slaves that lag behind, the master first":
   "把主备副本组迁移到 Controller 模式（Slave 有落后，Master 先启动）"
 "Writes continue until the master stops, so it has messages that its slaves do not have. The master starts first, so nothing is lost. On Apache releases up to 5.5.0, a slave whose log is shorter than its master's does not join the SyncStateSet, so empty the slaves' stores before they start.":
-  "写入持续到 Master 停止，因此它有 Slave 没有的消息。Master 最先启动，所以不会丢失消息。在 5.5.0 及之前的 Apache 版本上，日志比 Master 短的 Slave 不会加入 SyncStateSet，因此请在启动 Slave 之前清空其存储目录。"
+  "写入持续到 Master 停止，因此它有 Slave 没有的消息。Master 最先启动，所以不会丢失消息。在 5.5.0 及之前的 Apache 版本上，CommitLog 比 Master 短的 Slave 不会加入 SyncStateSet，因此请在启动 Slave 之前清空其存储目录。"
 "Wrong order, to show the loss: a slave that lags behind starts before the old master":
   "错误顺序（用于演示丢失）：落后的 Slave 先于原 Master 启动"
 "Controllers elect the first broker of a group that starts. A slave that lags behind becomes master, and the messages that only the old master has are lost. This plan only shows the loss.":

@@ -2,6 +2,7 @@ import { rmSync, globSync } from 'node:fs';
 import path from 'node:path';
 import assert from 'node:assert/strict';
 import type { TestContext } from 'node:test';
+import type { Settings } from '../base/input/settings-file.ts';
 import { propertiesText } from '../base/text/properties-text.ts';
 import { temporaryFolder } from '../lab/machine/folders.ts';
 import { isResultName } from '../lab/machine/results-layout.ts';
@@ -16,7 +17,7 @@ export async function rehearseThirdReplica(
   t: TestContext,
   more: readonly string[],
   wayBack: boolean,
-  expectedExitCode = 0,
+  { expectedExitCode = 0, settings = {} }: { expectedExitCode?: number; settings?: Settings } = {},
 ) {
   await using folder = await temporaryFolder();
   const stores = { 'broker-0.conf': 'old-4.9.7', 'broker-1.conf': 'old-4.9.7' };
@@ -33,6 +34,7 @@ export async function rehearseThirdReplica(
       enableControllerMode: true,
       controllerAddr: 'ctl:9878',
       allAckInSyncStateSet: true,
+      ...settings,
     });
   writeFiles(folder.path, {
     'broker-0.conf': broker('mq-0'),

@@ -3,6 +3,7 @@ import { type FaultyServer, faultyProcess } from '../faults/faulty-server.ts';
 import path from 'node:path';
 import { assert } from '../../../reference-impl/base/assert.ts';
 import { maskedSettingValue } from '../../base/secrets.ts';
+import { keepAllMessagesSettings } from '../settings/keep-all-messages.ts';
 import type { Profile } from '../settings/profile.ts';
 import type { Settings } from '../../base/input/settings-file.ts';
 import type { PlanAction } from './action.ts';
@@ -59,7 +60,9 @@ export async function runAction(action: PlanAction, member: SiteMember, context:
       return `${name} will run ${site[action.of].name} from its next start`;
     case 'set': {
       const keys = fillSettings(action.of, placeholderValuesOf(site, member, context.masters));
-      prepared.reconfigure({ config: { ...prepared.config, ...keys } });
+      // The audit needs every message, so the lab's own settings for deleting them stay.
+      const applied = without(keys, Object.keys(keepAllMessagesSettings));
+      prepared.reconfigure({ config: { ...prepared.config, ...applied } });
       return `${name}: ${Object.entries(keys)
         .map(([key, value]) => `${key}=${maskedSettingValue(key, String(value))}`)
         .join(' ')}`;

@@ -1,4 +1,5 @@
 import { satisfies, sort } from 'semver';
+import { t, translated } from '../../base/text/language.ts';
 import type { KnownIssue } from './known-issue.ts';
 import { isResultOf, recordedRuns, showsIssue } from './recorded-results.ts';
 import { proofsOf, runsOfRole } from './track-record.ts';
@@ -38,9 +39,10 @@ export function isWorkaroundProven({ id, avoid, affected }: KnownIssue, runs = r
 
 /** For example `reproduced on 5.3.3`. */
 export function evidenceText({ level, releases }: Evidence): string {
-  return level === 'read' ? 'found in the source code, not reproduced' : `${level} on ${releases.join(', ')}`;
+  if (level === 'read') return t`found in the source code, not reproduced`;
+  return level === 'reproduced' ? t`reproduced on ${releases.join(', ')}` : t`observed on ${releases.join(', ')}`;
 }
 
 export function titleWithEvidence(issue: KnownIssue): string {
-  return `${issue.title.replace(/\.$/, '')} (${evidenceText(evidenceOf(issue))}).`;
+  return t`${translated(issue.title).replace(/[.。]$/, '')} (${evidenceText(evidenceOf(issue))}).`;
 }

@@ -1,4 +1,5 @@
 // The sentences with which every recommendation of a release for controller mode cites the measured failovers.
+import { t, translated } from '../../base/text/language.ts';
 import {
   failoversPagePath,
   type Layout,
@@ -16,11 +17,11 @@ import { usageIssuesOf, usageWarning } from './usages.ts';
 export function measuredAnswer(all = recordedFailovers(), warnedOf?: string): string {
   const [best] = measuredChoices(all);
   if (best === undefined) return 'No release has been measured.';
-  const choice = `${best.release} with ${settingsText(best)}`;
+  const choice = t`${best.release} with ${settingsText(best)}`;
   const answer =
     best.losing === 0
-      ? `The best measured choice is ${choice}: it ${outcomeText(best)}.`
-      : `Every fully measured choice lost messages. The least harmful is ${choice}: it ${outcomeText(best)}.`;
+      ? t`The best measured choice is ${choice}: it ${outcomeText(best)}.`
+      : t`Every fully measured choice lost messages. The least harmful is ${choice}: it ${outcomeText(best)}.`;
   return [answer, ...(best.release === warnedOf ? [] : warningsOf(best.release))].join(' ');
 }
 
@@ -28,8 +29,8 @@ export function measuredAnswer(all = recordedFailovers(), warnedOf?: string): st
 export function measuredOutcome(release: string, layout: Layout | null, all = recordedFailovers()): string {
   const own = measuredChoices(all).find((one) => one.release === release && one.layout === layout);
   return own === undefined
-    ? `Failovers of ${release} were not measured with these settings.`
-    : `With ${settingsText(own)}, ${release} ${outcomeText(own)}.`;
+    ? t`Failovers of ${release} were not measured with these settings.`
+    : t`With ${settingsText(own)}, ${release} ${outcomeText(own)}.`;
 }
 
 /** What was measured for a release, followed by the best choice if that is a better one. The caller gives the usage warnings of `release`. */
@@ -39,7 +40,7 @@ export function measuredText(release: string, layout: Layout | null, all = recor
   const [result, answer] = [measuredOutcome(release, layout, all), measuredAnswer(all, release)];
   const isHarmless = own?.losing === 0 && own.stalling === 0 && own.isComplete;
   const sentences = isHarmless ? [result] : own === choices[0] ? [answer] : [result, answer];
-  return `${sentences.join(' ')} See ${failoversPagePath}.`;
+  return t`${sentences.join(' ')} See ${failoversPagePath}.`;
 }
 
 /** Advice for a former DLedger group, which has three replicas and waited for two of them. */
@@ -50,9 +51,12 @@ export function adviceAfterDledger(release: string | undefined): string {
 
 const warningsOf = (release: string) => usageIssuesOf(release).map((issue) => usageWarning(release, issue));
 
-const settingsText = ({ layout }: MeasuredChoice) => `allAckInSyncStateSet = true and ${layouts[layout]}`;
+const settingsText = ({ layout }: MeasuredChoice) => t`allAckInSyncStateSet = true and ${translated(layouts[layout])}`;
 
 function outcomeText({ runs, losing, stalling }: MeasuredChoice): string {
-  const loss = `lost ${losing === 0 ? 'no message in' : `messages in ${losing} of`} ${runs} measured failovers`;
-  return stalling === 0 ? loss : `${loss}, and writes did not resume in ${stalling}`;
+  const loss =
+    losing === 0
+      ? t`lost no message in ${runs} measured failovers`
+      : t`lost messages in ${losing} of ${runs} measured failovers`;
+  return stalling === 0 ? loss : t`${loss}, and writes did not resume in ${stalling}`;
 }

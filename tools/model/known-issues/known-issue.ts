@@ -4,6 +4,7 @@ import path from 'node:path';
 import { globSync } from 'node:fs';
 import { gtr, satisfies } from 'semver';
 import { z } from 'zod';
+import { t, translated } from '../../base/text/language.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { mustBeMessage } from '../../base/input/schema-errors.ts';
 import { optional, requirement, text, version } from '../../base/input/settings-file.ts';
@@ -223,13 +224,13 @@ export function issuesDespite(fixes: readonly string[]): KnownIssue[] {
 
 /** The workaround with the procedures that it refers to; null if there is none. */
 export function workaroundText({ avoid }: KnownIssue): string | null {
-  return avoid && withProcedures(avoid.text, avoid.procedures, unknownScope).remedy;
+  return avoid && withProcedures(translated(avoid.text), avoid.procedures, unknownScope).remedy;
 }
 
 /** Formats a semver range for display, such as `5.0.0 to 5.1.0`. */
 export function rangeText(affected: string): string {
   const parts = affected.split(' || ').map((part) => part.replaceAll(/[<>=]/g, '').split(' '));
-  return parts.map(([from, to]) => (to === undefined || to === from ? from : `${from} to ${to}`)).join(' and ');
+  return parts.map(([from, to]) => (to === undefined || to === from ? from : t`${from} to ${to}`)).join(t` and `);
 }
 
 function costOrder(cost: HarmLevel): number {

@@ -1,5 +1,6 @@
 // Tailors a procedure to an operator's mode and release, and renders it as text.
 import { satisfies } from 'semver';
+import { currentLanguage, translated } from '../../base/text/language.ts';
 import { wrap } from '../../base/text/wrap.ts';
 import {
   type BrokerMode,
@@ -117,7 +118,8 @@ function instructionsText(instructions: Instructions, columns: number): string {
 }
 
 export function modesText(modes: readonly BrokerMode[]): string {
-  return inWords.format(modes.map((mode) => modeNames[mode]));
+  const list = currentLanguage() === 'en' ? inWords : new Intl.ListFormat(currentLanguage());
+  return list.format(modes.map((mode) => translated(modeNames[mode])));
 }
 
 function copyVariables({ stops, keepsOriginal }: Procedure): Record<string, string> {

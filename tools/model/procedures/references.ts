@@ -1,4 +1,5 @@
 // Expands a remedy's procedure references into instructions and sentences.
+import { t, translated } from '../../base/text/language.ts';
 import { type Instructions, instructionsFor, modesText, type RepairScope } from './instructions.ts';
 import { type ProcedureId, procedureNamed, type ProcedureReferences, testedModes } from './procedure.ts';
 
@@ -28,6 +29,6 @@ export function writesText({ procedures }: Remedy): string {
 }
 
 function procedureSentence(condition: string, id: ProcedureId, { mode }: RepairScope): string {
-  const modes = mode === null ? `, tested for ${modesText(testedModes(procedureNamed(id)))}` : '';
-  return `${condition}, follow the procedure ${id} (${proceduresPageName}${modes}).`;
+  const modes = mode === null ? t`, tested for ${modesText(testedModes(procedureNamed(id)))}` : '';
+  return t`${translated(condition)}, follow the procedure ${id} (${proceduresPageName}${modes}).`;
 }

@@ -1,14 +1,15 @@
+import { storeShapingKeys } from '../../../../reference-impl/config/keys/store-changes.ts';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { oneLine } from '../../../base/text/one-line.ts';
 import { isSecret } from '../../../base/secrets.ts';
 import type { SizeKey } from '../../../model/deployment/store/store-facts.ts';
 import { decodedForDisplay } from '../../../model/deployment/text/readable.ts';
 
-/** Keys that determine a store's location, file sizes, identity or delay levels. */
+/** Keys that determine a store's location, identity or format. */
 const patterns = [
   /^ma?pp?edFileSize/i,
   /^(storePath|controllerStorePath|jRaftStorePath|tieredStore|broker(Cluster)?Name$)/i,
-  /^(maxHashSlotNum|maxIndexNum|messageDelayLevel|brokerId|storeType)$/i,
+  new RegExp(`^(brokerId|${storeShapingKeys.join('|')})$`, 'i'),
   /^(enableDL[e]?d?gerCommitLog|dL[e]?d?gerSelfId|controllerDL[e]?d?gerSelfId|controllerType)$/i,
 ];
 

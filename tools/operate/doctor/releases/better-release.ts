@@ -1,5 +1,6 @@
 import path from 'node:path';
 import { gte, lt, major } from 'semver';
+import { t, translated } from '../../../base/text/language.ts';
 import { tabledReleases } from '../../../../reference-impl/config/keys/tabled-releases.ts';
 import { switchlabCommand, shellQuoted } from '../../../base/text/own-command.ts';
 import { resolveUserPath, userFolder } from '../../../base/paths/user-folder.ts';
@@ -94,9 +95,9 @@ function fewestReplicasOf({ groups, controllerModeBrokers }: Deployment): number
 export function releaseText({ version, settings, fewestReplicas }: ReleaseHits): string {
   const set = Object.entries(settings).map(([key, value]) => `${key} = ${value}`);
   if (set.length === 0) return version;
-  const text = `${version} with ${set.join(' and ')}`;
+  const text = t`${version} with ${set.join(t` and `)}`;
   if (fewestReplicas > Number(settings.minInSyncReplicas ?? 0)) return text;
-  return `${text} (${fewestReplicas === 1 ? `a single broker refuses all writes with that setting; ${twoReplicaCaveat}` : twoReplicaCaveat})`;
+  return `${text} (${fewestReplicas === 1 ? t`a single broker refuses all writes with that setting; ${translated(twoReplicaCaveat)}` : translated(twoReplicaCaveat)})`;
 }
 
 /** Whether the deployment has controllers that no broker uses yet, which indicates a migration to controller mode. */
@@ -162,12 +163,12 @@ export function upgradeVerdict(
 ): UpgradeVerdict {
   const from = formerRelease(deployment);
   const wanted = releases.find((one) => one.version === version);
-  if (wanted === undefined) return noObjection(`Switchlab has no data on the known issues of ${version}.`);
+  if (wanted === undefined) return noObjection(t`Switchlab has no data on the known issues of ${version}.`);
   const best = leastHarmful([...releases, ...(from === null ? [] : alternativesTo(wanted, deployment, from))])!;
-  const needs = Object.keys(wanted.settings).length === 0 ? '' : ` Use ${releaseText(wanted)}.`;
+  const needs = Object.keys(wanted.settings).length === 0 ? '' : t` Use ${releaseText(wanted)}.`;
   if (compareHarm(best, wanted) === 0)
     return noObjection(
-      `No later release ranks better for this configuration than ${version}.${needs}${caveatsOf(wanted)}`,
+      t`No later release ranks better for this configuration than ${version}.${needs}${caveatsOf(wanted)}`,
     );
   const isPresent = (issue: KnownIssue) => from !== null && wanted.current.hits.some((hit) => hit.issue === issue);
   const grave = graveIssues(wanted);
@@ -175,19 +176,20 @@ export function upgradeVerdict(
     (issue) =>
       grave.includes(issue) || (['data loss', 'security'].includes(classOf(issue, wanted)) && !isPresent(issue)),
   );
-  const advice = `${best.version === from ? 'Stay with' : 'Use'} ${releaseText(best)}.${caveatsOf(best)}`;
+  const advice =
+    (best.version === from ? t`Stay with ${releaseText(best)}.` : t`Use ${releaseText(best)}.`) + caveatsOf(best);
   if (worst === undefined) {
-    const acceptable = `${version} is acceptable, but ${best.version} ranks better for this configuration.`;
+    const acceptable = t`${version} is acceptable, but ${best.version} ranks better for this configuration.`;
     return noObjection([acceptable, moveText(wanted) ?? [], usageWarningsOf(wanted), advice].flat().join(' '));
   }
   const title = issueClause(worst);
   const isNotNew = from !== null && isPresent(worst);
-  const already = isNotNew ? ` ${from}, which you run now, has this issue too.` : '';
+  const already = isNotNew ? t` ${from}, which you run now, has this issue too.` : '';
   // Where only a downgrade avoids the issue, the upgrade is still better than staying.
   if (isNotNew && lt(best.version, from))
-    return noObjection(`${version} does not fix this: ${title}${already} To avoid it, ${uncapitalized(advice)}`);
+    return noObjection(t`${version} does not fix this: ${title}${already} To avoid it, ${uncapitalized(advice)}`);
   return {
-    text: `Do not upgrade to ${version} with these files: ${title}${already} ${advice}`,
+    text: t`Do not upgrade to ${version} with these files: ${title}${already} ${advice}`,
     isAdvisedAgainst: true,
   };
 }

@@ -1,6 +1,6 @@
 // What must be said wherever a release is recommended or named as a remedy.
 import { lt } from 'semver';
-import { counted } from '../../../base/text/units.ts';
+import { t, translated, translatedCount } from '../../../base/text/language.ts';
 import { isWorkaroundProven, titleWithEvidence } from '../../../model/known-issues/evidence.ts';
 import { measuredOutcome, measuredText } from '../../../model/known-issues/failover-advice.ts';
 import { failoversPagePath, measuredChoices } from '../../../model/known-issues/failovers.ts';
@@ -16,8 +16,8 @@ export function caveatsOf(release: ReleaseHits): string {
   return spaced([
     moveText(release),
     lt(version, current.version) &&
-      `It is older than ${current.version}, and Switchlab has not tested a downgrade of stores that ${current.version} created.`,
-    loss !== undefined && `${version} still loses data when ${loss.trigger}: ${issueClause(loss)}`,
+      t`It is older than ${current.version}, and Switchlab has not tested a downgrade of stores that ${current.version} created.`,
+    loss !== undefined && t`${version} still loses data when ${translated(loss.trigger!)}: ${issueClause(loss)}`,
     ...usageWarningsOf(release),
     measurementText(release),
   ]);
@@ -40,16 +40,16 @@ export function moveText(release: ReleaseHits, named?: KnownIssue): string | nul
   const { version, current } = release;
   if (version === current.version) return null;
   const { added, removed } = changesOf(release);
-  const compared = `Compared with ${current.version}, ${version} adds ${countText(added)} and removes ${countText(removed)}.`;
+  const compared = t`Compared with ${current.version}, ${version} adds ${countText(added)} and removes ${countText(removed)}.`;
   const worst = added.find((issue) => !isWorkaroundProven(issue));
   return worst === undefined || worst === named
     ? compared
-    : `${compared} The worst new one: ${titleWithEvidence(worst)}`;
+    : t`${compared} The worst new one: ${titleWithEvidence(worst)}`;
 }
 
 function countText(issues: readonly KnownIssue[]): string {
   const losing = issues.filter(({ harm }) => harm === 'lost').length;
-  return `${counted(issues.length, 'observed issue')}${losing === 0 ? '' : ` (${losing} with data loss)`}`;
+  return `${translatedCount(issues.length, 'observed issue')}${losing === 0 ? '' : t` (${losing} with data loss)`}`;
 }
 
 /** What a reader must know who learns that `release` fixes an issue. Each sentence begins with a space. */
@@ -77,7 +77,7 @@ function measurementText({ version, layout, unsafeMeasured }: ReleaseHits): stri
   if (layout === undefined) return null;
   const isUnsafe = measuredChoices().map(({ release }) => unsafeMeasured.includes(release));
   if (isUnsafe[0] !== true) return measuredText(version, layout);
-  const none = isUnsafe.every(Boolean) ? 'No measured release is safe for this configuration. ' : '';
+  const none = isUnsafe.every(Boolean) ? t`No measured release is safe for this configuration. ` : '';
   return `${none}${measuredOutcome(version, layout)} See ${failoversPagePath}.`;
 }
 

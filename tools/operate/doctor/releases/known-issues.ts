@@ -1,4 +1,5 @@
 import { compare, lt, satisfies } from 'semver';
+import { t, translatedCount } from '../../../base/text/language.ts';
 import { evidenceOf, isWorkaroundProven } from '../../../model/known-issues/evidence.ts';
 import { harmLevels, type KnownIssue, knownIssues, type Mode } from '../../../model/known-issues/known-issue.ts';
 import { ConfFile } from '../../../model/deployment/conf-file.ts';
@@ -44,8 +45,8 @@ export function issueCount(deployment: Deployment) {
   const versions = [...new Set(named.flatMap(({ files }) => files.map(({ version }) => version)))].toSorted(compare);
   const [version] = versions;
   if (version === undefined) return null;
-  const has = `${versions.join(' and ')} ${versions.length === 1 ? 'has' : 'have'}`;
-  const text = `${has} ${named.length} known ${named.length === 1 ? 'issue' : 'issues'} that can affect this configuration`;
+  const has = versions.length === 1 ? t`${version} has` : t`${versions.join(t` and `)} have`;
+  const text = t`${has} ${translatedCount(named.length, 'known issue')} that can affect this configuration`;
   return { text, version, worst: harmLevels[named[0]!.issue.harm] };
 }
 

@@ -56,7 +56,7 @@ function adviceOn({ guarantee, before, after, file }: PlannedChange, replicas: n
   if (!file.flag('allAckInSyncStateSet'))
     return t`Without allAckInSyncStateSet, the master waits for inSyncReplicas brokers, whatever minInSyncReplicas is. Rehearse again with --configure inSyncReplicas=${before}, or accept the change.`;
   const issue = minimumInSync(to)?.issue;
-  const risk = t`A master that has lost its slaves keeps acknowledging messages.${issue === undefined ? '' : t` ${to.rocketmq} has a known issue: ${issue.title}`}`;
+  const risk = t`A master that has lost its slaves keeps acknowledging messages.${issue === undefined ? '' : t` ${to.rocketmq} has a known issue: ${translated(issue.title)}`}`;
   const choice =
     replicas > Number(before)
       ? t`${risk} Rehearse again with --configure minInSyncReplicas=${before}, or accept the risk.`

@@ -58,3 +58,59 @@ test('--add chooses the plan for a new replica, and refuses one that could never
   await assert.rejects(add('asyncLearner=true\n'), /a learner never is/);
   await assert.rejects(add('enableControllerMode=false\n'), /lacks enableControllerMode/);
 });
+
+const configured = (setting: string, files = group(2)) => dryRunOf(files, { ...restart, configure: [setting] });
+
+test('--configure refuses a change that an existing store cannot take, and accepts the safe direction', async () => {
+  for (const setting of [
+    'forceVerifyPropCRC=true',
+    'duplicationEnable=true',
+    'storeType=defaultRocksDB',
+    'maxHashSlotNum=1000',
+    'timerPrecisionMs=100',
+    'timerWheelEnable=false',
+    'reviveQueueNum=4',
+    'messageDelayLevel=1s 5s',
+  ])
+    await assert.rejects(configured(setting), /broker-0\.conf has .* unsafe on an existing store/, setting);
+  const checked = group(2, 'forceVerifyPropCRC=true\nenabledAppendPropCRC=true\n');
+  await assert.rejects(configured('enabledAppendPropCRC=false', checked), /unsafe on an existing store/);
+  await configured('forceVerifyPropCRC=false', checked);
+  await configured('messageDelayLevel=1s 5s', group(2, 'messageDelayLevel=1s\n'));
+  for (const setting of ['reviveQueueNum=16', 'storeType=default', 'deleteWhen=04;05']) await configured(setting);
+});
+
+test('--configure names a value of the wrong form', async () => {
+  await assert.rejects(configured('fileReservedTime=72h'), /=72h: .*whole number.*unit is h/);
+  await assert.rejects(configured('flushDiskType=sync_flush'), /=sync_flush: .*ASYNC_FLUSH, SYNC_FLUSH/);
+});
+
+test('an error of the doctor in the resulting files means not to begin', async () => {
+  for (const setting of ['minInSyncReplicas=3', 'fileReservedTime=0'])
+    assert.match(String((await configured(setting)).written.get('steps.json')), /Do not begin yet/, setting);
+  const { printed } = await configured('minInSyncReplicas=2');
+  assert.doesNotMatch(printed, /Do not begin yet/);
+  assert.match(printed, /Decide before you begin, for a: .*refuses writes/);
+});
+
+test("a new replica must be able to read its master's log, but may index it differently", async () => {
+  const add = async (more: string) => {
+    await using folder = await temporaryFolder();
+    writeFiles(folder.path, { 'broker-2.conf': broker(2, more) });
+    return (await dryRunOf(group(2), { from: '5.3.3', to: '5.3.3', add: [folder.path] })).printed;
+  };
+  for (const line of ['mappedFileSizeCommitLog=1048576', 'forceVerifyPropCRC=true'])
+    assert.match(await add(line), new RegExp(`Do not begin yet: .*${line}`));
+  assert.doesNotMatch(await add('maxHashSlotNum=1000'), /Do not begin yet/);
+});
+
+test("a user's plan may not change the layout of a store, or drop pending messages unannounced", async () => {
+  await using folder = await temporaryFolder();
+  const printedWith = async (step: string) => {
+    const text = readFileSync(path.join(projectRoot, 'matrix/plans/elected-roles.yaml'), 'utf8');
+    writeFiles(folder.path, { 'own.yaml': text.replace('do: keep synchronous', `do: ${step}`) });
+    return (await dryRunOf(group(3), { ...upgrade, plan: path.join(folder.path, 'own.yaml') })).printed;
+  };
+  assert.match(await printedWith('{ set: { maxIndexNum: 5 } }'), /Do not begin yet: .*maxIndexNum=5/);
+  assert.match(await printedWith('{ wait: drained }'), /Do not begin yet: .*delayed messages/);
+});

@@ -1,5 +1,8 @@
+import { convertValue } from '../../../../reference-impl/config/convert.ts';
+import type { KeySpec } from '../../../../reference-impl/config/key-table.ts';
 import { SetupError } from '../../../base/errors.ts';
 import type { Settings } from '../../../base/input/settings-file.ts';
+import { keepAllMessagesSettings } from '../../../lab/settings/keep-all-messages.ts';
 import type { PlanStage, PlanStep, UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
 import { keptSettings } from '../../../lab/user-cluster/kept-settings.ts';
 import { Deployment } from '../../../model/deployment/deployment.ts';
@@ -7,13 +10,16 @@ import { laterReleases } from '../../doctor/releases/better-release.ts';
 import { confFileOf } from '../site/conf-file-of.ts';
 import type { Upgrade } from './fit.ts';
 import { asControllerModeDeployment } from './in-controller-mode.ts';
+import { hazardTexts, unsafeChangesOf } from './store-changes.ts';
 
 /**
  * Adds steps to a plan that give each broker the recommended settings, and those that the user chose, before it starts.
  * Throws `SetupError` if a chosen setting cannot be applied.
  */
 export function withWantedSettings(plan: UpgradePlan, upgrade: Upgrade, chosen: Settings): UpgradePlan {
-  for (const [key, value] of Object.entries(chosen)) assertConfigurable(key, String(value), upgrade);
+  for (const [key, value] of Object.entries(chosen)) assertValid(key, String(value), upgrade);
+  assertSafeForStores(chosen, upgrade);
+  assertRehearsable(chosen, upgrade);
   if (Object.keys(chosen).length > 0 && plan.stages.every((stage) => placeIn(stage) === -1))
     throw new SetupError(
       `--configure: the plan ${plan.name} does not restart the brokers. Use --goal restart afterwards.`,
@@ -65,14 +71,45 @@ function recommendedSettings({ start }: UpgradePlan, { servers, from, to }: Upgr
   );
 }
 
-/** A rehearsal applies the value unchanged, so it must not be a path or an address that leads to the user's cluster. */
-function assertConfigurable(key: string, value: string, { to }: Upgrade): void {
-  const file = confFileOf('broker', to, { [key]: value });
-  if (!file.keys.has(key)) throw new SetupError(`--configure ${key}: brokers of ${file.version} have no such setting.`);
-  const kept = keptSettings(file, 'broker').config[key];
-  if (kept === undefined || key === 'brokerPermission' || key === 'enableDLegerCommitLog')
+function assertValid(key: string, value: string, { to }: Upgrade): void {
+  const { keys, version } = confFileOf('broker', to, { [key]: value });
+  const spec = keys.get(key)?.spec;
+  if (spec === undefined) throw new SetupError(`--configure ${key}: brokers of ${version} have no such setting.`);
+  // A text can be a secret, so it is never quoted.
+  if (spec.kind === 'string') return;
+  const read = convertValue(spec, value, version);
+  if (read === undefined)
+    throw new SetupError(`--configure ${key}=${value}: a broker would ignore that value. Use ${formOf(spec)}.`);
+  if (read === false && value.toLowerCase() !== 'false')
+    throw new SetupError(`--configure ${key}=${value}: a broker would read that value as false. Use true or false.`);
+}
+
+function formOf({ kind, words, unit }: KeySpec<unknown>): string {
+  if (words !== undefined) return `one of ${words.join(', ')}`;
+  const number = kind === 'double' ? 'a number' : `a whole number that fits a Java ${kind}`;
+  return unit === undefined ? number : `${number}, without a suffix: the unit is ${unit}`;
+}
+
+function assertSafeForStores(chosen: Settings, { servers, to }: Upgrade): void {
+  const { pairs } = confFileOf('broker', to, chosen).facts;
+  if (pairs.length === 0) return;
+  for (const { file } of servers.filter(({ role, joins }) => role === 'broker' && !joins)) {
+    const [change] = unsafeChangesOf(file, [...file.facts.pairs, ...pairs], to);
+    if (change !== undefined)
+      throw new SetupError(
+        `--configure ${change.key}=${change.to}: the broker of ${file.path} has ${change.from}, and that change is unsafe on an existing store. ${hazardTexts()[change.hazard]} Use the value for a new broker group.`,
+      );
+  }
+}
+
+/** A rehearsal applies the values unchanged, so none may be a path or an address that leads to the user's cluster. */
+function assertRehearsable(chosen: Settings, { to }: Upgrade): void {
+  const applied = { ...keptSettings(confFileOf('broker', to, chosen), 'broker').config, ...keepAllMessagesSettings };
+  const key = Object.keys(chosen).find(
+    (one) => !Object.hasOwn(applied, one) || one === 'brokerPermission' || one === 'enableDLegerCommitLog',
+  );
+  if (key !== undefined)
     throw new SetupError(
-      `--configure ${key}: a plan cannot change names, roles, addresses, paths, secrets or the layout of a store. Change it in your files.`,
+      `--configure ${key}: a plan cannot change names, roles, addresses, paths, other free text, or settings that the rehearsal itself depends on. Change it in your files.`,
     );
-  if (kept !== value) throw new SetupError(`--configure ${key}=${value}: a broker would read that value as ${kept}.`);
 }

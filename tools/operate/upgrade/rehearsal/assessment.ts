@@ -1,4 +1,5 @@
 import path from 'node:path';
+import { t } from '../../../base/text/language.ts';
 import { runbookSectionsOf, type RunbookSections } from '../runbook/around-steps.ts';
 import { type DoctorNote, doctorNotes, unrehearsedIssueNotes } from './doctor-notes.ts';
 import type { Rehearsal } from './rehearsal.ts';
@@ -23,7 +24,9 @@ export function assessUpgrade(
 ): Assessment {
   const { plan, from, to, access, evidenceFolder, shown } = settings;
   const found = doctorNotes(files);
-  const doctors = (time: DoctorNote['when']) => found.flatMap(({ when, text }) => (when === time ? [text] : []));
+  const doctors = (time: DoctorNote['when'], wanted: DoctorNote['severity']) =>
+    found.flatMap(({ when, severity, text }) => (when === time && severity === wanted ? [text] : []));
+  const sections = runbookSectionsOf({ ...files, proxies, releaseQuestions });
   const newConf = path.join(evidenceFolder, 'new-conf');
   const notes = [
     ...planScopeText(plan, from, to),
@@ -34,12 +37,13 @@ export function assessUpgrade(
     ...(access?.notes ?? []),
     ...tlsNotes,
     ...writeNewConf(files, newConf, shown),
-    ...doctors('after'),
+    ...doctors('after', 'warning'),
   ];
   return {
-    ...runbookSectionsOf({ ...files, proxies, releaseQuestions }),
+    ...sections,
+    dangers: [...sections.dangers, ...doctors('after', 'error').map((text) => t`Do not begin yet: ${text}`)],
     ...releaseAdviceFor(files, settings, argv),
-    fixFirst: doctors('before'),
+    fixFirst: doctors('before', 'error'),
     notes,
   };
 }

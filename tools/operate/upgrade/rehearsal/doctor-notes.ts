@@ -1,5 +1,5 @@
 import { gt, major } from 'semver';
-import { t } from '../../../base/text/language.ts';
+import { currentLanguage, t, translated, translatedCount } from '../../../base/text/language.ts';
 import { laterReleases, type UpgradeVerdict, upgradeVerdict } from '../../doctor/releases/better-release.ts';
 import type { ReleaseHits } from '../../doctor/releases/release-hits.ts';
 import { leastHarmful } from '../../doctor/releases/ranking.ts';
@@ -83,7 +83,9 @@ export function doctorNotes(files: UserFiles): DoctorNote[] {
     ...causes(foundNow)
       .filter(({ severity }) => severity === 'error')
       .map((finding) => noteOf('before', finding)),
-    ...causes(diagnose(after))
+    // An error counts even as a consequence, unless its cause is reported as one.
+    ...diagnose(after)
+      .filter(({ severity, follows }) => follows === null || (severity === 'error' && follows.severity !== 'error'))
       .filter((finding) => finding.severity !== 'note' && !known.has(kindOf(finding)))
       .map((finding) => noteOf('after', finding)),
   ];
@@ -96,8 +98,14 @@ function kindOf({ rule, caseName, file }: Finding): string {
 const introductions = () => ({ before: t`Before the upgrade`, after: t`After the upgrade` }) as const;
 
 function noteOf(when: DoctorNote['when'], finding: Finding): DoctorNote {
-  const { text, about, severity } = finding;
+  const { rule, text, about, severity } = finding;
   const [first, ...more] = placesOf(finding);
-  const where = `${first!.path}:${first!.line}${more.length === 0 ? '' : ` (and ${more.length} other ${more.length === 1 ? 'line' : 'lines'})`}`;
-  return { when, severity, text: `${introductions()[when]}, ${where}: ${text}. ${about.consequence} ${about.remedy}` };
+  const where = `${first!.path}:${first!.line}${more.length === 0 ? '' : t` (and ${translatedCount(more.length, 'other line')})`}`;
+  const details = `${text}. ${about.consequence} ${about.remedy}`;
+  // Only the titles of the doctor's rules have translations.
+  const said =
+    currentLanguage() === 'en'
+      ? details
+      : t`this breaks the rule ${rule.id}, "${translated(rule.title)}". Details: ${details}`;
+  return { when, severity, text: `${introductions()[when]}, ${where}: ${said}` };
 }

@@ -6,6 +6,7 @@ import type { RehearsalPosition } from './interrupted.ts';
 import { Rehearsal, type RehearsalResult } from './rehearsal.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script.ts';
 import { assessUpgrade } from './assessment.ts';
+import { conclusionOf } from './conclusion.ts';
 import { changesSummary, changesText, eventText, stepsText, stepText } from './terminal.ts';
 import { assertStoppedAlone } from '../plan/stopped-together.ts';
 import { createScratch } from '../../../lab/machine/ownership.ts';
@@ -17,7 +18,7 @@ import { runbookOf } from '../runbook/runbook.ts';
 import { planScopeText } from '../plan/fit.ts';
 import { startWatcher } from '../../../lab/machine/watcher.ts';
 import { userFolder } from '../../../base/paths/user-folder.ts';
-import { rehearsalVerdictOf } from './verdict.ts';
+import { rehearsalOutcomeOf, rehearsalVerdictOf } from './verdict.ts';
 import { dryRunScope, rehearsalScopeOf } from './scope.ts';
 import { within } from '../../../base/waiting/within.ts';
 import { writeRunbooks } from '../runbook/write-runbooks.ts';
@@ -91,15 +92,16 @@ async function runRehearsal(
   });
   assertStoppedAlone(rehearsal.files);
   const assessment = assessUpgrade(rehearsal, resolved, request.argv);
-  const { dangers, decisions, advice, ownServer, fixFirst } = assessment;
-  const open = [...dangers, ...decisions].map(displayText);
+  const { dangers, risks, decisions, advice, ownServer, fixFirst } = assessment;
+  const warnings = [...dangers, ...risks];
+  const open = [...warnings, ...decisions].map(displayText);
   const onRelease = [
     ...(advice === null ? [] : [advice]),
     ...(ownServer === null ? [] : [ownServer.said, `  ${ownServer.command}`]),
   ];
-  say([...open, ...onRelease, ...fixFirst.map((note) => displayText(`Fix first: ${note}`))].join('\n'));
+  say([...open, ...onRelease, ...fixFirst.map((note) => displayText(t`Fix first: ${note}`))].join('\n'));
   const names = { from: from.name, to: to.name };
-  const notes = [...dangers, ...decisions, ...fixFirst, ...assessment.notes];
+  const notes = [...warnings, ...decisions, ...fixFirst, ...assessment.notes];
   const sayNotes = () => {
     say(`\n${options.changes ? changesText(rehearsal.changes, folder) : changesSummary(rehearsal.changes)}`);
     for (const note of assessment.notes) say(`\nNote: ${displayText(note)}`);
@@ -108,11 +110,20 @@ async function runRehearsal(
     // Use the script that actually ran: the controllers may have elected different masters than the dry run assumed.
     const files = { ...rehearsal.files, script: result?.script ?? rehearsal.script() };
     const final =
-      result === null ? assessment : { ...assessment, ...runbookSectionsOf({ ...files, proxies, releaseQuestions }) };
-    const rehearsed = result && { steps: result.run.steps, lines, scope: rehearsalScopeOf(settings, result) };
+      result === null
+        ? assessment
+        : { ...assessment, ...runbookSectionsOf({ ...files, proxies, releaseQuestions }), dangers };
+    const rehearsed = result && {
+      steps: result.run.steps,
+      outcome: rehearsalOutcomeOf(result),
+      lines,
+      scope: rehearsalScopeOf(settings, result),
+    };
     const masters = result?.masters ?? rehearsal.expectedMasters;
     const runbook = runbookOf({ plan, files, masters, assessment: final, rehearsed });
     writeSteps(evidenceFolder, settings, files.script, result, { ...final, outages: runbook.outages });
+    const { text, changes } = runbook.conclusion;
+    say(['', text, ...changes.map((change) => `- ${change}`)].join('\n'));
     say(`\n${writeRunbooks(runbook, evidenceFolder, shown)}`);
   };
 
@@ -126,7 +137,11 @@ async function runRehearsal(
     sayNotes();
     writeRunbook(null, []);
     const steps = script.map((step) => stepFields(step, { hand: step.hand.map(instructionText) }));
-    return { exitCode: 0, json: jsonOf({ plan: plan.name, ...names, scope: [dryRunScope()], advice, notes, steps }) };
+    const conclusion = conclusionOf(assessment, 'not run').kind;
+    return {
+      exitCode: 0,
+      json: jsonOf({ plan: plan.name, ...names, conclusion, scope: [dryRunScope()], advice, notes, steps }),
+    };
   }
   sayNotes();
   const result = await untilInterrupted(rehearsal.run());
@@ -135,12 +150,23 @@ async function runRehearsal(
   const scope = rehearsalScopeOf(settings, result);
   const paragraphs = [
     scope,
-    [answer, ...dangers.map(displayText), ...planScopeText(plan, from, to), ...figures],
+    [answer, ...warnings.map(displayText), ...planScopeText(plan, from, to), ...figures],
     decisions.length === 0 ? [] : [`${t`Open decisions`}:`, ...decisions.map((text) => `- ${displayText(text)}`)],
     onRelease,
   ];
   for (const paragraph of paragraphs) if (paragraph.length > 0) say(`\n${paragraph.join('\n')}`);
-  const json = jsonOf({ plan: plan.name, ...names, exitCode, scope, advice, notes, lines, ...resultFields(result) });
+  const conclusion = conclusionOf(assessment, rehearsalOutcomeOf(result)).kind;
+  const json = jsonOf({
+    plan: plan.name,
+    ...names,
+    exitCode,
+    conclusion,
+    scope,
+    advice,
+    notes,
+    lines,
+    ...resultFields(result),
+  });
   writeFileSync(path.join(evidenceFolder, 'verdict.json'), `${json}\n`);
   writeRunbook(result, lines);
   say(`server logs: ${shown(path.join(evidenceFolder, 'server-logs'))}${path.sep}`);

@@ -1,3 +1,4 @@
+import { t } from '../../../base/text/language.ts';
 import { releaseText } from '../../doctor/releases/better-release.ts';
 import { caveatsOf } from '../../doctor/releases/caveats.ts';
 import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
@@ -36,8 +37,8 @@ export function releaseAdviceFor(
   const ownServer = ownServerNoticeOf(from, best === null ? to : as(best.version), argv)!;
   if (best === null) return { advice: null, ownServer };
   const instead =
-    best.version === to.rocketmq ? '' : ` These steps are for ${to.rocketmq}, because --to names no Apache release.`;
-  const advice = `Recommended release: ${releaseText(best)}. Of the releases that this plan can reach, it ranks best for your configuration.${caveatsOf(best)}${instead}`;
+    best.version === to.rocketmq ? '' : t` These steps are for ${to.rocketmq}, because --to names no Apache release.`;
+  const advice = t`Recommended release: ${releaseText(best)}. Of the releases that this plan can reach, it ranks best for your configuration.${caveatsOf(best)}${instead}`;
   return { advice: withAckHint(advice, files), ownServer };
 }
 
@@ -46,5 +47,5 @@ function withAckHint(advice: string | null, files: UserFiles): string | null {
   const { controllerModeBrokers } = deploymentsOf(files).after;
   const waits = controllerModeBrokers.every((one) => one.flag('asyncLearner') || one.flag('allAckInSyncStateSet'));
   if (advice === null || waits) return advice;
-  return `${advice} A failover can lose messages unless masters wait for their slaves: --configure allAckInSyncStateSet=true has the runbook set that.`;
+  return t`${advice} A failover can lose messages unless masters wait for their slaves: --configure allAckInSyncStateSet=true has the runbook set that.`;
 }

@@ -6,6 +6,7 @@ import type { PendingOutcome } from '../stores/pending-outcome.ts';
 import { outagesOf } from '../runbook/outages.ts';
 import { durationRangeText } from '../runbook/manual-duration.ts';
 import { failoverLines, weakenedGroups, disconnectionText } from '../guarantees/failover-text.ts';
+import type { RehearsalOutcome } from './conclusion.ts';
 import type { RehearsalResult, RollbackResult } from './rehearsal.ts';
 
 export interface RehearsalVerdict {
@@ -80,6 +81,17 @@ export function rehearsalVerdictOf(result: RehearsalResult): RehearsalVerdict {
   ];
   const isGood = run.outcome === 'completed' && run.harms.length + losses.length + weakened.length === 0;
   return { lines, exitCode: isGood ? 0 : 1 };
+}
+
+export function rehearsalOutcomeOf(result: RehearsalResult): RehearsalOutcome {
+  const { run, failover, wayBack } = result;
+  const isStopped = run.outcome === 'stopped';
+  // Stopping is no failure, but a loss up to that point is one.
+  const judged = isStopped ? { ...result, run: { ...run, outcome: 'completed' as const } } : result;
+  if (rehearsalVerdictOf(judged).exitCode !== 0 || (wayBack !== null && wayBack.failure !== null)) return 'failed';
+  const trials = [...(failover?.groups ?? []), ...(failover?.disconnected ?? [])];
+  if (isStopped || trials.some(({ lost }) => lost === null)) return 'unfinished';
+  return trials.some(({ lost }) => lost !== 0) ? 'lossy' : 'passed';
 }
 
 function endOf({ outcome, steps }: PlanResult, total: number): string[] {

@@ -1,4 +1,4 @@
-import { t, translatedCount } from '../../../base/text/language.ts';
+import { t, translated, translatedCount } from '../../../base/text/language.ts';
 import { evidenceOf, titleWithEvidence } from '../../../model/known-issues/evidence.ts';
 import { type KnownIssue, workaroundText } from '../../../model/known-issues/known-issue.ts';
 import { issueHitsOf } from '../../doctor/releases/known-issues.ts';
@@ -32,7 +32,7 @@ export function addedLossDangers(issues: readonly KnownIssue[], rocketmq: string
   const added = issues.filter(({ harm }) => harm === 'lost');
   const rare = added.filter((issue) => !isEasy(issue));
   const easy = added.filter(isEasy).map((issue) => {
-    const when = issue.trigger === undefined ? t`in normal operation` : t`when ${issue.trigger}`;
+    const when = issue.trigger === undefined ? t`in normal operation` : t`when ${translated(issue.trigger)}`;
     return t`This upgrade adds a way to lose messages on ${rocketmq}, ${when}. ${withWorkaround(issue)}`;
   });
   if (rare.length === 0) return easy;

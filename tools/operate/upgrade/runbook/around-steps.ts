@@ -10,6 +10,8 @@ import { addedIssuesOf, addedIssueTexts, addedLossDangers } from './added-issues
 import { applicationRequirements } from './applications.ts';
 import { backupInstructions, dataLossDangers, storeQuestions } from './kept-data.ts';
 import { sharedSettingDangers } from '../plan/shared-settings.ts';
+import { pendingMessageDangers, storeChangeDangers } from '../plan/store-changes.ts';
+import { spareReplicaDecisions } from '../guarantees/spare-replicas.ts';
 import { isUpgraded, stepsOn } from '../plan/steps-on.ts';
 import type { ConfFile } from '../../../model/deployment/conf-file.ts';
 import { unprotectedProxyDangers } from './unprotected-proxies.ts';
@@ -23,8 +25,10 @@ import { operationsOf } from '../../../lab/upgrade/site.ts';
 
 /** The parts of a runbook other than the numbered steps. */
 export interface RunbookSections {
-  /** Data or guarantees that the upgrade would put at risk with the current files. They are shown first. */
+  /** The reasons not to begin: data or guarantees that the upgrade would lose with the current files. */
   readonly dangers: readonly string[];
+  /** The ways to lose messages that the new release or mode adds. */
+  readonly risks: readonly string[];
   /** What the user has to decide or answer before the first step. */
   readonly decisions: readonly string[];
   /** The serious known issues that the cluster has only after the upgrade, with their workarounds. */
@@ -86,10 +90,12 @@ export function runbookSectionsOf(files: SectionsInput): RunbookSections {
   const announced = guaranteeChangeMessages(changes, files);
   const ofPlatforms = touched.flatMap(({ platform, isSwitched }) => (isSwitched ? (platform.dangers ?? []) : []));
   return {
+    risks: addedLossDangers(issues, files.to.rocketmq),
     dangers: [
-      ...addedLossDangers(issues, files.to.rocketmq),
       ...new Set(ofPlatforms),
       ...dataLossDangers(files),
+      ...storeChangeDangers(files),
+      ...pendingMessageDangers(files),
       ...sharedSettingDangers(files),
       ...unprotectedProxyDangers(files, files.proxies ?? []),
       ...announced.dangers,
@@ -97,6 +103,7 @@ export function runbookSectionsOf(files: SectionsInput): RunbookSections {
     decisions: [
       ...releaseQuestions,
       ...announced.decisions,
+      ...spareReplicaDecisions(files),
       ...new Set(unread.map(({ question }) => question)),
       ...new Set(touched.flatMap(({ platform }) => platform.questions)),
       ...earlySwitchDecisions(files),

@@ -31,15 +31,19 @@ export function runbookLayoutOf(runbook: Runbook): RunbookBlock[] {
   ];
 }
 
-function verdict({ scope, dangers, advice, result, ownServer, from, to, about, outages }: Runbook): RunbookBlock[] {
+function verdict(runbook: Runbook): RunbookBlock[] {
+  const { conclusion, scope, dangers, risks, advice, result, ownServer, from, to, about, outages } = runbook;
   const [answer, ...figures] = result;
   const releases =
     from === to ? t`This runbook keeps the release, ${from}.` : t`This runbook upgrades from ${from} to ${to}.`;
   return [
+    paragraph(conclusion.text, { tone: 'verdict' }),
+    ...list(conclusion.changes),
     ...(answer === undefined ? [dryRunScope()] : scope).map((text) => paragraph(text)),
     ...dangers.map((text) => paragraph(text, { tone: 'warning' })),
+    ...risks.map((text) => paragraph(text)),
     paragraph(`${releases} ${about}`),
-    paragraph(outageSummary(outages), { tone: 'verdict' }),
+    paragraph(outageSummary(outages)),
     ...(advice === null ? [] : [paragraph(advice, { label: t`Release` })]),
     ...(ownServer === null
       ? []
@@ -47,7 +51,7 @@ function verdict({ scope, dangers, advice, result, ownServer, from, to, about, o
           paragraph(ownServer.said),
           { kind: 'code', language: 'sh', lines: [displayText(ownServer.command)] } as const,
         ]),
-    ...(answer === undefined ? [] : [paragraph(answer, { tone: 'verdict' }), ...list(figures)]),
+    ...(answer === undefined ? [] : [paragraph(answer), ...list(figures)]),
     paragraph(
       t`The steps below show the paths of the files that you rehearsed with. If you rehearsed with copies, edit the files that your servers really use. The follow command can guide you through the steps and check each one: see docs/follow.md.`,
       { tone: 'aside' },

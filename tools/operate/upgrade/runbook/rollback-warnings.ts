@@ -1,5 +1,5 @@
 import { satisfies } from 'semver';
-import { t } from '../../../base/text/language.ts';
+import { t, translated } from '../../../base/text/language.ts';
 import { knownIssues } from '../../../model/known-issues/known-issue.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script.ts';
 import { isConfiguredMaster, operationsOf, roleModeOf, type SiteMember } from '../../../lab/upgrade/site.ts';
@@ -63,7 +63,11 @@ function unreadByOld({ script, from, to }: PlannedFiles & Pick<Upgrade, 'from' |
   return issues.map(({ title, avoid }) => ({
     instruction: {
       host: null,
-      parts: [textPart(t`This risk applies once step ${first} has started. ${title} ${avoid?.text ?? ''}`.trim())],
+      parts: [
+        textPart(
+          t`This risk applies once step ${first} has started. ${translated(title)} ${translated(avoid?.text ?? '')}`.trim(),
+        ),
+      ],
     },
     steps,
   }));

@@ -68,13 +68,13 @@ test('a step has its precondition, downtime, host, commands, expectation, remedy
   const held = { step: files.script[0]!, outcome: 'held', ms: 1_234, reason: null, seen: [] } as const;
   const failed = { ...held, step: files.script[1]!, outcome: 'failed', reason: 'it grows' } as const;
   const page = renderMarkdown(
-    runbookOf({ ...input, rehearsed: { steps: [held, failed], lines: ['One step failed.'] } }),
+    runbookOf({ ...input, rehearsed: { steps: [held, failed], outcome: 'failed', lines: ['One step failed.'] } }),
   );
   assertOrder(page.slice(page.indexOf('#### Step 1.'), page.indexOf('#### Step 2.')), [
     '**Only if:** In group broker-a, mqadmin clusterList shows every broker',
     'Downtime begins: writes to broker-a stop',
     '- [ ] **On mq-a-0.example.com**',
-    '```sh\nsh bin/mqadmin updateBrokerConfig -b mq-a-0.example.com:10911 -k brokerPermission -v 4\n```',
+    "```sh\nsh bin/mqadmin updateBrokerConfig -b mq-a-0.example.com:10911 -k brokerPermission -v 4 | grep 'update broker config success'\n```",
     '**Expect:** The route of broker-a has "perm":4.',
     '**If not within 2 minutes:**',
     '**Rehearsed:** done in 1.2 s',
@@ -172,14 +172,12 @@ test('every mqadmin command in a plan or check exists and is given valid options
   }
 });
 
-test('the downtime is the boldest line of a dry run, and the page plays down the path of mqadmin', async () => {
+test('the conclusion is the boldest line of a dry run, and the page plays down the path of mqadmin', async () => {
   const paths = ['two-hosts-with-accounts', 'new-controllers'];
   const { runbook } = await runbookFor({ paths, plan: 'cluster-to-controller-mode', to: '5.3.1' });
   const page = renderRunbookHtml({ ...runbook, advice: 'Use another release.' });
-  assert.match(
-    page.match(/(?<=class="verdict">).*/g)!.join('\n'),
-    /^broker-a: writes stop at step 9 and resume at step 19\.[^\n]*$/,
-  );
+  assert.match(page.match(/(?<=class="verdict">).*/g)!.join('\n'), /^Go ahead only after[^\n]*$/);
+  assert.match(page, /<p>broker-a: writes stop at step 9 and resume at step 19\./);
   assert.match(page, /<pre><small>JAVA_HOME=[^<]*\/bin\/<\/small><b>mqadmin clusterList /);
   assert.match(page, /In the folder where the host has start-broker\.sh \(\S+ in your files\):/);
 });

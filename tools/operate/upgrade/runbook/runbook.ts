@@ -1,6 +1,7 @@
 import { t, translated } from '../../../base/text/language.ts';
 import type { PlanAction, PlanVerb } from '../../../lab/upgrade/action.ts';
 import type { Assessment } from '../rehearsal/assessment.ts';
+import { type Conclusion, conclusionOf, type RehearsalOutcome } from '../rehearsal/conclusion.ts';
 import { type OperatorCheck, stepCheckBuilderFor } from './checks.ts';
 import type { Instruction, InstructionPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import type { Masters, ScriptStep } from '../../../lab/upgrade/script.ts';
@@ -25,6 +26,7 @@ import { secondsText } from '../../../base/text/units.ts';
 export interface Runbook extends Assessment {
   readonly title: string;
   readonly about: string;
+  readonly conclusion: Conclusion;
   /** The release names shown to the operator. */
   readonly from: string;
   readonly to: string;
@@ -75,6 +77,7 @@ export interface RunbookInput {
   /** Null after a dry run. */
   readonly rehearsed: {
     readonly steps: PlanResult['steps'];
+    readonly outcome: RehearsalOutcome;
     readonly lines: readonly string[];
     readonly scope?: readonly string[];
   } | null;
@@ -91,6 +94,7 @@ export function runbookOf({ plan, files, masters, assessment, rehearsed }: Runbo
     ...assessment,
     title,
     about,
+    conclusion: conclusionOf(assessment, rehearsed?.outcome ?? 'not run'),
     from: `${releaseOf(files.from)}${isReleaseAssumed(files.from) ? t` (assumed)` : ''}`,
     to: releaseOf(files.to),
     scope: rehearsed?.scope ?? [],

@@ -142,6 +142,7 @@ interface Upgrade {
 /** `advice` is the verdict on the release. */
 type Assessed = RunbookSections & {
   readonly advice?: string | null;
+  readonly isAdvisedAgainst?: boolean;
   readonly fixFirst?: readonly string[];
   readonly outages?: readonly Outage[];
 };
@@ -219,7 +220,9 @@ export function stepsOf(
       preparation: around.preparation.flatMap(({ hand }) => hand.map(stored)),
       beforeRollback: around.beforeRollback.map(stored),
       cleanup: around.cleanup.map(stored),
-      warnings: [...around.dangers, ...(around.advice?.startsWith('Do not ') ? [around.advice] : [])].map(displayText),
+      warnings: [...around.dangers, ...around.risks, ...(around.isAdvisedAgainst ? [around.advice!] : [])].map(
+        displayText,
+      ),
       decisions: around.decisions.map(displayText),
       fixFirst: (around.fixFirst ?? []).map(displayText),
       rollbackWarnings: around.backWarnings.map(({ instruction, steps }) => ({

@@ -5,6 +5,8 @@ import { test } from 'node:test';
 import { projectRoot } from '../../../base/paths/project-root.ts';
 import { inLanguage, translationsOf } from '../../../base/text/language.ts';
 import { type PlanStep, planNames, readPlan } from '../../../lab/upgrade/plan-file.ts';
+import { knownIssues } from '../../../model/known-issues/known-issue.ts';
+import { rules } from '../../doctor/rules/index.ts';
 import { renderMarkdown } from '../runbook/runbook-markdown.ts';
 import { runbookFor } from './cases.fixture.ts';
 import { dryRunOf } from './dry-run.fixture.ts';
@@ -34,9 +36,19 @@ const ofPlans = planNames()
   .flatMap(({ title, about, stages }) => [title, about, stages.map((stage) => [stage.title, stage.steps.map(proseOf)])])
   .flat(4)
   .filter((text) => typeof text === 'string');
+/** A runbook can name any issue, and gives the details of those that lose messages, stop a group or affect a rollback. */
+const ofIssues = knownIssues()
+  .flatMap(({ title, usage, trigger, harm, avoid, hits }) => {
+    const details =
+      harm === 'lost' || harm === 'stopped' || hits.during === 'way-back'
+        ? [avoid?.text, ...Object.values(avoid?.procedures ?? {})]
+        : [];
+    return [title, trigger, usage?.condition, usage?.effect].concat(details);
+  })
+  .filter((text) => text !== undefined);
 
-test('every marked text and all prose of the plans has a translation, and every translation is in use', () => {
-  const wanted = new Set([...marked, ...ofPlans]);
+test('every marked text, plan, known issue and rule title has a translation, and every translation is in use', () => {
+  const wanted = new Set([...marked, ...ofPlans, ...ofIssues, ...rules.map(({ title }) => title)]);
   assert.deepEqual(
     [...wanted].filter((key) => !chinese.has(key)),
     [],
@@ -61,13 +73,11 @@ test('the Chinese runbook has the commands of the English one on every platform'
   }
 });
 
-test('--language leaves no English sentence in the steps and the rollback', async () => {
-  const { written } = await dryRunOf(nightSite(), { language: 'zh-CN' });
-  const [, steps] = String(written.get('runbook.md')).split('## 维护窗口');
-  // Known issues, which are listed before the rollback, are not translated.
-  const prose = steps!
-    .replace(/### 本次升级引入的已知问题\n(- .*\n)+|### 回滚可能[^]*<details>/g, '')
-    .replaceAll(/^```\w[^]*?^```|"[^"\n]*"/gm, '');
-  assert.equal(prose.match(/\b[a-z]+ [a-z]+ [a-z]+\b/gi), null);
-  assert.match(String(written.get('runbook.html')), /lang="zh-CN"[^]*<a href="#rollback">回滚/);
+test('--language leaves no English sentence in a runbook, other than the details that it quotes from the doctor', async () => {
+  for (const more of [{}, { to: '5.5.1' }, { from: '4.9.7', to: '5.3.3', configure: ['minInSyncReplicas=5'] }]) {
+    const { written } = await dryRunOf(nightSite(), { language: 'zh-CN', ...more });
+    const prose = String(written.get('runbook.md')).replaceAll(/^```\w[^]*?^```|"[^"\n]*"|（英文）：.*/gm, '');
+    assert.deepEqual(prose.match(/.{0,20}\b[a-z]+ [a-z]+ [a-z]+\b.{0,40}/gi), null);
+    assert.match(String(written.get('runbook.html')), /lang="zh-CN"[^]*<a href="#rollback">回滚/);
+  }
 });

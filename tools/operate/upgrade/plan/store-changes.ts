@@ -1,0 +1,72 @@
+// Finds the settings and steps of a plan that would damage the data in a store.
+import {
+  type StoreHazard,
+  type UnsafeStoreChange,
+  unsafeStoreChanges,
+} from '../../../../reference-impl/config/keys/store-changes.ts';
+import { t } from '../../../base/text/language.ts';
+import type { Target } from '../../../lab/targets/target.ts';
+import type { Condition } from '../../../lab/upgrade/conditions/condition.ts';
+import { ConfFile } from '../../../model/deployment/conf-file.ts';
+import { type ConfLines, confLinesAtLastStart, type PlannedFiles } from './new-files.ts';
+import { stepsOn } from './steps-on.ts';
+
+export const hazardTexts = (): Readonly<Record<StoreHazard, string>> => ({
+  'log truncated': t`Recovery would erase the commit log from the first message that lacks the expected property.`,
+  'log unreadable': t`The broker could not load the commit log.`,
+  'files unreadable': t`The broker would reject or misread the existing queue, index or timer files.`,
+  'data hidden': t`The broker could miss existing queues, keys, topics or consumer offsets.`,
+  'pending messages': t`Pending messages could be delivered wrongly, or never.`,
+});
+
+/** Compares a file with other lines. One release reads both, because the doctor reports what a release changes. */
+export function unsafeChangesOf({ facts }: ConfFile, lines: ConfLines, { rocketmq }: Target): UnsafeStoreChange[] {
+  const valuesOf = (pairs: ConfLines) => {
+    const file = new ConfFile({ ...facts, pairs, version: rocketmq ?? facts.version });
+    return (key: string) => (file.keys.has(key) ? file.text(key) : '');
+  };
+  return unsafeStoreChanges(valuesOf(facts.pairs), valuesOf(lines));
+}
+
+/** A new replica gets only the log, with its pending messages, and builds all other files itself. */
+const ofCopiedLog: ReadonlySet<StoreHazard> = new Set(['log truncated', 'log unreadable', 'pending messages']);
+
+export function storeChangeDangers({
+  members,
+  script,
+  serverOf,
+  to,
+}: PlannedFiles & { readonly to: Target }): string[] {
+  const brokers = members.filter((member) => member.role === 'broker' && serverOf(member) !== null);
+  const found = brokers.flatMap((member) => {
+    const verbs = stepsOn(script, member).map(({ action }) => action.verb);
+    if (verbs.includes('clear') && !verbs.includes('copy') && !verbs.includes('seed')) return [];
+    const lines = confLinesAtLastStart(script, member, serverOf(member)!.file);
+    const writers = member.joins ? brokers.filter(({ group, joins }) => group === member.group && !joins) : [member];
+    return writers
+      .flatMap((writer) => unsafeChangesOf(serverOf(writer)!.file, lines, to))
+      .filter(({ hazard }) => !member.joins || ofCopiedLog.has(hazard))
+      .map((change) => ({ change, name: member.labels.name }));
+  });
+  return Array.from(Map.groupBy(found, ({ change }) => JSON.stringify(change)).values(), (same) => {
+    const { key, from, to: value, hazard } = same[0]!.change;
+    const names = [...new Set(same.map(({ name }) => name))].join(', ');
+    return t`Do not begin yet: ${names} would start with ${key}=${value} on data that was written with ${from}. ${hazardTexts()[hazard]} Keep the old value, and rehearse again.`;
+  });
+}
+
+/** A plan drains a store to discard it. Users' plans can be copies from before `nothing pending` existed. */
+export function pendingMessageDangers({ script }: PlannedFiles): string[] {
+  const groupsAwaiting = (condition: Condition) =>
+    new Set(
+      script.flatMap(({ action, before, after, groups }) =>
+        [action.of, ...before, ...after].includes(condition) ? groups : [],
+      ),
+    );
+  const checked = groupsAwaiting('nothing pending');
+  const groups = [...groupsAwaiting('drained')].filter((group) => !checked.has(group));
+  if (groups.length === 0) return [];
+  return [
+    t`Do not begin yet: the plan waits for the consumers of ${groups.join(', ')}, but not for delayed messages, retries and open transactions, which would be lost with the store. Add the step "wait: nothing pending" before "wait: drained", and rehearse again.`,
+  ];
+}

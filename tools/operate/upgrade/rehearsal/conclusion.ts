@@ -1,0 +1,34 @@
+import { t } from '../../../base/text/language.ts';
+import type { Assessment } from './assessment.ts';
+
+/** Whether to carry out a runbook. */
+export interface Conclusion {
+  readonly kind: 'go ahead' | 'after changes' | 'do not';
+  readonly text: string;
+  /** What has to be done first. */
+  readonly changes: readonly string[];
+}
+
+/** `lossy`: the steps passed, but the failover or the disconnection after them lost messages. */
+export type RehearsalOutcome = 'not run' | 'unfinished' | 'failed' | 'lossy' | 'passed';
+
+type Facts = Pick<Assessment, 'dangers' | 'risks' | 'fixFirst' | 'decisions' | 'isAdvisedAgainst' | 'ownServer'>;
+
+export function conclusionOf(facts: Facts, outcome: RehearsalOutcome): Conclusion {
+  const { dangers, risks, fixFirst, decisions, isAdvisedAgainst, ownServer } = facts;
+  const doNot = (text: string): Conclusion => ({ kind: 'do not', text, changes: [] });
+  if (outcome === 'failed') return doNot(t`Do not go ahead: the rehearsal failed.`);
+  if (isAdvisedAgainst) return doNot(t`Do not go ahead with this release: see the release advice.`);
+  const isUnproven = outcome === 'not run' || outcome === 'unfinished' || ownServer !== null;
+  const changes = [
+    dangers.length > 0 && t`Resolve each warning about your files or the plan.`,
+    fixFirst.length > 0 && t`Fix the errors that your files already have.`,
+    decisions.length > 0 && t`Settle the open decisions.`,
+    risks.length > 0 && t`Apply the workarounds for the known issues that this upgrade adds, or accept those risks.`,
+    outcome === 'lossy' && t`Prevent the loss that the trial failover showed, or accept it.`,
+    isUnproven && t`Rehearse all steps on Apache RocketMQ.`,
+  ].filter((change) => change !== false);
+  return changes.length === 0
+    ? { kind: 'go ahead', text: t`Go ahead: the rehearsal passed, and nothing is left to fix or decide.`, changes }
+    : { kind: 'after changes', text: t`Go ahead only after these changes:`, changes };
+}
