@@ -14,7 +14,7 @@ test('consume queues that do not match the commit log get a procedure to back up
   const text = incidentText(await explain([logs], '5.3.3'));
   assert.match(text, /^Symptom: A consume queue does not match the commit log/);
   assert.match(text, /Procedure rebuild-queues: [^.]+\. Tested only for fixed roles /);
-  assert.match(text, /cp -aL .*\n.*\n +rm -rf "\$STORE\/consumequeue" "\$STORE\/checkpoint" &&/);
+  assert.match(text, /cp -aL .*\n.*\n +rm -f "\$STORE\/checkpoint" &&\n.*\n +find "\$STORE\/consumequeue\/" .* rm -r /);
   assert.doesNotMatch(text, /commitLogRecoverMaxNum/);
   assert.match(incidentText(await explain([logs], '5.5.1')), /commitLogRecoverMaxNum=/);
 });

@@ -79,7 +79,7 @@ test('a step has its precondition, downtime, host, commands, expectation, remedy
     '**If not within 2 minutes:**',
     '**Rehearsed:** done in 1.2 s',
   ]);
-  assertOrder(page, ['**One step failed.**', 'failed after 1.2 s: it grows']);
+  assertOrder(page, ['**Do not go ahead: the rehearsal failed.**', 'One step failed.', 'failed after 1.2 s: it grows']);
 });
 
 test('a rollback is suggested only while it is possible, and its entries are named after what they do', async () => {
