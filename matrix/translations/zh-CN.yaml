@@ -11,8 +11,6 @@
   "复制用户到"
 "Copy rules to":
   "复制权限规则到"
-"Repeat this until it shows the java process, which must have {0}/ in its class path:":
-  "重复执行，直到输出中出现 java 进程；它的类路径必须包含 {0}/："
 "What starts {0} after a reboot? {1} has no WantedBy in [Install], so enabling it has no effect.":
   "主机重启后由谁启动 {0}？{1} 的 [Install] 中没有 WantedBy，因此启用该单元不起作用。"
 "every broker in this step has built its queues from its commit log":
@@ -871,6 +869,8 @@
   "此时一次主备切换就可能删除所有 Topic"
 "Make consumers ignore duplicate messages.":
   "请让消费者忽略重复的消息。"
+"Repeat the last command until it shows the java process, which must have {0}/ in its class path.":
+  "重复执行最后一条命令，直到输出中出现 java 进程；它的 classpath 必须包含 {0}/。"
 "every server in this step has exited":
   "本步骤的每个服务都已退出"
 "every server in this step has exited on its own, or does not respond":

@@ -39,9 +39,11 @@ export function systemdPlatform(server: DeployedServer, given: HostLaunch, conte
     home === null
       ? []
       : [
-          // With Type=simple, `start` returns before the script has started Java.
-          textPart(t`Repeat this until it shows the java process, which must have ${home}/ in its class path:`),
           query('status', '--no-pager', '-l', unit.name),
+          // With Type=simple, `start` returns before the script has started Java.
+          textPart(
+            t`Repeat the last command until it shows the java process, which must have ${home}/ in its class path.`,
+          ),
         ];
   const raise = [
     textPart(

@@ -52,7 +52,10 @@ test('the last step waits for the queues of a new replica', () => {
 });
 
 test('the unit of a new replica is enabled, and disabled by the rollback', () => {
-  assert.match(plain, /has no WantedBy[^]*systemctl enable --now mq\n```[^]*systemctl disable --now mq/);
+  assert.match(
+    plain,
+    /has no WantedBy[^]*systemctl enable --now mq [^]*until it shows the java process[^]*systemctl disable --now mq/,
+  );
 });
 
 test('the log and the epochs are copied between the paths that the files name', async () => {
