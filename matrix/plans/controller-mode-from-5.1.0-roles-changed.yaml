@@ -33,6 +33,11 @@ stages:
           - 'Back up the controller''s data to a new folder:'
           - { run: [mkdir, '{store}.kept'] }
           - { run: [cp, -a, '{store}/.', '{store}.kept/'] }
+        rollback:
+          do: set backup aside
+          hand:
+            - 'Rename the backup, so that another attempt can make its own:'
+            - { run: [mv, -T, --backup=numbered, '{store}.kept', '{store}.rolled-back'] }
       - do: { clear: { except: [] } }
         on: controllers
         requirement: CTL-UPG-09

@@ -38,9 +38,12 @@ stages:
           - 'Back up the controller''s data to a new folder:'
           - { run: [mkdir, '{store}.kept'] }
           - { run: [cp, -a, '{store}/.', '{store}.kept/'] }
+        # The backup is not restored: it lacks the elections since, and brokers ignore roles from an older epoch.
         rollback:
-          do: { copy: { from: kept } }
-          hand: ['Empty {store}, and restore the backup:', { run: [cp, -a, '{store}.kept/.', '{store}/'] }]
+          do: set backup aside
+          hand:
+            - 'Rename the backup, so that another attempt can make its own:'
+            - { run: [mv, -T, --backup=numbered, '{store}.kept', '{store}.rolled-back'] }
       - do: { set: { controllerDLegerPeers: '{peers}' } }
         on: controllers
         requirement: CTL-CFG-03

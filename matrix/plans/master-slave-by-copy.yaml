@@ -52,6 +52,11 @@ stages:
           - { run: [mkdir, '{store}.kept'] }
           - { run: [cp, -a, '{store}/.', '{store}.kept/'] }
           - 'If storePathCommitLog is outside the store, back up the commit log too.'
+        rollback:
+          do: set backup aside
+          hand:
+            - 'Rename the backup, so that another attempt can make its own:'
+            - { run: [mv, -T, --backup=numbered, '{store}.kept', '{store}.rolled-back'] }
       - do: { clear: { except: [] } }
         on: slaves
         requirement: CTL-UPG-03

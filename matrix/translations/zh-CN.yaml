@@ -339,14 +339,6 @@
   "被替换后很快再次当选的 Master 可能确认其间已被截断的消息。"
 "After you have elected another master, wait longer than slaveTimeout (3 seconds by default) before you elect the old one again.":
   "选举另一个 Master 之后，等待超过 slaveTimeout（默认 3 秒）再选回原 Master。"
-"Releases before 5.1.0 cannot read a message whose retry topic has a name longer than 127 characters. A downgraded broker truncates its commit log at the first such message.":
-  "5.1.0 之前的版本无法读取重试 Topic 名称超过 127 个字符的消息。降级后的 Broker 会在第一条这样的消息处截断 CommitLog。"
-"Before you roll back, run mqadmin topicList and look for %RETRY% topics with such long names. If there are any, stay on 5.1.0 or later.":
-  "回滚之前，运行 mqadmin topicList，查找名称这么长的 %RETRY% Topic。如果存在，请留在 5.1.0 或之后的版本。"
-"A broker that is downgraded to 4.x does not deliver pending timer messages, and does not redeliver unacknowledged POP messages.":
-  "降级到 4.x 的 Broker 不会投递未到期的定时消息，也不会重新投递未确认的 POP 消息。"
-"Wait until no such messages are pending. If you must roll back sooner, you can still recover them by upgrading again before they expire (fileReservedTime).":
-  "请等到不再有这类待处理的消息。如果必须提前回滚，只要在它们过期（fileReservedTime）之前再次升级，仍可恢复。"
 "With transientStorePoolEnable, a master acknowledges messages but delivers none of them, and loses them when it stops.":
   "开启 transientStorePoolEnable 后，Master 确认消息却不投递，并在停止时丢失它们。"
 "Set transientStorePoolEnable=false.":
@@ -571,8 +563,6 @@
   "主备切换后，最后几秒的定时消息会被再次投递，已撤回的也可能被投递。"
 "A transactional message is delivered twice if its producer's commit races with a check.":
   "如果生产者的提交与回查同时发生，事务消息会投递两次。"
-"After a downgrade to a release before 5.1.0, the broker repeats the transaction check (checkLocalTransaction) for recently finished transactions. If a producer commits again, the message is delivered twice.":
-  "降级到 5.1.0 之前的版本后，Broker 会对刚结束的事务再次回查（checkLocalTransaction）。如果生产者再次提交，消息会投递两次。"
 "With a disappearTimeAfterStart of 2 minutes or more, a restarted broker drops out of the routes until that time has passed.":
   "disappearTimeAfterStart 为 2 分钟或更长时，重启后的 Broker 会从路由中消失，直到这段时间结束。"
 "When a controller's clock is set forward, it considers healthy brokers dead and elects new masters.":
@@ -867,8 +857,6 @@
   "有 Topic 设置了消息类型（Proxy 对顺序、定时和事务消息有此要求）"
 "one failover can then remove all topics":
   "此时一次主备切换就可能删除所有 Topic"
-"Make consumers ignore duplicate messages.":
-  "请让消费者忽略重复的消息。"
 "Repeat the last command until it shows the java process, which must have {0}/ in its class path.":
   "重复执行最后一条命令，直到输出中出现 java 进程；它的 classpath 必须包含 {0}/。"
 "every server in this step has exited":
@@ -1147,6 +1135,120 @@
   "请重新启动它。"
 "Step {0} was run for {1} out of order.":
   "第 {0} 步在 {1} 上未按顺序执行。"
+"Check for leftovers of an earlier attempt":
+  "检查上一次尝试的遗留文件"
+"Writes have been forbidden for 30 s.":
+  "禁止写入已满 30 秒。"
+"{0} (if you have started step {1})":
+  "{0}（如果已开始第 {1} 步）"
+"This must print nothing. If it names a file, the broker has been in controller mode before, and the upgrade could erase its commit log. In that case, first rename the files, as the rollback does under \"Set aside the files of controller mode\":":
+  "这条命令不应有任何输出。如果列出了文件，说明该 Broker 曾以 Controller 模式运行，升级可能清空它的 CommitLog。此时请先按回滚中“移走 Controller 模式的文件”一项重命名这些文件："
+"The rollback makes {0} the master of {1} again. Messages that it has not copied from a later master are lost, so stop no broker before the entry \"{2}\".":
+  "回滚会让 {0} 重新成为 {1} 的 Master。它尚未从后来的 Master 复制的消息会丢失，因此在完成“{2}”一项之前，不要停止任何 Broker。"
+"Set aside the backup of":
+  "移走备份："
+"Skip this entry if mqadmin getSyncStateSet shows MasterEpoch 1: no failover has happened.":
+  "如果 mqadmin getSyncStateSet 显示 MasterEpoch 为 1，说明没有发生过故障切换，请跳过本项。"
+"Skip this entry if {0} is the master.":
+  "如果 {0} 就是 Master，请跳过本项。"
+"Skip this entry if the group has never started in controller mode, or if no controller runs.":
+  "如果该组从未以 Controller 模式启动，或者没有 Controller 在运行，请跳过本项。"
+"Press Enter when steps {0} to {1} are done: follow cannot observe them.":
+  "完成第 {0} 至 {1} 步后按回车：follow 无法观察到这些步骤。"
+"Steps {0} to {1} of {2}{3}{4}":
+  "第 {0} 至 {1} 步，共 {2} 步{3}{4}"
+"The controllers have a record from an earlier attempt, and the stores may have its epochs, with which a slave can erase its commit log. First carry out \"Set aside the files of controller mode\" and the entry after it, from the rollback in the runbook.":
+  "Controller 中还有上一次尝试的记录，存储目录中也可能留有当时的 epoch，这会导致 Slave 清空自己的 CommitLog。请先执行操作手册回滚部分的“移走 Controller 模式的文件”及其下一项。"
+"WARNING: This runbook is from an older version of Switchlab. Its rollback is unsafe after a failover, and leaves files with which another upgrade can erase a commit log. Run rehearse --dry-run on your files from before the upgrade, and roll back with the new runbook.":
+  "警告：这份操作手册由旧版 Switchlab 生成。它的回滚在故障切换之后并不安全，而且会留下一些文件，使再次升级可能清空 CommitLog。请用升级前的文件运行 rehearse --dry-run，并按新的操作手册回滚。"
+"First check that":
+  "请先确认："
+"producers may still have their old routes":
+  "生产者可能仍在使用旧的路由"
+"Do not continue: {0} still runs with the release or the settings of the upgrade. Stop it, revert its files as the runbook says, and start it again.":
+  "不要继续：{0} 仍在使用升级后的版本或配置。请停止它，按操作手册还原它的文件，然后重新启动。"
+"Do not continue: the commit log of {0} had reached {1} before it stopped, and ends at {2} now. If it stays shorter, stop the broker, delete nothing, and check that it has its own store.":
+  "不要继续：{0} 的 CommitLog 在停止前已到达 {1}，现在却止于 {2}。如果它一直偏短，请停止该 Broker，不要删除任何内容，并检查它使用的是否是自己的存储目录。"
+"Press Enter when that is done: follow cannot observe it.":
+  "完成后按回车：follow 无法观察到这一项。"
+"Stop no broker: the rollback makes {0} the master again, but another replica is the master now. A runbook from this version of Switchlab has the entries that elect {1} first.":
+  "不要停止任何 Broker：回滚会让 {0} 重新成为 Master，但当前的 Master 是另一个副本。本版 Switchlab 生成的操作手册包含先选举 {1} 的步骤。"
+"Waiting until {0} responds or has stopped. follow --back without --live prints the rollback without checks.":
+  "正在等待 {0} 响应或停止。不带 --live 的 follow --back 会列出回滚步骤，但不做检查。"
+"Left out, because the controllers have no leader: {0}.":
+  "Controller 没有 Leader，因此已跳过：{0}。"
+"Assuming that this was done: {0}.":
+  "假定这一项已完成：{0}。"
+"Done: {0}.":
+  "已完成：{0}。"
+"{0} has the brokerId {1}.":
+  "{0} 的 brokerId 是 {1}。"
+"Do not begin \"{0}\" yet":
+  "暂时不要开始“{0}”"
+"Waiting for \"{0}\"":
+  "正在等待“{0}”"
+"If you have done and verified this entry yourself, type skip. follow --back without --live prints the remaining entries.":
+  "如果你已自行完成并核实了这一项，请输入 skip。不带 --live 的 follow --back 会列出其余各项。"
+"Undo steps {0} to {1}{2}":
+  "撤销第 {0} 至 {1} 步{2}"
+", as far as you have run them":
+  "（仅限已执行的部分）"
+"The operator skipped the checks of \"{0}\".":
+  "操作员跳过了“{0}”的检查。"
+"the rollback is complete":
+  "回滚即告完成"
+"The rollback is complete. For another attempt, run follow without --back.":
+  "回滚已完成。如需再次尝试，请运行不带 --back 的 follow。"
+"The rollback makes {0} ({1}) the master again, so it must be the master before any broker of {2} stops. After a failover, every replica must be an InSyncReplica: start those that are stopped.":
+  "回滚会让 {0}（{1}）重新成为 Master，因此在停止 {2} 的任何 Broker 之前，它必须已经是 Master。发生过故障切换时，每个副本都必须是 InSyncReplica：请启动已停止的副本。"
+"The last command shows {0}. Repeat them until its commitLogMaxOffset is at least that of the others:":
+  "最后一条命令查询的是 {0}。重复执行这些命令，直到它的 commitLogMaxOffset 不小于其他副本："
+"Elect {0}. If getSyncStateSet lists {1} with another brokerId, use that after -b:":
+  "选举 {0}。如果 getSyncStateSet 显示 {1} 的 brokerId 是其他值，请在 -b 后使用该值："
+"Wait until the other replicas follow {0}. Restart one that has not done so after a minute:":
+  "等待其他副本跟随 {0}。一分钟后仍未跟随的副本需要重启："
+"Find the master of {0}":
+  "确定 {0} 的 Master"
+"Forbid writes to every replica of {0}":
+  "禁止写入 {0} 的所有副本"
+"Wait until {0} has every message":
+  "等待 {0} 复制完所有消息"
+"Make {0} the master again":
+  "让 {0} 重新成为 Master"
+"Wait for the slaves of {0}":
+  "等待 {0} 的 Slave"
+"The controllers would otherwise elect only the old broker ids. If they answer that the group is still alive, although all its brokers have left controller mode, add -l.":
+  "否则 Controller 只会选举旧的 Broker ID。如果该组的所有 Broker 都已退出 Controller 模式，而 Controller 仍答复该组存活，请加上 -l。"
+"Set aside the files of controller mode in {0}":
+  "移走 Controller 模式的文件：{0}"
+"{0} must be running outside controller mode. Rename its epoch file and broker id, with which another upgrade could erase its commit log:":
+  "{0} 必须正以非 Controller 模式运行。重命名它的 epoch 文件和 Broker ID 文件，否则再次升级可能清空它的 CommitLog："
+"Remove {0} from the controllers":
+  "从 Controller 中移除 {0}"
+"Run in the broker's container: {0}":
+  "在该 Broker 的容器中运行：{0}"
+"Run this as the broker's user, in its working folder:":
+  "以运行该 Broker 的用户身份，在它的工作目录中执行："
+"writes have been forbidden for 30 s, so that producers have refreshed their routes":
+  "禁止写入已满 30 秒，生产者已刷新路由"
+"Rename the backup, so that another attempt can make its own:":
+  "重命名备份，以便再次尝试时重新备份："
+"Releases before 5.1.0 cannot read a message whose retry topic has a name longer than 127 characters. A downgraded broker truncates its commit log at the first such message.":
+  "5.1.0 之前的版本无法读取重试 Topic 名称超过 127 个字符的消息。降级后的 Broker 会从第一条这样的消息处截断 CommitLog。"
+"Before you roll back, run mqadmin topicList and look for %RETRY% topics with such long names. If there are any, stay on 5.1.0 or later.":
+  "回滚之前，请运行 mqadmin topicList，查找名称这么长的 %RETRY% Topic。如果存在，请继续使用 5.1.0 或更高版本。"
+"A broker that is downgraded to 4.x does not deliver pending timer messages, and does not redeliver unacknowledged POP messages.":
+  "降级到 4.x 的 Broker 不会投递尚未到期的定时消息，也不会重新投递未确认的 POP 消息。"
+"Wait until no such messages are pending. If you must roll back sooner, you can still recover them by upgrading again before they expire (fileReservedTime).":
+  "请等到没有这类待处理的消息。如果必须提前回滚，只要在它们过期（fileReservedTime）之前再次升级，仍可找回。"
+"After a downgrade to a release before 5.1.0, the broker repeats the transaction check (checkLocalTransaction) for recently finished transactions. If a producer commits again, the message is delivered twice.":
+  "降级到 5.1.0 之前的版本后，Broker 会对最近结束的事务再次回查（checkLocalTransaction）。如果生产者再次提交，消息会被投递两次。"
+"Make consumers ignore duplicate messages.":
+  "请让消费者忽略重复的消息。"
+"Do not continue: {0} has been in controller mode before, so this upgrade can erase the commit log of a slave. Rehearse again: the new runbook checks for that, and has the remedy.":
+  "不要继续：{0} 曾以 Controller 模式运行，因此本次升级可能清空 Slave 的 CommitLog。请重新演练：新的操作手册会检查这一点，并给出处理方法。"
+"{0} is not known to run outside controller mode, so it may still need its epoch file.":
+  "无法确认 {0} 正以非 Controller 模式运行，它可能仍需要自己的 epoch 文件。"
 "Undo step {0}{1}":
   "撤销第 {0} 步{1}"
 ", if you have run it":
@@ -1341,8 +1443,6 @@
   "回滚之前：{0}"
 "For another attempt, run follow again. {0}":
   "如需再次尝试，请重新运行 follow。{0}"
-"Undo step {0}{1}:":
-  "撤销第 {0} 步{1}："
 "Unless the step itself has failed, first check that":
   "除非该步骤本身失败，否则先确认："
 "Continue when":
@@ -2273,10 +2373,6 @@
   "{0}：写入在第 {1} 步中断，之后不再恢复。{2}"
 "{0}: writes stop at step {1} and resume at step {2}. Expect {3}.{4}":
   "{0}：写入在第 {1} 步中断，在第 {2} 步恢复。预计 {3}。{4}"
-"The rollback makes {0} the master of {1} again. Messages that it has not copied from a later master are lost. If a failover has happened, stop the writes just before you roll this group back:":
-  "回滚会让 {0} 重新成为 {1} 的 Master。它尚未从后来的 Master 复制的消息会丢失。如果发生过主备切换，请在即将回滚该副本组时停止写入："
-"Wait 30 s. Continue when commitLogMaxOffset of {0} reaches the value that the current master showed a moment earlier.":
-  "等待 30 秒。当 {0} 的 commitLogMaxOffset 达到当前 Master 片刻之前显示的值时再继续。"
 "This risk applies once step {0} has started. {1} {2}":
   "第 {0} 步开始后即有此风险。{1} {2}"
 " (assumed)":

@@ -25,20 +25,25 @@ test('follow can be practised on a local cluster as the manual says, in Chinese'
   await run('doctor', '--live', namesrvAddr, '--save', 'site');
   await succeed('rehearse', 'site', '--goal', 'restart', '--dry-run', '--name', 'practice', '--language', 'zh-CN');
 
-  const follow = run('follow', 'results/practice', '--live', namesrvAddr);
-  running.defer(() => void follow.kill('SIGTERM'));
-  let printed = '';
-  follow.stdout.on('data', (chunk: Buffer) => (printed += String(chunk)));
-  const commands = ['kill broker-a-1', 'start broker-a-1', 'kill broker-a-0', 'start broker-a-0'];
-  for (const [i, command] of commands.entries()) {
-    await until(
-      'follow shows the next step',
-      () => printed,
-      (text) => text.split('，共 4 步').length > i + 1,
-      { deadlineMs: 60_000 },
-    );
-    await cluster(...command.split(' '));
-  }
-  assert.equal((await follow).exitCode, 0, printed);
+  /** Runs each command once `follow` has printed `heading` one more time. */
+  const obey = async (options: readonly string[], heading: RegExp, commands: readonly string[]) => {
+    const follow = run('follow', 'results/practice', '--live', namesrvAddr, ...options);
+    running.defer(() => void follow.kill('SIGTERM'));
+    let printed = '';
+    follow.stdout.on('data', (chunk: Buffer) => (printed += String(chunk)));
+    for (const [i, command] of commands.entries()) {
+      await until(
+        'follow shows the next step',
+        () => printed,
+        (text) => text.split(heading).length > i + 1,
+        { deadlineMs: 60_000 },
+      );
+      await cluster(...command.split(' '));
+    }
+    assert.equal((await follow).exitCode, 0, printed);
+  };
+  const restarts = (...names: string[]) => names.flatMap((name) => [`kill ${name}`, `start ${name}`]);
+  await obey([], /，共 4 步/, restarts('broker-a-1', 'broker-a-0'));
   assert.match(await succeed('follow', 'results/practice', '--back', '--language', 'en'), /Undo step/);
+  await obey(['--back', '--language', 'en'], /Undo step \d:/, restarts('broker-a-0', 'broker-a-1'));
 });

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { createInterface } from 'node:readline';
 import { Option } from 'commander';
 import { type Language, inLanguage, languages, t } from '../base/text/language.ts';
-import { follow, type FollowOptions } from '../operate/upgrade/follow/follow.ts';
+import { follow, followBack, type FollowOptions } from '../operate/upgrade/follow/follow.ts';
 import { progressAfter, readProgress, writeProgress } from '../operate/upgrade/follow/progress.ts';
 import { readRunbook } from '../operate/upgrade/follow/read-runbook.ts';
 import { upgradeRecordMarkdown } from '../operate/upgrade/follow/record.ts';
@@ -38,7 +38,7 @@ const program = createProgram('follow')
     'treat all steps up to this one as done, and continue with the next; 0 starts over',
     (text) => (text === '0' ? 0 : positiveInteger(text)),
   )
-  .option('--back', 'print the rollback from the current step, and exit')
+  .option('--back', 'with --live, guide the rollback and check each entry; otherwise print it, and exit')
   .addOption(
     new Option('--language <language>', "language of follow's own messages (default: that of the runbook)").choices(
       languages,
@@ -64,7 +64,7 @@ async function guide(runbook: StepsFile, runbookFolder: string, { live, done, ba
   const kept = readProgress(folder, total);
   if (done !== undefined && done > total) throw new SetupError(`--done ${done}: the runbook has ${total} steps.`);
   const progress = done === undefined ? kept : progressAfter(kept, done);
-  if (back) {
+  if (back && live === undefined) {
     for (const line of rollbackInstructions(runbook, progress)) print(line);
     return 0;
   }
@@ -86,6 +86,11 @@ async function guide(runbook: StepsFile, runbookFolder: string, { live, done, ba
     say: (atMs, { text }) => print(`${timeText(atMs)} ${text}`),
     save: (now) => writeProgress(folder, now),
   };
+  if (back) {
+    const rollback = await followBack(options).finally(() => keyboard?.close());
+    writeFileSync(path.join(folder, 'record.md'), upgradeRecordMarkdown(runbook, rollback.progress));
+    return rollback.isOver ? 0 : 1;
+  }
   // `--done` with the last step only closes the record.
   const reached = await (done === total ? Promise.resolve(progress) : follow(options)).finally(() => keyboard?.close());
   writeFileSync(path.join(folder, 'record.md'), upgradeRecordMarkdown(runbook, reached));

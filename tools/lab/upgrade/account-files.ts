@@ -28,7 +28,7 @@ export class AccountFiles {
     if (text === null) return `${member.name} has no plain_acl.yml`;
     if (!this.#inactive.has(member)) this.#inactive.set(member, text);
     this.#added ??= { ...newAccount(), accessKey: `${labUser}-added` };
-    write(member, withAccount(text, this.#added));
+    if (!text.includes(this.#added.accessKey)) write(member, withAccount(text, this.#added));
     return `${member.name}: added the account ${this.#added.accessKey}`;
   }
 

@@ -18,6 +18,8 @@ import { offsetsCopyPeriodMs } from './conditions/slave-conditions.ts';
 import { convertStores } from './stores/store-conversion.ts';
 import { untilHolds } from './conditions/until-holds.ts';
 import type { Instruction } from './instructions/instruction.ts';
+import { isTaskNeeded } from './group-record.ts';
+import { inTaskOrder, type RollbackTask, type ScriptRollback } from './rollback-task.ts';
 
 export type PlanEvent = { readonly atMs: number; readonly number: number; readonly load: LoadCounts } & (
   | {
@@ -183,8 +185,17 @@ export class PlanRunner {
   }
 
   async #rollBackStep(step: ScriptStep): Promise<void> {
-    const { number, stage, rollback } = step;
-    if (rollback === null) return;
+    if (step.rollback === null) return;
+    const { site, deadlines } = this.#options;
+    const hasHeld = this.#results.findLast((result) => result.step === step)?.outcome === 'held';
+    for (const entry of inTaskOrder(step.rollback.tasks, step.rollback))
+      if (!('place' in entry)) await this.#rollBackEntry(step, { ...entry, before: hasHeld ? entry.before : [] });
+      else if (await isTaskNeeded(site, entry.onlyIf, entry.master, { deadlineMs: deadlines.online }))
+        await this.#rollBackEntry({ ...step, members: entry.members, groups: [entry.master.group!] }, entry);
+  }
+
+  async #rollBackEntry(step: ScriptStep, rollback: ScriptRollback | RollbackTask): Promise<void> {
+    const { number, stage } = step;
     const startedMs = performance.now();
     const ms = () => performance.now() - startedMs;
     this.#emit({
@@ -194,9 +205,8 @@ export class PlanRunner {
       hand: rollback.hand,
     });
     try {
-      const hasHeld = this.#results.findLast((result) => result.step === step)?.outcome === 'held';
       const deadline = { deadlineMs: this.#options.deadlines.online };
-      for (const condition of hasHeld ? rollback.before : []) await this.#waitFor(step, condition, deadline);
+      for (const condition of rollback.before) await this.#waitFor(step, condition, deadline);
       await this.#perform(step, rollback.action, rollback.after, []);
     } catch (thrown) {
       this.#emit({ kind: 'rollback failed', number, ms: ms(), reason: errorText(thrown) });

@@ -1,5 +1,7 @@
 import { faults, clearAllFaults } from '../faults/faults.ts';
 import { type FaultyServer, faultyProcess } from '../faults/faulty-server.ts';
+import { existsSync } from 'node:fs';
+import { mkdtemp, rename } from 'node:fs/promises';
 import path from 'node:path';
 import { assert } from '../../../reference-impl/base/assert.ts';
 import { maskedSettingValue } from '../../base/secrets.ts';
@@ -24,6 +26,8 @@ import { unconvertStore } from './stores/store-conversion.ts';
 import { roleOf } from './synchronous-replication.ts';
 import type { Masters } from './script.ts';
 import { fillSettings, placeholderValuesOf } from './instructions/placeholders.ts';
+import { electBroker, forgetGroup } from './group-record.ts';
+import { setAsideSuffix, setLeftoversAside } from './stores/leftovers.ts';
 
 export interface ActionContext {
   readonly site: Site;
@@ -82,10 +86,21 @@ export async function runAction(action: PlanAction, member: SiteMember, context:
       return await permit(member, permission.forbid, context);
     case 'allow writes':
       return await permit(member, permission.allow, context);
+    case 'suspend writes':
+      return await changeLive(member, 'brokerPermission', String(permission.forbid), context);
+    case 'elect':
+      await electBroker(site, member);
+      return `${name} was elected`;
+    case 'set leftovers aside':
+      return `${name}: ${await setLeftoversAside(member)} files set aside`;
+    case 'forget group':
+      await forgetGroup(site, member, { deadlineMs: deadlines.online });
+      return `the controllers have forgotten ${member.group}`;
     case 'freeze':
-      return await changeRole(member, 'SLAVE', context);
+      // A broker with id 0 and the role SLAVE in its file does not start.
+      return await changeLive(member, 'brokerRole', 'SLAVE', context);
     case 'unfreeze':
-      return await changeRole(member, roleOf(prepared.config), context);
+      return await changeLive(member, 'brokerRole', roleOf(prepared.config), context);
     case 'add accounts':
       return site.accountFiles.addAccount(member);
     case 'copy accounts':
@@ -100,6 +115,11 @@ export async function runAction(action: PlanAction, member: SiteMember, context:
       return `${name}: ${await seedStore(member, await site.servingMaster(member.group!))} files copied`;
     case 'keep':
       return `${name}: ${await copyFiles(storeOfStopped(member), keptStore(member))} files backed up`;
+    case 'set backup aside': {
+      const { root } = keptStore(member);
+      if (existsSync(root)) await rename(root, await mkdtemp(root + setAsideSuffix));
+      return `${name}: backup set aside`;
+    }
     case 'unconvert':
       await unconvertStore(member);
       return `${name}: restored the old store`;
@@ -134,13 +154,13 @@ async function permit(member: SiteMember, brokerPermission: number, { site }: Ac
   return `${name}: brokerPermission=${brokerPermission}`;
 }
 
-/** Changes the role of the running process only. A broker with id 0 and the role SLAVE in its file does not start. */
-async function changeRole(member: SiteMember, role: string, { site }: ActionContext): Promise<string> {
+/** Changes a setting of the running process only. */
+async function changeLive(member: SiteMember, key: string, value: string, { site }: ActionContext): Promise<string> {
   const { prepared, address, name } = member;
   if (!isRunning(member)) return `${name} is not running`;
-  await site.operator.updateConfig('broker', address, 'brokerRole', role);
+  await site.operator.updateConfig('broker', address, key, value);
   prepared.reconfigure({ config: prepared.config });
-  return `${name}: brokerRole=${role}`;
+  return `${name}: ${key}=${value}`;
 }
 
 async function copy(

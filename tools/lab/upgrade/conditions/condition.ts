@@ -11,6 +11,7 @@ export const conditionMeanings = () =>
     'not online': t`no NameServer lists a broker of the group`,
     'another serves': t`another server of the same kind responds`,
     'writes forbidden': t`no NameServer has a writable queue of the group in its routes`,
+    'routes refreshed': t`writes have been forbidden for 30 s, so that producers have refreshed their routes`,
     'not written': t`the master's commit log has not grown for a while`,
     acknowledged: t`the group acknowledges new messages`,
     'nothing pending': t`the master holds no delayed message, retry, timer message or open transaction`,

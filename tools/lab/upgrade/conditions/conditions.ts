@@ -56,6 +56,19 @@ const checks: Record<Condition, Check> = {
   'not online': shared('not online'),
   'another serves': shared('another serves'),
   'writes forbidden': shared('writes forbidden'),
+  'routes refreshed': ({ load, groups, memory }) => {
+    const isBusy = (group: string) => {
+      const value = acknowledgedIn(load, group);
+      if (memory.get(group)?.value !== value) memory.set(group, { value, sinceMs: Date.now() });
+      return Date.now() - memory.get(group)!.sinceMs < quietMs;
+    };
+    return resultWith(
+      groups
+        .filter(isBusy)
+        .map((group) => `${group} still acknowledges messages`)
+        .join('; '),
+    );
+  },
   'not written': async (context) => {
     const { site, groups } = context;
     const snapshot = await site.observer.snapshot(sourcesOf('not written'));

@@ -54,6 +54,8 @@ export interface PlatformOperations {
   readonly withholdGuesses?: (parts: readonly InstructionPart[]) => InstructionPart[];
   /** Absent if the server runs directly on the host and uses host paths. */
   hostPath?(folder: string): HostPath;
+  /** Runs a command in the server's running container. Absent if there is none, or no command is known to reach it. */
+  readonly inContainer?: (argv: readonly string[]) => InstructionPart[];
 }
 
 export interface HostServer {

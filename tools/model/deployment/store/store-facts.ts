@@ -37,6 +37,8 @@ export interface BrokerStore extends StoredEpochs {
   readonly damagedTables: readonly DamagedTable[];
   readonly hasTopicAttributes: boolean;
   readonly hasRocksDbQueues: boolean;
+  /** The configured epoch and identity files that lie outside the store, and that a copy of it therefore lacks. */
+  readonly unreadFiles?: readonly string[];
 }
 
 export interface ControllerStore {
@@ -59,10 +61,16 @@ export function readBrokerStore(
     const below = path.posix.relative(places.root, place);
     return path.join(folder, place === '' || /^(\.\.|$)/.test(below) ? name : below);
   };
+  const outside = [places.epochs, places.identity].filter(
+    (place) => path.isAbsolute(place) && path.posix.relative(places.root, place).startsWith('..'),
+  );
+  const isCopy = path.relative(places.root, folder) !== '';
+  const located = (place: string, name: string) => (!isCopy && outside.includes(place) ? place : moved(place, name));
   return {
     path: folder,
-    identity: readIdentity(moved(places.identity, 'brokerIdentity')),
-    ...readEpochs(moved(places.epochs, 'epochFileCheckpoint')),
+    ...(isCopy && outside.length > 0 && { unreadFiles: outside }),
+    identity: readIdentity(located(places.identity, 'brokerIdentity')),
+    ...readEpochs(located(places.epochs, 'epochFileCheckpoint')),
     damagedTables: readTables(folder),
     hasTopicAttributes: hasTopicAttributes(folder),
     dledgerFolder: readdirSync(folder).find((name) => /^dledger-n\d+$/.test(name)) ?? null,

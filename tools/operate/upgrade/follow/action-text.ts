@@ -4,10 +4,16 @@ import { evaluate } from '../../../model/cluster/conditions/conditions.ts';
 import { groupOf } from '../../../model/cluster/groups.ts';
 import { serverNamed, type Snapshot } from '../../../model/cluster/snapshot.ts';
 import type { StepsFile } from '../runbook/steps-file.ts';
-import { type Action, type Cause, needsAnswer, type Wait } from './action.ts';
+import { type Action, type Cause, laterEditsOf, needsAnswer, type Wait } from './action.ts';
 import { downtimeNotices } from './downtime.ts';
 import { changesServerState, isEdit, starts, type StoredStep } from './expected-state.ts';
-import { instructionBlock, instructionsFor, startCommands, startInstructionBlock } from './instruction.ts';
+import {
+  instructionBlock,
+  instructionsFor,
+  mergedInstructions,
+  startCommands,
+  startInstructionBlock,
+} from './instruction.ts';
 import { deviationMessage, type OperatorMessage } from './operator-message.ts';
 import type { Position } from './position.ts';
 import { aheadOfMasterText, remediesFor, whyToGoBack } from './remedies.ts';
@@ -32,7 +38,7 @@ export function actionMessages(action: Action, previous: Action | undefined, con
   const { runbook } = context.position.outline;
   const unobserved =
     (previous?.kind === 'run' || previous?.kind === 'ask') && context.position.pending(previous.step).length > 0
-      ? previous.step
+      ? (laterEditsOf(previous).at(-1) ?? previous.step)
       : undefined;
   if (action.kind === 'finish') {
     if (context.position.done === runbook.steps.length) return verificationLines(runbook);
@@ -86,6 +92,9 @@ const subjectOf = ({ verb, number }: StoredStep) =>
 export function promptFor(action: Action): string {
   if (!('step' in action)) return t`Press Enter when the preparation is done, and the open decisions are made.`;
   const { number } = action.step;
+  const last = laterEditsOf(action).at(-1);
+  if (last !== undefined)
+    return t`Press Enter when steps ${number} to ${last.number} are done: follow cannot observe them.`;
   if (action.kind === 'ask')
     return t`Press Enter if you have done ${subjectOf(action.step)}. If not, do not do it yet: type no.`;
   return t`Press Enter when step ${number} is ${action.kind === 'undo' ? t`undone` : t`done`}: follow cannot observe it.`;
@@ -135,15 +144,20 @@ function offerLines(action: Of<'run'>, previous: StoredStep | undefined, context
 }
 
 function stepLine(
-  { step, servers }: Pick<Of<'run'>, 'step' | 'servers'>,
+  { step, servers, laterEdits = [] }: Pick<Of<'run'>, 'step' | 'servers' | 'laterEdits'>,
   previous: StoredStep | undefined,
   { position }: Context,
 ): OperatorMessage {
-  const { number, ms, title, hand } = step;
+  const { number, ms, title } = step;
   const took = ms === null ? '' : t` (${secondsText(ms)} in the rehearsal)`;
   const only = servers.length < step.servers.length ? t`, only for ${servers.join(', ')}` : '';
-  const heading = t`Step ${number} of ${position.outline.runbook.steps.length}${took}${title === previous?.title ? '' : `, ${title}`}${only}`;
-  return once(next(`${heading}:${instructionBlock(instructionsFor(servers, step, hand))}`), t`step ${number}`);
+  const [total, stage] = [position.outline.runbook.steps.length, title === previous?.title ? '' : `, ${title}`];
+  const heading =
+    laterEdits.length === 0
+      ? t`Step ${number} of ${total}${took}${stage}${only}`
+      : t`Steps ${number} to ${laterEdits.at(-1)!.number} of ${total}${stage}${only}`;
+  const hand = mergedInstructions(servers, [step, ...laterEdits], (one) => one.hand);
+  return once(next(`${heading}:${instructionBlock(hand)}`), t`step ${number}`);
 }
 
 function waitLines(action: Wait, context: Context): OperatorMessage[] {

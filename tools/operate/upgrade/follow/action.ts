@@ -40,6 +40,8 @@ export interface Run extends OnStep {
   readonly verify: readonly RequirementResult[];
   /** The servers with messages that their new master lacks. The procedure resync-replica saves those messages first. */
   readonly resync: readonly string[];
+  /** The following steps that are done together with this one, because they only change files of the same servers. */
+  readonly laterEdits?: readonly StoredStep[];
 }
 
 export interface Wait {
@@ -63,3 +65,6 @@ export function needsAnswer(action: Action): boolean {
   if (action.kind === 'run' || action.kind === 'undo') return isManualStep(action.step);
   return action.kind === 'prepare' || action.kind === 'ask';
 }
+
+export const laterEditsOf = (action: Action): readonly StoredStep[] =>
+  (action.kind === 'run' && action.laterEdits) || [];

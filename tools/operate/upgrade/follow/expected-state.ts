@@ -12,7 +12,7 @@ export interface LiveSwitch {
 }
 
 export const liveSwitches: readonly LiveSwitch[] = [
-  { isOn: takesWrites, after: { 'forbid writes': false, 'allow writes': true } },
+  { isOn: takesWrites, after: { 'forbid writes': false, 'suspend writes': false, 'allow writes': true } },
   { isOn: isFrozen, after: { freeze: true, unfreeze: false } },
 ];
 

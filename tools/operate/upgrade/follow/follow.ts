@@ -13,6 +13,7 @@ import type { OperatorMessage } from './operator-message.ts';
 import { equalOrUnknown } from './expected-state.ts';
 import type { UpgradeProgress } from './progress.ts';
 import { hasContainers, ServerNames } from './server-names.ts';
+import { RollbackTracker } from './back/tracker.ts';
 
 export interface FollowOptions {
   readonly client: ReadOnlyClient;
@@ -50,20 +51,34 @@ const answers: ReadonlyMap<string, boolean> = new Map([
  * is for another cluster.
  */
 export async function follow(options: FollowOptions): Promise<UpgradeProgress> {
+  const tracker = new UpgradeTracker(options.runbook, options.progress, options.quietMs);
+  await guide(tracker, options);
+  return tracker.progress;
+}
+
+/** Like `follow`, for the rollback. */
+export async function followBack(options: FollowOptions): Promise<Pick<RollbackTracker, 'progress' | 'isOver'>> {
+  const tracker = new RollbackTracker(options.runbook, options.progress, options.quietMs);
+  await guide(tracker, options);
+  return tracker;
+}
+
+async function guide(tracker: UpgradeTracker | RollbackTracker, options: FollowOptions): Promise<void> {
   const { client, namesrvAddrs, runbook, signal, announce, say, save, everyMs = 5000 } = options;
-  const controllerAddrs = runbook.servers.filter(({ role }) => role === 'controller').map(({ address }) => address);
+  const controllerAddrs =
+    runbook.controllers ?? runbook.servers.filter(({ role }) => role === 'controller').map(({ address }) => address);
   // Only a refused connection shows that an unlisted broker has stopped. Containers have no fixed address to try.
   const brokers = (hasContainers(runbook) ? [] : runbook.servers).flatMap(({ address, group }) =>
     group === null ? [] : [{ address, brokerName: group }],
   );
   const reader = new ClusterReader({ client, namesrvAddrs, controllerAddrs, brokers, detail: 'progress', announce });
   const names = new ServerNames(runbook, announce);
-  const tracker = new UpgradeTracker(runbook, options.progress, options.quietMs);
   let pause = new AbortController();
   tracker.isInteractive = options.keyboard !== undefined;
   options.keyboard?.on('line', (line: string) => {
     const [{ prompt }, isDone] = [tracker, answers.get(line.trim().toLowerCase())];
-    if (isDone !== undefined && tracker.answer(isDone)) pause.abort();
+    const isSkipped = line.trim() === 'skip' && tracker instanceof RollbackTracker && tracker.skip();
+    if (isSkipped || (isDone !== undefined && tracker.answer(isDone))) pause.abort();
     else if (prompt !== null)
       say(Date.now(), { kind: 'waits', text: t`Nothing was confirmed. ${prompt} To leave, press Ctrl-C.` });
   });
@@ -83,7 +98,6 @@ export async function follow(options: FollowOptions): Promise<UpgradeProgress> {
     if (!isFinished())
       await delay(everyMs, undefined, { signal: AbortSignal.any([signal, pause.signal]) }).catch(() => undefined);
   }
-  return tracker.progress;
 }
 
 function assertSameCluster({ servers, from, to }: StepsFile, now: Snapshot): void {

@@ -23,7 +23,7 @@ export function copySamples(pattern: string, folder: string): void {
 
 export function withLocalAddresses(runbook: StepsFile, { addresses }: Machines): StepsFile {
   const servers = runbook.servers.map((server) => ({ ...server, address: addresses.toLocal(server.address) }));
-  return { ...runbook, servers };
+  return { ...runbook, servers, controllers: runbook.controllers?.map((address) => addresses.toLocal(address)) };
 }
 
 export function startFollow(machines: Machines, runbook: StepsFile, progress: UpgradeProgress = initialProgress) {

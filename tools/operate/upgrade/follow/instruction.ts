@@ -3,6 +3,7 @@ import { t } from '../../../base/text/language.ts';
 import { isEdit, type StoredStep } from './expected-state.ts';
 import { type Instruction, type InstructionPart, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import { instructionLines } from '../runbook/instruction-text.ts';
+import { byHost } from '../runbook/entries.ts';
 
 type Instructions = StoredStep['hand'];
 
@@ -10,7 +11,7 @@ type Instructions = StoredStep['hand'];
 export const commandIndent = '    ';
 
 /** Formats instructions as indented lines, each preceded by a line break. Every command is on its own line. */
-export function instructionBlock(instructions: Instructions): string {
+export function instructionBlock(instructions: readonly Instruction[]): string {
   return instructions
     .flatMap(linesOf)
     .map((line) => `\n${line}`)
@@ -74,4 +75,18 @@ export function instructionsFor(names: readonly string[], step: StoredStep, inst
   if (instructions.length !== step.servers.length) return instructions;
   const own = instructions.filter((_, i) => names.includes(step.servers[i]!));
   return isEdit(step) ? instructions.filter(({ host }) => hostsOf(own).includes(host)) : own;
+}
+
+/** Returns the instructions of a step, or of consecutive edits with one change per file, as the runbook has them. */
+export function mergedInstructions(
+  names: readonly string[],
+  steps: readonly StoredStep[],
+  handOf: (step: StoredStep) => Instructions,
+): readonly Instruction[] {
+  const all = steps.flatMap((step) => instructionsFor(names, step, handOf(step)));
+  return steps.length === 1 ? all : byHost(all);
+}
+
+export function installsPreparedFile({ hand }: StoredStep): boolean {
+  return hand.some(({ parts }) => parts.some((part) => part.kind === 'settings' && part.prepared === 'install'));
 }

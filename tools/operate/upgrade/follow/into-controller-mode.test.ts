@@ -72,7 +72,7 @@ test('forbidding writes in the wrong group is reported as out of order', () => {
   cluster.runStep(runbook.steps[stepNumberOf(runbook, 'forbid writes', 'broker-b-0') - 1]!);
   assert.match(
     poll().join('\n'),
-    /^Step 21 was run for broker-b-0 out of order\. Undo step 21:\s+On [^]*\s+sh bin\/mqadmin updateBrokerConfig .* -v 6$/m,
+    /^Step 21 was run for broker-b-0 out of order\. Undo step 21:\s+On [^]*\s+sh bin\/mqadmin updateBrokerConfig .* -v 6 \| grep .*$/m,
   );
 });
 

@@ -74,7 +74,7 @@ export function withBaseline(
  * Returns the log end that must survive a restart. In controller mode it is the group's lowest, because a former master
  * truncates what its successor has not replicated.
  */
-function lastingEnd(now: Snapshot, broker: BrokerSnapshot | undefined): number | null {
+export function lastingEnd(now: Snapshot, broker: BrokerSnapshot | undefined): number | null {
   if (broker?.logEnd?.atMs !== now.atMs) return null;
   const replicas = runsInControllerMode(broker) ? groupOf(now, broker.brokerName).replicas : [broker];
   return Math.min(...replicas.flatMap(({ logEnd }) => logEnd?.offset ?? []));

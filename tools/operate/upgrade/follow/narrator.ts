@@ -7,13 +7,10 @@ import type { Action } from './action.ts';
 import { groupLedBy } from './current-section.ts';
 import type { Completion } from './decision.ts';
 import { changesServerState, starts, type StoredStep } from './expected-state.ts';
-import { deviationMessage, type OperatorMessage } from './operator-message.ts';
+import { deviationMessage, MessageFilter, type OperatorMessage } from './operator-message.ts';
 import type { Position } from './position.ts';
 import type { Change } from './reconcile.ts';
 import { blocks, isManual, isManualStep, meaningOf, reasonsText } from './step-conditions.ts';
-
-/** The interval at which a message is repeated when only its numbers change. */
-const repeatMs = 20_000;
 
 /** What a broker does once a step with this verb is no longer in effect. */
 const undoneSwitches = (): Readonly<Record<string, string>> => ({
@@ -28,10 +25,7 @@ const notice = (text: string): OperatorMessage => ({ kind: 'waits', text });
 /** Turns what the tracker has found and decided into messages. Nothing here affects a decision. */
 export class Narrator {
   readonly #position: Position;
-  /**
-   * The messages for the previous snapshot, keyed by topic, with the text and time of their last printing. Null before the first snapshot.
-   */
-  #printed: Map<string, { readonly text: string; readonly atMs: number }> | null = null;
+  readonly filter = new MessageFilter();
   /** For each broker, the group that it was master of when it last responded. */
   readonly #led = new Map<string, string | null>();
 
@@ -41,7 +35,7 @@ export class Narrator {
 
   /** The notices that `follow` prints once at startup, before any step. */
   opening(isUntouched: boolean): OperatorMessage[] {
-    if (this.#printed !== null) return [];
+    if (!this.filter.isUnused) return [];
     const { runbook } = this.#position.outline;
     const { steps, warnings = [], decisions = [], fixFirst = [], preparation = [] } = runbook;
     const rehearsed = steps.findLastIndex(({ ms }) => ms !== null) + 1;
@@ -78,7 +72,7 @@ export class Narrator {
       .flatMap(({ kind, step }) => (kind === 'run' ? step : []))
       .toSorted((a, b) => b.number - a.number);
     const lines = [...undone.map((change) => this.#undoneText(change, now)), ...this.#runText(run[0], before.at(-1))];
-    const isResumed = this.#printed === null && this.#position.done > 0;
+    const isResumed = this.filter.isUnused && this.#position.done > 0;
     return [...lines.map(deviationMessage), ...(undone.length > 0 || isResumed ? [notice(this.#positionText())] : [])];
   }
 
@@ -106,18 +100,6 @@ export class Narrator {
         done,
       ];
     return isManualStep(step) && checks.length === 0 ? [] : [done];
-  }
-
-  /** Filters out the messages that are already printed. A message whose text has changed is printed again after `repeatMs`. */
-  unprinted(lines: readonly OperatorMessage[], atMs: number): OperatorMessage[] {
-    const [before, printed] = [this.#printed, new Map<string, { readonly text: string; readonly atMs: number }>()];
-    this.#printed = printed;
-    return lines.filter(({ text, topic = text, isOnce = false }) => {
-      const last = before?.get(topic);
-      const isDue = last === undefined || (!isOnce && last.text !== text && atMs - last.atMs >= repeatMs);
-      printed.set(topic, isDue ? { text, atMs } : last);
-      return isDue;
-    });
   }
 
   #undoneText({ step, server }: Change, now: Snapshot): string {

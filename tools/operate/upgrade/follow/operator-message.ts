@@ -25,3 +25,29 @@ export function wrapMessage(text: string, columns: number | undefined): string {
   };
   return text.split('\n').map(fold).join('\n');
 }
+
+/** The interval at which a message is repeated when only its numbers change. */
+const repeatMs = 20_000;
+
+export class MessageFilter {
+  /**
+   * The messages for the previous snapshot, keyed by topic, with the text and time of their last printing. Null before the first snapshot.
+   */
+  #printed: Map<string, { readonly text: string; readonly atMs: number }> | null = null;
+
+  get isUnused(): boolean {
+    return this.#printed === null;
+  }
+
+  /** Filters out the messages that are already printed. A message whose text has changed is printed again after `repeatMs`. */
+  unprinted(lines: readonly OperatorMessage[], atMs: number): OperatorMessage[] {
+    const [before, printed] = [this.#printed, new Map<string, { readonly text: string; readonly atMs: number }>()];
+    this.#printed = printed;
+    return lines.filter(({ text, topic = text, isOnce = false }) => {
+      const last = before?.get(topic);
+      const isDue = last === undefined || (!isOnce && last.text !== text && atMs - last.atMs >= repeatMs);
+      printed.set(topic, isDue ? { text, atMs } : last);
+      return isDue;
+    });
+  }
+}

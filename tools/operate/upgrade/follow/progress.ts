@@ -47,6 +47,26 @@ const position = z.strictObject({
 
 export type StoredPosition = z.infer<typeof position>;
 
+const rollback = z.strictObject({
+  /** The steps to undo, in order. One that is not certain may have been run while `follow` was not looking. */
+  entries: z.array(
+    z.strictObject({ number: z.number().int().min(1), servers: z.array(z.string()), isCertain: z.boolean() }),
+  ),
+  /** How many of the moves that follow from `entries` are done. */
+  done: z.number().int().min(0),
+  /** Each broker as it ran just before the rollback of `step` stopped it. */
+  brokers: z.array(
+    z.strictObject({
+      name: z.string(),
+      step: z.number().int(),
+      bootMs: z.number().nullable(),
+      logEnd: z.number().nullable(),
+    }),
+  ),
+});
+
+export type RollbackProgress = z.infer<typeof rollback>;
+
 const progressFile = z.strictObject({
   version: z.literal(1),
   /** The number of the last step up to which all are complete; 0 if none. */
@@ -65,6 +85,8 @@ const progressFile = z.strictObject({
     }),
   ),
   baseline: baseline.optional(),
+  /** Present while a guided rollback is under way. */
+  rollback: rollback.optional(),
   /** Deviations from the runbook. */
   events: z.array(z.strictObject({ atMs: z.number(), text: z.string() })),
 });
@@ -75,7 +97,7 @@ export const initialProgress: UpgradeProgress = { version: 1, done: 0, times: []
 
 /** The progress after `--done`: the steps up to `done` are complete, and nothing is known about later ones. */
 export function progressAfter(progress: UpgradeProgress, done: number): UpgradeProgress {
-  return { ...progress, done, executed: undefined, position: undefined };
+  return { ...progress, done, executed: undefined, position: undefined, rollback: undefined };
 }
 
 const fileIn = (folder: string) => path.join(folder, 'progress.json');
@@ -88,7 +110,8 @@ export function readProgress(folder: string, steps: number): UpgradeProgress {
   const file = fileIn(folder);
   if (!existsSync(file)) return initialProgress;
   const read = progressFile.safeParse(readJsonOrNull(file));
-  if (read.success && read.data.done <= steps) return read.data;
+  const undone = read.data?.rollback?.entries ?? [];
+  if (read.success && read.data.done <= steps && undone.every(({ number }) => number <= steps)) return read.data;
   throw new SetupError(
     `${file} is damaged, or belongs to another runbook. Remove it, and pass the last completed step with --done.`,
   );

@@ -9,7 +9,7 @@ import { upgradeRecordMarkdown } from './record.ts';
 import { rollbackInstructions } from './rollback.ts';
 import { referenceOf, settlingTicks } from './simulation/hazards.fixture.ts';
 import { SimulatedRun } from './simulation/run.fixture.ts';
-import { type SimulatedSite, siteFor, siteOf } from './simulation/sites.fixture.ts';
+import { type SimulatedSite, siteFor, siteOf, withOlderRunbook } from './simulation/sites.fixture.ts';
 
 const servers = sampleServers(['two-hosts-with-accounts', 'new-controllers'], { base: casesFolder });
 const orders = await siteOf(servers, 'cluster-to-controller-mode', ['4.9.7', '5.3.1']);
@@ -64,18 +64,19 @@ test('brokers that stopped with different logs are started on the old release, a
 });
 
 test('after a rollback, follow returns to the first step of the group, although the controllers keep their record', () => {
-  const { run, printed } = after(stepOf('allow writes', master).number);
+  const { run, printed } = after(stepOf('allow writes', master).number, withOlderRunbook(orders));
   assert.equal(run.rollBack(forbid.number, false), null);
   assert.ok(run.cluster.records.has('broker-a'));
   run.startFollow();
   assert.deepEqual(run.poll().actions.map(summary), [`run ${master}`]);
   assert.match(printed(), new RegExp(`^  broker-a: at step ${forbid.number}$`, 'm'));
+  assert.match(printed(), /Do not continue: broker-a has been in controller mode before/);
   finish(run);
   assert.doesNotMatch(printed(), /SyncStateSet, so none could take over|still not met/);
 });
 
 test('a second attempt starts the slave too if the controllers can elect only that', () => {
-  const { run } = after(orders.script.length);
+  const { run } = after(orders.script.length, withOlderRunbook(orders));
   run.cluster.server(master).process = null;
   run.idle(settlingTicks);
   // The failover leaves only the slave in the SyncStateSet. No message is sent meanwhile, so the rollback loses none.
@@ -138,14 +139,14 @@ test('the dry run, the open decisions, the preparation and the start of downtime
   assert.match(printed, /nstall the prepared copy.*\n +cp -p \S+\.next /);
 });
 
-test('--back prints the command in a warning on a line of its own', () => {
+test('--back prints the command that elects the old master on a line of its own', () => {
   const { run } = after(orders.script.length);
   const lines = rollbackInstructions(orders.runbook, run.tracker.progress).flatMap((one) =>
     wrapMessage(one, 60).split('\n'),
   );
   assert.match(
-    lines.find((line) => line.includes('wipeWritePerm'))!,
-    /^ {4}\S.*mqadmin wipeWritePerm -n \S+ -b broker-a$/,
+    lines.find((line) => line.includes('electMaster'))!,
+    /^ {4}\S.*mqadmin electMaster -a \S+ -c \S+ -bn broker-a -b 1 \| grep \S+$/,
   );
 });
 

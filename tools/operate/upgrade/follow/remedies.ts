@@ -19,6 +19,7 @@ const remedies = (): Partial<Record<StepRequirement['condition'], string>> => ({
   'caught up': t`Search the slave's log for "HAClient", and check that it can reach its master's HA port.`,
   'in the SyncStateSet': t`Do not stop the master. Search the log of the slave for "HAClient".`,
   'has successor': t`Do not stop the broker. More than half of the controllers must be running, and a master needs another replica in the SyncStateSet.`,
+  'group unknown': t`The controllers have a record from an earlier attempt, and the stores may have its epochs, with which a slave can erase its commit log. First carry out "Set aside the files of controller mode" and the entry after it, from the rollback in the runbook.`,
   'read from slaves': t`Set slaveReadEnable=true in the slave's configuration, and restart it.`,
 });
 
@@ -40,7 +41,7 @@ export function remediesFor(
     return [deviationMessage(t`Waiting will not help. ${remedies()[hopeless.condition] ?? otherwise()}`)];
   const first = blocking.find(({ condition }) => resync.length === 0 || condition === 'in the SyncStateSet');
   if (first === undefined || waitedMs < adviceDelayMs) return [];
-  const remedy = first.answer.value === 'no' ? (remedies()[first.condition] ?? otherwise()) : whenUnknown();
+  const remedy = remedyFor(first);
   const stalled = t`The commit log of ${resync.join(', ')} is shorter than the master's, and has stopped growing. A slave that entered controller mode with a shorter log never gets in sync. In that case`;
   const advice = resync.length === 0 ? remedy : withResync(remedy, stalled);
   return [
@@ -48,6 +49,10 @@ export function remediesFor(
       t`This condition is still not met after ${durationText(adviceDelayMs)}: ${meaningOf(first)}. ${advice} ${waysOut()}`,
     ),
   ];
+}
+
+export function remedyFor({ condition, answer }: RequirementResult): string {
+  return answer.value === 'no' ? (remedies()[condition] ?? otherwise()) : whenUnknown();
 }
 
 /** Explains why conditions that cannot come true require a stopped server to run again. */

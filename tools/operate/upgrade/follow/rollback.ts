@@ -3,13 +3,17 @@ import { type Condition, conditionMeanings } from '../../../lab/upgrade/conditio
 import type { StepsFile } from '../runbook/steps-file.ts';
 import { leavesNoTrace } from './evidence.ts';
 import { changesServerState, starts, type StoredStep } from './expected-state.ts';
-import { instructionBlock, instructionsFor } from './instruction.ts';
+import { instructionBlock } from './instruction.ts';
 import { Outline, type Track } from './outline.ts';
 import { Position } from './position.ts';
-import type { UpgradeProgress } from './progress.ts';
+import type { RollbackProgress, UpgradeProgress } from './progress.ts';
 import { isManualStep } from './step-conditions.ts';
+import { skipText } from '../runbook/task-triggers.ts';
+import { type Move, moveInstructions, movesOf, moveTitle } from './back/moves.ts';
+import { lacksRollbackTasks } from './stale-records.ts';
 
-type Progress = Pick<UpgradeProgress, 'done' | 'executed' | 'position'>;
+type Progress = Pick<UpgradeProgress, 'done' | 'executed' | 'position' | 'rollback'>;
+type Entries = RollbackProgress['entries'];
 
 export interface RollbackEntry {
   readonly step: StoredStep;
@@ -61,37 +65,53 @@ export function rollbackOf(runbook: StepsFile, progress: Progress): Rollback {
 }
 
 export function rollbackInstructions(runbook: StepsFile, progress: Progress): string[] {
-  const { entries, needsDone } = rollbackOf(runbook, progress);
-  const ends = entries.filter(({ step }) => step.noReturn !== null).toReversed();
-  const end = ends.find(({ isCertain }) => isCertain) ?? ends[0];
-  if (end?.isCertain) return [t`Rollback is not possible after step ${end.step.number}: ${end.step.noReturn}`];
-  const blocks = entries.flatMap(entryText);
+  const { entries: recorded, needsDone } = rollbackOf(runbook, progress);
+  const entries =
+    progress.rollback?.entries ??
+    recorded.map(({ step: { number }, servers, isCertain }) => ({ number, servers: [...servers], isCertain }));
+  const refusal = whyNoRollback(runbook, entries);
+  if (refusal !== null) return [refusal];
+  const blocks = movesOf(runbook, entries).slice(progress.rollback?.done).map(moveText);
   if (blocks.length === 0) return [t`No step has changed anything: there is nothing to roll back.`];
-  const { beforeRollback = [] } = runbook;
   const again = needsDone
     ? t`It cannot see the rollback of every step, so add --done with the last step that you have not undone, or 0.`
     : t`It finds its position from the cluster.`;
+  return [...rollbackIntroduction(runbook, entries), ...blocks, t`For another attempt, run follow again. ${again}`];
+}
+
+export function whyNoRollback(runbook: StepsFile, entries: Entries): string | null {
+  const end = stepsIn(
+    runbook,
+    entries.filter(({ isCertain }) => isCertain),
+  ).find(({ noReturn }) => noReturn !== null);
+  return end === undefined ? null : t`Rollback is not possible after step ${end.number}: ${end.noReturn}`;
+}
+
+/** The warnings and the work that come before the first entry. */
+export function rollbackIntroduction(runbook: StepsFile, entries: Entries): string[] {
+  const steps = stepsIn(runbook, entries);
+  const end = steps.find(({ noReturn }) => noReturn !== null);
+  const { beforeRollback = [] } = runbook;
+  const outdated = t`WARNING: This runbook is from an older version of Switchlab. Its rollback is unsafe after a failover, and leaves files with which another upgrade can erase a commit log. Run rehearse --dry-run on your files from before the upgrade, and roll back with the new runbook.`;
   return [
-    ...(end === undefined
-      ? []
-      : [t`If you have run step ${end.step.number}, rollback is not possible: ${end.step.noReturn}`]),
-    ...warnings(runbook, entries.map(({ step }) => step).toReversed()),
+    ...(end === undefined ? [] : [t`If you have run step ${end.number}, rollback is not possible: ${end.noReturn}`]),
+    ...warnings(runbook, steps),
+    ...(steps.some(lacksRollbackTasks) ? [outdated] : []),
     ...(beforeRollback.length === 0 ? [] : [t`Before the rollback:${instructionBlock(beforeRollback)}`]),
-    ...blocks,
-    t`For another attempt, run follow again. ${again}`,
   ];
 }
 
-function entryText({ step, servers, isCertain }: RollbackEntry): string[] {
-  const { number, back } = step;
-  if (back === null || back.hand.length === 0) return [];
-  const line = (words: string, conditions: readonly Condition[] = []) =>
+const stepsIn = ({ steps }: StepsFile, entries: Entries) =>
+  entries.flatMap(({ number, servers }) => (servers.length === 0 ? [] : steps[number - 1]!)).toReversed();
+
+function moveText(move: Move): string {
+  const { task, before, after, servers } = move;
+  const line = (words: string, conditions: readonly Condition[]) =>
     conditions.length === 0 ? '' : `\n  ${words} ${conditions.map((one) => conditionMeanings()[one]).join('; ')}.`;
-  const heading = t`Undo step ${number}${isCertain ? '' : t`, if you have run it`}:`;
-  const hand = instructionBlock(instructionsFor(servers, step, back.hand));
-  return [
-    `${heading}${line(t`Unless the step itself has failed, first check that`, back.before)}${hand}${line(t`Continue when`, back.after)}`,
-  ];
+  const skip = task?.onlyIf == null ? '' : `\n  ${skipText(task.onlyIf, task.master)}`;
+  const first = task === null ? t`Unless the step itself has failed, first check that` : t`First check that`;
+  const hand = instructionBlock(moveInstructions(move, servers));
+  return `${moveTitle(move)}:${skip}${line(first, before)}${hand}${line(t`Continue when`, after)}`;
 }
 
 function warnings({ rollbackWarnings, steps: all }: StepsFile, steps: readonly StoredStep[]): string[] {

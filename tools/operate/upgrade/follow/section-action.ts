@@ -9,6 +9,7 @@ import type { Section, Track } from './outline.ts';
 import type { Position } from './position.ts';
 import { awaited, commitOf, isOvertaken, isPassed, postconditions, preconditions } from './requirements.ts';
 import { blocks, isHopeless, isManualStep, type RequirementResult, stoppedCandidates } from './step-conditions.ts';
+import { installsPreparedFile } from './instruction.ts';
 
 /**
  * Decides what to do for a section's first incomplete step. If a later start has already been run, the upgrade
@@ -130,8 +131,21 @@ function offer(situation: Situation, step: StoredStep, servers: readonly string[
       servers,
       verify: results.filter(isOpen),
       resync,
+      laterEdits: laterEdits(situation.position, step, servers),
     }
   );
+}
+
+/** A prepared file has the changes of several steps, and one command installs them all. */
+function laterEdits(position: Position, first: StoredStep, servers: readonly string[]): StoredStep[] {
+  const isPlain = (step: StoredStep) =>
+    isEdit(step) && step.after.length === 0 && step.noReturn === null && step.harm === undefined;
+  const joins = (step: StoredStep) =>
+    isPlain(step) && step.before.length === 0 && position.pending(step).join() === servers.join();
+  const later = isPlain(first) ? position.outline.sectionOf(first).filter(({ number }) => number > first.number) : [];
+  const end = later.findIndex((step) => !joins(step));
+  const run = end === -1 ? later : later.slice(0, end);
+  return run.some(installsPreparedFile) ? run : [];
 }
 
 /** Whether a replica with a shorter log has started before this one, and has thereby become master. */

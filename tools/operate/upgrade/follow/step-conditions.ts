@@ -1,6 +1,6 @@
 import { t } from '../../../base/text/language.ts';
 import { type Condition, conditionMeanings } from '../../../lab/upgrade/conditions/condition.ts';
-import { type ConditionAnswer, final } from '../../../model/cluster/conditions/answer.ts';
+import { type ConditionAnswer, final, no, yes } from '../../../model/cluster/conditions/answer.ts';
 import { type ClusterCondition, evaluate, isClusterCondition } from '../../../model/cluster/conditions/conditions.ts';
 import { groupOf } from '../../../model/cluster/groups.ts';
 import { type BrokerSnapshot, runsInControllerMode, type Snapshot } from '../../../model/cluster/snapshot.ts';
@@ -53,10 +53,13 @@ const needingMaster: ReadonlySet<ClusterCondition> = new Set(['elected', 'master
 function answerTo({ condition, step }: StepRequirement, observation: StepObservation): ConditionAnswer {
   const { now, previous, executed, isSettled, quietMs } = observation;
   const { servers, groups } = step;
+  if (condition === 'routes refreshed')
+    return now.atMs - executed.atMs >= quietMs / 2 ? yes : no(t`producers may still have their old routes`);
   const row = rowFor(condition);
   if (row === null) return { value: 'unknown', reasons: [], isFinal: true };
   const answer = evaluate(row, now, { servers, groups, earlier: row === 'written' ? executed : previous, quietMs });
   if (row === 'written' && answer.value === 'unknown' && isSettled) return final(answer);
+  if (row === 'group unknown' && answer.value === 'no' && step.before.includes(row)) return final(answer);
   const lacksMaster = answer.value === 'no' && needingMaster.has(row);
   return lacksMaster && groups.some((group) => cannotElect(now, group)) ? final(answer) : answer;
 }

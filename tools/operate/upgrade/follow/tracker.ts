@@ -2,7 +2,7 @@ import { groupOf, lagOf } from '../../../model/cluster/groups.ts';
 import { allServers, brokerNamed, responds, type Snapshot } from '../../../model/cluster/snapshot.ts';
 import { isStopped } from '../../../model/cluster/unreachable.ts';
 import type { StepsFile } from '../runbook/steps-file.ts';
-import { type Action, needsAnswer, type Wait } from './action.ts';
+import { type Action, laterEditsOf, needsAnswer, type Wait } from './action.ts';
 import { promptFor } from './action-text.ts';
 import { currentSection } from './current-section.ts';
 import type { Completion, Decision, Situation } from './decision.ts';
@@ -19,7 +19,7 @@ import { Reachability } from './reachability.ts';
 import { reconcile } from './reconcile.ts';
 import { adviceDelayMs } from './remedies.ts';
 import { isPassed } from './requirements.ts';
-import { withoutStaleRecords } from './stale-records.ts';
+import { leftoverWarnings, withoutStaleRecords } from './stale-records.ts';
 import { restartProblems } from './restart-problems.ts';
 import { checkRequirement, isManualStep } from './step-conditions.ts';
 import { StepTimes } from './step-times.ts';
@@ -27,7 +27,7 @@ import { StepTimes } from './step-times.ts';
 /** The runbook asks for a minute without writes. Producers refresh their routes every 30 s. */
 export const defaultQuietMs = 60_000;
 /** The number of polls after a step during which a commit log may still start to grow. */
-const settlingPolls = 2;
+export const settlingPolls = 2;
 
 /** The result of one poll. `messages` say the same in words, without repeating what was printed before. */
 export interface Guidance {
@@ -61,6 +61,8 @@ export class UpgradeTracker {
   #baseline: Baseline;
   #events: UpgradeProgress['events'];
   #previous: Snapshot | null = null;
+  /** The controllers' records in the latest poll, including those of groups that have left controller mode. */
+  #allRecords: Snapshot['records'] = null;
   #actions: readonly Action[] = [];
   #isAnswered = false;
   /** By step and phase. An entry lasts while every poll checks its conditions. */
@@ -116,6 +118,7 @@ export class UpgradeTracker {
     const position = this.#position;
     const { now: reached, notices, assumedStopped } = this.#reachability.apply(polled, this.#dueToBeDown());
     const now = withoutStaleRecords(reached);
+    this.#allRecords = reached.records;
     const changes = reconcile(position, now, this.#watched);
     for (const server of allServers(now)) if (responds(server)) this.#watched.add(server.name);
     const stopped = position.outline.tracks.flatMap(({ name, steps }) =>
@@ -127,7 +130,11 @@ export class UpgradeTracker {
     this.#restartedLogs.update(now);
     [this.#checkedBefore, this.#checked] = [this.#checked, new Map()];
 
-    const lines = [...this.#narrator.opening(isUntouched), ...notices];
+    const lines = [
+      ...this.#narrator.opening(isUntouched),
+      ...notices,
+      ...leftoverWarnings(position.outline.runbook, reached),
+    ];
     if (!isUntouched) position.isPrepared = true;
     const [before, settled, unasked] = [this.#actions, [] as OperatorMessage[], [] as Action[]];
     const first = this.#decide(position, now, (passed) => {
@@ -141,7 +148,7 @@ export class UpgradeTracker {
     for (const action of actions) this.#noteShown(action);
     [this.#previous, this.#actions, this.#isAnswered] = [now, actions, false];
 
-    const messages = this.#narrator.unprinted(lines, now.atMs);
+    const messages = this.#narrator.filter.unprinted(lines, now.atMs);
     const events = messages.flatMap(({ kind, text }) => (kind === 'event' ? [{ atMs: now.atMs, text }] : []));
     if (events.length > 0) this.#events = [...this.#events, ...events];
     return { actions, assumedStopped, messages };
@@ -193,6 +200,7 @@ export class UpgradeTracker {
   #noteShown(action: Action): void {
     const position = this.#position;
     if (action.kind === 'run' || action.kind === 'ask') position.markShown(action.step, action.kind === 'run');
+    for (const step of laterEditsOf(action)) position.markShown(step, true);
     // A replica that is copied again on this advice has not lost its store.
     if ('resync' in action && action.resync.length > 0)
       this.#baseline = this.#baseline.map((one) =>
@@ -226,7 +234,14 @@ export class UpgradeTracker {
         this.#checked.set(key, { since, polls });
         return requirements.map((requirement) => {
           const own = requirement.condition === 'aligned' ? withKnownLogEnds(position, now) : now;
-          const observation = { now: own, previous, executed: since, isSettled: polls >= settlingPolls, quietMs };
+          const records = requirement.condition === 'group unknown' ? this.#allRecords : now.records;
+          const observation = {
+            now: records === own.records ? own : { ...own, records },
+            previous,
+            executed: since,
+            isSettled: polls >= settlingPolls,
+            quietMs,
+          };
           return checkRequirement(requirement, observation);
         });
       },
@@ -267,7 +282,7 @@ function applyAnswer(position: Position, action: Action, isDone: boolean): void 
   const { kind, step, servers } = action;
   for (const name of servers) {
     if (kind === 'undo') position.undo(step, name);
-    else if (isDone) position.markRun(step, name);
+    else if (isDone) for (const one of [step, ...laterEditsOf(action)]) position.markRun(one, name);
     else position.markMissed(step, name);
     // A question about a stop concerns a server that is running, so it was started again too.
     const restart = position.outline.track(name).restarts.find(({ stop }) => stop === step);

@@ -32,6 +32,7 @@ export function dockerPlatform(server: DeployedServer, context: PlatformContext)
   const platform: Platform = {
     host,
     stop: commands.stop,
+    inContainer: commands.inContainer,
     start: () => commands.start,
     switchTo: (to) => release.switchTo(to),
     // Run `mqadmin` in a separate container, so that it has all commands of the new release whichever release is
@@ -92,7 +93,7 @@ function shutdownOf(server: DeployedServer, state: ServerState): string[] | null
   return ['sh', '-c', `${inside[1] === '-c' ? inside[2] : inside.join(' ')}; sleep ${stopTimeout}`];
 }
 
-interface Commands {
+interface Commands extends Pick<Platform, 'inContainer'> {
   readonly stop: (state: ServerState) => InstructionPart[];
   readonly start: InstructionPart[];
   readonly verify: readonly PlatformTask[];
@@ -168,6 +169,7 @@ function composeCommands(server: DeployedServer, call: ComposeCall, { joins }: P
       ...(joins ? [compose(['rm', '-f', service])] : []),
     ],
     start: [...exportFirst, compose(['up', '-d', '--no-deps', service])],
+    inContainer: (argv) => [...exportFirst, ...indexes.map((index) => compose(['exec'].concat(index, service, argv)))],
     verify: [{ kind: 'verify', parts: verify }],
     questions: [],
   };
@@ -185,6 +187,7 @@ function runCommands(server: DeployedServer, { joins }: PlatformContext): Comman
   return {
     stop: (state) => [stop(shutdownOf(server, state)), ...(joins ? remove : [])],
     start: joins ? parts : [...remove, ...parts],
+    inContainer: (argv) => [docker(['exec', name, ...argv])],
     verify: [],
     questions,
   };

@@ -90,8 +90,17 @@ export function shutdownPod(
     textPart(
       t`Run this immediately. Kubernetes kills the server ${graceOf(server)} s after the last command (terminationGracePeriodSeconds):`,
     ),
-    kubectl(server, 'exec', pod, ...(container === undefined ? [] : ['-c', container]), '--', ...inside),
+    inPod(server, pod, container, inside),
   ];
+}
+
+export function inPod(
+  server: DeployedServer,
+  pod: string,
+  container: string | undefined,
+  argv: readonly string[],
+): InstructionPart {
+  return kubectl(server, 'exec', pod, ...(container === undefined ? [] : ['-c', container]), '--', ...argv);
 }
 
 /**
@@ -153,8 +162,8 @@ export function kubernetesPlatform(server: DeployedServer, context: PlatformCont
   const workloadName = `${resource.toLowerCase()}/${owner}`;
   // A StatefulSet stops the pods with the highest numbers first, and starts them last.
   const [stopped, running] = server.role === 'broker' ? [Math.min(index, 1), index === 0 ? 1 : count] : [0, count];
-  const ending = (state: ServerState) =>
-    shutdownPod(server, names.length === 0 ? workloadName : name, container, state);
+  const pod = names.length === 0 ? workloadName : name;
+  const ending = (state: ServerState) => shutdownPod(server, pod, container, state);
   const each = names.length > 1 && !context.joins ? podsOneByOne(server, standsFor, container, context) : null;
   const single = ({ isWholeGroup }: ServerState) => (isWholeGroup ? null : each);
   const isEdited =
@@ -177,6 +186,7 @@ export function kubernetesPlatform(server: DeployedServer, context: PlatformCont
       context.joins
         ? [kubectl(server, 'scale', workloadName, '--replicas=0'), ...ending(state)]
         : ((single(state) && recreate(state)) ?? [...resized(server, running, stopped), apply, ...ending(state)]),
+    inContainer: (argv) => [inPod(server, pod, container, argv)],
     restartsAtOnce: (state) => single(state) !== null,
     start: (state) =>
       context.joins ? [apply] : (single(state)?.start(state) ?? [...resized(server, stopped, running), apply]),

@@ -2,7 +2,7 @@ import { t } from '../../../base/text/language.ts';
 import { manualWork, type InstructionPart, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
 import type { Platform, PlatformContext, PlatformTask } from './platform.ts';
 import type { DeployedServer } from '../site/server.ts';
-import { checkImagePullTask, commonPodPlatform, podsOneByOne, shutdownPod, sharedByPods } from './kubernetes.ts';
+import { checkImagePullTask, commonPodPlatform, inPod, podsOneByOne, shutdownPod, sharedByPods } from './kubernetes.ts';
 import { kubectl, kubectlOnManifests } from './kubectl.ts';
 import { onDeleteStrategy } from './update-strategy.ts';
 import { containerRelease } from './release-edits.ts';
@@ -54,6 +54,7 @@ export function operatorPlatform(server: DeployedServer, context: PlatformContex
     stop: commands.stop,
     start: commands.start,
     switchTo: commands.switchTo,
+    inContainer: (argv) => [inPod(server, pod, container, argv)],
     restartsAtOnce: () => role !== 'broker',
     tasks: (isUpgraded) =>
       isUpgraded

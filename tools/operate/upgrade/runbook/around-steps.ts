@@ -22,6 +22,7 @@ import { earlySwitchDecisions } from './early-switches.ts';
 import { verificationOf } from './verification.ts';
 import { withholdGuessesOf } from '../platforms/withhold-guesses.ts';
 import { operationsOf } from '../../../lab/upgrade/site.ts';
+import { leftoverChecks } from './leftover-checks.ts';
 
 /** The parts of a runbook other than the numbered steps. */
 export interface RunbookSections {
@@ -70,6 +71,7 @@ export function runbookSectionsOf(files: SectionsInput): RunbookSections {
       title: taskTitles()[kind],
       hand: handOf(kind),
     })),
+    { title: t`Check for leftovers of an earlier attempt`, hand: leftoverChecks(script) },
     { title: t`Back up`, hand: backupInstructions(files) },
     {
       title: t`Check the network and the applications`,

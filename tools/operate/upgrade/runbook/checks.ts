@@ -96,6 +96,7 @@ const rows: Readonly<Partial<Record<Condition, (subject: Subject) => Row>>> = {
     routes(),
     t`Repeat the command that forbids writes, and read its output.`,
   ],
+  'routes refreshed': () => [t`Writes have been forbidden for 30 s.`],
   'not written': ({ statusOfOwn }) => [
     t`commitLogMaxOffset has not changed for a minute.`,
     statusOfOwn(),

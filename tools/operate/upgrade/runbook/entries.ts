@@ -49,6 +49,7 @@ function merged(run: readonly RunbookStep[]): RunbookEntry {
     hand: byHost(run.flatMap(({ hand }) => hand)),
     rehearsed: results.length === 0 ? null : results.join('; '),
     rollbackTitle: t`Revert the files of ${first.names}`,
+    rollbackTasks: run.toReversed().flatMap(({ rollbackTasks = [] }) => rollbackTasks),
     rollbackWaitsFor: last.rollbackWaitsFor,
     rollbackBefore: distinct(run.flatMap(({ rollbackBefore }) => rollbackBefore)),
     rollback: byHost(run.toReversed().flatMap(({ rollback }) => rollback)),
@@ -56,7 +57,7 @@ function merged(run: readonly RunbookStep[]): RunbookEntry {
 }
 
 /** Returns one instruction per host, with one change of settings per file. */
-function byHost(hand: readonly Instruction[]): Instruction[] {
+export function byHost(hand: readonly Instruction[]): Instruction[] {
   return [...Map.groupBy(hand, ({ host }) => host)].map(([host, own]) => {
     const all = own.flatMap(({ parts }) => parts);
     const placeOf = ({ file, within, pathOnHost }: SettingsEdit) => JSON.stringify([file, within, pathOnHost]);

@@ -4,13 +4,14 @@ import { t } from '../../../base/text/language.ts';
 import { conditionWaitMs } from './checks.ts';
 import { distinct } from '../../../lab/upgrade/instructions/instruction.ts';
 import { type RunbookEntry, entriesOf } from './entries.ts';
-import type { PrintedCheck, Runbook } from './runbook.ts';
+import type { PrintedCheck, PrintedTask, Runbook } from './runbook.ts';
 import { chapter, heading, list, paragraph, type RunbookBlock, step, titled } from './blocks.ts';
 import { displayText } from './display-text.ts';
 import { dryRunScope } from '../rehearsal/scope.ts';
 import { outageSummary, outageText } from './outages.ts';
 import { type TaskSection, taskTitles } from '../platforms/platform.ts';
 import { partBlocks, taskBlocks } from './task-blocks.ts';
+import { inTaskOrder } from '../../../lab/upgrade/rollback-task.ts';
 
 export function runbookLayoutOf(runbook: Runbook): RunbookBlock[] {
   return [
@@ -144,7 +145,11 @@ function rollback({ steps, outages, backWarnings, beforeRollback }: Runbook): Ru
       t`The entries below undo the steps in reverse order. Skip the entries for steps that you never started, and carry out all the others. If a step failed, skip the checks before its own entry.${end}`,
     ),
     ...titled(taskTitles()['before rollback'], taskBlocks('before-rollback', beforeRollback)),
-    ...reversible.map(rollbackEntry),
+    ...reversible.flatMap((own) =>
+      inTaskOrder(own.rollbackTasks ?? [], null).map((task, i) =>
+        task === null ? rollbackEntry(own) : taskEntry(`undo-${own.number}-task-${i + 1}`, own.number, task),
+      ),
+    ),
   ];
   return [
     ...titled(t`A rollback can lose data`, taskBlocks('warning', warnings)),
@@ -165,5 +170,14 @@ function rollbackEntry(own: RunbookEntry): RunbookBlock {
     ...taskBlocks(`undo-${number}`, own.rollback),
     ...expectation(own.rollbackAfter, false),
     ...notice(downtime.ends),
+  ]);
+}
+
+function taskEntry(id: string, number: number, { title, notices, before, hand, after }: PrintedTask): RunbookBlock {
+  return step(id, t`${title} (if you have started step ${number})`, [
+    ...notices.map((text) => paragraph(text, { tone: 'warning' })),
+    ...precondition([], before),
+    ...taskBlocks(id, hand),
+    ...expectation(after, false),
   ]);
 }

@@ -2,11 +2,10 @@ import { satisfies } from 'semver';
 import { t, translated } from '../../../base/text/language.ts';
 import { knownIssues } from '../../../model/known-issues/known-issue.ts';
 import type { ScriptStep } from '../../../lab/upgrade/script.ts';
-import { isConfiguredMaster, operationsOf, roleModeOf, type SiteMember } from '../../../lab/upgrade/site.ts';
+import { isConfiguredMaster, roleModeOf, type SiteMember } from '../../../lab/upgrade/site.ts';
 import type { Upgrade } from '../plan/fit.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
 import { type Instruction, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
-import { isUpgraded, stepsOn } from '../plan/steps-on.ts';
 
 export interface RollbackWarning {
   readonly instruction: Instruction;
@@ -23,31 +22,13 @@ export function rollbackWarningsOf(files: PlannedFiles & Pick<Upgrade, 'from' | 
  * Warns that a rollback restores the old master, although a group that entered controller mode may have failed over
  * since.
  */
-function oldMasters({ members, script }: PlannedFiles): RollbackWarning[] {
-  const enters = ({ action }: ScriptStep) => action.verb === 'set' && 'enableControllerMode' in action.of;
-  const masters = members.filter(
-    (member) => stepsOn(script, member).some(enters) && isConfiguredMaster(member.prepared.config),
-  );
-  const byGroup = Map.groupBy(script, ({ members: [first] }) => first?.group);
-  const replicasOf = Map.groupBy(members, ({ group }) => group);
-  return masters.map((master) => {
-    const { labels, group } = master;
-    const own = byGroup.get(group)!;
-    const start = own.findIndex(({ action }, i) => action.verb === 'start' && i > own.findIndex(enters));
-    const mqadmin = (...words: string[]) => operationsOf(master).mqadmin(words, isUpgraded(script, master));
-    const wipe = mqadmin('wipeWritePerm', '-n', labels.namesrvs ?? '', '-b', group!);
-    const replicas = replicasOf.get(group)!;
-    const parts = [
-      textPart(
-        t`The rollback makes ${labels.name} the master of ${group} again. Messages that it has not copied from a later master are lost. If a failover has happened, stop the writes just before you roll this group back:`,
-      ),
-      wipe,
-      textPart(
-        t`Wait 30 s. Continue when commitLogMaxOffset of ${labels.name} reaches the value that the current master showed a moment earlier.`,
-      ),
-      ...replicas.map((one) => Object.assign(mqadmin('brokerStatus', '-b', one.labels.address!), { readOnly: true })),
-    ];
-    return { instruction: { host: wipe.host, parts }, steps: own.slice(start).map(({ number }) => number) };
+function oldMasters({ script }: PlannedFiles): RollbackWarning[] {
+  return script.flatMap(({ number, rollback }) => {
+    const task = rollback?.tasks.find(({ place }) => place === 'before');
+    if (task === undefined) return [];
+    const { labels, group } = task.master;
+    const text = t`The rollback makes ${labels.name} the master of ${group} again. Messages that it has not copied from a later master are lost, so stop no broker before the entry "${task.title}".`;
+    return { instruction: { host: null, parts: [textPart(text)] }, steps: [number] };
   });
 }
 

@@ -18,6 +18,8 @@ import { isReleaseAssumed } from '../site/running-release.ts';
 import { checksBeforeStop } from './stop-checks.ts';
 import { displayText } from './display-text.ts';
 import { secondsText } from '../../../base/text/units.ts';
+import type { RollbackTask } from '../../../lab/upgrade/rollback-task.ts';
+import { skipText } from './task-triggers.ts';
 
 /**
  * The document that an operator follows by hand: a plan's steps with the user's hosts and files, and how long each took
@@ -58,6 +60,7 @@ export interface RunbookStep {
   readonly rollbackDowntime: RollbackDowntime;
   readonly rollback: readonly Instruction[];
   readonly rollbackAfter: readonly PrintedCheck[];
+  readonly rollbackTasks?: readonly PrintedTask[];
   /** Only in a per-host runbook: what other hosts must have done before the step, and before its rollback. */
   readonly waitsFor?: readonly string[];
   readonly rollbackWaitsFor?: readonly string[];
@@ -65,6 +68,13 @@ export interface RunbookStep {
   readonly harm: string | null;
   /** The step's result in the rehearsal; null if it was not reached. */
   readonly rehearsed: string | null;
+}
+
+export interface PrintedTask extends Pick<RollbackTask, 'title' | 'place' | 'hand'> {
+  /** When the task is not needed, and the downtime that it begins. */
+  readonly notices: readonly string[];
+  readonly before: readonly PrintedCheck[];
+  readonly after: readonly PrintedCheck[];
 }
 
 type PrintedChecks = (step: ScriptStep, conditions: readonly Condition[]) => PrintedCheck[];
@@ -134,6 +144,7 @@ const verbTitles = (): Readonly<Partial<Record<PlanVerb, string>>> => ({
   unfreeze: t`Unfreeze the log of`,
   wait: t`Wait for`,
   keep: t`Back up`,
+  'set backup aside': t`Set aside the backup of`,
   copy: t`Copy data to`,
   seed: t`Copy data to`,
   clear: t`Empty the store of`,
@@ -157,15 +168,27 @@ function stepOf(
   const titleOf = ({ verb }: PlanAction) =>
     `${verbTitles()[verb] ?? verb.replace(/^./, (letter) => letter.toUpperCase())} ${names}`;
   // Omit the commands, because the instruction of a wait step already contains them.
-  const awaited = (own: PlanAction) =>
+  const awaited = (own: PlanAction, subject = step) =>
     own.verb === 'wait'
-      ? checks(step, [own.of]).map(({ expected, remedy, isCauseUnknown }) => ({
+      ? checks(subject, [own.of]).map(({ expected, remedy, isCauseUnknown }) => ({
           expected,
           remedy,
           isCauseUnknown,
           commands: [],
         }))
       : [];
+  const printedTask = (task: RollbackTask): PrintedTask => {
+    const { title, place, onlyIf, master } = task;
+    const subject = { ...step, members: task.members };
+    const notices = [
+      ...(onlyIf === null ? [] : [skipText(onlyIf, master.labels.name ?? master.name)]),
+      ...(task.action.verb === 'suspend writes'
+        ? [t`Downtime begins: writes to ${master.group} stop with this entry.`]
+        : []),
+    ];
+    const after = [...awaited(task.action, subject), ...checks(subject, task.after)];
+    return { title, place, notices, hand: task.hand, before: checks(subject, task.before), after };
+  };
   return {
     number,
     stage: stageTitle(step),
@@ -184,6 +207,7 @@ function stepOf(
       rollback === null
         ? []
         : [...awaited(rollback.action), ...checks({ ...step, action: rollback.action }, rollback.after)],
+    rollbackTasks: rollback?.tasks.map(printedTask),
     noReturn,
     harm: harm === null ? null : t`${harm.what} This is safe only if ${conditionMeanings()[harm.unless]}.`,
     rehearsed:

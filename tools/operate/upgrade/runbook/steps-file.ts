@@ -19,6 +19,8 @@ import { type Instruction, instructionPartSchema } from '../../../lab/upgrade/in
 import { commandLine, instructionText } from './instruction-text.ts';
 import { displayText } from './display-text.ts';
 import { parseLegacyInstruction } from '../../../lab/upgrade/instructions/legacy-sentences.ts';
+import { type RollbackTask, type ScriptRollback, taskTriggers } from '../../../lab/upgrade/rollback-task.ts';
+import { enteringControllerMode } from '../../../lab/upgrade/leaving-controller-mode.ts';
 
 export const stepsFileName = 'steps.json';
 
@@ -34,6 +36,20 @@ const instructions = z.array(
     commands: z.array(z.string()),
   }),
 );
+
+/** The fields are those of `RollbackTask`. */
+const rollbackTask = z.strictObject({
+  title: z.string(),
+  place: z.enum(['before', 'after']),
+  onlyIf: z.enum(taskTriggers).nullable(),
+  master: z.string(),
+  servers: z.array(z.string()),
+  verb: z.string(),
+  condition: conditionSchema.nullable(),
+  hand: instructions,
+  before: z.array(conditionSchema),
+  after: z.array(conditionSchema),
+});
 
 const content = z.strictObject({
   version: z.literal([1, 2]),
@@ -55,6 +71,8 @@ const content = z.strictObject({
       release,
     }),
   ),
+  /** The addresses of the controllers, if a group enters controller mode. Until then, its brokers do not name them. */
+  controllers: z.array(z.string()).optional(),
   steps: z.array(
     z.strictObject({
       /** Consecutive, starting at 1. */
@@ -84,6 +102,10 @@ const content = z.strictObject({
           /** Preconditions, unless the step itself has failed. Absent in older files. */
           before: z.array(conditionSchema).optional(),
           after: z.array(conditionSchema),
+          /** These three are absent in older files too. */
+          verb: z.string().optional(),
+          condition: conditionSchema.nullable().optional(),
+          tasks: z.array(rollbackTask).optional(),
         })
         .nullable(),
       /** How a rollback can lose data once this step has begun. Several steps can have the same warning. */
@@ -173,6 +195,7 @@ export function stepsOf(
   });
   const warningsOf = Map.groupBy(warnings, ({ number }) => number);
   const members = [...new Set(script.flatMap((step) => step.members))];
+  const controllers = script.flatMap(enteringControllerMode)[0]?.labels.controllers;
   return {
     version: 2,
     title: translated(plan.title),
@@ -187,6 +210,7 @@ export function stepsOf(
       runs: !member.joins,
       release: (plan.start[member.role] === 'from' && !member.joins ? from : to).rocketmq,
     })),
+    ...(controllers && { controllers: controllers.split(';') }),
     steps: script.map((step) => {
       const { number, action, groups, before, after, rollback, noReturn } = step;
       const executed = result?.run.steps.find((one) => one.step.number === number && one.outcome === 'held');
@@ -197,7 +221,7 @@ export function stepsOf(
         number,
         title: stageTitle(step),
         verb: action.verb,
-        condition: action.verb === 'wait' || action.verb === 'check' ? action.of : null,
+        condition: conditionOf(action),
         release: action.verb === 'upgrade' ? { from, to }[action.of].rocketmq : null,
         servers: step.members.map(nameOf),
         ...(outages.length > 0 && { outages }),
@@ -209,10 +233,7 @@ export function stepsOf(
         after: [...after],
         ms: executed === undefined ? null : Math.round(executed.ms),
         noReturn,
-        back:
-          rollback === null
-            ? null
-            : { hand: rollback.hand.map(stored), before: [...rollback.before], after: [...rollback.after] },
+        back: rollback === null ? null : { ...storedRollback(rollback), tasks: rollback.tasks.map(storedTask) },
         ...(warningsOf.has(number) && { backWarnings: warningsOf.get(number)!.map(({ text }) => text) }),
       };
     }),
@@ -239,6 +260,22 @@ export function stepsOf(
   };
 }
 
+function storedRollback({ action, hand, before, after }: ScriptRollback | RollbackTask) {
+  return {
+    verb: action.verb,
+    condition: conditionOf(action),
+    hand: hand.map(stored),
+    before: [...before],
+    after: [...after],
+  };
+}
+
+function storedTask(task: RollbackTask): z.infer<typeof rollbackTask> {
+  const { title, place, onlyIf, master, members } = task;
+  return { title, place, onlyIf, master: nameOf(master), servers: members.map(nameOf), ...storedRollback(task) };
+}
+
+const conditionOf = ({ verb, of }: ScriptStep['action']) => (verb === 'wait' || verb === 'check' ? of : null);
 const nameOf = ({ labels, name }: SiteMember) => labels.name ?? name;
 
 /**

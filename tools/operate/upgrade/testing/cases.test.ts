@@ -180,7 +180,7 @@ test('steps.json has each rollback warning from the first step to which it appli
   assert.deepEqual([first.verb, first.servers], ['start', ['broker-a']]);
   assert.match(
     steps.at(-1)!.backWarnings!.join('\n'),
-    /wipeWritePerm -n 127\.0\.77\.1:29876 -b broker-a[^]*%RETRY%|wipeWritePerm[^]*truncates its log/,
+    /stop no broker before the entry "Find the master of broker-a"[^]*%RETRY%/,
   );
 });
 

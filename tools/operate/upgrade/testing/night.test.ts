@@ -12,7 +12,11 @@ const night = () => runbookForFiles(nightSite(), { plan: 'cluster-to-controller-
 test('four brokers get a short runbook, with at most 12 blocks and no edit by hand in a downtime', async () => {
   const page = renderMarkdown((await night()).runbook);
   // The list of known issues is not part of the work, and grows with every finding.
-  assert.ok(page.replace(/### Known issues.*\n(- .*\n)+/, '').split('\n').length < 900);
+  const lengths = page
+    .replace(/### Known issues.*\n(- .*\n)+/, '')
+    .split('\n## Rollback')
+    .map((part) => part.split('\n').length);
+  assert.ok(lengths[0]! < 580 && lengths[1]! < 510, `upgrade and rollback have ${lengths.join(' and ')} lines`);
   const downtimes = page.match(/Downtime begins[^]*?Downtime ends/g)!;
   for (const downtime of downtimes.slice(0, 2)) assert.ok(codeBlocksIn(downtime).length <= 12, downtime);
   assert.doesNotMatch(downtimes.join(''), /```diff|By hand/);

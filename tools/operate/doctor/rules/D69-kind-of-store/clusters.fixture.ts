@@ -24,8 +24,11 @@ export const cases: readonly RuleTestCase[] = [
     nearMiss: over({ dledgerFolder: null }),
   },
   {
-    finds: ['D69/controller-mode'],
+    finds: ['D69/controller-mode', 'D69/leftovers'],
     bad: over({ identity: identity(1), epochs: [{ epoch: 1, startOffset: 0 }] }),
     nearMiss: over({}),
   },
+  { finds: ['D69/leftovers'], bad: over({ epochs: [{ epoch: 3, startOffset: 1_237_883 }] }), nearMiss: over({}) },
+  { finds: ['D69/leftovers'], bad: over({ identity: identity(2) }), nearMiss: over({}) },
+  { finds: ['D69/leftovers-unread'], bad: over({ unreadFiles: ['/meta/epochs'] }), nearMiss: over({}) },
 ];

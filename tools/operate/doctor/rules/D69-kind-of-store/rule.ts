@@ -57,6 +57,22 @@ function modes(broker: ConfFile): Diagnostic[] {
   ];
 }
 
+/** Either file alone is reported, because an operator may have removed only the other. */
+function leftovers(broker: ConfFile): Diagnostic[] {
+  const { store } = broker.facts;
+  if (store === undefined || inControllerMode(broker)) return [];
+  const found = [
+    ...(store.epochs.length > 0 || store.epochDamage !== null ? ['an epoch file'] : []),
+    ...(store.identity === null ? [] : ['a broker id']),
+  ];
+  if (found.length === 0)
+    return (store.unreadFiles ?? []).map((file) =>
+      diagnosticAt('leftovers-unread', broker, 'storePathRootDir', `${file} is outside the store, and was not read`),
+    );
+  const text = `the broker is not in controller mode, but ${store.path} still has ${found.join(' and ')} from it`;
+  return [diagnosticAt('leftovers', broker, 'storePathRootDir', text)];
+}
+
 const proof = 'no scenario changes the kind of a store';
 
 export const rule: Rule = {
@@ -105,6 +121,24 @@ export const rule: Rule = {
       reason: 'In controller mode any replica may have been the last master.',
       proof,
     },
+    leftovers: {
+      severity: 'warning',
+      finds: 'an epoch file or a broker id in the store of a broker that has left controller mode (--store)',
+      consequence:
+        'If the group enters controller mode again, a slave truncates its commit log to the end of an old epoch. Once the files of that epoch have expired, it deletes its whole log.',
+      remedy:
+        'Check that the whole group has left controller mode. If so, before another upgrade, carry out "Set aside the files of controller mode" and the entry after it, from the rollback in the runbook that rehearse writes.',
+      reason: 'Outside controller mode, a broker does not update its epochs when its log grows or expires.',
+      proof,
+    },
+    'leftovers-unread': {
+      severity: 'note',
+      finds: 'a copy of a store whose epoch file or broker id would be elsewhere, outside controller mode (--store)',
+      consequence: 'If an earlier attempt at controller mode has left it behind, the next one can erase a commit log.',
+      remedy: "Check on the broker's host that it does not exist, or run the doctor there on the store itself.",
+      reason: 'storePathEpochFile and storePathBrokerIdentity can name any path.',
+      proof,
+    },
   },
-  check: ({ brokers }) => brokers.flatMap((broker) => queues(broker).concat(modes(broker))),
+  check: ({ brokers }) => brokers.flatMap((broker) => queues(broker).concat(modes(broker), leftovers(broker))),
 };

@@ -1,4 +1,5 @@
 // A model of Apache RocketMQ in virtual time. It uses none of the code of `follow`, and never sees `steps.json`.
+import assert from 'node:assert/strict';
 import { lt } from 'semver';
 import type { PlanAction } from '../../../../lab/upgrade/action.ts';
 import { copyOf, emptyStore, ModelServer } from './server.fixture.ts';
@@ -9,6 +10,7 @@ export const tickMs = 10_000;
 /** What the controllers know about a group. They keep it after the brokers have left controller mode. */
 export interface GroupRecord {
   master: ModelServer | null;
+  masterEpoch: number;
   inSync: Set<ModelServer>;
   readonly known: Set<ModelServer>;
 }
@@ -104,10 +106,21 @@ export class ModelCluster {
       case 'forbid writes':
       case 'allow writes':
         return server.setPermission(verb === 'allow writes' ? '6' : '4', this.tick);
+      case 'suspend writes':
+        return server.setPermission('4', this.tick, false);
+      case 'elect':
+        return this.#elect(server);
+      case 'set leftovers aside':
+        assert.notEqual(server.process?.mode, 'elected', `${server.name} still needs its epochs`);
+        server.store.epochStart = null;
+        return;
+      case 'forget group':
+        return void this.records.delete(server.group!);
       case 'freeze':
         return server.setRole('SLAVE');
       case 'unfreeze':
         return server.setRole(server.givenFile.get('brokerRole') ?? 'ASYNC_MASTER');
+      case 'set backup aside':
       case 'wait':
       case 'check':
       case 'add accounts':
@@ -205,7 +218,7 @@ export class ModelCluster {
       if (process?.mode !== 'elected' || process.isRegistered || !this.isUp(broker)) continue;
       if (usesOldProtocol(broker) !== usesOldProtocol(this.leader!)) continue;
       if (!this.records.has(group))
-        this.records.set(group, { master: null, inSync: new Set([broker]), known: new Set() });
+        this.records.set(group, { master: null, masterEpoch: 0, inSync: new Set([broker]), known: new Set() });
       this.records.get(group)!.known.add(broker);
       process.isRegistered = true;
     }
@@ -213,8 +226,8 @@ export class ModelCluster {
     if (record === undefined) return;
     if (record.master !== null && !this.isAlive(record.master)) record.master = null;
     else if (record.master === null) {
-      record.master = [...record.inSync].find((member) => this.isAlive(member)) ?? null;
-      if (record.master !== null) record.inSync = new Set([record.master]);
+      const candidate = [...record.inSync].find((member) => this.isAlive(member));
+      if (candidate !== undefined) this.#elect(candidate);
     } else {
       const { process, store } = record.master;
       const isInSync = (one: ModelServer) =>
@@ -225,6 +238,14 @@ export class ModelCluster {
     record.master.store.epochStart ??= record.master.store.log.length;
     for (const broker of record.known)
       if (this.isAlive(broker)) broker.process!.role = broker === record.master ? 'master' : 'slave';
+  }
+
+  #elect(broker: ModelServer): void {
+    const record = this.records.get(broker.group!)!;
+    assert.ok(record.inSync.has(broker), `${broker.name} cannot be elected`);
+    [record.master, record.inSync] = [broker, new Set([broker])];
+    record.masterEpoch++;
+    broker.process!.source = null;
   }
 
   #serve(master: ModelServer, replicas: readonly ModelServer[]): void {

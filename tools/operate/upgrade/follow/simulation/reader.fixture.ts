@@ -126,7 +126,7 @@ export class ModelReader {
     return broker;
   }
 
-  #record(brokerName: string, { master, inSync, known }: GroupRecord): ReplicasInfo {
+  #record(brokerName: string, { master, masterEpoch, inSync, known }: GroupRecord): ReplicasInfo {
     const idOf = (broker: ModelServer) => [...known].indexOf(broker) + 1;
     const identity = (broker: ModelServer) => {
       return {
@@ -139,7 +139,7 @@ export class ModelReader {
     return {
       masterBrokerId: master && idOf(master),
       masterAddress: master?.address ?? null,
-      masterEpoch: 1,
+      masterEpoch,
       syncStateSetEpoch: 1,
       inSyncReplicas: Array.from(inSync, identity),
       notInSyncReplicas: [...known].filter((broker) => !inSync.has(broker)).map(identity),

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import type { ScriptStep } from '../../../../lab/upgrade/script.ts';
 import { changesAccounts } from '../expected-state.ts';
-import { type Action, needsAnswer } from '../action.ts';
+import { type Action, laterEditsOf, needsAnswer } from '../action.ts';
 import { initialProgress, progressAfter, type UpgradeProgress } from '../progress.ts';
 import { rollbackOf } from '../rollback.ts';
 import { type Guidance, UpgradeTracker } from '../tracker.ts';
@@ -10,6 +10,8 @@ import { hazardsOf, lostMessages, type Reference, settlingTicks, shorterLog, sta
 import { ModelReader } from './reader.fixture.ts';
 import { emptyStore } from './server.fixture.ts';
 import { nameOf, type SimulatedSite } from './sites.fixture.ts';
+import type { Move } from '../back/moves.ts';
+import { RollbackTracker } from '../back/tracker.ts';
 
 /** The longest that `follow` may go without a step being completed: 15 minutes. */
 const stallTicks = 90;
@@ -121,8 +123,41 @@ export class SimulatedRun {
       if (own.length === 0 || step.back === null) continue;
       this.type(this.site.script[step.number - 1]!, true, own);
       this.idle(/start|stop|writes/.test(step.verb) ? settlingTicks : 0, isWatched);
+      if (step.back.tasks === undefined) continue;
+      for (const { place, action, members } of this.site.script[step.number - 1]!.rollback!.tasks)
+        for (const member of place === 'after' ? members : [])
+          this.cluster.apply(action, this.cluster.server(nameOf(member)));
     }
     return needsDone ? first - 1 : null;
+  }
+
+  /** Obeys `follow --back --live` until it is over, or for a number of polls. Returns its progress. */
+  obeyRollback(progress: UpgradeProgress, polls?: number): UpgradeProgress {
+    const tracker = new RollbackTracker(this.site.runbook, JSON.parse(JSON.stringify(progress)) as UpgradeProgress);
+    tracker.isInteractive = this.#isInteractive;
+    let offered: Move[] = [];
+    for (let i = 0; i !== polls && !tracker.isOver && !tracker.isLeftToOperator; i++) {
+      assert.ok(i < ticksMax / 10, `the rollback does not get on:\n${this.transcript.slice(-8).join('\n')}`);
+      const { statuses, messages } = tracker.update(this.#reader.poll());
+      for (const { text } of messages) this.#note(`> ${text}`);
+      const due = statuses.filter((status) => status.kind === 'due');
+      for (const { move, servers } of due) if (!offered.includes(move)) this.#make(move, servers);
+      offered = due.map(({ move }) => move);
+      if (this.#isInteractive) tracker.answer();
+      this.#advance();
+    }
+    return tracker.progress;
+  }
+
+  #make({ task, steps, isCertain }: Move, servers: readonly string[]): void {
+    for (const { number } of steps) {
+      const step = this.site.script[number - 1]!;
+      const own = step.rollback!.tasks.find(({ title }) => title === task?.title);
+      const isDue = (name: string) =>
+        isCertain || /start|stop/.test(step.action.verb) || this.#done.has(`${number} ${name}`);
+      if (own === undefined) this.type(step, true, servers.filter(isDue));
+      else for (const name of servers) this.cluster.apply(own.action, this.cluster.server(name));
+    }
   }
 
   assertRolledBack(): void {
@@ -208,9 +243,10 @@ export class SimulatedRun {
     const touchesStore = ['keep', 'clear', 'copy', 'seed', 'delete', 'convert'].includes(step.action.verb);
     assert.ok(!(touchesStore && isInUse), 'follow asks for a change to the store of a running server');
     if (action.kind === 'run') for (const name of action.resync) this.#resync(name);
-    if (kind === 'run' && this.forgets === step.number) this.forgets = null;
-    else if (kind !== 'undo') this.type(step, false, servers);
-    else
+    for (const { number } of kind === 'undo' ? [] : [step, ...laterEditsOf(action)])
+      if (kind === 'run' && this.forgets === number) this.forgets = null;
+      else this.type(this.site.script[number - 1]!, false, servers);
+    if (kind === 'undo')
       this.type(
         step,
         true,

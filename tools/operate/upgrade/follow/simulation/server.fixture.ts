@@ -100,11 +100,11 @@ export class ModelServer {
     this.process = { release: this.installed, settings, mode, bootTick: tick, ...state };
   }
 
-  /** Models `updateBrokerConfig` for `brokerPermission`, which also writes the value to the file. */
-  setPermission(value: '4' | '6', tick: number): void {
+  /** Models `updateBrokerConfig` for `brokerPermission`, which also writes the value to the file, unless the operator restores that. */
+  setPermission(value: '4' | '6', tick: number, isKept = true): void {
     if (this.process === null) return;
     if (this.isWritable) this.process.writtenUntilTick = tick + 2;
     this.process.settings.set('brokerPermission', value);
-    this.file.set('brokerPermission', value);
+    if (isKept) this.file.set('brokerPermission', value);
   }
 }

@@ -60,6 +60,16 @@ export async function siteOf(
   return { plan, from: old, to: next, members: planned.members, script: planned.script, runbook };
 }
 
+/** The site with a runbook from before rollbacks had tasks. */
+export function withOlderRunbook(site: SimulatedSite): SimulatedSite {
+  const { controllers: _, ...runbook } = structuredClone(site.runbook);
+  for (const step of runbook.steps) {
+    step.back &&= { hand: step.back.hand, after: step.back.after };
+    step.before = step.before.filter((condition) => condition !== 'group unknown');
+  }
+  return { ...site, runbook };
+}
+
 function releasesFor({ from, to, start, name, stages }: UpgradePlan): [string, string] {
   const upgrades = [start.namesrv, start.controller, start.broker].includes('from');
   const setsUsers = JSON.stringify(stages).includes('authenticationEnabled');

@@ -54,9 +54,10 @@ export class PodWorker {
     await plane.send('DELETE', this.#path, { gracePeriodSeconds: 0, preconditions: { uid } });
   }
 
-  /** Like the real `mqshutdown`, this only signals the server. */
+  /** Runs a script, or `mqshutdown`, which like the real one only signals the server. */
   exec(words: readonly string[]): string {
     const role = this.#running?.process.isRunning ? this.#running.process.program.role : null;
+    if (role !== null && words[1] === '-c') return this.#running!.process.runInFolder(words[2]!);
     if (words.join(' ') !== `sh mqshutdown ${role}`)
       throw new Error(`${words.join(' ')} stops no server in ${this.pod.metadata.name}.`);
     this.#isShutdownAsked = true;

@@ -8,7 +8,7 @@ import { executeUpgrade } from './execution.fixture.ts';
 import type { StepsFile } from '../../runbook/steps-file.ts';
 import { command } from '../../../../lab/upgrade/instructions/instruction.ts';
 
-test("the runbook's rollback works after a failover, without message loss", async () => {
+test("the runbook's rollback works after a failover, and allows a second upgrade, without message loss", async () => {
   const profile = readProfile('compressed');
   const deadline = { deadlineMs: profile.deadlines.switch };
   const group = 'broker-a';
@@ -27,13 +27,9 @@ test("the runbook's rollback works after a failover, without message loss", asyn
         command('mq1', ['docker', 'compose', 'up', '-d', '--no-deps', 'broker'], { beside: 'mq1/docker-compose.yml' }),
       );
       await awaitCondition('in the SyncStateSet', site, [group], profile);
-      const wipe = /docker run .*? wipeWritePerm -n '[^']*' -b broker-a/.exec(
-        steps.at(-1)!.backWarnings!.join('\n'),
-      )![0];
-      await standIn.run(command('mq1', wipe.replaceAll("'", '').split(' ')));
-      for (const condition of ['writes forbidden', 'caught up'] as const)
-        await awaitCondition(condition, site, [group], profile);
       await operator.rollBack();
+      // The preparation fails on a file of controller mode, and the first step of the group on its record.
+      await operator.forward(steps);
     },
   });
   assert.deepEqual({ lost, violations, skipped }, { lost: [], violations: [], skipped: 0 }, text);

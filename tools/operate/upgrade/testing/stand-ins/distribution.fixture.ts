@@ -94,6 +94,7 @@ class Distributions implements StandIn {
 
   async run({ argv: [shell, script, ...args], host }: CommandPart): Promise<string> {
     if (shell === 'sh' && script === 'bin/mqadmin') return await this.#ask(args);
+    if (shell === 'sh' && script === '-c') return this.#machineOf(host).running('broker')[0]!.runInFolder(args[0]!);
     if (shell !== 'sh' || script !== 'bin/mqshutdown') throw new Error(`${shell} ${script}: command not found`);
     await shutDown(this.#machineOf(host), args[0] ?? '');
     return '';

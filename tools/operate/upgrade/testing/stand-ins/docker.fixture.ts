@@ -100,6 +100,7 @@ class Docker implements StandIn {
       if (words[0] === 'updateBrokerConfig') this.#takeOverSettings(words);
       return printed;
     }
+    if (shell === 'sh' && program === '-c' && container !== null) return container.process.runInFolder(words[0]!);
     if (shell !== 'sh' || program !== 'mqshutdown' || container === null)
       throw new Error(`${image} has no ${program} that could be run so.`);
     await container.end(words[0] ?? '');

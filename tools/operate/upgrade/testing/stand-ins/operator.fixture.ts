@@ -13,6 +13,8 @@ import { StepCheck } from './step-check.fixture.ts';
 import type { StandInServerProcess } from './user-process.fixture.ts';
 import type { CommandPart, Instruction, InstructionPart } from '../../../../lab/upgrade/instructions/instruction.ts';
 import type { StepsFile } from '../../runbook/steps-file.ts';
+import { isTaskNeeded } from '../../../../lab/upgrade/group-record.ts';
+import { inTaskOrder } from '../../../../lab/upgrade/rollback-task.ts';
 
 type Step = StepsFile['steps'][number];
 
@@ -81,7 +83,17 @@ export class RunbookExecutor {
     for (const [done, step] of [...this.#chosen.entries()].toReversed()) {
       const { hand = [], before = [], after = [] } = step.back ?? {};
       const title = `Rollback of step ${step.number}`;
-      await this.#take({ title, hand, step, before, after, starts: step.verb === 'stop', done });
+      for (const task of inTaskOrder(step.back?.tasks ?? [], null))
+        if (task === null) await this.#take({ title, hand, step, before, after, starts: step.verb === 'stop', done });
+        else {
+          const [master] = this.#membersOf({ ...step, servers: [task.master] });
+          if (!(await isTaskNeeded(this.#machines.site, task.onlyIf, master!, this.#deadline))) continue;
+          await this.#take({
+            ...task,
+            step: { ...step, servers: task.servers },
+            after: task.after.concat(task.condition ?? []),
+          });
+        }
     }
   }
 

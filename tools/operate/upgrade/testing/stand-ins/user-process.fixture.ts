@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Role } from '../../../../lab/settings/role.ts';
@@ -93,6 +94,16 @@ export class StandInServerProcess {
 
   get pid(): number | undefined {
     return this.member.prepared.process.pid;
+  }
+
+  /** Runs a script that begins with `cd` in a real shell, in the place that the server has for that folder. */
+  runInFolder(script: string): string {
+    const local = script.replace(
+      /^cd (\S+)/,
+      (_, folder: string) => `cd ${folder === '~/store' ? this.member.storeFolder : this.#program.place(folder)}`,
+    );
+    if (local === script) throw new Error(`${this.member.name} cannot run ${script}.`);
+    return execFileSync('sh', ['-c', local], { encoding: 'utf8' });
   }
 
   /** The settings that the broker has written to its file since it started, translated to the user's addresses. */

@@ -1,0 +1,17 @@
+import { suite, test } from 'node:test';
+import { prepareTargets } from '../cluster/prepare-targets.ts';
+import { parseTargets } from '../targets/targets.ts';
+import { planNames, readPlan } from './plan-file.ts';
+import { isInVersionRange } from './plan-requirements.ts';
+import { makeRoundTrip } from './round-trip.fixture.ts';
+
+const targets = parseTargets('reference', null);
+await prepareTargets(targets.all);
+
+suite('upgrade, failover, rollback, expiry, upgrade, failover', { concurrency: 4 }, () => {
+  for (const plan of planNames().map(readPlan)) {
+    // Switchlab's own server cannot stand in for 5.1.x. The simulation of `follow` makes the trip with those plans too.
+    const from = [targets.old, targets.new].find((target) => isInVersionRange(target, plan.from));
+    if (from !== undefined) test(plan.name, () => makeRoundTrip(plan, from, targets.new));
+  }
+});

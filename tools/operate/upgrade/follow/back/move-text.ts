@@ -1,0 +1,89 @@
+import { t } from '../../../../base/text/language.ts';
+import { firstBrokerId } from '../../../../lab/upgrade/rollback-task.ts';
+import { replicasAt } from '../../../../model/cluster/conditions/record-conditions.ts';
+import { groupOf } from '../../../../model/cluster/groups.ts';
+import { addressNamed, serverNamed, type Snapshot } from '../../../../model/cluster/snapshot.ts';
+import { isStopped } from '../../../../model/cluster/unreachable.ts';
+import { instructionBlock } from '../instruction.ts';
+import type { OperatorMessage } from '../operator-message.ts';
+import type { Outline } from '../outline.ts';
+import { adviceDelayMs, remedyFor } from '../remedies.ts';
+import { isHopeless, meaningOf, reasonsText, type RequirementResult } from '../step-conditions.ts';
+import { isManualMove } from './move-state.ts';
+import { type Move, moveInstructions, moveTitle } from './moves.ts';
+
+/** `verify` lists the conditions that only the operator can check. */
+export type MoveStatus = { readonly move: Move } & (
+  | { readonly kind: 'needless'; readonly isChecked: boolean }
+  | { readonly kind: 'due'; readonly servers: readonly string[]; readonly verify: readonly RequirementResult[] }
+  | { readonly kind: 'done'; readonly verify: readonly RequirementResult[] }
+  | Blocked
+);
+
+interface Blocked {
+  readonly kind: 'blocked';
+  readonly phase: 'before' | 'after';
+  readonly unmet: readonly RequirementResult[];
+  readonly problems: readonly string[];
+  readonly waitedMs: number;
+}
+
+export const movePrompt = () => t`Press Enter when that is done: follow cannot observe it.`;
+
+/** A server that neither responds nor has stopped does not show which steps were run on it. */
+export function unclearServers({ tracks }: Outline, now: Snapshot): string[] {
+  return tracks.flatMap(({ name }) => {
+    const server = serverNamed(now, name);
+    if (server?.unreachable == null || isStopped(server)) return [];
+    return t`Waiting until ${name} responds or has stopped. follow --back without --live prints the rollback without checks.`;
+  });
+}
+
+export function statusMessages(status: MoveStatus, now: Snapshot, isInteractive: boolean): OperatorMessage[] {
+  const { move } = status;
+  const title = moveTitle(move);
+  if (status.kind === 'blocked') return blockedMessages(move, status);
+  if (status.kind === 'needless')
+    return status.isChecked
+      ? []
+      : [{ kind: 'event', text: t`Left out, because the controllers have no leader: ${title}.` }];
+  const verify = status.verify.map((result) => t` Verify that ${meaningOf(result)}.`).join('');
+  if (status.kind === 'done') {
+    const text = isManualMove(move) ? t`Assuming that this was done: ${title}.` : t`Done: ${title}.`;
+    return [{ kind: 'done', text: text + verify }];
+  }
+  const lines = [
+    ...notices(move, now),
+    `${title}:${verify}${instructionBlock(moveInstructions(move, status.servers))}`,
+    ...(isInteractive && isManualMove(move) ? [movePrompt()] : []),
+  ];
+  return [{ kind: 'next', text: lines.join('\n'), topic: title, isOnce: true }];
+}
+
+function notices({ verb, servers, steps: [{ groups }] }: Move, now: Snapshot): string[] {
+  const { name: group, master, record } = groupOf(now, groups[0] ?? '');
+  if (verb === 'suspend writes' || verb === 'forbid writes')
+    return [t`Downtime begins: writes to ${group} stop with this entry.`];
+  if (verb === 'stop' && master !== undefined && servers.includes(master.name))
+    return [t`${master.name} is now the master of ${group}.`];
+  if (verb !== 'elect' || record === undefined) return [];
+  const id = replicasAt(record, addressNamed(now, servers[0]!)).at(-1)?.brokerId ?? firstBrokerId;
+  return id === firstBrokerId ? [] : [t`${servers[0]} has the brokerId ${id}.`];
+}
+
+function blockedMessages(move: Move, { phase, unmet, problems, waitedMs }: Blocked): OperatorMessage[] {
+  const title = moveTitle(move);
+  const prefix = phase === 'before' ? t`Do not begin "${title}" yet` : t`Waiting for "${title}"`;
+  const waysOut = t`If you have done and verified this entry yourself, type skip. follow --back without --live prints the remaining entries.`;
+  const isStuck = unmet.length > 0 && (waitedMs >= adviceDelayMs || unmet.some(isHopeless));
+  const advice = problems.length === 0 && isStuck ? [remedyFor(unmet[0]!)] : problems;
+  const hand = move.task === null || move.verb !== 'wait' ? [] : [`${title}:${instructionBlock(move.task.hand)}`];
+  const topic = `${prefix} ${unmet.map(({ condition }) => condition).join()}`;
+  return [
+    ...hand.map((text) => ({ kind: 'next', text }) as const),
+    ...(unmet.length === 0 ? [] : [{ kind: 'waits', text: `${prefix}: ${reasonsText(unmet)}.`, topic } as const]),
+    ...advice.map(
+      (text, i) => ({ kind: 'event', text: `${text} ${waysOut}`, topic: `${prefix} ${i}`, isOnce: true }) as const,
+    ),
+  ];
+}
