@@ -50,5 +50,6 @@ shows:
 audit:
   avoids: [timers-during-restart]
 note: >-
+  Only controller mode was tested, but the timer has the same code in the other modes.
   By the source, 5.5.1 ignores timerEnableRetryUntilSuccess if timerRocksDBEnable is set, and 5.3.1 already drops a due message while the
   page cache is busy.

@@ -20,8 +20,13 @@ const folder = await cacheFolder('live-tests', String(process.pid));
 process.env.TMPDIR = folder;
 after(() => rmSync(folder, { recursive: true, force: true }));
 
-/** Production values for the settings that the lab's profiles change. */
-const sound = { allAckInSyncStateSet: true, deleteWhen: '04', diskMaxUsedSpaceRatio: 75 };
+/** Production values for the settings that the lab's profiles change, and the workaround that 5.3.3 needs. */
+const sound = {
+  allAckInSyncStateSet: true,
+  timerEnableRetryUntilSuccess: true,
+  deleteWhen: '04',
+  diskMaxUsedSpaceRatio: 75,
+};
 const site = `namesrvs: [{ release: new }]
 controllers: [{}, {}]
 brokers:
@@ -63,9 +68,9 @@ describe('doctor --live and watch', { concurrency: true }, () => {
   test('a healthy cluster has no findings, and each injected fault becomes the top finding', async () => {
     const topology = path.join(folder, 'site.yaml');
     writeFileSync(topology, site);
-    const { allAckInSyncStateSet, ...ofAll } = sound;
+    const { allAckInSyncStateSet, timerEnableRetryUntilSuccess, ...ofAll } = sound;
     // The probe sends once a second, and would miss a failover that takes only one.
-    const ofGroup = { allAckInSyncStateSet, controllerHeartBeatTimeoutMills: 3000 };
+    const ofGroup = { allAckInSyncStateSet, timerEnableRetryUntilSuccess, controllerHeartBeatTimeoutMills: 3000 };
     const configOf = { 'broker-a-0': ofGroup, 'broker-a-1': ofGroup };
     await using cluster = await startCluster({ topology, links: false, config: { broker: ofAll }, configOf });
     const at = (name: string) => cluster.servers.find((server) => server.name === name)!.address;

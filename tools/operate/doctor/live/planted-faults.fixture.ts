@@ -23,8 +23,13 @@ controllers: [{}, {}, {}]
 brokers: [{ group: broker-a, release: new, roles: elected, replicas: 2 }]
 `,
 );
-/** Production values for the settings that the lab's profiles change. */
-const broker = { allAckInSyncStateSet: true, deleteWhen: '04', diskMaxUsedSpaceRatio: 75 };
+/** Production values for the settings that the lab's profiles change, and the workaround that 5.3.3 needs. */
+const broker = {
+  allAckInSyncStateSet: true,
+  timerEnableRetryUntilSuccess: true,
+  deleteWhen: '04',
+  diskMaxUsedSpaceRatio: 75,
+};
 
 /** The load test runs the doctor `looks` times while `sendersBeside` producers send continuously. */
 const looks = 3;
