@@ -62,7 +62,7 @@ function leftovers(broker: ConfFile): Diagnostic[] {
   const { store } = broker.facts;
   if (store === undefined || inControllerMode(broker)) return [];
   const found = [
-    ...(store.epochs.length > 0 || store.epochDamage !== null ? ['an epoch file'] : []),
+    ...(store.epochs.length > 0 ? ['an epoch file'] : []),
     ...(store.identity === null ? [] : ['a broker id']),
   ];
   if (found.length === 0)

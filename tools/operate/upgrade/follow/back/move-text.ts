@@ -30,6 +30,15 @@ interface Blocked {
 
 export const movePrompt = () => t`Press Enter when that is done: follow cannot observe it.`;
 
+export function closingMessage(isComplete: boolean): OperatorMessage {
+  return isComplete
+    ? { kind: 'event', text: t`The rollback is complete. For another attempt, run follow without --back.` }
+    : {
+        kind: 'next',
+        text: t`follow cannot observe the remaining work. When it is done, ${t`the rollback is complete`}.`,
+      };
+}
+
 /** A server that neither responds nor has stopped does not show which steps were run on it. */
 export function unclearServers({ tracks }: Outline, now: Snapshot): string[] {
   return tracks.flatMap(({ name }) => {

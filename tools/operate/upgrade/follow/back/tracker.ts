@@ -4,7 +4,7 @@ import { brokerNamed, responds, serverNamed, type Snapshot, takesWrites } from '
 import type { StepsFile } from '../../runbook/steps-file.ts';
 import { runningAfter } from '../expected-state.ts';
 import { lastingEnd } from '../live-guarantees.ts';
-import { deviationMessage, MessageFilter, type OperatorMessage } from '../operator-message.ts';
+import { MessageFilter, type OperatorMessage } from '../operator-message.ts';
 import { Outline } from '../outline.ts';
 import { Position } from '../position.ts';
 import { progressAfter, type RollbackProgress, type UpgradeProgress } from '../progress.ts';
@@ -29,7 +29,7 @@ import {
   type Scene,
   startProblems,
 } from './move-state.ts';
-import { unclearServers, movePrompt, type MoveStatus, statusMessages } from './move-text.ts';
+import { closingMessage, unclearServers, movePrompt, type MoveStatus, statusMessages } from './move-text.ts';
 import { type Move, movesOf, moveTitle } from './moves.ts';
 import { observedEntries } from './observed-entries.ts';
 
@@ -115,17 +115,7 @@ export class RollbackTracker {
       ...notices,
       ...[...opening, ...silent].map((text) => ({ kind: 'waits', text }) as const),
       ...statuses.flatMap((status) => statusMessages(status, now, this.isInteractive)),
-      ...(this.isLeftToOperator && refusal === null
-        ? [
-            {
-              kind: 'next',
-              text: t`follow cannot observe the remaining work. When it is done, ${t`the rollback is complete`}.`,
-            } as const,
-          ]
-        : []),
-      ...(this.isOver
-        ? [deviationMessage(t`The rollback is complete. For another attempt, run follow without --back.`)]
-        : []),
+      ...(refusal === null && (this.isOver || this.isLeftToOperator) ? [closingMessage(this.isOver)] : []),
     ];
     [this.#previous, this.#current] = [now, statuses.at(-1)];
     const messages = this.#filter.unprinted(lines, now.atMs);
