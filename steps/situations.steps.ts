@@ -28,6 +28,6 @@ Given(
 );
 
 Given('provided that a timer message was pending at that fault', afterLostMaster, function (this: SwitchlabWorld) {
-  const isPending = this.trial.with(PendingMessages).lastDueMs > this.trial.faults.lostMaster.doneMs;
-  assertSituation(isPending, 'every timer message was due before the master was lost');
+  const isPending = this.trial.with(PendingMessages).isTimerPendingAt(this.trial.faults.lostMaster.server);
+  assertSituation(isPending, 'every timer message was delivered before the master was lost');
 });

@@ -16,6 +16,7 @@ import { type AssignedEnding, type Ending, endings } from '../settings/endings.t
 import type { Trial } from '../trial/trial.ts';
 import { inAuditPhase } from './audit-phase.ts';
 import { reusedBrokerIds } from './broker-ids.ts';
+import { EndingMessages } from './ending-messages.ts';
 import { DiscardedLogDetector, type LogOwner } from './kept-logs.ts';
 import { KnownFindings } from './known-findings.ts';
 import { type AvoidsTrigger, triggerTexts } from './loss-triggers.ts';
@@ -37,7 +38,6 @@ import { lostReplies } from './replies.ts';
 import { loseRestartedMaster, restartAll } from './restart.ts';
 import { routeGapViolations } from './route-gaps.ts';
 import { checkSlaveQueueEnds } from './slave-ends.ts';
-import { EndingLosses } from './steady-writes.ts';
 import { hasSuccessor, failOverTwice } from './succession.ts';
 import { wrongRoutes } from './listed-routes.ts';
 import { checkLongPollWakeup } from './long-polling.ts';
@@ -131,7 +131,7 @@ export class Audit {
   async checkSafety(): Promise<void> {
     const found = this.#trial.hasTraffic ? await this.#trial.with(ScenarioMessages).stored() : { violations: [] };
     if (found === null) this.#leavesOut(auditNotes.unreadMessages);
-    const others = [...this.#trial.with(EndingLosses).violations, ...(await this.#remainingLosses(false))];
+    const others = [...this.#trial.with(EndingMessages).losses, ...(await this.#remainingLosses(false))];
     const conflicts = this.#trial.hasTraffic && this.#readsRaftLogs() ? await conflictingControllers(this.#trial) : [];
     const all = [...(found?.violations ?? []), ...conflicts, ...others, ...this.#inHistory, ...this.#stolenQueues];
     this.#assertNone(all.filter((one) => isGrave(one) && !this.#reported.has(one.text)));

@@ -3,8 +3,7 @@ import { LedgerCheck, type LedgerResult } from '../assertions/messages/ledger-ch
 import { newestMaster, readMaster, storedKeys } from '../assertions/messages/master-read.ts';
 import { groupEvidence, ledgerEvidence, readUntilComplete } from '../assertions/messages/message-evidence.ts';
 import { logEnds } from '../assertions/replication/log-files.ts';
-import { allowedLossWindows } from '../assertions/messages/loss-windows.ts';
-import type { Allowance } from '../verdict/allowance.ts';
+import { type Allowance, granted, type GroupEvidence } from '../verdict/allowance.ts';
 import type { Trial } from '../trial/trial.ts';
 import { logStartsMayDiffer } from '../assertions/replication/log-files.ts';
 import { checkPresence } from '../verdict/presence.ts';
@@ -29,7 +28,7 @@ export class ScenarioMessages {
     await this.#trial.traffic.stop();
     if (this.#check.isUpToDate) return { violations: [] };
     if (logStartsMayDiffer(this.#trial)) return (await this.stored()) ?? { violations: [] };
-    return this.#check.evaluate(await readUntilComplete(this.#trial, this.#allowances, this.#check.settled));
+    return this.#check.evaluate(await readUntilComplete(this.#trial, () => this.#group, this.#check.settled));
   }
 
   /** Call this once every in-sync replica has the whole log. */
@@ -54,7 +53,7 @@ export class ScenarioMessages {
       ? await logEnds(this.#trial, cluster.server(master.name))
       : {};
     const evidence = {
-      group: groupEvidence(this.#trial, this.#allowances),
+      group: this.#group,
       ledger: ledgerEvidence(this.#trial),
       master,
       minOffset,
@@ -80,7 +79,7 @@ export class ScenarioMessages {
         kind: 'message',
         sent,
         found: keys,
-        group: groupEvidence(this.#trial, this.#allowances),
+        group: this.#group,
       });
     const violations = found === null ? [] : check(found);
     const isDecided = found !== null && isEnough;
@@ -90,7 +89,11 @@ export class ScenarioMessages {
     return { violations };
   }
 
-  get #allowances(): Allowance[] {
-    return allowedLossWindows(this.#trial).filter(({ untilMs }) => untilMs < this.#verifiedMs);
+  /** Only an event between the last read and the verified replication can cost a message that is not settled yet. */
+  get #group(): GroupEvidence {
+    const group = groupEvidence(this.#trial);
+    const open = (all: readonly Allowance[]) =>
+      granted(group, all).mayLose.filter(({ atMs }) => atMs > this.#check.readMs && atMs < this.#verifiedMs);
+    return { ...group, allowances: open(group.allowances), underLoad: open(group.underLoad) };
   }
 }

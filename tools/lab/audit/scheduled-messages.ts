@@ -4,9 +4,11 @@ import { type Violation, violationsOf } from '../check/ledger.ts';
 import { until } from '../../base/waiting/until.ts';
 import type { Trial } from '../trial/trial.ts';
 import { noteAcknowledged } from '../verdict/evidence-file.ts';
+import { checkPresence } from '../verdict/presence.ts';
 import { hadClockJump } from './clock-jump.ts';
 import { changedTopic } from './changes/changed-entries.ts';
 import { canCheck } from './declared-capabilities.ts';
+import { EndingMessages } from './ending-messages.ts';
 
 /** No other check sends to this queue. */
 const queueId = 3;
@@ -52,6 +54,7 @@ export class ScheduledMessages {
       // Only acknowledged messages must be delivered.
       if (sent?.outcome.kind !== 'SEND_OK') return;
       this.#acknowledged.push(text);
+      this.#trial.with(EndingMessages).unchecked.set(this, () => this.#countArrived());
       noteAcknowledged(this.#trial.options.evidenceFolder, text);
     };
     await Promise.all(kinds.map(send));
@@ -62,6 +65,7 @@ export class ScheduledMessages {
    * deadline.
    */
   async violations(): Promise<readonly Violation[]> {
+    this.#trial.with(EndingMessages).unchecked.delete(this);
     if (this.#acknowledged.length === 0) return [];
     const seen: { delivered: string[] | null } = { delivered: null };
     const missing = () => this.#acknowledged.filter((text) => !seen.delivered!.includes(text));
@@ -81,6 +85,13 @@ export class ScheduledMessages {
     if (this.#wasInterrupted && !canCheck(this.#trial, this.#trial.replicas, 'no-redelivery')) return [];
     const twice = seen.delivered!.filter((text, index, all) => all.indexOf(text) < index);
     return violationsOf('waiting', rowsOf(twice), 'scheduled messages are delivered twice');
+  }
+
+  /** After a failed ending, the group may be unable to deliver, so a missing message is not called lost. */
+  async #countArrived(): Promise<void> {
+    const found = new Set(await this.#delivered());
+    const sent = this.#acknowledged.filter((key) => found.has(key)).map((key) => ({ key }));
+    checkPresence(this.#trial.options.evidenceFolder, { kind: 'scheduled', sent, found });
   }
 
   get #wasInterrupted(): boolean {

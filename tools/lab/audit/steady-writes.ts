@@ -8,15 +8,11 @@ import { type BackgroundLoop, atFixedRate } from '../traffic/loops.ts';
 import type { Trial } from '../trial/trial.ts';
 import { checkPresence, judgePresence, keysOf, type PresenceInput } from '../verdict/presence.ts';
 import { changedTopic } from './changes/changed-entries.ts';
+import { EndingMessages } from './ending-messages.ts';
 
 /** No other check sends to this queue. */
 const queueId = 2;
 const perSecond = 20;
-
-/** The losses that endings have found. A later wait of the ending may fail before it returns them. */
-export class EndingLosses {
-  readonly violations: Violation[] = [];
-}
 
 /**
  * Traffic during an ending, when the producers of the scenario have stopped. It goes to the master that was listed last, so that a
@@ -34,6 +30,7 @@ export class SteadyWrites implements Disposable {
 
   constructor(trial: Trial) {
     this.#trial = trial;
+    trial.with(EndingMessages).unchecked.set(this, () => this.lost());
     this.#sending = atFixedRate(perSecond, async () => {
       if (!this.isPaused) await this.#send();
     });
@@ -43,6 +40,7 @@ export class SteadyWrites implements Disposable {
   async lost(): Promise<readonly Violation[]> {
     this[Symbol.dispose]();
     const [trial, sent] = [this.#trial, this.#acknowledged];
+    trial.with(EndingMessages).unchecked.delete(this);
     if (sent.length === 0) return [];
     const seen: { last: PresenceInput | null } = { last: null };
     const isDecided = async () => {
@@ -66,7 +64,7 @@ export class SteadyWrites implements Disposable {
       if (!(thrown instanceof ConditionFailure || thrown instanceof Inconclusive) || seen.last === null) throw thrown;
     }
     const violations = checkPresence(trial.options.evidenceFolder, seen.last!);
-    trial.with(EndingLosses).violations.push(...violations);
+    trial.with(EndingMessages).losses.push(...violations);
     return violations;
   }
 

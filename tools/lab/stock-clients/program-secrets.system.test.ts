@@ -13,10 +13,17 @@ test('secrets in the arguments of a program are masked', () => {
     '-Dapi.key=hunter22',
     '-u shop:hunter22',
     'DB_PASS=hunter22',
+    '-p hunter22',
+    '-phunter22',
+    '--auth shop:hunter22',
+    '--dsn shop:hunter22@tcp(db:3306)/o',
+    'jdbc:oracle:thin:shop/hunter22@db',
+    'mysql://s:hunter/22@db',
+    '<password>hunter22</password>',
     '--url=jdbc:mysql://db/orders?user=a&password=hunter22',
   ])
     assert.match(quotableCommand(`shop ${argument}`), /^shop (?!.*hunter).*\*{4}/, argument);
-  assert.equal(quotableCommand('java -jar shop.jar --server.port=18080'), 'java -jar shop.jar --server.port=18080');
+  assert.equal(quotableCommand('java -jar shop.jar -p 18080'), 'java -jar shop.jar -p 18080');
 });
 
 test('secrets that a program logs reach neither its log file nor its failure', async (t) => {

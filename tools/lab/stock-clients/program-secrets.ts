@@ -1,19 +1,30 @@
 import { isSecret, mask, quotableLine } from '../../base/secrets.ts';
 
-/** Shorter values, such as `1` or `true`, occur in ordinary text. */
-const lengthMin = 5;
+/** Shorter values, such as `1` or `yes`, occur in ordinary text. */
+const lengthMin = 4;
 const value = String.raw`(?:"([^"]*)"|'([^']*)'|([^\s"';&]+))`;
 /** `--password X`, `--db.password=X`, `-Dtoken=X`, `DB_PASS=X` or `?password=X`. Lookaheads let matches overlap. */
 const namedValue = new RegExp(String.raw`(?<![\w.-])(-[\w.-]+(?=\s)|[\w.-]+(?==))(?=(?:=|\s+)${value})`, 'g');
-/** `mysql://user:X@host` or `-u user:X`. */
-const accountPassword = /:\/\/[^\s/:@]*:([^\s/]+)@|(?:-u|--user)[ =]["']?[^\s:]+:([^\s"']+)/g;
-const secretName = /pass(?:phrase)?$|(?:api|access|private)[_.-]?key|(?<![a-z])(?:sk|pw)$/i;
+/** Each pattern captures a password that has no name. */
+const unnamed = [
+  /\w:(?!\/\/)([^\s:"']+)@[\w[]/g, // mysql://user:X@host, user:X@tcp(host)
+  /:\/\/[^\s/:@]*:([^\s/]+)@/g, // redis://:X@host
+  /jdbc:oracle:\w+:\w+\/(\S+)@/g,
+  /(?<!\S)(?:-u|--user|--auth)[ =]["']?[^\s:]+:([^\s"']+)/g,
+  /(?<!\S)-p ?["']?(?![\d:]+(?!\S))([^\s"']+)/g, // but not a port
+];
+const jsonMember = /"([\w.-]+)"\s*:\s*"([^"]*)"/g;
+/** A value that follows its name after a space, or in XML. */
+const looseValue = /(\b(?:password|passwd|passphrase|secret)(?: is)?[ >])[^\s<]+/gi;
+const secretName = /pass(?:phrase)?$|(?:api|access|private)[_.-]?key|(?<![a-z])(?:sk|pw|key|auth)$/i;
 
 const namesSecret = (name: string) => (isSecret(name) || secretName.test(name)) && !/^(?:OLD)?PWD$/.test(name);
 
 function secretsIn(text: string): string[] {
-  const named = [...text.matchAll(namedValue)].filter(([, name]) => namesSecret(name!)).map((match) => match.slice(2));
-  const ofAccounts = [...text.matchAll(accountPassword)].map((match) => match.slice(1));
+  const named = [...text.matchAll(namedValue), ...text.matchAll(jsonMember)]
+    .filter(([, name]) => namesSecret(name!))
+    .map((match) => match.slice(2));
+  const ofAccounts = unnamed.flatMap((pattern) => [...text.matchAll(pattern)]).map((match) => match.slice(1));
   return [...named, ...ofAccounts].map((groups) => groups.join(''));
 }
 
@@ -26,9 +37,12 @@ export function programMasker(command: string, env: NodeJS.ProcessEnv = process.
     namesSecret(name) ? text.split('\n') : secretsIn(text),
   );
   const secrets = [...secretsIn(command), ...inherited]
-    .filter((secret) => secret.length >= lengthMin && secret !== 'false')
+    .filter((secret) => secret.length >= lengthMin && secret !== 'true' && secret !== 'false')
     .sort((a, b) => b.length - a.length);
-  return (line) => quotableLine(secrets.reduce((text, secret) => text.replaceAll(secret, mask), line));
+  return (line) =>
+    quotableLine(
+      secrets.reduce((text, secret) => text.replaceAll(secret, mask), line).replaceAll(looseValue, `$1${mask}`),
+    );
 }
 
 export function quotableCommand(command: string): string {

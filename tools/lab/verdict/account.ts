@@ -27,6 +27,8 @@ export type Fate =
 export interface Judgement {
   readonly fates: ReadonlyMap<string, Fate>;
   readonly violations: readonly Violation[];
+  /** A replica that the check needed did not answer. No later check makes up for that. */
+  readonly lacksAnswer?: boolean;
 }
 
 export type MessageAccount = Readonly<Record<MessageClass | 'acknowledged', number>> & {

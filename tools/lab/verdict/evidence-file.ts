@@ -28,8 +28,12 @@ export function readChecks(folder: string): SavedCheck[] {
   const file = path.join(folder, checksFile);
   if (!existsSync(file)) return [];
   // A killed run can leave its last member incomplete.
-  const text = gunzipSync(readFileSync(file), { finishFlush: constants.Z_SYNC_FLUSH }).toString();
-  return completeLines(text).map((line) => decoded(JSON.parse(line)) as SavedCheck);
+  const bytes = gunzipSync(readFileSync(file), { finishFlush: constants.Z_SYNC_FLUSH });
+  // All lines together can exceed the maximum length of a string.
+  const checks: SavedCheck[] = [];
+  for (let from = 0, end = bytes.indexOf('\n'); end !== -1; from = end + 1, end = bytes.indexOf('\n', from))
+    checks.push(decoded(JSON.parse(bytes.toString('utf8', from, end))) as SavedCheck);
+  return checks;
 }
 
 /** Records an acknowledgement for a sender that has no ledger. */

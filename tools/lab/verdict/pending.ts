@@ -13,7 +13,7 @@ export interface PendingEvidence extends SavedCheck {
   readonly history: PendingHistory;
   /** Everything that the master returned for the topic, and when. Null if it could not be read. */
   readonly read: { readonly log: readonly BornDelivery[]; readonly atMs: number } | null;
-  /** `full`: every message had its time, on a machine that was not overloaded. `none`: the check did not wait. */
+  /** `full`: every message had its time, on a machine that was not overloaded. `none`: the group was not known to be healthy, so no deadline applied. */
   readonly wait: 'full' | 'overloaded' | 'none';
   readonly transactionTimeOutMs: number;
 }

@@ -41,7 +41,11 @@ type Row = SendAttempt | Delivery;
 const inAnyRead: ReadonlySet<string> = new Set(['contents', 'nothing-invented', 'filter-position']);
 
 export function judgeStored(evidence: StoredEvidence): Judgement & CheckResult {
-  const { history } = evidence.group;
+  const {
+    group: { history },
+    ledger,
+    members = [],
+  } = evidence;
   const read = interpreted(evidence);
   const { required } = read;
   const { lost, violations } = checkHistory(required);
@@ -53,6 +57,7 @@ export function judgeStored(evidence: StoredEvidence): Judgement & CheckResult {
   return {
     lost,
     fates: fatesOf(evidence, read),
+    lacksAnswer: !members?.every((member) => ledger.replicas.some(({ address }) => address === member)),
     violations: withLossContext(withOrigins(all, required, history), required, history),
   };
 }
@@ -95,12 +100,11 @@ function interpreted({ group, ledger, master, settled, minOffset = 0, acceptsUns
   };
 }
 
-function fatesOf({ group, ledger, master, settled, members = [] }: StoredEvidence, read: Read): Map<string, Fate> {
-  const haveAllAnswered = members?.every((member) => ledger.replicas.some(({ address }) => address === member));
+function fatesOf({ group, ledger, master, settled }: StoredEvidence, read: Read): Map<string, Fate> {
   const allowances = grantedUnderLoad(group);
   const fateOf = (attempt: SendAttempt): Fate => {
     if (master.standing === 'replaced') return { class: 'unchecked' };
-    if (read.isPresent(attempt)) return { class: haveAllAnswered ? 'found' : 'unchecked' };
+    if (read.isPresent(attempt)) return { class: 'found' };
     if (read.isDeleted(attempt)) return { class: 'deleted' };
     if (settled?.has(attempt.key)) return { class: 'unchecked' };
     const allowed = read.required.intact?.has(attempt.key) ? undefined : allowedFate(attempt, allowances, group.copies);

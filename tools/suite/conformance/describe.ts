@@ -8,6 +8,7 @@ import type { StepTraits } from '../../lab/settings/step-traits.ts';
 import { readTopology, type Topology } from '../../lab/settings/topology.ts';
 import { readPlan } from '../../lab/upgrade/plan-file.ts';
 import { hashOf } from '../matrix/content-hash.ts';
+import { isPrecondition } from '../report/decide.ts';
 import type { DefinedScenario } from '../report/scenarios/scenario-ids.ts';
 
 export interface DescribedScenario extends DefinedScenario {
@@ -32,7 +33,7 @@ export function described(
     const own = traits[i]!;
     const parts = own.find((one) => one.topology !== undefined)?.topology;
     const topology = parts && topologyOf(...parts);
-    const steps = scenario.steps.map(({ text, argument }) => [text, argument]);
+    const steps = scenario.steps.filter((step) => !isPrecondition(step)).map(({ text, argument }) => [text, argument]);
     const named = own.map(
       ({ plan, clusterFiles }) => (plan && planOf(plan)) ?? (clusterFiles && filesOf(clusterFiles)),
     );

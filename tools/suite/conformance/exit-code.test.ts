@@ -26,6 +26,7 @@ const comparedWith = (before: ScenarioResult, now: ScenarioResult) =>
 test('exit codes without --fail-on, and with new, loss and both', () => {
   const unread = { what: auditNotes.notChecked, value: auditNotes.unreadMessages, text: '', atMs: 0 };
   const other = { ...passed, id: 'other' };
+  const knownIssue = { ...failed, verdict: 'deviates' } as const;
   const cases: [string, before: ScenarioResult, now: ScenarioResult, codes: number[]][] = [
     ['a pass', passed, passed, [0, 0, 0, 0]],
     ['a new failure', passed, failed, [1, 1, 1, 1]],
@@ -37,6 +38,12 @@ test('exit codes without --fail-on, and with new, loss and both', () => {
     ['a known loss that has grown', knownLoss(5), knownLoss(182), [0, 1, 1, 1]],
     ['a known loss without a baseline', other, knownLoss(5), [0, 2, 1, 1]],
     ['messages that were not checked', passed, { ...passed, observations: [unread] }, [0, 0, 2, 2]],
+    [
+      'a known issue after which messages were not checked',
+      knownIssue,
+      { ...knownIssue, observations: [unread] },
+      [0, 2, 2, 2],
+    ],
     ['no result', passed, { ...passed, verdict: 'inconclusive' }, [2, 2, 2, 2]],
   ];
   const options = [undefined, ['new'], ['loss'], ['new', 'loss']] as const;
@@ -109,6 +116,11 @@ test('a failure of the baseline covers no other failure', () => {
     ['a second violation', failed, x(contents, inAudit(failedStepWith([{ check: 'one-value-per-place' }])))],
     ['a timeout in another step', x(fine, fine, timeout), x(timeout)],
     ['a larger loss in the rerun', losing(5), joined(losing(5), losing(900))],
+    [
+      'a crash of another role',
+      x(crash),
+      x({ ...crash, failureDetails: { ...crash.failureDetails!, fields: { process: 'controller-0' } } }),
+    ],
     ['a crash in the rerun', failed, joined(failed, x(crash))],
   ];
   for (const [name, before, now] of cases) assert.deepEqual([gate([before], [now]), gate([now], [now])], [1, 0], name);

@@ -234,8 +234,8 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
         },
         isRerun,
       };
-      appendToJournal(runFolder, entry);
       ended.push(results.add(entry));
+      appendToJournal(runFolder, { ...entry, result: { ...entry.result, messages: ended.at(-1)!.messages } });
       progress.onEvent({ what, scenario: ended.at(-1)! });
       live.noteResult();
     });

@@ -84,6 +84,8 @@ function oldFindings({ verdict, failure = '' }: RecordedResult): string[] {
 }
 
 function lossChanges(earlier: readonly RecordedResult[], now: RecordedResult): PublishedChange[] {
+  if (now.loss === 'unknown' && now.losses === undefined && earlier.every(({ loss }) => loss === undefined))
+    return ['not-compared'];
   // An uncertain loss in the baseline accounts only for another uncertain one.
   const losing = earlier.filter(({ loss, losses }) => loss === 'yes' || (now.loss !== 'yes' && losses !== undefined));
   if (now.losses === undefined) return now.loss === 'yes' && losing.length === 0 ? ['new-failure'] : [];

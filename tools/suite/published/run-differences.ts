@@ -99,7 +99,7 @@ export function renderComparison({ verdicts, losses, observed, durations, worseI
   const part = (title: string, lines: readonly string[]) => (lines.length === 0 ? [] : ['', title, ...lines]);
   return [
     answerOf(worseIn.length, verdicts.length + observed.length + durations.length),
-    ...part('Worse', [...worse.map(result), ...others.map((name) => `  fails in a new way  ${name}`)]),
+    ...part('Worse', [...worse.map(result), ...others.map((name) => `  fails differently, or was edited    ${name}`)]),
     ...part(
       'More lost messages',
       losses.map(({ scenario, from, to }) => `  ${from} -> ${to}  ${scenario}`),

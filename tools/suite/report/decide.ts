@@ -52,3 +52,13 @@ export function isProvenFailure(run: Failed & Pick<ScenarioResult, 'verdict'>): 
   const hasLoss = violationsIn(details).some((one) => isLoss(one) && one.dependsOnTiming !== true);
   return hasLoss || isSafetyFailure(details) || serverExitOf(details) === 'by itself';
 }
+
+/** A precondition changes nothing that a scenario does, so results with and without it can be compared. */
+export function isPrecondition({ text }: { readonly text: string }): boolean {
+  return text.startsWith('provided that ');
+}
+
+/** The steps by whose position a failure is located. */
+export function numberedSteps(steps: readonly StepResult[]): StepResult[] {
+  return steps.filter((step) => step.kind !== 'Hook' && !isPrecondition(step));
+}

@@ -47,13 +47,16 @@ function logsIn(folder: string): string[] {
 export function withEvidence(result: ScenarioResult, runFolder: string, isRerun = false): ScenarioResult {
   const evidence = evidenceFolder(result, isRerun);
   const found = readEvidence(runFolder, { ...result, evidence });
-  if (found === null) return result;
+  const judged = result.savesChecks
+    ? withMessageVerdict(result, readMessageRecord(path.join(runFolder, evidence)))
+    : result;
+  if (found === null) return judged;
   const cluster = readJson(path.join(found.folder, 'cluster.json')) as { asked?: readonly OverriddenSetting[] } | null;
   const recovery = readJson(path.join(found.folder, recoveryFile)) as ClientRecovery | null;
   const started = found.timeline.flatMap((event) => (event.kind === 'process' ? (event.release ?? []) : []));
   const releases = [...new Set(started)].sort();
   return {
-    ...(result.savesChecks ? withMessageVerdict(result, readMessageRecord(found.folder)) : result),
+    ...judged,
     ...(recovery === null ? {} : { recovery }),
     ...(releases.length === 0 ? {} : { releases }),
     evidence,

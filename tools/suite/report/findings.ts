@@ -1,7 +1,7 @@
 import type { FailureDetails } from '../../base/failure.ts';
 import { isLoss } from '../../lab/check/checks.ts';
 import { failureParts } from '../../model/known-issues/signature.ts';
-import { failedSteps, isExplained } from './decide.ts';
+import { failedSteps, isExplained, numberedSteps } from './decide.ts';
 import { detailsOf, detailsOfStep } from './failure-details.ts';
 import type { ScenarioResult } from './types.ts';
 
@@ -10,7 +10,7 @@ import type { ScenarioResult } from './types.ts';
  * `violation contents @ step 5`. A loss has no place here, because losses are also compared by place and size.
  */
 export function findingsOf(result: ScenarioResult): string[] {
-  const own = result.steps.filter(({ kind }) => kind !== 'Hook');
+  const own = numberedSteps(result.steps);
   const unexplained = failedSteps(result.steps).filter(
     (step) => (step.verdict ?? 'fail') === 'fail' && !isExplained(step),
   );
@@ -32,6 +32,8 @@ function keysAt(details: FailureDetails, place: string): string[] {
     place === 'audit' && details.id === undefined ? details.wait?.condition.replaceAll(/\d+/g, '') : undefined;
   return failureParts(details).map((part) => {
     const key = [part.kind, part.check, part.id].filter(Boolean).join(' ');
-    return isLoss(part) ? key : [key, place, wait].filter(Boolean).join(' @ ');
+    return isLoss(part)
+      ? key
+      : [key, place, wait, part.fields?.process?.replace(/-\d+$/, '')].filter(Boolean).join(' @ ');
   });
 }

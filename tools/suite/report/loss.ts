@@ -4,7 +4,7 @@ import { counted } from '../../base/text/units.ts';
 import { auditNotes } from '../../lab/audit/notes.ts';
 import { isSafetyViolation, lossKindOf, violationsIn } from '../../lab/check/checks.ts';
 import { type Ending, endingNames } from '../../lab/settings/endings.ts';
-import { failedSteps } from './decide.ts';
+import { failedSteps, numberedSteps } from './decide.ts';
 import { detailsOfStep } from './failure-details.ts';
 import type { Loss, ScenarioResult } from './types.ts';
 import { wasOverloaded } from './verdict-of-error.ts';
@@ -40,7 +40,7 @@ export function hadMissingMessages(result: Result): boolean {
 
 function lossOfRun(result: Result): Loss {
   const { verdict, steps, observations } = result;
-  const own = steps.filter(({ kind }) => kind !== 'Hook');
+  const own = numberedSteps(steps);
   const ending = endingOf(result);
   const inAudit = ending === undefined ? {} : { ending };
   const found = failedSteps(steps).flatMap((step) =>
@@ -49,7 +49,7 @@ function lossOfRun(result: Result): Loss {
       if (kind === undefined) return [];
       const { count, dependsOnTiming } = violation;
       const hadTime = step.verdict !== 'inconclusive' && !wasOverloaded(result) && dependsOnTiming !== true;
-      const phase = step.kind === 'Hook' ? inAudit : { step: own.indexOf(step) + 1 };
+      const phase = step.kind === 'Hook' ? inAudit : { step: Math.max(1, own.indexOf(step) + 1) };
       const part: LossPart = { kind, ...(count === undefined ? {} : { count }), ...phase };
       return [{ part, isCertain: hadTime || isSafetyViolation(violation) }];
     }),

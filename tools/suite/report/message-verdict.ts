@@ -39,14 +39,15 @@ export function judgeCheck(evidence: CheckEvidence): Judgement {
  * inconclusive if the counts do not add up, or if it would pass with unchecked messages.
  */
 export function withMessageVerdict(result: ScenarioResult, { acknowledged, checks }: MessageRecord): ScenarioResult {
-  if (acknowledged.size + checks.length === 0) return result;
+  if (acknowledged.size + checks.length === 0 && result.messages === undefined) return result;
   const judgements = checks.map(judgeCheck);
   const messages = accountOf(acknowledged, judgements);
   const steps = judgements.reduce(
     (all, { violations }, i) => withViolations(all, violations, checks[i]!.atMs),
     result.steps,
   );
-  const gap = gapIn(messages, result.verdict === 'pass' && steps === result.steps);
+  const wouldPass = result.verdict === 'pass' && steps === result.steps;
+  const gap = mismatchIn(messages, result.messages) ?? (wouldPass ? gapIn(messages, judgements) : null);
   if (gap === null && steps === result.steps) return { ...result, messages };
   const all =
     gap === null
@@ -82,11 +83,19 @@ function withViolations(
     : [...steps, failedWith(auditStep(steps), details, 'fail')];
 }
 
-function gapIn(messages: MessageAccount, hasPassed: boolean): string | null {
-  if (!addsUp(messages)) return `The counts do not add up, which is an error of Switchlab: ${accountText(messages)}.`;
-  return hasPassed && messages.unchecked + messages.lost > 0
-    ? `Not every acknowledged message could be checked: ${accountText(messages)}.`
-    : null;
+/** @param earlier the account when the scenario ended, if it is being judged again */
+function mismatchIn(messages: MessageAccount, earlier: MessageAccount = messages): string | null {
+  if (earlier.acknowledged > messages.acknowledged)
+    return `Files of this scenario are missing. When it ended, it had ${accountText(earlier)}.`;
+  return addsUp(messages)
+    ? null
+    : `The counts do not add up, which is an error of Switchlab: ${accountText(messages)}.`;
+}
+
+function gapIn(messages: MessageAccount, judgements: readonly Judgement[]): string | null {
+  if (messages.unchecked + messages.lost > 0)
+    return `Not every acknowledged message could be checked: ${accountText(messages)}.`;
+  return judgements.some(({ lacksAnswer }) => lacksAnswer) ? 'The log of an in-sync replica could not be read.' : null;
 }
 
 function auditStep(steps: readonly StepResult[]): StepResult {

@@ -164,7 +164,11 @@ export const loss = z
       z.strictObject({
         kind: z.enum(lossKinds),
         count: count.optional().describe('Messages, or queues. Absent in old reports.'),
-        step: z.int().min(1).optional().describe('The number of the step that found it. Absent for the final audit.'),
+        step: z
+          .int()
+          .min(1)
+          .optional()
+          .describe('The number of the step that found it, not counting preconditions. Absent for the final audit.'),
         ending: z.enum(endingNames).optional().describe('The ending that had begun when the final audit found it.'),
       }),
     ),

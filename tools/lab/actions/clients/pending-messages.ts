@@ -1,12 +1,15 @@
 import { checkPendingTraffic } from '../../assertions/messages/pending-check.ts';
+import { logFolder } from '../../assertions/replication/replica-logs.ts';
 import { isLoss } from '../../check/checks.ts';
 import type { Violation } from '../../check/ledger.ts';
+import { wantedTimers } from '../../check/timers.ts';
+import { keysInCommitLog } from '../../traffic/commit-log.ts';
 import type { MessageSource } from '../../trial/message-source.ts';
 import { brokerIntervalMs } from '../../assertions/intervals.ts';
 import { RevocableResponses } from '../../assertions/messages/revocable-responses.ts';
 import { clientOptions } from '../../cluster/client-options.ts';
 import type { GroupView } from '../../cluster/observer.ts';
-import { addressOf } from '../../cluster/plan-servers.ts';
+import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
 import { Inconclusive, ScenarioError, Unsupported } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
 import { assertNoViolations } from '../../run/violations.ts';
@@ -275,12 +278,18 @@ export class PendingMessages implements MessageSource, AsyncDisposable {
     }
   }
 
-  /** When the last timer or delayed message is due. 0 if there is none. */
-  get lastDueMs(): number {
-    const timers = [...this.#begun.values()].flatMap(({ traffic: { history } }) =>
-      history.kind === 'timer' ? history.steps : [],
+  /** Whether a broker's log lacks the delivery of some timer or delayed message. The broker may be down. */
+  isTimerPendingAt(server: PlannedServer): boolean {
+    return [...this.#begun].some(
+      ([
+        { topic },
+        {
+          traffic: { history },
+        },
+      ]) =>
+        history.kind === 'timer' &&
+        !new Set(wantedTimers(history.steps)).isSubsetOf(keysInCommitLog(logFolder(this.#trial, server), topic)),
     );
-    return timers.reduce((last, { dueMs }) => Math.max(last, dueMs), 0);
   }
 
   get hasUnchecked(): boolean {
@@ -293,7 +302,7 @@ export class PendingMessages implements MessageSource, AsyncDisposable {
       .filter(([kind]) => !this.#checked.has(kind))
       .map(([kind, { traffic }]) => {
         this.#checked.add(kind);
-        const waits = isHealthy ? { text: kind.ends, ...kind.waits(this.#trial), quietMs: 0 } : null;
+        const waits = { text: kind.ends, ...kind.waits(this.#trial), quietMs: 0, mayBeUnhealthy: !isHealthy };
         return checkPendingTraffic(this.#trial, kind.topic, traffic, waits);
       });
     return (await Promise.all(checks)).flatMap(({ violations }) => violations.filter(isLoss));

@@ -4,7 +4,7 @@ import type { Trial } from '../../trial/trial.ts';
 import type { Allowance } from '../../verdict/allowance.ts';
 import { saved } from '../../verdict/evidence-file.ts';
 import { countMissing, judgeStored, type StoredEvidence } from '../../verdict/stored.ts';
-import { fullEvidence, type Reading, readUntilComplete } from './message-evidence.ts';
+import { fullEvidence, groupEvidence, type Reading, readUntilComplete } from './message-evidence.ts';
 
 export interface LedgerResult extends CheckResult {
   readonly text: string;
@@ -16,6 +16,7 @@ export interface LedgerResult extends CheckResult {
 export class LedgerCheck {
   /** Keys of the messages that earlier checks have reported or accepted as lost. */
   readonly settled = new Set<string>();
+  #lastRead = { atMs: -Infinity, sends: 0 };
   readonly #trial: Trial;
   #checkedState: string | null = null;
 
@@ -28,10 +29,15 @@ export class LedgerCheck {
     return this.#checkedState === this.#state;
   }
 
+  /** When the master was last read, unless there have been sends since. A message that it had has survived all earlier events. */
+  get readMs(): number {
+    return this.#lastRead.sends === this.#trial.traffic.ledger.attempts.length ? this.#lastRead.atMs : -Infinity;
+  }
+
   /** @param deliveredUntilMs consumers must have received what was acknowledged before this time */
   async checkAll(allowances: readonly Allowance[], deliveredUntilMs?: number): Promise<LedgerResult> {
     await this.#trial.traffic.stop();
-    const { evidence, overload } = await readUntilComplete(this.#trial, allowances);
+    const { evidence, overload } = await readUntilComplete(this.#trial, () => groupEvidence(this.#trial, allowances));
     // If messages are missing, skip the other checks: their timeouts and errors must not mask that.
     const full = countMissing(evidence).missing === 0 ? await fullEvidence(this.#trial, evidence) : evidence;
     return this.evaluate({ evidence: { ...full, deliveredUntilMs }, overload });
@@ -45,6 +51,8 @@ export class LedgerCheck {
     );
     for (const key of [...lost.map((one) => one.key), ...violations.flatMap(({ keys = [] }) => keys)])
       this.settled.add(key);
+    if (evidence.master.standing === 'confirmed')
+      this.#lastRead = { atMs: Date.now(), sends: traffic.ledger.attempts.length };
     if (evidence.master.standing !== 'replaced') this.markChecked();
     return { lost, violations, text: traffic.summary(evidence.master.readable), overload };
   }

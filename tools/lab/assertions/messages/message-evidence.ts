@@ -81,14 +81,14 @@ export interface Reading {
  */
 export async function readUntilComplete(
   trial: Trial,
-  allowances: readonly Allowance[],
+  group: () => GroupEvidence,
   settled?: ReadonlySet<string>,
 ): Promise<Reading> {
   const seen: { last: StoredInput | null } = { last: null };
   // A master serves only what is confirmed, so the last messages may become readable a moment later.
   const isDecided = async () => {
     const master = await readMaster(trial);
-    seen.last = { group: groupEvidence(trial, allowances), ledger: ledgerEvidence(trial), master, settled };
+    seen.last = { group: group(), ledger: ledgerEvidence(trial), master, settled };
     return master.standing !== 'replaced' && countMissing(seen.last).pending === 0;
   };
   try {

@@ -17,6 +17,8 @@ interface Waits {
   readonly text: string;
   readonly waitMs: number;
   readonly quietMs: number;
+  /** The group may be unable to deliver, so missing the deadline is no loss. */
+  readonly mayBeUnhealthy?: boolean;
 }
 
 const pollMs = 250;
@@ -24,14 +26,14 @@ const staleMs = 5_000;
 
 /**
  * Waits until every message of the traffic has completed, watches for duplicates, and saves and judges the last read.
- * @param waits null to read only once
+ 
  * @returns the judgement, and in `failure` the error that ended a wait
  */
 export async function checkPendingTraffic(
   trial: Trial,
   topic: string,
   { history }: PendingTraffic,
-  waits: Waits | null,
+  waits: Waits,
 ): Promise<Judgement & { readonly failure?: unknown }> {
   let read: PendingEvidence['read'] = null;
   const input = (wait: PendingEvidence['wait']): PendingInput => ({
@@ -48,11 +50,13 @@ export async function checkPendingTraffic(
   };
   const judged = (wait: PendingEvidence['wait']) =>
     judgePending(saved<PendingEvidence>(trial.options.evidenceFolder, { type: 'pending', ...input(wait) }));
-  if (waits === null) {
-    await look().catch(ignoreUnlessLabBug);
+  const { text, waitMs, quietMs, mayBeUnhealthy } = waits;
+  if (mayBeUnhealthy) {
+    await until(text, look, ({ waiting }) => waiting.length === 0, { deadlineMs: 2 * waitMs, pollMs }).catch(
+      ignoreUnlessLabBug,
+    );
     return judged('none');
   }
-  const { text, waitMs, quietMs } = waits;
   try {
     const deadlineMs = trial.options.profile.deadlines.switch + waitMs;
     await until(text, look, ({ waiting }) => waiting.length === 0, { deadlineMs, pollMs });

@@ -13,7 +13,11 @@ export interface MessageIds {
  * Decides which key of a message is its id. Another key can equal the id of another message, as a customer number can
  * equal an order number. The ids are then in the position that has the most different ones.
  */
-export function messageIds(reported: ReadonlySet<string>, sends: readonly Named[]): MessageIds {
+export function messageIds(
+  reported: ReadonlySet<string>,
+  sends: readonly Named[],
+  acknowledged: Pick<ReadonlySet<string>, 'has'> = reported,
+): MessageIds {
   const idsAt = new Map<string, Set<string>>();
   const positionOf = (names: readonly string[], index: number) => `${index} of ${names.length}`;
   for (const { names } of sends)
@@ -30,10 +34,10 @@ export function messageIds(reported: ReadonlySet<string>, sends: readonly Named[
     grouped.delete('');
     return grouped;
   };
-  // An id that a message carries, but that was assigned to none, shows that the ids have no fixed position.
+  // An acknowledged id that a message carries, but that was assigned to none, shows that the ids have no fixed position.
   const assigned = byId(sends);
   const unclear = sends.find(
-    (send) => candidatesOf(send).length > 1 || send.names.some((name) => reported.has(name) && !assigned.has(name)),
+    (send) => candidatesOf(send).length > 1 || send.names.some((name) => acknowledged.has(name) && !assigned.has(name)),
   );
   return { byId, ambiguous: unclear && [...new Set(unclear.names.filter((name) => reported.has(name)))] };
 }

@@ -197,7 +197,7 @@ export class ProgramWorkload implements AsyncDisposable {
     await this.#awaits(isSettled, clientRecoveryMs, 4 * pollMs);
     if ((await look()).fates.unprocessed.length > 0) await this.#awaits(() => false, settleMs);
     const log = await this.#readLog();
-    const { ambiguous } = messageIds(history.sent, tap.sends);
+    const { ambiguous } = messageIds(history.sent, tap.sends, history.acknowledged);
     if (ambiguous !== undefined)
       throw new Inconclusive(
         `One message has several keys that the program reported as ids (${oneLine(ambiguous.join(', '))}), so its messages cannot be told apart. Give the ids a prefix that no other key has.`,
