@@ -30,7 +30,8 @@ shows:
   - scenarios: [half-written-message]
     steps: [no acknowledged message is lost]
     failure:
-      - { kind: violation, check: [contents] }
+      # A message that has lost its tag is also withheld from the consumers of that tag.
+      - { kind: violation, check: [contents, filter] }
   - scenarios: [rolling-restart]
     steps: [every acknowledged message is stored and was delivered]
     failure:

@@ -29,5 +29,6 @@ proof:
 shows:
   - scenarios: [oversized-message]
     steps: [refuses a message that is larger than a commit log file]
+    loses: { key: oversized-0 }
     failure:
-      - { kind: assertion, id: [oversized-message-refused], fields: { outcome: SEND_OK } }
+      - { kind: violation, check: [no-acknowledged-loss] }

@@ -24,7 +24,7 @@ function secretsIn(text: string): string[] {
   const named = [...text.matchAll(namedValue), ...text.matchAll(jsonMember)]
     .filter(([, name]) => namesSecret(name!))
     .map((match) => match.slice(2));
-  const ofAccounts = unnamed.flatMap((pattern) => [...text.matchAll(pattern)]).map((match) => match.slice(1));
+  const ofAccounts = unnamed.flatMap((pattern) => Array.from(text.matchAll(pattern))).map((match) => match.slice(1));
   return [...named, ...ofAccounts].map((groups) => groups.join(''));
 }
 

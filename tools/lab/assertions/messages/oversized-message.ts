@@ -1,20 +1,31 @@
 import { BrokenPromise } from '../../../base/errors.ts';
+import { contentsOf } from '../../check/contents.ts';
 import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
+import { assertNoViolations } from '../../run/violations.ts';
 import { topic, type Trial } from '../../trial/trial.ts';
+import { noteAcknowledged } from '../../verdict/evidence-file.ts';
+import { checkPresence } from '../../verdict/presence.ts';
+import { storedKeys } from './master-read.ts';
 
-export async function assertOversizedMessageRefused(
-  { cluster, operator, group }: Trial,
-  server: PlannedServer,
-): Promise<void> {
-  const body = Buffer.alloc(Number(cluster.configOf(server).mappedFileSizeCommitLog) + 1);
+export async function assertOversizedMessageRefused(trial: Trial, server: PlannedServer): Promise<void> {
+  const { cluster, operator, group, options } = trial;
+  const key = 'oversized-0';
+  const message = contentsOf(key, Number(cluster.configOf(server).mappedFileSizeCommitLog) + 1);
   const { outcome } = await operator.send(
     addressOf(server),
     'PG_oversized',
     { topic, brokerName: group, queueId: 0 },
-    { body },
+    message,
   );
+  if (outcome.kind === 'SEND_OK') {
+    noteAcknowledged(options.evidenceFolder, key);
+    assertNoViolations(
+      checkPresence(options.evidenceFolder, { kind: 'message', sent: [{ key }], found: storedKeys(trial, server) }),
+      options.evidenceFolder,
+    );
+  }
   if (outcome.kind !== 'refused')
-    throw new BrokenPromise(`${server.name} answered a message of ${body.length} bytes with ${outcome.kind}.`, {
+    throw new BrokenPromise(`${server.name} answered a message of ${message.body.length} bytes with ${outcome.kind}.`, {
       id: 'oversized-message-refused',
       fields: { outcome: outcome.kind },
     });
