@@ -18,7 +18,7 @@ const standIns = `systemctl() {
     start) cat "$2.service" broker.conf;;
   esac
 }
-sh() { [ "$2" != updateBrokerConfig ] || echo rewritten=true >> broker.conf; }`;
+sh() { [ "$2" != updateBrokerConfig ] || { echo rewritten=true >> broker.conf; echo "# update broker config success, $4"; }; }`;
 
 const settingsIn = (text: string) => Object.fromEntries(parseAllProperties(text).map(({ key, value }) => [key, value]));
 
