@@ -1199,8 +1199,22 @@
   "回滚即告完成"
 "The rollback is complete. For another attempt, run follow without --back.":
   "回滚已完成。如需再次尝试，请运行不带 --back 的 follow。"
-"The rollback makes {0} ({1}) the master again, so it must be the master before any broker of {2} stops. After a failover, every replica must be an InSyncReplica: start those that are stopped.":
-  "回滚会让 {0}（{1}）重新成为 Master，因此在停止 {2} 的任何 Broker 之前，它必须已经是 Master。发生过故障切换时，每个副本都必须是 InSyncReplica：请启动已停止的副本。"
+"The rollback makes {0} ({1}) the master again, so it must be the master before any broker of {2} stops. After a failover, every replica must be an InSyncReplica: start those that are stopped. If one cannot get in sync, stay in controller mode until you have rebuilt it: see resync-replica in docs/reference/procedures.md.":
+  "回滚会让 {0}（{1}）重新成为 Master，因此在停止 {2} 的任何 Broker 之前，它必须已经是 Master。发生过故障切换时，每个副本都必须是 InSyncReplica：请启动已停止的副本。如果某个副本无法同步，请保持 Controller 模式，直到重建该副本：见 docs/reference/procedures.md 中的 resync-replica。"
+"WARNING: No completed step is recorded. If you have run steps without follow, this rollback is incomplete: add --live, or use the rollback in the runbook.":
+  "警告：没有任何已完成步骤的记录。如果你曾不通过 follow 执行步骤，这份回滚是不完整的：请加上 --live，或使用操作手册中的回滚。"
+" with {0}":
+  "（设置 {0}）"
+"Step {0} replaces a master on {1}. {2}":
+  "第 {0} 步会在 {1} 上触发主备切换。{2}"
+"{0} Do not begin if {1}.":
+  "{0}如果{1}，请不要开始。"
+"{0} No release has a fix. Begin only if you accept that.":
+  "{0}尚无版本修复此问题。只有接受这一点才可开始。"
+"Do not begin yet: {0} First move to a release without this issue: the releases command compares them.":
+  "暂勿开始：{0}请先换用没有此问题的版本：releases 命令可以比较各版本。"
+"Once step {0} has started, the rollback replaces a master on {1}. {2} If that applies to your cluster, do not roll back the brokers.":
+  "第 {0} 步开始之后，回滚会在 {1} 上触发主备切换。{2}如果你的集群属于这种情况，请不要回滚 Broker。"
 "The last command shows {0}. Repeat them until its commitLogMaxOffset is at least that of the others:":
   "最后一条命令查询的是 {0}。重复执行这些命令，直到它的 commitLogMaxOffset 不小于其他副本："
 "Elect {0}. If getSyncStateSet lists {1} with another brokerId, use that after -b:":

@@ -77,7 +77,7 @@ function handover(group: Group): RollbackTask[] {
   const { name, address } = context.values;
   const common = { place: 'before', master, members: replicas, before: [], after: [] } as const;
   const status = (replica: SiteMember) => query(context, 'brokerStatus', '-b', contexts.get(replica)!.values.address!);
-  const find = t`The rollback makes ${name} (${address}) the master again, so it must be the master before any broker of ${group.name} stops. After a failover, every replica must be an InSyncReplica: start those that are stopped.`;
+  const find = t`The rollback makes ${name} (${address}) the master again, so it must be the master before any broker of ${group.name} stops. After a failover, every replica must be an InSyncReplica: start those that are stopped. If one cannot get in sync, stay in controller mode until you have rebuilt it: see resync-replica in docs/reference/procedures.md.`;
   const compare = t`The last command shows ${name}. Repeat them until its commitLogMaxOffset is at least that of the others:`;
   const elect = t`Elect ${name}. If getSyncStateSet lists ${address} with another brokerId, use that after -b:`;
   const rejoin = t`Wait until the other replicas follow ${name}. Restart one that has not done so after a minute:`;

@@ -17,7 +17,7 @@ import { usageIssuesOf, usageWarning } from './usages.ts';
 export function measuredAnswer(all = recordedFailovers(), warnedOf?: string): string {
   const [best] = measuredChoices(all);
   if (best === undefined) return 'No release has been measured.';
-  const choice = t`${best.release} with ${settingsText(best)}`;
+  const choice = best.release + t` with ${settingsText(best)}`;
   const answer =
     best.losing === 0
       ? t`The best measured choice is ${choice}: it ${outcomeText(best)}.`

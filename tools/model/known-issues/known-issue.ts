@@ -71,6 +71,9 @@ const shown = z
     error: 'needs "log", "loses", or "scenarios" and "steps"',
   });
 
+/** The `trigger` of the issues that any failover causes, including a planned one. */
+export const failoverTrigger = 'a master is replaced';
+
 /** What the endings of the final audit do that can trigger a known data loss. */
 const endingTriggers = ['disconnected-master', 'writes-during-shutdown', 'timers-during-restart'] as const;
 export type EndingTrigger = (typeof endingTriggers)[number];

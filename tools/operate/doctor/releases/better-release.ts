@@ -95,7 +95,7 @@ function fewestReplicasOf({ groups, controllerModeBrokers }: Deployment): number
 export function releaseText({ version, settings, fewestReplicas }: ReleaseHits): string {
   const set = Object.entries(settings).map(([key, value]) => `${key} = ${value}`);
   if (set.length === 0) return version;
-  const text = t`${version} with ${set.join(t` and `)}`;
+  const text = version + t` with ${set.join(t` and `)}`;
   if (fewestReplicas > Number(settings.minInSyncReplicas ?? 0)) return text;
   return `${text} (${fewestReplicas === 1 ? t`a single broker refuses all writes with that setting; ${translated(twoReplicaCaveat)}` : translated(twoReplicaCaveat)})`;
 }

@@ -76,6 +76,10 @@ test("--back prints the runbook's warnings for the steps that it covers, once ea
   assert.deepEqual(warnings(allow), ['WARNING: early', 'WARNING: late']);
 });
 
+test('--back without a recorded step says that its entries may be incomplete', () => {
+  assert.match(rollbackInstructions(runbook, { done: 0 })[0]!, /^WARNING: No completed step is recorded.*--live/);
+});
+
 test('a progress file from an older version is read, and the upgrade continues from it', () => {
   const progress = readProgress(storedFolder('into-controller-mode'), runbook.steps.length);
   assert.match(rollbackInstructions(runbook, progress)[2]!, /^Undo step 13, if you have run it:/);

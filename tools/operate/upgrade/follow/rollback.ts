@@ -72,11 +72,22 @@ export function rollbackInstructions(runbook: StepsFile, progress: Progress): st
   const refusal = whyNoRollback(runbook, entries);
   if (refusal !== null) return [refusal];
   const blocks = movesOf(runbook, entries).slice(progress.rollback?.done).map(moveText);
-  if (blocks.length === 0) return [t`No step has changed anything: there is nothing to roll back.`];
+  const unrecorded =
+    progress.done === 0 && progress.rollback === undefined
+      ? [
+          t`WARNING: No completed step is recorded. If you have run steps without follow, this rollback is incomplete: add --live, or use the rollback in the runbook.`,
+        ]
+      : [];
+  if (blocks.length === 0) return [...unrecorded, t`No step has changed anything: there is nothing to roll back.`];
   const again = needsDone
     ? t`It cannot see the rollback of every step, so add --done with the last step that you have not undone, or 0.`
     : t`It finds its position from the cluster.`;
-  return [...rollbackIntroduction(runbook, entries), ...blocks, t`For another attempt, run follow again. ${again}`];
+  return [
+    ...unrecorded,
+    ...rollbackIntroduction(runbook, entries),
+    ...blocks,
+    t`For another attempt, run follow again. ${again}`,
+  ];
 }
 
 export function whyNoRollback(runbook: StepsFile, entries: Entries): string | null {

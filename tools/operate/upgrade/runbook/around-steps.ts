@@ -23,6 +23,7 @@ import { verificationOf } from './verification.ts';
 import { withholdGuessesOf } from '../platforms/withhold-guesses.ts';
 import { operationsOf } from '../../../lab/upgrade/site.ts';
 import { leftoverChecks } from './leftover-checks.ts';
+import { plannedFailoverMessages } from './planned-failovers.ts';
 
 /** The parts of a runbook other than the numbered steps. */
 export interface RunbookSections {
@@ -90,6 +91,7 @@ export function runbookSectionsOf(files: SectionsInput): RunbookSections {
   const issues = addedIssuesOf(files);
   const changes = plannedChanges(files);
   const announced = guaranteeChangeMessages(changes, files);
+  const ofFailovers = plannedFailoverMessages(files);
   const ofPlatforms = touched.flatMap(({ platform, isSwitched }) => (isSwitched ? (platform.dangers ?? []) : []));
   return {
     risks: addedLossDangers(issues, files.to.rocketmq),
@@ -101,10 +103,12 @@ export function runbookSectionsOf(files: SectionsInput): RunbookSections {
       ...sharedSettingDangers(files),
       ...unprotectedProxyDangers(files, files.proxies ?? []),
       ...announced.dangers,
+      ...ofFailovers.dangers,
     ],
     decisions: [
       ...releaseQuestions,
       ...announced.decisions,
+      ...ofFailovers.decisions,
       ...spareReplicaDecisions(files),
       ...new Set(unread.map(({ question }) => question)),
       ...new Set(touched.flatMap(({ platform }) => platform.questions)),

@@ -4,6 +4,8 @@ import type { Target } from '../../../lab/targets/target.ts';
 import { parseOneTarget } from '../../../lab/targets/targets.ts';
 import { composeFiles, kubernetesFiles } from '../testing/containers.fixture.ts';
 import { planForFiles } from '../testing/planned.fixture.ts';
+import { dryRunOf } from '../testing/dry-run.fixture.ts';
+import { nightSite } from '../testing/night-site.fixture.ts';
 import { rollbackWarningsOf } from './rollback-warnings.ts';
 import { instructionText } from './instruction-text.ts';
 
@@ -29,4 +31,9 @@ test('a plan that upgrades no broker has no warning about stores', async () => {
   assert.equal(rollbackWarningsOf({ ...upgrade, script }).length, 3);
   const ofNamesrv = script.filter(({ members }) => members[0]!.role === 'namesrv');
   assert.deepEqual(rollbackWarningsOf({ ...upgrade, script: ofNamesrv }), []);
+});
+
+test('the rollback from controller mode says what to do about a replica that cannot return', async () => {
+  const { written } = await dryRunOf(nightSite(), {});
+  assert.match(String(written.get('runbook.md')), /If one cannot get in sync, stay in controller mode.*resync-replica/);
 });

@@ -6,6 +6,7 @@ import { isConfiguredMaster, roleModeOf, type SiteMember } from '../../../lab/up
 import type { Upgrade } from '../plan/fit.ts';
 import type { PlannedFiles } from '../plan/new-files.ts';
 import { type Instruction, textPart } from '../../../lab/upgrade/instructions/instruction.ts';
+import { rollbackFailoverWarnings } from './planned-failovers.ts';
 
 export interface RollbackWarning {
   readonly instruction: Instruction;
@@ -15,7 +16,11 @@ export interface RollbackWarning {
 
 export function rollbackWarningsOf(files: PlannedFiles & Pick<Upgrade, 'from' | 'to'>): RollbackWarning[] {
   if (!files.script.some(({ rollback }) => rollback !== null)) return [];
-  return [...oldMasters(files), ...unreadByOld(files)];
+  const ofFailovers = rollbackFailoverWarnings(files).map(({ first, text }) => ({
+    instruction: { host: null, parts: [textPart(text)] },
+    steps: files.script.slice(first - 1).map(({ number }) => number),
+  }));
+  return [...oldMasters(files), ...ofFailovers, ...unreadByOld(files)];
 }
 
 /**

@@ -81,3 +81,11 @@ test('--language leaves no English sentence in a runbook, other than the details
     assert.match(String(written.get('runbook.html')), /lang="zh-CN"[^]*<a href="#rollback">回滚/);
   }
 });
+
+test('Chinese advice on a release names its settings as settings, and has no English reference', async () => {
+  const files = { ...nightSite(), 'rmq-proxy.json': '{"rocketMQClusterName": "DefaultCluster"}' };
+  const { written } = await dryRunOf(files, { language: 'zh-CN', from: '4.9.7', to: '5.3.3' });
+  const advice = /^- \*\*版本.*/m.exec(String(written.get('runbook.md')))![0];
+  assert.match(advice, /5\.3\.4（设置 /);
+  assert.doesNotMatch(advice, /See /);
+});
