@@ -707,8 +707,8 @@
   "每个 Broker 和 NameServer 都是独立的服务"
 "Configuration files match the running servers":
   "配置文件与运行中的服务一致"
-"An address in the subnet of a Compose network belongs to a container":
-  "Compose 网络子网中的地址属于某个容器"
+"An address in a container network belongs to a server of the right role":
+  "容器网络中的地址属于角色正确的服务"
 "A broker lists every NameServer and controller, not one Service in front of them":
   "Broker 列出每个 NameServer 和 Controller，而不是它们前面的一个 Service"
 "The data of brokers and controllers outlives their pods":

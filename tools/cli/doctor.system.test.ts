@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { runInProcess } from './in-process.fixture.ts';
+import { folderWith } from '../model/deployment/folder.fixture.ts';
 
 const samples = 'tools/operate/doctor/rules';
 
@@ -10,6 +11,7 @@ test('doctor exits with 0 on a sound configuration, and lists its assumptions an
   const { exitCode, stdout } = await doctor('configs/samples/production', '--strict');
   assert.match(stdout, /^11 files: no problems found\.\nChecked: .*3 controllers.* as release 5\.3\.3/);
   assert.match(stdout, /^Not checked: stores \(--store\)\.$/m);
+  assert.match(stdout, /^Not checked: known issues of the release\. .*--version/m);
   assert.equal(exitCode, 0);
 });
 
@@ -60,4 +62,48 @@ test('a usage error exits with 3, and prints the reason to stderr', async () => 
     assert.equal(stdout, '');
     assert.ok(stderr.length > 0);
   }
+});
+
+test('the entries that --strict offers accept its warnings once they have reasons', async () => {
+  const args = ['configs/samples/production', '--version', '5.3.3', '--strict'];
+  const before = await doctor(...args);
+  assert.equal(before.exitCode, 1);
+  assert.doesNotMatch(before.stdout, /Not checked: known issues/);
+  const offered = before.stderr.match(/^- .*/gm)!.join('\n');
+  await using folder = await folderWith({ 'empty.yaml': offered, 'all.yaml': offered.replaceAll('""', 'reviewed') });
+  const refused = await doctor(...args, '--accept', `${folder.base}/empty.yaml`);
+  assert.equal(refused.exitCode, 3);
+  assert.match(refused.stderr, /empty\.yaml:1 .*reason/);
+  const after = await doctor(...args, '--accept', `${folder.base}/all.yaml`);
+  assert.match(after.stdout, /^Accepted: warning D19\/.*\(reviewed\)$/m);
+  assert.equal(after.exitCode, 0);
+});
+
+test('an entry with a file accepts the finding only there, and an unused entry is reported', async () => {
+  const sample = `${samples}/D04-controller-addr/bad`;
+  const list = `- { finding: D4/commas, file: ${sample}/broker-a-0.conf, reason: mqbroker is retired }\n- { finding: D4/commas, file: gone.conf, reason: x }`;
+  await using folder = await folderWith({ 'list.yaml': list });
+  const { stdout, stderr, exitCode } = await doctor(
+    sample,
+    folder.base,
+    '--json',
+    '--accept',
+    `${folder.base}/list.yaml`,
+  );
+  const { accepted, complete } = JSON.parse(stdout) as { accepted: { places: unknown[] }[]; complete: boolean };
+  assert.deepEqual([accepted.map(({ places }) => places.length), complete, exitCode], [[1], true, 1]);
+  assert.match(stderr, /in gone\.conf matches no finding/);
+});
+
+test('the fixed text of a template can fail the check, but not pass it', async () => {
+  const common =
+    'brokerName={{ name }}\n{# a\nremark here #}\n{% if a %}\nbrokerId=0\n{% else %}\nbrokerId=1\n{% endif %}\nlistenPort=PORT\n';
+  await using folder = await folderWith({
+    'bad/broker.conf.j2': `${common}namesrvAddr={{ a }}:9876,{{ b }}:9876\nbrokerIP1={{ ip }}:10911\nflushDiskType=SYNC\n`,
+    'good/broker.conf.j2': `${common}namesrvAddr={{ all | replace(",", ";") }}\nbrokerIP1={{ ip }}\n`,
+  });
+  const { stdout, exitCode } = await doctor(`${folder.base}/bad`);
+  assert.deepEqual(stdout.match(/(?<=^ +)D\d+(?=:)/gm)?.sort(), ['D23', 'D6', 'D75']);
+  assert.equal(exitCode, 1);
+  assert.equal((await doctor(`${folder.base}/good`, '--strict')).exitCode, 3);
 });

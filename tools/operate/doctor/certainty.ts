@@ -24,7 +24,7 @@ export function assumptionFinder(
     ({ facts }) => facts.isPartial || facts.isCompletable || facts.pairs.some(({ isUnresolved }) => isUnresolved),
   );
   const byRule = new Map<Rule, { key: string; isSwitch: boolean }[]>();
-  const ofKeys = (rule: Rule, { lacks }: Diagnostic) => {
+  const ofKeys = (rule: Rule, { lacks, wrongPart }: Diagnostic) => {
     if (!byRule.has(rule)) {
       const keys = assumedKeysUsedBy(deployment, (observed) => rule.check(observed));
       byRule.set(
@@ -32,7 +32,9 @@ export function assumptionFinder(
         keys.map((key) => ({ key, isSwitch: isUntouchedSwitch(deployment, key) })),
       );
     }
-    return byRule.get(rule)!.flatMap(({ key, isSwitch }) => (isSwitch && lacks?.[0] !== key ? [] : ofKey(key)));
+    return byRule
+      .get(rule)!
+      .flatMap(({ key, isSwitch }) => ((isSwitch && lacks?.[0] !== key) || wrongPart?.key === key ? [] : ofKey(key)));
   };
   const trials = new Map<Deployment, Map<Rule, ReadonlyMap<string, number>>>();
   const trial = (alternative: Deployment, rule: Rule) => {

@@ -5,10 +5,11 @@ import type { LeftOut } from '../../model/deployment/platforms/workload.ts';
 import type { DeploymentReading } from '../../model/deployment/read/read-deployment.ts';
 import { abridged } from './output/not-checked.ts';
 import type { Diagnostic, Rule } from './rule.ts';
+import { knownPartsOf } from '../../model/deployment/text/known-parts.ts';
 
 /**
  * Returns a filter for the diagnostics that hold regardless of unresolved values. One that quotes such a value, or is
- * located at its line, stays only if its rule reports the same with other values.
+ * located at its line, stays only if its rule reports the same with other values, or if the known part of the value is wrong.
  */
 export function independentOfUnresolved(deployment: Deployment): (rule: Rule, diagnostic: Diagnostic) => boolean {
   const { files } = deployment;
@@ -23,10 +24,12 @@ export function independentOfUnresolved(deployment: Deployment): (rule: Rule, di
   const byPlace = Map.groupBy(open, ({ place }) => place);
   const quotable = new Map(open.filter(({ text }) => text.length > 2).map((one) => [`${one.key}=${one.text}`, one]));
   const trialsOf = trialRunner(deployment);
-  return (rule, { case: caseName, file, line, text }) => {
+  return (rule, { case: caseName, file, line, text, wrongPart }) => {
     const place = `${file.path}:${line}`;
     const here = byPlace.get(place) ?? [];
     if (here.some(({ isKnownKey }) => !isKnownKey)) return true;
+    const known = here.flatMap((one) => (one.key === wrongPart?.key ? knownPartsOf(one.text) : []));
+    if (known.some((part) => part.includes(wrongPart!.text))) return true;
     // An invented list or number can be as wrong as the unresolved text, so it cannot confirm a finding about its own line.
     if (beginnings.has(place) || here.some(({ key }) => !ownAddressKeys.has(key))) return false;
     const quoted = [...quotable.values()].filter((one) => text.includes(one.text));

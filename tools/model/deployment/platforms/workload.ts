@@ -74,6 +74,8 @@ export interface Workload extends FileLocation {
   readonly replicas: number;
   /** True if a variable decides that number, so that `replicas` is a guess. */
   readonly isCountUnknown?: boolean;
+  /** True if all copies get the same host name. */
+  readonly hasFixedHostName?: boolean;
   /** Ports that can be reached from outside of the containers' network. */
   readonly ports: readonly PublishedPort[];
   readonly mounts: readonly Mount[];

@@ -16,6 +16,8 @@ import { foldersAround, withRewrites } from './rewritten.ts';
 import { inferRole } from './roles.ts';
 import { oneLine } from '../../../base/text/one-line.ts';
 import { confIgnoredBy, ConfConsumers } from './unread.ts';
+import type { ConfFile } from '../conf-file.ts';
+import { unfilledTemplates } from './templates.ts';
 
 export { defaultVersion } from './named-file.ts';
 
@@ -27,6 +29,8 @@ export interface DeploymentRequest extends FileOptions {
   readonly probes: readonly string[];
   /** An example command on sample files, suggested when a path does not exist. */
   readonly sample?: string;
+  /** A file of Switchlab's own, which may be in a given folder but is no part of the deployment. */
+  readonly excluded?: string;
 }
 
 export interface DeploymentReading {
@@ -39,10 +43,19 @@ export interface DeploymentReading {
   readonly sources?: readonly string[];
   /** The remaining input files. Absent for a running cluster. */
   readonly ignored?: readonly Ignored[];
+  /** The templates among `leftOut`. */
+  readonly templates?: readonly ConfFile[];
 }
 
 /** The files may describe a deployment, but none of them could be read as one. */
-export class NothingReadable extends SetupError {}
+export class NothingReadable extends SetupError {
+  readonly reading: DeploymentReading;
+
+  constructor(message: string, unread: Pick<DeploymentReading, 'leftOut' | 'templates'>) {
+    super(message);
+    this.reading = { deployment: new Deployment([]), clusters: [], ...unread };
+  }
+}
 
 const defaults: Omit<DeploymentRequest, 'base'> = {
   paths: [],
@@ -61,10 +74,12 @@ export function readDeployment(
 ): DeploymentReading {
   const request: DeploymentRequest = { ...defaults, ...options };
   const input = new InputFiles(request.base);
+  const isIncluded = (file: string) =>
+    request.excluded === undefined || path.resolve(request.base, file) !== path.resolve(request.base, request.excluded);
   const named = [
     ...filesOf(request, request.paths, null, input),
     ...roles.flatMap((role) => filesOf(request, request.byRole[role] ?? [], role, input)),
-  ];
+  ].filter(({ file }) => isIncluded(file));
   const isNamed = ({ role, inFolder }: RequestedFile) => !inFolder || role !== null;
   const byName = new Set(named.filter(isNamed).map(({ file }) => path.resolve(request.base, file)));
   const sourced = named.filter(({ file, role }) => role === null || isSourceName(file));
@@ -82,7 +97,13 @@ export function readDeployment(
   }
   const declared = sources.confs.flatMap(confFacts);
   const all = [...alone, ...declared];
-  const rest = remainderOf([...named.map(({ file }) => file), ...input.others], all, sources, leftOut, input);
+  const rest = remainderOf(
+    [...named.map(({ file }) => file), ...input.others.filter(isIncluded)],
+    all,
+    sources,
+    leftOut,
+    input,
+  );
   leftOut.push(...rest.leftOut);
   const readers = new ConfConsumers(sources, leftOut);
   const folders = new Map(named.map(({ file, asked }) => [file, asked]));
@@ -99,9 +120,10 @@ export function readDeployment(
     leftOut.push({ path: file, line: begins, why: `it has more than the limit of ${inputLimits.settings} settings` });
     return false;
   });
+  const templates = unfilledTemplates(leftOut, input, request.versions);
   if (files.length === 0 && sources.workloads.length === 0) {
     const reasons = leftOut.map(({ path: file, line, why }) => `\n${oneLine(`${file}:${line}: ${why}`)}.`).join('');
-    if (reasons !== '') throw new NothingReadable(`Nothing here can be checked:${reasons}`);
+    if (reasons !== '') throw new NothingReadable(`Nothing here can be checked:${reasons}`, { leftOut, templates });
     const paths = [...new Set(request.paths)].join(', ');
     const empty = `${paths}: nothing there configures or runs a NameServer, a controller or a broker.`;
     const answer = paths === '' ? 'No configuration file was given. Specify files or a folder.' : empty;
@@ -120,7 +142,14 @@ export function readDeployment(
     [],
     unresolved,
   );
-  return { deployment, clusters: clustersIn(deployment), leftOut, sources: rest.sources, ignored: rest.ignored };
+  return {
+    deployment,
+    clusters: clustersIn(deployment),
+    leftOut,
+    sources: rest.sources,
+    ignored: rest.ignored,
+    templates,
+  };
 }
 
 /** Marks the files whose own start command is unresolved, or that an unresolved command near them may read. */

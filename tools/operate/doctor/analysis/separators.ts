@@ -17,7 +17,7 @@ export function readEntries(list: string): { readonly whole: string; readonly jo
 export function commaSeparatorDiagnostic(broker: ConfFile, key: string, harm: (whole: string) => string): Diagnostic {
   const text = broker.text(key);
   const diagnostic = {
-    ...diagnosticAt('commas', broker, key, `commas in ${key} = ${text}`),
+    ...diagnosticAt('commas', broker, key, `commas in ${key} = ${text}`, ','),
     lacks: withSemicolons(broker, key),
   };
   const { whole, joined } = readEntries(text);

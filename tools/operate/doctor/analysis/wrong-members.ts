@@ -12,6 +12,8 @@ export interface WrongMembers {
   readonly text: string;
   /** The corrected setting, if it is certain. */
   readonly lacks?: SuggestedSetting;
+  /** See `Diagnostic.wrongPart`. */
+  readonly part?: string;
 }
 
 /** Checks a file's peer list and self id. Null if they are valid, or if the key is misspelt, which D6 reports. */
@@ -27,7 +29,7 @@ function wrongDLedger(file: ConfFile): WrongMembers | null {
   const { peers, bad } = readPeers(list);
   const self = file.text(selfId);
   if (list.includes(',')) {
-    return { what: 'peers', key, text: `commas in ${key} = ${list}`, lacks: withSemicolons(file, key) };
+    return { what: 'peers', key, text: `commas in ${key} = ${list}`, lacks: withSemicolons(file, key), part: ',' };
   }
   if (bad.length > 0) return { what: 'peers', key, text: `"${bad[0]}" in ${key} is not in the form id-host:port` };
   if (peers.length === 0) return { what: 'peers', key, text: `${key} is empty` };

@@ -7,11 +7,13 @@ import { isServerAddress } from '../place-text.ts';
 import type { DeploymentReading } from '../../../model/deployment/read/read-deployment.ts';
 import { basisOf, type References } from '../references.ts';
 import { severities } from '../rule.ts';
+import type { AcceptedFinding } from '../accepted.ts';
 
 export function renderJson(
   { clusters, leftOut, sources = [], ignored = [] }: Omit<DeploymentReading, 'deployment'>,
   findings: readonly Finding[],
   references: References,
+  accepted: readonly AcceptedFinding[] = [],
 ): string {
   const report = {
     schema: 1,
@@ -28,6 +30,9 @@ export function renderJson(
     ),
     sources,
     complete: leftOut.length === 0,
+    knownIssuesChecked:
+      clusters.length > 0 &&
+      clusters.every(({ files }) => files.length > 0 && files.every(({ facts }) => facts.versionGiven)),
     passedOver: leftOut.map(({ path }) => path),
     leftOut,
     ignored,
@@ -57,6 +62,14 @@ export function renderJson(
             : { at: references.scenario(about.proof), scenario: references.title(about.proof) },
       };
     }),
+    accepted: accepted.map(({ finding, reason }) => ({
+      rule: finding.rule.id,
+      case: finding.caseName,
+      severity: finding.severity,
+      places: placesOf(finding),
+      text: finding.text,
+      reason,
+    })),
     counts: Object.fromEntries(
       severities.map((severity) => [severity, findings.filter((finding) => finding.severity === severity).length]),
     ),

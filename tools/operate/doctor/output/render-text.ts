@@ -13,6 +13,8 @@ import { basisOf, basisText, type References } from '../references.ts';
 import { type Severity, severities } from '../rule.ts';
 import { oneLine } from '../../../base/text/one-line.ts';
 import { proceduresText } from '../../../model/procedures/instructions.ts';
+import type { AcceptedFinding } from '../accepted.ts';
+import { acceptedText } from './acceptance.ts';
 
 const colours = { error: 'red', warning: 'yellow', note: 'cyan' } as const;
 /** Further locations, and further notes below a finding, are only counted. */
@@ -28,10 +30,11 @@ export interface TextStyle {
  * Renders findings for the terminal: root causes by severity, each with its consequences. Each kind is explained once.
  */
 export function renderText(
-  { clusters, leftOut, ignored = [] }: Pick<DeploymentReading, 'clusters' | 'leftOut' | 'ignored'>,
+  { clusters, leftOut, ignored = [], templates = [] }: Omit<DeploymentReading, 'deployment'>,
   findings: readonly Finding[],
   references: References,
   style: TextStyle,
+  accepted: readonly AcceptedFinding[] = [],
 ): string {
   const explained = new Set<string>();
   const byCause = Map.groupBy(findings, printedBelow);
@@ -52,8 +55,9 @@ export function renderText(
   return [
     ...lines,
     ...proceduresText(procedures, style.columns).flatMap((text) => [text, '']),
+    ...accepted.map(acceptedText),
     ...unread,
-    summary(clusters, findings, leftOut.length),
+    summary({ clusters, leftOut, templates }, findings, accepted.length),
     coverageText(clusters),
     ...ignoredLines(ignored),
     ...[liveOffer({ clusters, leftOut }) ?? []].flat(),
@@ -126,10 +130,14 @@ function renderFinding(
   ];
 }
 
-function summary(clusters: DeploymentReading['clusters'], findings: readonly Finding[], skipped: number): string {
-  const files = new Set(
-    clusters.flatMap((cluster) => [...cluster.files, ...cluster.workloads].map(({ path }) => path)),
-  );
+function summary(
+  { clusters, leftOut, templates = [] }: Omit<DeploymentReading, 'deployment'>,
+  findings: readonly Finding[],
+  accepted: number,
+): string {
+  const skipped = leftOut.length;
+  const inClusters = clusters.flatMap((cluster) => [...cluster.files, ...cluster.workloads]);
+  const files = new Set([...inClusters, ...templates].map(({ path }) => path));
   const apart = clusters.length > 1 ? ` in ${clusters.length} clusters, each checked separately` : '';
   const servers = clusters.flatMap(({ running }) =>
     running === null ? [] : [...running.namesrvs, ...running.controllers, ...running.brokers],
@@ -137,8 +145,10 @@ function summary(clusters: DeploymentReading['clusters'], findings: readonly Fin
   const [count, one] = servers.length > 0 ? [servers.length, 'server'] : [files.size, 'file'];
   const judged = `${count} ${one}${count === 1 ? '' : 's'}${apart}`;
   const incomplete = skipped === 0 ? '' : ` ${incompleteText(skipped)}`;
-  if (findings.length === 0) return `${judged}: ${skipped === 0 ? 'no problems found' : 'no findings'}.${incomplete}`;
+  if (findings.length + accepted === 0)
+    return `${judged}: ${skipped === 0 ? 'no problems found' : 'no findings'}.${incomplete}`;
   const counts = severities.map((severity) => countOf(findings, severity)).filter((text) => text !== null);
+  if (accepted > 0) counts.push(`${accepted} accepted finding${accepted === 1 ? '' : 's'}`);
   return `${judged}: ${counts.join(', ')}.${incomplete}`;
 }
 

@@ -23,6 +23,7 @@ export function containerOf(service: ComposeService, project: ComposeProject, ar
     line: own.tree.line,
     name: service.name,
     names: namesOf(fields),
+    hasFixedHostName: /^[^{]+$/.test(fields.text('hostname') ?? ''),
     neighbours: sharesNetwork || project.hasOutsideNetwork ? null : neighboursOf(fields),
     network: networkOf(fields),
     compose: project.call,

@@ -10,6 +10,7 @@ import type { FileAccess } from '../reader.ts';
 import { hasUnresolvedSettings, settingsIn } from '../shell/shell-files.ts';
 import { mayName, rewritesIn } from '../shell/rewrites.ts';
 import type { ConfReading, Mount, PlacedLine } from '../workload.ts';
+import { nameInConfFolder, sampleSettings } from '../sample-files.ts';
 
 export interface ContainerConf {
   readonly reading: ConfReading;
@@ -21,17 +22,6 @@ export interface ContainerConf {
   readonly pairs: readonly PlacedLine[] | null;
   readonly isPartial?: boolean;
 }
-
-/** `conf/broker.conf` of the distribution, the same in all releases. */
-const sample: Readonly<Record<string, string>> = {
-  brokerClusterName: 'DefaultCluster',
-  brokerName: 'broker-a',
-  brokerId: '0',
-  deleteWhen: '04',
-  fileReservedTime: '48',
-  brokerRole: 'ASYNC_MASTER',
-  flushDiskType: 'ASYNC_FLUSH',
-};
 
 export function confOf(container: Container, program: ContainerProgram, around: FileAccess): ContainerConf {
   const own = { path: container.path, within: container.name, line: container.line };
@@ -133,20 +123,11 @@ function withoutMount(
 ): Pick<ContainerConf, 'reading' | 'pairs'> {
   const unknown = { reading: { from: 'unknown', path: asked }, pairs: null } as const;
   if (asked === null || !isApacheImageOrMirror(container.image) || /[$`]/.test(asked)) return unknown;
-  const release = releaseOfImage(container.image);
-  const inImage = /(?:^(?:\.\.?\/)+|^\/(?:home\/rocketmq|opt)\/rocketmq-(?<release>[\d.]+)\/)conf\/(?<name>.+)$/.exec(
-    asked,
-  )?.groups;
-  const isThere =
-    inImage !== undefined && (inImage.release === undefined || release === null || inImage.release === release);
-  if (isThere && inImage.name !== 'broker.conf')
-    return program.role === 'proxy' ? { reading: { from: 'image', path: asked }, pairs: [] } : unknown;
-  if (!isThere) return { reading: { from: 'missing', path: asked }, pairs: null };
+  if (nameInConfFolder(container.image, asked) === null)
+    return { reading: { from: 'missing', path: asked }, pairs: null };
   const { line } = container.command ?? container;
-  return {
-    reading: { from: 'image', path: asked },
-    pairs: Object.entries(sample).map(([key, value]) => ({ key, value, line })),
-  };
+  const pairs = sampleSettings(container.image, asked, line) ?? (program.role === 'proxy' ? [] : null);
+  return pairs === null ? unknown : { reading: { from: 'image', path: asked }, pairs };
 }
 
 /** For an unknown command, guesses the configuration: a mounted file that a variable names, or else by its name. */

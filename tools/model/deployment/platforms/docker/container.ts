@@ -15,6 +15,8 @@ export interface Container extends FileLocation {
   readonly name: string;
   /** The names and static addresses at which other containers in its network reach this one. */
   readonly names: readonly string[];
+  /** True if all copies get the same host name. */
+  readonly hasFixedHostName?: boolean;
   /** The names that resolve in the container's network; null if they depend on other files. */
   readonly neighbours: readonly string[] | null;
   /** See `DockerFacts.network`. */

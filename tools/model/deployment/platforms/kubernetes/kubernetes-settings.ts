@@ -11,6 +11,8 @@ import { pairsOf, roleOfText } from './manifest-configuration.ts';
 import { hasUnresolvedArguments } from '../program.ts';
 import { withNamesrvAddr } from '../process-pairs.ts';
 import type { FoundConf, PlacedLine, Workload } from '../workload.ts';
+import { isApacheImage } from '../image.ts';
+import { sampleSettings } from '../sample-files.ts';
 
 /** The configuration of a container; null if its file is not among the given ones. */
 export function confOf(run: PodProcess, pods: PodTemplate, workload: Workload, around: FileAccess): FoundConf | null {
@@ -30,10 +32,17 @@ export function confOf(run: PodProcess, pods: PodTemplate, workload: Workload, a
   }
   if (made !== null) return madeConf(made, run, workload, around);
   if (program === null) return null;
-  if (program.conf !== null) return besideManifest(program.conf, run, workload, around);
-  if (hasUnresolvedArguments(program)) return null;
   const place = { path: workload.path, within: pods.resource.name, line: workload.command?.line ?? workload.line };
-  return { ...about, ...place, pairs: complete([], run, workload.path, workload) };
+  const withoutFile = (pairs: readonly PlacedLine[]) => ({
+    ...about,
+    ...place,
+    pairs: complete(pairs, run, workload.path, workload),
+  });
+  if (program.conf === null) return hasUnresolvedArguments(program) ? null : withoutFile([]);
+  const { image } = workload.pods!;
+  const isOfImage = isApacheImage(image) && mountSourceOf(workload.mounts, program.conf) === null;
+  const sample = isOfImage ? sampleSettings(image, program.conf, place.line) : null;
+  return sample === null ? besideManifest(program.conf, run, workload, around) : withoutFile(sample);
 }
 
 function madeConf(made: GeneratedConf, run: PodProcess, workload: Workload, around: FileAccess): FoundConf {

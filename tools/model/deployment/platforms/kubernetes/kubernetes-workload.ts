@@ -33,6 +33,8 @@ export function workloadOf(
     role: run.role,
     path: file,
     line: container.line,
+    // A StatefulSet overrides the host name with that of the pod.
+    ...(pods.podNames.length === 0 && pods.spec.at('hostname').exists && { hasFixedHostName: true }),
     imageAt: { path: file, line: container.at('image').line },
     replicas: run.replicas,
     ...(pods.isCountUnknown && { isCountUnknown: true }),

@@ -11,7 +11,9 @@ import { wrongMembers } from '../../analysis/wrong-members.ts';
 function alone(file: ConfFile): Diagnostic[] {
   const wrong = hasEmbeddedController(file) ? null : wrongMembers(file);
   const diagnostics: Diagnostic[] =
-    wrong === null ? [] : [{ ...diagnosticAt(wrong.what, file, wrong.key, wrong.text), lacks: wrong.lacks }];
+    wrong === null
+      ? []
+      : [{ ...diagnosticAt(wrong.what, file, wrong.key, wrong.text, wrong.part), lacks: wrong.lacks }];
   const { group } = raftKeys(file);
   return file.text(group) === ''
     ? [...diagnostics, diagnosticAt('group-missing', file, group, `${group} is not set`)]

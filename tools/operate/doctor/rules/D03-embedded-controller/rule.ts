@@ -54,7 +54,8 @@ export const rule: Rule = {
           : [missingSettingDiagnostic('off', file, [mode, 'true'], set, `${set} is set, but ${mode} is not true`)];
       }
       const wrong = wrongMembers(file);
-      if (wrong !== null) return [{ ...diagnosticAt('members', file, wrong.key, wrong.text), lacks: wrong.lacks }];
+      if (wrong !== null)
+        return [{ ...diagnosticAt('members', file, wrong.key, wrong.text, wrong.part), lacks: wrong.lacks }];
       const own = parseEndpoint(ownAddress(file) ?? '');
       const routes = portsOf(file)[0]!.port;
       if (own?.port !== routes) return [];

@@ -21,13 +21,15 @@ function syntax(broker: ConfFile, { items }: ConfiguredControllerList) {
     ];
   const portless = items.find((item) => parseEndpoint(item) === null);
   if (portless !== undefined)
-    return [diagnosticAt('port', broker, key, `"${portless.trim()}" in ${key} is not in the form host:port`)];
+    return [diagnosticAt('port', broker, key, `"${portless.trim()}" in ${key} is not in the form host:port`, portless)];
   const namesrvs = splitAddresses(broker.text('namesrvAddr')).map(normalizedAddress);
   const namesrv = items.find((item) => namesrvs.includes(normalizedAddress(item)));
   if (namesrv !== undefined)
     return [diagnosticAt('namesrv', broker, key, `${namesrv.trim()} in ${key} is also in namesrvAddr`)];
   const blank = items.find((item) => item !== item.trim());
-  return blank === undefined ? [] : [diagnosticAt('blank', broker, key, `a space next to "${blank.trim()}" in ${key}`)];
+  return blank === undefined
+    ? []
+    : [diagnosticAt('blank', broker, key, `a space next to "${blank.trim()}" in ${key}`, /\s;|;\s/.exec(text)?.[0])];
 }
 
 function coverage(broker: ConfFile, { items, wanted, isDomain, raftOnly }: ConfiguredControllerList) {

@@ -33,6 +33,9 @@ const usualKeys = {
   proxy: '',
 } as const;
 
+/** Settings that make a cluster safer. An issue that needs one is a gap in that protection, and removing the line is worse. */
+const safeguards = new Set(['allAckInSyncStateSet', 'flushDiskType']);
+
 /** The issues that the doctor lists. `releases` lists the others, which a healthy deployment has too. */
 const told = knownIssues().filter(
   (issue) => standsAlone(issue) || (issue.requirement !== undefined && !affectsDefaults(issue) && !isLimitation(issue)),
@@ -47,7 +50,7 @@ const cases = Object.fromEntries(
       harm: always ? harms[harm] : 'release',
       finds: `a ${role} of ${rangeText(affected)}: ${title}`,
       consequence: `${capital(harmLevels[harm])}. Releases: ${rangeText(affected)}${fixed === null ? '' : `; fixed in ${fixed}`}. ${capital(evidenceText(evidenceOf(issue)))}.`,
-      remedy: avoid?.text ?? 'There is no workaround; only another release can help.',
+      remedy: remedyOf(issue),
       procedures: avoid?.procedures,
       proof: proof ?? 'the test needs an affected release',
     } as const;
@@ -79,7 +82,7 @@ export function knownIssueDiagnostics(deployment: Deployment): Diagnostic[] {
     const own = files.filter(({ facts }) => facts.versionGiven);
     return own.length === 0 || !told.includes(issue) ? [] : [{ issue, files: own }];
   });
-  // For a running cluster, report only the issues that always occur or that a setting prevents.
+  // For a running cluster, report only the issues that always occur or that depend on a setting.
   const reported = deployment.running === null ? named : named.filter(({ issue }) => standsAlone(issue));
   if (reported.length === 0) return [];
   const releases = comparedReleases(deployment, issueCount(deployment)!.version);
@@ -95,7 +98,7 @@ export function knownIssueDiagnostics(deployment: Deployment): Diagnostic[] {
 /** Locates a standalone issue at its setting's line. All others share one location per file. */
 function observationOf(issue: KnownIssue, files: readonly ConfFile[]): Diagnostic {
   const [file] = files as [ConfFile];
-  const key = standsAlone(issue) ? Object.keys(issue.hits.settings)[0] : undefined;
+  const key = standsAlone(issue) ? (enablingKey(issue) ?? Object.keys(issue.hits.settings)[0]) : undefined;
   return diagnosticAt(
     caseOf(issue),
     file,
@@ -110,19 +113,36 @@ function summary(deployment: Deployment, files: readonly ConfFile[], releases: R
   return { ...diagnosticAt('release', files[0]!, usualKeys.broker, text), consequence: `At worst, ${worst}.`, remedy };
 }
 
-/** Whether an issue is reported as its own finding: it always occurs, or a setting prevents it. */
-function standsAlone({ always, avoid }: KnownIssue): boolean {
-  return always === true || avoid?.settings !== undefined;
+/** Whether an issue is reported as its own finding: it always occurs, or a setting prevents or enables it. */
+function standsAlone(issue: KnownIssue): boolean {
+  return issue.always === true || issue.avoid?.settings !== undefined || enablingKey(issue) !== undefined;
+}
+
+/** The key by which an operator enables an issue that harms data or stops a server. */
+function enablingKey(issue: KnownIssue): string | undefined {
+  const isGrave = harms[issue.harm] === 'data' || harms[issue.harm] === 'start';
+  return isGrave ? changedKeys(issue).find((key) => !safeguards.has(key)) : undefined;
+}
+
+/** The keys that must differ from their defaults for the issue to occur. */
+function changedKeys({ role, hits }: KnownIssue): string[] {
+  return Object.entries(hits.settings).flatMap(([key, value]) => {
+    const spec = specOf(role, key);
+    return value === 'unset' || (spec !== undefined && isDefault(spec, String(value))) ? [] : [key];
+  });
 }
 
 /** Whether the issue affects even a single broker with default settings. */
-function affectsDefaults({ role, hits }: KnownIssue): boolean {
-  const isUnchanged = ([key, value]: [string, unknown]) => {
-    const spec = specOf(role, key);
-    return value === 'unset' || (spec !== undefined && isDefault(spec, String(value)));
-  };
-  const isUnconditional = hits.beside === undefined && hits.during === undefined;
-  return hits.modes.includes('single') && isUnconditional && Object.entries(hits.settings).every(isUnchanged);
+function affectsDefaults(issue: KnownIssue): boolean {
+  const { beside, during, modes } = issue.hits;
+  return modes.includes('single') && beside === undefined && during === undefined && changedKeys(issue).length === 0;
+}
+
+function remedyOf(issue: KnownIssue): string {
+  const { always, avoid } = issue;
+  const workaround = avoid?.text ?? 'There is no workaround; only another release can help.';
+  const key = always || avoid?.settings !== undefined ? undefined : enablingKey(issue);
+  return key === undefined ? workaround : `Check whether this applies to your use of ${key}. ${workaround}`;
 }
 
 function isLimitation({ fixed, harm }: KnownIssue): boolean {
@@ -134,9 +154,10 @@ function caseOf({ id, requirement }: KnownIssue): string {
 }
 
 /** An issue is a warning if the operator can act on it, by a setting or by a release that fixes the regression. */
-function severityOf({ always, requirement, fixed, avoid }: KnownIssue): Severity {
+function severityOf(issue: KnownIssue): Severity {
+  const { always, requirement, fixed } = issue;
   if (always) return 'error';
-  return avoid?.settings !== undefined || (requirement !== undefined && fixed !== null) ? 'warning' : 'note';
+  return standsAlone(issue) || (requirement !== undefined && fixed !== null) ? 'warning' : 'note';
 }
 
 function capital(text: string): string {

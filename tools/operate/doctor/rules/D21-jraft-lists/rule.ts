@@ -12,7 +12,7 @@ function findProblems(file: ConfFile) {
     return [diagnosticAt('default', file, unset, `${unset} is not set and defaults to ${file.text(unset)}`)];
   const semicolon = [raft, rpc].find((key) => file.text(key).includes(';'));
   if (semicolon !== undefined)
-    return [diagnosticAt('separator', file, semicolon, `semicolons in ${semicolon} = ${file.text(semicolon)}`)];
+    return [diagnosticAt('separator', file, semicolon, `semicolons in ${semicolon} = ${file.text(semicolon)}`, ';')];
   const [members, addresses] = [commaList(file.text(raft)), commaList(file.text(rpc))];
   if (members.length !== addresses.length) {
     return [

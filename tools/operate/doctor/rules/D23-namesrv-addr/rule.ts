@@ -12,7 +12,12 @@ function syntax(broker: ConfFile) {
   const comment = broker.commentedOut(key);
   if (given === undefined && comment !== undefined && !broker.facts.workload)
     return [missingSettingDiagnostic('put-out', broker, [key, comment.value], key, `${key} is not set`)];
-  if (given !== undefined && (damageAt(broker, given) !== undefined || isPlaceholder(key, given.value))) return [];
+  if (
+    given !== undefined &&
+    !broker.isUnresolved(key) &&
+    (damageAt(broker, given) !== undefined || isPlaceholder(key, given.value))
+  )
+    return [];
   const text = broker.text(key);
   // RocketMQ drops only trailing empty entries. Any other empty entry is an address without a port.
   const list = text.replace(/;+$/, '');
@@ -20,15 +25,16 @@ function syntax(broker: ConfFile) {
   if (text.includes(','))
     return [commaSeparatorDiagnostic(broker, key, () => 'Clients of the other NameServers do not find the broker.')];
   const scheme = /\b\w+:\/\//.exec(text)?.[0];
-  if (scheme !== undefined) return [diagnosticAt('scheme', broker, key, `${scheme} in ${key} = ${text.trim()}`)];
+  if (scheme !== undefined)
+    return [diagnosticAt('scheme', broker, key, `${scheme} in ${key} = ${text.trim()}`, scheme)];
   const portless = items.find((item) => parseEndpoint(item.trim()) === null);
   if (portless !== undefined)
-    return [diagnosticAt('port', broker, key, `"${portless.trim()}" in ${key} is not in the form host:port`)];
+    return [diagnosticAt('port', broker, key, `"${portless.trim()}" in ${key} is not in the form host:port`, portless)];
   const space = items.find((item) => item !== item.trim());
   if (space === undefined) return [];
   const isAtEnd = /^\S.*\s$/.test(space) && list.endsWith(space);
   const place = isAtEnd ? 'at the end of' : `next to "${space.trim()}" in`;
-  return [diagnosticAt('blank', broker, key, `a space ${place} ${key} = ${text.trim()}`)];
+  return [diagnosticAt('blank', broker, key, `a space ${place} ${key} = ${text.trim()}`, /\s;|;\s/.exec(text)?.[0])];
 }
 
 /** Checks a proxy's list. Unlike a broker, a proxy starts with any value, so the consequences differ. */

@@ -19,7 +19,10 @@ function alone(files: readonly ConfFile[]): Diagnostic[] {
   });
   return [...Map.groupBy(wrong, ({ what }) => what)].map(([what, [first, ...others]]) => {
     const places = others.map(({ file, key: wrongKey }) => file.place(wrongKey));
-    return Object.assign(diagnosticAt(what, first!.file, first!.key, first!.text), { places, lacks: first!.lacks });
+    return Object.assign(diagnosticAt(what, first!.file, first!.key, first!.text, first!.part), {
+      places,
+      lacks: first!.lacks,
+    });
   });
 }
 

@@ -107,7 +107,7 @@ export const rule: Rule = {
       severity: 'error',
       finds: "a command that uses the image's sample file, while another configuration file is mounted",
       consequence:
-        "None of the mounted file's lines takes effect. The broker is broker-a of DefaultCluster, the image's default.",
+        "None of the mounted file's lines takes effect. The server has the names of the sample, such as broker-a of DefaultCluster.",
       remedy: 'Pass the mounted file with -c.',
       reason: noFile,
       proof,

@@ -31,7 +31,17 @@ function inContainer(owner: FolderOwner): ConfFile {
   return new ConfFile({ ...fixedBroker(0, { storePathRootDir: null }).facts, workload });
 }
 
+function synchronousPair(hasVolumes: boolean): ConfFile[] {
+  const like = inContainer('unknown').facts.workload!;
+  const keys = { storePathRootDir: null, totalReplicas: 2, inSyncReplicas: 2 };
+  return [fixedBroker(0, { ...keys, brokerRole: 'SYNC_MASTER' }), fixedBroker(1, keys)].map(({ facts }, i) => {
+    const mounts = hasVolumes ? [{ ...like.mounts[0]!, source: `store-${i}` }] : [];
+    return new ConfFile({ ...facts, workload: { ...like, mounts } });
+  });
+}
+
 export const cases: readonly RuleTestCase[] = [
+  { finds: ['D33/none-in-group'], bad: synchronousPair(false), nearMiss: synchronousPair(true) },
   {
     finds: ['D33/unwritable'],
     bad: [inContainer({ user: 0, group: 0, mode: 0o755 })],

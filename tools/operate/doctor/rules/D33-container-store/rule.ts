@@ -7,6 +7,7 @@ import {
 } from '../../../../model/deployment/place-on-machine.ts';
 import type { Rule, Diagnostic } from '../../rule.ts';
 import type { Mount } from '../../../../model/deployment/platforms/workload.ts';
+import type { ConfiguredGroup } from '../../../../model/deployment/deployment.ts';
 
 const proof = 'no scenario runs containers';
 const layer = 'Data that a process writes outside a volume is stored in the container.';
@@ -37,6 +38,17 @@ function unkept(broker: DockerBroker): Diagnostic[] {
     ];
   const text = `messages are stored in ${store}, but the volume is mounted at ${meant.target}`;
   return [diagnosticAtPlace('missed', meant, text, moveTo(store))];
+}
+
+/** A missing volume is usual in a trial, but an error in a group that replicates synchronously and has no volume at all. */
+function unkeptStores(brokers: readonly DockerBroker[], groups: readonly ConfiguredGroup[]): Diagnostic[] {
+  const found = new Map(brokers.map((one) => [one.broker, unkept(one)]));
+  for (const { replicas } of groups) {
+    const isSynchronous = replicas.length > 1 && replicas.some((one) => one.text('brokerRole') === 'SYNC_MASTER');
+    if (isSynchronous && replicas.every((one) => found.get(one)?.[0]?.case === 'none'))
+      for (const one of replicas) found.set(one, [{ ...found.get(one)![0]!, case: 'none-in-group' }]);
+  }
+  return [...found.values()].flat();
 }
 
 /** The remedy. It starts with a backup, because changing volumes recreates the container and deletes its data. */
@@ -119,6 +131,15 @@ export const rule: Rule = {
       reason: layer,
       proof,
     },
+    'none-in-group': {
+      severity: 'error',
+      finds: 'a SYNC_MASTER and its slaves, all in containers without a volume',
+      consequence:
+        'Replication does not protect the messages: docker compose down or an image update deletes every copy.',
+      remedy: 'Check whether the containers have messages that you need. Then mount a volume for each store.',
+      reason: layer,
+      proof,
+    },
     unwritable: {
       severity: 'error',
       harm: 'start',
@@ -152,6 +173,6 @@ export const rule: Rule = {
   },
   check(deployment) {
     const brokers = dockerBrokers(deployment);
-    return [...brokers.flatMap(unkept), ...brokers.flatMap(unwritable), ...shared(brokers)];
+    return [...unkeptStores(brokers, deployment.groups), ...brokers.flatMap(unwritable), ...shared(brokers)];
   },
 };

@@ -1,6 +1,7 @@
 import { inControllerMode } from '../../../../model/deployment/deployment.ts';
 import { diagnosticAtPlace } from '../../analysis/docker.ts';
 import type { Rule } from '../../rule.ts';
+import { areCopiesNamedByHost } from '../../analysis/host-named.ts';
 
 const proof = 'no scenario runs containers';
 
@@ -34,6 +35,8 @@ export const rule: Rule = {
       if (workload?.docker === undefined || workload.replicas < 2) return [];
       const text = `service "${workload.name}" has ${workload.replicas} replicas`;
       if (file.role === 'namesrv') return [diagnosticAtPlace('namesrv', workload, text)];
-      return file.role === 'broker' && !inControllerMode(file) ? [diagnosticAtPlace('broker', workload, text)] : [];
+      return file.role === 'broker' && !inControllerMode(file) && !areCopiesNamedByHost(file)
+        ? [diagnosticAtPlace('broker', workload, text)]
+        : [];
     }),
 };

@@ -2,6 +2,8 @@ import { isIPv4 } from 'node:net';
 import type { Subnet, Workload } from '../../../../model/deployment/platforms/workload.ts';
 import { type DockerBroker, dockerBrokers } from '../../analysis/docker.ts';
 import { diagnosticAt, type Rule, type Diagnostic } from '../../rule.ts';
+import { addressesOfOtherRole } from './other-role.ts';
+import { inControllerMode } from '../../../../model/deployment/deployment.ts';
 
 /** The keys of a broker that hold addresses, each with the role that it addresses. */
 const addressed = {
@@ -50,7 +52,7 @@ function vacant({ broker, workload, docker }: DockerBroker, workloads: readonly 
 }
 
 export const rule: Rule = {
-  title: 'An address in the subnet of a Compose network belongs to a container',
+  title: 'An address in a container network belongs to a server of the right role',
   cases: {
     vacant: {
       severity: 'error',
@@ -60,6 +62,22 @@ export const rule: Rule = {
       reason: 'In the subnet of a bridge network, only the containers and the gateway have addresses.',
       proof: 'no scenario runs containers',
     },
+    'other-role': {
+      severity: 'error',
+      finds: 'an address, a container name or a Service that belongs to a server of another role',
+      consequence:
+        'Connections go to a container in which that server does not run, so clients may not find or reach the broker.',
+      remedy: 'Use the address of the intended container.',
+      reason: 'Every container or pod has its own address, at which only its own processes listen.',
+      proof: 'no scenario runs containers',
+    },
   },
-  check: (deployment) => dockerBrokers(deployment).flatMap((broker) => vacant(broker, deployment.workloads)),
+  check: (deployment) => [
+    ...dockerBrokers(deployment).flatMap((broker) => vacant(broker, deployment.workloads)),
+    ...deployment.files.flatMap((file) =>
+      Object.entries(addressed)
+        .filter(([key]) => key !== 'controllerAddr' || inControllerMode(file))
+        .flatMap(([key, role]) => addressesOfOtherRole(file, key, role, deployment)),
+    ),
+  ],
 };

@@ -34,7 +34,13 @@ const signing = (secretKey: string) => {
 const onHost = (host: string, { facts }: ConfFile) => new ConfFile({ ...facts, path: `${host}/broker.conf` });
 const pair = (first: Keys, second: Keys) => [controller(), broker(0, first), broker(1, second)];
 
+const withFirstUser = (username: string) => {
+  const keys = { ...inner('winter'), initAuthenticationUser: JSON.stringify({ username, password: 'spring' }) };
+  return pair(keys, keys);
+};
+
 export const cases: readonly RuleTestCase[] = [
+  { finds: ['D63/two-passwords'], bad: withFirstUser('brokers'), nearMiss: withFirstUser('admin') },
   {
     finds: ['D62/ends', 'D63/refused'],
     bad: withAccounts,

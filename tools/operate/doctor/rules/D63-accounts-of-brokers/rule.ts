@@ -12,6 +12,7 @@ import { isFixedMaster, isFixedSlave } from '../../../../model/deployment/fixed-
 import { isIpAddress } from '../../../../model/deployment/host.ts';
 import { diagnosticAt, missingSettingDiagnostic, type Rule, type Diagnostic } from '../../rule.ts';
 import type { ParsedAccountsFile } from '../../../../model/deployment/auxiliary-files/auxiliary-file.ts';
+import { conflictingPasswords } from './passwords.ts';
 
 const credentials = 'innerClientAuthenticationCredentials';
 
@@ -186,6 +187,16 @@ export const rule: Rule = {
       reason: 'At its first start, a broker creates the user named in its own credentials, and knows no other.',
       proof,
     },
+    // Not an error: the password may have been changed with mqadmin since the user was created.
+    'two-passwords': {
+      severity: 'warning',
+      finds: 'one user that two settings of a group define with different passwords',
+      consequence: `On a new store, the first definition wins, and the other password is refused. If that is the one in ${credentials}, a master refuses its slave, which then gets no topics, consumer groups or offsets.`,
+      remedy:
+        'Write the same password in both places, or use two users. An existing user keeps the old password; change it with mqadmin updateUser.',
+      reason: 'A broker creates initAuthenticationUser first, and skips a user that already exists.',
+      proof: 'no scenario defines a user twice',
+    },
     'unknown-account': {
       severity: 'error',
       finds: 'innerClientAuthenticationCredentials that match no account in plain_acl.yml, on brokers with aclEnable',
@@ -228,6 +239,7 @@ export const rule: Rule = {
     ...deployment.groups.flatMap((group) => [
       ...unknownSigners(group, deployment),
       ...unsigned(group),
+      ...conflictingPasswords(group, deployment),
       ...mixed(group),
       ...withoutAccounts(group, deployment),
     ]),

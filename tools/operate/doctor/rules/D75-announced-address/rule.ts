@@ -9,14 +9,27 @@ const keys = ['brokerIP1', 'brokerIP2'] as const;
 function findProblems(broker: ConfFile): Diagnostic[] {
   return keys.flatMap((key) => {
     const given = broker.given(key);
-    if (given === undefined || damageAt(broker, given) !== undefined || isPlaceholder(key, given.value)) return [];
-    const value = given.value.trim();
+    if (given === undefined || damageAt(broker, given) !== undefined) return [];
+    if (isPlaceholder(key, given.value) && !broker.isUnresolved(key)) return [];
+    // The spaces in `{{ name }}` do not reach the generated file.
+    const value = given.value.trim().replaceAll(/\{\{ ([\w.]+) \}\}/g, '{{$1}}');
     const text = settingText(key, value);
     const host = value.replace(/^\w+:\/\//, '').replace(/[/,; ].*$/, '');
     const [, bare, port] = /^([^:]+):(\d+)$/.exec(host) ?? [];
     const fix = { remedy: `Write only the address: ${key} = ${bare ?? host}.` };
     if (host !== value)
-      return [{ ...diagnosticAt('host', broker, key, `${text} is not a single address or host name`), ...fix }];
+      return [
+        {
+          ...diagnosticAt(
+            'host',
+            broker,
+            key,
+            `${text} is not a single address or host name`,
+            /:\/\/|[,;]/.exec(value)?.[0],
+          ),
+          ...fix,
+        },
+      ];
     if (port === undefined) return [];
     const port10911 = key === 'brokerIP1' ? broker.text('listenPort') : 'port';
     const diagnostic = diagnosticAt(
@@ -24,6 +37,7 @@ function findProblems(broker: ConfFile): Diagnostic[] {
       broker,
       key,
       `${text} includes a port, so the broker announces ${value}:${port10911}`,
+      `:${port}`,
     );
     return [{ ...diagnostic, ...fix }];
   });

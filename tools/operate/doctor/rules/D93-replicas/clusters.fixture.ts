@@ -1,9 +1,22 @@
-import { broker, type RuleTestCase, controller } from '../../testing/cluster.fixture.ts';
+import { broker, type RuleTestCase, controller, fixedBroker } from '../../testing/cluster.fixture.ts';
+import { ConfFile } from '../../../../model/deployment/conf-file.ts';
 
 const noAddress = { brokerIP1: null, brokerIP2: null };
 const [a, b] = [{ brokerName: 'broker-a' }, { brokerName: 'broker-b' }];
 
+function copies(replicas: number, { facts }: ConfFile): ConfFile {
+  const place = { path: 'mq.yaml', line: 1, kind: 'kubernetes', name: 'mq', role: 'broker' } as const;
+  const workload = { ...place, replicas, ports: [], mounts: [], environment: [], command: null, onHostNetwork: false };
+  return new ConfFile({ ...facts, workload });
+}
+
 export const cases: readonly RuleTestCase[] = [
+  { finds: ['D93/host-names'], bad: [copies(3, broker(0, { brokerName: null }))], nearMiss: [copies(3, broker(0, a))] },
+  {
+    finds: ['D93/separate-masters'],
+    bad: [copies(2, fixedBroker(0, { brokerName: null }))],
+    nearMiss: [copies(1, fixedBroker(0, { brokerName: null }))],
+  },
   {
     finds: ['D93/alone'],
     bad: [controller(), broker(0, a), broker(1, b)],

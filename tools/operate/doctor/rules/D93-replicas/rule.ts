@@ -2,6 +2,7 @@ import { lt } from 'semver';
 import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
 import { type Deployment, inControllerMode } from '../../../../model/deployment/deployment.ts';
 import { diagnosticAt, diagnosticAtLines, type Rule, type Diagnostic } from '../../rule.ts';
+import { areCopiesNamedByHost } from '../../analysis/host-named.ts';
 
 const key = 'brokerName';
 
@@ -47,6 +48,20 @@ function allAlone(brokers: readonly ConfFile[]): Diagnostic[] {
   return [diagnosticAtLines('alone', brokers[0]!, places, `${why}, so no group has a second broker`)];
 }
 
+function hostNamedCopies(broker: ConfFile): Diagnostic[] {
+  const workload = broker.facts.workload!;
+  const size = workload.pods?.size ?? workload;
+  const isSet = broker.given(key) !== undefined;
+  const text = `${key} ${isSet ? 'contains' : 'is not set and defaults to'} the host name, so each of the ${workload.replicas} copies of "${workload.name}" forms its own group`;
+  const needsGroup =
+    inControllerMode(broker) || broker.flag('enableDLegerCommitLog') || broker.text('brokerRole') === 'SLAVE';
+  // Pods named after their hosts are a usual way to run several masters.
+  if (!needsGroup && workload.pods !== undefined) return [];
+  // A finding at the line of an unresolved value would be dropped.
+  const places = isSet ? [size, broker.place(key)] : [broker.place(key), size];
+  return [diagnosticAtLines(needsGroup ? 'host-names' : 'separate-masters', broker, places, text)];
+}
+
 function nameOf(broker: ConfFile): string {
   return broker.given(key) === undefined ? "after this broker's host" : broker.text(key);
 }
@@ -69,6 +84,24 @@ export const rule: Rule = {
         'Check whether you left out the files of replicas, and pass them too. If there are no replicas, give each group a second broker with the same names. Brokers without messages can also be merged into one group by giving them the same brokerName.',
       leadsTo: ['D17', 'D18'],
     },
+    'host-names': {
+      ...like,
+      severity: 'error',
+      finds: 'copies of a container or pod that are meant as replicas, but take brokerName from their host names',
+      consequence: 'Nothing is replicated, and no broker can take over from another.',
+      remedy:
+        'Check whether the copies have stored messages, which stay under their present names. If so, keep them until those are consumed. Give new replicas the same brokerName.',
+      leadsTo: ['D44/name'],
+    },
+    'separate-masters': {
+      ...like,
+      severity: 'warning',
+      finds: 'copies of a Compose service that are fixed-role masters, and take brokerName from their host names',
+      consequence:
+        'The copies share the load, but nothing is replicated: while one is down, its messages are unavailable.',
+      remedy:
+        'Check whether the copies are meant as replicas. If so, start a group in controller mode, with one brokerName.',
+    },
     moved: {
       severity: 'warning',
       harm: 'start',
@@ -90,5 +123,8 @@ export const rule: Rule = {
         "Check whether its replica's file was left out, or has a different brokerName or brokerClusterName. If it has no replica, start one.",
     },
   },
-  check: findProblems,
+  check: (deployment) => [
+    ...deployment.brokers.filter(areCopiesNamedByHost).flatMap(hostNamedCopies),
+    ...findProblems(deployment),
+  ],
 };

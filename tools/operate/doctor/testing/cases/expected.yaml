@@ -308,3 +308,19 @@ finding-lost-to-sed:
   cause: 'brokerIP2 is not set \(assuming that .*up\.sh:3 does not change'
   do: 'Set brokerIP2'
   unchecked: ['up\.sh: .* not among these files']
+
+# Mistakes that only show when facts are combined.
+132-sample-files-of-the-image:
+  at: ['compose.yaml:3']
+  cause: 'not on a volume'
+  do: 'mount a volume'
+  also: ['D18 SYNC_MASTER', 'D33 .*every copy']
+133-address-of-the-wrong-container: { at: ['broker.conf:2'], cause: 'brokerIP1 .* NameServer "names"', do: '172\.30\.5\.20' }
+134-replicas-without-a-name: { at: ['broker.conf:1'], cause: 'brokerName .* 3 copies', do: 'same brokerName' }
+135-one-user-two-passwords:
+  at: ['broker-a-s.conf:12']
+  cause: 'different passwords'
+  do: 'same password'
+  never: [example-spring, example-winter]
+137-setting-with-a-known-issue: { arguments: [--version, 5.5.1], at: ['broker.conf:8'], cause: forceRegister=false, do: default }
+139-commas-between-unknown-hosts: { at: ['install.sh:7'], cause: 'commas in controllerAddr', do: semicolons, never: [assuming] }

@@ -1,0 +1,54 @@
+import { valid } from 'semver';
+import { ConfFile } from '../conf-file.ts';
+import type { LeftOut } from '../platforms/workload.ts';
+import { hasExpression } from '../text/known-parts.ts';
+import { isPlaceholder } from '../text/placeholder.ts';
+import { inputLimits } from '../../../base/input/input-limits.ts';
+import { isTemplateName } from './find-files.ts';
+import type { InputFiles } from './input-files.ts';
+import { defaultVersion } from './named-file.ts';
+import { inferRole } from './roles.ts';
+
+/** Reads the templates that could not be filled in. They stand for no particular server, but their fixed text can be checked. */
+export function unfilledTemplates(
+  leftOut: readonly LeftOut[],
+  input: InputFiles,
+  versions: readonly string[],
+): ConfFile[] {
+  const given = versions.find((version) => valid(version) !== null);
+  return [...new Set(leftOut.map(({ path }) => path))].filter(isTemplateName).flatMap((path) => {
+    const inTags = linesInTags(input.text(path) ?? '');
+    const pairs = (input.settings(path) ?? [])
+      .filter(({ key, line }) => /^\w+$/.test(key) && !hasExpression(key) && !inTags.has(line))
+      .map(({ key, value, line }) => ({
+        key,
+        value,
+        line,
+        isUnresolved: hasExpression(value) || mayBeMarker(key, value),
+      }));
+    const role = inferRole(
+      path,
+      pairs.map(({ key }) => key),
+    );
+    if (role === null || pairs.length > inputLimits.settings) return [];
+    const release = { version: given ?? defaultVersion, versionGiven: given !== undefined };
+    return [new ConfFile({ path, role, host: null, pairs, ...release })];
+  });
+}
+
+/** The numbers of the lines that begin inside a comment or a statement of the template engine. */
+function linesInTags(text: string): Set<number> {
+  const inside = new Set<number>();
+  let isOpen = false;
+  for (const [i, line] of text.split(/\r\n?|\n/).entries()) {
+    if (isOpen) inside.add(i + 1);
+    const last = line.match(/\{[{%#]|<%|[}%#]\}|%>/g)?.at(-1);
+    if (last !== undefined) isOpen = /^[{<]/.test(last);
+  }
+  return inside;
+}
+
+/** Whether `sed` or the like may replace the value, as in `brokerId=BROKER_ID`. Roles and flush types are in capitals anyway. */
+function mayBeMarker(key: string, value: string): boolean {
+  return isPlaceholder(key, value) || (/[A-Z]{2}/.test(value) && !/^(A?SYNC|(SLAVE|MASTER)\b)/.test(value));
+}

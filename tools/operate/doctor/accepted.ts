@@ -1,0 +1,59 @@
+// The file of `--accept` is a YAML list. Each entry has `finding` (rule/case), `reason` and optionally `file`.
+import path from 'node:path';
+import { z } from 'zod';
+import { readYaml } from '../../base/input/yaml-file.ts';
+import { type Finding, placesOf } from './diagnose.ts';
+
+const entry = z.strictObject({
+  finding: z.string().regex(/^D\d+\/[\w.-]+$/, 'must be a rule and its case, such as D2/single; --strict prints them'),
+  file: z.string().min(1).optional(),
+  reason: z.string().trim().min(1, 'must say why the finding is acceptable'),
+});
+
+export type Acceptance = Readonly<z.output<typeof entry>>;
+
+export interface AcceptedFinding {
+  readonly finding: Finding;
+  readonly reason: string;
+}
+
+interface Triage {
+  readonly open: Finding[];
+  readonly accepted: AcceptedFinding[];
+  readonly unused: Acceptance[];
+}
+
+export const findingId = ({ rule, caseName }: Finding): string => `${rule.id}/${caseName}`;
+
+export function readAcceptances(file: string, base: string): Acceptance[] {
+  return readYaml(path.resolve(base, file), z.array(entry).nullable(), file) ?? [];
+}
+
+/** Separates the accepted findings, place by place. The consequences of an accepted finding stay open unless they are accepted too. */
+export function triage(findings: readonly Finding[], acceptances: readonly Acceptance[], base: string): Triage {
+  const open = new Map<Finding | null, Finding>();
+  const accepted: AcceptedFinding[] = [];
+  const unused = new Set(acceptances);
+  for (const finding of findings) {
+    const own = acceptances.filter((one) => one.finding === findingId(finding));
+    const byAcceptance = Map.groupBy(placesOf(finding), (place) =>
+      own.find(({ file = place.path }) => path.resolve(base, file) === path.resolve(base, place.path)),
+    );
+    for (const [acceptance, [first, ...places]] of byAcceptance) {
+      // A cause precedes its consequences in `findings`.
+      const part = {
+        ...finding,
+        file: first!.path,
+        line: first!.line,
+        places,
+        follows: open.get(finding.follows) ?? null,
+      };
+      if (acceptance === undefined) open.set(finding, part);
+      else {
+        accepted.push({ finding: part, reason: acceptance.reason });
+        unused.delete(acceptance);
+      }
+    }
+  }
+  return { open: [...open.values()], accepted, unused: [...unused] };
+}

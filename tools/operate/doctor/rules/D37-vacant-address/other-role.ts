@@ -1,0 +1,50 @@
+import { isIPv4 } from 'node:net';
+import { ownAddressKeys } from '../../../../model/deployment/assumptions.ts';
+import type { ConfFile } from '../../../../model/deployment/conf-file.ts';
+import type { Deployment } from '../../../../model/deployment/deployment.ts';
+import { parseEndpoint } from '../../../../model/deployment/host.ts';
+import { programOf } from '../../../../model/deployment/platforms/program.ts';
+import type { Workload } from '../../../../model/deployment/platforms/workload.ts';
+import { type Role, roles } from '../../../../model/deployment/role.ts';
+import { backendsOfService } from '../../../../model/deployment/service-names.ts';
+import { type Diagnostic, diagnosticAt } from '../../rule.ts';
+
+const nouns = { namesrv: 'NameServer', controller: 'controller', broker: 'broker', proxy: 'proxy' } as const;
+
+/** Reports the addresses in `key` that lead only to containers in which no server of `role` runs. */
+export function addressesOfOtherRole(file: ConfFile, key: string, role: Role, deployment: Deployment): Diagnostic[] {
+  const { workload } = file.facts;
+  if (!workload || workload.onHostNetwork) return [];
+  const isOwn = ownAddressKeys.has(key);
+  return (file.given(key)?.value.split(';') ?? []).flatMap((item) => {
+    const host = parseEndpoint(item.trim())?.host ?? item.trim();
+    const owners = ownersOf(host, workload, deployment.workloads);
+    const [owner] = owners;
+    if (owner === undefined || owners.some((one) => mayRun(one, role, deployment))) return [];
+    // Outside clients resolve an announced name themselves, and a container's alias can be the name of the Docker host.
+    if (isOwn && workload.docker && workload.ports.length > 0 && !isIPv4(host) && host !== owner.name) return [];
+    // A Service can also select pods of manifests that were not given.
+    if (workload.pods && !deployment.workloads.some((one) => one.role === role)) return [];
+    const text = `${key} contains ${host}, which belongs to the ${nouns[owner.role]} "${owner.name}", not to a ${nouns[role]}`;
+    const own = isOwn ? workload.docker?.names.find((name) => isIPv4(name)) : undefined;
+    const remedy = own === undefined ? undefined : `Use this broker's own address, ${own}.`;
+    return [{ ...diagnosticAt('other-role', file, key, text), remedy }];
+  });
+}
+
+function ownersOf(host: string, caller: Workload, workloads: readonly Workload[]): Workload[] {
+  if (caller.pods) return roles.flatMap((role) => backendsOfService(host, role, workloads)?.workloads ?? []);
+  const project = workloads.filter(({ path }) => path === caller.path);
+  // A container without known neighbours may share the network, and so the address, of another.
+  if (project.some(({ docker }) => docker?.neighbours === null)) return [];
+  return project.filter(({ docker, onHostNetwork }) => !onHostNetwork && docker?.names.includes(host));
+}
+
+function mayRun(workload: Workload, role: Role, { namesrvs, controllers }: Deployment): boolean {
+  const words = workload.command?.words ?? [];
+  if (workload.role === role || programOf(words) === null || words.join(' ').includes(`mq${role}`)) return true;
+  if (role !== 'controller' || workload.role !== 'namesrv') return false;
+  // Without any controller, the mistake is the NameServer's missing switch, which other rules report.
+  const file = namesrvs.find(({ facts }) => facts.workload === workload);
+  return file === undefined || controllers.length === 0 || controllers.includes(file);
+}
