@@ -72,6 +72,7 @@
   fragments:
     - { text: 'contains illegal characters, allowing only', class: [TopicValidator], releases: '>=4.9.3 <=5.5.1' }
     - { text: 'is longer than topic max length', class: [TopicValidator], releases: '>=4.9.3 <=5.5.1' }
+    - { text: '] length too long ', class: [HookUtils], releases: '>=5.3.3 <=5.5.1' }
     - { text: 'The specified topic is blank', class: [TopicValidator], releases: '>=4.9.3 <=5.5.1' }
     - { text: 'the specified group is blank', class: [Validators], releases: '>=4.9.3 <=5.5.1' }
     - { text: 'is conflict with system topic', class: [Validators], releases: '>=4.9.3 <=5.5.1' }
@@ -240,6 +241,7 @@
   transient: seen
   fragments:
     - { text: 'no consumer for this group', class: [ConsumerManageProcessor], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'getAllClientId failed', class: [ConsumerManageProcessor], releases: '>=4.9.7 <=5.5.1' }
     - { text: 'Not found the consumer group connection', class: [DefaultMQAdminExtImpl], releases: '>=4.9.3 <=5.5.1' }
     - { text: 'Not found the consumer group consume stats', class: [DefaultMQAdminExtImpl], releases: '>=4.9.3 <=5.5.1' }
     - text: 'the consumer group['
@@ -321,7 +323,7 @@
     - text: 'PULL_OFFSET_MOVED'
       class: [ResponseCode]
       releases: '>=4.9.3 <=5.5.1'
-      pattern: 'PULL_OFFSET_MOVED(?:.*requestOffset=(?<requested>\d+), newOffset=(?<corrected>\d+))?'
+      pattern: 'PULL_OFFSET_MOVED(?!:none)(?:.*requestOffset=(?<requested>\d+), newOffset=(?<corrected>\d+))?'
     - { text: 'fix the pull request offset', class: [DefaultMQPushConsumerImpl], releases: '>=4.9.3 <=5.5.1' }
   cause: A consumer's offset is outside its queue and was corrected.
   candidates:
@@ -338,6 +340,23 @@
       remedy: Consume faster, or raise fileReservedTime.
       shownBy: [{ greater: [corrected, requested] }]
   follows: [disk-cleanup]
+
+- id: offset-not-on-slave
+  impact: degraded
+  fragments:
+    - { text: 'PULL_OFFSET_MOVED:none correction', class: [DefaultPullMessageResultHandler, PullMessageProcessor], releases: '>=4.9.7 <=5.5.1' }
+  cause: A consumer asked a slave for an offset that it does not have. The slave corrected nothing, and sent the consumer to the master.
+  candidates:
+    - id: begins-later
+      cause: A queue of {shortTopic|the topic} on this slave begins at {queueStart|a later offset}, but a consumer asked for {tooSmall|an earlier one}.
+      check: '`mqadmin topicStatus` shows whether the master still has that offset.'
+      remedy: Keep the master running until the consumer has caught up, because this slave lacks the older messages.
+      shownBy: [{ seen: offset-below-queue }]
+    - id: behind
+      cause: The slave has not copied that part of the queue yet.
+      check: Compare commitLogMaxOffset of both replicas in `mqadmin brokerStatus`.
+      remedy: If the slave does not catch up, read its store.log.
+      shownBy: [{ seen: offset-beyond-queue }]
 
 - id: consumer-offset-went-back
   impact: notice

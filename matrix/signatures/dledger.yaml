@@ -38,6 +38,30 @@
   confirm: Check dLegerSelfId.
   rules: [D24/no-number]
 
+- id: dledger-member-unknown
+  impact: outage
+  fragments:
+    - text: ' is an unknown member'
+      class: [DLedgerLeaderElector]
+      releases: '>=4.9.7 <=5.5.1'
+      pattern: '(?:remoteId=(?<member>\S+))? is an unknown member'
+  cause: '{member|The sender} is missing from the peer list with which this DLedger member started, so its heartbeats and requests for votes are refused.'
+  remedy: Give all members the same peer list, and restart those that started with another. If the sender belongs to another group, correct its list.
+  confirm: Compare dLegerPeers or controllerDLegerPeers of all members, as they logged it at their last start.
+  rules: [D24, D2]
+
+- id: dledger-id-twice
+  impact: outage
+  fragments:
+    - text: ' but remoteId='
+      class: [DLedgerLeaderElector]
+      releases: '>=4.9.7 <=5.5.1'
+      pattern: 'selfId=(?<member>\S+) but'
+  cause: A DLedger member refused a request from a member with its own id ({member|see the line}).
+  remedy: Give each member its own id, and each id its own address in the peer list.
+  confirm: Compare dLegerSelfId or controllerDLegerSelfId of all members.
+  rules: [D24, D2]
+
 - id: dledger-groups-differ
   impact: outage
   fragments:
@@ -50,6 +74,7 @@
   remedy: Give all members the same group name and peer list, and each its own id from that list.
   confirm: Compare the files of all members.
   rules: [D24, D2]
+  follows: [dledger-member-unknown, dledger-id-twice]
 
 - id: dledger-no-majority
   impact: outage

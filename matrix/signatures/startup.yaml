@@ -35,11 +35,38 @@
     - { text: 'Initial heap size set to a larger value', origin: java }
     - { text: 'Error opening log file', origin: java }
     - { text: 'Invalid -Xlog option', origin: java }
-  cause: >-
-    Java rejects an option of the start script. The scripts of older releases have options that newer JDKs removed, such as those of the
-    CMS collector.
-  remedy: Remove or correct that option in bin/runbroker.sh, runserver.sh or tools.sh, or run the release with Java 8.
-  confirm: Compare `java -version` with the options in the script and in JAVA_OPT_EXT.
+  cause: Java rejects an option of the start script.
+  candidates:
+    - id: removed
+      cause: The scripts of older releases have options that newer JDKs removed, such as those of the CMS collector.
+      check: Compare `java -version` with the options in the script and in JAVA_OPT_EXT.
+      remedy: Remove that option from bin/runbroker.sh, runserver.sh or tools.sh, or run the release with Java 8.
+      ruledOutBy:
+        - anywhere: java-8
+          because: the input shows Java 8
+      shownBy:
+        - entry: 'Unrecognized VM option .\S*(?:CMS|ConcMarkSweep|ParNew|PrintGC|PrintAdaptive|GCLogFile|PermSize|BiasedLocking)|java\.ext\.dirs=.* is not supported'
+    - id: too-new
+      cause: The option needs a newer Java than the one that the script starts.
+      check: Run `$JAVA_HOME/bin/java -version`. It can differ from the Java on the PATH.
+      remedy: Remove the option, or set JAVA_HOME to a newer JDK.
+      shownBy:
+        - entry: 'Unrecognized option: (?:--add-|-Xlog:)'
+    - id: invalid
+      cause: The option is misspelled, or its value is invalid.
+      check: Look for it in the script and in JAVA_OPT_EXT.
+      remedy: Correct it. -Xms must not exceed -Xmx, and a 32-bit Java allows less than 4 GB.
+      shownBy:
+        - entry: 'Invalid \w+ heap size|Initial heap size set'
+    - id: log-folder
+      cause: Java cannot create its GC log.
+      check: The message names a file whose folder is missing or not writable.
+      remedy: Create that folder, or change the path in the script.
+      ruledOutBy:
+        - entry: 'Unrecognized (?:VM )?option'
+          because: Java does not know the option
+      shownBy:
+        - entry: 'Error opening log file'
 
 - id: jvm-memory
   impact: start
@@ -104,11 +131,11 @@
       origin: java
       pattern: 'module java\.base'
     - { text: 'does not "opens', origin: java }
-  cause: Java 16 and later deny access to JDK internals that this release uses.
+  cause: Java denies access to JDK internals that this release uses. Java 9 closed some of them, and Java 16 the rest.
   remedy: >-
     Add `--add-opens` for the package that the message names to JAVA_OPT_EXT, such as --add-opens=java.base/java.nio=ALL-UNNAMED, or use
-    Java 8 or 11.
-  confirm: '`java -version` shows 16 or later.'
+    Java 8.
+  confirm: '`java -version` shows 9 or later.'
 
 - id: hessian-reflection-denied
   impact: notice

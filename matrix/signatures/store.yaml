@@ -199,7 +199,7 @@
     - text: 'service not available now'
       class: [SendMessageProcessor]
       releases: '>=4.9.3 <=5.5.1'
-      pattern: 'CL:\s+(?<used>0\.9\d|1\.0\d)'
+      pattern: '(?:CL|CQ|INDEX):\s+(?<used>0\.9\d|1\.0\d)'
   cause: The disk of the store is more than 90% full, so the broker refuses messages. Other data on the same partition counts too.
   confirm: Run `df -h` for the store. The broker accepts messages again automatically once there is free space.
   rules: [D57/full, D80]
@@ -233,10 +233,11 @@
       ruledOutBy:
         - entry: 'CL: +(?:0\.[0-7]|-1)\S* +CQ: +(?:0\.[0-7]|-1)\S* +INDEX: +(?:0\.[0-7]|-1)'
           because: the message shows that the disk has room
-        - entry: 'putMessage is forbidden (?:4|8|12)\b'
+        - entry: 'putMessage is forbidden (?:[2468]|1[024])\b'
           because: the flags in the line do not include that of a full disk
       shownBy:
-        - entry: 'putMessage is forbidden 16\b'
+        # The flags have bit 16 or 64.
+        - entry: 'putMessage is forbidden (?:1[68]|2\d|30|48|[5-9]\d|1\d\d)\b'
     - id: not-master
       cause: It is a slave, or a DLedger member that is not the leader.
       check: '`mqadmin clusterList` shows a BID other than 0 for its address.'
@@ -249,13 +250,14 @@
       check: Its broker.log has "boot success" or "Shutdown hook was invoked" at that time.
       remedy: Let producers retry.
     - id: write-failed
-      cause: A write to a queue or index file failed, and the broker has blocked its store.
+      cause: A write to a store file failed, and the broker has blocked its store.
       check: Its store.log has an error about that file before the first refusal.
       remedy: Fix that error, and restart the broker.
       shownBy:
-        - entry: 'putMessage is forbidden (?:4|8|12)\b'
+        # The flags have bit 2, 4 or 8.
+        - entry: 'putMessage is forbidden (?!(?:0|16|32|48|64|80|96|112)\b)\d'
   rules: [D57/full]
-  follows: [disk-marked-full, disk-has-no-space, write-to-slave, map-failed, dledger-disk-full, dledger-no-quorum]
+  follows: [queue-write-failed, disk-marked-full, disk-has-no-space, write-to-slave, map-failed, dledger-disk-full, dledger-no-quorum]
   see: [store.log]
 
 - id: store-fenced
@@ -339,7 +341,7 @@
     - { text: 'Error occurred when commit data to FileChannel', class: [DefaultMappedFile, MappedFile], releases: '>=4.9.3 <=5.5.1' }
     - { text: 'Input/output error', origin: java }
   cause: The operating system reported an error for a store file, so recent messages may not be on disk.
-  remedy: Move traffic to another broker, and check the disk or the network file system before you use this broker again.
+  remedy: Move traffic to another broker, and check the disk or the network file system before you use this broker again. If it still refuses messages then, restart it.
   confirm: '`dmesg` shows I/O errors at that time.'
   follows: [disk-has-no-space]
 
@@ -514,13 +516,24 @@
       procedures:
         resync-replica: If that replica has more data
 
+# It follows no other signature, because freeing the disk does not unblock the store.
+- id: queue-write-failed
+  impact: data
+  fragments:
+    - { text: '[BUG]consume queue can not write', class: [ConsumeQueue], releases: '>=4.9.3 <=5.5.1' }
+    - { text: 'batch consume queue can not write', class: [BatchConsumeQueue], releases: '>=5.3.3 <=5.5.1' }
+  cause: The broker could not write to a consume queue, and has blocked its store. It refuses messages until it is restarted.
+  remedy: Check the space and permissions of the consumequeue folder, then restart the broker.
+  procedures:
+    rebuild-queues: Only if consumers miss messages after the restart
+  confirm: store.log has the reason for the failed write above this line.
+
 - id: queue-out-of-step
   impact: data
   ambiguous: true
   fragments:
     - { text: '[BUG]logic queue order maybe wrong', class: [ConsumeQueue], releases: '>=4.9.3 <=5.5.1' }
     - { text: 'consume queue repeatedly, expectLogicOffset', class: [ConsumeQueue], releases: '>=4.9.3 <=5.5.1' }
-    - { text: '[BUG]consume queue can not write', class: [ConsumeQueue], releases: '>=4.9.3 <=5.5.1' }
     - { text: '[TooSmallCqOffset]', class: [DefaultMessageStore], releases: '>=4.9.3 <=5.5.1' }
   cause: >-
     A consume queue does not match the commit log, for example after a crash or a truncation, or because files were deleted or copied
@@ -713,7 +726,7 @@
   fragments:
     - { text: 'build index error, stop building index', class: [IndexService], releases: '>=4.9.3 <=5.5.1' }
     - { text: 'Mark index file cannot build flag', class: [IndexService], releases: '>=4.9.3 <=5.5.1' }
-  cause: The broker could not create an index file. Queries by key miss new messages, and the broker refuses writes.
+  cause: The broker could not create an index file. Queries by key miss new messages, and the broker refuses writes until it is restarted.
   remedy: Check the space and permissions of the index folder, then restart the broker.
   confirm: Run `df -h` and `ls -ld` for the index folder.
   follows: [disk-has-no-space, permission-denied, map-failed]

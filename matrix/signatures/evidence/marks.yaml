@@ -1,4 +1,4 @@
-# Lines that show no fault. Signatures name them in `until`, and conditions in `seen` and `anywhere`.
+# Lines that are not reported by themselves. Signatures name them in `until`, conditions in `seen` and `anywhere`, and traces in `steps`.
 # A mark with the value `address` ends only the symptoms about that address.
 
 - id: started
@@ -59,3 +59,131 @@
     - text: '#Cluster Name'
       origin: script
       pattern: '\n *\S+ +\S+ +0 +\S+:\d+ +V\d'
+
+- id: offset-below-queue
+  fragments:
+    - text: 'the request offset too small'
+      class: [PullMessageProcessor]
+      releases: '>=4.9.7 <=5.5.1'
+      pattern: 'topic=(?<shortTopic>[^,]+), requestOffset=(?<tooSmall>\d+), brokerMinOffset=(?<queueStart>\d+)'
+
+- id: offset-beyond-queue
+  fragments:
+    - { text: ' over flow badly', class: [PullMessageProcessor], releases: '>=4.9.7 <=5.5.1' }
+    - { text: 'the broker stores no queue data', class: [PullMessageProcessor], releases: '>=5.3.3 <=5.5.1' }
+
+# The output of `java -version`.
+- id: java-8
+  fragments:
+    - { text: ' version "1.8.', origin: java }
+
+- id: forwarding-failed
+  fragments:
+    - { text: 'when escaping message', class: [EscapeBridge], releases: '>=5.3.3 <=5.5.1' }
+    - { text: 'Put message failed, enableSlaveActingMaster', class: [EscapeBridge], releases: '>=5.3.3 <=5.5.1' }
+    - { text: 'putMessageToRemoteBroker failed', class: [EscapeBridge], releases: '>=5.3.3 <=5.5.1' }
+
+- id: timer-gave-up
+  fragments:
+    - { text: 'Message processing failed after ', class: [TimerMessageStore], releases: '>=5.3.3 <=5.5.1' }
+
+- id: dledger-on
+  fragments:
+    - text: 'enableDLegerCommitLog'
+      class: [MessageStoreConfig]
+      releases: '>=4.9.7 <=5.5.1'
+      pattern: ' enableDLegerCommitLog=true'
+
+- id: dledger-off
+  fragments:
+    - text: 'enableDLegerCommitLog'
+      class: [MessageStoreConfig]
+      releases: '>=4.9.7 <=5.5.1'
+      pattern: ' enableDLegerCommitLog=false'
+
+- id: learner-on
+  fragments:
+    - text: 'asyncLearner'
+      class: [MessageStoreConfig]
+      releases: '>=5.3.3 <=5.5.1'
+      pattern: ' asyncLearner=true'
+
+- id: learner-off
+  fragments:
+    - text: 'asyncLearner'
+      class: [MessageStoreConfig]
+      releases: '>=5.3.3 <=5.5.1'
+      pattern: ' asyncLearner=false'
+
+- id: store-opened
+  fragments:
+    - { text: 'last shutdown ', class: [DefaultMessageStore], releases: '>=4.9.7 <=5.5.1' }
+
+- id: store-opened-after-crash
+  fragments:
+    - text: 'last shutdown '
+      class: [DefaultMessageStore]
+      releases: '>=4.9.7 <=5.5.1'
+      pattern: 'shutdown abnormally'
+
+- id: store-opened-empty
+  fragments:
+    - { text: 'The commitlog files are deleted', class: [CommitLog], releases: '>=4.9.7 <=5.5.1' }
+
+- id: store-recovered
+  fragments:
+    - { text: 'recover physics file end', class: [CommitLog], releases: '>=4.9.7 <=5.5.1' }
+
+- id: queue-skips-one
+  fragments:
+    - text: '[BUG]logic queue order maybe wrong'
+      class: [ConsumeQueue]
+      releases: '>=4.9.7 <=5.5.1'
+      pattern: 'Diff: 20\b'
+
+- id: queue-skips
+  fragments:
+    - { text: '[BUG]logic queue order maybe wrong', class: [ConsumeQueue], releases: '>=4.9.7 <=5.5.1' }
+
+- id: epoch-not-recorded
+  fragments:
+    - text: 'is not bigger than lastEntry'
+      class: [EpochFileCache]
+      releases: '>=5.3.3 <=5.5.1'
+      pattern: 'epoch=(\d+), startOffset=([1-9]\d*),.*lastEntry EpochEntry\{epoch=(?!\1,)\d+, startOffset=\2,'
+
+- id: epoch-has-two-starts
+  fragments:
+    - text: 'is not bigger than lastEntry'
+      class: [EpochFileCache]
+      releases: '>=5.3.3 <=5.5.1'
+      pattern: 'epoch=(\d+), startOffset=(\d+),.*(?:lastEntry|slaveEpoch).*epoch=\1, startOffset=(?!\2,)'
+    - text: 'Failed to find a consistent point between masterEpoch'
+      class: [AutoSwitchHAClient]
+      releases: '>=5.3.3 <=5.5.1'
+      pattern: 'epoch=(\d+), startOffset=(\d+),.*(?:lastEntry|slaveEpoch).*epoch=\1, startOffset=(?!\2,)'
+
+- id: last-slave-dropped-unconfirmed
+  fragments:
+    - text: 'Error happen when change SyncStateSet'
+      class: [ReplicasManager]
+      releases: '>=5.3.3 <=5.5.1'
+      pattern: 'oldSyncStateSet:\[\d+, .*newSyncStateSet:\[\d+\][^]*Remoting\w+Exception'
+
+- id: role-update-requested
+  fragments:
+    - text: 'updateBrokerConfig, new config'
+      class: [AdminBrokerProcessor]
+      releases: '>=4.9.7 <=5.5.1'
+      pattern: 'brokerRole=A?SYNC_MASTER'
+
+- id: role-setting-raised
+  fragments:
+    - text: 'Replace, key: '
+      class: [Configuration]
+      releases: '>=4.9.7 <=5.5.1'
+      pattern: 'brokerRole, value: SLAVE -> A?SYNC_MASTER'
+
+- id: replica-connected
+  fragments:
+    - { text: 'HAService receive new connection', class: [DefaultHAService], releases: '>=5.3.3 <=5.5.1' }

@@ -11,10 +11,12 @@ import { type Unchecked, uncheckedInput } from './diagnosis/coverage.ts';
 import { Matcher } from './diagnosis/matcher.ts';
 import { missingLogs, whereLogsAre } from './diagnosis/missing-logs.ts';
 import { type LogLineSignature, marks, signatures } from './diagnosis/signatures.ts';
+import { findTraces, type FoundTrace } from './diagnosis/traces.ts';
 import type { LogEvidence } from './input/evidence.ts';
 import type { Occurrences } from './input/quote.ts';
 import { findLogs } from './input/log-files.ts';
 import { readFiles } from './input/read-files.ts';
+import { namesException } from './input/reasons.ts';
 import { unreadLines } from './output/layout.ts';
 import { clusterState } from './state/cluster-state.ts';
 import { type LogTimeline, timelineOf } from './timeline/timeline.ts';
@@ -25,6 +27,7 @@ export interface Incident
   /** The causes, most likely first. */
   readonly causes: readonly Diagnosis[];
   readonly notices: readonly RootCause[];
+  readonly traces: readonly FoundTrace[];
   /** Errors in the configuration files and logged settings that belong to none of the causes. */
   readonly otherFindings: readonly Finding[];
   /** Warnings about the settings that belong to none of the causes. */
@@ -35,6 +38,8 @@ export interface Incident
   /** Entries that no signature explains, the most frequent first. */
   readonly errors: readonly Occurrences[];
   readonly warnings: readonly Occurrences[];
+  /** Unexplained entries of any level that have an exception and repeat, the most frequent first. */
+  readonly exceptions: readonly Occurrences[];
 }
 
 /**
@@ -55,17 +60,22 @@ export async function explain(paths: readonly string[], version: string | null =
   const causes = await Promise.all(ranking.causes.map((cause) => withAdvice(cause, state.scope)));
   const used = new Set(causes.flatMap((cause) => cause.findings));
   const unused = state.findings.filter((one) => one.follows === null && !used.has(one));
-  const byCount = (kinds: ReadonlyMap<string, Occurrences>) => [...kinds.values()].sort((a, b) => b.count - a.count);
+  const byCount = (...levels: readonly ReadonlyMap<string, Occurrences>[]) =>
+    levels.flatMap((kinds) => Array.from(kinds.values())).sort((a, b) => b.count - a.count);
   return {
     ...timeline,
     causes,
     notices: ranking.notices,
+    traces: findTraces(evidence, timeline, state.scope.release),
     otherFindings: unused.filter(({ severity }) => severity === 'error'),
     otherWarnings: unused.filter(({ severity }) => severity === 'warning'),
     missingLogs: missingLogs(causes, timeline, evidence),
     unchecked: uncheckedInput(state.scope.release, evidence.hasOtherClient),
     errors: byCount(unexplained.ERROR),
     warnings: byCount(unexplained.WARN),
+    exceptions: byCount(...Object.values(unexplained)).filter(
+      ({ count, places }) => count > 1 && places.some(({ text }) => namesException(text)),
+    ),
     problems,
     skipped,
     unrecognized,

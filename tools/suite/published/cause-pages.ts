@@ -9,6 +9,7 @@ import { evidenceOf, evidenceText } from '../../model/known-issues/evidence.ts';
 import { fixedRelease, type FixTrial, fixTrials, isProven, proofRuns } from '../../model/known-issues/fix-proofs.ts';
 import { type KnownIssue, knownIssues, rangeText, workaroundText } from '../../model/known-issues/known-issue.ts';
 import { issueLink } from '../../model/known-issues/page.ts';
+import { lossTraces } from '../../model/known-issues/traces.ts';
 import { pageUrl, upstreamStatus } from '../../model/known-issues/upstream.ts';
 import { readRequirements } from '../report/scenarios/requirements.ts';
 
@@ -44,6 +45,8 @@ function causePage(issue: KnownIssue): string {
     '## The fix',
     fixOf(id),
     analysis.fixLimits === undefined ? [] : ['### Limits of the fix', analysis.fixLimits],
+    '## Has it happened to you?',
+    traceOf(id),
     '## What an operator can do',
     workaroundText(issue) ?? 'No workaround is known.',
   ];
@@ -70,6 +73,14 @@ function factsOf(issue: KnownIssue): string[][] {
     ['Code', source.map((place) => place.replace(/^(?:[a-z]+\.)+(\S+)/, '`$1`')).join('; ')],
     ['Upstream', upstreamStatus(issue)],
   ];
+}
+
+function traceOf(id: string): string {
+  const trace = lossTraces().find(({ issue }) => issue === id);
+  assert(trace !== undefined, `${id} has a fix, so it needs an entry in matrix/signatures/evidence/traces.yaml`);
+  return trace.steps.length === 0
+    ? `It leaves no trace of its own in the logs. ${trace.text}`
+    : `Run [\`explain\`](../explain.md) on all logs of the brokers. It looks for this trace:\n\n> ${trace.text}`;
 }
 
 function resultsOf(trials: readonly FixTrial[]): string {

@@ -4,7 +4,7 @@ import type { LogEvidence } from '../input/evidence.ts';
 import { isProcessOf } from '../input/writers.ts';
 import type { ClusterState } from '../state/cluster-state.ts';
 import type { SignatureMatch } from './course.ts';
-import type { CauseCandidate, EvidenceCondition, LogLineSignature } from './signatures.ts';
+import { type CauseCandidate, differenceOf, type EvidenceCondition, type LogLineSignature } from './signatures.ts';
 
 export interface Verdict {
   /** The remaining causes: those that the input confirms or, if it confirms none, all that it does not rule out. */
@@ -29,7 +29,6 @@ export function verdictOn({ candidates }: LogLineSignature, match: SignatureMatc
     .flatMap(({ seen }) => seen ?? []);
   const ofMarks = Object.assign({}, ...named.map((id) => ownMark(id)?.values)) as Verdict['values'];
   const values = { ...ofMarks, ...match.values };
-  const valuesOfEach = match.episodes.map((episode): Verdict['values'] => Object.assign({}, ofMarks, episode.values));
   const holds = ({ entry, log, release, settings = {}, same, seen, anywhere, greater, repeats }: EvidenceCondition) =>
     (entry === undefined || match.episodes.every(({ inEveryEntry }) => inEveryEntry.has(entry))) &&
     (log === undefined || match.episodes.every(({ process }) => isProcessOf(process, log))) &&
@@ -39,7 +38,10 @@ export function verdictOn({ candidates }: LogLineSignature, match: SignatureMatc
     (seen === undefined || ownMark(seen) !== undefined) &&
     (anywhere === undefined || marksOf(anywhere).length > 0) &&
     (repeats === undefined || match.isRepeating) &&
-    (greater === undefined || valuesOfEach.every((own) => numberOf(greater[0], own) > numberOf(greater[1], own)));
+    (greater === undefined ||
+      match.episodes.every(
+        (one) => !one.contradicted.has(greater) && differenceOf(greater, { ...ofMarks, ...one.values }) > 0,
+      ));
 
   const ruledOut = candidates.flatMap((candidate) => {
     const isRefuted = candidate.unreachable === true && match.isAnswered;
@@ -55,11 +57,6 @@ export function verdictOn({ candidates }: LogLineSignature, match: SignatureMatc
     ruledOut,
     values,
   };
-}
-
-/** NaN if the input does not have the value, so that no comparison holds. */
-function numberOf(operand: string | number, values: Verdict['values']): number {
-  return typeof operand === 'number' ? operand : Number(values[operand]);
 }
 
 /** The values of a key such as `broker.brokerRole` on the servers for which the input shows it. */

@@ -57,7 +57,7 @@ const condition = z.strictObject({
   seen: id.optional(),
   /** The id of a mark anywhere in the input. */
   anywhere: id.optional(),
-  /** Two numbers or names of values, of which the first is the greater. */
+  /** Two numbers or names of values, of which the first is the greater in every entry. */
   greater: z.tuple([operand, operand]).optional(),
   /** The line repeats: see `SignatureMatch.isRepeating`. */
   repeats: z.literal(true).optional(),
@@ -155,8 +155,19 @@ export function marks(): readonly LogMark[] {
   return readMarks;
 }
 
+export function conditionsOf({ candidates }: LogLineSignature): EvidenceCondition[] {
+  return candidates.flatMap(({ ruledOutBy, shownBy }) => [...ruledOutBy, ...shownBy]);
+}
+
+export type Comparison = NonNullable<EvidenceCondition['greater']>;
+
+/** The first operand minus the second. NaN if `values` lacks one, so that no comparison holds. */
+export function differenceOf([a, b]: Comparison, values: Readonly<Record<string, string>>): number {
+  const numberOf = (one: string | number) => (typeof one === 'number' ? one : Number(values[one]));
+  return numberOf(a) - numberOf(b);
+}
+
 /** The `entry` expressions in the conditions of a signature's candidates. */
-export function entryPatternsOf({ candidates }: LogLineSignature): string[] {
-  const conditions = candidates.flatMap(({ ruledOutBy, shownBy }) => [...ruledOutBy, ...shownBy]);
-  return [...new Set(conditions.flatMap(({ entry }) => entry ?? []))];
+export function entryPatternsOf(owner: LogLineSignature): string[] {
+  return [...new Set(conditionsOf(owner).flatMap(({ entry }) => entry ?? []))];
 }

@@ -4,7 +4,7 @@ import { type Episode, Episodes } from './episodes.ts';
 import type { LogEvidence, MarkLine } from './evidence.ts';
 import type { Level } from './line-format.ts';
 import { detachedCopy, placeOf, type Occurrences, type QuotedLine } from './quote.ts';
-import { isOfOtherClient, isReason, reasonKind, releaseIn, responseText } from './reasons.ts';
+import { isOfOtherClient, isReason, namesException, reasonKind, releaseIn, responseText } from './reasons.ts';
 
 /** The most lines in one entry. Further lines start a new entry. */
 const linesMax = 300;
@@ -34,7 +34,7 @@ export class LogEntry {
   #length = 0;
   /** Each distinct fragment found, with the index of its first line. */
   #hits: { readonly hit: FragmentHit; readonly index: number }[] = [];
-  #level: Level = 'INFO';
+  #level: Level | null = null;
   #atMs: number | null = null;
   #headerLength = 0;
 
@@ -44,7 +44,8 @@ export class LogEntry {
     this.#evidence = evidence;
   }
 
-  open(level: Level, atMs: number | null, headerLength: number): void {
+  /** @param level null for an entry that needs no explanation, such as an event of the timeline */
+  open(level: Level | null, atMs: number | null, headerLength: number): void {
     this.close();
     this.#level = level;
     this.#atMs = atMs;
@@ -69,7 +70,7 @@ export class LogEntry {
   }
 
   add(line: string, number: number, hits: readonly FragmentOccurrence[]): void {
-    if (this.#length === linesMax) this.open('INFO', this.#atMs, 0);
+    if (this.#length === linesMax) this.open(null, this.#atMs, 0);
     for (const { hit } of hits)
       if (!this.#hits.some((known) => known.hit === hit)) this.#hits.push({ hit, index: this.#length });
     this.#lines[this.#length] = line.length > matchedMax ? line.slice(0, matchedMax) : line;
@@ -78,7 +79,7 @@ export class LogEntry {
 
   close(): void {
     const isExplained = this.#hits.length > 0 && this.#recordMatches();
-    if (!isExplained && this.#level !== 'INFO' && this.#length > 0) this.#recordUnexplained(this.#level);
+    if (!isExplained && this.#level !== null && this.#length > 0) this.#recordUnexplained(this.#level);
     this.#length = 0;
   }
 
@@ -116,6 +117,7 @@ export class LogEntry {
         episode.release = release === null ? null : detachedCopy(release);
         episode.isOtherClient = isOfOtherClient(text);
       }
+      episodes.compare(episode, found?.groups ?? {});
       episode.attempts = Math.max(episode.attempts, Number(retryNumber.exec(this.#lines[index]!)?.[1] ?? 0));
       // A response that reports a failed connection, as that of a proxy can, does not come from the server that is missing.
       this.#recordReasons(episode, reasons, signature.unreachable === true ? index + 1 : index);
@@ -143,20 +145,25 @@ export class LogEntry {
   }
 
   #recordMark({ id }: LogMark, index: number, found: RegExpExecArray | undefined): void {
+    const line = { process: this.#process, atMs: this.#atMs, values: valuesOf(found), place: this.#placeOf(index) };
+    this.#evidence.history.add(this.#process, id, line);
     const lines = this.#evidence.marks.get(id) ?? new Map<string, MarkLine>();
     this.#evidence.marks.set(id, lines);
     const key = `${this.#process}\n${found?.groups?.address ?? ''}`;
     const known = lines.get(key);
     if (known === undefined ? lines.size === kindsMax : (known.atMs ?? -Infinity) > (this.#atMs ?? -Infinity)) return;
-    const line = { process: this.#process, atMs: this.#atMs, values: valuesOf(found), place: this.#placeOf(index) };
     lines.set(detachedCopy(key), line);
   }
 
-  #recordUnexplained(level: 'WARN' | 'ERROR'): void {
+  #recordUnexplained(level: Level): void {
+    const exception = this.#innermostException();
+    if (level === 'INFO' && exception < 0) return;
     const kinds = this.#evidence.unexplained[level];
-    const kind = this.#lines[0]!.slice(this.#headerLength, this.#headerLength + 120)
+    const message = this.#lines[0]!.slice(this.#headerLength, this.#headerLength + 120)
       .replaceAll(/\d+/g, '0')
       .slice(0, 60);
+    // One message, such as "Unknown error", can stand above different exceptions.
+    const kind = exception > 0 ? message + reasonKind(this.#lines[exception]!).slice(0, 80) : message;
     let seen = kinds.get(kind);
     if (seen === undefined) {
       if (kinds.size === kindsMax) return;
@@ -164,6 +171,13 @@ export class LogEntry {
       kinds.set(detachedCopy(kind), (seen = { count: 0, atMs: null, lastMs: null, places: [] }));
     }
     this.#count(seen, 0);
+  }
+
+  /** The index of its line, or -1. */
+  #innermostException(): number {
+    let index = this.#length - 1;
+    while (index >= 0 && !namesException(this.#lines[index]!)) index--;
+    return index;
   }
 
   /** Counts an occurrence, and returns whether it is the earliest so far. Rotated files are not read in time order. */

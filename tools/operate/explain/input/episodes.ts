@@ -1,4 +1,11 @@
-import { entryPatternsOf, type LogFragment, type LogLineSignature } from '../diagnosis/signatures.ts';
+import {
+  type Comparison,
+  conditionsOf,
+  differenceOf,
+  entryPatternsOf,
+  type LogFragment,
+  type LogLineSignature,
+} from '../diagnosis/signatures.ts';
 import { detachedCopy, type Occurrences, type QuotedLine } from './quote.ts';
 
 /** Occurrences of a signature that one process logged about one address, without a long pause. */
@@ -30,6 +37,8 @@ export interface Episode extends Occurrences {
   hasUnknownReason: boolean;
   /** The `entry` patterns of the candidate causes that match every entry. */
   readonly inEveryEntry: Map<string, RegExp>;
+  /** The comparisons of the candidate causes that the numbers of some entry contradict. */
+  readonly contradicted: Set<Comparison>;
 }
 
 /** A gap longer than this starts a new episode. It exceeds the servers' slowest periodic check, which runs once a minute. */
@@ -42,9 +51,16 @@ export class Episodes {
   readonly all: Episode[] = [];
   readonly #latest = new Map<string, Episode>();
   readonly #patterns: ReadonlyMap<string, RegExp>;
+  readonly #comparisons: readonly Comparison[];
 
   constructor(signature: LogLineSignature) {
+    this.#comparisons = conditionsOf(signature).flatMap(({ greater }) => (greater === undefined ? [] : [greater]));
     this.#patterns = new Map(entryPatternsOf(signature).map((source) => [source, new RegExp(source)]));
+  }
+
+  /** Records which comparisons the values of one entry contradict. */
+  compare({ contradicted }: Episode, values: Episode['values']): void {
+    for (const comparison of this.#comparisons) if (differenceOf(comparison, values) <= 0) contradicted.add(comparison);
   }
 
   /** Returns the episode to which an entry belongs. Entries without a time have episodes of their own. */
@@ -71,6 +87,7 @@ export class Episodes {
       beside: new Set<string>(),
       hasUnknownReason: true,
       inEveryEntry: new Map(this.#patterns),
+      contradicted: new Set(),
     };
     this.all.push(episode);
     this.#latest.set(detachedCopy(key), episode);

@@ -4,6 +4,7 @@ import type { EventName } from '../timeline/event-lines.ts';
 import { AdminTables } from './admin-tables.ts';
 import type { Episodes } from './episodes.ts';
 import type { LoggedSettings } from './logged-settings.ts';
+import { MarkHistory } from './mark-history.ts';
 import type { Occurrences, QuotedLine } from './quote.ts';
 
 export interface LogEvent {
@@ -34,11 +35,16 @@ export class LogEvidence {
   readonly matches = new Map<LogLineSignature, Episodes>();
   /** By the id of the mark, and then by process and address. */
   readonly marks = new Map<string, Map<string, MarkLine>>();
+  readonly history = new MarkHistory();
   /** By process, the settings that it logged at its latest start; by address, those that `mqadmin` printed. */
   readonly settings = new Map<string, LoggedSettings>();
   readonly tables = new AdminTables();
-  /** Entries that match no signature, keyed by their text with numbers masked. */
-  readonly unexplained = { ERROR: new Map<string, Occurrences>(), WARN: new Map<string, Occurrences>() };
+  /** Entries that match no signature, keyed by their text with numbers masked. `INFO` has only those with an exception. */
+  readonly unexplained = {
+    ERROR: new Map<string, Occurrences>(),
+    WARN: new Map<string, Occurrences>(),
+    INFO: new Map<string, Occurrences>(),
+  };
   /** By standard log name, such as `store`, the sources whose log of that name was read. */
   readonly sourcesByLog = new Map<string, Set<string>>();
   /** The formats of the timestamped lines. `release` is Apache RocketMQ's default format. */

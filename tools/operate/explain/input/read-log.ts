@@ -117,14 +117,14 @@ export class LogReader {
       const isEvent = atMs !== null && this.#recordEvent(text, header.length, atMs, stream);
       if (whole.length > lineMax) this.#noteTruncated(text.slice(header.length));
       stream.settings.takeLogged(text, header.length, this.line, atMs);
-      entry.open(isEvent ? 'INFO' : header.level, atMs, header.length);
+      entry.open(isEvent ? null : header.level, atMs, header.length);
       this.#isRecognized = true;
     } else if (!text.startsWith('\t') && exceptionLine.test(text) && !entry.takesException(text)) {
       entry.open('ERROR', null, 0);
       this.#isRecognized = true;
     } else if (!text.startsWith('\t')) {
       const part = stream.tables.take(text.trim(), this.line);
-      if (part === 'heading') entry.open('INFO', null, 0);
+      if (part === 'heading') entry.open(null, null, 0);
       if (part !== null || stream.settings.takePrinted(text.trim(), this.line)) this.#isRecognized = true;
     }
     // People paste any part of a stack trace.

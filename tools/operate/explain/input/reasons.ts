@@ -9,6 +9,11 @@ export function isReason(line: string): boolean {
   return !line.startsWith('\t') && (exceptionLine.test(line) || responseText.test(line));
 }
 
+/** Every line of a log is tested, so a cheap search comes before the pattern. */
+export function namesException(line: string): boolean {
+  return (line.includes('Exception') || line.includes('Error')) && exceptionLine.test(line);
+}
+
 /** Normalizes a line, so that lines that differ only in addresses, offsets and times are equal. Response codes are preserved. */
 export function reasonKind(line: string): string {
   return line

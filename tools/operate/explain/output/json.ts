@@ -52,12 +52,22 @@ export function incidentJson(incident: Incident) {
         ? []
         : [{ id: issue.id, title: issue.title, references: issue.references, ...occurrences(match) }];
     }),
+    traces: incident.traces.map(({ issue, text, atMs, places }) => {
+      return {
+        knownIssue: issue.id,
+        affected: issue.affected,
+        text,
+        at: atMs === null ? null : time(atMs),
+        lines: places,
+      };
+    }),
     clocks: clocks.map(({ source, aheadMs }) => ({ logs: source, aheadMs })),
     unchecked: incident.unchecked,
     missingLogs: incident.missingLogs,
     notRead: [...incident.problems, ...incident.unrecognized, ...incident.skipped],
     unknownErrors: incident.errors.map(occurrences),
     unknownWarnings: incident.warnings.map(occurrences),
+    unknownExceptions: incident.exceptions.map(occurrences),
   };
 }
 

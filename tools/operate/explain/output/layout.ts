@@ -1,5 +1,5 @@
 import { oneLine } from '../../../base/text/one-line.ts';
-import { checkedReleases, type Unchecked } from '../diagnosis/coverage.ts';
+import { checkedReleases, type Unchecked, uncheckedInput } from '../diagnosis/coverage.ts';
 import type { SignatureMatch } from '../diagnosis/course.ts';
 import type { LogEvidence } from '../input/evidence.ts';
 import type { Occurrences, QuotedLine } from '../input/quote.ts';
@@ -27,10 +27,9 @@ export const linesOf = ({ places, laterReasons }: SignatureMatch): QuotedLine[] 
 export function uncheckedText({ release, isOtherClient }: Unchecked, subject: string): string {
   const { oldest, newest } = checkedReleases;
   const outside = [...(release === null ? [] : [`release ${release}`]), ...(isOtherClient ? ['this client'] : [])];
-  return (
-    `${subject} not checked on ${outside.join(' or ')}, so there may be other causes. ` +
-    `Switchlab knows Apache's servers and Java remoting client, from ${oldest} to ${newest} at most.`
-  );
+  const limit = `${subject} not checked on ${outside.join(' or ')}, so there may be other causes.`;
+  if (uncheckedInput(release, isOtherClient) === null) return limit;
+  return `${limit} Switchlab knows Apache's servers and Java remoting client, from ${oldest} to ${newest} at most.`;
 }
 
 export function occurrencesText({ count, atMs, lastMs }: Occurrences): string {

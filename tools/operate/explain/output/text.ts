@@ -1,13 +1,16 @@
 import { counted } from '../../../base/text/units.ts';
 import { wrap } from '../../../base/text/wrap.ts';
 import { oneLine } from '../../../base/text/one-line.ts';
+import { rangeText } from '../../../model/known-issues/known-issue.ts';
 import { proceduresText } from '../../../model/procedures/instructions.ts';
 import { causeText } from '../diagnosis/advice.ts';
 import type { Symptom } from '../diagnosis/symptom.ts';
 import { whereLogsAre } from '../diagnosis/missing-logs.ts';
+import type { FoundTrace } from '../diagnosis/traces.ts';
 import type { Incident } from '../explain.ts';
 import type { Occurrences, QuotedLine } from '../input/quote.ts';
 import { isReason } from '../input/reasons.ts';
+import { clockTimeText, dateText } from '../timeline/cluster-logs.ts';
 import { hasOutage } from '../timeline/timeline.ts';
 import { diagnosisText, findingText, isOnlyProbablyHarmless } from './diagnosis-text.ts';
 import { linesOf, occurrencesText, quoteLogLines, section, uncheckedText, unreadLines, width } from './layout.ts';
@@ -15,12 +18,13 @@ import { groupSummary, timelineSections } from './timeline-text.ts';
 
 const detailedMax = 3;
 const frequentMax = 5;
+const exceptionsMax = 20;
 /** Maximum number of characters shown of a harmless log line: enough to recognize it. */
 const noticeMax = 90;
 
 export function incidentText(incident: Incident): string {
-  const { causes, groups, missingLogs, notices, otherLosses, unchecked } = incident;
-  const hasAnswer = causes.length + groups.length + otherLosses.length > 0;
+  const { causes, groups, missingLogs, notices, otherLosses, traces, unchecked } = incident;
+  const hasAnswer = causes.length + groups.length + otherLosses.length + traces.length > 0;
   const isAnswered = causes.length > 0 || groups.some(hasOutage);
   const noAnswer = incident.recognizedFiles === 0 ? 'The input has no log lines.' : 'No line matches a known cause.';
   const detailed = causes.slice(0, detailedMax);
@@ -29,7 +33,10 @@ export function incidentText(incident: Incident): string {
   // A failover is a fact, and comes before guesses.
   const isSummaryFirst = groups.some(hasOutage) && causes[0]?.certainty !== 'likely';
   const isLimitStated = unchecked === null || detailed.some((cause) => cause.unchecked !== null);
-  const byEvidence = Map.groupBy(notices, isOnlyProbablyHarmless);
+  const byEvidence = Map.groupBy(
+    notices.filter(({ match }) => !isTraced(match, traces)),
+    isOnlyProbablyHarmless,
+  );
   const noticesSection = (title: string, isProbable: boolean) =>
     section(title, (byEvidence.get(isProbable) ?? []).map(isAnswered ? noticeLine : symptomText));
   const parts = [
@@ -40,6 +47,7 @@ export function incidentText(incident: Incident): string {
     ...proceduresText(procedures, width),
     section('Less likely causes (--json includes their remedies)', causes.slice(detailedMax).map(symptomText)),
     isSummaryFirst ? '' : summary,
+    section('Traces of known causes of message loss', traces.map(traceText)),
     settingsSection(incident),
     ...timelineSections(incident),
     noticesSection('Harmless, or side effects of restarts and failovers', false),
@@ -61,6 +69,17 @@ function settingsSection({ causes, groups, otherFindings, otherWarnings }: Incid
     wrap(oneLine(`${one.severity}, ${findingText(one)}. ${one.about.remedy}`), width, '    '),
   );
   return section('The doctor found in the settings (give your release as --version)', lines);
+}
+
+function traceText({ issue, text, atMs, places }: FoundTrace): string {
+  const time = atMs === null ? '' : `${dateText(atMs)} ${clockTimeText(atMs)}: `;
+  const page = `This applies only to ${rangeText(issue.affected)}: see docs/causes/${issue.id}.md.`;
+  return wrap(`${time}${text} ${page}`, width, '    ') + quoteLogLines(places);
+}
+
+/** A line that a trace quotes is neither harmless nor unknown. */
+function isTraced({ places: [first] }: Occurrences, traces: readonly FoundTrace[]): boolean {
+  return traces.some(({ places }) => places.some(({ file, line }) => file === first?.file && line === first.line));
 }
 
 function symptomText(symptom: Symptom): string {
@@ -85,22 +104,33 @@ function zoneLines({ formats }: Incident): string[] {
 }
 
 function notUnderstood(incident: Incident): string[] {
-  const { unrecognized, errors, warnings, causes } = incident;
+  const { unrecognized, errors, warnings, exceptions, causes } = incident;
+  const untraced = (kinds: readonly Occurrences[]) => kinds.filter((kind) => !isTraced(kind, incident.traces));
+  const repeated = new Set(exceptions.slice(0, exceptionsMax));
   const hasCause = causes.some(({ certainty }) => certainty === 'likely');
   return [
     ...unreadLines(incident),
     ...(unrecognized.length === 0 ? [] : [`no RocketMQ log lines in ${oneLine(unrecognized.join(', '))}`]),
-    ...unexplained(errors, 'error'),
-    ...(hasCause ? [] : unexplained(warnings, 'warning')),
+    ...unexplained(untraced(errors), 'error', repeated),
+    ...unexplained(
+      untraced(warnings).filter((kind) => !hasCause || exceptions.includes(kind)),
+      'warning',
+      repeated,
+    ),
+    ...unexplained(
+      exceptions.filter((kind) => !errors.includes(kind) && !warnings.includes(kind)),
+      'exception',
+      repeated,
+    ),
   ];
 }
 
-/** Lists the earliest kind of unexplained message, which often causes the others, and the most frequent kinds. */
-function unexplained(kinds: readonly Occurrences[], noun: string): string[] {
+/** Lists the earliest kind of unexplained message, which often causes the others, the most frequent kinds, and repeated exceptions. */
+function unexplained(kinds: readonly Occurrences[], noun: string, repeated: ReadonlySet<Occurrences>): string[] {
   const timeOf = ({ atMs }: Occurrences) => atMs ?? Number.MAX_SAFE_INTEGER;
   const [first] = kinds.toSorted((a, b) => timeOf(a) - timeOf(b) || a.places[0]!.line - b.places[0]!.line);
   if (first === undefined) return [];
-  const shown = [...new Set([first, ...kinds.slice(0, frequentMax)])];
+  const shown = [...new Set([first, ...kinds.filter((kind, i) => i < frequentMax || repeated.has(kind))])];
   const lines = shown.map(
     (kind) => `${kind === first ? 'first ' : ''}${noun}, ${occurrencesText(kind)}:${quoteLogLines(kind.places)}`,
   );

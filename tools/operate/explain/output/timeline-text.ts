@@ -17,7 +17,10 @@ export function groupSummary(group: GroupTimeline): string {
   const [first, ...changes] = masterChanges(group);
   if (first === undefined) return `${oneLine(name)}: these logs do not show which broker was master.`;
   const loss = losses.length === 0 ? '' : ` In ${counted(losses.length, 'place')}, ${lossTitle}.`;
-  if (changes.length === 0) return oneLine(`${name} had one master: ${first.master}.${loss}`);
+  const isElected = first.cause !== null && first.cause !== 'first';
+  const election = `${first.master} was elected at ${clockTimeText(first.atMs)} (${first.why}). These logs show no earlier master.`;
+  if (changes.length === 0)
+    return oneLine(isElected ? `${name}: ${election}${loss}` : `${name} had one master: ${first.master}.${loss}`);
   const isOneDay = dateText(first.atMs) === dateText(changes.at(-1)!.atMs);
   const failovers = changes.map(({ atMs, master, cause, why }) => {
     return `${isOneDay ? '' : `on ${dateText(atMs)} `}at ${clockTimeText(atMs)} ${master} took over${cause === 'unknown' ? `: ${why}` : ` because ${why}`}`;

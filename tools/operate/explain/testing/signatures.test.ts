@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { keysOfRole } from '../../../model/deployment/conf-file.ts';
 import type { Role } from '../../../model/deployment/role.ts';
+import { tracedMarks } from '../../../model/known-issues/traces.ts';
 import { rules } from '../../doctor/rules/index.ts';
 import { issueOf } from '../diagnosis/advice.ts';
 import { Matcher } from '../diagnosis/matcher.ts';
@@ -35,7 +36,7 @@ test('conditions refer to existing marks and settings, and every mark is used', 
     ...all.flatMap(({ until = [] }) => until),
     ...conditions.flatMap(({ seen, anywhere }) => seen ?? anywhere ?? []),
   ];
-  assert.deepEqual(new Set([...named, 'started']), markIds);
+  assert.deepEqual(new Set([...named, 'started', ...tracedMarks()]), markIds.add('truncated').add('truncation-undone'));
   for (const name of conditions.flatMap(({ settings = {}, same = [] }) => Object.keys(settings).concat(same))) {
     const [role, key] = name.split('.') as [Role, string];
     assert.ok(key in keysOfRole[role], name);

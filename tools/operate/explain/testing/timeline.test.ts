@@ -116,7 +116,10 @@ for (const [time, wanted] of [
     '16:54:38',
     'broker-a had 1 failover, starting from 127.0.0.1:28409: at 16:55:03 broker-a-2 took over because 127.0.0.1:28409 was killed or crashed.',
   ],
-  ['16:54:41', 'broker-a had one master: broker-a-2.'],
+  [
+    '16:54:41',
+    'broker-a: broker-a-2 was elected at 16:55:03 (the DLedger group elected it). These logs show no earlier master.',
+  ],
   ['16:55:04', 'broker-a: these logs do not show which broker was master.'],
 ] as const)
   test(`DLedger logs that begin at ${time} yield only the masters that the remaining lines show`, async () => {

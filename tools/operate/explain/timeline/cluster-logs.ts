@@ -87,6 +87,11 @@ export class ClusterLogs {
     return this.membersOf(group).findLast((broker) => broker.id === id);
   }
 
+  /** Like `byId`, but describes the broker by its id if no line has its address. */
+  withId(group: string, id: string): LoggedBroker {
+    return this.byId(group, id) ?? { address: `the broker with id ${id}`, group, id, source: null };
+  }
+
   byAddress(address: string): LoggedBroker | undefined {
     return this.#brokerByAddress.get(address);
   }

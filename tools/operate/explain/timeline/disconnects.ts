@@ -2,7 +2,7 @@ import { type ClusterLogs, clockTimeText, type LoggedEvent } from './cluster-log
 import { secondsText } from '../../../base/text/units.ts';
 import type { LogEvent } from '../input/evidence.ts';
 import type { LoggedBroker } from './servers.ts';
-import { firstAfter, firstFrom, lastUpTo } from './time-search.ts';
+import { findBetween, firstAfter, firstFrom, lastUpTo } from './time-search.ts';
 
 /** Why the controllers or a NameServer lost contact with a broker. */
 export interface Disconnect {
@@ -22,7 +22,7 @@ const stoppingMs = 60_000;
 
 /**
  * Returns the controllers' last loss of contact with a broker in the interval, or null if there was none or the broker
- * had reconnected by `toMs`.
+ * had reconnected by `toMs`. A loss just before `toMs` counts in any case, because the controllers act on it at once.
  */
 export function disconnectOf(logs: ClusterLogs, broker: LoggedBroker, fromMs: number, toMs: number): Disconnect | null {
   const { group, id } = broker;
@@ -32,11 +32,25 @@ export function disconnectOf(logs: ClusterLogs, broker: LoggedBroker, fromMs: nu
   const last = (['silent', 'closed'] as const)
     .flatMap((what) => logs.lastOfEach(what, of, toMs + relatedEventsMs))
     .filter(({ atMs }) => atMs >= fromMs)
-    .filter((missed) => !heard.some((again) => again.source === missed.source && isBefore(missed, again)))
+    .filter(
+      (missed) =>
+        missed.atMs >= toMs - relatedEventsMs ||
+        !heard.some((again) => again.source === missed.source && isBefore(missed, again)),
+    )
     .sort((a, b) => a.atMs - b.atMs)
     .at(-1);
   if (last === undefined) return null;
   return last.what === 'silent' ? silent(logs, broker, last) : closedConnectionReason(logs, broker, last);
+}
+
+/** Returns the brokers of a group with which the controllers lost contact at about `atMs`. */
+export function brokersLostAt(logs: ClusterLogs, group: string, atMs: number): (LoggedBroker & Disconnect)[] {
+  const ids = new Set([...logs.of('silent', { group }), ...logs.of('closed', { group })].map(({ words }) => words.id!));
+  return [...ids].flatMap((id) => {
+    const broker = logs.withId(group, id);
+    const disconnect = disconnectOf(logs, broker, atMs - relatedEventsMs, atMs);
+    return disconnect === null ? [] : [{ ...broker, ...disconnect }];
+  });
 }
 
 /** Within one log, line order is more exact than timestamps, which are whole seconds in most logs. */
@@ -72,6 +86,14 @@ export function closedConnectionReason(logs: ClusterLogs, broker: LoggedBroker, 
   const start = firstAfter(logs.ownOf('started', broker), atMs);
   if (crash !== undefined && (start === undefined || crash.atMs <= start.atMs))
     return { cause: 'ended', reason: 'was killed or crashed', places: [place, crash.place] };
+  // No broker restarts this quickly.
+  const heartbeats =
+    missed.what === 'closed' ? logs.of('heard', { group: broker.group, id: missed.words.id! }, missed.source) : [];
+  const again = findBetween(heartbeats, atMs, atMs + relatedEventsMs, (fact) => isBefore(missed, fact));
+  if (again !== undefined) {
+    const reason = `lost a connection but kept running, as its heartbeat at ${clockTimeText(again.atMs)} shows (possibly the known issue closed-old-connection-causes-failover)`;
+    return { cause: 'ended', reason, places: [place, again.place] };
+  }
   return { cause: 'ended', reason: 'exited or lost its connection', places: [place] };
 }
 

@@ -34,25 +34,21 @@ export function syncStateSetChanges(logs: ClusterLogs, group: string): LoggedEve
     for (const id of left) {
       formerMembers.add(id);
       if (change.what === 'elected') continue;
-      const slave = logs.byId(group, id);
-      const disconnect = slave === undefined ? null : disconnectOf(logs, slave, atMs - togetherMs, atMs);
+      const slave = logs.withId(group, id);
+      const disconnect = disconnectOf(logs, slave, atMs - togetherMs, atMs);
       const reason = disconnect?.reason ?? 'did not keep up with the master';
       events.push({
         atMs,
-        text: `${nameOf(logs, group, id)} left the SyncStateSet: it ${reason}`,
+        text: `${slave.address} left the SyncStateSet: it ${reason}`,
         places: [...(disconnect?.places ?? []), place],
       });
     }
     for (const id of joined) {
       if (change.what === 'elected') continue;
       const verb = formerMembers.has(id) ? 'is back in' : 'joined';
-      events.push({ atMs, text: `${nameOf(logs, group, id)} ${verb} the SyncStateSet`, places: [place] });
+      events.push({ atMs, text: `${logs.withId(group, id).address} ${verb} the SyncStateSet`, places: [place] });
     }
     members = now;
   }
   return events;
-}
-
-function nameOf(logs: ClusterLogs, group: string, id: string): string {
-  return logs.byId(group, id)?.address ?? `the broker with id ${id}`;
 }

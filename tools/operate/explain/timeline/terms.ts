@@ -1,5 +1,5 @@
 import { type ClusterLogs, clockTimeText, type LoggedEvent } from './cluster-logs.ts';
-import { disconnectOf, isBefore, relatedEventsMs } from './disconnects.ts';
+import { brokersLostAt, disconnectOf, isBefore, relatedEventsMs } from './disconnects.ts';
 import type { EventName } from './event-lines.ts';
 import { masterOutagesOf } from './fixed-roles.ts';
 import type { LogEvent } from '../input/evidence.ts';
@@ -51,8 +51,9 @@ export function masterTermsOf(logs: ClusterLogs, group: string): LoggedMasterTer
     const { atMs, words, place } = fact;
     const epoch = epochOf(fact);
     if (terms.length === 0) terms.push(...masterBefore(logs, group, epoch));
-    const last = terms.at(-1);
     const isElection = fact.what === 'elected';
+    if (terms.length === 0 && isElection && epoch > 1) terms.push(...masterLostBefore(logs, group, fact));
+    const last = terms.at(-1);
     // A broker can log twice that it becomes master of the same epoch.
     if (last?.epoch === epoch && last.master === words.address && !(isElection && isAnew)) continue;
     const reason =
@@ -94,6 +95,25 @@ function masterBefore(logs: ClusterLogs, group: string, firstEpoch: number): Log
   return [{ master, id, epoch, atMs: fact.atMs, cause: null, why, places: [fact.place] }];
 }
 
+/** What led to the first logged election: the failed attempts before it, and the brokers that were lost when they began. */
+function preludeOf(logs: ClusterLogs, group: string, election: LogEvent) {
+  const failed = logs.of('unelected', { group }).filter((fact) => isBefore(fact, election));
+  const { atMs } = failed[0] ?? election;
+  const lost = brokersLostAt(logs, group, atMs).filter(({ id }) => failed.length > 0 || id !== election.words.id);
+  return { failed, atMs, lost };
+}
+
+/** Infers a master that no line names. Controllers begin an election when they lose the master, but not a slave. */
+function masterLostBefore(logs: ClusterLogs, group: string, election: LogEvent): LoggedMasterTerm[] {
+  const { failed, atMs, lost } = preludeOf(logs, group, election);
+  if (lost.length !== 1) return [];
+  const { address, id, places } = lost[0]!;
+  // A failed election uses up an epoch too.
+  const epoch = Math.max(1, Number(election.words.epoch) - 1 - failed.length);
+  const why = 'inferred, because an election began when the controllers lost contact with it';
+  return [{ master: address, id, epoch, atMs, cause: null, why, places: places.slice(0, 1) }];
+}
+
 type Reason = Pick<LoggedMasterTerm, 'cause' | 'why' | 'places'>;
 
 const tooLate: Reason = { cause: 'unknown', why: 'the logs start too late to show why', places: [] };
@@ -104,16 +124,27 @@ function reasonForFirst(last: LoggedMasterTerm | undefined): Reason {
   return { cause: 'first', why, places: [] };
 }
 
+function noMasterSince({ atMs, place }: LogEvent): Reason {
+  return { cause: 'no master', why: `there had been no master since ${clockTimeText(atMs)}`, places: [place] };
+}
+
+function reasonAfterUnknownMaster(logs: ClusterLogs, group: string, election: LogEvent): Reason {
+  const { failed, lost } = preludeOf(logs, group, election);
+  if (lost.length === 0) return failed.length === 0 ? tooLate : noMasterSince(failed[0]!);
+  const why = lost.map(({ address, reason }) => `${address} ${reason}`).join(', and ');
+  return { cause: lost[0]!.cause, why, places: lost.flatMap(({ places }) => places) };
+}
+
 function reasonFor(logs: ClusterLogs, group: string, last: LoggedMasterTerm | undefined, election: LogEvent): Reason {
   const { atMs } = election;
-  if (last === undefined) return tooLate;
+  if (last === undefined) return reasonAfterUnknownMaster(logs, group, election);
   // The start of a term that began before the logs is unknown.
   const sinceMs = last.cause === null ? 0 : last.atMs;
   const gone = findBetween(logs.of('unelected', { group }), sinceMs, atMs + relatedEventsMs, (fact) =>
     isBefore(fact, election),
   );
   const neededMs = gone?.atMs ?? atMs;
-  const former = logs.byAddress(last.master);
+  const former = logs.byAddress(last.master) ?? (last.id === null ? undefined : logs.withId(group, last.id));
   const asKnown = former && { ...former, id: last.id ?? former.id };
   const disconnect =
     asKnown === undefined ? null : disconnectOf(logs, asKnown, Math.max(sinceMs, neededMs - electionMs), neededMs);
@@ -124,12 +155,7 @@ function reasonFor(logs: ClusterLogs, group: string, last: LoggedMasterTerm | un
     const until = `${why}; no replica had been eligible for election since ${clockTimeText(gone.atMs)}`;
     return { cause, why: until, places: [...places, gone.place] };
   }
-  if (gone !== undefined)
-    return {
-      cause: 'no master',
-      why: `there had been no master since ${clockTimeText(gone.atMs)}`,
-      places: [gone.place],
-    };
+  if (gone !== undefined) return noMasterSince(gone);
   // The controller log may lack the disconnect: the line was dropped, or the controller started after the master had
   // gone.
   const absence = former === undefined ? null : absenceAt(logs, former, atMs);
@@ -140,7 +166,8 @@ function reasonFor(logs: ClusterLogs, group: string, last: LoggedMasterTerm | un
     const why = `controller ${leader.words.controller} had just become leader and had received no heartbeat from ${last.master}`;
     return { cause: 'new controller', why, places: [leader.place] };
   }
-  if (atMs - logs.beginOf(election) < relatedEventsMs) return tooLate;
+  const lacksElections = Number(election.words.epoch) > last.epoch + 1 && logs.beginOf(election) > sinceMs;
+  if (lacksElections || atMs - logs.beginOf(election) < relatedEventsMs) return tooLate;
   // Controllers replace a live master only at an operator's request.
   return {
     cause: 'asked',

@@ -1,0 +1,105 @@
+# What each cause in docs/causes leaves in the logs of one broker. The format is in tools/model/known-issues/traces.ts.
+
+- issue: acting-master-drops-timers
+  text: A broker could not forward a due timer message, and gave it up. The last line names the lost message.
+  steps:
+    - { mark: forwarding-failed }
+    - { mark: timer-gave-up, withinSeconds: 5 }
+
+- issue: dledger-store-opens-empty
+  text: A broker that had used DLedger started without it, and found no commit log. Consumers no longer get the messages in its DLedger folder.
+  steps:
+    - { mark: dledger-on }
+    - { mark: dledger-off, unless: [dledger-off] }
+    - { mark: store-opened-empty, withinSeconds: 600, unless: [dledger-on] }
+
+- issue: half-written-message-survives-crash
+  text: Recovery logs the same lines as after any other crash. Look for a message without properties that was stored just before one.
+
+- issue: idle-failover-mixes-epochs
+  text: >-
+    A new master did not record its epoch. That is harmless after an orderly failover. If the former master stored messages meanwhile,
+    as in a network partition, the replicas now differ.
+  steps:
+    - { mark: became-master }
+    - { mark: epoch-not-recorded, withinSeconds: 10, unless: [became-slave] }
+
+- issue: learner-becomes-master
+  text: A broker that started as a learner became master. Any messages that it had not copied by then are lost.
+  steps:
+    - { mark: learner-on }
+    - { mark: became-master, unless: [learner-off] }
+
+- issue: lone-master-acknowledges
+  text: >-
+    A master asked to drop its last slave, and the controllers did not respond. If they elected that slave, the messages that the master
+    acknowledged meanwhile are lost.
+  steps:
+    - { mark: last-slave-dropped-unconfirmed }
+
+- issue: oversized-message-acknowledged
+  text: >-
+    The broker does not log the failed append. A later "Offset not matched" has other causes too. Check whether maxMessageSize allows
+    messages as large as mappedFileSizeCommitLog.
+
+- issue: promoted-slave-reuses-queue-offsets
+  text: A running slave was made master with updateBrokerConfig. Consumers can miss the messages that it stored before its next restart.
+  steps:
+    - { mark: role-update-requested }
+    - { mark: role-setting-raised, withinSeconds: 5 }
+
+- issue: replaced-master-skips-its-slaves
+  text: >-
+    The broker logs an ordinary change of role, and nothing about the send. A truncation or "master pushed offset not equal" can follow,
+    but both have other causes too. Look up the messages that were acknowledged just after "Begin to change to slave".
+
+- issue: restart-skips-first-unconfirmed-message
+  text: During recovery, a consume queue skipped exactly one message. It is in the commit log, but consumers of this broker do not get it.
+  steps:
+    - { mark: store-opened }
+    - { mark: queue-skips-one, withinSeconds: 600, unless: [store-recovered, started] }
+
+- issue: resumed-epoch-loses-its-start
+  text: A slave and its master have different start offsets for the same epoch. Check that the slave is back in the SyncStateSet.
+  steps:
+    - { mark: epoch-has-two-starts }
+
+- issue: slave-stays-with-former-master
+  text: >-
+    A broker accepted a connection on its replication port soon after it became a slave. Unless that was a port probe, another slave is
+    following it instead of the master.
+  steps:
+    - { mark: became-slave }
+    - { mark: replica-connected, withinSeconds: 60, unless: [became-master, store-opened] }
+
+- issue: timer-messages-dropped-after-three-tries
+  text: The timer gave up a due message. Each such line names a message that may never be delivered.
+  steps:
+    - { mark: timer-gave-up }
+
+- issue: truncated-messages-come-back
+  text: >-
+    A broker truncated its log and crashed, and the log then had its former length again. Unless it had copied exactly that much,
+    recovery restored the truncated messages. Compare the replicas.
+  steps:
+    - { mark: truncated }
+    - { mark: store-opened-after-crash }
+    - { mark: truncation-undone }
+
+- issue: truncated-queue-entries-come-back
+  text: A broker truncated its log and restarted, and a consume queue was then out of step. Consumers of this broker can miss messages.
+  steps:
+    - { mark: truncated }
+    - { mark: store-opened }
+    - { mark: queue-skips }
+
+- issue: waiting-sends-acknowledged-after-truncation
+  text: >-
+    A broker became a slave, truncated its log, and was master again within slaveTimeout. It may have acknowledged the truncated
+    messages.
+  within: { setting: slaveTimeout, defaultMs: 3000 }
+  steps:
+    # A broker that takes its first role has no waiting sends.
+    - { mark: became-slave, notAfter: { mark: store-opened, unless: became-master } }
+    - { mark: truncated }
+    - { mark: became-master, unless: [store-opened] }

@@ -1,0 +1,72 @@
+import assert from 'node:assert/strict';
+import path from 'node:path';
+import { test } from 'node:test';
+import { projectRoot } from '../../../base/paths/project-root.ts';
+import { fixIds } from '../../../lab/targets/fixes.ts';
+import { lossTraces } from '../../../model/known-issues/traces.ts';
+import { readRecording, recordingFiles } from '../../../suite/conformance/fixture/recording.ts';
+import { explain } from '../explain.ts';
+import { incidentJson } from '../output/json.ts';
+import { incidentText } from '../output/text.ts';
+import { explainFiles, logOf } from './text.fixture.ts';
+
+async function tracesIn(files: Record<string, string>, version: string | null = null): Promise<string[]> {
+  return incidentJson(await explainFiles(files, version)).traces.map(({ knownIssue }) => knownIssue);
+}
+
+function brokerLogs(name: string): Record<string, string> {
+  return Object.fromEntries(Object.entries(readRecording(name).files).filter(([file]) => /^broker.*\.log$/.test(file)));
+}
+
+test('every cause with a page has a trace, or says what to check instead', () => {
+  assert.deepEqual(new Set(lossTraces().map(({ issue }) => issue)), new Set(fixIds()));
+});
+
+for (const name of recordingFiles().keys())
+  if (name.startsWith('healthy-'))
+    test(`the logs of ${name} have no trace of a loss`, async () => {
+      assert.deepEqual(await tracesIn(brokerLogs(name)), []);
+    });
+  else if (lossTraces().some(({ issue, steps }) => issue === name && steps.length > 0))
+    test(`${name} is recognized in the logs of its recorded run`, async () => {
+      assert.ok((await tracesIn(brokerLogs(name))).includes(name));
+    });
+
+test('the steps of a trace count only in one broker, in order, in time, and on an affected release', async () => {
+  const opened = logOf('10:00:00 INFO last shutdown normally');
+  const skipped = (time: string) => logOf(`${time} WARN [BUG]logic queue order maybe wrong, Diff: 20`);
+  const files = { 'a/store.log': opened, 'a/storeerror.log': skipped('10:00:00') };
+  assert.match(incidentText(await explainFiles(files)), /Traces of known[^]*docs\/causes\/restart-skips-first/);
+  assert.deepEqual(await tracesIn(files, '5.3.1'), []);
+  assert.deepEqual(await tracesIn({ 'a/store.log': opened, 'b/storeerror.log': skipped('10:00:00') }), []);
+  const recovered = logOf('10:00:01 INFO recover physics file end');
+  for (const log of [
+    skipped('10:00:00') + opened,
+    opened + skipped('11:00:00'),
+    opened + recovered + skipped('10:00:02'),
+  ])
+    assert.deepEqual(await tracesIn({ 'store.log': log }), []);
+});
+
+test('ordinary failovers, with their crashes and truncations, leave no trace', async () => {
+  for (const release of ['5.1.4', '5.3.3'])
+    assert.deepEqual((await explain([path.join(projectRoot, 'golden/logs', release)], release)).traces, []);
+});
+
+const logEnd = (time: string, end: number) => `${time} INFO local epoch entries is [EpochEntry{endOffset=${end}}]`;
+const truncation = [logEnd('10:00:01', 900), '10:00:01 INFO truncateOffset is 500'];
+
+test('a return as master counts only within the logged slaveTimeout, and not after a first role', async () => {
+  const roles = ['10:00:00 INFO Begin to change to slave', ...truncation, '10:00:09 INFO Begin to change to master'];
+  const after = (...lines: string[]) => tracesIn({ 'a.log': logOf(...lines, ...roles) });
+  const start = ['09:00:00 INFO rocketmqHome=/opt', '09:00:00 INFO slaveTimeout=30000'];
+  assert.deepEqual(await after(...start), ['waiting-sends-acknowledged-after-truncation']);
+  assert.deepEqual(await after(), []);
+  assert.deepEqual(await after(...start, '09:00:01 INFO last shutdown normally'), []);
+});
+
+test('a crash after a truncation counts only if the log has its former length again', async () => {
+  const endingAt = (end: number) =>
+    tracesIn({ 'store.log': logOf(...truncation, '10:00:09 INFO last shutdown abnormally', logEnd('10:00:12', end)) });
+  assert.deepEqual([await endingAt(900), await endingAt(700)], [['truncated-messages-come-back'], []]);
+});

@@ -1,0 +1,86 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { incidentJson } from '../output/json.ts';
+import { incidentText } from '../output/text.ts';
+import { caseText, causeIds, explainFiles, explainText, logOf } from './text.fixture.ts';
+
+const textOf = async (log: string, version: string | null = null) =>
+  incidentText(await explainFiles({ 'a.log': log }, version)).replaceAll(/\s+/g, ' ');
+const thrown = (level: string, reason: string) =>
+  logOf(`10:00:00 ${level} Unknown error`, `java.lang.IllegalStateException: ${reason}`, '\tat a.B.c(B.java:1)');
+
+for (const level of ['DEBUG', 'INFO', 'WARN', 'ERROR'])
+  test(`repeated exceptions at level ${level} are quoted beside a likely cause and more frequent lines`, async () => {
+    const noise = logOf(...Array.from('abcdefg', (word) => `09:00:00 ${level} odd ${word}`)).repeat(9);
+    const inline = logOf(`10:00:01 ${level} gave up: java.io.EOFException: third`);
+    const repeated = (thrown(level, 'first') + thrown(level, 'second') + inline).repeat(2);
+    const text = await textOf(noise + repeated + logOf('10:00:02 WARN Too many open files'));
+    assert.match(text, /^Likely cause.* Not recognized .*Exception: first.*Exception: second.*Exception: third/);
+  });
+
+test('an exception at level INFO is reported only if it repeats', async () => {
+  const { unknownExceptions } = incidentJson(await explainText(thrown('INFO', 'a') + thrown('INFO', 'b').repeat(3)));
+  assert.deepEqual(
+    unknownExceptions.map(({ count }) => count),
+    [3],
+  );
+});
+
+test('a stuck timer is reported with its exception and its workaround', async () => {
+  assert.match(await caseText('timer-stuck', '5.5.1'), /^Likely cause.*NumberFormatException.*timerSkipUnknownError/);
+});
+
+test('a refusal is recognized in the log of the server that refuses', async () => {
+  assert.match(await caseText('member-that-others-do-not-list'), /^Likely cause: c4 is missing from the peer list/);
+  for (const [line, id] of [
+    ['[BUG] [HandleVote] remoteId=n3 is an unknown member', 'dledger-member-unknown'],
+    ['[BUG] [HandleVote] selfId=n1 but remoteId=n1', 'dledger-id-twice'],
+    ['putMessage message topic[t] length too long 300, but it is not supported by broker', 'name-invalid'],
+    ['getAllClientId failed, audit 10.0.0.1:4000', 'group-offline'],
+  ])
+    assert.deepEqual(causeIds(await explainText(logOf(`10:00:00 WARN ${line}`))), [id]);
+});
+
+test('a slave that corrects no offset is not reported as data loss', async () => {
+  const text = await caseText('slave-that-corrects-nothing', '5.3.3');
+  assert.match(text, /^Likely cause: .*corrected nothing.* to the master.* begins at 64000/);
+  assert.doesNotMatch(text, /data loss|was corrected|send them again/);
+});
+
+test('every number counts, in one line and in later lines', async () => {
+  const full = 'service not available now. CL:  0.31 CQ:  0.95 INDEX:  0.95';
+  assert.deepEqual(causeIds(await explainText(full)), ['disk-marked-full']);
+  const waits = [600, 3001].map((ms) => `10:00:00 WARN not in lock eclipse time(ms)=${ms}, bodyLength=1`);
+  assert.match(await textOf(logOf(waits[0]!)), /shorter than the default timeouts/);
+  assert.doesNotMatch(await textOf(logOf(...waits)), /shorter than the default timeouts/);
+});
+
+test('the advice about a Java option agrees with the option and with the printed version', async () => {
+  const onJava8 = await textOf(`openjdk version "1.8.0_392"\nUnrecognized VM option 'Odd'\n`);
+  assert.match(onJava8, /because the input shows Java 8/);
+  for (const text of [
+    onJava8,
+    await textOf('Unrecognized option: --add-opens'),
+    await textOf('Invalid maximum heap size: -Xmx8q'),
+  ])
+    assert.doesNotMatch(text, /with Java 8/);
+  assert.match(await textOf(`Unrecognized VM option 'UseConcMarkSweepGC'`), /^Likely cause.* with Java 8/);
+});
+
+test('a store that a failed write has blocked is restarted before anything is rebuilt', async () => {
+  const refusal = (flags: number) =>
+    `10:00:01 WARN message store is not writeable, so putMessage is forbidden ${flags}`;
+  const log = logOf(
+    '09:59:00 ERROR No space left on device',
+    '10:00:00 ERROR [BUG]consume queue can not write, orders 1',
+    refusal(4),
+  );
+  assert.match((await textOf(log)).split(/rebuild/i)[0]!, /restart the broker/);
+  for (const flags of [2, 20]) assert.doesNotMatch(await textOf(logOf(refusal(flags))), /starting or shutting down/);
+});
+
+test('a release is not called both unchecked and known', async () => {
+  const text = await textOf('create system broadcast topic a failed', '5.3.1');
+  assert.match(text, /not checked on release 5\.3\.1/);
+  assert.doesNotMatch(text, /Switchlab knows/);
+});
