@@ -8,6 +8,8 @@ export const heavyFiles: Readonly<Record<string, number>> = {
   // This file runs a dozen JVMs at a time.
   '**/runbook/checks.apache.test.ts': weights.machine,
   '**/*.apache.test.ts': weights.core,
+  // This file runs several clusters at a time.
+  'tools/lab/upgrade/round-trip.long.test.ts': weights.machine,
   // Simulations use virtual time, so they never wait.
   '**/simulation/**': weights.core,
   // These files run a Kubernetes control plane beside the cluster.

@@ -12,7 +12,7 @@ export interface BackgroundDelays extends PendingTraffic {
 }
 
 /** The first two levels of the default `messageDelayLevel`: one is shorter than a failover, the other longer. */
-const levelsMs = [1_000, 5_000];
+export const levelsMs = [1_000, 5_000];
 
 export function startBackgroundDelays(options: PendingOptions): BackgroundDelays {
   const { client, topic } = options;

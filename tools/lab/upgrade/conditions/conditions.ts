@@ -14,7 +14,7 @@ import { isOn } from '../../../base/input/settings-file.ts';
 import type { Condition } from './condition.ts';
 import type { Load } from '../load/load.ts';
 import { type ConditionContext, type ConditionCheckResult, resultWith } from './condition-context.ts';
-import { isRunning, processOf, type SiteMember } from '../site.ts';
+import { isRunning, processOf, roleModeOf, type SiteMember } from '../site.ts';
 import {
   checkOffsetsCopied,
   checkQueuesBuilt,
@@ -23,6 +23,7 @@ import {
   slavesOf,
 } from './slave-conditions.ts';
 import { epochFiles, hasDledgerLog, namesInStore } from '../stores/stores.ts';
+import { levelsMs } from '../../traffic/background-delays.ts';
 
 /** The number of new acknowledgements that prove that a group accepts writes. */
 const proofAcknowledgements = 5;
@@ -74,7 +75,13 @@ const checks: Record<Condition, Check> = {
     const snapshot = await site.observer.snapshot(sourcesOf('not written'));
     const masters = groups.map((group) => groupOf(snapshot, group).master?.name);
     const members = site.members.filter(({ name }) => masters.includes(name));
-    return resultOf('not written', await withLogEnds(snapshot, members, context), { groups, quietMs });
+    // A delayed message of the load can fall due after a pause. Plans for DLedger groups wait for those separately.
+    const isDledger = members.some(({ prepared }) => roleModeOf(prepared.config) === 'dledger');
+    const delayMs = context.load.delayedConsumers.length === 0 || isDledger ? 0 : Math.max(...levelsMs);
+    return resultOf('not written', await withLogEnds(snapshot, members, context), {
+      groups,
+      quietMs: quietMs + delayMs,
+    });
   },
   acknowledged: ({ load, groups, memory }) => {
     const counts = groups.map((group) => {
