@@ -10,11 +10,12 @@ import { awaitCondition } from './conditions/await-condition.ts';
 import { createLoadTopic, topic } from './load/load-topic.ts';
 import { nextMaster, UpgradeLoad } from './load/upgrade-load.ts';
 import type { UpgradePlan } from './plan-file.ts';
-import { PlanRunner } from './plan-runner.ts';
+import { actionText, type PlanEvent, PlanRunner } from './plan-runner.ts';
 import { isRunning, processOf, roleModeOf, type Site, type SiteMember } from './site.ts';
 import { randomBytes } from 'node:crypto';
 import { createProducer } from '../../../reference-impl/client/producer.ts';
 import { pendingIntervals } from '../traffic/pending-options.ts';
+import { epochFiles } from './stores/stores.ts';
 
 const profile: Profile = readProfile('compressed');
 const deadline: Deadline = { deadlineMs: profile.deadlines.online };
@@ -47,7 +48,13 @@ export async function makeRoundTrip(plan: UpgradePlan, from: Target, to: Target)
     const traffic = { site, plan, topic, seed, rate: 40, deadline };
     await using load = await UpgradeLoad.start({ ...traffic, evidenceFolder: path.join(folder.path, `load-${seed}`) });
     await load.awaitFlow(groups, proofMessages);
-    const runner = await PlanRunner.prepare({ site, plan, load, deadlines: profile.deadlines, onEvent() {} });
+    let firstStop: Promise<string | null | undefined> | undefined;
+    const onEvent = (event: PlanEvent) => {
+      const isStop = event.kind === 'rollback started' && event.title.endsWith(actionText({ verb: 'stop', of: null }));
+      if (isStop && start.roles === 'fixed' && start.controller !== 'none')
+        firstStop ??= site.observer.record(groups[0]!).then((record) => record?.masterAddress, String);
+    };
+    const runner = await PlanRunner.prepare({ site, plan, load, deadlines: profile.deadlines, onEvent });
     const end = runner.script.findIndex(({ harm, noReturn }) => harm !== null || (isFirst && noReturn !== null));
     const { steps } = await runner.run(end === -1 ? undefined : end);
     assert.equal(steps.at(-1)?.reason ?? null, null, `upgrade ${seed}, step ${steps.length}: ${steps.at(-1)?.reason}`);
@@ -57,6 +64,10 @@ export async function makeRoundTrip(plan: UpgradePlan, from: Target, to: Target)
       const epoch = await masterEpochOf(site, plan);
       await runner.rollBack();
       assert.ok((await masterEpochOf(site, plan)) >= epoch, 'the controllers are back in an epoch that brokers ignore');
+      // Switchlab's own server survives both mistakes, but Apache's may not.
+      if (firstStop !== undefined)
+        assert.equal(await firstStop, runner.masters.get(groups[0]!)!.address, 'a broker stops under another master');
+      if (start.roles !== 'elected') assert.deepEqual(site.brokers.flatMap(epochFiles), [], 'epochs are left behind');
       await load.awaitFlow(groups, proofMessages);
     }
     const { lost, violations, skipped, text } = await load.checkMessages();
