@@ -81,8 +81,12 @@ interface Read {
 function interpreted({ group, ledger, master, settled, minOffset = 0, acceptsUnserved }: StoredInput): Read {
   const { readable, logKeys, standing } = master;
   const served = new Set(readable.map(({ key }) => key));
-  const lastRead = new Map(readable.map(({ queueId, queueOffset }) => [queueId, queueOffset]));
-  const isPassed = ({ queueId, queueOffset }: Row) => (lastRead.get(queueId) ?? -1) >= queueOffset!;
+  const lastRead = new Map(readable.map((row) => [row.queueId, row]));
+// A queue is built in the order of the log, so it has also passed a message if it has one from later in the log.
+const isPassed = (row: Row) => {
+const last = lastRead.get(row.queueId);
+return last !== undefined && (last.queueOffset >= row.queueOffset! || last.physicalOffset > physicalOffsetOf(row));
+};
   const isUnserved = (row: Row) => !served.has(row.key) && logKeys?.has(row.key) === true;
   const isAccepted = (row: Row) => acceptsUnserved === true && isUnserved(row) && !isPassed(row);
   const isDeleted = (row: Row) => minOffset > 0 && physicalOffsetOf(row) < minOffset;

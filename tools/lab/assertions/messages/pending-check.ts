@@ -1,5 +1,6 @@
+import { setTimeout as delay } from 'node:timers/promises';
 import { ConditionFailure, ignoreUnlessLabBug, Inconclusive } from '../../../base/errors.ts';
-import { throughout, until } from '../../../base/waiting/until.ts';
+import { until } from '../../../base/waiting/until.ts';
 import { drainAs } from '../../traffic/drain.ts';
 import type { PendingTraffic } from '../../traffic/pending-traffic.ts';
 import type { Trial } from '../../trial/trial.ts';
@@ -26,7 +27,7 @@ const staleMs = 5_000;
 
 /**
  * Waits until every message of the traffic has completed, watches for duplicates, and saves and judges the last read.
- 
+ *
  * @returns the judgement, and in `failure` the error that ended a wait
  */
 export async function checkPendingTraffic(
@@ -60,7 +61,11 @@ export async function checkPendingTraffic(
   try {
     const deadlineMs = trial.options.profile.deadlines.switch + waitMs;
     await until(text, look, ({ waiting }) => waiting.length === 0, { deadlineMs, pollMs });
-    if (quietMs > 0) await throughout(text, look, ({ broken }) => broken.length === 0, { deadlineMs: quietMs, pollMs });
+    if (quietMs > 0) {
+// A duplicate stays in the log and in the history, so one read after the quiet period finds it.
+await delay(quietMs);
+await until(text, look, () => true, { deadlineMs, pollMs });
+}
   } catch (failure) {
     const wait = failure instanceof ConditionFailure ? 'full' : failure instanceof Inconclusive ? 'overloaded' : 'none';
     // An old read cannot show that a message is missing now.

@@ -42,7 +42,6 @@ export interface MessageCheck extends LedgerCheck {
   /** The number of redeliveries of a message from the same offset. */
   readonly repeated: number;
   readonly figures: MessageCounts;
-
   /** The number of acknowledged delayed messages, or why none were sent. */
   readonly delayed?: number | string;
   /** The number of retries that brokers accepted. Absent without delayed messages. */
