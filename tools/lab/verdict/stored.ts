@@ -82,11 +82,11 @@ function interpreted({ group, ledger, master, settled, minOffset = 0, acceptsUns
   const { readable, logKeys, standing } = master;
   const served = new Set(readable.map(({ key }) => key));
   const lastRead = new Map(readable.map((row) => [row.queueId, row]));
-// A queue is built in the order of the log, so it has also passed a message if it has one from later in the log.
-const isPassed = (row: Row) => {
-const last = lastRead.get(row.queueId);
-return last !== undefined && (last.queueOffset >= row.queueOffset! || last.physicalOffset > physicalOffsetOf(row));
-};
+  // A queue is built in the order of the log, so it has also passed a message if it has one from later in the log.
+  const isPassed = (row: Row) => {
+    const last = lastRead.get(row.queueId);
+    return last !== undefined && (last.queueOffset >= row.queueOffset! || last.physicalOffset > physicalOffsetOf(row));
+  };
   const isUnserved = (row: Row) => !served.has(row.key) && logKeys?.has(row.key) === true;
   const isAccepted = (row: Row) => acceptsUnserved === true && isUnserved(row) && !isPassed(row);
   const isDeleted = (row: Row) => minOffset > 0 && physicalOffsetOf(row) < minOffset;

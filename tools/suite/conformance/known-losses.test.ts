@@ -41,7 +41,9 @@ function recorded(issue: string, broker = 'broker-a-0') {
     return { check: 'no-acknowledged-loss', count: sends.length, origins: [origin] };
   };
   const assessed = (result: ScenarioResult, edit = (log: string) => log) =>
-    applyKnownIssues([result], issues, () => processes.map((one) => Object.assign({}, one, { logs: () => one.logs().map(edit) })))[0]!;
+    applyKnownIssues([result], issues, () =>
+      processes.map((one) => Object.assign({}, one, { logs: () => one.logs().map(edit) })),
+    )[0]!;
   const around = (line: string, ...sends: readonly Send[]) => assessed(failing(loss(timeOf(line), sends)));
   return { recording, timeOf, loss, assessed, around };
 }
@@ -56,49 +58,61 @@ const exitCode = (result: ScenarioResult) => exitCodeOf({ scenarios: [result] })
 
 test('a lone master explains only what it acknowledged between dropping its slave and being replaced', () => {
   assert.deepEqual(causesOf(lone.around(alone, [-500, 1], [8000, 8001])), ['lone-master-acknowledges']);
-assert.equal(causesOf(lone.around(alone, [-4000, -3999], [0, 1])), 'fail');
-assert.equal(causesOf(lone.around('has caught up', [50, 51])), 'fail');
-const edited = (text: string, origin?: Partial<MessageOrigin>) => causesOf(lone.assessed(failing(lone.loss(lone.timeOf(alone), [[900, 901]], origin)), (log) => log.replace('changed into [1].', text)));
-assert.equal(edited(''), 'fail');
-assert.equal(edited('changed into [1]. SyncStateSet changed from [1, 2] to [1]'), 'fail');
-// A master that still waits for a slave loses messages only if another one is elected.
-assert.deepEqual([undefined, 2, 3].map((successorId) => edited('changed into [1, 2].', { successorId })), ['fail', 'fail', ['lone-master-acknowledges']]);
+  assert.equal(causesOf(lone.around(alone, [-4000, -3999], [0, 1])), 'fail');
+  assert.equal(causesOf(lone.around('has caught up', [50, 51])), 'fail');
+  const edited = (text: string, origin?: Partial<MessageOrigin>) =>
+    causesOf(
+      lone.assessed(failing(lone.loss(lone.timeOf(alone), [[900, 901]], origin)), (log) =>
+        log.replace('changed into [1].', text),
+      ),
+    );
+  assert.equal(edited(''), 'fail');
+  assert.equal(edited('changed into [1]. SyncStateSet changed from [1, 2] to [1]'), 'fail');
+  // A master that still waits for a slave loses messages only if another one is elected.
+  assert.deepEqual(
+    [undefined, 2, 3].map((successorId) => edited('changed into [1, 2].', { successorId })),
+    ['fail', 'fail', ['lone-master-acknowledges']],
+  );
 });
 
 test('a master that keeps acknowledging after it was replaced is not a known issue', () => {
-const result = replaced.around('Begin to change to slave', [-20, 1], [500, 501], [900, 901]);
-assert.equal(exitCode(result), 1);
-assert.match(reasonOf(result), /Known issues \(replaced-master-skips-its-slaves\) do not explain 2 of the lost messages\.$/);
+  const result = replaced.around('Begin to change to slave', [-20, 1], [500, 501], [900, 901]);
+  assert.equal(exitCode(result), 1);
+  assert.match(
+    reasonOf(result),
+    /Known issues \(replaced-master-skips-its-slaves\) do not explain 2 of the lost messages\.$/,
+  );
 });
 
 test('a change of role explains only the sends that were in flight', () => {
-const causeOf = (send: Send) => causesOf(replaced.around('Begin to change to slave', send));
-assert.deepEqual(causeOf([-5, 20]), ['replaced-master-skips-its-slaves']);
-assert.equal(causeOf([-30, -20]), 'fail');
-assert.equal(causeOf([4000, 4001]), 'fail');
+  const causeOf = (send: Send) => causesOf(replaced.around('Begin to change to slave', send));
+  assert.deepEqual(causeOf([-5, 20]), ['replaced-master-skips-its-slaves']);
+  assert.equal(causeOf([-30, -20]), 'fail');
+  assert.equal(causeOf([4000, 4001]), 'fail');
 });
 
 test("an issue's own scenario needs its mechanism too", () => {
-const { recording, assessed } = recorded('truncated-messages-come-back');
-assert.ok(assessed(recording.result).knownIssues?.includes('truncated-messages-come-back'));
-assert.equal(causesOf(assessed(recording.result, () => '')), 'fail');
-assert.equal(causesOf(assessed(recording.result, (log) => log.replaceAll(/new Epoch:\d+/g, 'new Epoch:1'))), 'fail');
+  const { recording, assessed } = recorded('truncated-messages-come-back');
+  assert.ok(assessed(recording.result).knownIssues?.includes('truncated-messages-come-back'));
+  assert.equal(causesOf(assessed(recording.result, () => '')), 'fail');
+  assert.equal(causesOf(assessed(recording.result, (log) => log.replaceAll(/new Epoch:\d+/g, 'new Epoch:1'))), 'fail');
 });
 
 test('undelivered messages are a known issue only as the consequence of a loss that it explains', () => {
-const timeout = failedStepWith({ kind: 'timeout', id: 'acknowledged-delivered', message: '' });
-const audit = { ...failedStepWith([loneLoss]), kind: 'Hook' };
-assert.equal(causesOf(lone.assessed(scenarioWith('x', timeout))), 'fail');
-assert.deepEqual(causesOf(lone.assessed(scenarioWith('x', timeout, audit))), ['lone-master-acknowledges']);
+  const timeout = failedStepWith({ kind: 'timeout', id: 'acknowledged-delivered', message: '' });
+  const audit = { ...failedStepWith([loneLoss]), kind: 'Hook' };
+  assert.equal(causesOf(lone.assessed(scenarioWith('x', timeout))), 'fail');
+  assert.deepEqual(causesOf(lone.assessed(scenarioWith('x', timeout, audit))), ['lone-master-acknowledges']);
 });
 
 test('the timer explains only the messages that it logs as dropped', () => {
-const { recording, assessed } = recorded('timer-messages-dropped-after-three-tries');
-const dropped = recording.result.failureDetails!.violations![0]!.keys![0]!;
-const causeOf = (...keys: string[]) => causesOf(assessed(failing({ check: 'waiting', id: 'undelivered', count: keys.length, keys })));
-assert.deepEqual(causeOf(dropped), ['timer-messages-dropped-after-three-tries']);
-assert.equal(causeOf(dropped.slice(1)), 'fail');
-assert.equal(causeOf(dropped, 'delayed'), 'fail');
+  const { recording, assessed } = recorded('timer-messages-dropped-after-three-tries');
+  const dropped = recording.result.failureDetails!.violations![0]!.keys![0]!;
+  const causeOf = (...keys: string[]) =>
+    causesOf(assessed(failing({ check: 'waiting', id: 'undelivered', count: keys.length, keys })));
+  assert.deepEqual(causeOf(dropped), ['timer-messages-dropped-after-three-tries']);
+  assert.equal(causeOf(dropped.slice(1)), 'fail');
+  assert.equal(causeOf(dropped, 'delayed'), 'fail');
 });
 
 test('every symptom that is a loss has a mechanism, and the final audit lets no loss pass', () => {

@@ -14,7 +14,8 @@ import { readRecording, recordingFiles, replay, restore } from './fixture/record
 
 const folder = await temporaryFolder();
 after(() => folder[Symbol.asyncDispose]());
-const exitCodes = (result: ScenarioResult) => [undefined, ['loss'] as const].map((failOn) => exitCodeOf({ scenarios: [result], failOn }));
+const exitCodes = (result: ScenarioResult) =>
+  [undefined, ['loss'] as const].map((failOn) => exitCodeOf({ scenarios: [result], failOn }));
 
 function replayed(name: string) {
   const [recording, runFolder] = [readRecording(name), path.join(folder.path, name)];
@@ -64,14 +65,25 @@ test('the timer messages that count as lost are those that the broker logged as 
 });
 
 test('healthy runs pass, and an allowed loss names its event and the replica that had the messages', () => {
-  const results = ['healthy-every-kind', 'healthy-failovers', 'healthy-surviving-copy'].map((name) => replayed(name).result);
+  const results = ['healthy-every-kind', 'healthy-failovers', 'healthy-surviving-copy'].map(
+    (name) => replayed(name).result,
+  );
   for (const result of results) assert.deepEqual([result.verdict, ...exitCodes(result)], ['pass', 0, 0], result.id);
-  assert.match(runRemarks({ scenarios: [results[0]!] }), /^Messages: 2,372 acknowledged, 2,187 found, 0 lost, 185 deleted on purpose\./);
-  assert.match(runRemarks({ scenarios: [results[2]!] }), /because broker-a-0 was replaced as master, although broker-a-2 survived with a copy/);
+  assert.match(
+    runRemarks({ scenarios: [results[0]!] }),
+    /^Messages: 2,372 acknowledged, 2,187 found, 0 lost, 185 deleted on purpose\./,
+  );
+  assert.match(
+    runRemarks({ scenarios: [results[2]!] }),
+    /because broker-a-0 was replaced as master, although broker-a-2 survived with a copy/,
+  );
 });
 
 test('every analysed cause of loss has a recording, and all of them fit into 5 MB', () => {
   const causes = knownIssues().filter(({ analysis, harm }) => analysis !== undefined && harm === 'lost');
-  assert.deepEqual(causes.map(({ id }) => id).filter((id) => !(id in lostIn)), []);
+  assert.deepEqual(
+    causes.map(({ id }) => id).filter((id) => !(id in lostIn)),
+    [],
+  );
   assert.ok([...recordingFiles().values()].reduce((sum, file) => sum + statSync(file).size, 0) < 5_000_000);
 });

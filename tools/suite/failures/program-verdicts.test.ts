@@ -32,7 +32,7 @@ const verdicts = {
   'swallows-errors': [1, 'the program reports failed sends as acknowledged'],
   'sends-twice': [1, 'the program sends messages twice'],
   // The machine was overloaded during this run, which excuses its pauses, but no skipped message.
-'consumer-drops': [1, 'the program skips stored messages', 'some results are unknown'],
+  'consumer-drops': [1, 'the program skips stored messages', 'some results are unknown'],
   'stale-route': [1, 'the server loses acknowledged messages'],
 };
 
@@ -49,7 +49,8 @@ test('a message is skipped by the program if it was delivered, and by the server
   const skipping = (isDelivered: boolean) => (evidence: ProgramEvidence) => {
     const { events, traffic } = evidence;
     events.processed.delete('order-55');
-    const other = (place: StoredPlace) => (!isDelivered && place.names.includes('order-55') ? { ...place, names: ['truncated'] } : place);
+    const other = (place: StoredPlace) =>
+      !isDelivered && place.names.includes('order-55') ? { ...place, names: ['truncated'] } : place;
     return { ...evidence, traffic: { ...traffic, deliveries: traffic.deliveries.map(other) } };
   };
   assert.deepEqual(await verdictOf('none', skipping(true)), [1, 'the program skips stored messages']);
@@ -62,5 +63,8 @@ test('duplicates fail a program only above its limit', async () => {
     return { ...evidence, limits: { duplicates } };
   };
   assert.deepEqual(await verdictOf('none', limitedTo(1000)), [0]);
-  assert.deepEqual(await verdictOf('none', limitedTo(0)), [1, 'more messages are processed twice than the limit allows']);
+  assert.deepEqual(await verdictOf('none', limitedTo(0)), [
+    1,
+    'more messages are processed twice than the limit allows',
+  ]);
 });

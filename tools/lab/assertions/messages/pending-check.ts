@@ -62,10 +62,10 @@ export async function checkPendingTraffic(
     const deadlineMs = trial.options.profile.deadlines.switch + waitMs;
     await until(text, look, ({ waiting }) => waiting.length === 0, { deadlineMs, pollMs });
     if (quietMs > 0) {
-// A duplicate stays in the log and in the history, so one read after the quiet period finds it.
-await delay(quietMs);
-await until(text, look, () => true, { deadlineMs, pollMs });
-}
+      // A duplicate stays in the log and in the history, so one read after the quiet period finds it.
+      await delay(quietMs);
+      await until(text, look, () => true, { deadlineMs, pollMs });
+    }
   } catch (failure) {
     const wait = failure instanceof ConditionFailure ? 'full' : failure instanceof Inconclusive ? 'overloaded' : 'none';
     // An old read cannot show that a message is missing now.
