@@ -7,6 +7,8 @@ export const weights = { cluster: 1, core: 2, machine: Number.POSITIVE_INFINITY 
 export const heavyFiles: Readonly<Record<string, number>> = {
   // This file runs a dozen JVMs at a time.
   '**/runbook/checks.apache.test.ts': weights.machine,
+  // This file measures pauses, which are reported as unknown on an overloaded machine.
+  'tools/cli/conformance-program.apache.test.ts': weights.machine,
   '**/*.apache.test.ts': weights.core,
   // This file runs several clusters at a time.
   'tools/lab/upgrade/round-trip.long.test.ts': weights.machine,
