@@ -174,7 +174,10 @@ export async function startBackgroundProducer(options: BackgroundProducerOptions
   await tick();
   const timer: Timer = systemClock.every(tickMs, () => void tick());
 
-  async function stop(): Promise<void> {
+  let stopped: Promise<void> | undefined;
+  const stop = () => (stopped ??= finish());
+
+  async function finish(): Promise<void> {
     timer.cancel();
     await new Promise<void>((resolve) => {
       stopping = resolve;

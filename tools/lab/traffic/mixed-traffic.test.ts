@@ -38,7 +38,10 @@ test('mixed traffic uses every kind of send and filter without violations, and s
   );
   await traffic.stopProducing();
   await traffic.awaitDelivered();
+  await using extra = await traffic.startExtraProducer({ name: 'extra' });
+  await until('the additional producer sends', () => extra.acknowledged, Boolean, deadline);
   await traffic.stop();
+  const sends = traffic.ledger.attempts.length;
 
   const readable = await drain(operator, topic, 'verdict');
   const { attempts, progress } = traffic.ledger;
@@ -48,6 +51,7 @@ test('mixed traffic uses every kind of send and filter without violations, and s
   assert.deepEqual(traffic.stolenQueues, []);
 
   await master.stop();
+  assert.equal(traffic.ledger.attempts.length, sends);
   for (const slaveReadEnable of [false, true]) {
     const settings = { namesrvAddr: namesrv.address, brokerRole: 'SLAVE', brokerId: 1, slaveReadEnable } as const;
     await using slave = await startTestBroker('new', settings, master.storePathRootDir);

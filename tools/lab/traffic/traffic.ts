@@ -83,6 +83,8 @@ export class Traffic implements AsyncDisposable {
   readonly #visits: BrokerVisits | null;
   readonly #options: TrafficOptions;
   #producers: readonly BackgroundProducer[] = [];
+  /** Includes the additional producers, whose later messages a check would miss. */
+  readonly #everStarted: BackgroundProducer[] = [];
   /** The acknowledgements of producers that have stopped. */
   #acknowledgedBefore = 0;
   #rounds = 0;
@@ -172,10 +174,10 @@ export class Traffic implements AsyncDisposable {
     );
   }
 
-  /** Starts an additional producer with the same topic and ledger. The caller must stop it. */
+  /** Starts an additional producer with the same topic and ledger. `stop` ends it, but `stopProducing` does not. */
   async startExtraProducer(own: ExtraProducerOptions): Promise<BackgroundProducer> {
     const { client, topic, seed, pace } = this.#options;
-    return await startBackgroundProducer({
+    const producer = await startBackgroundProducer({
       client: client('new'),
       ledger: this.ledger,
       topic,
@@ -185,6 +187,8 @@ export class Traffic implements AsyncDisposable {
       ...pace,
       ...own,
     });
+    this.#everStarted.push(producer);
+    return producer;
   }
 
   /** Attempts answered with SEND_OK so far. */
@@ -267,7 +271,7 @@ export class Traffic implements AsyncDisposable {
   }
 
   async stop(): Promise<void> {
-    await this.stopProducing();
+    await Promise.all([this.stopProducing(), ...this.#everStarted.map((producer) => producer.stop())]);
     if (this.#consuming) await Promise.all([this.#consumer.stop(), this.#visits?.stop()]);
     this.#consuming = false;
   }

@@ -69,6 +69,13 @@ export function countMissing(evidence: StoredInput): { readonly missing: number;
   return { missing: missing.length, pending: missing.filter((row) => !isGone(row)).length };
 }
 
+/** The keys of messages that were never acknowledged, reached a consumer, and are gone. A later check must not blame its own fault. */
+export function vanishedDeliveries({ ledger, master }: StoredInput): string[] {
+  const acknowledged = ledger.attempts.filter(({ outcome }) => outcome === 'SEND_OK');
+  const others = new Set([...acknowledged, ...master.readable].map(({ key }) => key));
+  return ledger.deliveries.map(({ key }) => key).filter((key) => !others.has(key));
+}
+
 interface Read {
   /** The input of the checker, in which the messages that need not be served are optional. */
   readonly required: MessageEvidence;

@@ -8,7 +8,7 @@ import { type PendingHistory, progressOf } from '../../lab/check/pending.ts';
 import type { PopStep } from '../../lab/check/pop.ts';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
 import type { PendingEvidence } from '../../lab/verdict/pending.ts';
-import type { StoredEvidence } from '../../lab/verdict/stored.ts';
+import { type StoredEvidence, vanishedDeliveries } from '../../lab/verdict/stored.ts';
 import { lossOf } from '../report/loss.ts';
 import { type CheckEvidence, judgeCheck, readMessageRecord, withMessageVerdict } from '../report/message-verdict.ts';
 import { identityOf } from '../report/scenarios/scenario-names.ts';
@@ -102,6 +102,19 @@ test('a stored message that no consumer got never passes', () => {
     assert.equal(exitCode(run, run.record.checks.with(index, { ...check, ledger })), 1);
   });
   fc.assert(property, { numRuns: 12 });
+});
+
+test('a delivered message without an acknowledgement is reported once when it vanishes', () => {
+  const { key } = stored.check.ledger.deliveries[0]!;
+  const lost = withoutMessage(stored.check, key) as StoredEvidence;
+  const attempts = lost.ledger.attempts.map((one) =>
+    one.key === key ? Object.assign({}, one, { outcome: 'unknown' }) : one,
+  );
+  const vanished = { ...lost, ledger: { ...lost.ledger, attempts, givesOutSafely: true } };
+  const isReported = (evidence: StoredEvidence) =>
+    judgeCheck(evidence).violations.some(({ check }) => check === 'given-out-stays');
+  assert.deepEqual([lost, vanished].map(vanishedDeliveries), [[], [key]]);
+  assert.deepEqual([vanished, { ...vanished, settled: new Set([key]) }].map(isReported), [true, false]);
 });
 
 test('a run never passes without the answer of a replica, or with that of a replaced master', () => {

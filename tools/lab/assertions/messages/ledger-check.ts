@@ -3,7 +3,7 @@ import type { Inconclusive } from '../../../base/errors.ts';
 import type { Trial } from '../../trial/trial.ts';
 import type { Allowance } from '../../verdict/allowance.ts';
 import { saved } from '../../verdict/evidence-file.ts';
-import { countMissing, judgeStored, type StoredEvidence } from '../../verdict/stored.ts';
+import { countMissing, judgeStored, type StoredEvidence, vanishedDeliveries } from '../../verdict/stored.ts';
 import { fullEvidence, groupEvidence, type Reading, readUntilComplete } from './message-evidence.ts';
 
 export interface LedgerResult extends CheckResult {
@@ -51,8 +51,10 @@ export class LedgerCheck {
     );
     for (const key of [...lost.map((one) => one.key), ...violations.flatMap(({ keys = [] }) => keys)])
       this.settled.add(key);
-    if (evidence.master.standing === 'confirmed')
+    if (evidence.master.standing === 'confirmed') {
       this.#lastRead = { atMs: Date.now(), sends: traffic.ledger.attempts.length };
+      for (const key of vanishedDeliveries(evidence)) this.settled.add(key);
+    }
     if (evidence.master.standing !== 'replaced') this.markChecked();
     return { lost, violations, text: traffic.summary(evidence.master.readable), overload };
   }
