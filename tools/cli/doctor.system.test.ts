@@ -95,15 +95,30 @@ test('an entry with a file accepts the finding only there, and an unused entry i
   assert.match(stderr, /in gone\.conf matches no finding/);
 });
 
+test('a finding that keeps a file from being checked cannot be accepted', async () => {
+  await using folder = await folderWith({
+    'controller.conf': 'controllerDLegerSelfId=n0',
+    'list.yaml': '- { finding: D19/no-such-server, reason: newer }',
+  });
+  const { stderr, exitCode } = await doctor(folder.base, '--version', '4.9.7', '--accept', `${folder.base}/list.yaml`);
+  assert.match(stderr, /cannot be accepted/);
+  assert.equal(exitCode, 3);
+});
+
 test('the fixed text of a template can fail the check, but not pass it', async () => {
   const common =
     'brokerName={{ name }}\n{# a\nremark here #}\n{% if a %}\nbrokerId=0\n{% else %}\nbrokerId=1\n{% endif %}\nlistenPort=PORT\n';
   await using folder = await folderWith({
     'bad/broker.conf.j2': `${common}namesrvAddr={{ a }}:9876,{{ b }}:9876\nbrokerIP1={{ ip }}:10911\nflushDiskType=SYNC\n`,
     'good/broker.conf.j2': `${common}namesrvAddr={{ all | replace(",", ";") }}\nbrokerIP1={{ ip }}\n`,
+    'good/other-broker.conf.tpl':
+      'brokerName={name}\nbrokerId={id}\nlistenPort=%(port)s\nnamesrvAddr=%{ for i, ip in all ~}${ip}:9876;%{ endfor ~}\nbrokerRole=\n{%- if a %}SLAVE{% endif %}\n',
+    'commas/broker.conf.j2': `${common}namesrvAddr={{ a }}:9876,{{ b }}:9876\n`,
+    'list.yaml': '- { finding: D23/commas, reason: later }',
   });
   const { stdout, exitCode } = await doctor(`${folder.base}/bad`);
   assert.deepEqual(stdout.match(/(?<=^ +)D\d+(?=:)/gm)?.sort(), ['D23', 'D6', 'D75']);
   assert.equal(exitCode, 1);
   assert.equal((await doctor(`${folder.base}/good`, '--strict')).exitCode, 3);
+  assert.equal((await doctor(`${folder.base}/commas`, '--accept', `${folder.base}/list.yaml`)).exitCode, 3);
 });

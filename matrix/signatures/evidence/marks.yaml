@@ -27,6 +27,11 @@
   fragments:
     - { text: 'Begin to change to master', class: [ReplicasManager], releases: '>=5.1.4 <=5.5.1' }
 
+# Unlike `became-master`, this line is in store.log, so it is ordered among the replication lines of the same second.
+- id: serves-slaves
+  fragments:
+    - { text: 'Change ha to master success', class: [AutoSwitchHAService], releases: '>=5.1.4 <=5.5.1' }
+
 - id: became-slave
   fragments:
     - { text: 'Begin to change to slave', class: [ReplicasManager], releases: '>=5.1.4 <=5.5.1' }

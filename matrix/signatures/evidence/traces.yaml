@@ -67,11 +67,11 @@
 - issue: slave-stays-with-former-master
   text: >-
     A broker accepted a connection on its replication port soon after it became a slave. Unless that was a port probe, another slave is
-    following it instead of the master. A slave that connected just before the role changed leaves no such trace, so also run
+    following it instead of the master. A slave that connected just before the role changed may leave no such trace, so also run
     getSyncStateSet.
   steps:
     - { mark: became-slave }
-    - { mark: replica-connected, withinSeconds: 60, unless: [became-master, store-opened] }
+    - { mark: replica-connected, withinSeconds: 60, unless: [became-master, serves-slaves, store-opened] }
 
 - issue: timer-messages-dropped-after-three-tries
   text: The timer gave up a due message. Each such line names a message that may never be delivered.

@@ -1,6 +1,7 @@
 // The file of `--accept` is a YAML list. Each entry has `finding` (rule/case), `reason` and optionally `file`.
 import path from 'node:path';
 import { z } from 'zod';
+import { SetupError } from '../../base/errors.ts';
 import { readYaml } from '../../base/input/yaml-file.ts';
 import { type Finding, placesOf } from './diagnose.ts';
 
@@ -36,6 +37,10 @@ export function triage(findings: readonly Finding[], acceptances: readonly Accep
   const unused = new Set(acceptances);
   for (const finding of findings) {
     const own = acceptances.filter((one) => one.finding === findingId(finding));
+    if (own.length > 0 && finding.about.hidesFile)
+      throw new SetupError(
+        `${findingId(finding)} cannot be accepted, because it keeps ${finding.file} from being checked. Remove the entry, and fix the finding.`,
+      );
     const byAcceptance = Map.groupBy(placesOf(finding), (place) =>
       own.find(({ file = place.path }) => path.resolve(base, file) === path.resolve(base, place.path)),
     );

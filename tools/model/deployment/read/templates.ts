@@ -24,7 +24,8 @@ export function unfilledTemplates(
         key,
         value,
         line,
-        isUnresolved: hasExpression(value) || mayBeMarker(key, value),
+        // A statement on the next line can supply an empty value's text.
+        isUnresolved: value === '' || hasExpression(value) || mayBeMarker(key, value),
       }));
     const role = inferRole(
       path,

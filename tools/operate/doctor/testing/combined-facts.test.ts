@@ -35,9 +35,16 @@ const peers = (separator: string) =>
   script(`enableDLegerCommitLog=true\ndLegerSelfId=n0\ndLegerPeers=n0-$1:1${separator}n1-$2:1`);
 const namedPods = (line: string) => pods('b', `cat > /etc/b.conf <<END\n${elected}${line}\nEND\n${start}`, 3);
 const deploy = { replicas: 3 };
+const copiesOfSample = { deploy, command: 'sh mqbroker -c ../conf/2m-noslave/broker-a.properties', volumes: [] };
 
 const cases: readonly (readonly [what: string, finding: string, bad: Files, ...nearMisses: Files[]])[] = [
   ['a sample file in pods', 'error D43/broker', sample('broker-a'), sample('own')],
+  [
+    'a sample file in containers',
+    'error D35/broker',
+    compose('', copiesOfSample),
+    compose('', { ...copiesOfSample, build: '.' }),
+  ],
   [
     'copies without a name',
     'error D93/host-names',

@@ -58,3 +58,12 @@ test('of two brokers that were lost together, neither is called the former maste
   assert.equal(terms.length, 1);
   assert.match(terms[0]!.why, /10.4.0.20:10911 .* and 10.4.0.22:10911 exited/);
 });
+
+test('a broker that was lost after the election is not called the former master', () => {
+  const [closed] = /.*id:1\n/.exec(example)!;
+  const { terms } = groupOf(example.replace(closed, '') + closed.replace('14:20:15', '14:20:17'));
+  assert.deepEqual(
+    terms.map(({ cause }) => cause),
+    ['unknown'],
+  );
+});

@@ -70,3 +70,13 @@ test('a crash after a truncation counts only if the log has its former length ag
     tracesIn({ 'store.log': logOf(...truncation, '10:00:09 INFO last shutdown abnormally', logEnd('10:00:12', end)) });
   assert.deepEqual([await endingAt(900), await endingAt(700)], [['truncated-messages-come-back'], []]);
 });
+
+test('a slave may connect in the second in which its master is promoted', async () => {
+  const roles = logOf('10:00:00 INFO Begin to change to slave', '10:00:09 INFO Begin to change to master');
+  const lines = ['10:00:09 INFO Change ha to master success', '10:00:09 INFO HAService receive new connection'];
+  const withStore = (own: string[]) => tracesIn({ 'a/broker.log': roles, 'a/store.log': logOf(...own) });
+  assert.deepEqual(
+    [await withStore(lines), await withStore(lines.toReversed())],
+    [[], ['slave-stays-with-former-master']],
+  );
+});

@@ -43,9 +43,12 @@ export function disconnectOf(logs: ClusterLogs, broker: LoggedBroker, fromMs: nu
   return last.what === 'silent' ? silent(logs, broker, last) : closedConnectionReason(logs, broker, last);
 }
 
-/** Returns the brokers of a group with which the controllers lost contact at about `atMs`. */
+/** Returns the brokers of a group with which the controllers lost contact just before `atMs`. */
 export function brokersLostAt(logs: ClusterLogs, group: string, atMs: number): (LoggedBroker & Disconnect)[] {
-  const ids = new Set([...logs.of('silent', { group }), ...logs.of('closed', { group })].map(({ words }) => words.id!));
+  const losses = [...logs.of('silent', { group }), ...logs.of('closed', { group })];
+  const ids = new Set(
+    losses.filter((one) => one.atMs >= atMs - relatedEventsMs && one.atMs <= atMs).map(({ words }) => words.id!),
+  );
   return [...ids].flatMap((id) => {
     const broker = logs.withId(group, id);
     const disconnect = disconnectOf(logs, broker, atMs - relatedEventsMs, atMs);

@@ -28,6 +28,7 @@ export function containerOf(service: ComposeService, project: ComposeProject, ar
     network: networkOf(fields),
     compose: project.call,
     image: fields.text('image') ?? '',
+    isBuilt: service.layers.some(({ tree }) => tree.at('build').exists),
     imageAt: placeOf(fields.last('image')),
     command: commandOf(fields),
     ports: ports.flatMap((port) => port ?? []),

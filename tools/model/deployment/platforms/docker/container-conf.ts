@@ -122,7 +122,8 @@ function withoutMount(
   asked: string | null,
 ): Pick<ContainerConf, 'reading' | 'pairs'> {
   const unknown = { reading: { from: 'unknown', path: asked }, pairs: null } as const;
-  if (asked === null || !isApacheImageOrMirror(container.image) || /[$`]/.test(asked)) return unknown;
+  if (asked === null || container.isBuilt || !isApacheImageOrMirror(container.image) || /[$`]/.test(asked))
+    return unknown;
   if (nameInConfFolder(container.image, asked) === null)
     return { reading: { from: 'missing', path: asked }, pairs: null };
   const { line } = container.command ?? container;

@@ -17,6 +17,8 @@ export interface Container extends FileLocation {
   readonly names: readonly string[];
   /** True if all copies get the same host name. */
   readonly hasFixedHostName?: boolean;
+  /** True if the project builds the image, so that its files may differ from Apache's. */
+  readonly isBuilt?: boolean;
   /** The names that resolve in the container's network; null if they depend on other files. */
   readonly neighbours: readonly string[] | null;
   /** See `DockerFacts.network`. */
