@@ -55,6 +55,7 @@ Feature: Timer messages in a failover
       And a group under one controller
       And a timer message that is due in 8 s
       When the master is terminated
+      And provided that a timer message was pending at that fault
       And the old master starts and is held before it opens its store for writes for 8000 ms
       Then every timer message is delivered once, not before its time
 

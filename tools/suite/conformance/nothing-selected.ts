@@ -1,7 +1,7 @@
 import { existsSync, globSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { SetupError, UnfitRelease } from '../../base/errors.ts';
-import { decodeText } from '../../base/input/decoded.ts';
+import { encodingOf } from '../../base/input/decoded.ts';
 import { readInput } from '../../base/input/input-file.ts';
 import { inputLimits } from '../../base/input/input-limits.ts';
 import { switchlabCommand } from '../../base/text/own-command.ts';
@@ -63,7 +63,7 @@ function filesOf(feature: string): string[] {
 function assertGherkinFile(file: string): void {
   if (!/\.(feature|md)$/.test(file)) throw new SetupError(`${file}: rename the file so that it ends in .feature.`);
   const content = readInput(path.resolve(projectRoot, file), inputLimits.deploymentBytes);
-  if (Buffer.isBuffer(content) && /\r(?!\n|$)/.test(decodeText(content)))
+  if (Buffer.isBuffer(content) && /\r(?!\n|$)/.test(new TextDecoder(encodingOf(content)).decode(content)))
     throw new SetupError(`${file} has CR line ends: save it with LF or CRLF.`);
 }
 
