@@ -2,7 +2,11 @@ import { messagesWithOffsets } from '../assertions/replication/replica-logs.ts';
 import type { PlannedServer } from '../cluster/plan-servers.ts';
 import { ScenarioError } from '../../base/errors.ts';
 import { until } from '../../base/waiting/until.ts';
+import { LedgerCheck } from '../assertions/messages/ledger-check.ts';
+import { assertNoViolations } from '../run/violations.ts';
+import { drainBroker } from '../traffic/drain.ts';
 import type { Trial } from '../trial/trial.ts';
+import { checkPresence, keysOf } from '../verdict/presence.ts';
 
 export class StoreHandover {
   readonly #trial: Trial;
@@ -28,6 +32,22 @@ export class StoreHandover {
     const what = 'the second broker returns the messages of the store';
     const { length } = await until(what, look, same, this.#trial.within('online'));
     this.#trial.observe('read', length, `${this.#reader.target.name} returns the same ${length} messages`);
+    await this.#assertNoLoss();
+  }
+
+  /** The final audit cannot check the messages, because the first broker no longer has its store. */
+  async #assertNoLoss(): Promise<void> {
+    const { cluster, operator, traffic, group, options } = this.#trial;
+    const from = {
+      topic: traffic.topic,
+      brokerName: group,
+      address: cluster.addressOf(this.#reader),
+      consumer: 'verdict',
+    };
+    const found = keysOf(await drainBroker(operator, from));
+    const violations = checkPresence(options.evidenceFolder, { kind: 'message', sent: traffic.ledger.attempts, found });
+    this.#trial.with(LedgerCheck).markChecked();
+    assertNoViolations(violations, options.evidenceFolder);
   }
 
   get #reader(): PlannedServer {
