@@ -1,3 +1,4 @@
+import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { ConditionFailure, Inconclusive, ProgramError, ScenarioError } from '../../../base/errors.ts';
 import { isOn } from '../../../base/input/settings-file.ts';
@@ -117,7 +118,8 @@ export class ProgramWorkload implements AsyncDisposable {
     const fresh = () => program.confirmedSince(sinceMs).find(({ broker }) => broker === master);
     const isSending = await this.#awaits(() => fresh() !== undefined, clientRecoveryMs);
     const evidence = await this.#settledEvidence();
-    await using ledger = createLedger(trial.options.evidenceFolder);
+    // A second ledger in the same folder would overwrite that of the lab's own traffic.
+    await using ledger = createLedger(path.join(trial.options.evidenceFolder, trial.hasTraffic ? 'program' : ''));
     for (const attempt of programAttempts(evidence)) ledger.attempted(attempt);
     const { messages, violations } = judgeProgram(evidence);
     const stalled: Violation = {
