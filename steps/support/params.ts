@@ -141,6 +141,13 @@ defineParameterType({
   transformer: (text?: string) => (text ? Number(/\d+/.exec(text)![0]) : null),
 });
 
+parameterExamples.set('without', ['', ' without timer, pop']);
+defineParameterType({
+  name: 'without',
+  regexp: / without [a-z, -]+|/,
+  transformer: (text?: string) => (text ? text.slice(' without '.length) : null),
+});
+
 /** Parameters of upgrade steps: the starting release, and whether plan steps that lose data are run. */
 defineParameterType({
   name: 'release',

@@ -59,6 +59,8 @@ export interface MessageOrigin {
   readonly successorId?: number;
   /** For a loss: when each message was sent and acknowledged. Absent in old reports. */
   readonly sends?: readonly (readonly [sentMs: number, answeredMs: number])[];
+  /** For a loss of messages that a broker holds back: the key of each of `sends`. */
+  readonly keys?: readonly string[];
 }
 
 export interface Failover {

@@ -16,7 +16,7 @@ const belowTrial = [
   ...clients,
   ...model('cluster known-issues'),
   ...belowCluster,
-  ...lab('cluster traffic verdict'),
+  ...lab('cluster traffic verdict workload'),
 ];
 const wholeLab = [
   ...belowTrial,
@@ -64,6 +64,7 @@ export const mayImport: Readonly<Record<string, readonly string[]>> = {
   'tools/lab/local-cluster': [...base, ...clients, ...model('cluster'), ...belowCluster, ...lab('cluster')],
   'tools/lab/traffic': [...base, ...clients, ...lab('check machine')],
   'tools/lab/verdict': [...base, ...server('message'), ...lab('check run faults cluster traffic')],
+  'tools/lab/workload': [...base, ...clients, ...lab('check traffic verdict')],
   'tools/lab/trial': belowTrial,
   'tools/lab/assertions': [...belowTrial, ...lab('trial')],
   'tools/lab/audit': [...belowTrial, ...lab('trial assertions')],

@@ -27,6 +27,8 @@ export const checkClasses = {
   'broker-ids': 'safety',
   'controller-commits': 'safety',
   'log-kept': 'safety',
+  'replica-log': 'safety',
+  'replica-queues': 'safety',
   'held-pull': 'safety',
   'rolled-back-never': 'safety',
   'timer-not-early': 'safety',
@@ -37,6 +39,7 @@ export const checkClasses = {
   'program-duplicates': 'safety',
 
   'epochs-equal': 'liveness',
+  'replica-topics': 'liveness',
   restart: 'liveness',
   'operator-changes': 'liveness',
   'group-progress': 'liveness',

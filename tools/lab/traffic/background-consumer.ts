@@ -19,6 +19,8 @@ export interface BackgroundConsumerOptions {
   readonly followsBroker?: boolean;
   /** The interval between offset commits of a queue, in ms. With 0, every poll that returns messages commits. */
   readonly commitInterval: number;
+  /** Replaces the usual pause between polling rounds. */
+  readonly pauseMs?: number;
 }
 
 export interface BackgroundConsumer extends AsyncDisposable {
@@ -89,7 +91,7 @@ export async function startBackgroundConsumer(options: BackgroundConsumerOptions
     }
   }
 
-  const reading = startLoop(pauseMs, async (pause) => {
+  const reading = startLoop(options.pauseMs ?? pauseMs, async (pause) => {
     const counts = await Promise.all((await queuesNow()).map(read));
     if (counts.every((count) => count < backlog)) await pause();
   });

@@ -15,13 +15,18 @@ export function withOrigins(violations: readonly Violation[], sends: Sends, hist
     const counts = ({ outcome }: SendAttempt) => (isLoss(violation) ? outcome === 'SEND_OK' : outcome !== 'refused');
     const own = sends.attempts.filter((attempt) => keys.has(attempt.key) && counts(attempt));
     if (own.length === 0) return violation;
-    const origins = originsOf(own, sends, history);
+    const origins = originsOf(own, sends, history, isLoss(violation) && violation.check !== 'no-acknowledged-loss');
     // Only losses are matched to known issues message by message, so other violations omit the long list of sends.
     return { ...violation, origins: isLoss(violation) ? origins : origins.map(({ sends: _sends, ...rest }) => rest) };
   });
 }
 
-function originsOf(attempts: readonly SendAttempt[], sends: Sends, history: readonly Timed[]): MessageOrigin[] {
+function originsOf(
+  attempts: readonly SendAttempt[],
+  sends: Sends,
+  history: readonly Timed[],
+  hasKeys: boolean,
+): MessageOrigin[] {
   const terms = masterTerms(history, attempts[0]!.brokerName);
   // Prefer sends with a response, because the others do not show which broker stored the message, or when.
   const answered = attempts.filter((attempt) => storedBy(attempt, sends) !== undefined);
@@ -43,6 +48,7 @@ function originsOf(attempts: readonly SendAttempt[], sends: Sends, history: read
     untilMs: rows.at(-1)!.atMs,
     ...successorId(rows[0]!.term),
     sends: rows.map(({ attempt }) => [attempt.sentMs, attempt.answeredMs] as const),
+    ...(hasKeys && { keys: rows.map(({ attempt }) => attempt.key) }),
   }));
 }
 

@@ -21,7 +21,7 @@ export interface PendingEvidence extends SavedCheck {
 export type PendingInput = Omit<PendingEvidence, 'type' | 'atMs'>;
 
 /** A message is lost, whatever the load, if one that was due later arrived this long ago. */
-const overtakenMs = 10_000;
+export const overtakenMs = 10_000;
 
 export function judgePending({
   group,

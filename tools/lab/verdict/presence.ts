@@ -8,6 +8,8 @@ import { withLossContext, withOrigins } from './loss-context.ts';
 const losses = {
   message: { check: 'no-acknowledged-loss', what: 'acknowledged messages are lost' },
   timer: { check: 'timer-delivered', what: 'acknowledged timer or delayed messages were not delivered' },
+  transaction: { check: 'committed-delivered', what: 'committed messages are missing' },
+  pop: { check: 'pop-delivered', what: 'messages were never processed by the POP consumer' },
   scheduled: { check: 'waiting', id: 'undelivered', what: 'scheduled messages are not delivered' },
 } as const;
 
@@ -22,6 +24,8 @@ export interface PresenceEvidence extends SavedCheck {
   readonly late?: ReadonlySet<string>;
   /** Keys that the scenario gives up on purpose. */
   readonly deleted?: ReadonlySet<string>;
+  /** Added to the violation, to tell its causes apart. */
+  readonly marks?: Pick<Violation, 'id' | 'fields' | 'isOvertaken'>;
   /** Without it, no loss is allowed. */
   readonly group?: GroupEvidence;
 }
@@ -33,7 +37,7 @@ export function checkPresence(folder: string, input: PresenceInput): readonly Vi
   return judgePresence(saved<PresenceEvidence>(folder, { type: 'presence', ...input })).violations;
 }
 
-export function judgePresence({ kind, sent, found, late, deleted, group }: PresenceInput): Judgement {
+export function judgePresence({ kind, sent, found, late, deleted, marks, group }: PresenceInput): Judgement {
   const acknowledged = sent.filter((row) => !('outcome' in row) || row.outcome === 'SEND_OK');
   const [accepted, underLoad] = group === undefined ? [] : [granted(group), grantedUnderLoad(group)];
   const allowedBy = (allowances: Granted | undefined, row: (typeof sent)[number]) =>
@@ -48,10 +52,11 @@ export function judgePresence({ kind, sent, found, late, deleted, group }: Prese
   const missing = acknowledged.filter(
     (row) => found?.has(row.key) === false && !deleted?.has(row.key) && !allowedBy(accepted, row),
   );
-  const { check, what, ...marks } = losses[kind];
+  const { check, what, ...ofKind } = losses[kind];
   const keys = missing.map(({ key }) => key);
   const isCertain = keys.some((key) => fates.get(key)!.class === 'lost');
   const violations = violationsOf(check, missing, what, {
+    ...ofKind,
     ...marks,
     keys,
     ...(!isCertain && { dependsOnTiming: true }),

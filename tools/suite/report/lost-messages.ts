@@ -4,7 +4,7 @@ import type { ProcessEvidence } from '../../lab/audit/issue-evidence.ts';
 import { type LineTime, timesOfLines } from '../../lab/audit/log-times.ts';
 import type { LogPeriod, LossMechanism } from '../../model/known-issues/signature.ts';
 
-/** A lost message or queue. It is identified either by a key, or by the broker that acknowledged it and the times of its send. */
+/** A lost message or queue. It is identified by a key, by its broker and the times of its send, or by both. */
 export interface LostMessage {
   readonly key?: string;
   readonly send?: { readonly origin: MessageOrigin; readonly sentMs: number; readonly answeredMs: number };
@@ -19,7 +19,10 @@ export function lostMessagesOf({ origins, keys = [] }: Pick<ViolatedInvariant, '
   return origins.flatMap((origin) => {
     // Old results have only the first and the last acknowledgement.
     const { fromMs, untilMs, sends = [[fromMs, fromMs] as const, [untilMs, untilMs] as const] } = origin;
-    return sends.map(([sentMs, answeredMs]) => ({ send: { origin, sentMs, answeredMs } }));
+    return sends.map(([sentMs, answeredMs], i) => ({
+      key: origin.keys?.[i],
+      send: { origin, sentMs, answeredMs },
+    }));
   });
 }
 

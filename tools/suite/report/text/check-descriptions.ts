@@ -7,6 +7,14 @@ export const checkDescriptions: Readonly<Record<Check, readonly [expected: strin
     'every in-sync replica has all acknowledged messages',
     'an in-sync replica lacks acknowledged messages',
   ],
+  'replica-log': [
+    "a replica that is in sync has the master's log",
+    'a replica is in sync with another log than the master',
+  ],
+  'replica-queues': [
+    "a replica that is in sync has the master's queues",
+    'a replica is in sync with other queues than the master',
+  ],
   'given-out-stays': ['a delivered message stays readable', 'a consumer gets messages that are later lost'],
   'one-value-per-place': [
     'a queue offset always returns the same message',
@@ -40,6 +48,10 @@ export const checkDescriptions: Readonly<Record<Check, readonly [expected: strin
     'the offset of a consumer group moves backwards',
   ],
   'broker-ids': ['a broker id belongs to one broker', 'a broker id is reassigned to another broker'],
+  'replica-topics': [
+    "a replica that is in sync has the master's topics",
+    'a replica is in sync without the topics of the master',
+  ],
   'log-kept': ['brokers keep their commit log', 'a broker discards its whole log and copies it again'],
   'sync-state-set': ['the SyncStateSet is stable and has only live replicas', 'the SyncStateSet is wrong'],
   routes: ['routes list exactly the running brokers and their queues', 'NameServers return wrong routes'],

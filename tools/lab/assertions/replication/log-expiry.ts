@@ -1,0 +1,40 @@
+import { utimesSync } from 'node:fs';
+import { segmentFiles } from '../../traffic/commit-log.ts';
+import type { Trial } from '../../trial/trial.ts';
+import { longTimerMs } from '../../workload/senders.ts';
+import { logFolder } from './replica-logs.ts';
+
+/** With this `deleteWhen`, brokers delete expired files at any time of day. */
+export const everyHour = Array.from({ length: 24 }, (_, hour) => String(hour).padStart(2, '0')).join(';');
+
+/** Longer than any message of the workload is held back. */
+const keptMs = 3 * longTimerMs;
+const longAgo = new Date('2020-01-01');
+
+/** Lets commit log files expire within minutes. `fileReservedTime` counts hours, so the lab changes the files' times instead. */
+export class LogExpiry {
+  /** The brokers may have deleted everything below this offset. */
+  expiredBelow = 0;
+  readonly #trial: Trial;
+  readonly #checked: { readonly atMs: number; readonly logEnd: number }[] = [];
+
+  constructor(trial: Trial) {
+    this.#trial = trial;
+  }
+
+  /** Call this when the messages that were due at `atMs` have been checked, and every replica has the log up to `logEnd`. */
+  noteChecked(atMs: number, logEnd: number): void {
+    const { cluster, replicas } = this.#trial;
+    if (replicas.some((server) => cluster.configOf(server).deleteWhen !== everyHour)) return;
+    this.#checked.push({ atMs, logEnd });
+    const oldEnd = this.#checked.findLast((check) => check.atMs + keptMs < atMs)?.logEnd ?? 0;
+    const files = replicas.flatMap((server) => segmentFiles(logFolder(this.#trial, server)));
+    const old = files.filter(
+      ({ startOffset, size }) => startOffset >= this.expiredBelow && startOffset + size < oldEnd,
+    );
+    for (const { file, startOffset, size } of old) {
+      this.expiredBelow = Math.max(this.expiredBelow, startOffset + size);
+      utimesSync(file, longAgo, longAgo);
+    }
+  }
+}

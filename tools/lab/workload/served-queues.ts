@@ -1,0 +1,62 @@
+import { SwitchlabError } from '../../../reference-impl/base/errors.ts';
+import type { Operator } from '../../../reference-impl/client/operator.ts';
+import { refusalCode } from '../../../reference-impl/client/refused.ts';
+import { ResponseCode } from '../../../reference-impl/remoting/codes.ts';
+import type { TimedDelivery } from '../check/timers.ts';
+import { timedDeliveryOf } from '../traffic/deliveries.ts';
+
+/** One queue, as a broker serves it to consumers. */
+export interface ServedQueue {
+  /** `topic/queueId` */
+  readonly name: string;
+  readonly maxOffset: number;
+  readonly messages: readonly TimedDelivery[];
+}
+
+export interface ServingBroker {
+  readonly brokerName: string;
+  readonly address: string;
+}
+
+/**
+ * Reads the queues of these topics from one broker. A topic that it lacks has none, and a damaged queue ends at its first
+ * undecodable response. Throws if the broker does not respond.
+ * @param earlier an earlier read from this broker, to which only the new messages are added
+ */
+export async function readQueues(
+  operator: Operator,
+  broker: ServingBroker,
+  topics: readonly string[],
+  earlier: readonly ServedQueue[] = [],
+): Promise<ServedQueue[]> {
+  const ofTopic = async (topic: string) => {
+    const spans = await operator.topicStats(broker.address, topic).catch((thrown: unknown) => {
+      if (refusalCode(thrown) === ResponseCode.TOPIC_NOT_EXIST) return [];
+      throw thrown;
+    });
+    const queues: ServedQueue[] = [];
+    for (const {
+      queue: { queueId },
+      minOffset,
+      maxOffset,
+    } of spans) {
+      const name = `${topic}/${queueId}`;
+      const messages = [...(earlier.find((one) => one.name === name)?.messages ?? [])];
+      const range = {
+        topic,
+        queueId,
+        fromOffset: (messages.at(-1)?.queueOffset ?? minOffset - 1) + 1,
+        toOffset: maxOffset,
+      };
+      try {
+        for await (const some of operator.readQueue(broker.address, range))
+          messages.push(...some.map((message) => timedDeliveryOf(message, { ...broker, consumer: 'verdict' })));
+      } catch (thrown) {
+        if (!(thrown instanceof SwitchlabError && thrown.code.endsWith('_MALFORMED'))) throw thrown;
+      }
+      queues.push({ name, maxOffset, messages });
+    }
+    return queues;
+  };
+  return (await Promise.all(topics.map(ofTopic))).flat();
+}
