@@ -102,3 +102,32 @@ Feature: Trouble with disk, clock and network
       And the old master comes back as a slave
       And at most one broker was master in each epoch
       And no acknowledged message is lost
+
+  Rule: A fault of one kind of connection loses no message
+
+    @id:stalled-connections
+    Scenario: a slave rejoins after each kind of its connections has stalled
+      Given a group under one controller, with traffic
+      When a slave has stalled metadata connections for 1000 ms
+      And a slave has stalled registration connections for 1000 ms
+      And the second replica has stalled replication connections
+      Then the second replica leaves the SyncStateSet
+      And the second replica counts as alive
+      When the second replica comes back
+      And every replica is in the SyncStateSet
+      And the second replica has stalled heartbeat connections
+      Then the second replica counts as dead
+      When the second replica comes back
+      Then the second replica counts as alive
+      And no acknowledged message is lost
+
+    @id:half-open-connections
+    Scenario: a slave reconnects while its former connections stay open at the other end
+      Given a group under one controller, with traffic
+      When a slave has half-open metadata connections for 1000 ms
+      And a slave has half-open registration connections for 1000 ms
+      And a slave has half-open heartbeat connections for 1000 ms
+      And a slave has half-open replication connections for 6000 ms
+      Then every replica is in the SyncStateSet
+      And all replicas have the same epochs and the same log
+      And no acknowledged message is lost

@@ -1,7 +1,7 @@
 text: before it appends copied bytes
 role: broker
 reference: true
-frequentIn: [slave]
+reachedBy: [slave]
 java:
   - releases: '>=4.9.0'
     class: org.apache.rocketmq.store.DefaultMessageStore

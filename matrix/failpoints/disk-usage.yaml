@@ -1,6 +1,7 @@
 text: when it checks its disk usage
 role: broker
 reference: false
+reachedBy: []
 java:
   - releases: '>=4.9.0'
     class: org.apache.rocketmq.common.UtilAll

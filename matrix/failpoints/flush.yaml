@@ -1,7 +1,7 @@
 text: before it flushes a log
 role: broker
 reference: false
-frequentIn: [master, slave]
+reachedBy: [master, slave]
 java:
   - releases: '<5.0.0'
     class: org.apache.rocketmq.store.MappedFile

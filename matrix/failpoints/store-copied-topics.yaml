@@ -1,6 +1,7 @@
 text: before it stores copied topics
 role: broker
 reference: true
+reachedBy: [demotion, start]
 java:
   - releases: '>=4.9.0 <=5.3.1'
     class: org.apache.rocketmq.broker.slave.SlaveSynchronize

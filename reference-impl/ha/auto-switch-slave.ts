@@ -143,6 +143,7 @@ export class AutoSwitchSlave {
 
   /** Truncates the log to the prefix shared with the master and sends the first report, which starts the transfer. */
   #agree(session: Session): void {
+    failpoint('compare-epochs');
     const { header, pieces } = session.handshake!;
     session.handshake = null;
     const epochs = decodeEpochs(Buffer.concat(pieces));

@@ -1,11 +1,19 @@
 import { assert } from '../../../reference-impl/base/assert.ts';
 import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
-import { createLink, type Link, type LinkedProxy } from '../network/link.ts';
+import { type ConnectionKind, createLink, type Link, type LinkedProxy } from '../network/link.ts';
 import { createProxy, type Proxy } from '../network/proxy.ts';
 import { openRelay } from '../network/relay.ts';
 import type { TimelineRecorder } from '../run/timeline.ts';
+import type { Role } from '../settings/role.ts';
 import type { PlannedClientLink, PlannedLink } from './plan-links.ts';
 import { probeRequests } from './prepared-process.ts';
+
+/** What a broker uses each port of a server for. A broker's ports are the main, HA, fast and DLedger ports. */
+const brokerConnections: Readonly<Record<Role, readonly ConnectionKind[]>> = {
+  namesrv: ['registration'],
+  controller: ['heartbeats'],
+  broker: ['metadata', 'replication', 'metadata', 'replication'],
+};
 
 /** Creates the proxies and relays of the planned links. They are removed when `resources` is disposed. */
 export async function openLinks(
@@ -37,7 +45,9 @@ export async function openLinks(
         opened.push(proxy);
         // Only the main port can be probed with a request: the HA port does not answer, and not every broker has a fast
         // port.
-        linked.push({ proxy, question: i === 0 ? probeRequests[to.role] : null });
+        const question = i === 0 ? probeRequests[to.role] : null;
+        const kind = 'role' in from && from.role === 'broker' ? brokerConnections[to.role][i] : undefined;
+        linked.push({ proxy, question, kind });
       }
       return createLink({ from: from.name, to: to.name, proxies: linked, unbreakable, note });
     }),

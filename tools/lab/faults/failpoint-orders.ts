@@ -1,5 +1,6 @@
 // <folder>/<point>/          exists if the server has this point
 // <folder>/<point>/<order>   hold, delay or fail: in force while the file exists; it contains the delay in ms
+// <folder>/<point>.active    exists while any order does, so that an inactive point costs a JVM one system call
 // <folder>/<point>.reached   created by the server when it obeys an order
 //
 // Orders are files so that they outlast a restart of the server, and the command that gave them.
@@ -10,7 +11,7 @@ import { until } from '../../base/waiting/until.ts';
 import type { Failpoint } from './failpoint.ts';
 import type { FaultyServer } from './faulty-server.ts';
 
-export const failpointOrders = ['hold', 'delay', 'fail'] as const;
+const failpointOrders = ['hold', 'delay', 'fail'] as const;
 export type FailpointOrder = (typeof failpointOrders)[number];
 
 /** The environment variable that tells a server its folder of failpoint orders. */
@@ -21,6 +22,7 @@ const reachMs = 150_000;
 
 export const orderFile = (folder: string, point: string, order: FailpointOrder): string =>
   path.join(folder, point, order);
+export const activeFile = (folder: string, point: string): string => path.join(folder, `${point}.active`);
 export const reachedFile = (folder: string, point: string): string => path.join(folder, `${point}.reached`);
 
 export function declarePoints(folder: string, points: readonly Failpoint[]): void {
@@ -44,6 +46,7 @@ export function giveOrder(server: FaultyServer, point: Failpoint, order: Failpoi
   if (existsSync(file)) return;
   rmSync(reachedFile(folder, point.name), { force: true });
   writeFileSync(file, String(failpointDelayMs));
+  writeFileSync(activeFile(folder, point.name), '');
 }
 
 /** Throws `Inconclusive`, and withdraws the order, if the server does not reach the point. */
@@ -60,7 +63,10 @@ export async function awaitReached(server: FaultyServer, point: Failpoint, order
 
 export function withdrawOrder({ env }: FaultyServer, point: string, order: FailpointOrder): void {
   const folder = env[failpointsVariable];
-  if (folder !== undefined) rmSync(orderFile(folder, point, order), { force: true });
+  if (folder === undefined) return;
+  const hasOthers = failpointOrders.some((other) => other !== order && existsSync(orderFile(folder, point, other)));
+  if (!hasOthers) rmSync(activeFile(folder, point), { force: true });
+  rmSync(orderFile(folder, point, order), { force: true });
 }
 
 export function withdrawAllOrders(server: FaultyServer): void {

@@ -24,16 +24,24 @@ const location = z.strictObject({
   returns: text.optional(),
 });
 
+const situation = z.enum([
+  'master', // a master under traffic, within a few seconds
+  'slave', // a slave under traffic, within a few seconds
+  'promotion', // a slave as it becomes master
+  'demotion', // a running master with an unreplicated tail, as it becomes a slave
+  'start', // a broker as it restarts after a kill, and rejoins as a slave
+  'slave-joins', // the master as a slave connects, and rejoins the SyncStateSet
+  'election', // a controller during an election
+]);
+
 const failpointFile = z.strictObject({
   /** The phrase that follows "the master is held" in steps. */
   text,
   role: z.enum(roles),
   /** Whether Switchlab's own server has this failpoint too, by calling `failpoint` with the same name. */
   reference: z.boolean(),
-  /**
-   * The broker roles in which traffic reaches the failpoint many times a second. Campaigns inject faults only there.
-   */
-  frequentIn: z.array(z.enum(['master', 'slave'])).default([]),
+  /** The situations in which a server reaches the failpoint. Empty if only a rare periodic task does. */
+  reachedBy: z.array(situation),
   java: z.array(location).min(1),
 });
 

@@ -1,5 +1,6 @@
 import { Inconclusive, SetupError, Unsupported } from '../../base/errors.ts';
 import { didYouMean } from '../../base/text/nearest.ts';
+import type { ConnectionKind } from '../network/link.ts';
 import { fileTriggeredFault, fullDisk, powerLoss, slowDisk, stalledDisk } from './disk-faults.ts';
 import { type FailpointFaultName, failpointFaultNames, failpointFaults } from './failpoint-faults.ts';
 import { failpointDelayMs, withdrawAllOrders } from './failpoint-orders.ts';
@@ -15,6 +16,25 @@ export const jitterMs = { least: 50, most: 350 };
 export const slowFlushMs = 200;
 /** Longer than any timeout between servers. */
 export const clockJumpMs = 60_000;
+
+/** Each kind of connection: its name in steps, and what it carries. */
+const connections: Readonly<Record<ConnectionKind, { readonly name: string; readonly traffic: string }>> = {
+  replication: { name: 'replication', traffic: 'the log between master and slave' },
+  metadata: { name: 'metadata', traffic: 'topics, offsets and timer progress between master and slave' },
+  heartbeats: { name: 'heartbeat', traffic: "a broker's heartbeats and requests to the controllers" },
+  registration: { name: 'registration', traffic: "a broker's requests to the NameServers" },
+};
+
+const connectionFaults = {
+  'stalled-replication': stalled('replication'),
+  'stalled-metadata': stalled('metadata'),
+  'stalled-heartbeats': stalled('heartbeats'),
+  'stalled-registration': stalled('registration'),
+  'half-open-replication': halfOpen('replication'),
+  'half-open-metadata': halfOpen('metadata'),
+  'half-open-heartbeats': halfOpen('heartbeats'),
+  'half-open-registration': halfOpen('registration'),
+};
 
 /** Every fault that a server can have. Steps, upgrade plans, the API, `cluster` and reports all use this table. */
 const table = {
@@ -123,12 +143,15 @@ const table = {
     how: 'no flush of a log completes',
     ...stalledDisk,
   },
+  ...connectionFaults,
 } satisfies Record<string, Fault>;
 
 export type FaultName = keyof typeof table | FailpointFaultName;
 export const faults: Readonly<Record<FaultName, Fault>> = { ...table, ...failpointFaults };
 /** Excludes the faults at failpoints. */
 export const faultNames = Object.keys(table) as FaultName[];
+/** The faults that affect only one kind of a broker's connections. */
+export const connectionFaultNames = Object.keys(connectionFaults) as FaultName[];
 export const allFaultNames: readonly FaultName[] = [...faultNames, ...failpointFaultNames];
 
 /** Whether a step injects a fault for which a Java server must have been started with failpoints. */
@@ -147,6 +170,38 @@ export function faultNamed(name: string): FaultName {
   throw new SetupError(
     `There is no fault "${name}".${didYouMean(name, allFaultNames) || ` Use one of ${faultNames.join(', ')}, or a fault at a failpoint.`}`,
   );
+}
+
+function stalled(kind: ConnectionKind): Fault {
+  const { name, traffic } = connections[kind];
+  return {
+    what: `has stalled ${name} connections`,
+    how: `holds back ${traffic} until the fault ends`,
+    inject: async (server) => await cutLinks(withLinksOf(kind, server), ({ link }) => link.stall(kind)),
+    isOfLinks: true,
+    mend: heal,
+  };
+}
+
+function halfOpen(kind: ConnectionKind): Fault {
+  const { name } = connections[kind];
+  return {
+    what: `has half-open ${name} connections`,
+    how: `its end of each ${name} connection closes; the other end stays open until the fault ends`,
+    inject: async (server) =>
+      await cutLinks(withLinksOf(kind, server), ({ link, isOutgoing }) =>
+        link.halfOpen(kind, isOutgoing ? 'from' : 'to'),
+      ),
+    isOfLinks: true,
+    mend: heal,
+  };
+}
+
+function withLinksOf(kind: ConnectionKind, server: FaultyServer): FaultyServer {
+  const links = server.links.filter(({ link }) => link.carries(kind));
+  if (links.length === 0)
+    throw new Unsupported(`${server.name} has no proxied ${connections[kind].name} connections in this cluster.`);
+  return { ...server, links };
 }
 
 /** Applies `cut` to the server's links. Links that already have a fault are left unchanged. */

@@ -35,7 +35,7 @@ onBothServers('links', (url) => {
     link = createLink({
       from: 'test',
       to: 'echo',
-      proxies: [{ proxy, question }],
+      proxies: [{ proxy, question, kind: 'metadata' }],
       unbreakable: null,
       note: discardEvent,
     });
@@ -85,6 +85,36 @@ onBothServers('links', (url) => {
     await link.heal();
     (await openClient()).socket.destroy();
   });
+
+  test('stall() delays the bytes of one kind of connection, and spares the others', async () => {
+    const client = await openClient();
+    await link.stall('replication');
+    (await openClient()).socket.destroy();
+    await link.heal();
+    await link.stall('metadata');
+    client.socket.write('!');
+    await throughout('nothing arrives', client.received, (text) => text === 'hello', { deadlineMs: 200 });
+    await link.heal();
+    await until('the byte arrives', client.received, (text) => text === 'hello!', { deadlineMs: 2000 });
+    client.socket.destroy();
+  });
+
+  for (const end of ['from', 'to'] as const)
+    test(`halfOpen() closes the "${end}" end, and heal() the other one but no newer connection`, async () => {
+      const client = await openClient();
+      const server = [...accepted].at(-1)!;
+      const [near, far] = end === 'from' ? [client.socket, server] : [server, client.socket];
+      await link.halfOpen('metadata', end);
+      await until('one end closes', () => near.closed, Boolean, { deadlineMs: 2000 });
+      far.write('anyone?');
+      const newer = await openClient();
+      await throughout('the other end is open', () => !far.closed, Boolean, { deadlineMs: 200 });
+      await link.heal();
+      await until('the other end closes', () => far.closed, Boolean, { deadlineMs: 2000 });
+      newer.socket.write('!');
+      await until('the newer one works', newer.received, (text) => text === 'hello!', { deadlineMs: 2000 });
+      newer.socket.destroy();
+    });
 
   test('blackhole() drops data and close events, and heal() closes the affected connections', async () => {
     const client = await openClient();

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { test } from 'node:test';
 import { seededRandom } from '../../../reference-impl/base/random.ts';
-import { faultNames, faults } from '../../lab/faults/faults.ts';
+import { connectionFaultNames, faultNames, faults } from '../../lab/faults/faults.ts';
 import { generateSchedule } from './generate.ts';
 import type { Schedule } from './schedule.ts';
 import { isUpgrade } from './upgrade.ts';
@@ -89,7 +89,7 @@ test('in a long campaign every fault occurs, and rare faults do not crowd out ki
   }
   const late = faultsIn(history.slice(-200).map(({ schedule }) => schedule));
   const [killed, ...others] = faultNames
-    .filter((name) => name !== 'stalled-disk')
+    .filter((name) => name !== 'stalled-disk' && !connectionFaultNames.includes(name))
     .map((name) => late.filter(({ fault }) => fault === name).length);
   assert.ok(killed! > Math.max(...others) / 2, JSON.stringify([killed, others]));
   assert.ok(Math.min(...others) > 0);

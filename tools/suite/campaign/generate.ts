@@ -1,7 +1,7 @@
 import type { Random } from '../../../reference-impl/base/random.ts';
 import { campaignPendingSteps } from '../../lab/actions/clients/pending-messages.ts';
 import { failpoints } from '../../lab/faults/failpoint.ts';
-import { type FaultName, faultNamed, faultNames, faults } from '../../lab/faults/faults.ts';
+import { connectionFaultNames, type FaultName, faultNamed, faultNames, faults } from '../../lab/faults/faults.ts';
 import { type Action, allFaultedServers, faultOf, killedControllers, type Operation } from './action.ts';
 import { faultTemplates, instantiateTemplate } from './fault-templates.ts';
 import type { Schedule } from './schedule.ts';
@@ -182,9 +182,14 @@ function keepsPending(
 
 function possibleOn(isOwn: boolean): Possible {
   // Stalled disks are excluded for Switchlab's own server, so that existing seeds keep generating the same schedules.
-  const all = faultNames.filter((name) => (isOwn ? name !== 'stalled-disk' : faults[name].isOwn !== true));
+  const all = faultNames
+    .filter((name) => !connectionFaultNames.includes(name))
+    .filter((name) => (isOwn ? name !== 'stalled-disk' : faults[name].isOwn !== true));
   const pointsIn = (role: Role) =>
-    failpoints.filter(({ frequentIn }) => !isOwn && frequentIn.some((one) => one === role));
+    failpoints.filter(
+      ({ name, reachedBy }) =>
+        !isOwn && ['append-copied', 'flush'].includes(name) && reachedBy.some((one) => one === role),
+    );
   return {
     faults: all,
     atFailpoints: (role) =>
