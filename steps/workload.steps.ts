@@ -1,13 +1,75 @@
-import { Given, Then } from '@cucumber/cucumber';
+import { Given, Then, When } from '@cucumber/cucumber';
+import { makeWorkloadIdle } from '../tools/lab/actions/clients/idle-workload.ts';
+import { type Crossing, holdAt, type Situation, situations } from '../tools/lab/actions/faults/hold-points.ts';
+import { RecoveryCheck, recoveryCheckStep } from '../tools/lab/actions/faults/recovery-check.ts';
+import {
+  damageText,
+  type StoreDamage,
+  StoreDamages,
+  type StorePart,
+} from '../tools/lab/actions/faults/store-damage.ts';
+import { startOnUpgradedStores } from '../tools/lab/actions/upgraded-stores.ts';
+import { awaitGroupOnline } from '../tools/lab/assertions/roles/group.ts';
+import type { Failpoint } from '../tools/lab/faults/failpoint.ts';
+import { readTopology } from '../tools/lab/settings/topology.ts';
+import { serversOf } from '../tools/lab/trial/who.ts';
 import { WorkloadCheck } from '../tools/lab/assertions/messages/workload-check.ts';
 import { parseLeftOut } from '../tools/lab/workload/kinds.ts';
 import { after } from './support/after.ts';
+import { faultOf, faultOn, traits } from './support/traits.ts';
 import type { SwitchlabWorld } from './support/world.ts';
 
 const afterWorkload = after('the production workload runs');
 
 Given('the production workload runs{without}', async function (this: SwitchlabWorld, without: string | null) {
   await this.trial.with(WorkloadCheck).start(without === null ? [] : parseLeftOut(without));
+});
+
+Given(
+  '{group}, with stores of the old release',
+  traits((topology: readonly string[]) => ({ topology })),
+  async function (this: SwitchlabWorld, parts: readonly string[]) {
+    const { group, replicas } = readTopology(...parts).brokers[0]!;
+    this.heldBack = Array.from({ length: replicas }, (_, i) => `${group}-${i}`);
+    await this.startTrial(parts);
+    await startOnUpgradedStores(this.trial);
+    await awaitGroupOnline(this.trial);
+  },
+);
+
+When('the workload is idle', afterWorkload, async function (this: SwitchlabWorld) {
+  await makeWorkloadIdle(this.trial);
+});
+
+When('the workload sends a burst', afterWorkload, async function (this: SwitchlabWorld) {
+  const { workload } = this.trial.with(WorkloadCheck);
+  workload.resume();
+  await workload.burst();
+});
+
+When("a snapshot is taken of each replica's {storePart}", async function (this: SwitchlabWorld, part: StorePart) {
+  await this.trial.with(StoreDamages).snapshot(part);
+});
+
+When(
+  '{who} restarts with {damage}',
+  traits((who: string, damages: readonly StoreDamage[]) => faultOf(damageText(damages), who)),
+  async function (this: SwitchlabWorld, who: string, damages: readonly StoreDamage[]) {
+    for (const server of await serversOf(this.trial, who))
+      await this.trial.with(StoreDamages).restartWith(server, damages);
+  },
+);
+
+When(
+  '{situation} is held {point}, {crossing}',
+  traits((situation: Situation, { name }: Failpoint) => faultOn(situations[situation].held, `held@${name}`)),
+  async function (this: SwitchlabWorld, situation: Situation, point: Failpoint, crossing: Crossing) {
+    await holdAt(this.trial, situation, point, crossing);
+  },
+);
+
+Then(recoveryCheckStep, afterWorkload, async function (this: SwitchlabWorld) {
+  await this.trial.with(RecoveryCheck).run();
 });
 
 Then('the workload loses no message that the settings protect', afterWorkload, async function (this: SwitchlabWorld) {

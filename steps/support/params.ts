@@ -6,6 +6,9 @@ import { partitionShapes } from '../../tools/lab/actions/faults/partition.ts';
 import { pendingGivenSteps, pendingThenSteps } from '../../tools/lab/actions/clients/pending-messages.ts';
 import { registrationMoments } from '../../tools/lab/actions/faults/registration.ts';
 import { recoveryVariants } from '../../tools/lab/actions/faults/recovery.ts';
+import { crossings, situations } from '../../tools/lab/actions/faults/hold-points.ts';
+import { damageText, storeDamages, storeParts } from '../../tools/lab/actions/faults/store-damage.ts';
+import { failpoints } from '../../tools/lab/faults/failpoint.ts';
 import { serverStates } from '../../tools/lab/assertions/states.ts';
 import { failpointFaultNames } from '../../tools/lab/faults/failpoint-faults.ts';
 import { type FaultName, faultNames, faults } from '../../tools/lab/faults/faults.ts';
@@ -63,6 +66,15 @@ const stateTexts = Object.values(serverStates).flatMap((rows) => Object.keys(row
 const stateWords = asWritten(stateTexts);
 defineWords('state', ofAnyNumber(stateWords), stateTexts);
 defineWords('way', recoveryVariants);
+defineWords('storePart', asWritten(storeParts));
+const inAnyOrder = storeDamages.flatMap((damages) => [damages, damages.toReversed()]);
+defineWords('damage', Object.fromEntries(inAnyOrder.map((damages) => [damageText(damages), damages])), [
+  'its log missing',
+  'its queues older and its checkpoint older',
+]);
+defineWords('situation', Object.fromEntries(Object.entries(situations).map(([name, { text }]) => [text, name])));
+defineWords('point', Object.fromEntries(failpoints.map((point) => [point.text, point])), [failpoints[0]!.text]);
+defineWords('crossing', Object.fromEntries(Object.entries(crossings).map(([name, text]) => [text, name])));
 defineWords('moment', asWritten(registrationMoments));
 defineWords('event', asWritten(awaitableEvents));
 defineWords('shape', asWritten(Object.keys(partitionShapes)));

@@ -2,18 +2,23 @@ import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { runCampaign } from '../suite/campaign/campaign.ts';
 import { failoverCostSummary } from '../suite/campaign/cost.ts';
+import { enumerateCases } from '../suite/campaign/enumerations.ts';
+import type { Shard } from '../suite/report/types.ts';
+import { prepareRules } from '../lab/cluster/prepare-rules.ts';
+import { prepareTargets } from '../lab/cluster/prepare-targets.ts';
+import { selectFixes } from '../lab/targets/fixes.ts';
 import { campaignName } from '../suite/campaign/journal.ts';
 import { campaignExitCode, renderCampaignSummary } from '../suite/campaign/outcome.ts';
 import { compareVariants, measureVariants, variantsOf } from '../suite/campaign/variants.ts';
 import { screenOf } from '../suite/conformance/screen.ts';
-import { interruptedCode, interruptSignal, withTimeLimit } from '../lab/machine/interrupts.ts';
+import { interruptedCode, interruptSignal, untilAborted, withTimeLimit } from '../lab/machine/interrupts.ts';
 import { watchedScratch } from '../lab/machine/watcher.ts';
 import { SetupError } from '../base/errors.ts';
 import { switchlabCommand, shellQuoted } from '../base/text/own-command.ts';
 import { resolveTargets } from '../lab/targets/resolve-targets.ts';
 import { whyNoRollingUpgrade } from '../lab/targets/support.ts';
 import { absoluteTargets, parseOneTarget, parseTargets } from '../lab/targets/targets.ts';
-import { parseDurationSeconds, positiveInteger } from './arguments.ts';
+import { parseDurationSeconds, parseShard, positiveInteger } from './arguments.ts';
 import { createProgram, printError } from './program.ts';
 import { holdCampaign } from '../lab/machine/held-folder.ts';
 import { runFolderOf } from '../suite/conformance/finish.ts';
@@ -30,19 +35,23 @@ interface Options {
   readonly parallel?: number;
   readonly profile?: string;
   readonly name?: string;
+  readonly fixes?: string | true;
+  readonly shard?: Shard;
 }
 
 const interrupted = interruptSignal();
 
 const program = createProgram('campaign')
   .description(
-    'Looks for data loss that no scenario covers: injects random faults, clears them, and checks the result.',
+    'Looks for data loss that no scenario covers: injects one fault after another, and checks the cluster after each.',
   )
   .option('--target <list>', 'what to test, as in conformance', 'reference')
   .option(
     '--from <target>',
     'an earlier release: every schedule starts on it, and upgrades the cluster while faults are injected',
   )
+  .option('--fixes [ids]', 'apply the fixes of known issues, as in conformance (default: all that apply)')
+  .option('--shard <i/n>', 'search only this part of the faults, such as 2/4', parseShard)
   .option('--for <time>', 'how long to run, such as 90s, 10m or 2h', parseDurationSeconds, parseDurationSeconds('10m'))
   .option('--seed <number>', 'random seed for the schedules', positiveInteger, 1)
   .option(
@@ -53,7 +62,11 @@ const program = createProgram('campaign')
     '--against <folder>',
     'a second set of configuration files: run every schedule with both, and compare the results',
   )
-  .option('--parallel <workers>', 'schedules to run in parallel (default: as in conformance)', positiveInteger)
+  .option(
+    '--parallel <workers>',
+    'clusters to run in parallel (default: one per core on Apache RocketMQ)',
+    positiveInteger,
+  )
   .option('--profile <name>', 'timings: compressed, tuned or documented (default: by target; documented with --conf)')
   .option(
     '--name <campaign>',
@@ -65,11 +78,13 @@ const program = createProgram('campaign')
   );
 
 async function campaign(options: Options): Promise<number> {
-  const { seed, conf, against, parallel = null } = options;
+  const { seed, conf, against, parallel = null, shard = null } = options;
   if (against !== undefined && conf === undefined)
     throw new SetupError('--against needs --conf: it compares two folders.');
   const variants = variantsOf([conf, against].filter((typed) => typed !== undefined));
   const target = await resolveTargets(options.target);
+  const targets = parseTargets(target);
+  const fixes = options.fixes === undefined ? {} : { fixes: selectFixes(options.fixes, targets.all) };
   const origin = options.from === undefined ? {} : { from: await settleOrigin(options.from, target) };
   // With the user's configuration, use production timeouts, so that the measured downtime is realistic.
   const profile = options.profile ?? (conf === undefined ? null : 'documented');
@@ -77,12 +92,17 @@ async function campaign(options: Options): Promise<number> {
   await using _held = await holdCampaign(runFolderOf(name));
   await using _scratch = await watchedScratch();
   const screen = screenOf(process.stdout);
-  const stage = { target, profile, parallel, seed, screen };
+  await untilAborted(prepareRules(targets.all, { ...fixes, labDefect: null }), interrupted);
+  await untilAborted(prepareTargets(targets.all), interrupted);
+  const stage = { target, profile, parallel, seed, screen, ...fixes };
   const speeds =
     variants.length < 2 ? new Map() : await measureVariants(variants, { ...stage, campaign: name, stop: interrupted });
   const stop = withTimeLimit(interrupted, options.for * 1000);
   const given = variants.length === 0 ? [origin] : variants.map((variant) => Object.assign({}, variant.given, origin));
-  const journal = await runCampaign({ ...stage, name, given, stop });
+  // The enumerated cases need the lab's own settings, and contain no upgrade.
+  const cases = conf === undefined && options.from === undefined ? enumerateCases(targets.new, shard) : [];
+  const space = { cases, given, shard, endMs: Date.now() + options.for * 1000 };
+  const journal = await runCampaign({ ...stage, name, space, stop });
   screen.end();
   const { entries, folder } = journal;
   const cost =
@@ -90,7 +110,7 @@ async function campaign(options: Options): Promise<number> {
       ? failoverCostSummary(entries.flatMap(({ masters }) => masters))
       : compareVariants(variants, entries, speeds);
   const again = switchlabCommand('campaign', commandLine({ ...options, ...origin, target, name }));
-  const outcome = `${renderCampaignSummary(journal)}\n\n${cost}\n\nTo resume:\n  ${again}`;
+  const outcome = `${renderCampaignSummary(journal, cases)}${cases.length === 0 ? `\n\n${cost}` : ''}\n\nTo resume:\n  ${again}`;
   writeFileSync(path.join(folder, 'outcome.txt'), `${outcome}\n`);
   console.log(`\n${outcome}`);
   return campaignExitCode(journal);
@@ -106,9 +126,11 @@ async function settleOrigin(typed: string, target: string): Promise<string> {
   return settled;
 }
 
-function commandLine(options: Options): string {
-  const asked = { ...options, for: `${options.for}s` };
-  const words = Object.entries(asked).flatMap(([name, value]) => [`--${name}`, String(value)]);
+function commandLine({ shard, ...options }: Options): string {
+  const asked = { ...options, for: `${options.for}s`, ...(shard && { shard: `${shard.index}/${shard.of}` }) };
+  const words = Object.entries(asked).flatMap(([name, value]) =>
+    value === true ? `--${name}` : [`--${name}`, String(value)],
+  );
   return [...words, ...outputArguments()].map(shellQuoted).join(' ');
 }
 

@@ -30,8 +30,10 @@ export class FaultList {
   }
 
   /** Marks a server's active faults as cleared, and returns their names, the latest first. */
-  takeFaultsOf(server: PlannedServer): FaultName[] {
-    const open = this.#faults.filter((fault) => fault.server === server && !fault.isCleared).reverse();
+  takeFaultsOf(server: PlannedServer, only?: FaultName): FaultName[] {
+    const open = this.#faults
+      .filter((fault) => fault.server === server && !fault.isCleared && fault.name === (only ?? fault.name))
+      .reverse();
     for (const fault of open) fault.isCleared = true;
     return open.map(({ name }) => name);
   }

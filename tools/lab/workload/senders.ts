@@ -99,11 +99,13 @@ export class Senders implements AsyncDisposable {
   }
 
   async #request(kind: MessageKind, queue: MessageQueue, keys: readonly string[]): Promise<Sent> {
-    if (kind === 'batch')
+    // A batch has only one born timestamp.
+ const bornMs = Date.now();
+if (kind === 'batch')
       return {
         outcome: await this.#producer.sendBatch(
           queue,
-          keys.map((key) => contentsOf(key)),
+          keys.map((key) => contentsOf(key, undefined, bornMs)),
         ),
       };
     if (kind === 'transactional') return await this.#transact(queue, keys[0]!);

@@ -1,3 +1,7 @@
+import { type Crossing, crossings, type Situation, situations } from '../../lab/actions/faults/hold-points.ts';
+import { recoveryCheckStep } from '../../lab/actions/faults/recovery-check.ts';
+import { damageText, type StoreDamage } from '../../lab/actions/faults/store-damage.ts';
+import { failpoints } from '../../lab/faults/failpoint.ts';
 import { type FaultName, faults } from '../../lab/faults/faults.ts';
 import { pluralVerb } from '../../lab/trial/plural.ts';
 
@@ -14,7 +18,11 @@ export interface FaultOperation {
 export type Operation =
   | FaultOperation
   | { readonly kind: 'restart' | 'upgrade' | 'recovery'; readonly who: string }
-  /** An operator's command, by the text of its step. */
+  | { readonly kind: 'damage'; readonly who: string; readonly damages: readonly StoreDamage[] }
+  | { readonly kind: 'hold'; readonly situation: Situation; readonly point: string; readonly crossing: Crossing }
+  /** Clears the faults, and checks the group. `ends` is the id of the enumerated case that this check completes. */
+  | { readonly kind: 'check'; readonly ends?: string }
+  /** An operator's command, or another action without parameters, by the text of its step. */
   | { readonly kind: 'command'; readonly command: string };
 
 export type Action = Operation & {
@@ -30,9 +38,32 @@ export function faultOf(who: readonly string[], fault: FaultName, durationMs: nu
   return { kind: 'fault', who, fault, durationMs };
 }
 
-/** The `When` step that carries out an operation. */
+export const plannedSwitch = 'an operator elects a slave';
+
+/** Whether an operation counts as a fault in a campaign's rate. */
+export function isFault(operation: Operation): boolean {
+  return operation.kind === 'command'
+    ? operation.command === plannedSwitch
+    : operation.kind !== 'check' && operation.kind !== 'recovery';
+}
+
+/** Splits actions after each check that completes a case. */
+export function byCase(actions: readonly Action[]): Action[][] {
+  const ends = actions.flatMap((action, i) =>
+    (action.kind === 'check' && action.ends !== undefined) || i === actions.length - 1 ? i + 1 : [],
+  );
+  return ends.map((end, i) => actions.slice(ends[i - 1] ?? 0, end));
+}
+
+/** The step that carries out an operation. */
 export function stepText(operation: Operation): string {
   if (operation.kind === 'command') return operation.command;
+  if (operation.kind === 'check') return recoveryCheckStep;
+  if (operation.kind === 'damage') return `${operation.who} restarts with ${damageText(operation.damages)}`;
+  if (operation.kind === 'hold') {
+    const { situation, point, crossing } = operation;
+    return `${situations[situation].text} is held ${failpoints.find(({ name }) => name === point)!.text}, ${crossings[crossing]}`;
+  }
   if (operation.kind === 'fault') {
     const { who, fault, durationMs } = operation;
     const { what } = faults[fault];

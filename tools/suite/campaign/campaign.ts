@@ -1,85 +1,97 @@
-import { seededRandom } from '../../../reference-impl/base/random.ts';
 import { runFolderOf } from '../conformance/finish.ts';
 import { parallelismOf } from '../conformance/run.ts';
 import type { Screen } from '../conformance/screen.ts';
 import { parseTargets } from '../../lab/targets/targets.ts';
 import { counted } from '../../base/text/units.ts';
 import { writeBugReportDraft } from './draft.ts';
-import { generateSchedule, type FixedScheduleParts } from './generate.ts';
 import { examineFinding } from './examine.ts';
 import { CampaignJournal } from './journal.ts';
 import { keepEvidence, type ScheduleRun, runSchedules, type CampaignSetup } from './run-schedules.ts';
+import { ScheduleSource, type SearchSpace } from './schedule-source.ts';
 import type { Schedule } from './schedule.ts';
 import { interleaveRoundsAndFindings } from './turns.ts';
-import { weighBy } from './weights.ts';
 
-/**
- * Schedules per round for each parallel slot: enough to keep the slots busy, and few enough to report findings
- * promptly.
- */
-const schedulesEach = 4;
-/** Spaces out the seeds, so that campaigns with different seeds share no schedule. */
-const apart = 1_000_003;
+/** The number of schedules whose evidence is kept for each cause. One symptom can have several bugs behind it. */
+const evidenceEach = 5;
 
 interface CampaignOptions extends CampaignSetup {
   /** The campaign's folder in `test-results`. */
   readonly name: string;
-  /** The fixed parts of schedules. Every generated schedule is run once with each. */
-  readonly given: readonly FixedScheduleParts[];
+  readonly space: SearchSpace;
   readonly stop: AbortSignal;
   readonly screen: Screen;
 }
 
-export async function runCampaign({ name, given, stop, screen, ...stage }: CampaignOptions): Promise<CampaignJournal> {
+/** Each worker runs one cluster after another. The first also examines the findings. */
+export async function runCampaign({
+  name,
+  space,
+  stop: asked,
+  screen,
+  ...stage
+}: CampaignOptions): Promise<CampaignJournal> {
   const journal = new CampaignJournal(runFolderOf(name));
   const targets = parseTargets(stage.target);
-  const places = parallelismOf(stage, targets).parallel;
+  const source = new ScheduleSource(space, journal.entries, stage.seed, targets.new.isReference);
+  const broken = new AbortController();
+  const stop = AbortSignal.any([asked, broken.signal]);
+  const running: string[] = [];
   const run = async (schedules: readonly Schedule[], what: string) => {
     if (stop.aborted) return [];
-    const { entries, findings } = journal;
-    const now = `${counted(entries.length, 'schedule')} run, ${findings.length} found; ${what}`;
-    const quiet: Screen = {
-      say: () => undefined,
-      status: (text, running) => screen.status(`${now}: ${text}`, running),
-      end: () => screen.end(),
-    };
-    return journal.labelled(await runSchedules(schedules, { ...stage, campaign: name, stop, screen: quiet }));
+    const status = () =>
+      screen.status(`${counted(journal.entries.length, 'schedule')} run, ${journal.findings.length} found`, running);
+    const quiet: Screen = { say: () => undefined, status, end: () => undefined };
+    running.push(what);
+    const runs = await runSchedules(schedules, { ...stage, parallel: 1, campaign: name, stop, screen: quiet });
+    running.splice(running.indexOf(what), 1);
+    return journal.labelled(runs);
   };
   const noteNew = (runs: readonly ScheduleRun[]) => {
     const found = journal.noteNew(runs);
     for (const { cause } of found) screen.say(`Found: ${cause!.text}`);
     return found;
   };
-  const inARound = schedulesEach * places;
+  const isRare = ({ cause, scenario: { verdict } }: ScheduleRun) =>
+    verdict !== 'pass' &&
+    journal.entries.filter((one) => one.verdict === verdict && one.cause?.text === cause?.text).length < evidenceEach;
   const runRound = async () => {
-    const random = seededRandom(stage.seed * apart + journal.entries.length);
-    const weigh = weighBy(journal.entries);
-    const generated = Array.from({ length: inARound / given.length }, () =>
-      generateSchedule(random, weigh, given[0], targets.new.isReference),
-    );
-    // Longest first, because the schedule that starts last ends up running alone.
-    generated.sort((a, b) => b.actions.length - a.actions.length);
-    const runs = await run(
-      generated.flatMap((schedule) => given.map((own) => ({ ...schedule, ...own }))),
-      'new schedules',
-    );
-    keepEvidence(runs, noteNew(runs));
+    using taken = source.take();
+    const runs = await run(taken.schedules, taken.text);
+    const kept = [...noteNew(runs), ...runs.filter(isRare)];
+    keepEvidence(runs, kept);
     // Record the runs after their findings, so that a campaign killed in between reruns these schedules.
-    journal.add(runs);
+    journal.add(runs, kept);
   };
-  await interleaveRoundsAndFindings({
-    journal,
-    stop,
-    inARound,
-    runRound,
-    async examine(finding, until, afterRuns) {
-      const again = async (schedules: readonly Schedule[]) => {
-        const runs = await run(schedules, `again “${finding.cause}”`);
-        await afterRuns(runs.length);
-        return runs;
-      };
-      await examineFinding(finding, { journal, stop: until, places, run: again, noteNew, write: writeBugReportDraft });
-    },
-  });
+  const search = async () => {
+    while (!stop.aborted) await runRound();
+  };
+  const searchAndExamine = () =>
+    interleaveRoundsAndFindings({
+      journal,
+      stop,
+      inARound: space.given.length,
+      runRound,
+      async examine(finding, until, afterRuns) {
+        const again = async (schedules: readonly Schedule[]) => {
+          const runs = await run(schedules, `again “${finding.cause}”`);
+          await afterRuns(runs.length);
+          return runs;
+        };
+        await examineFinding(finding, {
+          journal,
+          stop: until,
+          places: 1,
+          run: again,
+          noteNew,
+          write: writeBugReportDraft,
+        });
+      },
+    });
+  const workers = Array.from({ length: parallelismOf(stage, targets).computing }, (_, i) =>
+    i === 0 ? searchAndExamine() : search(),
+  );
+  // After an error, the other workers stop their clusters before it is thrown.
+  await Promise.all(workers.map((worker) => worker.catch((thrown: unknown) => broken.abort(thrown))));
+  broken.signal.throwIfAborted();
   return journal;
 }

@@ -1,10 +1,13 @@
 import type { FailureDetails, FailureFields } from '../../base/failure.ts';
-import { violationsIn } from '../../lab/check/checks.ts';
+import { isArtificial } from '../../lab/actions/faults/store-damage.ts';
+import { isLoss, violationsIn } from '../../lab/check/checks.ts';
 import { decisiveViolation } from '../report/text/reason.ts';
 import { detailsOf, violationParts } from '../report/failure-details.ts';
 import { capitalized, withFullStop } from '../report/text/plain-failure.ts';
 import { withoutData } from '../report/text/readable-json.ts';
 import type { ScenarioResult } from '../report/types.ts';
+import { progressOf } from './progress.ts';
+import type { Schedule } from './schedule.ts';
 
 /** What identifies a failure, without any wording that a later version may change. */
 export interface CauseKey {
@@ -20,10 +23,21 @@ export interface FailureCause {
   readonly text: string;
   /** Whether this is a known issue of the release, which is counted but needs no bug report. */
   readonly isKnown: boolean;
+  /** It followed damage that no ordinary event causes. It is then counted like a known issue. */
+  readonly isArtificial?: true;
   /** The violated check, if the failure is a violation. */
   readonly check?: string;
   /** Absent for known issues, and in folders of earlier versions. */
   readonly key?: CauseKey;
+}
+
+/** The cause of a schedule's failure, which is not held against the target once a store has had artificial damage. */
+export function causeOfRun(schedule: Schedule, scenario: ScenarioResult): FailureCause | null {
+  const cause = causeOf(scenario);
+  const isExcluded = progressOf(schedule, scenario).actions.some(
+    (action) => action.kind === 'damage' && isArtificial(action.damages),
+  );
+  return cause !== null && isExcluded ? { text: cause.text, isKnown: true, isArtificial: true } : cause;
 }
 
 export function causeOf(scenario: ScenarioResult): FailureCause | null {
@@ -35,7 +49,8 @@ export function causeOf(scenario: ScenarioResult): FailureCause | null {
   if (violation !== undefined) {
     const { check } = violation;
     const { id } = violationsIn(failure).find((one) => one.check === check) ?? {};
-    const text = `${check}: ${fingerprint(violationParts(violation).summary)}`;
+    // Findings are compared by text, and the losses of one check differ only in their id.
+    const text = `${check}: ${fingerprint(violationParts(violation).summary)}${id !== undefined && isLoss({ check }) ? ` (${id})` : ''}`;
     return { text, isKnown: false, check, key: { kind: 'violation', check, ...(id === undefined ? {} : { id }) } };
   }
   const { kind, id, fields: { missing, ...fields } = {} } = failure;

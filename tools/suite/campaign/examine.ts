@@ -3,7 +3,7 @@ import type { writeBugReportDraft } from './draft.ts';
 import type { CampaignFinding, CampaignJournal } from './journal.ts';
 import { keepEvidence, type ScheduleRun } from './run-schedules.ts';
 import type { Schedule } from './schedule.ts';
-import { shrink } from './shrink.ts';
+import { shrink, tailsOf } from './shrink.ts';
 
 /** A smaller schedule replaces a larger one only if it reproduces the violation in most of this many runs. */
 const runsEach = 5;
@@ -78,14 +78,25 @@ export async function examineFinding(finding: CampaignFinding, examination: Exam
     journal.note({ ...same, schedule, shown: shown.length, plays, ...state });
   };
   const isSteady = ({ shown }: Seen) => shown.length >= enough;
-  const start = journal.untried(finding) ?? finding.schedule;
+  /** Most failures of a long schedule need only its last cases, which are much quicker to rerun. */
+  const shortestTail = async (schedule: Schedule) => {
+    for (const tail of tailsOf(schedule)) {
+      const runs = stop.aborted ? [] : await run([tail]);
+      keepEvidence(runs, noteNew(runs));
+      if (runs[0]?.cause?.text === finding.cause) return tail;
+    }
+    return schedule;
+  };
+  const whole = journal.untried(finding) ?? finding.schedule;
+  const start = finding.shown < enough ? await shortestTail(whole) : whole;
+  if (stop.aborted) return;
   // Skip the rerun if the finding had already reproduced before the campaign was stopped.
   if (finding.shown < enough) {
     const again = await runBatch([start], enough);
     if (stop.aborted) return keepEvidence(again.runs, again.others);
     const [seen] = again.seen as [Seen];
     if (!isSteady(seen)) {
-      const unsteady = [...(finding.unsteady ?? []), start];
+      const unsteady = [...(finding.unsteady ?? []), whole];
       if (finding.plays === 0 || seen.shown.length > finding.shown) return await note(again, seen, unsteady);
       keepEvidence(again.runs, again.others);
       return journal.note({ ...finding, unsteady });

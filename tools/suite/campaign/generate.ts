@@ -2,7 +2,7 @@ import type { Random } from '../../../reference-impl/base/random.ts';
 import { campaignPendingSteps } from '../../lab/actions/clients/pending-messages.ts';
 import { failpoints } from '../../lab/faults/failpoint.ts';
 import { connectionFaultNames, type FaultName, faultNamed, faultNames, faults } from '../../lab/faults/faults.ts';
-import { type Action, allFaultedServers, faultOf, killedControllers, type Operation } from './action.ts';
+import { type Action, allFaultedServers, faultOf, killedControllers, type Operation, plannedSwitch } from './action.ts';
 import { faultTemplates, instantiateTemplate } from './fault-templates.ts';
 import type { Schedule } from './schedule.ts';
 import { durationsMs, operationTrait, settingTrait, type Trait, trait } from './traits.ts';
@@ -55,7 +55,7 @@ const messageCounts = ['50', '200', '800'];
 const quickOrders = [
   'topics are created and get a message each',
   'topics and consumer groups are created',
-  'an operator elects a slave',
+  plannedSwitch,
 ];
 /** The offset reset waits for slaves to copy offsets. Apache RocketMQ's slaves take 10 s for that, or never do. */
 const orders = [...quickOrders, 'an operator sets a consumer group back'];
@@ -186,10 +186,7 @@ function possibleOn(isOwn: boolean): Possible {
     .filter((name) => !connectionFaultNames.includes(name))
     .filter((name) => (isOwn ? name !== 'stalled-disk' : faults[name].isOwn !== true));
   const pointsIn = (role: Role) =>
-    failpoints.filter(
-      ({ name, reachedBy }) =>
-        !isOwn && ['append-copied', 'flush'].includes(name) && reachedBy.some((one) => one === role),
-    );
+    failpoints.filter(({ reachedBy }) => !isOwn && reachedBy.some((one) => one === role));
   return {
     faults: all,
     atFailpoints: (role) =>
@@ -235,7 +232,9 @@ function generateAction(state: State, pick: Pick, random: Random, possible: Poss
   const isTogether = others.length > 0 && random.int(oneOf.together) === 0;
   const servers = isTogether ? [who, pick(others, trait('server'))] : [who];
   const fault = pick(
-    isTogether ? possible.lossesTogether : [...possible.faults, ...possible.atFailpoints(whom[who]!), ...usualFaults],
+    isTogether
+      ? possible.lossesTogether
+      : [...possible.faults, ...someOf(possible.atFailpoints(whom[who]!), random), ...usualFaults],
     trait('fault'),
   );
   const isLost = losing.includes(fault) || faults[fault].endsProcess === true;
@@ -296,6 +295,11 @@ function reachable(leader: string, left: Servers): Readonly<Record<string, Role>
     ...(left.controllers > 0 ? { 'the leading controller': 'controller' } : {}),
     ...(left.controllers > 1 ? { 'a following controller': 'controller' } : {}),
   };
+}
+
+/** A few of the many faults at failpoints, which would crowd out all others. */
+function someOf(all: readonly FaultName[], random: Random): FaultName[] {
+  return all.filter(() => random.int(all.length) < 4);
 }
 
 function choose<T>(random: Random, choices: readonly T[], weigh: (choice: T) => number): T {

@@ -5,6 +5,7 @@ import { severityRank } from '../report/text/reason.ts';
 import type { FailureCause, CauseKey } from './cause.ts';
 import { type FailoverCost, failoverCostsIn } from './cost.ts';
 import { inCurrentWording } from './former-causes.ts';
+import { progressOf, type TimedProgress } from './progress.ts';
 import type { ScheduleRun } from './run-schedules.ts';
 import type { Schedule } from './schedule.ts';
 import { oldAction, oldFindingCheck } from '../report/old-formats.ts';
@@ -14,11 +15,14 @@ import { type Action, stepText } from './action.ts';
 const unsteadyMost = 5;
 
 /** One line of `played.ndjson`: the result of a schedule. */
-export interface JournalEntry {
+export interface JournalEntry extends Partial<TimedProgress> {
   readonly schedule: Schedule;
   readonly verdict: string;
   readonly cause: FailureCause | null;
   readonly masters: readonly FailoverCost[];
+  readonly knownIssues?: readonly string[];
+  /** The folder of a failed schedule whose evidence was kept, relative to the campaign's. */
+  readonly evidence?: string;
 }
 
 /** A violation that no known issue explains. */
@@ -66,9 +70,28 @@ export class CampaignJournal {
     this.findings = existsSync(this.#findingsFile) ? findingsIn(this.#findingsFile) : [];
   }
 
-  add(runs: readonly ScheduleRun[]): void {
-    for (const { schedule, scenario, cause } of runs) {
-      const entry = { schedule, verdict: scenario.verdict, cause, masters: failoverCostsIn(scenario.observations) };
+  /** @param kept the runs whose evidence remains */
+  add(runs: readonly ScheduleRun[], kept: readonly ScheduleRun[] = []): void {
+    for (const run of runs) {
+      const {
+        schedule,
+        scenario,
+        cause,
+        report: { startedMs, durationMs },
+      } = run;
+      const { verdict, observations, knownIssues } = scenario;
+      const { actions, ...progress } = progressOf(schedule, scenario);
+      const entry = {
+        schedule: { ...schedule, actions },
+        verdict,
+        cause,
+        masters: failoverCostsIn(observations),
+        ...progress,
+        startedMs,
+        endedMs: startedMs + durationMs,
+        ...(knownIssues && { knownIssues }),
+        ...(kept.includes(run) && { evidence: this.#evidenceOf(run) }),
+      };
       this.entries.push(entry);
       appendFileSync(this.#entriesFile, `${JSON.stringify(entry, toStored)}\n`);
     }
@@ -107,16 +130,17 @@ export class CampaignJournal {
   /** Records each violation that is neither a known issue nor already recorded. Returns the shortest run for each. */
   noteNew(runs: readonly ScheduleRun[]): readonly ScheduleRun[] {
     const shortestFirst = runs.toSorted((a, b) => a.schedule.actions.length - b.schedule.actions.length);
-    return shortestFirst.filter(({ cause, schedule, scenario, runFolder }) => {
+    return shortestFirst.filter((run) => {
+      const { cause, schedule, scenario } = run;
       if (cause === null || cause.isKnown || this.findings.some((finding) => finding.cause === cause.text))
         return false;
-      const evidence = path.relative(this.folder, path.join(runFolder, scenario.evidence ?? ''));
+      const evidence = this.#evidenceOf(run);
       const folder = `violation-${this.findings.length + 1}`;
       this.note({
         cause: cause.text,
         ...(cause.key && { key: cause.key }),
         check: cause.check ?? null,
-        schedule,
+        schedule: { ...schedule, actions: progressOf(schedule, scenario).actions },
         shown: 0,
         plays: 0,
         isExamined: false,
@@ -125,6 +149,10 @@ export class CampaignJournal {
       });
       return true;
     });
+  }
+
+  #evidenceOf({ runFolder, scenario }: ScheduleRun): string {
+    return path.relative(this.folder, path.join(runFolder, scenario.evidence ?? ''));
   }
 
   note(finding: CampaignFinding): void {

@@ -1,23 +1,48 @@
 import path from 'node:path';
 import { userFolder } from '../../base/paths/user-folder.ts';
 import { counted } from '../../base/text/units.ts';
-import type { CampaignFinding, CampaignJournal } from './journal.ts';
+import type { FaultCase } from './enumerations.ts';
+import type { CampaignFinding, CampaignJournal, JournalEntry } from './journal.ts';
+import { progressLines } from './progress.ts';
 import { stepText } from './action.ts';
 
-export function renderCampaignSummary({ entries, findings, folder }: CampaignJournal): string {
-  const known = Map.groupBy(entries, ({ cause }) => (cause?.isKnown ? cause.text : null));
-  known.delete(null);
+export function renderCampaignSummary(
+  { entries, findings, folder }: CampaignJournal,
+  cases: readonly FaultCase[] = [],
+): string {
   const undecided = entries.filter(({ verdict }) => verdict === 'inconclusive').length;
   const place = (name: string) => path.relative(userFolder(), path.join(folder, name));
-  const timesOf = ({ cause }: CampaignFinding) => entries.filter((one) => one.cause?.text === cause).length;
-  const found = findings.map((finding, i) => `${i + 1}. ${findingText(finding, timesOf(finding), place)}`);
+  const showing = ({ cause }: CampaignFinding) =>
+    entries.filter((one) => one.cause?.text === cause && !one.cause.isKnown);
+  const found = findings.map((finding, i) => `${i + 1}. ${findingText(finding, showing(finding), place)}`);
+  const counts = (title: string, own: readonly JournalEntry[]) => [
+    ...(own.length === 0 ? [] : ['', title]),
+    ...Array.from(
+      Map.groupBy(own, ({ cause }) => cause!.text),
+      ([text, same]) => `- ${text} (${counted(same.length, 'time')})${failedCasesText(same)}`,
+    ),
+  ];
   return [
     `${counted(entries.length, 'schedule')} run: ${counted(findings.length, 'violation')} found.`,
-    ...(undecided === 0 ? [] : [`${undecided} inconclusive, because the machine was too busy.`]),
+    ...(undecided === 0
+      ? []
+      : [`${undecided} inconclusive, because the machine was too busy or a check could not be completed.`]),
+    ...progressLines(entries, cases),
     ...(found.length === 0 ? [] : ['', ...found]),
-    ...(known.size === 0 ? [] : ['', 'Known issues:']),
-    ...[...known].map(([text, own]) => `- ${text} (${counted(own.length, 'time')})`),
+    ...counts(
+      'Known issues:',
+      entries.filter(({ cause }) => cause?.isKnown && !cause.isArtificial),
+    ),
+    ...counts(
+      'Not counted, because no ordinary event or operator damages a store like that:',
+      entries.filter(({ cause }) => cause?.isArtificial),
+    ),
   ].join('\n');
+}
+
+function failedCasesText(entries: readonly JournalEntry[]): string {
+  const failed = entries.flatMap(({ cases = [] }) => cases.filter(({ result }) => result === 'failed'));
+  return Array.from(new Set(failed.map(({ id }) => id)), (id) => `\n   Seen after ${id}`).join('');
 }
 
 export function campaignExitCode({ entries, findings }: Pick<CampaignJournal, 'entries' | 'findings'>): number {
@@ -25,14 +50,18 @@ export function campaignExitCode({ entries, findings }: Pick<CampaignJournal, 'e
   return entries.some(({ verdict }) => !['inconclusive', 'unsupported'].includes(verdict)) ? 0 : 2;
 }
 
-function findingText(finding: CampaignFinding, times: number, place: (name: string) => string): string {
+function findingText(
+  finding: CampaignFinding,
+  entries: readonly JournalEntry[],
+  place: (name: string) => string,
+): string {
   const { cause, schedule, shown, plays, evidence, folder } = finding;
-  const seen = `${cause} (${counted(times, 'schedule')})`;
+  const seen = `${cause} (${counted(entries.length, 'schedule')})${failedCasesText(entries)}`;
   if (plays === 0) return `${seen}\n   Not rerun yet. Evidence: ${place(evidence)}`;
   if (shown === 0)
     return `${seen}\n   Intermittent: ${plays} more runs did not reproduce it. Evidence: ${place(evidence)}`;
-  const actions = schedule.actions.map(
-    (action) => `${action.at === null ? '' : `as soon as ${action.at}, `}${stepText(action)}`,
-  );
+  const actions = schedule.actions
+    .filter(({ kind }) => kind !== 'check')
+    .map((action) => `${action.at === null ? '' : `as soon as ${action.at}, `}${stepText(action)}`);
   return `${seen}\n   ${shown} of ${plays} runs reproduce it after ${actions.join('; ')}\n   Scenario and draft bug report: ${place(folder)}`;
 }

@@ -7,15 +7,15 @@ import type { Screen } from '../conformance/screen.ts';
 import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import type { RunReport, ScenarioResult } from '../report/types.ts';
-import { type FailureCause, causeOf } from './cause.ts';
+import { type FailureCause, causeOfRun } from './cause.ts';
 import { type Schedule, scenarioOf } from './schedule.ts';
 import { removeOwned, whyNotOwned } from '../../lab/machine/ownership.ts';
 
-export type CampaignSetup = Pick<ConformanceRequest, 'target' | 'profile' | 'parallel' | 'seed'>;
+export type CampaignSetup = Pick<ConformanceRequest, 'target' | 'profile' | 'parallel' | 'seed' | 'fixes'>;
 
 export interface ScheduleRunOptions extends CampaignSetup {
   readonly campaign: string;
-  /** The `Then` steps. Default: `finalAssertions`. */
+  /** The `Then` steps. Default: the final checks. */
   readonly must?: readonly string[];
   readonly stop: AbortSignal;
   readonly screen: Screen;
@@ -30,16 +30,20 @@ export interface ScheduleRun {
   readonly runFolder: string;
 }
 
+let lastRunNumber = 0;
+
 /**
  * Runs schedules as the scenarios of one feature, in a separate conformance run. Schedules that were stopped early are
- * omitted.
+ * omitted. Fixes must have been activated with `prepareRules`.
  */
 export async function runSchedules(
   schedules: readonly Schedule[],
   options: ScheduleRunOptions,
 ): Promise<readonly ScheduleRun[]> {
   const { campaign, must, stop, screen, ...stage } = options;
-  const runId = `run-${Date.now().toString(36)}`;
+  // Runs that start in the same millisecond must not share a folder.
+  lastRunNumber = Math.max(Date.now(), lastRunNumber + 1);
+  const runId = `run-${lastRunNumber.toString(36)}`;
   const name = `${campaign}/${runId}`;
   const runFolder = runFolderOf(name);
   const file = `${runFolder}.feature`;
@@ -60,10 +64,12 @@ export async function runSchedules(
     confirm: false,
   };
   await using held = new AsyncDisposableStack();
-  const report = await runConformance(request, { stop, screen, verbose: false, held });
+  const report = await runConformance(request, { stop, screen, verbose: false, held, hasRules: true });
   return report.scenarios.flatMap((scenario) => {
     const schedule = schedules.find((_, i) => titleOf(i) === scenario.name);
-    return schedule === undefined ? [] : [{ schedule, scenario, cause: causeOf(scenario), report, runFolder }];
+    return schedule === undefined
+      ? []
+      : [{ schedule, scenario, cause: causeOfRun(schedule, scenario), report, runFolder }];
   });
 }
 

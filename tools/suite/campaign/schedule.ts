@@ -1,4 +1,5 @@
 import { campaignPendingSteps } from '../../lab/actions/clients/pending-messages.ts';
+import type { WorkloadPart } from '../../lab/workload/kinds.ts';
 import { type Action, stepText } from './action.ts';
 
 /** A generated test case: a cluster and a sequence of actions. Actions are triggered by events, not by the clock. */
@@ -12,10 +13,18 @@ export interface Schedule {
   readonly from?: string;
   /** Extra traffic of transactional, timer, POP or retried messages: a value of {pending}. */
   readonly pending?: string;
+  /** Absent in the schedules of earlier versions. */
+  readonly workload?: {
+    readonly without: readonly WorkloadPart[];
+    /** There is no other traffic, and so no ending. The checks between the faults take their place. */
+    readonly isAlone?: true;
+  };
+  /** The replicas start on stores that the old release has written. */
+  readonly hasOldStores?: true;
   readonly actions: readonly Action[];
 }
 
-/** The `Then` steps of every schedule. The first one clears the faults. The final audit follows automatically. */
+/** The last steps of a schedule with traffic. The first one clears the faults. The final audit follows automatically. */
 export const finalAssertions: readonly string[] = [
   'the cluster recovers once all faults are cleared',
   'at most one broker was master in each epoch',
@@ -28,32 +37,46 @@ export const finalAssertions: readonly string[] = [
  */
 const settled = 'every replica has the topic of the producers';
 
-export function scenarioOf(
-  { group, settings, controllers = {}, from, pending, actions }: Schedule,
-  title: string,
-  must = finalAssertions,
-): string {
+export function scenarioOf(schedule: Schedule, title: string, must = assertionsOf(schedule)): string {
+  const { group, settings, controllers = {}, from, pending, workload, hasOldStores, actions } = schedule;
   const keys = Object.entries(settings).map(([key, value]) => `      | ${key} | ${inCell(value)} |`);
   const given = keys.length === 0 ? [] : ['brokers with the settings', ...keys];
   const ofControllers = Object.entries(controllers).map(([key, value]) => `controllers with ${key}=${value}`);
-  const when = actions.flatMap((action) => [
-    ...(action.at === null ? [] : [`the scenario waits until ${action.at}`]),
-    stepText(action),
-  ]);
+  const when = actions.flatMap((action) =>
+    steps('When', action.at === null ? [] : [`the scenario waits until ${action.at}`]).concat(
+      steps(action.kind === 'check' ? 'Then' : 'When', [stepText(action)]),
+    ),
+  );
   const begins = from === undefined ? [] : [`servers that initially run ${JSON.stringify(from)}`];
   const waiting = pending === undefined ? [] : [pending];
-  const lines = [
-    ...steps('Given', [...given, ...ofControllers, ...begins, `${group}, with traffic`, settled, ...waiting]),
-    ...steps('When', when),
+  const starts = workload?.isAlone
+    ? [`${group}${hasOldStores ? ', with stores of the old release' : ''}`]
+    : [`${group}, with traffic`, settled];
+  const without = workload?.without.length ? ` without ${workload.without.join(', ')}` : '';
+  const works = workload === undefined ? [] : [`the production workload runs${without}`];
+  const all = [
+    ...steps('Given', [...given, ...ofControllers, ...begins, ...starts, ...works, ...waiting]),
+    ...when,
     ...steps('Then', [...must, ...waiting.map((words) => campaignPendingSteps[words]!)]),
   ];
+  const lines = all.map(({ keyword, text }, i) =>
+    text.trimStart().startsWith('|') ? text : `    ${all[i - 1]?.keyword === keyword ? 'And' : keyword} ${text}`,
+  );
   return ['  @as-far-as-possible', `  Scenario: ${title}`, ...lines].join('\n');
 }
 
-function steps(keyword: string, texts: readonly string[]): string[] {
-  return texts.map((text, index) =>
-    text.trimStart().startsWith('|') ? text : `    ${index === 0 ? keyword : 'And'} ${text}`,
-  );
+function assertionsOf({ workload, actions }: Schedule): readonly string[] {
+  if (workload === undefined) return finalAssertions;
+  const check = actions.at(-1)?.kind === 'check' ? [] : [stepText({ kind: 'check' })];
+  return [
+    ...check,
+    ...(workload.isAlone ? [] : finalAssertions.slice(1)),
+    'the workload loses no message that the settings protect',
+  ];
+}
+
+function steps(keyword: string, texts: readonly string[]): { keyword: string; text: string }[] {
+  return texts.map((text) => ({ keyword, text }));
 }
 
 function inCell(value: string): string {

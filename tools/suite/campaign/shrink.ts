@@ -1,4 +1,4 @@
-import type { Action, FaultOperation } from './action.ts';
+import { type Action, byCase, type FaultOperation } from './action.ts';
 import type { Schedule } from './schedule.ts';
 import { isUpgrade } from './upgrade.ts';
 
@@ -37,6 +37,17 @@ const ways: readonly Way[] = [
     }),
   },
   {
+    parts: ({ hasOldStores }) => (hasOldStores ? 1 : 0),
+    without: ({ hasOldStores: _hasOldStores, ...fresh }) => fresh,
+  },
+  {
+    parts: ({ actions }) => byCase(actions).slice(1).length,
+    without: (schedule, from, count) => ({
+      ...schedule,
+      actions: byCase(schedule.actions).toSpliced(from, count).flat(),
+    }),
+  },
+  {
     parts: ({ actions }) => actions.length,
     without: (schedule, from, count) => ({ ...schedule, actions: schedule.actions.toSpliced(from, count) }),
   },
@@ -47,6 +58,14 @@ const ways: readonly Way[] = [
   ofFaults(({ who }) => ({ who: who.slice(-1) })),
   ofFaults(() => ({ fault: 'killed' })),
 ];
+
+/** The schedules with only the last case, the last two and the last four, as far as they are shorter. */
+export function tailsOf(schedule: Schedule): Schedule[] {
+  const cases = byCase(schedule.actions);
+  return [1, 2, 4]
+    .filter((count) => count < cases.length)
+    .map((count) => Object.assign({}, schedule, { actions: cases.slice(-count).flat() }));
+}
 
 interface Limits {
   readonly atOnce?: number;

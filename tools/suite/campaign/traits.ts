@@ -16,7 +16,7 @@ export const settingTrait = (key: string, value: string): Trait => `setting:${ke
 export function operationTrait(operation: Operation): Trait {
   if (operation.kind === 'command') return `command:${operation.command}`;
   const fault = operation.kind === 'fault' ? [operation.fault, operation.durationMs] : [];
-  return `operation:${[operation.kind, operation.who, ...fault].join()}`;
+  return `operation:${[operation.kind, 'who' in operation ? operation.who : '', ...fault].join()}`;
 }
 
 /** Traits that also count as another one. Changing this table changes the campaign that a seed generates. */
@@ -47,7 +47,7 @@ export function traitsOf({ group, settings, pending, actions }: Schedule): Reado
 
 function actionTraits(action: Action): Trait[] {
   const traits = [operationTrait(action), ...(action.at === null ? [] : [trait('trigger')(action.at)])];
-  if (action.kind === 'command') return traits;
+  if (!('who' in action)) return traits;
   traits.push(...[action.who].flat().map(trait('server')));
   if (action.kind !== 'fault') return traits;
   // A fault of several servers does not count as an occurrence of the single-server fault.

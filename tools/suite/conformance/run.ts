@@ -53,6 +53,8 @@ interface Surroundings {
   readonly held: AsyncDisposableStack;
   /** The run's folder, if the caller holds it already. */
   readonly folder?: HeldFolder;
+  /** The caller has activated the request's rules. They apply to the whole process, so concurrent runs must not change them. */
+  readonly hasRules?: boolean;
   /** Continue the run that the request names, instead of replacing it. */
   readonly resumes?: boolean;
   /** Called now and then with the report of the run in progress. */
@@ -170,7 +172,7 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
   }
 
   async function runUnfinished(): Promise<void> {
-    await untilAborted(prepareRules(targets.all, request), stop);
+    if (!surroundings.hasRules) await untilAborted(prepareRules(targets.all, request), stop);
     if (fixes !== undefined) screen.say(`Applied fixes: ${fixes.join(', ')}.`);
     const { wrong, asked } = await runner.check({ paths: pathsOf(scenarios), tags });
     if (wrong.length > 0) throw new SetupError(wrong.map(renderUnmatchedStep).join('\n'));

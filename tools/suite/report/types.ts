@@ -39,3 +39,6 @@ export interface ThrownError {
   readonly type: string;
   readonly message?: string;
 }
+
+/** The observation for a step of a generated scenario that could not be carried out. Its value is the step's text. */
+export const skippedStep = 'passed over';

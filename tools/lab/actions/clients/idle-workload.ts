@@ -1,0 +1,15 @@
+import { until } from '../../../base/waiting/until.ts';
+import { WorkloadCheck } from '../../assertions/messages/workload-check.ts';
+import type { Trial } from '../../trial/trial.ts';
+
+/** Begins an idle period, and waits until the messages that were held back have stopped growing the log. */
+export async function makeWorkloadIdle(trial: Trial): Promise<void> {
+  await trial.with(WorkloadCheck).workload.pause();
+  const { name } = await trial.listedMaster();
+  const ends: number[] = [];
+  const isStill = async () => {
+    ends.push((await trial.cluster.observer.epochs(name)).maxOffset);
+    return ends.at(-1) === ends.at(-4);
+  };
+  await until('the log is idle', isStill, Boolean, { deadlineMs: trial.options.profile.deadlines.switch, pollMs: 400 });
+}

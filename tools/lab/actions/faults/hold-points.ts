@@ -1,0 +1,115 @@
+// Brings a server to a failpoint, holds it there, and lets a second event happen meanwhile.
+import { existsSync } from 'node:fs';
+import { setTimeout as delay } from 'node:timers/promises';
+import { ignoreUnlessLabBug } from '../../../base/errors.ts';
+import { until } from '../../../base/waiting/until.ts';
+import { deadDetectionRangeMs } from '../../assertions/intervals.ts';
+import { electMaster } from '../../assertions/roles/elect-master.ts';
+import { awaitListedAsMaster } from '../../assertions/roles/masters.ts';
+import type { PlannedServer } from '../../cluster/plan-servers.ts';
+import { failpointsVariable, reachedFile } from '../../faults/failpoint-orders.ts';
+import type { Failpoint } from '../../faults/failpoint.ts';
+import { faultNamed } from '../../faults/faults.ts';
+import type { Trial } from '../../trial/trial.ts';
+import { leadingController, serversOf } from '../../trial/who.ts';
+import { awaitEvent } from '../awaited-events.ts';
+import { injectFault } from './faults.ts';
+
+export type Situation = Failpoint['reachedBy'][number];
+
+interface Roles {
+  readonly master: PlannedServer;
+  readonly slave: PlannedServer;
+  readonly controller: PlannedServer;
+}
+
+interface WayToFailpoint {
+  /** The subject of the step. */
+  readonly text: string;
+  readonly held: keyof Roles;
+  /** The slave is killed before the failpoint is armed, and starts afterwards. */
+  readonly restartsSlave?: true;
+  /** May never resolve while the server is held. */
+  readonly provoke?: (trial: Trial, roles: Roles) => Promise<unknown>;
+}
+
+const electSlave = (trial: Trial, { slave }: Roles) => electMaster(trial, slave);
+
+export const situations: Readonly<Record<Situation, WayToFailpoint>> = {
+  master: { text: 'a busy master', held: 'master' },
+  slave: { text: 'a busy slave', held: 'slave' },
+  promotion: { text: 'a slave that is being promoted', held: 'slave', provoke: electSlave },
+  demotion: { text: 'a master that is being demoted', held: 'master', provoke: demoteWithTail },
+  start: { text: 'a restarting slave', held: 'slave', restartsSlave: true },
+  'slave-joins': { text: 'a master whose slave rejoins', held: 'master', restartsSlave: true },
+  election: { text: 'an electing controller', held: 'controller', provoke: electSlave },
+};
+
+/** What happens while the server is held, with the end of the step's text. */
+export const crossings = {
+  election: 'during an election',
+  kill: 'until it is killed',
+  stop: 'while it shuts down',
+} as const;
+export type Crossing = keyof typeof crossings;
+
+/** How long the hold outlasts the beginning of a role change or shutdown, which may itself wait for the held thread. */
+const overlapMs = 1_500;
+
+/** A server that was killed or stopped stays down. Throws if the failpoint is not reached. */
+export async function holdAt(trial: Trial, situation: Situation, point: Failpoint, crossing: Crossing): Promise<void> {
+  const { cluster } = trial;
+  const { held, restartsSlave, provoke } = situations[situation];
+  const [slave] = await serversOf(trial, 'an electable slave');
+  const roles = { master: await trial.master(), slave: slave!, controller: await leadingController(trial) };
+  const [server, fault] = [roles[held], faultNamed(`held@${point.name}`)];
+  if (restartsSlave) {
+    const killedMs = Date.now();
+    await injectFault(trial, roles.slave, 'killed');
+    if (held === 'master') await awaitEvent(trial, 'a replica leaves the SyncStateSet', killedMs);
+  }
+  cluster.arm(server, fault);
+  // These fail if the held server is killed. A server that exits by itself is reported by the next step.
+  const provoked = (restartsSlave ? cluster.mend(roles.slave) : provoke?.(trial, roles))?.catch(() => undefined);
+  try {
+    const file = reachedFile(cluster.prepared(server.name).spec.env[failpointsVariable]!, point.name);
+    const deadlineMs = trial.options.profile.deadlines[restartsSlave ? 'switch' : 'quiet'];
+    await until(`${server.name} reaches the failpoint`, () => existsSync(file), Boolean, { deadlineMs, pollMs: 20 });
+    await injectFault(trial, server, fault);
+    if (crossing === 'kill') return await injectFault(trial, server, 'killed');
+    if (crossing === 'election') await causeElection(trial);
+    await Promise.all([
+      crossing === 'stop' ? injectFault(trial, server, 'terminated') : undefined,
+      delay(overlapMs).then(() => cluster.clear(server, fault)),
+    ]);
+  } finally {
+    await cluster.clear(server, fault);
+    await provoked;
+  }
+}
+
+async function demoteWithTail(trial: Trial, { master, slave }: Roles): Promise<void> {
+  await injectFault(trial, master, 'stalled-replication');
+  try {
+    await trial.cluster.beforeFault?.();
+    await delay(100);
+    await electMaster(trial, slave);
+    await awaitListedAsMaster(trial, slave);
+  } finally {
+    await trial.cluster.clear(master, 'stalled-replication');
+  }
+}
+
+/** An operator elects another member of the SyncStateSet. If there is none, the master misses its heartbeats instead. */
+async function causeElection(trial: Trial): Promise<void> {
+  const { cluster, replicas } = trial;
+  const record = await trial.record().catch(ignoreUnlessLabBug);
+  const master = replicas.find((one) => cluster.addressOf(one) === record?.masterAddress) ?? (await trial.master());
+  const isMember = (one: PlannedServer) =>
+    record?.inSyncReplicas.some(({ brokerAddress }) => brokerAddress === cluster.addressOf(one));
+  const next = replicas.find((one) => one !== master && isMember(one));
+  if (next !== undefined && (await electMaster(trial, next).catch(ignoreUnlessLabBug)) !== null) return;
+  await injectFault(trial, master, 'no-controllers');
+  await delay(deadDetectionRangeMs(trial)[1] + overlapMs);
+  await cluster.clear(master, 'no-controllers');
+}

@@ -1,0 +1,54 @@
+import { WorkloadCheck } from '../../assertions/messages/workload-check.ts';
+import { WrittenDeliveries } from '../../assertions/messages/written-deliveries.ts';
+import { LogExpiry } from '../../assertions/replication/log-expiry.ts';
+import { assertReplicasAgree } from '../../assertions/replication/replica-comparison.ts';
+import { ScenarioError } from '../../../base/errors.ts';
+import type { Trial } from '../../trial/trial.ts';
+import { healEverything } from './heal-everything.ts';
+import { StoreDamages } from './store-damage.ts';
+
+export const recoveryCheckStep = 'the group recovers with equal replicas and every protected message';
+
+/** The check between two faults of a long-lived cluster. The workload continues during and after it. */
+export class RecoveryCheck {
+  readonly #trial: Trial;
+  #checkedFaults = 0;
+  #checkedDamages = 0;
+
+  constructor(trial: Trial) {
+    this.#trial = trial;
+  }
+
+  async run(): Promise<void> {
+    const trial = this.#trial;
+    if (!trial.isElected) throw new ScenarioError('This step needs a group in controller mode.');
+    const messages = trial.with(WorkloadCheck);
+    const { workload } = messages;
+    const fields = { after: this.#takeFaults().join(', ') };
+    trial.with(WrittenDeliveries).scan();
+    await healEverything(trial);
+    const atMs = Date.now();
+    // Compare before an idle period ends, because new messages can make a damaged slave leave the SyncStateSet.
+    const logEnd = await assertReplicasAgree(trial, fields);
+    workload.resume();
+    await workload.awaitAcknowledged();
+    await messages.assertKeptSoFar(fields);
+    trial.with(WrittenDeliveries).fromOffset = logEnd;
+    trial.with(LogExpiry).noteChecked(atMs, logEnd);
+  }
+
+  /** What has happened since the last check, in the words by which known issues name their triggers. */
+  #takeFaults(): string[] {
+    const faults = this.#trial.faults.all.slice(this.#checkedFaults);
+    const damages = this.#trial.with(StoreDamages).applied.slice(this.#checkedDamages);
+    this.#checkedFaults += faults.length;
+    this.#checkedDamages += damages.length;
+    return [
+      ...faults.map(
+        ({ server: { role }, name, wasMaster }) =>
+          `${wasMaster ? 'master' : role === 'broker' ? 'slave' : role} ${name}`,
+      ),
+      ...damages.map(({ part, how }) => `${part} ${how}`),
+    ];
+  }
+}

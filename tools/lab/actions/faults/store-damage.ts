@@ -1,0 +1,126 @@
+// Lets a replica return with parts of its store missing, or as they were at an earlier time.
+import { globSync, statSync } from 'node:fs';
+import path from 'node:path';
+import { ScenarioError } from '../../../base/errors.ts';
+import { until } from '../../../base/waiting/until.ts';
+import type { PlannedServer } from '../../cluster/plan-servers.ts';
+import { removeOwnedAsync } from '../../machine/ownership.ts';
+import { copyTree } from '../../machine/sparse-copy.ts';
+import type { Trial } from '../../trial/trial.ts';
+import { injectFault, isAlive } from './faults.ts';
+
+/** The files of each part, as patterns below the store's folder. */
+const patterns = {
+  log: ['commitlog'],
+  queues: ['consumequeue'],
+  'epoch file': ['epochFileCheckpoint*'],
+  checkpoint: ['checkpoint'],
+  'timer state': ['timerlog', 'timerwheel*', 'config/timer*'],
+  configuration: ['config/*.json', 'config/*.json.bak'],
+};
+
+export type StorePart = keyof typeof patterns;
+export const storeParts = Object.keys(patterns) as StorePart[];
+
+export interface StoreDamage {
+  readonly part: StorePart;
+  readonly how: 'missing' | 'older';
+}
+
+const singles = storeParts.flatMap((part) =>
+  (['missing', 'older'] as const).map((how): StoreDamage => ({ part, how })),
+);
+
+/** Every damage of one part, and of two. */
+export const storeDamages: readonly (readonly StoreDamage[])[] = [
+  ...singles.map((one) => [one]),
+  ...singles.flatMap((one, i) =>
+    singles
+      .slice(i)
+      .filter(({ part }) => part !== one.part)
+      .map((other) => [one, other]),
+  ),
+];
+
+export function damageText(damages: readonly StoreDamage[]): string {
+  return damages.map(({ part, how }) => `its ${part} ${how}`).join(' and ');
+}
+
+/**
+ * Whether neither an ordinary event nor an operator would leave a store like this. An operator or a new disk can remove any part,
+ * and a power loss or a snapshot can roll a part back, but no one event does both. Nor does one roll the queues back behind the
+ * checkpoint that is written after them, or the epoch file behind the log of a later epoch.
+ */
+export function isArtificial(damages: readonly StoreDamage[]): boolean {
+  const older = damages.filter(({ how }) => how === 'older').map(({ part }) => part);
+  const isBehind = (part: StorePart, later: StorePart) => older.includes(part) && !older.includes(later);
+  return (
+    (older.length > 0 && older.length < damages.length) ||
+    isBehind('queues', 'checkpoint') ||
+    isBehind('epoch file', 'log')
+  );
+}
+
+export class StoreDamages {
+  readonly applied: StoreDamage[] = [];
+  readonly #trial: Trial;
+  readonly #saved = new Set<StorePart>();
+
+  constructor(trial: Trial) {
+    this.#trial = trial;
+  }
+
+  /** Copies a part of every replica's store while it runs. */
+  async snapshot(part: StorePart): Promise<void> {
+    this.#saved.delete(part);
+    for (const server of this.#trial.replicas) {
+      const { store, snapshot } = this.#foldersOf(server);
+      // Try again if the broker has replaced or deleted a file meanwhile.
+      await until(
+        `the ${part} of ${server.name} is copied`,
+        () => replace(part, snapshot, store),
+        () => true,
+        this.#trial.within('online'),
+      );
+    }
+    this.#saved.add(part);
+  }
+
+  /** An operator stops a broker before removing files, whereas files are rolled back by a crash. */
+  async restartWith(server: PlannedServer, damages: readonly StoreDamage[]): Promise<void> {
+    const older = damages.filter(({ how }) => how === 'older');
+    const unsaved = older.find(({ part }) => !this.#saved.has(part));
+    if (unsaved !== undefined)
+      throw new ScenarioError(
+        `This step requires an earlier step: "a snapshot is taken of each replica's ${unsaved.part}".`,
+      );
+    if (isAlive(this.#trial, server))
+      await injectFault(this.#trial, server, older.length > 0 ? 'killed' : 'terminated');
+    const { store, snapshot } = this.#foldersOf(server);
+    const absent = damages.find(({ part }) => globSync(patterns[part], { cwd: store }).length === 0);
+    if (absent !== undefined) throw new ScenarioError(`The store of ${server.name} has no ${absent.part} to damage.`);
+    for (const { part, how } of damages) await replace(part, store, how === 'older' ? snapshot : null);
+    this.applied.push(...damages);
+    this.#trial.wiped.add(server.name);
+    this.#trial.observe('damaged', server.name, `${server.name} starts with ${damageText(damages)}`);
+    await this.#trial.cluster.mend(server);
+  }
+
+  #foldersOf(server: PlannedServer): { readonly store: string; readonly snapshot: string } {
+    const { config, folder } = this.#trial.cluster.prepared(server.name);
+    return { store: String(config.storePathRootDir), snapshot: `${folder}-snapshot` };
+  }
+}
+
+/** Deletes a part in `target`, and copies that of `source` there. */
+async function replace(part: StorePart, target: string, source: string | null): Promise<void> {
+  for (const name of globSync(patterns[part], { cwd: target }))
+    await removeOwnedAsync(path.join(target, name), 'private');
+  if (source === null) return;
+  const names = globSync(
+    patterns[part].flatMap((pattern) => [pattern, `${pattern}/**/*`]),
+    { cwd: source },
+  );
+  const files = names.filter((name) => statSync(path.join(source, name)).isFile()).sort();
+  await copyTree(files.map((name) => [path.join(source, name), path.join(target, name)]));
+}

@@ -1,0 +1,142 @@
+import { existsSync } from 'node:fs';
+import { NotYet } from '../../../base/errors.ts';
+import type { FailureFields } from '../../../base/failure.ts';
+import { until } from '../../../base/waiting/until.ts';
+import type { Violation } from '../../check/ledger.ts';
+import type { PlannedServer } from '../../cluster/plan-servers.ts';
+import { assertNoViolations } from '../../run/violations.ts';
+import { segmentsUpTo } from '../../traffic/commit-log.ts';
+import type { Trial } from '../../trial/trial.ts';
+import {
+  logDifference,
+  queueDifference,
+  type ReplicaDifference,
+  type StoredLog,
+} from '../../workload/replica-differences.ts';
+import { readQueues, type ServedQueue } from '../../workload/served-queues.ts';
+import { overloadOf, WorkloadCheck } from '../messages/workload-check.ts';
+import { awaitGroupOnline } from '../roles/group.ts';
+import { LogExpiry } from './log-expiry.ts';
+import { logFolder } from './replica-logs.ts';
+
+/** A broker advances its offsets just before it writes, so a difference counts only if this many comparisons in a row show it. */
+const confirmations = 4;
+
+/**
+ * Asserts that every slave in the SyncStateSet has the master's log, and the queues and topics of the workload. Consumers would
+ * notice such damage only if that slave happened to be elected.
+ * @param fields describe what preceded the comparison
+ * @returns the offset up to which the logs are equal
+ */
+export async function assertReplicasAgree(trial: Trial, fields: FailureFields): Promise<number> {
+  const comparison = new ReplicaComparison(trial);
+  const wait = () =>
+    until('the replicas that are in sync can be compared', () => comparison.isDecided(), Boolean, {
+      ...trial.within('switch'),
+      id: 'replicas-compared',
+      pollMs: 300,
+    });
+  const first = wait();
+  let overload = await overloadOf(first);
+  if (comparison.differences === null) {
+    // A slave has left the SyncStateSet again. If it stays out, that is the failure.
+    await awaitGroupOnline(trial);
+    const second = wait();
+    overload = await overloadOf(second);
+    if (comparison.differences === null) await second;
+  }
+  const violations = comparison.differences!.map(
+    ({ replica, check, id, text }): Violation => ({
+      check,
+      id,
+      fields: { ...fields, process: replica },
+      text: `${replica} is in sync, but ${text}`,
+      rows: [],
+      dependsOnTiming: id === 'behind' || undefined,
+    }),
+  );
+  assertNoViolations(violations, trial.options.evidenceFolder, overload);
+  return comparison.logEnd;
+}
+
+class ReplicaComparison {
+  /** Null if the last comparison could not be made. */
+  differences: readonly (ReplicaDifference & { readonly replica: string })[] | null = null;
+  readonly #trial: Trial;
+  /** What the master had at first. Under traffic, a slave would never catch up with a new read. */
+  #wanted: { readonly masterEpoch: number; readonly log: StoredLog; readonly queues: readonly ServedQueue[] } | null =
+    null;
+  readonly #queues = new Map<PlannedServer, readonly ServedQueue[]>();
+  #confirmed = 0;
+
+  constructor(trial: Trial) {
+    this.#trial = trial;
+  }
+
+  get logEnd(): number {
+    return this.#wanted!.log.maxOffset;
+  }
+
+  async isDecided(): Promise<boolean> {
+    try {
+      this.differences = await this.#compare();
+    } catch (thrown) {
+      this.differences = null;
+      throw thrown;
+    }
+    const isDamaged = this.differences.some(({ id }) => id !== 'behind');
+    this.#confirmed = isDamaged ? this.#confirmed + 1 : 0;
+    if (isDamaged) this.#queues.clear();
+    return this.differences.length === 0 || this.#confirmed >= confirmations;
+  }
+
+  async #compare() {
+    const { master, slaves, masterEpoch } = await this.#roles();
+    if (this.#wanted?.masterEpoch !== masterEpoch) {
+      this.#queues.clear();
+      this.#wanted = { masterEpoch, log: await this.#logOf(master), queues: await this.#queuesOf(master) };
+    }
+    const [{ log, queues }, { expiredBelow }] = [this.#wanted, this.#trial.with(LogExpiry)];
+    const differences = [];
+    for (const slave of slaves) {
+      // With different logs, different queues are only a consequence.
+      const difference =
+        logDifference(log, await this.#logOf(slave), expiredBelow) ??
+        queueDifference(queues, await this.#queuesOf(slave), await this.#queuesOf(master), expiredBelow);
+      if (difference !== null) differences.push({ ...difference, replica: slave.name });
+      // The master's own file may have been read before its last bytes were written.
+      if (difference?.id === 'differs') this.#wanted = null;
+    }
+    if ((await this.#roles()).masterEpoch !== masterEpoch)
+      throw new NotYet('The master changed during the comparison.');
+    return differences;
+  }
+
+  async #roles() {
+    const { cluster, group } = this.#trial;
+    const { master, syncStateSet, masterEpoch, missing } = await cluster.stateOf(group);
+    if (missing.length > 0 || master === null || syncStateSet === null)
+      throw new NotYet(missing[0] ?? 'The group has no elected master.');
+    const slaves = syncStateSet.filter((name) => name !== master).map((name) => cluster.server(name));
+    return { master: cluster.server(master), slaves, masterEpoch: masterEpoch! };
+  }
+
+  async #logOf(server: PlannedServer): Promise<StoredLog> {
+    const { maxOffset } = await this.#trial.cluster.observer.epochs(server.name);
+    const folder = logFolder(this.#trial, server);
+    return { maxOffset, segments: existsSync(folder) ? [...segmentsUpTo(folder, maxOffset)] : [] };
+  }
+
+  async #queuesOf(server: PlannedServer): Promise<readonly ServedQueue[]> {
+    const { operator, group: brokerName, cluster } = this.#trial;
+    const { topics } = this.#trial.with(WorkloadCheck).workload;
+    const queues = await readQueues(
+      operator,
+      { brokerName, address: cluster.addressOf(server) },
+      topics,
+      this.#queues.get(server),
+    );
+    this.#queues.set(server, queues);
+    return queues;
+  }
+}

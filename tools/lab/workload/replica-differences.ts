@@ -1,0 +1,62 @@
+// Compares what a replica stores with what its master had a moment earlier.
+import type { LogSegment } from '../traffic/commit-log.ts';
+import type { ServedQueue } from './served-queues.ts';
+
+export interface ReplicaDifference {
+  readonly check: 'replica-log' | 'replica-queues' | 'replica-topics';
+  /** `behind`: it lacks the end, which it may yet copy. `gap`: it lacks something before its end. `extra`: it has more than the master. */
+  readonly id: 'behind' | 'gap' | 'differs' | 'extra';
+  /** Completes "the replica is in sync, but". */
+  readonly text: string;
+}
+
+export interface StoredLog {
+  readonly maxOffset: number;
+  readonly segments: readonly LogSegment[];
+}
+
+/** @param expiredBelow either replica may have deleted the files below this offset */
+export function logDifference(master: StoredLog, replica: StoredLog, expiredBelow: number): ReplicaDifference | null {
+  const check = 'replica-log';
+  const end = Math.min(master.maxOffset, replica.maxOffset);
+  for (const { startOffset, bytes } of master.segments) {
+    if (startOffset < expiredBelow || startOffset >= end) continue;
+    const own = replica.segments.find((segment) => segment.startOffset === startOffset)?.bytes;
+    if (own === undefined) return { check, id: 'gap', text: `lacks the log file at offset ${startOffset}` };
+    const wanted = bytes.subarray(0, end - startOffset);
+    if (wanted.equals(own.subarray(0, wanted.length))) continue;
+    const offset = startOffset + wanted.findIndex((byte, at) => byte !== own[at]);
+    return { check, id: 'differs', text: `its log differs from the master's at offset ${offset}` };
+  }
+  return end === master.maxOffset
+    ? null
+    : { check, id: 'behind', text: `its log ends at ${end}, and the master's at ${master.maxOffset}` };
+}
+
+/**
+ * @param before the master's queues, read before the replica's
+ * @param after the same, read after the replica's
+ */
+export function queueDifference(
+  before: readonly ServedQueue[],
+  replica: readonly ServedQueue[],
+  after: readonly ServedQueue[],
+  expiredBelow: number,
+): ReplicaDifference | null {
+  const check = 'replica-queues';
+  const differences = before.flatMap(({ name, messages, maxOffset }): ReplicaDifference[] => {
+    const own = replica.find((queue) => queue.name === name);
+    if (own === undefined) return [{ check: 'replica-topics', id: 'behind', text: `has no queue ${name}` }];
+    const masterEnd = after.find((queue) => queue.name === name)?.maxOffset ?? maxOffset;
+    const places = new Map(own.messages.map(({ queueOffset, physicalOffset }) => [queueOffset, physicalOffset]));
+    const kept = messages.filter(({ physicalOffset }) => physicalOffset >= expiredBelow);
+    const at = kept.find(({ queueOffset, physicalOffset }) => places.get(queueOffset) !== physicalOffset)?.queueOffset;
+    const ends = `its queue ${name} ends at ${own.maxOffset}, and the master's at ${masterEnd}`;
+    if (at === undefined) return own.maxOffset > masterEnd ? [{ check, id: 'extra', text: ends }] : [];
+    if (at >= own.maxOffset) return [{ check, id: 'behind', text: ends }];
+    return places.has(at)
+      ? [{ check, id: 'differs', text: `serves another message at offset ${at} of ${name}` }]
+      : [{ check, id: 'gap', text: `does not serve offset ${at} of ${name}` }];
+  });
+  return differences.find(({ id }) => id !== 'behind') ?? differences[0] ?? null;
+}

@@ -1,0 +1,97 @@
+// How far a schedule got, and how far a campaign has come.
+import { recoveryCheckStep } from '../../lab/actions/faults/recovery-check.ts';
+import { counted } from '../../base/text/units.ts';
+
+import { type ScenarioResult, skippedStep } from '../report/types.ts';
+import { type Action, byCase, isFault } from './action.ts';
+import { enumerationNames, type FaultCase } from './enumerations.ts';
+import type { Schedule } from './schedule.ts';
+
+export interface CaseResult {
+  readonly id: string;
+  /** `skipped`: one of its actions could not be carried out, or its check was inconclusive. */
+  readonly result: 'passed' | 'failed' | 'skipped';
+}
+
+export interface ScheduleProgress {
+  readonly cases: readonly CaseResult[];
+  /** The faults that were injected, and followed by a check with a verdict. */
+  readonly faults: number;
+}
+
+/** Also returns the actions up to the step that ended the schedule. */
+export function progressOf(
+  { actions }: Schedule,
+  { steps, observations, verdict }: Pick<ScenarioResult, 'steps' | 'observations' | 'verdict'>,
+): ScheduleProgress & { readonly actions: readonly Action[] } {
+  const own = steps.filter(({ kind, text }) => kind === 'Action' || text === recoveryCheckStep);
+  const skips = observations.filter(({ what }) => what === skippedStep);
+  const isDecided = verdict !== 'inconclusive' && verdict !== 'unsupported';
+  const cases: CaseResult[] = [];
+  let [faults, unchecked, isComplete] = [0, 0, true];
+  for (const [i, action] of actions.entries()) {
+    // A trigger has a step of its own.
+    const { status = 'SKIPPED', text } = own.splice(0, action.at === null ? 1 : 2).at(-1) ?? {};
+    if (status === 'SKIPPED') return { cases, faults, actions: actions.slice(0, i) };
+    const skip = skips.findIndex(({ value, atMs }) => value === text && atMs <= (own[0]?.endedMs ?? Infinity));
+    if (skip >= 0) {
+      skips.splice(skip, 1);
+      isComplete = false;
+    } else if (isFault(action)) unchecked++;
+    if (status !== 'PASSED') {
+      const rest = byCase(actions.slice(i))[0]!;
+      const last = rest.at(-1)!;
+      // A failure before the store was damaged says nothing about that damage.
+      const hasRun = isDecided && rest.slice(1).every(({ kind }) => kind !== 'damage');
+      if (last.kind === 'check' && last.ends !== undefined)
+        cases.push({ id: last.ends, result: hasRun ? 'failed' : 'skipped' });
+      return { cases, faults: faults + (isDecided ? unchecked : 0), actions: actions.slice(0, i + 1) };
+    }
+    if (action.kind !== 'check') continue;
+    [faults, unchecked] = [faults + unchecked, 0];
+    if (action.ends === undefined) continue;
+    cases.push({ id: action.ends, result: isComplete ? 'passed' : 'skipped' });
+    isComplete = true;
+  }
+  return { cases, faults: faults + (isDecided ? unchecked : 0), actions };
+}
+
+export interface TimedProgress extends ScheduleProgress {
+  readonly startedMs: number;
+  readonly endedMs: number;
+}
+
+/** The rate of checked faults, and the share of each enumeration that is done. Entries of earlier versions have no progress. */
+export function progressLines(entries: readonly Partial<TimedProgress>[], cases: readonly FaultCase[]): string[] {
+  const timed = entries.filter((entry): entry is TimedProgress => entry.endedMs !== undefined);
+  if (timed.length === 0) return [];
+  const faults = timed.reduce((sum, entry) => sum + entry.faults, 0);
+  const minutes = busyMs(timed) / 60_000;
+  const results = Map.groupBy(
+    timed.flatMap((entry) => entry.cases),
+    ({ id }) => id,
+  );
+  const shares = enumerationNames.flatMap((name) => {
+    const own = cases.filter(({ enumeration }) => enumeration === name);
+    const tried = own.filter(({ id }) => results.has(id));
+    const done = tried.filter(({ id }) => results.get(id)!.some(({ result }) => result !== 'skipped')).length;
+    const rest = tried.length === done ? '' : `; ${tried.length - done} more tried without a result`;
+    return own.length === 0
+      ? []
+      : `- ${name}: ${done} of ${own.length} (${Math.floor((100 * done) / own.length)} %)${rest}`;
+  });
+  return [
+    `${counted(faults, 'fault')} checked in ${minutes.toFixed(1)} min: ${Math.round((faults * 60) / minutes)} an hour.`,
+    ...shares,
+  ];
+}
+
+/** The time during which any schedule ran, which leaves out the breaks of a resumed campaign. */
+function busyMs(entries: readonly TimedProgress[]): number {
+  let [totalMs, untilMs] = [0, 0];
+  for (const { startedMs, endedMs } of entries.toSorted((a, b) => a.startedMs - b.startedMs)) {
+    totalMs += Math.max(0, endedMs - Math.max(startedMs, untilMs));
+    untilMs = Math.max(untilMs, endedMs);
+  }
+  return totalMs;
+}

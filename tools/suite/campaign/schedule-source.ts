@@ -1,0 +1,85 @@
+import { type Random, seededRandom } from '../../../reference-impl/base/random.ts';
+import { counted } from '../../base/text/units.ts';
+import type { WorkloadPart } from '../../lab/workload/kinds.ts';
+import type { Shard } from '../report/types.ts';
+import type { FaultCase } from './enumerations.ts';
+import { type FixedScheduleParts, generateSchedule } from './generate.ts';
+import type { JournalEntry } from './journal.ts';
+import type { Schedule } from './schedule.ts';
+import { avoidedParts, planSchedule } from './search-plan.ts';
+import { weighBy } from './weights.ts';
+
+export interface SearchSpace {
+  /** Without any, every schedule is a random sequence. */
+  readonly cases: readonly FaultCase[];
+  /** The fixed parts of random sequences. Every sequence is run once with each. */
+  readonly given: readonly FixedScheduleParts[];
+  readonly shard: Shard | null;
+  /** When the campaign will be stopped. */
+  readonly endMs: number;
+}
+
+/** Spaces out the seeds, so that campaigns with different seeds or shards share no schedule. */
+const apart = { seeds: 1_000_003, shards: 100_000_007 };
+/** One schedule in this many is a random sequence: few while enumerated cases are untried, because those are checked much faster. */
+const sequenceEvery = { whileUntried: 12, afterwards: 2 };
+/** Each check reads all messages that have not expired, and a finding is shrunk from the whole schedule. */
+const casesMost = 24;
+/** Estimates for a JVM. A schedule that the time limit interrupts has no result, so the last ones are shorter. */
+const expectedMs = { startAndEnd: 60_000, eachCase: 15_000 };
+const dependOnClocks: readonly WorkloadPart[] = ['delayed', 'timer', 'transactional', 'pop'];
+
+/** Gives the workers of a campaign their schedules. No two get the same case at a time. */
+export class ScheduleSource {
+  readonly #space: SearchSpace;
+  readonly #history: readonly JournalEntry[];
+  readonly #seed: number;
+  readonly #isOwn: boolean;
+  readonly #taken = new Set<string>();
+  #count: number;
+
+  /** @param history grows while the campaign runs */
+  constructor(space: SearchSpace, history: readonly JournalEntry[], seed: number, isOwn: boolean) {
+    this.#space = space;
+    this.#history = history;
+    this.#seed = seed * apart.seeds + (space.shard?.index ?? 0) * apart.shards;
+    this.#isOwn = isOwn;
+    this.#count = history.length;
+  }
+
+  /** Dispose of the result once its runs are in the history. */
+  take(): { readonly schedules: readonly Schedule[]; readonly text: string } & Disposable {
+    const random = seededRandom(this.#seed + this.#count++);
+    const free = this.#space.cases.filter(({ id }) => !this.#taken.has(id));
+    const tried = new Set(this.#history.flatMap(({ cases = [] }) => cases.map(({ id }) => id)));
+    const every = free.every(({ id }) => tried.has(id)) ? sequenceEvery.afterwards : sequenceEvery.whileUntried;
+    if (free.length === 0 || this.#count % every === 0)
+      return {
+        schedules: this.#sequences(random),
+        text: 'a random sequence of faults',
+        [Symbol.dispose]: () => undefined,
+      };
+    const fitting = Math.floor((this.#space.endMs - Date.now() - expectedMs.startAndEnd) / expectedMs.eachCase);
+    const schedule = planSchedule(random, free, this.#history, Math.max(1, Math.min(fitting, casesMost)));
+    const ids = schedule.actions.flatMap((action) => (action.kind === 'check' ? (action.ends ?? []) : []));
+    for (const id of ids) this.#taken.add(id);
+    return {
+      schedules: [schedule],
+      text: `${counted(ids.length, 'case')} on ${schedule.group}`,
+      [Symbol.dispose]: () => ids.forEach((id) => this.#taken.delete(id)),
+    };
+  }
+
+  #sequences(random: Random): Schedule[] {
+    const { given } = this.#space;
+    const sequence = generateSchedule(
+      random,
+      weighBy(this.#history.filter(({ schedule }) => !schedule.workload?.isAlone)),
+      given[0],
+      this.#isOwn,
+    );
+    const hasClockJump = sequence.actions.some((action) => action.kind === 'fault' && action.fault === 'clock-jump');
+    const without = [...avoidedParts(random, this.#history), ...(hasClockJump ? dependOnClocks : [])];
+    return given.map((own) => Object.assign({}, sequence, own, { workload: { without } }));
+  }
+}

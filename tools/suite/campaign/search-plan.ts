@@ -1,0 +1,69 @@
+// Chooses the cluster and the enumerated cases of the next schedule.
+import type { Random } from '../../../reference-impl/base/random.ts';
+import { everyHour } from '../../lab/assertions/replication/log-expiry.ts';
+import type { WorkloadPart } from '../../lab/workload/kinds.ts';
+import { knownIssues } from '../../model/known-issues/known-issue.ts';
+import type { FaultCase } from './enumerations.ts';
+import type { JournalEntry } from './journal.ts';
+import type { Schedule } from './schedule.ts';
+
+type History = readonly Pick<JournalEntry, 'cases' | 'knownIssues'>[];
+
+/** A trigger that has caused a failure is tried this many times less often. */
+const avoidance = 8;
+
+/** Small files roll over and expire within the life of a cluster. Brokers also notice a full disk when they clean up. */
+const smallFiles = {
+  mappedFileSizeCommitLog: '131072',
+  mappedFileSizeConsumeQueue: '6000',
+  deleteWhen: everyHour,
+  cleanResourceInterval: '1000',
+};
+
+/** Profiles shorten these limits, but not the periods at which slaves copy metadata, so some races need the defaults. */
+const defaultLagLimits = { haMaxTimeSlaveNotCatchup: '15000', haHousekeepingInterval: '20000' };
+
+/**
+ * Returns a schedule of up to `count` cases: those that have run least, and last those with the triggers of a failure.
+ * @param cases at least one
+ */
+export function planSchedule(random: Random, cases: readonly FaultCase[], history: History, count: number): Schedule {
+  const results = Map.groupBy(
+    history.flatMap((entry) => entry.cases ?? []),
+    ({ id }) => id,
+  );
+  const failed = cases.filter(({ id }) => results.get(id)?.some(({ result }) => result === 'failed'));
+  const rankOf = ({ id, triggers, isPair, isArtificial }: FaultCase) => {
+    const isAvoided = failed.some((other) => other.triggers.every((trigger) => triggers.includes(trigger)));
+    const runs = results.get(id)?.length ?? 0;
+    return (isAvoided ? 1 + avoidance * runs : runs) + (random.next() + (isPair || isArtificial ? 1 : 0)) / 2;
+  };
+  const ranked = cases
+    .map((one) => ({ one, rank: rankOf(one) }))
+    .sort((a, b) => a.rank - b.rank)
+    .map(({ one }) => one);
+  const chosen = ranked
+    .filter(({ isArtificial = false }) => isArtificial === (ranked[0]!.isArtificial ?? false))
+    .slice(0, count);
+  const oneIn = (n: number) => random.int(n) === 0;
+  return {
+    group: `${oneIn(6) ? 3 : 2} replicas under an embedded controller`,
+    settings: {
+      // Mostly `true`, because with `false` many losses are allowed.
+      allAckInSyncStateSet: String(!oneIn(4)),
+      ...(oneIn(4) && { flushDiskType: 'SYNC_FLUSH' }),
+      ...(!oneIn(4) && defaultLagLimits),
+      ...smallFiles,
+    },
+    workload: { without: avoidedParts(random, history), isAlone: true },
+    ...(oneIn(5) && { hasOldStores: true }),
+    actions: chosen.flatMap(({ actions }) => actions),
+  };
+}
+
+/** The parts of the workload that trigger a known issue which the campaign has seen, and which would end most schedules early. */
+export function avoidedParts(random: Random, history: History): WorkloadPart[] {
+  const seen = new Set(history.flatMap((entry) => entry.knownIssues ?? []));
+  if (seen.size === 0 || random.int(avoidance) === 0) return [];
+  return [...new Set(knownIssues().flatMap(({ id, usage }) => (seen.has(id) ? (usage?.id ?? []) : [])))];
+}
