@@ -1,6 +1,12 @@
 import { Given, Then, When } from '@cucumber/cucumber';
 import { makeWorkloadIdle } from '../tools/lab/actions/clients/idle-workload.ts';
-import { type Crossing, holdAt, type Situation, situations } from '../tools/lab/actions/faults/hold-points.ts';
+import {
+  causeElection,
+  type Crossing,
+  holdAt,
+  type Situation,
+  situations,
+} from '../tools/lab/actions/faults/hold-points.ts';
 import { RecoveryCheck, recoveryCheckStep } from '../tools/lab/actions/faults/recovery-check.ts';
 import {
   damageText,
@@ -65,6 +71,14 @@ When(
   traits((situation: Situation, { name }: Failpoint) => faultOn(situations[situation].held, `held@${name}`)),
   async function (this: SwitchlabWorld, situation: Situation, point: Failpoint, crossing: Crossing) {
     await holdAt(this.trial, situation, point, crossing);
+  },
+);
+
+When(
+  'an election is forced',
+  traits(() => faultOn('master', 'replaced by an operator')),
+  async function (this: SwitchlabWorld) {
+    await causeElection(this.trial);
   },
 );
 

@@ -26,6 +26,8 @@ jobs:
           - npm run drill -- --seed $SEED
           - npm run campaign -- --for 30m --seed $SEED
           - npm run campaign -- --for 30m --seed $SEED --from reference:new
+          - npm run campaign -- --for 2h --seed $SEED --target apache:5.5.1 --fixes --shard 1/2
+          - npm run campaign -- --for 2h --seed $SEED --target apache:5.5.1 --fixes --shard 2/2
           - npm run conformance -- --planted
           - npm run conformance -- --planted --target apache:5.5.1
           # These scenarios need particular releases, so no test command runs them.

@@ -100,8 +100,8 @@ export class Senders implements AsyncDisposable {
 
   async #request(kind: MessageKind, queue: MessageQueue, keys: readonly string[]): Promise<Sent> {
     // A batch has only one born timestamp.
- const bornMs = Date.now();
-if (kind === 'batch')
+    const bornMs = Date.now();
+    if (kind === 'batch')
       return {
         outcome: await this.#producer.sendBatch(
           queue,

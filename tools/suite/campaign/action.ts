@@ -40,11 +40,18 @@ export function faultOf(who: readonly string[], fault: FaultName, durationMs: nu
 
 export const plannedSwitch = 'an operator elects a slave';
 
+/** Also works if no slave can be elected. */
+export const forcedElection = 'an election is forced';
+
 /** Whether an operation counts as a fault in a campaign's rate. */
 export function isFault(operation: Operation): boolean {
   return operation.kind === 'command'
-    ? operation.command === plannedSwitch
+    ? [plannedSwitch, forcedElection].includes(operation.command)
     : operation.kind !== 'check' && operation.kind !== 'recovery';
+}
+
+export function caseIdsOf(actions: readonly Action[]): string[] {
+  return actions.flatMap((action) => (action.kind === 'check' ? (action.ends ?? []) : []));
 }
 
 /** Splits actions after each check that completes a case. */

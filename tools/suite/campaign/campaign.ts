@@ -13,6 +13,8 @@ import { interleaveRoundsAndFindings } from './turns.ts';
 
 /** The number of schedules whose evidence is kept for each cause. One symptom can have several bugs behind it. */
 const evidenceEach = 5;
+/** The share of the parallel clusters that may rerun findings. */
+const examiningShare = 1 / 4;
 
 interface CampaignOptions extends CampaignSetup {
   /** The campaign's folder in `test-results`. */
@@ -22,7 +24,7 @@ interface CampaignOptions extends CampaignSetup {
   readonly screen: Screen;
 }
 
-/** Each worker runs one cluster after another. The first also examines the findings. */
+/** Each worker runs one cluster after another. Some also examine the findings. */
 export async function runCampaign({
   name,
   space,
@@ -33,16 +35,18 @@ export async function runCampaign({
   const journal = new CampaignJournal(runFolderOf(name));
   const targets = parseTargets(stage.target);
   const source = new ScheduleSource(space, journal.entries, stage.seed, targets.new.isReference);
+  const clusters = parallelismOf(stage, targets).computing;
+  const places = Math.ceil(clusters * examiningShare);
   const broken = new AbortController();
   const stop = AbortSignal.any([asked, broken.signal]);
   const running: string[] = [];
-  const run = async (schedules: readonly Schedule[], what: string) => {
+  const run = async (schedules: readonly Schedule[], what: string, parallel = 1) => {
     if (stop.aborted) return [];
     const status = () =>
       screen.status(`${counted(journal.entries.length, 'schedule')} run, ${journal.findings.length} found`, running);
     const quiet: Screen = { say: () => undefined, status, end: () => undefined };
     running.push(what);
-    const runs = await runSchedules(schedules, { ...stage, parallel: 1, campaign: name, stop, screen: quiet });
+    const runs = await runSchedules(schedules, { ...stage, parallel, campaign: name, stop, screen: quiet });
     running.splice(running.indexOf(what), 1);
     return journal.labelled(runs);
   };
@@ -69,27 +73,25 @@ export async function runCampaign({
     interleaveRoundsAndFindings({
       journal,
       stop,
-      inARound: space.given.length,
-      runRound,
+      inARound: places * space.given.length,
+      runRound: async () => void (await Promise.all(Array.from({ length: places }, runRound))),
       async examine(finding, until, afterRuns) {
         const again = async (schedules: readonly Schedule[]) => {
-          const runs = await run(schedules, `again “${finding.cause}”`);
+          const runs = await run(schedules, `again “${finding.cause}”`, places);
           await afterRuns(runs.length);
           return runs;
         };
         await examineFinding(finding, {
           journal,
           stop: until,
-          places: 1,
+          places,
           run: again,
           noteNew,
           write: writeBugReportDraft,
         });
       },
     });
-  const workers = Array.from({ length: parallelismOf(stage, targets).computing }, (_, i) =>
-    i === 0 ? searchAndExamine() : search(),
-  );
+  const workers = [searchAndExamine(), ...Array.from({ length: clusters - places }, search)];
   // After an error, the other workers stop their clusters before it is thrown.
   await Promise.all(workers.map((worker) => worker.catch((thrown: unknown) => broken.abort(thrown))));
   broken.signal.throwIfAborted();

@@ -6,8 +6,7 @@ import { detailsOf, violationParts } from '../report/failure-details.ts';
 import { capitalized, withFullStop } from '../report/text/plain-failure.ts';
 import { withoutData } from '../report/text/readable-json.ts';
 import type { ScenarioResult } from '../report/types.ts';
-import { progressOf } from './progress.ts';
-import type { Schedule } from './schedule.ts';
+import type { Action } from './action.ts';
 
 /** What identifies a failure, without any wording that a later version may change. */
 export interface CauseKey {
@@ -32,11 +31,9 @@ export interface FailureCause {
 }
 
 /** The cause of a schedule's failure, which is not held against the target once a store has had artificial damage. */
-export function causeOfRun(schedule: Schedule, scenario: ScenarioResult): FailureCause | null {
+export function causeAfter(actions: readonly Action[], scenario: ScenarioResult): FailureCause | null {
   const cause = causeOf(scenario);
-  const isExcluded = progressOf(schedule, scenario).actions.some(
-    (action) => action.kind === 'damage' && isArtificial(action.damages),
-  );
+  const isExcluded = actions.some((action) => action.kind === 'damage' && isArtificial(action.damages));
   return cause !== null && isExcluded ? { text: cause.text, isKnown: true, isArtificial: true } : cause;
 }
 

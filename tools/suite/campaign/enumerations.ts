@@ -5,7 +5,7 @@ import { failpoints, locationsIn } from '../../lab/faults/failpoint.ts';
 import { connectionFaultNames, type FaultName, faults } from '../../lab/faults/faults.ts';
 import { inheritedRelease, type Target } from '../../lab/targets/target.ts';
 import type { Shard } from '../report/types.ts';
-import { type Action, faultOf, type Operation, plannedSwitch } from './action.ts';
+import { type Action, faultOf, forcedElection, type Operation, plannedSwitch } from './action.ts';
 
 export const enumerationNames = ['stores', 'hold points', 'connections', 'operations'] as const;
 type EnumerationName = (typeof enumerationNames)[number];
@@ -94,7 +94,7 @@ function holdCases(target: Target): FaultCase[] {
 function connectionCases(): FaultCase[] {
   const sequels: Readonly<Record<Crossing | 'alone', readonly Operation[]>> = {
     alone: [],
-    election: [election],
+    election: [command(forcedElection), wait(1)],
     kill: [fault('the master', 'killed'), wait(1)],
     stop: [fault('the master', 'terminated'), wait(1)],
   };

@@ -5,7 +5,7 @@ import { severityRank } from '../report/text/reason.ts';
 import type { FailureCause, CauseKey } from './cause.ts';
 import { type FailoverCost, failoverCostsIn } from './cost.ts';
 import { inCurrentWording } from './former-causes.ts';
-import { progressOf, type TimedProgress } from './progress.ts';
+import type { TimedProgress } from './progress.ts';
 import type { ScheduleRun } from './run-schedules.ts';
 import type { Schedule } from './schedule.ts';
 import { oldAction, oldFindingCheck } from '../report/old-formats.ts';
@@ -73,22 +73,16 @@ export class CampaignJournal {
   /** @param kept the runs whose evidence remains */
   add(runs: readonly ScheduleRun[], kept: readonly ScheduleRun[] = []): void {
     for (const run of runs) {
-      const {
-        schedule,
-        scenario,
-        cause,
-        report: { startedMs, durationMs },
-      } = run;
+      const { schedule, cutShort, scenario, cause, progress } = run;
       const { verdict, observations, knownIssues } = scenario;
-      const { actions, ...progress } = progressOf(schedule, scenario);
+
       const entry = {
-        schedule: { ...schedule, actions },
+        schedule: cutShort ?? schedule,
         verdict,
         cause,
         masters: failoverCostsIn(observations),
         ...progress,
-        startedMs,
-        endedMs: startedMs + durationMs,
+
         ...(knownIssues && { knownIssues }),
         ...(kept.includes(run) && { evidence: this.#evidenceOf(run) }),
       };
@@ -131,7 +125,7 @@ export class CampaignJournal {
   noteNew(runs: readonly ScheduleRun[]): readonly ScheduleRun[] {
     const shortestFirst = runs.toSorted((a, b) => a.schedule.actions.length - b.schedule.actions.length);
     return shortestFirst.filter((run) => {
-      const { cause, schedule, scenario } = run;
+      const { cause, schedule, cutShort } = run;
       if (cause === null || cause.isKnown || this.findings.some((finding) => finding.cause === cause.text))
         return false;
       const evidence = this.#evidenceOf(run);
@@ -140,7 +134,7 @@ export class CampaignJournal {
         cause: cause.text,
         ...(cause.key && { key: cause.key }),
         check: cause.check ?? null,
-        schedule: { ...schedule, actions: progressOf(schedule, scenario).actions },
+        schedule: cutShort ?? schedule,
         shown: 0,
         plays: 0,
         isExamined: false,

@@ -3,7 +3,7 @@ import { recoveryCheckStep } from '../../lab/actions/faults/recovery-check.ts';
 import { counted } from '../../base/text/units.ts';
 
 import { type ScenarioResult, skippedStep } from '../report/types.ts';
-import { type Action, byCase, isFault } from './action.ts';
+import { type Action, byCase, caseIdsOf, isFault } from './action.ts';
 import { enumerationNames, type FaultCase } from './enumerations.ts';
 import type { Schedule } from './schedule.ts';
 
@@ -40,11 +40,10 @@ export function progressOf(
     } else if (isFault(action)) unchecked++;
     if (status !== 'PASSED') {
       const rest = byCase(actions.slice(i))[0]!;
-      const last = rest.at(-1)!;
+
       // A failure before the store was damaged says nothing about that damage.
       const hasRun = isDecided && rest.slice(1).every(({ kind }) => kind !== 'damage');
-      if (last.kind === 'check' && last.ends !== undefined)
-        cases.push({ id: last.ends, result: hasRun ? 'failed' : 'skipped' });
+      for (const id of caseIdsOf(rest)) cases.push({ id, result: hasRun ? 'failed' : 'skipped' });
       return { cases, faults: faults + (isDecided ? unchecked : 0), actions: actions.slice(0, i + 1) };
     }
     if (action.kind !== 'check') continue;

@@ -7,7 +7,8 @@ import type { Screen } from '../conformance/screen.ts';
 import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import type { RunReport, ScenarioResult } from '../report/types.ts';
-import { type FailureCause, causeOfRun } from './cause.ts';
+import { type FailureCause, causeAfter } from './cause.ts';
+import { progressOf, type TimedProgress } from './progress.ts';
 import { type Schedule, scenarioOf } from './schedule.ts';
 import { removeOwned, whyNotOwned } from '../../lab/machine/ownership.ts';
 
@@ -25,6 +26,9 @@ export interface ScheduleRun {
   readonly schedule: Schedule;
   readonly scenario: ScenarioResult;
   readonly cause: FailureCause | null;
+  /** If the run ended early: the schedule up to that step. */
+  readonly cutShort?: Schedule;
+  readonly progress: TimedProgress;
   /** The report and folder of the conformance run that included this schedule. */
   readonly report: RunReport;
   readonly runFolder: string;
@@ -67,9 +71,11 @@ export async function runSchedules(
   const report = await runConformance(request, { stop, screen, verbose: false, held, hasRules: true });
   return report.scenarios.flatMap((scenario) => {
     const schedule = schedules.find((_, i) => titleOf(i) === scenario.name);
-    return schedule === undefined
-      ? []
-      : [{ schedule, scenario, cause: causeOfRun(schedule, scenario), report, runFolder }];
+    if (schedule === undefined) return [];
+    const { actions, ...done } = progressOf(schedule, scenario);
+    const progress = { ...done, startedMs: report.startedMs, endedMs: report.startedMs + report.durationMs };
+    const cutShort = actions.length < schedule.actions.length ? { ...schedule, actions } : undefined;
+    return [{ schedule, scenario, cause: causeAfter(actions, scenario), cutShort, progress, report, runFolder }];
   });
 }
 

@@ -2,6 +2,7 @@ import { type Random, seededRandom } from '../../../reference-impl/base/random.t
 import { counted } from '../../base/text/units.ts';
 import type { WorkloadPart } from '../../lab/workload/kinds.ts';
 import type { Shard } from '../report/types.ts';
+import { caseIdsOf } from './action.ts';
 import type { FaultCase } from './enumerations.ts';
 import { type FixedScheduleParts, generateSchedule } from './generate.ts';
 import type { JournalEntry } from './journal.ts';
@@ -61,7 +62,7 @@ export class ScheduleSource {
       };
     const fitting = Math.floor((this.#space.endMs - Date.now() - expectedMs.startAndEnd) / expectedMs.eachCase);
     const schedule = planSchedule(random, free, this.#history, Math.max(1, Math.min(fitting, casesMost)));
-    const ids = schedule.actions.flatMap((action) => (action.kind === 'check' ? (action.ends ?? []) : []));
+    const ids = caseIdsOf(schedule.actions);
     for (const id of ids) this.#taken.add(id);
     return {
       schedules: [schedule],

@@ -3,6 +3,8 @@ import { test } from 'node:test';
 import { seededRandom } from '../../../reference-impl/base/random.ts';
 import { loadSteps, stepTextsOf } from '../conformance/step-library.ts';
 import { listSteps } from '../conformance/step-list.ts';
+import { parseOneTarget } from '../../lab/targets/targets.ts';
+import { enumerateCases } from './enumerations.ts';
 import { generateSchedule } from './generate.ts';
 import { scenarioOf } from './schedule.ts';
 
@@ -19,6 +21,11 @@ test('every step of a generated schedule matches exactly one step definition', a
       ),
       'title',
     ),
+  );
+  const actions = enumerateCases(parseOneTarget('apache:5.5.1'), null).flatMap((one) => one.actions);
+  const workload = { without: ['timer', 'typed-topics'], isAlone: true } as const;
+  scenarios.push(
+    scenarioOf({ group: 'a group under one controller', settings: {}, workload, hasOldStores: true, actions }, 'title'),
   );
   const lines = scenarios.flatMap((text) => text.match(/(?<=^ +(Given|When|Then|And) ).*$/gm)!);
   const strangers = [...new Set(lines)].filter((line) => steps.filter(({ fits }) => fits(line)).length !== 1);

@@ -101,7 +101,7 @@ async function demoteWithTail(trial: Trial, { master, slave }: Roles): Promise<v
 }
 
 /** An operator elects another member of the SyncStateSet. If there is none, the master misses its heartbeats instead. */
-async function causeElection(trial: Trial): Promise<void> {
+export async function causeElection(trial: Trial): Promise<void> {
   const { cluster, replicas } = trial;
   const record = await trial.record().catch(ignoreUnlessLabBug);
   const master = replicas.find((one) => cluster.addressOf(one) === record?.masterAddress) ?? (await trial.master());

@@ -1,0 +1,46 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { TimedDelivery } from '../check/timers.ts';
+import { logDifference, queueDifference } from './replica-differences.ts';
+
+/** Files of four bytes. An empty text is a file that does not exist. */
+const log = (...files: string[]) => ({
+  maxOffset: 4 * (files.length - 1) + files.at(-1)!.length,
+  segments: files
+    .map((text, i) => ({ startOffset: 4 * i, bytes: Buffer.from(text) }))
+    .filter(({ bytes }) => bytes.length > 0),
+});
+
+/** The commit log offset of each entry, or null for one that is not served. */
+const queue = (...places: (number | null)[]) => [
+  {
+    name: 'T/0',
+    maxOffset: places.length,
+    messages: places
+      .map((physicalOffset, queueOffset) => ({ physicalOffset, queueOffset }))
+      .filter((row) => row.physicalOffset !== null) as TimedDelivery[],
+  },
+];
+
+test('a log may have grown or expired, but must otherwise equal the master’s', () => {
+  const idOf = (files: string[], expiredBelow = 0) => logDifference(log('abcd', 'ef'), log(...files), expiredBelow)?.id;
+  assert.deepEqual(
+    [idOf(['abcd', 'ef']), idOf(['abcd', 'efg']), idOf(['', 'ef'], 4)],
+    [undefined, undefined, undefined],
+  );
+  assert.deepEqual(
+    [idOf(['']), idOf(['abcd', 'e']), idOf(['', 'ef']), idOf(['abcd', 'eX']), idOf(['aX'])],
+    ['behind', 'behind', 'gap', 'differs', 'differs'],
+  );
+});
+
+test('a queue may have what the master got meanwhile, and nothing else', () => {
+  const idOf = (places: (number | null)[], expiredBelow = 0) =>
+    queueDifference(queue(10, 20), queue(...places), queue(10, 20, 30), expiredBelow)?.id;
+  assert.deepEqual([idOf([10, 20]), idOf([10, 20, 30]), idOf([null, 20], 15)], [undefined, undefined, undefined]);
+  assert.deepEqual(
+    [idOf([10]), idOf([null, 20]), idOf([10, 21]), idOf([10, 20, 30, null])],
+    ['behind', 'gap', 'differs', 'extra'],
+  );
+  assert.equal(queueDifference(queue(), [], queue(), 0)?.check, 'replica-topics');
+});

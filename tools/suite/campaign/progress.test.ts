@@ -1,0 +1,65 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { parseOneTarget } from '../../lab/targets/targets.ts';
+import { type ScenarioResult, skippedStep, type StepResult } from '../report/types.ts';
+import { stepText } from './action.ts';
+import { enumerateCases } from './enumerations.ts';
+import { progressLines, progressOf } from './progress.ts';
+import { tailsOf } from './shrink.ts';
+
+const all = enumerateCases(parseOneTarget('reference:new'), null);
+const cases = ['operations: master killed, busy', 'stores: log missing, busy', 'operations: slave killed, busy'].map(
+  (id) => all.find((one) => one.id === id)!,
+);
+/** 0 kill, 1 check; 2 election, 3 check, 4 damage, 5 check; 6 kill, 7 check */
+const schedule = { group: 'a group', settings: {}, actions: cases.flatMap(({ actions }) => actions) };
+
+function progress(verdict: ScenarioResult['verdict'], failsAt = Infinity, skips: readonly number[] = []) {
+  const steps = schedule.actions.map((action, i) => ({
+    kind: action.kind === 'check' ? 'Outcome' : 'Action',
+    text: stepText(action),
+    status: i < failsAt ? 'PASSED' : i === failsAt ? 'FAILED' : 'SKIPPED',
+    endedMs: i * 1000,
+  })) as StepResult[];
+  const observations = skips.map((i) => ({ what: skippedStep, value: steps[i]!.text, text: '', atMs: i * 1000 }));
+  const { cases: results, faults, actions } = progressOf(schedule, { steps, observations, verdict });
+  return [results.map(({ result }) => result).join(), faults, actions.length];
+}
+
+test('a schedule ends at its first failed check', () => {
+  assert.deepEqual(progress('pass'), ['passed,passed,passed', 4, 8]);
+  assert.deepEqual(progress('fail', 5), ['passed,failed', 3, 6]);
+});
+
+test('neither a skipped action nor an inconclusive check counts as done', () => {
+  assert.deepEqual(progress('pass', Infinity, [4]), ['passed,skipped,passed', 3, 8]);
+  assert.deepEqual(progress('inconclusive', 5), ['passed,skipped', 2, 6]);
+});
+
+test('a damage is not blamed for a failure before it', () => {
+  assert.deepEqual(progress('fail', 3), ['passed,skipped', 2, 4]);
+});
+
+test('the rate counts parallel clusters once, and leaves out breaks and old entries', () => {
+  const entry = (from: number, to: number, i: number, result: 'passed' | 'skipped') => ({
+    startedMs: from * 60_000,
+    endedMs: to * 60_000,
+    faults: 10,
+    cases: [{ id: cases[i]!.id, result }],
+  });
+  assert.deepEqual(
+    progressLines([{}, entry(0, 3, 0, 'passed'), entry(1, 4, 1, 'skipped'), entry(60, 62, 0, 'passed')], cases),
+    [
+      '30 faults checked in 6.0 min: 300 an hour.',
+      '- stores: 0 of 1 (0 %); 1 more tried without a result',
+      '- operations: 1 of 2 (50 %)',
+    ],
+  );
+});
+
+test('the tails of a schedule consist of whole cases', () => {
+  assert.deepEqual(
+    tailsOf(schedule).map(({ actions }) => actions),
+    [schedule.actions.slice(6), schedule.actions.slice(2)],
+  );
+});
