@@ -14,6 +14,7 @@ const sent = (kind: MessageKind, n: number, more: Partial<WorkloadSend> = {}) =>
     kind,
     topic: kind,
     brokerName: 'a',
+    address: 'a:1',
     queueId: 0,
     queueOffset: n,
     sentMs: n * 1000,
