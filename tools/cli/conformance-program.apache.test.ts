@@ -21,7 +21,8 @@ const classPath = ['classes', 'dependency/*'].map((part) => path.join(folder.pat
 
 let built: Promise<unknown> | undefined;
 async function buildJava(): Promise<void> {
-  cpSync(path.join(fixture, 'Shop.java'), path.join(folder.path, 'java/src/main/java/Shop.java'));
+  for (const name of ['Shop.java', 'Warehouse.java'])
+    cpSync(path.join(fixture, name), path.join(folder.path, 'java/src/main/java', name));
   await (built ??= execa('mvn', ['-B', '-q', 'compile', 'dependency:copy-dependencies'], inExample('java')));
 }
 
@@ -63,6 +64,29 @@ test('the Java example loses nothing', withJava, async () => {
   assert.deepEqual(
     await verdictOf(['java', `-Duser.home=${folder.path}`, '-cp', classPath, 'Orders'], 'NameServer lost'),
     [0],
+  );
+});
+
+test('each way to send and to consume is followed without JSON lines', withJava, async () => {
+  await buildJava();
+  const command = ['java', `-Duser.home=${folder.path}`, '-cp', classPath, 'Warehouse'];
+  assert.deepEqual(await verdictOf(command, 'master killed'), [0, 'messages end in a dead-letter topic']);
+});
+
+test('the Spring Boot example loses nothing', { skip: await skipWithout('java', 'mvn', 'curl') }, async () => {
+  await execa('mvn', ['-B', '-q', 'package'], inExample('spring'));
+  const java = ['java', `-Duser.home=${folder.path}`, '-jar', path.join(folder.path, 'spring/target/shop.jar')];
+  const program = `${java.map(shellQuoted).join(' ')} --server.port=$SWITCHLAB_PORT`;
+  const load = 'curl -sS -d item=tea 127.0.0.1:$SWITCHLAB_PORT/orders';
+  const { exitCode, all, rows } = await runTable(['--program', program, '--load', load, '--row', 'master killed']);
+  assert.deepEqual([exitCode, ...rows[0]!.findings], [0], all);
+  const {
+    topics: [orders, reminders],
+    scheduled,
+  } = rows[0]!.result!.messages!;
+  assert.deepEqual(
+    [orders!.groups, reminders!.acknowledged],
+    [[{ group: 'billing', delivered: orders!.acknowledged }], scheduled],
   );
 });
 

@@ -37,10 +37,36 @@ test('--cluster leads its report with the table, and writes no secret of the top
 test('a correct program gets its row in the terminal, HTML, JSON and JUnit', async () => {
   const { exitCode, all, files, rows } = await runTable(['--program', orders, '--row', 'master killed']);
   assert.equal(exitCode, 0, all);
-  assert.match(all, /In 1 failure: every acknowledged message is stored and processed/);
+  assert.match(all, /In 1 scenario: every acknowledged message is stored and processed/);
   assert.ok(rows[0]!.result!.messages!.acknowledged > 0);
-  assert.match(files['report.html']!, /<th scope="col">Never processed/);
+  assert.match(files['report.html']!, /<th scope="col">Missed/);
   assert.match(files['junit.xml']!, /name="program-master-killed"[^]*<system-out>Acknowledged: \d+\nLost: 0/);
+});
+
+test('a service without JSON lines is judged on its own topics, under --load and --feed', async () => {
+  const node = shellQuoted(process.execPath);
+  const call = `setInterval(() => fetch('http://127.0.0.1:' + process.env.SWITCHLAB_PORT).catch(() => {}), 100)`;
+  const load = ['--load', `TOKEN=EXAMPLE_SECRET ${node} -e ${shellQuoted(call)}`, '--feed', 'payments=payment {n}'];
+  const { exitCode, all, files } = await runTable([
+    '--program',
+    `${node} tools/api/fixture/service.ts`,
+    ...load,
+    '--row',
+    'master killed',
+  ]);
+  assert.equal(exitCode, 0, all);
+  assert.match(all, /Topic orders: [1-9]\d+ acknowledged, no consumer/);
+  assert.match(all, /Topic payments: ([1-9]\d+) acknowledged, \1 delivered to billing/);
+  assert.match(all, /Traffic does not show whether/);
+  const { 'journal.ndjson': _journal, ...reports } = files;
+  assert.match(Object.values(reports).join(), /^received payment 1$/m);
+  assert.doesNotMatch([all, ...Object.values(reports)].join(), /EXAMPLE_SECRET/);
+});
+
+test('a load that cannot be started ends the run with exit code 3', onlyInFullRun, async () => {
+  const { exitCode, all } = await runTable(['--program', 'sleep 600', '--load', './missing', '--row', 'master killed']);
+  assert.equal(exitCode, 3, all);
+  assert.match(all, /The load exited[^]*missing/);
 });
 
 test('an outage beyond --max-outage fails the run', onlyInFullRun, async () => {
@@ -64,15 +90,15 @@ test('duplicates beyond --max-duplicates fail the run', onlyInFullRun, async () 
   assert.deepEqual(rows[0]!.findings, ['more messages are processed twice than the limit allows']);
 });
 
-test('other output of a program is quoted as text, with exit code 3', onlyInFullRun, async () => {
+test('the output of a program that exits is quoted as text, with exit code 3', onlyInFullRun, async () => {
   const { exitCode, all, files } = await runTable([
     '--program',
-    "echo '<script>x</script>'; sleep 600",
+    "echo '<script>x</script>'; exit 1",
     '--row',
     'master killed',
   ]);
   assert.equal(exitCode, 3, all);
-  assert.match(all, /line 1 of its output is “<script>x/);
+  assert.match(all, /exited with exit code 1:\s+<script>x/);
   assert.doesNotMatch(files['report.html']!, /<script>x/);
 });
 

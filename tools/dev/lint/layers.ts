@@ -70,7 +70,7 @@ export const mayImport: Readonly<Record<string, readonly string[]>> = {
   'tools/lab/audit': [...belowTrial, ...lab('trial assertions')],
   'tools/lab/actions': [...belowTrial, ...lab('trial assertions')],
   'tools/lab/upgrade': [...belowTrial, ...lab('trial assertions audit')],
-  'tools/lab/stock-clients': [...belowTrial, ...lab('trial assertions audit')],
+  'tools/lab/stock-clients': [...belowTrial, ...server('filter store'), ...lab('trial assertions audit')],
 
   'tools/api': belowTrial,
 

@@ -10,6 +10,7 @@ const packages = {
   mvn: 'Maven (Debian: maven)',
   go: 'Go (Debian: golang-go)',
   python3: 'Python with pip (Debian: python3-pip)',
+  curl: 'curl (Debian: curl)',
   ip: 'ip (Debian: iproute2)',
   unshare: 'unshare (Debian: util-linux)',
   patch: 'patch (Debian: patch)',

@@ -9,36 +9,93 @@ export interface Interruption {
   readonly hasResumed: boolean;
 }
 
-/** Counts of the messages that the program reported as acknowledged. */
-export interface ProgramMessages {
+export interface MessageCounts {
+  /** Messages that the program reported as acknowledged or, without such reports, that a broker answered with SEND_OK. */
   readonly acknowledged: number;
-  /** Messages that the program gave up on. No other count includes them. */
+  /** Messages that the program reported as failed. */
   readonly failed: number;
+  /** Messages that the program sent, that no broker answered with SEND_OK, and that the master does not have. */
+  readonly unacknowledged: number;
   /** Messages that a broker answered with SEND_OK, but that the master does not have. */
   readonly lostByServer: number;
-  /** The setting that allows all losses in `lostByServer`. Null if there are none, or if the settings forbid any of them. */
-  readonly allowedBy: 'allAckInSyncStateSet' | 'enableElectUncleanMaster' | null;
-  /** Messages that no broker answered with SEND_OK, and that the master does not have. */
+  /** Messages that a broker took back for a retry, for which the master has no retry. */
+  readonly lostRetries: number;
+  /** Messages that the program reported as acknowledged, that no broker answered with SEND_OK, and that the master does not have. */
   readonly unconfirmed: number;
   /** The part of `unconfirmed` that a broker answered with a status such as FLUSH_SLAVE_TIMEOUT. */
   readonly unreplicated: number;
-  /** Messages that the master has, but that the program never processed. */
+  /** Transactions that the program committed, and rolled back when a broker checked them. */
+  readonly revoked: number;
+  /** Messages that the master has, but that the program never processed. The next four counts are its parts. */
   readonly unprocessed: number;
-  /** The part of `unprocessed` that was skipped because the consumer had read another message at the same queue offset. */
+  /** Delivered and committed, but not reported as processed. */
+  readonly dropped: number;
+  /** Not delivered, because the consumer had read another message at the same queue offset. */
   readonly displaced: number;
+  /** Not delivered, because the consumer continued at a later offset. */
+  readonly skipped: number;
+  /** Not delivered, because the consumer no longer receives anything. */
+  readonly stalled: number;
+  /** Messages that are older than the point where a consumer began. */
+  readonly beforeStart: number;
+  /** Due or committed messages that the master still holds back. */
+  readonly overdue: number;
+  /** Messages that were delivered before they were due. */
+  readonly early: number;
+  /** Messages that are in their topic although their transaction was rolled back. */
+  readonly rolledBack: number;
+  /** Messages that were processed or, where the program does not report that, delivered more than once. Retries do not count. */
   readonly duplicates: number;
   /** The part of `duplicates` that the master has stored more than once. */
   readonly storedTwice: number;
   /** Messages that were sent again before the failure, although a broker had answered SEND_OK. */
   readonly resent: number;
+  /** Messages that were first delivered after a later message of their queue. */
+  readonly outOfOrder: number;
+  /** Delayed and timer messages that are not due yet. */
+  readonly scheduled: number;
+  /** Transactions that the program has neither committed nor rolled back. */
+  readonly undecided: number;
+  /** Delivered messages that the consumer has not committed yet. */
+  readonly uncommitted: number;
+  readonly retrying: number;
+  readonly deadLetters: number;
+}
+
+export interface TopicResult {
+  readonly topic: string;
+  readonly sent: number;
+  /** By a broker. */
+  readonly acknowledged: number;
+  readonly groups: readonly { readonly group: string; readonly delivered: number }[];
+  readonly reportsProcessing: boolean;
+}
+
+/** A reason why the fate of some messages is unknown. `doubtText` explains each. */
+export type Doubt =
+  | { readonly kind: 'no-events' }
+  | { readonly kind: 'ambiguous-ids' | 'unmatched-ids' | 'unread'; readonly names: readonly string[] }
+  | { readonly kind: 'backlog' | 'unassigned' | 'unfinished'; readonly count: number };
+
+export interface ProgramMessages extends MessageCounts {
+  /** The setting that allows all losses in `lostByServer`. Null if there are none, or if the settings forbid any of them. */
+  readonly allowedBy: 'allAckInSyncStateSet' | 'enableElectUncleanMaster' | null;
+  readonly reportsSends: boolean;
+  readonly topics: readonly TopicResult[];
+  readonly doubts: readonly Doubt[];
 }
 
 export interface ProgramResult {
   readonly watchedMs: number;
   readonly wasOverloaded: boolean;
-  readonly sending: Interruption;
-  /** Null if the program processed nothing before the failure. */
+  /** Null if only the lab sent messages before the failure. */
+  readonly sending: Interruption | null;
+  /** Null if the program consumed nothing before the failure. */
   readonly consuming: Interruption | null;
+  /** The time from the election of a new master to the program's first send to it. */
+  readonly staleRouteMs?: number;
+  /** The language that the producer's client library declares, such as `JAVA`. Absent behind the Proxy. */
+  readonly language?: string;
   readonly messages?: ProgramMessages;
 }
 
@@ -50,5 +107,26 @@ export function writeProgramResult(evidenceFolder: string, result: ProgramResult
 
 export function readProgramResult(evidenceFolder: string): ProgramResult | null {
   const file = path.join(evidenceFolder, resultFile);
-  return existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as ProgramResult) : null;
+  if (!existsSync(file)) return null;
+  const result = JSON.parse(readFileSync(file, 'utf8')) as ProgramResult;
+  const { messages } = result;
+  return messages === undefined ? result : { ...result, messages: { ...laterFields(messages), ...messages } };
+}
+
+/** The fields that the files of earlier versions lack. Those versions checked one topic, and required the JSON lines. */
+function laterFields({ acknowledged, unprocessed, displaced }: MessageCounts): Partial<ProgramMessages> {
+  const ofSends = { unacknowledged: 0, revoked: 0, overdue: 0, early: 0, rolledBack: 0, scheduled: 0, undecided: 0 };
+  const ofDeliveries = { skipped: 0, stalled: 0, beforeStart: 0, outOfOrder: 0, uncommitted: 0 };
+  const ofRetries = { lostRetries: 0, retrying: 0, deadLetters: 0 };
+  const groups = [{ group: 'CG_STOCK', delivered: acknowledged - unprocessed }];
+  const topics = [{ topic: 'StockTopic', sent: acknowledged, acknowledged, groups, reportsProcessing: true }];
+  return {
+    ...ofSends,
+    ...ofDeliveries,
+    ...ofRetries,
+    dropped: unprocessed - displaced,
+    reportsSends: true,
+    topics,
+    doubts: [],
+  };
 }

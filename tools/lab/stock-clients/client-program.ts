@@ -39,6 +39,10 @@ export interface ProgramRun extends ClientCommandLine {
   /** The working folder, created if missing. */
   readonly folder: string;
   readonly logFile: string;
+  /** The log also gets each line of standard output for which `onLine` does not return true. */
+  readonly logsToOutput?: boolean;
+  /** Masks a line of the log. By default, it knows the secrets of the arguments and the environment. */
+  readonly masked?: (line: string) => string;
 }
 
 /** A running client program. Disposal kills it and its child processes. */
@@ -50,7 +54,7 @@ export interface ClientProgram extends AsyncDisposable {
 }
 
 /** @param onLine receives each line of standard output. If it throws, the program is killed. */
-export async function startProgram(run: ProgramRun, onLine: (line: string) => void): Promise<ClientProgram> {
+export async function startProgram(run: ProgramRun, onLine: (line: string) => unknown): Promise<ClientProgram> {
   const { title, command, args, env, folder, logFile } = run;
   const registry = await processRegistry();
   await mkdir(folder, { recursive: true });
@@ -76,12 +80,18 @@ export async function startProgram(run: ProgramRun, onLine: (line: string) => vo
   };
   // A process that outlives the program would keep the pipes open.
   child.nodeChildProcess.once('exit', killGroup);
-  const masked = programMasker(args.join(' '), { ...process.env, ...env });
+  const masked = run.masked ?? programMasker(args.join(' '), { ...process.env, ...env });
   const stop = (thrown: unknown) => {
     if (!isDisposed) failure ??= new ProcessExit(`${title} was stopped: ${errorText(thrown)}`, { cause: thrown });
     killGroup();
   };
-  const reads = [readLines(child.stdout, onLine).catch(stop), copyLog(child.stderr, logFile, masked).catch(stop)];
+  // Reports quote the log, so it is masked before it is written. A secret may span two chunks, but not two lines.
+  const log = (lines: readonly string[]) => appendFileSync(logFile, lines.map((line) => `${masked(line)}\n`).join(''));
+  const logOthers = (lines: readonly string[]) => log(lines.filter((line) => onLine(line) !== true && line !== ''));
+  const reads = [
+    run.logsToOutput ? readLog(child.stdout, 'standard output', logOthers) : readLines(child.stdout, onLine),
+    readLog(child.stderr, 'standard error', log),
+  ].map((read) => read.catch(stop));
   const watch = async () => {
     const [{ exitCode, signal }] = await Promise.all([child, Promise.all(reads)]);
     if (exitCode === 0) return;
@@ -115,16 +125,14 @@ async function readLines(stream: Readable, onLine: (line: string) => void): Prom
   if (rest !== '') onLine(rest);
 }
 
-/** Reports quote the log, so it is masked before it is written. A secret may span two chunks, but not two lines. */
-async function copyLog(stream: Readable, file: string, masked: (line: string) => string): Promise<void> {
+/** Unlike `readLines`, truncates long lines. */
+async function readLog(stream: Readable, name: string, write: (lines: readonly string[]) => void): Promise<void> {
   let rest = '';
-  const write = (lines: readonly string[]) =>
-    appendFileSync(file, lines.map((line) => `${masked(line.slice(0, lineBytesMax))}\n`).join(''));
   try {
-    for await (const text of limited(stream, 'standard error')) {
+    for await (const text of limited(stream, name)) {
       const lines = (rest + text).split('\n');
       rest = lines.pop()!.slice(0, lineBytesMax);
-      write(lines);
+      write(lines.map((line) => line.slice(0, lineBytesMax)));
     }
   } finally {
     if (rest !== '') write([rest]);

@@ -1,7 +1,6 @@
 import type { Cluster } from '../cluster/cluster.ts';
 import { addressOf, isAnnouncedByName } from '../cluster/plan-servers.ts';
 import { reservePort } from '../machine/ports.ts';
-import type { AddressMap } from '../network/address-rewrite.ts';
 import { openRelay } from '../network/relay.ts';
 import type { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 
@@ -9,15 +8,10 @@ import type { AsyncDisposableStack } from '../../base/disposable-stack.ts';
  * The NameServer addresses for a client that cannot resolve the lab's host names. If brokers are announced by name,
  * each NameServer gets a relay that replaces the names in its routes with addresses.
  * @param resources takes ownership of the relays
- * @param detours replaces announced addresses of brokers
  */
-export async function namesrvAddressesForClient(
-  cluster: Cluster,
-  resources: AsyncDisposableStack,
-  detours: AddressMap = {},
-): Promise<string[]> {
+export async function namesrvAddressesForClient(cluster: Cluster, resources: AsyncDisposableStack): Promise<string[]> {
   const named = cluster.plan.servers.flatMap(({ ports }) => ports).filter(isAnnouncedByName);
-  const dialler = { ...Object.fromEntries(named.map(({ announced, listens }) => [announced, listens])), ...detours };
+  const dialler = Object.fromEntries(named.map(({ announced, listens }) => [announced, listens]));
   const namesrvs = cluster.plan.servers.filter(({ role }) => role === 'namesrv');
   if (Object.keys(dialler).length === 0) return namesrvs.map(addressOf);
   return await Promise.all(

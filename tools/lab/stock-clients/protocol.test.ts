@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type ProgramEvent, protocolReader } from './protocol.ts';
+import { mixedOutputReader, type ProgramEvent, protocolReader } from './protocol.ts';
 import { attemptOf } from './rows.ts';
 
 function eventsOf(...lines: readonly string[]): ProgramEvent[] {
@@ -46,4 +46,18 @@ test('a 64-bit id keeps its digits, and a second process may announce the versio
   const read = protocolReader(({ id }) => ids.push(id));
   for (const line of ['{"protocol":1}', '{"protocol":1}', '{"event":"sent","id":1873456789012873217}']) read(line);
   assert.deepEqual(ids, ['1873456789012873217']);
+});
+
+test("a user's program may print logs, also as JSON, but no damaged event", () => {
+  const seen: string[] = [];
+  const read = mixedOutputReader(
+    ({ id }) => seen.push(id),
+    () => seen.push('announced'),
+  );
+  const logs = [':: Spring Boot ::', '{"protocol":"HTTP/1.1"}', '{"event":"login","id":"7","level":"info"}'];
+  const event = '{"event":"sent","id":"a"}';
+  assert.deepEqual([...logs, event, hello, ...logs, event].filter(read), [hello, event]);
+  assert.deepEqual(seen, ['announced', 'a']);
+  for (const line of [`OK${event}`, '{"event":"acked","id":"a"}', '{"protocol":2}'])
+    assert.throws(() => read(line), /line 1\d /);
 });

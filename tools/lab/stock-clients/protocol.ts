@@ -9,8 +9,19 @@ import { oneLine } from '../../base/text/one-line.ts';
 import { signingEnvironment } from './signing.ts';
 
 const version = 1;
-const idLengthMax = 256;
+export const idLengthMax = 256;
 const quotedLengthMax = 200;
+
+/**
+ * Stock clients read the first, and Spring prefers the others to its configuration files. Each spelling is set, because the user's shell
+ * may have set it to a production cluster.
+ */
+const namesrvVariables = [
+  'NAMESRV_ADDR',
+  'ROCKETMQ_NAME_SERVER',
+  'ROCKETMQ_NAMESERVER',
+  'SPRING_CLOUD_STREAM_ROCKETMQ_BINDER_NAMESERVER',
+];
 
 const eventLine = z.looseObject({
   event: z.enum(['sent', 'acknowledged', 'failed', 'processed']),
@@ -38,8 +49,7 @@ export function programEnvironment({
 }: ProgramSetup): Record<string, string> {
   return {
     SWITCHLAB_NAMESRV_ADDR: namesrvAddr,
-    // Override NAMESRV_ADDR: stock clients read it, and the user's shell may have set it to a production cluster.
-    NAMESRV_ADDR: namesrvAddr,
+    ...Object.fromEntries(namesrvVariables.map((name) => [name, namesrvAddr])),
     ...(endpoint === undefined ? {} : { SWITCHLAB_ENDPOINT: endpoint }),
     SWITCHLAB_TOPIC: topic,
     SWITCHLAB_GROUP: group,
@@ -61,7 +71,7 @@ export function protocolReader(
     const refuse = (remedy: string) =>
       new Error(`line ${count} of its output is “${oneLine(masked(line)).slice(0, quotedLengthMax)}”. ${remedy}`);
     const value = parsedObject(line);
-    if (value === null) throw refuse('Print only the JSON lines of the protocol there, and logs to standard error.');
+    if (value === null) throw refuse('Print each event on a line of its own, or print logs to standard error.');
     // Each process of a program may announce the version.
     if (!hasVersion || ('protocol' in value && !('event' in value))) {
       if (value.protocol !== version) throw refuse(`The first line must be {"protocol":${version}}.`);
@@ -74,6 +84,35 @@ export function protocolReader(
         `It needs an "event" (${eventLine.shape.event.options.join(', ')}) and an "id" of at most ${idLengthMax} characters.`,
       );
     onEvent(data);
+  };
+}
+
+/**
+ * Like `protocolReader`, for a user's program, in whose output the protocol is optional and mixed with logs. The reader returns whether a
+ * line belongs to the protocol. It refuses a damaged event, because the program would be blamed for the missing one.
+ */
+export function mixedOutputReader(
+  onEvent: (event: ProgramEvent) => void,
+  onAnnounced: () => void,
+  masked?: (line: string) => string,
+): (line: string) => boolean {
+  const read = protocolReader(onEvent, masked);
+  let isAnnounced = false;
+  return (line) => {
+    const value = parsedObject(line.trim());
+    const names = Object.keys(value ?? {})
+      .sort()
+      .join();
+    const isHeader = value?.protocol === version || (names === 'protocol' && /^\d+$/.test(String(value!.protocol)));
+    const isEvent =
+      value === null
+        ? /\{\s*"event":\s*"(?:sent|acknowledged|failed|processed)",\s*"id"/.test(line)
+        : names === 'event,id' || eventLine.safeParse(value).success;
+    const isOfProtocol = isHeader || (isAnnounced && isEvent);
+    read(isOfProtocol ? line : '');
+    if (isHeader) onAnnounced();
+    isAnnounced ||= isHeader;
+    return isOfProtocol;
   };
 }
 

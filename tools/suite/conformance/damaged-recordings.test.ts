@@ -19,7 +19,7 @@ import { readRecording, recordingFiles, restore } from './fixture/recording.ts';
 const folder = await temporaryFolder();
 after(() => folder[Symbol.asyncDispose]());
 const runs = [...recordingFiles().keys()]
-  .filter((name) => name.startsWith('healthy-') || name === 'program-none')
+  .filter((name) => name.startsWith('healthy-') || name === 'program-none' || name === 'program-warehouse')
   .map((name) => {
     const recording = readRecording(name);
     return {
@@ -43,6 +43,7 @@ function withoutMessage(check: CheckEvidence, key: string): CheckEvidence {
   if (check.type === 'stored')
     return { ...check, master: { ...check.master, readable: except(check.master.readable, key) } };
   if (check.type === 'presence') return { ...check, found: check.found!.difference(new Set([key])) };
+  if (check.type === 'program-traffic') return { ...check, log: except(check.log, key) };
   if (check.type === 'program') return { ...check, log: check.log.filter(({ names }) => !names.includes(key)) };
   const steps = check.history.steps.filter(
     (step) => step.key !== key || !['given', 'acknowledged', 'consumed'].includes(step.what),
@@ -73,6 +74,7 @@ for (const kind of [
   'presence of message',
   'presence of scheduled',
   'program',
+  'program-traffic',
 ])
   test(`a missing message never passes, unless an observed event allows it: ${kind}`, () => {
     const cases = checks

@@ -27,7 +27,8 @@ export const programTopology: Topology = {
       roles: 'elected',
       replicas: 2,
       guests: [],
-      config: { allAckInSyncStateSet: true },
+      // Profiles check transactions as often as every second. A producer still gets the default 450 s to find a new master.
+      config: { allAckInSyncStateSet: true, transactionCheckMax: 450, enablePropertyFilter: true },
     },
   ],
 };

@@ -5,8 +5,10 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { temporaryFolder } from '../../lab/machine/folders.ts';
 import { readProgramResult } from '../../lab/run/program-result.ts';
-import type { StoredPlace } from '../../lab/stock-clients/program/program-tap.ts';
-import { judgeProgram, type ProgramEvidence } from '../../lab/stock-clients/program/program-verdict.ts';
+import type { ProgramEvidence } from '../../lab/stock-clients/program/verdict/evidence.ts';
+import { consumingInterruption } from '../../lab/stock-clients/program/verdict/interruptions.ts';
+import type { OldPlace, OldProgramEvidence } from '../../lab/stock-clients/program/verdict/old-evidence.ts';
+import { judgeProgram, type SavedProgramEvidence } from '../../lab/stock-clients/program/verdict/program-verdict.ts';
 import { checksFile, readChecks, saved } from '../../lab/verdict/evidence-file.ts';
 import { exitCodeOf } from '../conformance/exit-code.ts';
 import { readRecording, replay, restore } from '../conformance/fixture/recording.ts';
@@ -14,13 +16,16 @@ import { reportedViolation } from '../report/evidence.ts';
 import { programRowOf } from './program-table.ts';
 
 /** The exit code, followed by the findings of the table's row. */
-async function verdictOf(name: string, change = (evidence: ProgramEvidence) => evidence): Promise<unknown[]> {
+async function verdictOf<Evidence extends SavedProgramEvidence>(
+  name: string,
+  change = (evidence: Evidence) => evidence,
+): Promise<unknown[]> {
   await using folder = await temporaryFolder();
   const recording = readRecording(`program-${name}`);
   const place = restore(recording, folder.path);
-  const evidence = change(readChecks(place)[0] as ProgramEvidence);
+  const evidence = change(readChecks(place)[0] as Evidence);
   rmSync(path.join(place, checksFile));
-  const { messages, violations } = judgeProgram(saved<ProgramEvidence>(place, evidence));
+  const { messages, violations } = judgeProgram(saved<Evidence>(place, evidence));
   const result = replay(recording, folder.path);
   const broken = [...result.broken, ...violations.map(reportedViolation)];
   const { findings } = programRowOf(result.name, { ...result, broken }, { ...readProgramResult(place)!, messages });
@@ -34,10 +39,15 @@ const verdicts = {
   // The machine was overloaded during this run, which excuses its pauses, but no skipped message.
   'consumer-drops': [1, 'the program skips stored messages', 'some results are unknown'],
   'stale-route': [1, 'the server loses acknowledged messages'],
+  // These services printed no JSON lines.
+  'spring-disconnected': [1, 'the server loses acknowledged messages', 'the server makes the consumer skip messages'],
+  'spring-retries': [0],
+  'spring-transactions': [0],
+  warehouse: [0, 'messages end in a dead-letter topic', 'some results are unknown'],
 };
 
 for (const [name, expected] of Object.entries(verdicts))
-  test(`the recorded service with the bug "${name}" gets its verdict`, async () => {
+  test(`the recorded service "${name}" gets its verdict`, async () => {
     assert.deepEqual(await verdictOf(name), expected);
   });
 
@@ -46,10 +56,10 @@ test('a measurement on an overloaded machine is not called harmless', async () =
 });
 
 test('a message is skipped by the program if it was delivered, and by the server if its offset had another one', async () => {
-  const skipping = (isDelivered: boolean) => (evidence: ProgramEvidence) => {
+  const skipping = (isDelivered: boolean) => (evidence: OldProgramEvidence) => {
     const { events, traffic } = evidence;
     events.processed.delete('order-55');
-    const other = (place: StoredPlace) =>
+    const other = (place: OldPlace) =>
       !isDelivered && place.names.includes('order-55') ? { ...place, names: ['truncated'] } : place;
     return { ...evidence, traffic: { ...traffic, deliveries: traffic.deliveries.map(other) } };
   };
@@ -58,7 +68,7 @@ test('a message is skipped by the program if it was delivered, and by the server
 });
 
 test('duplicates fail a program only above its limit', async () => {
-  const limitedTo = (duplicates: number) => (evidence: ProgramEvidence) => {
+  const limitedTo = (duplicates: number) => (evidence: OldProgramEvidence) => {
     evidence.events.processed.get('order-55')!.push(evidence.period.endMs);
     return { ...evidence, limits: { duplicates } };
   };
@@ -67,4 +77,45 @@ test('duplicates fail a program only above its limit', async () => {
     1,
     'more messages are processed twice than the limit allows',
   ]);
+});
+
+test('delayed messages, retries and commits that the master lacks are the fault of the server', async () => {
+  const without = (place: string) => (evidence: ProgramEvidence) => ({
+    ...evidence,
+    log: evidence.log.filter(({ topic, heldFor = topic }) => heldFor !== place),
+  });
+  const unreleased = (evidence: ProgramEvidence) => ({
+    ...evidence,
+    log: evidence.log.filter(({ heldFor }) => heldFor),
+  });
+  assert.deepEqual(await verdictOf('spring-retries', without('shop-reminders')), [
+    1,
+    'the server loses acknowledged messages',
+  ]);
+  assert.deepEqual(await verdictOf('spring-retries', without('%RETRY%express-billing')), [
+    1,
+    'the server loses retries',
+  ]);
+  assert.deepEqual(await verdictOf('spring-transactions', unreleased), [
+    1,
+    'the server holds back due or committed messages',
+  ]);
+});
+
+test('a retry that the consumer has passed does not count as waiting', async () => {
+  const skipping = ({ traffic, ...rest }: ProgramEvidence) => ({
+    ...rest,
+    traffic: { ...traffic, deliveries: traffic.deliveries.filter(({ reconsumeTimes }) => reconsumeTimes === 0) },
+  });
+  assert.deepEqual(await verdictOf('spring-retries', skipping), [1, 'the server makes the consumer skip messages']);
+});
+
+test('consuming has stopped until the last queue resumes', async () => {
+  await using folder = await temporaryFolder();
+  const { traffic, period } = readChecks(
+    restore(readRecording('program-spring-transactions'), folder.path),
+  )[0] as ProgramEvidence;
+  const watch = { ...period, noticedMs: period.faultMs, endMs: period.readMs, master: 'broker-a-1' };
+  // The service's log shows that its queues resumed after 34, 46 and 57 s.
+  assert.equal(Math.floor(consumingInterruption(traffic, [], watch)!.stoppedMs / 1000), 57);
 });

@@ -3,6 +3,7 @@ import { scenarioAnchor } from '../report/html/text.ts';
 import { byFileAndLine } from '../report/scenarios/scenario-names.ts';
 import { reportSchema, type RunReport, type ScenarioResult } from '../report/types.ts';
 import { reasonOf } from '../report/verdict.ts';
+import { quotableCommand } from '../../lab/stock-clients/program-secrets.ts';
 import { stockClientVersions } from '../../lab/stock-clients/stock-client.ts';
 import type { CellResult } from './cache.ts';
 import type { MatrixCell, MatrixLineUp, CellSource } from './result.ts';
@@ -40,7 +41,7 @@ export function reportOfScenarios(
     run,
     target,
     guest: null,
-    roles: { ...roles, ...(client === null ? {} : { client }) },
+    roles: { ...roles, ...(client === null ? {} : { client: quotableCommand(client) }) },
     titles: targets.titles,
     profile,
     seed,
@@ -88,7 +89,7 @@ export function lineUpOf(
     name,
     target,
     roles,
-    client,
+    client: client && quotableCommand(client),
     titles: targets.titles,
     profile,
     versions: { ...targets.versions, ...stockClientVersions(client) },

@@ -1,3 +1,4 @@
+import { quotableCommand } from '../../lab/stock-clients/program-secrets.ts';
 import { SetupError } from '../../base/errors.ts';
 import { parseOneTarget } from '../../lab/targets/targets.ts';
 import type { RoleTargets } from '../../lab/settings/role.ts';
@@ -51,7 +52,7 @@ export function lineUpsOf({ olds, news, mixed, clients }: LineUpOptions): LineUp
     ];
   });
   const withClients = clients.flatMap((client) =>
-    whole.map((one): LineUp => ({ ...one, name: `${one.name}, client ${client}`, client })),
+    whole.map((one): LineUp => ({ ...one, name: `${one.name}, client ${quotableCommand(client)}`, client })),
   );
   return [...whole, ...(mixed ? halves : []), ...withClients];
 }

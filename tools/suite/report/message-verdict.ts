@@ -3,7 +3,7 @@ import type { FailureDetails } from '../../base/failure.ts';
 import { isLoss, violationsIn } from '../../lab/check/checks.ts';
 import type { Violation } from '../../lab/check/ledger.ts';
 import { violationFailure } from '../../lab/run/violations.ts';
-import { judgeProgram, type ProgramEvidence } from '../../lab/stock-clients/program/program-verdict.ts';
+import { judgeProgram, type SavedProgramEvidence } from '../../lab/stock-clients/program/verdict/program-verdict.ts';
 import { accountOf, addsUp, type Judgement, type MessageAccount } from '../../lab/verdict/account.ts';
 import { readAcknowledged, readChecks } from '../../lab/verdict/evidence-file.ts';
 import { judgePending, type PendingEvidence } from '../../lab/verdict/pending.ts';
@@ -14,7 +14,7 @@ import { detailsOfStep } from './failure-details.ts';
 import { accountText } from './text/message-account.ts';
 import type { ScenarioResult, StepResult, Verdict } from './types.ts';
 
-export type CheckEvidence = StoredEvidence | PresenceEvidence | PendingEvidence | ProgramEvidence;
+export type CheckEvidence = StoredEvidence | PresenceEvidence | PendingEvidence | SavedProgramEvidence;
 
 export interface MessageRecord {
   readonly acknowledged: ReadonlySet<string>;

@@ -1,5 +1,5 @@
 import { switchlabCommand, shellQuoted } from '../../base/text/own-command.ts';
-import { userProgramOf } from '../../lab/stock-clients/program/user-program.ts';
+import { loadOptionsOf, userProgramOf } from '../../lab/stock-clients/program/user-program.ts';
 import type { RunReport, ScenarioResult } from './types.ts';
 import { featureFileText } from './text/feature-file.ts';
 
@@ -27,7 +27,8 @@ function options({ target, guest, roles, labDefect, fixes, profile, seed }: RunR
   const ofRoles = Object.entries(roles ?? {}).map(([role, list]) => {
     const program = role === 'client' ? userProgramOf(list) : null;
     if (program === null) return ` --${role}-target ${shellQuoted(list)}`;
-    return ` --program ${shellQuoted(program.command)}${program.usesGrpc ? ' --grpc' : ''}`;
+    const load = loadOptionsOf(program).map(([option, value]) => ` ${option} ${shellQuoted(value)}`);
+    return ` --program ${shellQuoted(program.command)}${load.join('')}${program.usesGrpc ? ' --grpc' : ''}`;
   });
   const defect = labDefect === undefined ? '' : ` --lab-defect ${labDefect}`;
   const fixed = fixes === undefined ? '' : ` --fixes ${fixes.join(',')}`;

@@ -1,11 +1,11 @@
 import path from 'node:path';
-import { setTimeout as delay } from 'node:timers/promises';
 import { ConditionFailure, Inconclusive, ProgramError, ScenarioError } from '../../../base/errors.ts';
 import { isOn } from '../../../base/input/settings-file.ts';
 import { oneLine } from '../../../base/text/one-line.ts';
 import { secondsText } from '../../../base/text/units.ts';
-import { LoadAwareDeadline, severeStretch } from '../../../base/waiting/load-aware-deadline.ts';
+import { severeStretch } from '../../../base/waiting/load-aware-deadline.ts';
 import { starvation } from '../../../base/waiting/starvation.ts';
+import { brokerIntervalMs } from '../../assertions/intervals.ts';
 import { groupEvidence } from '../../assertions/messages/message-evidence.ts';
 import { noticedAfterMs, recoveredAfterMs } from '../../assertions/messages/outage-meter.ts';
 import { awaitGroupOnline } from '../../assertions/roles/group.ts';
@@ -15,32 +15,30 @@ import { faultText, type InjectedFault } from '../../cluster/fault-list.ts';
 import { type ProgramResult, writeProgramResult } from '../../run/program-result.ts';
 import { writeRecovery } from '../../run/recovery.ts';
 import { assertNoViolations } from '../../run/violations.ts';
-import { drainAs } from '../../traffic/drain.ts';
 import { createLedger } from '../../traffic/ledger-files.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { saved } from '../../verdict/evidence-file.ts';
-import { createStockTopic, stockGroup, stockTopic } from '../stock-topic.ts';
-import { messageIds } from './message-ids.ts';
-import { fatesOf, longestGapMs } from './program-history.ts';
-import {
-  judgeProgram,
-  outageViolations,
-  programAttempts,
-  type ProgramEvidence,
-  type ProgramLimits,
-} from './program-verdict.ts';
+import { keysOf } from '../../verdict/presence.ts';
+import { readMasterCopies } from './master-copies.ts';
+import { type Condition, polls } from './polls.ts';
 import { RunningProgram } from './running-program.ts';
-import { placeOf, type StoredPlace } from './program-tap.ts';
-import { userProgramOf } from './user-program.ts';
+import { Settling } from './settling.ts';
+import { startProblem, unusedFeeds } from './start-problem.ts';
+import { withIdsOnly } from './tap/message-names.ts';
+import { isComplete, retryPrefix, type TappedSend } from './tap/traffic.ts';
+import { type UserProgram, userProgramOf } from './user-program.ts';
+import { doubtText } from './verdict/doubt-text.ts';
+import type { Observed, ProgramEvidence, ProgramLimits } from './verdict/evidence.ts';
+import { fatesOf } from './verdict/fates.ts';
+import { consumingInterruption, sendingInterruption, sendsSteadily, steadyMs } from './verdict/interruptions.ts';
+import { judgeProgram, outageViolations, programAttempts } from './verdict/program-verdict.ts';
 
-const { topicName: topic } = stockTopic;
-/** The timeouts for a program's first acknowledgement, and then for its consumer to be assigned queues. */
-const [startMs, consumerStartMs] = [60_000, 30_000];
+/** The timeouts for a program's first request, then for its first message, and then for its consumers to be assigned queues. */
+const [connectMs, startMs, consumerStartMs] = [120_000, 60_000, 45_000];
 /** A stock client refreshes its routes every 30 s, and a pull from a silent broker takes another 30 s to time out. */
 const clientRecoveryMs = 70_000;
 /** The time allowed for a message that is in flight, or that a consumer has just received. */
 const settleMs = 3_000;
-const pollMs = 250;
 
 /** The program's startup error from an earlier scenario in this thread. It saves later scenarios the same timeout. */
 let startFailure: ProgramError | null = null;
@@ -49,50 +47,66 @@ let startFailure: ProgramError | null = null;
 export class ProgramWorkload implements AsyncDisposable {
   readonly limits: ProgramLimits = {};
   readonly #trial: Trial;
-  readonly #program = new RunningProgram();
+  readonly #program: RunningProgram;
+  #given!: UserProgram;
   /** The time just before the failure, when the program was running normally. */
   #faultMs: number | null = null;
   #result: ProgramResult | null = null;
 
   constructor(trial: Trial) {
     this.#trial = trial;
+    this.#program = new RunningProgram(trial);
   }
 
   /** Starts the program, and waits until it sends and consumes. A program that does not start makes the scenario invalid. */
   async begin(client: string | null): Promise<void> {
     if (startFailure !== null) throw startFailure;
     await awaitGroupOnline(this.#trial);
-    await createStockTopic(this.#trial);
     await this.#start(client);
-    const program = this.#program;
-    if (!(await this.#awaits(() => program.confirmedSince(0).length > 0, startMs))) throw this.#startFailure();
-    await this.#awaits(async () => program.history.processed.size > 0 || (await this.#hasConsumed()), consumerStartMs);
-    // The messages of this period show what the program does in a healthy cluster.
-    await this.#awaits(() => false, settleMs);
+    const { tap, topics } = this.#program;
+    const { load, feeds } = this.#given;
+    const counts = ({ isFed }: TappedSend) => !isFed || (feeds.length > 0 && load === undefined);
+    const flows = (sinceMs: number) => () =>
+      this.#completedSince(sinceMs).some(counts) && unusedFeeds(this.#given, tap.traffic()).length === 0;
+    await this.#require(() => topics.hasClient, connectMs);
+    await this.#require(flows(0), startMs);
+    // The messages of this period show what the program does in a healthy cluster. It starts again with each late consumer.
+    let unreadyMs = Date.now();
+    const isSteady = async () => {
+      if (!this.#consumersHaveBegun()) unreadyMs = Date.now();
+      return Date.now() - unreadyMs >= steadyMs && (await topics.areReplicated());
+    };
+    if (!(await this.#awaits(isSteady, consumerStartMs, 500)) && !(await topics.areReplicated()))
+      throw new Inconclusive(`The slaves did not copy the program's topics within ${secondsText(consumerStartMs, 0)}.`);
+    await this.#require(flows(Date.now()), startMs);
     this.#faultMs = Date.now();
   }
 
   /**
    * Measures how long sending and consuming stop. Waits, up to a deadline, for a message that is sent to the current
-   * master after the failure detection time, and is processed if the program has a consumer.
+   * master after the failure detection time, and is consumed if the program has a consumer.
    */
   async measure(): Promise<void> {
-    const [trial, program, faultMs] = [this.#trial, this.#program, this.#failedMs];
-    const isConsuming = [...program.history.processed.values()].some(([firstMs]) => firstMs! < faultMs);
-    const fresh = () =>
-      program.confirmedSince(faultMs + noticedAfterMs(trial)).filter(({ broker }) => broker === this.#master);
-    const hasResumed = () => [fresh().length > 0, fresh().some((send) => program.hasProcessed(send))] as const;
-    await this.#awaits(() => hasResumed()[isConsuming ? 1 : 0], recoveredAfterMs(trial) + clientRecoveryMs);
-    const [endMs, [sends, consumes]] = [Date.now(), hasResumed()];
-    const { acknowledged, processed } = program.history;
-    const gapMs = (times: readonly number[]) => longestGapMs(times, faultMs, endMs);
+    const [trial, { tap, history }, faultMs] = [this.#trial, this.#program, this.#failedMs];
+    const noticedMs = Date.now() + noticedAfterMs(trial);
+    const look = () => {
+      const watch = { faultMs, noticedMs, endMs: Date.now(), master: this.#master };
+      const [traffic, processedMs] = [tap.traffic(), Array.from(history.processed.values(), ([firstMs]) => firstMs!)];
+      return {
+        sending: sendingInterruption(traffic, watch),
+        consuming: consumingInterruption(traffic, processedMs, watch),
+      };
+    };
+    const hasResumed = () => Date.now() > noticedMs && Object.values(look()).every((one) => one?.hasResumed !== false);
+    await this.#awaits(hasResumed, recoveredAfterMs(trial) + clientRecoveryMs, 500);
+    const [endMs, term] = [Date.now(), masterTerms(trial.cluster.observer.history, trial.group).at(-1)];
+    const first = tap.producers.sends.find(({ broker, isFed }) => broker === term?.broker && !isFed);
     this.#keep({
       watchedMs: endMs - faultMs,
       wasOverloaded: starvation.stretchIn(faultMs, endMs) >= severeStretch,
-      sending: { stoppedMs: gapMs([...acknowledged.values()]), hasResumed: sends },
-      consuming: isConsuming
-        ? { stoppedMs: gapMs([...processed.values()].map(([firstMs]) => firstMs!)), hasResumed: consumes }
-        : null,
+      ...look(),
+      ...(first !== undefined && term!.seenMs > faultMs && { staleRouteMs: Math.max(0, first.sentMs - term!.seenMs) }),
+      ...(!this.#given.usesGrpc && { language: tap.producers.language }),
     });
   }
 
@@ -100,11 +114,11 @@ export class ProgramWorkload implements AsyncDisposable {
   async assertRecovers(lost: InjectedFault): Promise<void> {
     await this.measure();
     const { sending, consuming } = this.#result!;
-    if (!sending.hasResumed || consuming?.hasResumed === false)
+    if (sending?.hasResumed === false || consuming?.hasResumed === false)
       throw new ConditionFailure(
-        `The program did not resume ${sending.hasResumed ? 'consuming' : 'sending'} after the failover.`,
+        `The program did not resume ${sending?.hasResumed === false ? 'sending' : 'consuming'} after the failover.`,
       );
-    const times = { sendMs: sending.stoppedMs, deliveryMs: consuming?.stoppedMs ?? 0 };
+    const times = { sendMs: sending?.stoppedMs ?? 0, deliveryMs: consuming?.stoppedMs ?? 0 };
     writeRecovery(
       { client: 'program', version: '', fault: faultText(lost), ...times },
       this.#trial.options.evidenceFolder,
@@ -113,32 +127,33 @@ export class ProgramWorkload implements AsyncDisposable {
 
   /** Call this when the group is healthy again. Throws for a loss that the settings forbid, and for the program's own faults. */
   async check(): Promise<void> {
-    const [trial, program, sinceMs] = [this.#trial, this.#program, Date.now()];
+    const [trial, sinceMs] = [this.#trial, Date.now()];
     const { name: master } = await trial.listedMaster();
-    const fresh = () => program.confirmedSince(sinceMs).find(({ broker }) => broker === master);
-    const isSending = await this.#awaits(() => fresh() !== undefined, clientRecoveryMs);
+    const isProducer = sendsSteadily(this.#program.tap.producers.sends, this.#failedMs);
+    const isFresh = ({ broker, isFed }: TappedSend) => broker === master && !(isProducer && isFed);
+    const isSending = await this.#awaits(() => this.#completedSince(sinceMs).some(isFresh), clientRecoveryMs);
     const evidence = await this.#settledEvidence();
-    // A second ledger in the same folder would overwrite that of the lab's own traffic.
-    await using ledger = createLedger(path.join(trial.options.evidenceFolder, trial.hasTraffic ? 'program' : ''));
-    for (const attempt of programAttempts(evidence)) ledger.attempted(attempt);
+    await this.#writeLedger(evidence);
     const { messages, violations } = judgeProgram(evidence);
     const stalled: Violation = {
       check: 'program-outage',
-      text: 'the program sends nothing although the cluster is healthy again',
+      text: 'no send succeeds although the cluster is healthy again',
       rows: [],
     };
     if (this.#result !== null) this.#keep({ ...this.#result, messages });
     const ofOutage = this.#result === null ? [] : outageViolations(this.#result, this.limits);
     assertNoViolations([...violations, ...ofOutage, ...(isSending ? [] : [stalled])], trial.options.evidenceFolder);
+    if (messages.doubts.length > 0) throw new Inconclusive(messages.doubts.map(doubtText).join(' '));
   }
 
   /** Asserts that the program reports no acknowledgement in a cluster without a route. It may exit instead. */
   async assertNoRoute(client: string): Promise<void> {
     await this.#start(client);
-    const { history } = this.#program;
-    const hasTried = () => history.sent.size > 0 || this.#program.exit !== null;
-    if (!(await polls(hasTried, startMs))) throw this.#startFailure();
-    if (await polls(() => history.acknowledged.size > 0, settleMs))
+    const { history, topics } = this.#program;
+    const hasTried = () =>
+      (history.isAnnounced ? history.sent.size > 0 : topics.hasClient) || this.#program.exit !== null;
+    if (!(await polls(hasTried, connectMs)) && !topics.hasClient) throw this.#startFailure(connectMs);
+    if (await polls(() => history.acknowledged.size + this.#completedSince(0).length > 0, settleMs))
       throw new ConditionFailure('The program reported an acknowledgement although the topic has no route.');
   }
 
@@ -149,110 +164,90 @@ export class ProgramWorkload implements AsyncDisposable {
   async #start(client: string | null): Promise<void> {
     const program = userProgramOf(client);
     if (program === null) throw new ScenarioError('This step needs a program. Name its command with --program.');
-    await this.#program.start(this.#trial, program);
+    this.#given = program;
+    await this.#program.start(program);
   }
 
-  #startFailure(): Error {
-    const { history, tap, lastLog } = this.#program;
-    const within = `within ${secondsText(startMs, 0)}`;
-    if (starvation.stretchIn(Date.now() - startMs, Date.now()) >= severeStretch)
-      return new Inconclusive(`The program got no acknowledgement ${within}, on an overloaded machine.`);
-    const problems: (readonly [boolean, string])[] = [
-      [history.sent.size === 0, `printed no "sent" line ${within}. Flush standard output after each line`],
-      [tap.sends.length === 0, `sent nothing to the brokers ${within}. Use SWITCHLAB_NAMESRV_ADDR and SWITCHLAB_TOPIC`],
-      [
-        messageIds(history.sent, tap.sends).byId(tap.sends).size === 0,
-        "sent no message with a reported id. Make the id the message's key, or its whole body",
-      ],
-      [true, `printed "acknowledged" for no message that a broker acknowledged ${within}`],
-    ];
-    startFailure = new ProgramError(`The program ${problems.find(([applies]) => applies)![1]}.\n${lastLog}`.trim());
+  async #require(holds: Condition, deadlineMs: number): Promise<void> {
+    if (!(await this.#awaits(holds, deadlineMs))) throw this.#startFailure(deadlineMs);
+  }
+
+  #startFailure(waitedMs: number): Error {
+    const program = this.#program;
+    const problem = startProblem(this.#given, program.tap.traffic(), program.topics.hasClient);
+    const text = `The program ${problem} The lab waited ${secondsText(waitedMs, 0)}`;
+    if (starvation.stretchIn(Date.now() - waitedMs, Date.now()) >= severeStretch)
+      return new Inconclusive(`${text}, on an overloaded machine.`);
+    const logs = (this.#given.load === undefined ? (['program'] as const) : (['load', 'program'] as const)).map(
+      (name) => `End of ${name}.log:\n${program.lastLog(name) || '(empty)'}`,
+    );
+    startFailure = new ProgramError([`${text}.`, ...logs].join('\n'));
     return startFailure;
+  }
+
+  #completedSince(sinceMs: number): TappedSend[] {
+    return this.#program.tap.producers.sends.filter((send) => send.sentMs >= sinceMs && isComplete(send));
+  }
+
+  /** Whether each subscription has received a message, unless none for it is due soon. */
+  #consumersHaveBegun(): boolean {
+    const { subscriptions, sends, deliveries } = this.#program.tap.traffic();
+    const due = sends.filter(({ sentMs, dueMs = sentMs }) => dueMs - sentMs < consumerStartMs);
+    const hasSubscribed = (retryTopic: string) =>
+      subscriptions.some(({ group }) => retryTopic.startsWith(retryPrefix + group));
+    if (!this.#program.topics.retryTopics.every(hasSubscribed)) return false;
+    return subscriptions.every(
+      ({ group, topic, filtered }) =>
+        deliveries.some((one) => one.group === group && one.topic === topic) ||
+        !due.some((send) => send.topic === topic && !filtered.has(send.key)),
+    );
   }
 
   /** Polls the master until the outcome of each message is final or the program's time is up, and saves the evidence. */
   async #settledEvidence(): Promise<ProgramEvidence> {
-    const { history, tap } = this.#program;
-    const period = { faultMs: this.#failedMs, endMs: Date.now() };
-    const look = async () => {
-      const log = await this.#readLog();
-      return { log, fates: fatesOf(history, tap, log, period) };
-    };
+    const [trial, { history: events, tap }] = [this.#trial, this.#program];
+    const [faultMs, endMs, settling] = [this.#failedMs, Date.now(), new Settling()];
     await this.#awaits(() => false, settleMs);
+    await this.#program.stopLoad();
+    let observed!: Observed;
     const isSettled = async () => {
-      const { log, fates } = await look();
-      // A master serves its log in order, so an earlier message that is missing now will never appear.
-      const last = tap.sends.findLast(
-        ({ outcome, broker, answeredMs }) =>
-          outcome === 'SEND_OK' && broker === this.#master && answeredMs <= period.endMs,
-      );
-      const isComplete =
-        last === undefined ||
-        log.some(({ queueId, queueOffset }) => queueId === last.queueId && queueOffset >= last.queueOffset!);
-      const placesOf = messageIds(history.sent, tap.sends).byId(log);
-      return (
-        isComplete &&
-        (fates.unprocessed.length === 0 ||
-          (await this.#hasPassed(fates.unprocessed.flatMap((id) => placesOf.get(id)!))))
-      );
+      const period = { faultMs, endMs, readMs: Date.now() };
+      observed = { ...(await readMasterCopies(trial, tap)), events, traffic: tap.traffic(), period };
+      return settling.isSettled(fatesOf(observed), observed, this.#master);
     };
-    await this.#awaits(isSettled, clientRecoveryMs, 4 * pollMs);
-    if ((await look()).fates.unprocessed.length > 0) await this.#awaits(() => false, settleMs);
-    const log = await this.#readLog();
-    const { ambiguous } = messageIds(history.sent, tap.sends, history.acknowledged);
-    if (ambiguous !== undefined)
-      throw new Inconclusive(
-        `One message has several keys that the program reported as ids (${oneLine(ambiguous.join(', '))}), so its messages cannot be told apart. Give the ids a prefix that no other key has.`,
-      );
-    const { cluster, replicas, options } = this.#trial;
-    return saved<ProgramEvidence>(options.evidenceFolder, {
-      type: 'program',
-      group: groupEvidence(this.#trial),
-      events: history,
-      traffic: { sends: tap.sends, deliveries: tap.deliveries },
-      log,
-      period,
-      waitsForAll: replicas.every((one) => isOn(cluster.configOf(one).allAckInSyncStateSet)),
+    await this.#awaits(isSettled, clientRecoveryMs + 2 * brokerIntervalMs(trial, 'transactionCheckInterval'), 1_500);
+    // Keys and bodies are the user's data, and only those that are ids are needed again.
+    const sends = observed.traffic.sends.map((send) =>
+      withIdsOnly(send, (id) => events.sent.has(id) || events.processed.has(id)),
+    );
+    return saved<ProgramEvidence>(trial.options.evidenceFolder, {
+      type: 'program-traffic',
+      ...structuredClone({ ...observed, traffic: { ...observed.traffic, sends } }),
+      group: groupEvidence(trial),
+      waitsForAll: trial.replicas.every((one) => isOn(trial.cluster.configOf(one).allAckInSyncStateSet)),
       limits: this.limits,
     });
   }
 
-  async #readLog(): Promise<StoredPlace[]> {
-    const { address } = await this.#trial.listedMaster();
-    const from = { topic, brokerName: this.#trial.group, address, consumer: 'verdict' };
-    return await drainAs(placeOf, this.#trial.operator, from);
+  async #writeLedger(evidence: ProgramEvidence): Promise<void> {
+    const { cluster, options, hasTraffic, group: brokerName } = this.#trial;
+    // A second ledger in the same folder would overwrite that of the lab's own traffic.
+    await using ledger = createLedger(path.join(options.evidenceFolder, hasTraffic ? 'program' : ''));
+    for (const attempt of programAttempts(evidence)) ledger.attempted(attempt);
+    const keys = keysOf(ledger.attempts);
+    for (const { group: consumer, broker, atMs: readMs, ...copy } of evidence.traffic.deliveries)
+      if (keys.has(copy.key))
+        ledger.delivered({ ...copy, consumer, brokerName, address: cluster.addressOf(cluster.server(broker)), readMs });
   }
 
-  /** Whether the consumer group has committed offsets beyond these messages, and so will not get them. */
-  async #hasPassed(places: readonly StoredPlace[]): Promise<boolean> {
-    const offsets = await this.#groupOffsets();
-    return (
-      !this.#program.tap.hasRedeliveries &&
-      places.every(({ queueId, queueOffset }) => queueOffset < (offsets[queueId] ?? 0))
-    );
-  }
-
-  async #hasConsumed(): Promise<boolean> {
-    return !this.#program.tap.hasRedeliveries && Object.values(await this.#groupOffsets()).some((offset) => offset > 0);
-  }
-
-  async #groupOffsets(): Promise<Readonly<Record<number, number>>> {
-    const { address } = await this.#trial.listedMaster();
-    return (await this.#trial.operator.consumerOffsets(address))[`${topic}@${stockGroup}`] ?? {};
-  }
-
-  /** Like `polls`, but throws if the program or a server has exited. */
-  async #awaits(holds: () => boolean | Promise<boolean>, deadlineMs: number, everyMs = pollMs): Promise<boolean> {
+  /** Like `polls`, but throws if the program or a server has exited, or if the record of the traffic is incomplete. */
+  async #awaits(holds: Condition, deadlineMs: number, everyMs?: number): Promise<boolean> {
     const look = async () => {
-      const { exit, tap } = this.#program;
+      const { failure } = this.#program.tap;
       this.#trial.cluster.assertNoUnexpectedExit();
-      if (tap.hasDeferred)
-        throw new ProgramError(
-          'The program sends transactional or delayed messages. Only ordinary ones are supported.',
-        );
-      // If the program exits by itself after the fault, the scenario fails. Any other exit is a usage error.
-      if (exit !== null)
-        throw this.#faultMs === null || exit.cause !== undefined ? new ProgramError(exit.message) : exit;
+      this.#program.assertRunning(this.#faultMs !== null);
+      if (failure !== null)
+        throw new Inconclusive(`The lab cannot read a frame of the program's traffic (${oneLine(failure)}).`);
       return await holds();
     };
     return await polls(look, deadlineMs, everyMs);
@@ -272,18 +267,5 @@ export class ProgramWorkload implements AsyncDisposable {
   get #failedMs(): number {
     if (this.#faultMs === null) throw new ScenarioError('This step needs a program, but no earlier step starts one.');
     return this.#faultMs;
-  }
-}
-
-/**
- * Polls a condition, and returns whether it held by the deadline. A timeout does not throw, because callers report it
- * as a measurement.
- */
-async function polls(holds: () => boolean | Promise<boolean>, deadlineMs: number, everyMs = pollMs): Promise<boolean> {
-  const deadline = new LoadAwareDeadline(deadlineMs);
-  for (;;) {
-    if (await holds()) return true;
-    if (deadline.leftMs() <= 0) return false;
-    await delay(everyMs);
   }
 }

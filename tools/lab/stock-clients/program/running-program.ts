@@ -1,82 +1,134 @@
 import path from 'node:path';
+import { brokerConfig } from '../../../../reference-impl/config/broker.ts';
+import { parseDelayLevels } from '../../../../reference-impl/store/queues/delay-levels.ts';
 import { AsyncDisposableStack } from '../../../base/disposable-stack.ts';
-import { ProcessExit } from '../../../base/errors.ts';
+import { ProcessExit, ProgramError } from '../../../base/errors.ts';
 import { userFolder } from '../../../base/paths/user-folder.ts';
+import { clientOptions } from '../../cluster/client-options.ts';
+import { reservePort } from '../../machine/ports.ts';
 import { lastLines } from '../../machine/processes.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { type ClientProgram, startProgram } from '../client-program.ts';
-import { namesrvAddressesForClient } from '../namesrv-access.ts';
 import { programMasker } from '../program-secrets.ts';
-import { programEnvironment, protocolReader } from '../protocol.ts';
+import { mixedOutputReader, programEnvironment } from '../protocol.ts';
 import { assertNamespaces } from '../proxy/namespace.ts';
 import { plannedProxy, startProxy } from '../proxy/trial-proxy.ts';
 import { stockGroup, stockTopic } from '../stock-topic.ts';
+import { parseFeed, startFeeds } from './feed.ts';
 import { ProgramHistory } from './program-history.ts';
-import { ProgramTap, type TappedSend } from './program-tap.ts';
-import type { UserProgram } from './user-program.ts';
+import { ProgramTopics } from './program-topics.ts';
+import { ProgramTap } from './tap/program-tap.ts';
+import { clientNameOf, type UserProgram } from './user-program.ts';
 
-/** Runs a user's program against a trial's cluster, and records its events and its traffic with the brokers. */
+/** Repeats the command in $1, unless the shell cannot parse it or find its program. Other failures are normal while a service starts. */
+const loadLoop = `sh -n -c "$1" || exit
+n=0
+while :; do
+  n=$((n + 1))
+  SWITCHLAB_N=$n sh -c "trap wait EXIT; $1"
+  case $? in 126 | 127) exit 127 ;; esac
+  echo
+  sleep 0.05
+done`;
+
+/** Runs a user's program and its load against a trial's cluster, and records its events and its traffic with the brokers. */
 export class RunningProgram implements AsyncDisposable {
   readonly history = new ProgramHistory();
-  readonly tap = new ProgramTap(stockTopic.topicName);
+  readonly tap: ProgramTap;
+  readonly topics: ProgramTopics;
+  readonly #trial: Trial;
   readonly #resources = new AsyncDisposableStack();
+  readonly #loads = new AsyncDisposableStack();
   #process!: ClientProgram;
-  #logFile = '';
+  #load: ClientProgram | null = null;
   #hasEnded = false;
 
-  async start(trial: Trial, { command, usesGrpc }: UserProgram): Promise<void> {
-    const { cluster, options } = trial;
-    const resources = this.#resources;
+  constructor(trial: Trial) {
+    const { messageDelayLevel = brokerConfig('new', {}).messageDelayLevel } = trial.cluster.configOf(
+      trial.replicas[0]!,
+    );
+    this.#trial = trial;
+    this.tap = new ProgramTap(parseDelayLevels(String(messageDelayLevel)));
+    this.topics = new ProgramTopics(trial);
+  }
+
+  async start(program: UserProgram): Promise<void> {
+    const { command, usesGrpc, load, feeds } = program;
+    const [trial, { cluster }, resources] = [this.#trial, this.#trial, this.#resources];
     const brokers = cluster.plan.servers.filter(({ role }) => role === 'broker');
     const detours = await this.tap.open(brokers, resources);
+    const namesrvs = Object.values(await this.topics.open(detours, resources));
     if (usesGrpc) await assertNamespaces('The Proxy');
-    const proxy = usesGrpc ? await plannedProxy(trial, detours) : null;
+    const proxy = usesGrpc
+      ? await plannedProxy(trial, { ...detours, ...(await this.topics.open({}, resources)) })
+      : null;
     if (proxy !== null) resources.use(await startProxy(trial, proxy));
-    const env = programEnvironment({
-      namesrvAddr: (await namesrvAddressesForClient(cluster, resources, detours)).join(';'),
+    const setup = programEnvironment({
+      namesrvAddr: namesrvs.join(';'),
       endpoint: proxy === null ? undefined : `127.0.0.1:${proxy.port}`,
       topic: stockTopic.topicName,
       group: stockGroup,
       account: cluster.plan.account,
     });
-    this.#logFile = path.join(options.evidenceFolder, 'program.log');
-    const run = {
-      title: 'The program',
-      command: 'sh',
-      args: ['-c', command],
-      env,
-      folder: userFolder(),
-      logFile: this.#logFile,
-    };
-    const reader = protocolReader((event) => this.history.add(event, Date.now()), programMasker(command));
-    this.#process = resources.use(await startProgram(run, reader));
+    const env = { ...setup, SWITCHLAB_PORT: String(await reservePort()) };
+    const masked = programMasker(clientNameOf(program), { ...process.env, ...env });
+    const run = (name: 'program' | 'load', args: readonly string[], onAnnounced: () => void) =>
+      startProgram(
+        {
+          title: `The ${name}`,
+          command: 'sh',
+          args,
+          env,
+          folder: userFolder(),
+          logFile: this.#logFile(name),
+          masked,
+          logsToOutput: true,
+        },
+        mixedOutputReader((event) => this.history.add(event, Date.now()), onAnnounced, masked),
+      );
+    this.#process = resources.use(await run('program', ['-c', command], () => (this.history.isAnnounced = true)));
     void this.#process.ended.then(() => (this.#hasEnded = true));
+    if (load !== undefined) this.#load = this.#loads.use(await run('load', ['-c', loadLoop, 'sh', load], () => {}));
+    if (feeds.length > 0)
+      this.#loads.use(
+        startFeeds(feeds.map(parseFeed), this.tap.consumers.subscriptions, clientOptions(cluster, namesrvs, 'new')),
+      );
   }
 
   /** Why the program no longer runs. Null while it does. */
   get exit(): ProcessExit | null {
     if (this.#process.failure !== null || !this.#hasEnded) return this.#process.failure;
     return new ProcessExit(
-      `The program exited with code 0. It must run in the foreground until it is killed.\n${this.lastLog}`,
+      `The program exited with code 0. It must run in the foreground until it is killed.\n${this.lastLog('program')}`,
     );
   }
 
-  /** The end of its standard error. */
-  get lastLog(): string {
-    return lastLines(this.#logFile);
+  /**
+   * Throws if the program or its load has ended. If the program exits by itself after the fault, the scenario fails. Any other exit is a
+   * usage error.
+   */
+  assertRunning(isAfterFault: boolean): void {
+    const { exit } = this;
+    if (exit !== null) throw isAfterFault && exit.cause === undefined ? exit : new ProgramError(exit.message);
+    if (this.#load?.failure) throw new ProgramError(this.#load.failure.message);
   }
 
-  /** The sends that began at this time or later, and that both a broker and the program have acknowledged. */
-  confirmedSince(sinceMs: number): TappedSend[] {
-    const isReported = ({ names }: TappedSend) => names.some((name) => this.history.acknowledged.has(name));
-    return this.tap.sends.filter((send) => send.sentMs >= sinceMs && send.outcome === 'SEND_OK' && isReported(send));
+  lastLog(name: 'program' | 'load'): string {
+    return lastLines(this.#logFile(name));
   }
 
-  hasProcessed({ names }: Pick<TappedSend, 'names'>): boolean {
-    return names.some((name) => this.history.processed.has(name));
+  /** Ends `--load` and `--feed`, so that a slow consumer can catch up. */
+  async stopLoad(): Promise<void> {
+    this.#load = null;
+    await this.#loads.disposeAsync();
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    await this.#resources.disposeAsync();
+    await using _resources = this.#resources;
+    await this.stopLoad();
+  }
+
+  #logFile(name: string): string {
+    return path.join(this.#trial.options.evidenceFolder, `${name}.log`);
   }
 }

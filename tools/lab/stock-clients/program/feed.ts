@@ -1,0 +1,80 @@
+// The messages that the lab sends to a program that only consumes.
+import { isUtf8 } from 'node:buffer';
+import { readFileSync, statSync } from 'node:fs';
+import type { BaseClientOptions } from '../../../../reference-impl/client/operator.ts';
+import { createProducer } from '../../../../reference-impl/client/producer.ts';
+import { SetupError } from '../../../base/errors.ts';
+import { encodingOf } from '../../../base/input/decoded.ts';
+import { readErrorText } from '../../../base/input/input-file.ts';
+import { resolveUserPath } from '../../../base/paths/user-folder.ts';
+import { oneLine } from '../../../base/text/one-line.ts';
+import { bytesText } from '../../../base/text/units.ts';
+import { feedGroup } from './tap/producer-tap.ts';
+import type { Subscriptions } from './tap/subscriptions.ts';
+
+export interface Feed {
+  readonly topic: string;
+  readonly tag: string | undefined;
+  readonly body: (n: number) => Buffer;
+}
+
+const intervalMs = 50;
+const bodyBytesMax = 128 * 1024;
+
+/** Reads `topic[:tag]=body` or `topic[:tag]=@file`. In a text, `{n}` stands for the number of the message. Throws `SetupError`. */
+export function parseFeed(text: string): Feed {
+  const [, topic, tag, given] = /^([\w%|-]{1,127})(?::([^=]+))?=(.+)$/s.exec(text) ?? [];
+  if (topic === undefined || given === undefined)
+    throw new SetupError(`--feed needs a topic and a body, such as 'orders={"id":{n}}' or orders:created=@order.json.`);
+  const body = given.startsWith('@') ? readBody(given.slice(1)) : given;
+  return {
+    topic,
+    tag,
+    body: (n) => (typeof body === 'string' ? Buffer.from(body.replaceAll('{n}', String(n))) : body),
+  };
+}
+
+/** Sends each feed's messages from the time when the program subscribes to its topic. The tap records their outcomes. */
+export function startFeeds(
+  feeds: readonly Feed[],
+  subscriptions: Subscriptions,
+  client: BaseClientOptions,
+): AsyncDisposable {
+  const producer = createProducer({
+    ...client,
+    producerGroup: feedGroup,
+    sendMsgTimeout: 3_000,
+    pollNameServerInterval: 250,
+  });
+  let [count, round] = [0, 0];
+  const send = async ({ topic, tag, body }: Feed, turn: number) => {
+    const subscribed = subscriptions.to(topic);
+    const queues = subscribed.length === 0 ? [] : await producer.publishQueues(topic);
+    if (queues.length === 0) return;
+    const [n, tags] = [++count, tag ?? subscribed[turn % subscribed.length]!.tag];
+    await producer.send(queues[turn % queues.length]!, { body: body(n), keys: `feed-${n}`, tags });
+  };
+  const timer = setInterval(() => {
+    round++;
+    for (const feed of feeds) void send(feed, round);
+  }, intervalMs);
+  return {
+    async [Symbol.asyncDispose]() {
+      clearInterval(timer);
+      await producer.close();
+    },
+  };
+}
+
+function readBody(name: string): string | Buffer {
+  const file = resolveUserPath(name);
+  try {
+    const stats = statSync(file);
+    if (!stats.isFile() || stats.size === 0 || stats.size > bodyBytesMax)
+      throw new Error(`it must be a file of 1 byte to ${bytesText(bodyBytesMax)}`);
+    const bytes = readFileSync(file);
+    return isUtf8(bytes) || encodingOf(bytes) !== 'utf-8' ? new TextDecoder(encodingOf(bytes)).decode(bytes) : bytes;
+  } catch (thrown) {
+    throw new SetupError(`--feed cannot use ${oneLine(name)}: ${readErrorText(thrown)}.`);
+  }
+}

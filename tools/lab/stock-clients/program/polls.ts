@@ -1,0 +1,14 @@
+import { setTimeout as delay } from 'node:timers/promises';
+import { LoadAwareDeadline } from '../../../base/waiting/load-aware-deadline.ts';
+
+export type Condition = () => boolean | Promise<boolean>;
+
+/** Polls a condition, and returns whether it held by the deadline. A timeout does not throw, because callers report it as a measurement. */
+export async function polls(holds: Condition, deadlineMs: number, everyMs = 250): Promise<boolean> {
+  const deadline = new LoadAwareDeadline(deadlineMs);
+  for (;;) {
+    if (await holds()) return true;
+    if (deadline.leftMs() <= 0) return false;
+    await delay(everyMs);
+  }
+}

@@ -1,0 +1,110 @@
+// Recognizes a sent message in the brokers' copies, without help from the program. No single field is enough: bodies can be equal, some
+// clients give the messages of a batch no UNIQ_KEY, and a message object that is sent again keeps its own.
+import { crc32 } from 'node:zlib';
+import { decodeProperties } from '../../../../../reference-impl/message/properties.ts';
+import type { StoredMessage } from '../../../../../reference-impl/message/types.ts';
+import { type Copy, isComplete, type TappedSend } from './traffic.ts';
+
+/** What a broker preserves when it releases, commits or retries a message. */
+export interface Fingerprint {
+  readonly uniqKey: string | undefined;
+  readonly bodyCrc: number;
+  readonly bornTimestamp: number;
+}
+
+/** A copy that has no key yet. Its send may still be waiting for the response that tells it from an equal message. */
+export interface RawCopy extends Omit<Copy, 'key'> {
+  readonly fingerprint: Fingerprint & { readonly originMsgId: string | undefined };
+}
+
+interface Entry {
+  readonly uniqKey: string | undefined;
+  readonly send: TappedSend;
+}
+
+export class MessageKeys {
+  readonly #byBirth = new Map<string, Entry[]>();
+  readonly #byUniqKey = new Map<string, TappedSend[]>();
+  #count = 0;
+
+  /** The key for a new send: that of the failed send which it repeats, or a new one. */
+  next(topic: string, { uniqKey, bodyCrc }: Fingerprint): string {
+    const earlier = this.sendsWith(uniqKey);
+    const same = earlier.findLast((send) => send.topic === topic && send.bodyCrc === bodyCrc);
+    if (same !== undefined && !isComplete(same)) return same.key;
+    return uniqKey !== undefined && earlier.length === 0 ? uniqKey : `${uniqKey ?? 'message'}-${++this.#count}`;
+  }
+
+  add(send: TappedSend, fingerprint: Fingerprint): void {
+    const { uniqKey } = fingerprint;
+    listIn(this.#byBirth, birthOf(fingerprint)).push({ uniqKey, send });
+    if (uniqKey !== undefined) listIn(this.#byUniqKey, uniqKey).push(send);
+  }
+
+  sendsWith(uniqKey: string | undefined): readonly TappedSend[] {
+    return this.#byUniqKey.get(uniqKey ?? '') ?? [];
+  }
+
+  /** Gives each copy the key of its message. The key is empty if no recorded send matches. */
+  identified<Raw extends RawCopy>(copies: readonly Raw[]): (Omit<Raw, 'fingerprint'> & Copy)[] {
+    const placesOfEquals = new Map<string, string[]>();
+    return copies.map((copy) => {
+      const keys = this.#candidates(copy);
+      // Messages that nothing tells apart are interchangeable, so each takes one place.
+      const [places, place] = [
+        listIn(placesOfEquals, `${copy.topic} ${keys[0]}`),
+        `${copy.queueId} ${copy.queueOffset}`,
+      ];
+      if (!places.includes(place)) places.push(place);
+      const { fingerprint: _fingerprint, ...rest } = copy;
+      return Object.assign(rest, { key: keys[places.indexOf(place) % keys.length] ?? '' }) as typeof rest & Copy;
+    });
+  }
+
+  #candidates({ fingerprint, topic, heldFor, queueId, queueOffset }: RawCopy): string[] {
+    const born = this.#byBirth.get(birthOf(fingerprint));
+    // A client that sends a message to the retry topic by itself keeps only the properties.
+    if (born === undefined)
+      return this.sendsWith(fingerprint.uniqKey)
+        .slice(-1)
+        .map(({ key }) => key);
+    const preferences: ((entry: Entry) => boolean)[] = [
+      ({ uniqKey }) => uniqKey === fingerprint.uniqKey,
+      ({ send }) => send.offsetMsgId === fingerprint.originMsgId,
+      ({ send }) => send.topic === (heldFor ?? topic),
+      ({ send }) => send.queueId === queueId,
+      ({ send }) => send.queueOffset === queueOffset && (send.dueMs ?? send.decisions) === undefined,
+    ];
+    const best = preferences.reduce((left, fits) => (left.some(fits) ? left.filter(fits) : left), born);
+    return [...new Set(best.map(({ send }) => send.key))];
+  }
+}
+
+export function fingerprintOf(
+  { properties, body }: Pick<StoredMessage, 'properties' | 'body'>,
+  bornTimestamp: number,
+): Fingerprint {
+  // A broker appends the properties of a batch to those of each message, so the first value is the message's own.
+  const own = properties.split('\u0002').find((entry) => entry.startsWith('UNIQ_KEY\u0001'));
+  return { uniqKey: own?.split('\u0001')[1] || undefined, bodyCrc: crc32(body), bornTimestamp };
+}
+
+export function rawCopyOf(message: StoredMessage): RawCopy {
+  const { topic, queueId, queueOffset, reconsumeTimes, bornTimestamp, properties } = message;
+  const originMsgId = decodeProperties(properties).get('ORIGIN_MESSAGE_ID');
+  return {
+    topic,
+    queueId,
+    queueOffset,
+    reconsumeTimes,
+    fingerprint: { ...fingerprintOf(message, bornTimestamp), originMsgId },
+  };
+}
+
+function birthOf({ bodyCrc, bornTimestamp }: Fingerprint): string {
+  return `${bornTimestamp} ${bodyCrc}`;
+}
+
+function listIn<T>(lists: Map<string, T[]>, name: string): T[] {
+  return lists.get(name) ?? lists.set(name, []).get(name)!;
+}

@@ -1,0 +1,18 @@
+import { oneLine } from '../../../../base/text/one-line.ts';
+import { counted } from '../../../../base/text/units.ts';
+import type { Doubt } from '../../../run/program-result.ts';
+
+export function doubtText(doubt: Doubt): string {
+  const names = 'names' in doubt ? oneLine(doubt.names.join(', ')) : '';
+  const messages = 'count' in doubt ? counted(doubt.count, 'message') : '';
+  return {
+    'no-events':
+      'The program announced the JSON protocol, but printed no event. Flush standard output after each line.',
+    'ambiguous-ids': `One message has several values that the program reported as ids (${names}), so its JSON lines were not used. Give the ids a prefix that no other value has.`,
+    'unmatched-ids': `The program reported ids, such as ${names}, that the lab finds in no message. Make the id a key of the message, its whole body, or a field of its JSON body.`,
+    unread: `The master did not return all messages of ${names}.`,
+    backlog: `A consumer was still ${messages} behind when the run ended. Lower the load.`,
+    unassigned: `A consumer never read some queues of its topic, which hold ${messages}. Start all consumers of its group.`,
+    unfinished: `The program received ${messages} that it had not reported as processed when the run ended. It dropped them, or is slower than the load.`,
+  }[doubt.kind];
+}

@@ -1,0 +1,136 @@
+import type { Doubt, MessageCounts, TopicResult } from '../../../run/program-result.ts';
+import type { Observed } from './evidence.ts';
+import { type Receipt, receiptsOf } from './receipts.ts';
+import { matchReports, processingOf, sendingFaults } from './reports.ts';
+import { type Message, messagesOf, type Storage } from './storage.ts';
+
+/** What became of a program's messages. */
+export interface Fates {
+  readonly messages: readonly Message[];
+  /** The messages behind each count: the program's ids where its reports decide, otherwise keys. */
+  readonly lists: Readonly<Record<keyof MessageCounts, readonly string[]>>;
+  /** The part of `outOfOrder` that orderly consumers received. */
+  readonly misordered: readonly string[];
+  readonly topics: readonly TopicResult[];
+  readonly doubts: readonly Doubt[];
+}
+
+/** A broker rounds a timer down to its precision, which is at most a second, and then fires one step early. */
+const earlyMs = 2_000;
+
+export function fatesOf(observed: Observed): Fates {
+  const { events, period, unread } = observed;
+  const messages = messagesOf(observed);
+  const matched = matchReports(messages, observed);
+  const promised = new Set(matched.acknowledged.flatMap((id) => matched.byId.get(id) ?? []));
+  const receipts = receiptsOf(
+    messages.filter((one) => one.isExpected || promised.has(one)),
+    observed,
+  );
+  const { doubts: ofSending, ...sending } = sendingFaults(messages, matched, observed);
+  const { dropped, duplicates, covered, doubts: ofProcessing } = processingOf(receipts, matched, observed);
+
+  const acknowledged = messages.filter(({ isAcknowledged }) => isAcknowledged);
+  const kept = (storage: Storage) => acknowledged.filter((one) => one.storage === storage);
+  const received = (holds: (receipt: Receipt) => boolean) => [
+    ...new Set(receipts.filter(holds).map(({ message }) => message)),
+  ];
+  const inState = (...states: Receipt['state'][]) => keysOf(received(({ state }) => states.includes(state)));
+  const repeated = received((one) => one.isRepeated && !covered.has(one));
+  const ofBacklog = (['backlog', 'unassigned'] as const).map((kind) => ({ kind, count: inState(kind).length }));
+  return {
+    messages,
+    lists: {
+      ...sending,
+      acknowledged: matched.acknowledged.length > 0 ? matched.acknowledged : keysOf(acknowledged),
+      failed: [...events.failed].filter((id) => !events.acknowledged.has(id)),
+      unacknowledged: keysOf(
+        messages.filter(
+          (one) =>
+            one.storage === 'missing' &&
+            !one.isFed &&
+            one.sentMs < period.endMs &&
+            one.sends.every(({ outcome }) => outcome !== 'SEND_OK'),
+        ),
+      ),
+      lostByServer: keysOf(kept('missing')),
+      lostRetries: keysOf(received(({ state, message }) => state === 'retryLost' && message.storage === 'stored')),
+      revoked: keysOf(kept('withdrawn').filter(({ decisions }) => decisions?.[0] === 'commit')),
+      unprocessed: [...dropped, ...inState('displaced', 'skipped', 'stalled')],
+      dropped,
+      displaced: inState('displaced'),
+      skipped: inState('skipped'),
+      stalled: inState('stalled'),
+      beforeStart: inState('beforeStart'),
+      overdue: keysOf(kept('overdue')),
+      early: keysOf(
+        received(({ message, deliveries }) =>
+          deliveries.some(({ atMs }) => atMs < (message.sends[0]!.dueMs ?? 0) - earlyMs),
+        ),
+      ),
+      rolledBack: keysOf(
+        kept('stored').filter(
+          ({ sends: [first] }) => first!.decisions?.includes('rollback') && !first!.decisions.includes('commit'),
+        ),
+      ),
+      duplicates: [...duplicates, ...keysOf(repeated)],
+      storedTwice: [
+        ...duplicates.filter((id) => isStoredTwice(matched.byId.get(id)!)),
+        ...keysOf(repeated.filter((one) => isStoredTwice([one]))),
+      ],
+      outOfOrder: keysOf(received(({ isOutOfOrder }) => isOutOfOrder)),
+      scheduled: keysOf(kept('scheduled')),
+      undecided: keysOf(kept('undecided')),
+      uncommitted: inState('uncommitted'),
+      retrying: inState('retrying'),
+      deadLetters: inState('deadLetter'),
+    },
+    misordered: keysOf(received(({ isOutOfOrder, subscription }) => isOutOfOrder && subscription.isOrderly)),
+    topics: topicsOf(messages, receipts, covered, observed),
+    doubts: [
+      ...(unread.length === 0 ? [] : [{ kind: 'unread', names: unread } satisfies Doubt]),
+      ...matched.doubts,
+      ...ofSending,
+      ...ofProcessing,
+      ...ofBacklog.filter(({ count }) => count > 0),
+    ],
+  };
+}
+
+function topicsOf(
+  messages: readonly Message[],
+  receipts: readonly Receipt[],
+  covered: ReadonlySet<Receipt>,
+  { traffic }: Observed,
+): TopicResult[] {
+  const names = new Set([...messages, ...traffic.subscriptions].map(({ topic }) => topic));
+  return [...names].sort().map((topic) => {
+    const [sent, owed] = [
+      messages.filter((one) => one.topic === topic),
+      receipts.filter((one) => one.message.topic === topic),
+    ];
+    const groupOf = ({ group }: { readonly group: string }) => ({
+      group,
+      delivered: owed.filter(({ subscription, deliveries }) => subscription.group === group && deliveries.length > 0)
+        .length,
+    });
+    return {
+      topic,
+      sent: sent.length,
+      acknowledged: sent.filter(({ isAcknowledged }) => isAcknowledged).length,
+      groups: traffic.subscriptions.filter((one) => one.topic === topic).map(groupOf),
+      reportsProcessing: owed.length > 0 && owed.every((one) => covered.has(one)),
+    };
+  });
+}
+
+function isStoredTwice(messages: readonly Message[]): boolean {
+  const topics = messages.flatMap(({ copies, topic }) =>
+    copies.filter((copy) => copy.topic === topic).map(() => topic),
+  );
+  return new Set(topics).size < topics.length;
+}
+
+function keysOf(messages: readonly Message[]): string[] {
+  return messages.map(({ key }) => key);
+}

@@ -1,0 +1,86 @@
+// Measures how long a program stopped sending and consuming.
+import type { Interruption } from '../../../run/program-result.ts';
+import { isComplete, queueName, type TappedDelivery, type TappedSend, type Traffic } from '../tap/traffic.ts';
+
+export interface Watch {
+  readonly faultMs: number;
+  /** When the cluster must have noticed the failure. Earlier messages do not show that the program has recovered. */
+  readonly noticedMs: number;
+  readonly endMs: number;
+  /** The newest master. */
+  readonly master: string;
+}
+
+/** A subscription is steady if, in this time before the failure, no pause took half of it. */
+export const steadyMs = 3_000;
+
+/** False if only the lab was sending just before the failure. The program may have sent a message when it started. */
+export function sendsSteadily(sends: readonly TappedSend[], faultMs: number): boolean {
+  const own = sends.filter(({ isFed }) => !isFed);
+  return own.length === sends.length || own.some(({ sentMs }) => sentMs > faultMs - steadyMs / 2 && sentMs <= faultMs);
+}
+
+/** Null unless the program sends steadily. */
+export function sendingInterruption({ sends }: Traffic, watch: Watch): Interruption | null {
+  const { faultMs, endMs, master } = watch;
+  // A one-way send to a failed master looks like any other.
+  const own = sends.filter(
+    (one) => !one.isFed && isComplete(one) && (!one.isOneway || one.sentMs <= faultMs || one.broker === master),
+  );
+  if (!sendsSteadily(sends, faultMs)) return null;
+  return {
+    stoppedMs: longestGapMs(
+      own.map(({ answeredMs }) => answeredMs),
+      faultMs,
+      endMs,
+    ),
+    hasResumed: own.some((send) => isFresh(send, watch)),
+  };
+}
+
+/**
+ * The worst interruption among the steady subscriptions and queues, so that one cannot hide the stop of another. Null if the program received
+ * nothing before the failure.
+ * @param processedMs when the program first reported each message as processed
+ */
+export function consumingInterruption(
+  { sends, deliveries, subscriptions }: Traffic,
+  processedMs: readonly number[],
+  watch: Watch,
+): Interruption | null {
+  const { faultMs, noticedMs, endMs } = watch;
+  const firsts = Array.from(
+    Map.groupBy(deliveries, ({ group, key }) => `${group} ${key}`).values(),
+    ([first]) => first!,
+  );
+  if (!firsts.some(({ atMs }) => atMs <= faultMs)) return null;
+  const freshSends = sends.filter((send) => isFresh(send, watch) || (send.dueMs ?? 0) > noticedMs);
+  const fresh = new Set(freshSends.map(({ key }) => key));
+  const timesOf = (own: readonly TappedDelivery[]) => own.map(({ atMs }) => atMs);
+  const isSteady = (times: readonly number[]) => longestGapMs(times, faultMs - steadyMs, faultMs) < steadyMs / 2;
+  const topics = Map.groupBy(firsts, ({ group, topic }) => `${group} ${topic}`);
+  // A producer may choose other queues after the failure, so a queue counts only if it has a fresh message for the group.
+  const written = new Set(
+    subscriptions.flatMap(({ group, filtered }) =>
+      freshSends.filter(({ key }) => !filtered.has(key)).map((send) => queueName(group, send)),
+    ),
+  );
+  const queues = [...Map.groupBy(firsts, (one) => queueName(one.group, one))].filter(([name]) => written.has(name));
+  const measured = [firsts, ...[...topics, ...queues].map(([, own]) => own).filter((own) => isSteady(timesOf(own)))];
+  const reported = [processedMs].filter(isSteady);
+  const resumedMs = Math.max(...measured.map((own) => own.find(({ key }) => fresh.has(key))?.atMs ?? Infinity));
+  return {
+    stoppedMs: Math.max(...[...measured.map(timesOf), ...reported].map((times) => longestGapMs(times, faultMs, endMs))),
+    hasResumed: resumedMs <= endMs && reported.every((times) => times.some((ms) => ms >= resumedMs)),
+  };
+}
+
+function isFresh(send: TappedSend, { noticedMs, master }: Watch): boolean {
+  return isComplete(send) && send.sentMs >= noticedMs && send.broker === master;
+}
+
+/** The longest time without an event between two moments. */
+export function longestGapMs(times: readonly number[], fromMs: number, untilMs: number): number {
+  const all = [fromMs, ...times.filter((ms) => ms > fromMs && ms < untilMs).sort((a, b) => a - b), untilMs];
+  return all.reduce((longest, ms, i) => Math.max(longest, ms - (all[i - 1] ?? ms)), 0);
+}

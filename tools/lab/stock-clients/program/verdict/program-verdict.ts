@@ -1,0 +1,147 @@
+import { secondsText } from '../../../../base/text/units.ts';
+import type { Check } from '../../../check/checks.ts';
+import { type SendAttempt, type Violation, violationsOf } from '../../../check/ledger.ts';
+import type { MessageCounts, ProgramMessages, ProgramResult } from '../../../run/program-result.ts';
+import type { Fate, Judgement } from '../../../verdict/account.ts';
+import { granted } from '../../../verdict/allowance.ts';
+import { judgePresence, keysOf } from '../../../verdict/presence.ts';
+import type { ProgramEvidence, ProgramLimits } from './evidence.ts';
+import { type Fates, fatesOf } from './fates.ts';
+import { type OldProgramEvidence, upgradedEvidence } from './old-evidence.ts';
+import type { Storage } from './storage.ts';
+
+export type SavedProgramEvidence = ProgramEvidence | OldProgramEvidence;
+
+/** The sends that the brokers answered within the period. */
+export function programAttempts({ traffic, period, group }: ProgramEvidence): SendAttempt[] {
+  const sends = traffic.sends.filter(({ answeredMs }) => answeredMs <= period.endMs);
+  return [...Map.groupBy(sends, ({ key }) => key).values()].flatMap((own) =>
+    Array.from(
+      own,
+      ({ key, topic, isFed, sentMs, answeredMs, outcome, code, remark, queueId, queueOffset, offsetMsgId }, i) => {
+        const response = { answeredMs, outcome, code, remark, queueId, queueOffset, offsetMsgId };
+        return {
+          producer: isFed ? 'feed' : 'program',
+          key,
+          attemptNo: i + 1,
+          topic,
+          brokerName: group.name,
+          sentMs,
+          ...response,
+        };
+      },
+    ),
+  );
+}
+
+export function judgeProgram(saved: SavedProgramEvidence): Judgement & { readonly messages: ProgramMessages } {
+  const evidence = saved.type === 'program' ? upgradedEvidence(saved) : saved;
+  const { group, waitsForAll, limits, events } = evidence;
+  const fates = fatesOf(evidence);
+  const { messages, lists, topics, doubts } = fates;
+  const kept = (...kinds: Storage[]) =>
+    keysOf(messages.filter((one) => one.isAcknowledged && kinds.includes(one.storage)));
+  const unread = kept('unread');
+  const ofServer = judgePresence({
+    kind: 'message',
+    sent: programAttempts(evidence).filter(({ key }) => !unread.has(key)),
+    found: kept('stored', 'scheduled', 'undecided', 'overdue'),
+    deleted: kept('withdrawn'),
+    group,
+  });
+  const unsafeSetting = waitsForAll ? 'enableElectUncleanMaster' : 'allAckInSyncStateSet';
+  const isProtected = waitsForAll && granted(group).mayLose.length === 0;
+  const counts = Object.fromEntries(Object.entries(lists).map(([name, { length }]) => [name, length]));
+  return {
+    fates: new Map<string, Fate>([
+      ...ofServer.fates,
+      ...Array.from(unread, (key) => [key, { class: 'unchecked' }] as const),
+    ]),
+    messages: {
+      ...(counts as Record<keyof MessageCounts, number>),
+      allowedBy: lists.lostByServer.length > 0 && ofServer.violations.length === 0 ? unsafeSetting : null,
+      reportsSends: events.acknowledged.size > 0,
+      topics,
+      doubts,
+    },
+    violations: [
+      ...ofServer.violations,
+      ...programViolations(fates, limits),
+      ...deferredViolations(fates),
+      ...(isProtected ? truncationViolations(fates) : []),
+    ],
+  };
+}
+
+function programViolations({ lists }: Fates, { duplicates: limit }: ProgramLimits): Violation[] {
+  const { unconfirmed, revoked, dropped, skipped, stalled, resent, duplicates } = lists;
+  return [
+    ...of(
+      'program-unconfirmed',
+      unconfirmed,
+      'messages that no broker acknowledged were reported as acknowledged, and are lost',
+    ),
+    ...of(
+      'program-unconfirmed',
+      revoked,
+      'transactions were committed, and then rolled back when a broker checked them',
+    ),
+    ...of('no-skip', [...dropped, ...skipped, ...stalled], 'stored messages were never processed'),
+    ...(limit === undefined
+      ? of('program-duplicates', resent, 'messages were sent again after a broker had acknowledged them')
+      : of(
+          'program-duplicates',
+          duplicates.length > limit ? duplicates : [],
+          `messages were consumed more than once, and the limit is ${limit}`,
+        )),
+  ];
+}
+
+function deferredViolations({ messages, lists: { overdue, early, rolledBack } }: Fates): Violation[] {
+  const transactions = keysOf(messages.filter(({ decisions }) => decisions !== undefined));
+  return [
+    ...of(
+      'committed-delivered',
+      overdue.filter((key) => transactions.has(key)),
+      'committed messages did not reach their topic',
+    ),
+    ...of(
+      'timer-delivered',
+      overdue.filter((key) => !transactions.has(key)),
+      'due messages did not reach their topic',
+    ),
+    ...of('timer-not-early', early, 'messages were delivered before they were due'),
+    ...of('rolled-back-never', rolledBack, 'messages reached their topic although they were rolled back'),
+  ];
+}
+
+/** The consequences of a truncated log, which settings that allow a loss also allow. */
+function truncationViolations({ lists: { displaced, lostRetries }, misordered }: Fates): Violation[] {
+  return [
+    ...of(
+      'one-value-per-place',
+      displaced,
+      'messages were skipped, because the consumer had read other messages at their offsets',
+    ),
+    ...of('retry-delivered', lostRetries, 'messages that were sent back for a retry are lost'),
+    ...of('consumed-in-order', misordered, 'messages reached an orderly consumer after later ones of their queue'),
+  ];
+}
+
+function of(check: Check, ids: readonly string[], what: string): Violation[] {
+  return violationsOf(
+    check,
+    ids.map((id) => ({ id })),
+    what,
+  );
+}
+
+export function outageViolations({ sending, consuming }: ProgramResult, { outageMs }: ProgramLimits): Violation[] {
+  return Object.entries({ sending, consuming }).flatMap(([what, interruption]): Violation[] => {
+    if (outageMs === undefined || interruption === null) return [];
+    const { stoppedMs, hasResumed } = interruption;
+    const stop = hasResumed ? `stopped for ${secondsText(stoppedMs)}` : 'did not resume during the failure';
+    const text = `${what} ${stop}, and the limit is ${secondsText(outageMs, 0)}`;
+    return hasResumed && stoppedMs <= outageMs ? [] : [{ check: 'program-outage', text, rows: [] }];
+  });
+}

@@ -1,0 +1,167 @@
+// Decides what each consumer group has received, and what it has done with it as far as traffic shows.
+import { stockGroup, stockTopic } from '../../stock-topic.ts';
+import {
+  type Copy,
+  deadLetterPrefix,
+  type Place,
+  queueName,
+  retryPrefix,
+  type Subscription,
+  type TappedDelivery,
+} from '../tap/traffic.ts';
+import type { Observed } from './evidence.ts';
+import type { Message } from './storage.ts';
+
+/**
+ * - `committed`: the group has committed an offset beyond it, or has acknowledged it. `uncommitted`: not yet.
+ * - `received`: the group commits nothing to the brokers, as with broadcasting.
+ * - `retrying`, `deadLetter`, `retryLost`: the group sent it back, and the master has it for a retry, has given up, or lacks it.
+ */
+type Delivered = 'committed' | 'uncommitted' | 'received' | 'retrying' | 'deadLetter' | 'retryLost';
+
+/**
+ * - `beforeStart`: it is older than the point where the group began.
+ * - `displaced`: a broker moved the group past its offset. A new master reuses the offsets of truncated messages.
+ * - `skipped`: the group is past its offset, and no response to a pull explains that.
+ * - `backlog`, `stalled`: the group has not reached it, and is still receiving messages, or is not.
+ * - `unassigned`: the group pulls other queues of the topic, and has never pulled this one.
+ * - `notStored`: the master does not have it in its topic.
+ */
+type Undelivered = 'beforeStart' | 'displaced' | 'skipped' | 'backlog' | 'stalled' | 'unassigned' | 'notStored';
+
+/** One message for one consumer group that has subscribed to it. */
+export interface Receipt {
+  readonly message: Message;
+  readonly subscription: Subscription;
+  readonly deliveries: readonly TappedDelivery[];
+  readonly state: Delivered | Undelivered;
+  /** It was delivered again, although the group had not asked for that. */
+  readonly isRepeated: boolean;
+  /** It first arrived after a message that was sent to its queue when it had already been acknowledged. */
+  readonly isOutOfOrder: boolean;
+}
+
+/** A group that has received a message within this time is slow, not stalled. */
+const activeMs = 30_000;
+
+export function receiptsOf(messages: readonly Message[], observed: Observed): Receipt[] {
+  return subscriptionsOf(observed).flatMap((subscription) => {
+    const { group, topic, filtered, receivers, isOrderly } = subscription;
+    const owed = messages.filter((message) => message.topic === topic && !filtered.has(message.key));
+    const ofGroup = observed.traffic.deliveries.filter((one) => one.group === group);
+    const ofTopic = ofGroup.filter((one) => one.topic === topic);
+    const byKey = Map.groupBy(ofGroup, ({ key }) => key);
+    const isPop = ofTopic.some(({ isAcknowledged }) => isAcknowledged !== undefined);
+    const overtaken = overtakenKeys(owed, isPop && !isOrderly ? [] : ofTopic);
+    const commits = ofTopic.some(
+      (one) => typeof observed.traffic.progress.get(queueName(group, one))?.committed === 'number',
+    );
+    const undelivered = undeliveredStates(subscription, ofTopic, isPop, observed);
+    return owed.map((message): Receipt => {
+      const deliveries = byKey.get(message.key) ?? [];
+      return {
+        message,
+        subscription,
+        deliveries,
+        state:
+          deliveries.length === 0
+            ? undelivered(message)
+            : deliveredState(message, deliveries, commits || isPop, observed),
+        isRepeated: isRepeated(deliveries, receivers),
+        isOutOfOrder: overtaken.has(message.key),
+      };
+    });
+  });
+}
+
+/** A program that uses the protocol with the lab's topic must consume that topic, so a consumer that never starts is noticed. */
+function subscriptionsOf({ events, traffic: { subscriptions } }: Observed): readonly Subscription[] {
+  const { topicName: topic } = stockTopic;
+  if (!events.isAnnounced || subscriptions.some((one) => one.topic === topic)) return subscriptions;
+  return [
+    ...subscriptions,
+    { group: stockGroup, topic, sinceMs: 0, receivers: 1, isOrderly: false, filtered: new Set() },
+  ];
+}
+
+function deliveredState(
+  { copies, storage }: Message,
+  deliveries: readonly TappedDelivery[],
+  commits: boolean,
+  { traffic, unread, period }: Observed,
+): Delivered | 'displaced' {
+  const last = deliveries.findLast(({ isLate }) => !isLate) ?? deliveries.at(-1)!;
+  const { group, sentBackMs, reconsumeTimes, isAcknowledged, queueOffset } = last;
+  if (copies.some(({ topic }) => topic === deadLetterPrefix + group)) return 'deadLetter';
+  if (sentBackMs !== undefined) {
+    const retries = copies.filter(
+      (copy) => (copy.heldFor ?? copy.topic) === retryPrefix + group && copy.reconsumeTimes > reconsumeTimes,
+    );
+    const isPassed = (copy: Copy) =>
+      (traffic.progress.get(queueName(group, copy))?.position ?? 0) > copy.queueOffset &&
+      deliveries.every((one) => one.reconsumeTimes < copy.reconsumeTimes);
+    if (retries.some(isPassed)) return 'displaced';
+    return retries.length > 0 || sentBackMs > period.endMs || unread.length > 0 ? 'retrying' : 'retryLost';
+  }
+  if (isAcknowledged ?? (traffic.progress.get(queueName(group, last))?.committed ?? 0) > queueOffset)
+    return 'committed';
+  return commits && storage === 'stored' ? 'uncommitted' : 'received';
+}
+
+/** @param deliveries all that the subscription has had, in order */
+function undeliveredStates(
+  { group, topic, sinceMs }: Subscription,
+  deliveries: readonly TappedDelivery[],
+  isPop: boolean,
+  { traffic, period }: Observed,
+): (message: Message) => Undelivered {
+  const queueOf = (place: Place) => traffic.progress.get(queueName(group, place));
+  const byQueue = Map.groupBy(deliveries, ({ queueId }) => queueId);
+  const beganMs = ({ queueId }: Place) =>
+    Math.max(sinceMs, Math.min(byQueue.get(queueId)?.[0]!.atMs ?? Infinity, period.faultMs));
+  const isActive = (deliveries.at(-1)?.atMs ?? -Infinity) > period.readMs - activeMs;
+  const isPassed = (place: Place) =>
+    isPop
+      ? byQueue.get(place.queueId)?.some((one) => one.queueOffset === place.queueOffset && one.reconsumeTimes === 0)
+      : queueOf(place)?.passed.some(([from, until]) => from <= place.queueOffset && place.queueOffset < until);
+  const isBeforeFirst = (place: Place) =>
+    place.queueOffset < (byQueue.get(place.queueId)?.[0]!.queueOffset ?? queueOf(place)?.position ?? 0);
+  return ({ copies, sentMs }) => {
+    const place = copies.findLast((copy) => copy.topic === topic);
+    if (place === undefined) return 'notStored';
+    if (isBeforeFirst(place) && sentMs < beganMs(place)) return 'beforeStart';
+    const queue = queueOf(place);
+    const isBeyond = (queue?.position ?? 0) > place.queueOffset;
+    if ((isPop || isBeyond) && isPassed(place)) return 'displaced';
+    if (isBeyond) return 'skipped';
+    if (queue === undefined && !isPop && deliveries.length > 0) return 'unassigned';
+    return isActive ? 'backlog' : 'stalled';
+  };
+}
+
+function isRepeated(deliveries: readonly TappedDelivery[], receivers: number): boolean {
+  const taken = deliveries.filter(({ isLate, isAcknowledged }) => isAcknowledged ?? (receivers > 1 || !isLate));
+  // A retry has a higher count. With POP, the retries are the deliveries that were not acknowledged.
+  const attempts = Map.groupBy(taken, ({ reconsumeTimes, isAcknowledged }) => (isAcknowledged ? 0 : reconsumeTimes));
+  return [...attempts.values()].some(({ length }) => length > receivers);
+}
+
+function overtakenKeys(messages: readonly Message[], deliveries: readonly TappedDelivery[]): Set<string> {
+  const awaited = new Map(
+    messages
+      .filter((one) => one.isAcknowledged && (one.dueMs ?? one.decisions) === undefined)
+      .map((one) => [one.key, one]),
+  );
+  const [newestMs, overtaken] = [new Map<number, number>(), new Set<string>()];
+  for (const { key, queueId, isLate } of deliveries) {
+    const message = awaited.get(key);
+    if (message === undefined) continue;
+    awaited.delete(key);
+    // The copy of a failed attempt can be in another queue.
+    if (isLate || message.queueId !== queueId) continue;
+    const earlierMs = newestMs.get(queueId) ?? 0;
+    if (message.answeredMs < earlierMs) overtaken.add(key);
+    newestMs.set(queueId, Math.max(earlierMs, message.sends[0]!.sentMs));
+  }
+  return overtaken;
+}

@@ -1,0 +1,121 @@
+// Compares a program's JSON lines with its traffic.
+import type { Doubt } from '../../../run/program-result.ts';
+import type { Observed } from './evidence.ts';
+import { messageIds } from './message-ids.ts';
+import type { Receipt } from './receipts.ts';
+import type { Message } from './storage.ts';
+
+/** How long a program may show no progress before it counts as finished. Stock clients commit their offsets every 5 s. */
+export const quietMs = 8_000;
+
+/** The messages of each id that the program has reported. Empty if there is a doubt. */
+export interface Matched {
+  readonly byId: ReadonlyMap<string, readonly Message[]>;
+  /** The ids that it reported as acknowledged within the period. */
+  readonly acknowledged: readonly string[];
+  readonly doubts: readonly Doubt[];
+}
+
+export function matchReports(messages: readonly Message[], { events, period }: Observed): Matched {
+  const reported = new Set([...events.sent, ...events.processed.keys()]);
+  const unmatched = (...doubts: Doubt[]): Matched => ({ byId: new Map(), acknowledged: [], doubts });
+  if (reported.size === 0) return events.isAnnounced ? unmatched({ kind: 'no-events' }) : unmatched();
+  const { idOf, ambiguous } = messageIds(reported, messages, events.acknowledged);
+  if (ambiguous !== undefined) return unmatched({ kind: 'ambiguous-ids', names: ambiguous });
+  const byId = Map.groupBy(messages, (message) => idOf(message) ?? '');
+  byId.delete('');
+  if (byId.size === 0) return unmatched({ kind: 'unmatched-ids', names: [...reported].slice(0, 1) });
+  return {
+    byId,
+    acknowledged: [...events.acknowledged].flatMap(([id, atMs]) => (atMs <= period.endMs ? [id] : [])),
+    doubts: [],
+  };
+}
+
+/** The lists hold ids, and have the meaning of the counts in `ProgramMessages`. */
+export function sendingFaults(
+  messages: readonly Message[],
+  { byId, acknowledged }: Matched,
+  { events, period }: Observed,
+) {
+  const sendsOf = (id: string) => byId.get(id)?.flatMap(({ sends }) => sends) ?? [];
+  const gone = acknowledged.filter(
+    (id) =>
+      (byId.get(id) ?? []).every(({ storage }) => storage === 'missing') &&
+      sendsOf(id).every(({ outcome }) => outcome !== 'SEND_OK'),
+  );
+  // An id that no send carries was never sent, unless it belongs to a message in which the lab finds no id.
+  const named = new Set([...byId.values()].flat());
+  const hasUnnamed = messages.some((one) => one.isExpected && !one.isFed && !named.has(one));
+  const isUnclear = (id: string) => !byId.has(id) && (hasUnnamed || events.processed.has(id));
+  const [unclear, unconfirmed] = [gone.find(isUnclear), gone.filter((id) => !isUnclear(id))];
+  const isResent = (id: string) => {
+    const early = sendsOf(id).filter(({ sentMs, dueMs }) => sentMs < period.faultMs && dueMs === undefined);
+    const byContent = Map.groupBy(early, ({ topic, tags, bodyCrc }) => `${topic} ${tags} ${bodyCrc}`);
+    return [...byContent.values()].some((equal) => {
+      const first = equal.find(({ outcome, decisions }) => outcome === 'SEND_OK' && !decisions?.includes('rollback'));
+      return first !== undefined && equal.some((send) => send !== first && send.sentMs >= first.answeredMs);
+    });
+  };
+  return {
+    unconfirmed,
+    unreplicated: unconfirmed.filter((id) => sendsOf(id).some(({ queueOffset }) => queueOffset !== null)),
+    resent: acknowledged.filter(isResent),
+    doubts: unclear === undefined ? [] : [{ kind: 'unmatched-ids', names: [unclear] } satisfies Doubt],
+  };
+}
+
+export interface Processing {
+  /** The ids of stored messages that were delivered and committed, but not processed. */
+  readonly dropped: readonly string[];
+  readonly duplicates: readonly string[];
+  /** The receipts whose processing the program reports. */
+  readonly covered: ReadonlySet<Receipt>;
+  readonly doubts: readonly Doubt[];
+}
+
+export function processingOf(
+  receipts: readonly Receipt[],
+  { byId }: Matched,
+  { events, period }: Observed,
+): Processing {
+  const idOf = new Map([...byId].flatMap(([id, messages]) => messages.map((message) => [message, id] as const)));
+  // The lab's own messages have a known id only once they are processed.
+  const nameOf = ({ message }: Receipt) => idOf.get(message) ?? (message.isFed ? message.key : '');
+  const timesOf = (id: string) => events.processed.get(id)?.length ?? 0;
+  // A program may report for some of its listeners only.
+  const topics = new Set(receipts.filter((one) => timesOf(nameOf(one)) > 0).map(({ message }) => message.topic));
+  const isSilent = events.isAnnounced && events.processed.size === 0 && byId.size > 0;
+  const covered = receipts.filter((one) => nameOf(one) !== '' && (isSilent || topics.has(one.message.topic)));
+  const groups = [...Map.groupBy(covered, nameOf)];
+  const idsWhere = (holds: (own: Receipt[], id: string) => boolean) =>
+    groups.filter(([id, own]) => holds(own, id)).map(([id]) => id);
+  const unprocessed = (...states: Receipt['state'][]) =>
+    idsWhere(
+      (own, id) =>
+        timesOf(id) === 0 &&
+        own.every(({ state }) => states.includes(state) || state === 'notStored') &&
+        own.some(({ message }) => message.storage === 'stored'),
+    );
+  // A program can commit first and work in the background. It has dropped a message only when it has finished the others.
+  const isWorking = groups.some(([id]) => (events.processed.get(id)?.[0] ?? -Infinity) > period.readMs - quietMs);
+  const dropped = isWorking ? [] : unprocessed('committed');
+  const count = unprocessed('committed', 'uncommitted', 'received').length - dropped.length;
+  return {
+    dropped,
+    duplicates: idsWhere((own, id) => timesOf(id) > expectedTimes(own)),
+    covered: new Set(covered),
+    doubts: count === 0 ? [] : [{ kind: 'unfinished', count }],
+  };
+}
+
+/** An id can be in several different messages, each of which can have several receivers. */
+function expectedTimes(receipts: readonly Receipt[]): number {
+  const distinct = new Map(
+    receipts.map(({ subscription: { group, receivers }, message: { topic, tags, bodyCrc, isFed, key } }) => [
+      `${group} ${topic} ${tags} ${isFed ? key : bodyCrc}`,
+      receivers,
+    ]),
+  );
+  return [...distinct.values()].reduce((sum, receivers) => sum + receivers, 0);
+}

@@ -1,0 +1,63 @@
+// Decides what the master has done with each message that a program sent.
+import { WHEEL_TOPIC } from '../../../../../reference-impl/message/pending/timer-messages.ts';
+import { HALF_TOPIC } from '../../../../../reference-impl/message/transaction-topics.ts';
+import { scheduleTopic } from '../../../../../reference-impl/store/queues/delay-levels.ts';
+import { type Copy, isComplete, type TappedSend } from '../tap/traffic.ts';
+import type { Observed } from './evidence.ts';
+
+/**
+ * - `stored`: in its topic.
+ * - `scheduled`, `undecided`: held back, because it is not due, or because the producer has not ended its transaction.
+ * - `overdue`: held back, although it is due or committed.
+ * - `withdrawn`: rolled back or recalled.
+ * - `unread`: not found, but possibly in a topic that could not be read.
+ */
+export type Storage = 'stored' | 'scheduled' | 'undecided' | 'overdue' | 'withdrawn' | 'missing' | 'unread';
+
+/** A message, with the fields of its last send. */
+export interface Message extends TappedSend {
+  readonly sends: readonly TappedSend[];
+  /** A broker answered SEND_OK within the period. */
+  readonly isAcknowledged: boolean;
+  /** It was acknowledged, or sent one-way, within the period. */
+  readonly isExpected: boolean;
+  readonly storage: Storage;
+  /** The master's copies, in any topic. */
+  readonly copies: readonly Copy[];
+}
+
+export function messagesOf({ traffic, log, unread, period }: Observed): Message[] {
+  const copiesOf = Map.groupBy(log, ({ key }) => key);
+  return Array.from(
+    Map.groupBy(traffic.sends, ({ key }) => key),
+    ([key, sends]) => {
+      const [last, copies] = [sends.at(-1)!, copiesOf.get(key) ?? []];
+      const inPeriod = sends.filter(({ answeredMs }) => answeredMs <= period.endMs);
+      return {
+        ...last,
+        sends,
+        copies,
+        isAcknowledged: inPeriod.some(({ outcome }) => outcome === 'SEND_OK'),
+        isExpected: inPeriod.some(isComplete),
+        storage: storageOf(last, copies, unread, period.endMs),
+      };
+    },
+  );
+}
+
+/** The topics in which a broker may hold this message back. */
+export function holdingTopicsOf({ decisions, dueMs, hasDelayLevel }: TappedSend): string[] {
+  if (decisions !== undefined) return [HALF_TOPIC];
+  return dueMs === undefined ? [] : [hasDelayLevel ? scheduleTopic : WHEEL_TOPIC];
+}
+
+function storageOf(send: TappedSend, copies: readonly Copy[], unread: readonly string[], endMs: number): Storage {
+  const { topic, decisions, dueMs = 0, isRecalled } = send;
+  if (copies.some((copy) => copy.topic === topic)) return 'stored';
+  if (unread.includes(topic)) return 'unread';
+  if (isRecalled || decisions?.includes('rollback')) return 'withdrawn';
+  if (!copies.some(({ heldFor }) => heldFor === topic))
+    return holdingTopicsOf(send).some((one) => unread.includes(one)) ? 'unread' : 'missing';
+  if (decisions !== undefined) return decisions.at(-1) === 'commit' ? 'overdue' : 'undecided';
+  return dueMs > endMs ? 'scheduled' : 'overdue';
+}

@@ -1,0 +1,61 @@
+// Says what a run with `--program` has checked, and what it could not see.
+import { listText } from '../../base/text/list.ts';
+import { oneLine } from '../../base/text/one-line.ts';
+import type { ProgramMessages, TopicResult } from '../../lab/run/program-result.ts';
+
+/** The outcome of a run without findings. It claims no more than was observed. */
+export function harmlessOutcome(all: readonly ProgramMessages[]): string {
+  const topics = all.flatMap((one) => one.topics).filter(({ sent }) => sent > 0);
+  const waits = all.some((one) => one.scheduled + one.undecided + one.uncommitted + one.retrying > 0);
+  if (topics.every(({ acknowledged }) => acknowledged === 0))
+    return 'no message was acknowledged, because the program sends one-way';
+  if (waits) return 'every acknowledged message is stored, and some are still waiting';
+  if (!topics.some(isConsumed)) return 'every acknowledged message is stored, and the program consumes none';
+  const isWhole = topics.every(({ groups, acknowledged }) => groups.some(({ delivered }) => delivered >= acknowledged));
+  if (!isWhole) return 'every acknowledged message is stored, and no consumer misses one that it should get';
+  return `every acknowledged message is stored and ${topics.every((one) => one.reportsProcessing) ? 'processed' : 'delivered'}`;
+}
+
+export function coverageNotes(all: readonly ProgramMessages[]): string[] {
+  const topics = all.flatMap((one) => one.topics);
+  const unreported = new Set(
+    topics.filter((one) => isConsumed(one) && !one.reportsProcessing).map(({ topic }) => oneLine(topic)),
+  );
+  const unseen = [
+    ...(all.some(({ reportsSends }) => !reportsSends) ? ['ignores a failed send'] : []),
+    ...(unreported.size > 0 ? [`drops a message of ${listText([...unreported])} that it has received`] : []),
+  ];
+  return [
+    ...Array.from(
+      Map.groupBy(topics, ({ topic }) => topic),
+      ([topic, own]) => oneLine(`Topic ${topic}: ${topicText(own)}.`),
+    ),
+    ...(unseen.length === 0
+      ? []
+      : [
+          `Traffic does not show whether the program ${unseen.join(', or ')}. The optional JSON lines do: see docs/programs.md.`,
+        ]),
+  ];
+}
+
+/** @param results the results of one topic in all failures */
+function topicText(results: readonly TopicResult[]): string {
+  if (results.every(({ sent }) => sent === 0))
+    return 'not tested, because nothing was sent to it. --feed sends messages';
+  const groups = Array.from(
+    Map.groupBy(
+      results.flatMap((one) => one.groups),
+      ({ group }) => group,
+    ),
+    ([group, own]) => `${own.reduce((sum, { delivered }) => sum + delivered, 0)} delivered to ${group}`,
+  );
+  return `${acknowledgedIn(results)} acknowledged, ${groups.join(', ') || 'no consumer'}`;
+}
+
+export function acknowledgedIn(topics: readonly TopicResult[]): number {
+  return topics.reduce((sum, { acknowledged }) => sum + acknowledged, 0);
+}
+
+function isConsumed({ groups }: TopicResult): boolean {
+  return groups.some(({ delivered }) => delivered > 0);
+}

@@ -1,0 +1,172 @@
+// What the table of `--program` says about one failure.
+import type { MessageCounts, ProgramMessages, ProgramResult } from '../../lab/run/program-result.ts';
+import { doubtText } from '../../lab/stock-clients/program/verdict/doubt-text.ts';
+import type { ScenarioResult } from '../report/types.ts';
+
+/** A finding without a clause is only a remark. */
+export type Finding = readonly [applies: boolean, clause: string | null, remedy: string];
+
+export const unknown = 'some results are unknown';
+/** A delay of the client that is worth a remark. */
+const noticeableMs = 5_000;
+const settingRemedies = {
+  allAckInSyncStateSet: 'the master acknowledges before its slaves have a message. Set allAckInSyncStateSet = true.',
+  enableElectUncleanMaster: 'a replica that is out of sync can be elected. Set enableElectUncleanMaster = false.',
+};
+const routeRemedies: Readonly<Record<string, string>> = {
+  JAVA: " The Java client refreshes its routes every 30 s; call setPollNameServerInterval(1000) on each producer and consumer before it starts. Spring's starter has no property for that: copy RouteRefresh.java from examples/program/spring.",
+  GO: ' The Go client refreshes its routes every 30 s, and has no setting for that.',
+};
+
+/** The findings that depend only on one count being above zero. */
+const ofCounts: readonly (readonly [keyof MessageCounts, clause: string | null, remedy: string])[] = [
+  [
+    'lostRetries',
+    'the server loses retries',
+    'A broker took messages back for a retry, and the master has no retry for them.',
+  ],
+  [
+    'revoked',
+    'the program rolls back committed transactions',
+    'The commit did not reach the new master, and the program answered its check with a rollback. Answer checks from the stored result of the transaction.',
+  ],
+  [
+    'dropped',
+    'the program skips stored messages',
+    'The consumer received these messages and committed their offsets, but did not report them as processed.',
+  ],
+  [
+    'displaced',
+    'the server makes the consumer skip messages',
+    'The consumer had read past these queue offsets on the former master, whose messages there were truncated.',
+  ],
+  [
+    'skipped',
+    'stored messages are never delivered',
+    'The consumer continued at a later queue offset. Traffic does not show whether the program or its client library chose that offset.',
+  ],
+  [
+    'stalled',
+    'stored messages are never delivered',
+    'The lab could read these messages, but a consumer received nothing any more after the cluster had recovered. See program.log.',
+  ],
+  [
+    'overdue',
+    'the server holds back due or committed messages',
+    'The master has delayed, timer or transactional messages that should have reached their topic, and did not during the run.',
+  ],
+  [
+    'early',
+    'the server delivers messages before they are due',
+    'Delayed or timer messages arrived more than 2 s early.',
+  ],
+  [
+    'rolledBack',
+    'the server delivers rolled-back messages',
+    'Messages are in their topic although the program never committed them.',
+  ],
+  [
+    'outOfOrder',
+    'messages are delivered out of order',
+    'Messages arrived after others that were sent to the same queue later.',
+  ],
+  [
+    'resent',
+    'the program sends messages twice',
+    'The program sent messages again that a broker had acknowledged, before any failure.',
+  ],
+  [
+    'deadLetters',
+    'messages end in a dead-letter topic',
+    'The consumer rejected these messages until its retries were used up. They are stored, but are not delivered again.',
+  ],
+  [
+    'retrying',
+    null,
+    'The consumer rejected some messages, and the master has them for a retry that comes after the run.',
+  ],
+  ['scheduled', null, 'The master has the messages that are not due yet. Their delivery was not tested.'],
+  [
+    'undecided',
+    null,
+    'The master has transactional messages that the program has neither committed nor rolled back, or whose check it answered with "unknown".',
+  ],
+  [
+    'uncommitted',
+    null,
+    'A consumer received messages that it had not committed when the run ended. Its listener is slow, blocked or retrying.',
+  ],
+  [
+    'beforeStart',
+    null,
+    'A consumer began at the end of its queues. Messages from before its start do not count as missed.',
+  ],
+  [
+    'failed',
+    null,
+    'The program reported sends as failed. They are not lost, but the program or its caller must retry them.',
+  ],
+];
+
+export function messageFindings(messages: ProgramMessages, { broken }: ScenarioResult): Finding[] {
+  const { lostByServer, allowedBy, unconfirmed, unreplicated, duplicates, storedTwice, resent } = messages;
+  const isOverLimit = broken.some(({ check }) => check === 'program-duplicates');
+  return [
+    [
+      lostByServer > 0,
+      'the server loses acknowledged messages',
+      allowedBy === null
+        ? 'A broker answered SEND_OK and then lost the message, although the settings forbid that. The program is not at fault.'
+        : `A broker answered SEND_OK and then lost the message. The settings allow that: ${settingRemedies[allowedBy]}`,
+    ],
+    [
+      unconfirmed > 0,
+      'the program reports failed sends as acknowledged',
+      `The program reported messages as acknowledged for which no broker answered SEND_OK. ${unreplicated > 0 ? 'Treat FLUSH_SLAVE_TIMEOUT and every other status as a failure' : 'Check the result of each send'}, and retry or report the error.`,
+    ],
+    ...ofCounts.map(([count, clause, remedy]): Finding => [messages[count] > 0, clause, remedy]),
+    [
+      duplicates > 0 && resent === 0,
+      isOverLimit ? 'more messages are processed twice than the limit allows' : null,
+      `${storedTwice > 0 ? 'A retried send or a repeated commit or timer stores a message again, and a' : 'A'} new master can have older consumer offsets. RocketMQ delivers at least once, so make processing idempotent.`,
+    ],
+    [
+      messages.unacknowledged > 0 && !messages.reportsSends,
+      null,
+      'Some sends got no SEND_OK, and their messages are not stored. The program or its caller must retry them.',
+    ],
+    ...messages.doubts.map((doubt): Finding => [true, unknown, doubtText(doubt)]),
+  ];
+}
+
+export function outageFindings(
+  { sending, consuming, wasOverloaded, staleRouteMs = 0, language = '' }: ProgramResult,
+  { broken, verdict }: ScenarioResult,
+): Finding[] {
+  const overload: Finding = [
+    wasOverloaded || (verdict === 'inconclusive' && broken.length > 0),
+    unknown,
+    'This machine was overloaded during the measurement.',
+  ];
+  if (wasOverloaded) return [overload];
+  const outages = broken.filter(({ check }) => check === 'program-outage');
+  return [
+    overload,
+    [
+      sending?.hasResumed === false,
+      'sending does not resume',
+      'Sending did not resume while the failure lasted. Without --program, --cluster shows whether any client can write then.',
+    ],
+    [
+      sending?.hasResumed !== false && consuming?.hasResumed === false,
+      'consuming does not resume',
+      'A consumer got no new message while the failure lasted.',
+    ],
+    [
+      staleRouteMs > noticeableMs,
+      null,
+      `The program first sent to the new master more than ${noticeableMs / 1000} s after its election.${routeRemedies[language] ?? ''}`,
+    ],
+    ...outages.map(({ text }): Finding => [true, 'the program stops for too long', `In this failure, ${text}.`]),
+  ];
+}
