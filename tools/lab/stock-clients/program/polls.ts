@@ -7,8 +7,10 @@ export type Condition = () => boolean | Promise<boolean>;
 export async function polls(holds: Condition, deadlineMs: number, everyMs = 250): Promise<boolean> {
   const deadline = new LoadAwareDeadline(deadlineMs);
   for (;;) {
+    const startedMs = Date.now();
     if (await holds()) return true;
     if (deadline.leftMs() <= 0) return false;
-    await delay(everyMs);
+    // A condition on heavy traffic is slow, and blocks the relays, which run in the same thread.
+    await delay(Math.max(everyMs, 2 * (Date.now() - startedMs)));
   }
 }

@@ -64,8 +64,8 @@ export class ProgramWorkload implements AsyncDisposable {
     await awaitGroupOnline(this.#trial);
     await this.#start(client);
     const { tap, topics } = this.#program;
-    const { load, feeds } = this.#given;
-    const counts = ({ isFed }: TappedSend) => !isFed || (feeds.length > 0 && load === undefined);
+    const { load } = this.#given;
+    const counts = ({ isFed }: TappedSend) => !isFed || load === undefined;
     const flows = (sinceMs: number) => () =>
       this.#completedSince(sinceMs).some(counts) && unusedFeeds(this.#given, tap.traffic()).length === 0;
     await this.#require(() => topics.hasClient, connectMs);

@@ -31,6 +31,9 @@ while :; do
   sleep 0.05
 done`;
 
+/** The record of more messages might not fit into the one string in which it is saved. */
+const sendsMax = 300_000;
+
 /** Runs a user's program and its load against a trial's cluster, and records its events and its traffic with the brokers. */
 export class RunningProgram implements AsyncDisposable {
   readonly history = new ProgramHistory();
@@ -111,6 +114,8 @@ export class RunningProgram implements AsyncDisposable {
     const { exit } = this;
     if (exit !== null) throw isAfterFault && exit.cause === undefined ? exit : new ProgramError(exit.message);
     if (this.#load?.failure) throw new ProgramError(this.#load.failure.message);
+    if (this.tap.producers.sends.length > sendsMax)
+      throw new ProgramError(`The program sent more than ${sendsMax} messages. Send about 20 a second.`);
   }
 
   lastLog(name: 'program' | 'load'): string {
