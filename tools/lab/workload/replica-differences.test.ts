@@ -15,6 +15,7 @@ const log = (...files: string[]) => ({
 const queue = (...places: (number | null)[]) => [
   {
     name: 'T/0',
+    minOffset: 0,
     maxOffset: places.length,
     messages: places
       .map((physicalOffset, queueOffset) => ({ physicalOffset, queueOffset }))
@@ -42,5 +43,6 @@ test('a queue may have what the master got meanwhile, and nothing else', () => {
     [idOf([10]), idOf([null, 20]), idOf([10, 21]), idOf([10, 20, 30, null])],
     ['behind', 'gap', 'differs', 'extra'],
   );
+  assert.equal(queueDifference(queue(10, null), queue(10), queue(10, null), 0)?.id, 'extra');
   assert.equal(queueDifference(queue(), [], queue(), 0)?.check, 'replica-topics');
 });

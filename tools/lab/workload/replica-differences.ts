@@ -4,7 +4,7 @@ import type { ServedQueue } from './served-queues.ts';
 
 export interface ReplicaDifference {
   readonly check: 'replica-log' | 'replica-queues' | 'replica-topics';
-  /** `behind`: it lacks the end, which it may yet copy. `gap`: it lacks something before its end. `extra`: it has more than the master. */
+  /** `behind`: it lacks the end, which it may yet copy. `gap`: it lacks something before its end. `extra`: either has entries without a message. */
   readonly id: 'behind' | 'gap' | 'differs' | 'extra';
   /** Completes "the replica is in sync, but". */
   readonly text: string;
@@ -44,7 +44,7 @@ export function queueDifference(
   expiredBelow: number,
 ): ReplicaDifference | null {
   const check = 'replica-queues';
-  const differences = before.flatMap(({ name, messages, maxOffset }): ReplicaDifference[] => {
+  const differences = before.flatMap(({ name, messages, minOffset, maxOffset }): ReplicaDifference[] => {
     const own = replica.find((queue) => queue.name === name);
     if (own === undefined) return [{ check: 'replica-topics', id: 'behind', text: `has no queue ${name}` }];
     const masterEnd = after.find((queue) => queue.name === name)?.maxOffset ?? maxOffset;
@@ -52,7 +52,10 @@ export function queueDifference(
     const kept = messages.filter(({ physicalOffset }) => physicalOffset >= expiredBelow);
     const at = kept.find(({ queueOffset, physicalOffset }) => places.get(queueOffset) !== physicalOffset)?.queueOffset;
     const ends = `its queue ${name} ends at ${own.maxOffset}, and the master's at ${masterEnd}`;
-    if (at === undefined) return own.maxOffset > masterEnd ? [{ check, id: 'extra', text: ends }] : [];
+    const servedEnd = (messages.at(-1)?.queueOffset ?? minOffset - 1) + 1;
+    const hasMasterExtra = Math.max(servedEnd, own.maxOffset) < maxOffset;
+    if (at === undefined)
+      return own.maxOffset > masterEnd || hasMasterExtra ? [{ check, id: 'extra', text: ends }] : [];
     if (at >= own.maxOffset) return [{ check, id: 'behind', text: ends }];
     return places.has(at)
       ? [{ check, id: 'differs', text: `serves another message at offset ${at} of ${name}` }]

@@ -9,6 +9,7 @@ import { timedDeliveryOf } from '../traffic/deliveries.ts';
 export interface ServedQueue {
   /** `topic/queueId` */
   readonly name: string;
+  readonly minOffset: number;
   readonly maxOffset: number;
   readonly messages: readonly TimedDelivery[];
 }
@@ -54,7 +55,7 @@ export async function readQueues(
       } catch (thrown) {
         if (!(thrown instanceof SwitchlabError && thrown.code.endsWith('_MALFORMED'))) throw thrown;
       }
-      queues.push({ name, maxOffset, messages });
+      queues.push({ name, minOffset, maxOffset, messages });
     }
     return queues;
   };

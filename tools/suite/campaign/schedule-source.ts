@@ -26,8 +26,8 @@ const apart = { seeds: 1_000_003, shards: 100_000_007 };
 const sequenceEvery = { whileUntried: 12, afterwards: 2 };
 /** Each check reads all messages that have not expired, and a finding is shrunk from the whole schedule. */
 const casesMost = 24;
-/** Estimates for a JVM. A schedule that the time limit interrupts has no result, so the last ones are shorter. */
-const expectedMs = { startAndEnd: 60_000, eachCase: 15_000 };
+/** A schedule that the time limit interrupts has no result, so the last ones are shorter. */
+const expectedMs = { own: { startAndEnd: 45_000, eachCase: 9_000 }, other: { startAndEnd: 65_000, eachCase: 17_000 } };
 const dependOnClocks: readonly WorkloadPart[] = ['delayed', 'timer', 'transactional', 'pop'];
 
 /** Gives the workers of a campaign their schedules. No two get the same case at a time. */
@@ -60,7 +60,8 @@ export class ScheduleSource {
         text: 'a random sequence of faults',
         [Symbol.dispose]: () => undefined,
       };
-    const fitting = Math.floor((this.#space.endMs - Date.now() - expectedMs.startAndEnd) / expectedMs.eachCase);
+    const { startAndEnd, eachCase } = expectedMs[this.#isOwn ? 'own' : 'other'];
+    const fitting = Math.floor((this.#space.endMs - Date.now() - startAndEnd) / eachCase);
     const schedule = planSchedule(random, free, this.#history, Math.max(1, Math.min(fitting, casesMost)));
     const ids = caseIdsOf(schedule.actions);
     for (const id of ids) this.#taken.add(id);
