@@ -22,6 +22,9 @@ inputs:
   baseline:
     description: Absolute path of a run's folder or report.json to compare with; empty for the nearest release with published results.
     default: ''
+  known-failing:
+    description: File that lists the known issues that the build still has, absolute or relative to the workspace; empty for those of its release.
+    default: ''
   shard:
     description: i/n for shard i of n. The merge action combines the shards.
     default: 1/1
@@ -43,6 +46,7 @@ runs:
         SEED: ${{ inputs.seed }}
         FAIL_ON: ${{ inputs.fail-on }}
         BASELINE: ${{ inputs.baseline }}
+        KNOWN_FAILING: ${{ inputs.known-failing }}
         SHARD: ${{ inputs.shard }}
         NAME: ${{ inputs.name }}
       run: |
@@ -55,6 +59,11 @@ runs:
         if [ -n "$PROFILE" ]; then args+=(--profile "$PROFILE"); fi
         if [ -n "$FAIL_ON" ]; then args+=(--fail-on "$FAIL_ON"); fi
         if [ -n "$BASELINE" ]; then args+=(--baseline "$BASELINE"); fi
+        case "$KNOWN_FAILING" in
+          '') ;;
+          /*) args+=(--known-failing "$KNOWN_FAILING") ;;
+          *) args+=(--known-failing "$GITHUB_WORKSPACE/$KNOWN_FAILING") ;;
+        esac
         read -r -d '' -a features <<< "$FEATURES" || true
         npm run conformance -- "${args[@]}" "${features[@]}"
     - if: ${{ !cancelled() }}

@@ -1,24 +1,213 @@
 #!/bin/sh
-# Prints the fix of a known issue as a patch against Apache RocketMQ's sources, which Maven downloads. Needs mvn, unzip and diff.
-#
-#   sh patch.sh <issue>                    the patch, for "git apply" in a checkout of the release
-#   sh patch.sh <issue> <jars> <folder>    also compiles the patched class against the jars in <jars>, into <folder>
-#
-# <issue>.sed edits one source file by line number. Its first line names the release, the module and the file.
+# Applies the patches in series/ to Apache RocketMQ's sources, which Maven downloads. See docs/patches.md.
 set -eu
-edit="$(dirname "$0")/${1:-}.sed"
-if [ ! -f "$edit" ]; then
-  echo "Name one of these issues:" $(cd "$(dirname "$0")" && ls ./*.sed | sed 's|^\./||; s|\.sed$||') >&2
+export LC_ALL=C
+release=5.5.1
+modules='store broker'
+here=$(CDPATH='' cd -- "$(dirname "$0")" && pwd)
+
+usage() {
+  cat <<END
+Usage: sh patch.sh --distribution <folder> <copy> [issue...]   writes a patched copy of a distribution of $release
+       sh patch.sh --jars <jars> <folder> [issue...]           writes only the patched jars
+       sh patch.sh --series [issue...]                         prints the patches for "git am"
+       sh patch.sh <issue> [<jars> <folder>]                   prints one patch for "git apply", and compiles its classes
+
+Without issues, all patches apply. Needs a JDK and mvn. The issues are:
+$(sed -n 's/^Fixes: /  /p' "$here"/series/*.edit)
+END
+}
+
+fail() {
+  printf '%s\n' "$1" >&2
   exit 3
-fi
-read -r _ release module file < "$edit"
+}
+
+need() {
+  for tool; do command -v "$tool" > /dev/null || fail "patch.sh needs $tool on the PATH."; done
+}
+
+absolute() {
+  case $1 in /*) printf '%s\n' "$1" ;; *) printf '%s\n' "$origin/$1" ;; esac
+}
+
+sha256() {
+  if command -v sha256sum > /dev/null; then sha256sum; else shasum -a 256; fi | cut -d ' ' -f 1
+}
+
+# Whether standard input has the hash that series/checksums.txt lists under this name.
+has_checksum() {
+  grep -qxF "$(sha256)  $1" "$here/series/checksums.txt"
+}
+
+select_patches() {
+  mkdir selected
+  [ $# -gt 0 ] || cp "$here"/series/*.edit selected
+  for issue; do
+    patch=$(grep -lxF "Fixes: $issue" "$here"/series/*.edit) || fail "There is no patch for \"$issue\". --help lists the issues."
+    cp "$patch" selected
+  done
+}
+
+fetch_sources() {
+  need mvn jar awk diff
+  mkdir sources
+  for module in $modules; do
+    jar=rocketmq-$module-$release-sources.jar
+    if ! mvn -B -q dependency:copy "-Dartifact=org.apache.rocketmq:rocketmq-$module:$release:jar:sources" -DoutputDirectory=. > mvn.log 2>&1; then
+      # The address of a mirror can contain credentials.
+      sed 's|//[^/ @]*@|//|g' mvn.log >&2
+      fail "Maven could not download $jar."
+    fi
+    has_checksum "$jar" < "$jar" || fail "$jar is not the file that the patches were written for. Check your Maven mirror."
+    (cd sources && jar xf "../$jar")
+  done
+}
+
+files_of() {
+  sed -n 's/^@file //p' "$@" | sort -u
+}
+
+# edited <file> [patch...]
+edited() (
+  file=$1
+  shift
+  awk -v "file=$file" -f "$here/apply-edits.awk" "$@" "sources/org/apache/rocketmq/$file"
+)
+
+# print_diff <patch> [earlier patch...]
+print_diff() (
+  patch=$1
+  shift
+  for file in $(files_of "$patch"); do
+    edited "$file" "$@" > before
+    edited "$file" "$@" "$patch" > after
+    place=${file%%/*}/src/main/java/org/apache/rocketmq/$file
+    # diff exits with 1 because the files differ.
+    diff -u -L "a/$place" -L "b/$place" before after || [ $? = 1 ]
+  done
+)
+
+print_series() {
+  set -- selected/*.edit
+  total=$#
+  set --
+  for patch in selected/*.edit; do
+    printf 'From %040d Mon Sep 17 00:00:00 2001\nFrom: Switchlab <switchlab@example.invalid>\n' 0
+    printf 'Subject: [PATCH %d/%d] ' $(($# + 1)) "$total"
+    sed '/^@file /,$d' "$patch"
+    echo ---
+    print_diff "$patch" "$@"
+    echo
+    set -- "$@" "$patch"
+  done
+}
+
+# compile <jars> <folder>
+compile() {
+  need javac
+  mkdir -p edited "$2"
+  for file in $(files_of selected/*.edit); do edited "$file" selected/*.edit > "edited/${file##*/}"; done
+  # Apache builds for Java 8, whose own compiler lacks this option.
+  case $(javac -version 2>&1) in *'javac 1.8'*) level= ;; *) level=--release=8 ;; esac
+  javac $level -g -proc:none -nowarn -encoding UTF-8 -cp "$1/*" -d "$2" edited/*.java > javac.log 2>&1 ||
+    fail "The patched sources do not compile against the jars in $1: $(cat javac.log)"
+}
+
+# Patched classes would undo a fork's own changes. Only classes are compared, because each build of a jar has other timestamps.
+check_jars() {
+  need jar
+  for module in $modules; do
+    jar=rocketmq-$module-$release.jar
+    [ -f "$1/$jar" ] || fail "$1 has no $jar. The patches are only for Apache RocketMQ $release."
+    mkdir "$module"
+    (cd "$module" && jar xf "$1/$jar") || fail "$1/$jar cannot be unpacked. Download the release again."
+    [ ! -d "$module/META-INF/switchlab" ] || fail "$1/$jar is patched already. Start from the unchanged release."
+    find "$module" -name '*.class' | sort | xargs cat | has_checksum "classes of $jar" ||
+      fail "$1/$jar has other classes than Apache's jar in Maven. For another build, apply --series to its sources."
+  done
+}
+
+print_notice() {
+  echo "This is not an Apache release. It is Apache RocketMQ $release with patches from Switchlab, which Apache has not reviewed."
+  printf '\nPatches:\n'
+  for patch in selected/*.edit; do sed 's/^/  /; q' "$patch"; done
+  printf '\nChanged files:\n'
+  files_of selected/*.edit | sed 's|^|  org/apache/rocketmq/|'
+}
+
+# Writes the jars into patched/. Each lists the fixed issues as empty entries, which tools/lab/targets/patched-jars.ts reads.
+build_jars() {
+  check_jars "$1"
+  fetch_sources
+  compile "$1" classes
+  mkdir -p patched classes/META-INF/switchlab/fixes
+  print_notice > classes/META-INF/switchlab/PATCHES
+  for issue in $(sed -n 's/^Fixes: //p' selected/*.edit); do : > "classes/META-INF/switchlab/fixes/$issue"; done
+  for module in $modules; do
+    jar=rocketmq-$module-$release.jar
+    cat "$1/$jar" > "patched/$jar"
+    mkdir -p "classes/org/apache/rocketmq/$module"
+    jar uf "patched/$jar" -C classes META-INF/switchlab -C classes "org/apache/rocketmq/$module"
+  done
+}
+
+# check_new_folder <input> <output>
+check_new_folder() {
+  [ -d "$1" ] || fail "$1 is not a folder."
+  [ ! -e "$2" ] && [ ! -L "$2" ] || fail "$2 exists already. Name a new folder."
+  parent=$(dirname "$2")
+  [ -d "$parent" ] && [ -w "$parent" ] || fail "$parent is not a folder that this user can write to."
+  case $(cd "$parent" && pwd -P)/ in "$(cd "$1" && pwd -P)"/*) fail "$2 is inside $1. Name a folder beside it." ;; esac
+}
+
+# copy_distribution <folder> <copy>
+copy_distribution() {
+  cp -RPp "$1/." "$2"
+  # If lib or a jar is a symbolic link, writing through it would change the original.
+  rm -rf "$2/lib"
+  cp -RLp "$1/lib" "$2/lib"
+  cp -f patched/*.jar "$2/lib"
+  rm -f "$2/PATCHES" "$2/PATCHES.mbox"
+  print_notice > "$2/PATCHES"
+  print_series > "$2/PATCHES.mbox"
+}
+
+origin=$PWD
 work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
-(cd "$work" && mvn -B -q dependency:copy "-Dartifact=org.apache.rocketmq:rocketmq-$module:$release:jar:sources" -DoutputDirectory=. >&2)
-patched="$work/${file##*/}"
-unzip -p "$work"/*-sources.jar "$file" > "$work/original"
-sed -f "$edit" "$work/original" > "$patched"
-if [ $# -ge 3 ]; then javac -proc:none -nowarn -cp "$2/*" -d "$3" "$patched"; fi
-place="$module/src/main/java/$file"
-# diff exits with 1 because the files differ.
-diff -u -L "a/$place" -L "b/$place" "$work/original" "$patched" || [ $? = 1 ]
+# An output folder that is not complete yet. It could be mistaken for a patched one.
+unfinished=
+trap 'rm -rf "$work" ${unfinished:+"$unfinished"}' EXIT
+trap 'exit 130' HUP INT TERM
+cd "$work"
+
+case ${1:-} in
+  -h | --help) usage ;;
+  --series)
+    shift
+    select_patches "$@"
+    fetch_sources
+    print_series
+    ;;
+  --distribution | --jars)
+    [ $# -ge 3 ] || fail "$(usage)"
+    mode=$1 from=$(absolute "$2") to=$(absolute "$3")
+    shift 3
+    select_patches "$@"
+    check_new_folder "$from" "$to"
+    if [ "$mode" = --jars ]; then build_jars "$from"; else build_jars "$from/lib"; fi
+    mkdir "$to"
+    unfinished=$to
+    if [ "$mode" = --jars ]; then cp patched/*.jar "$to"; else copy_distribution "$from" "$to"; fi
+    unfinished=
+    print_notice
+    printf '\nWritten to %s\n' "$to"
+    ;;
+  '' | -*) fail "$(usage)" ;;
+  *)
+    select_patches "$1"
+    fetch_sources
+    if [ $# -ge 3 ]; then compile "$(absolute "$2")" "$(absolute "$3")"; fi
+    print_diff selected/*.edit
+    ;;
+esac

@@ -49,7 +49,7 @@ analysis:
 
     The program uses ports 9876, 9878, 10909 to 10912 and 11909 to 11912; RocketMQ opens 10912 and 11912 on all interfaces. Logs and
     stores stay in `run-*`.
-  fixLimits: >-
+  patchLimits: >-
     By the source, a failed proposal stays pending, so a later one can briefly remove a healthy slave.
 references: [https://github.com/apache/rocketmq/pull/9897, https://github.com/apache/rocketmq/issues/5663]
 searched: 2026-12-30

@@ -16,6 +16,11 @@ avoid:
 cause: >-
   Recovery without log files discards the consume queues, but keeps the confirm offset of the checkpoint. Dispatching starts at that offset,
   so the copied messages below it get no queue entry. The logs are equal, and the gap shows only when the replica serves consumers.
+analysis:
+  history:
+    - A slave returns without its commit log, but with its checkpoint.
+    - It copies the whole log, and dispatches only what follows its old confirm offset.
+    - It is elected, and consumers do not get the older messages.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/store/src/main/java/org/apache/rocketmq/store/CommitLog.java]
 searched: 2026-12-30
 proof:

@@ -27,9 +27,10 @@ analysis:
   reproduction: |-
     The window is short, so the scenario holds the send between steps 1 and 3. `replaced-while-locking` holds it longer, and shows the damaged log.
   fixLimits: >-
-    **It closes only part of the race.** It checks the role before the send takes its locks. With all fixes, a send that was held at the
-    first lock cost 506 and 496 messages in two runs on 5.5.1. A complete fix checks the role and the epoch under `putMessageLock`, and
-    changes roles under that lock.
+    **It closes only part of the race.** It checks the role before the send takes its locks. With all rules, a send that was held at the
+    first lock cost 506 and 496 messages in two runs on 5.5.1.
+  patchLimits: >-
+    A send that hangs within its queue lock, such as on a stalled disk, delays the change to slave.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.5.0/store/src/main/java/org/apache/rocketmq/store/CommitLog.java]
 searched: 2026-12-30
 proof:

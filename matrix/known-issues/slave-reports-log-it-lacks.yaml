@@ -17,6 +17,15 @@ cause: >-
   If a slave's last epoch starts beyond the end of its log, that epoch gets no end. The common point with the master is then the end of the
   master's log, which the slave reports as its own. It logs "no need to truncate files" with an offset above its maximum, and the master
   adds it to the SyncStateSet.
+analysis:
+  history:
+    - The group has had a failover, and is idle.
+    - A slave returns without its commit log, but with its epoch file.
+    - It reports the end of the master's log, and joins the SyncStateSet.
+    - It is elected, and has none of the messages.
+  patchLimits: >-
+    By the source, a replica that loses its log and is elected before it has left the SyncStateSet is not covered. For that, a broker
+    would have to tell the controller that its store has changed, which the protocol cannot express.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/store/src/main/java/org/apache/rocketmq/store/ha/autoswitch/EpochFileCache.java]
 searched: 2026-12-30
 proof:

@@ -28,8 +28,8 @@ analysis:
     - Before the next attempt, 5 s later, the controllers notify it that it is master, and it starts its timer.
     - A timer message becomes due. The fenced store refuses it three times, and the timer drops it.
   fixLimits: >-
-    **It covers only a fenced store.** With all fixes, 5.5.1 lost 25 timer messages in one run with a disk that was full for 8 s. Use the
-    setting below instead.
+    **It covers only a fenced store.** With all rules, 5.5.1 lost 25 timer messages in one run with a disk that was full for 8 s. Use the
+    setting below instead. By the source, later timer messages then wait behind the refused one.
 references: [https://github.com/apache/rocketmq/issues/8979, https://github.com/apache/rocketmq/pull/8980]
 introducedBy: 8980
 proof:

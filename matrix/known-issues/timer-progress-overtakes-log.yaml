@@ -16,6 +16,14 @@ cause: >-
   The master writes a due message to its topic without waiting for slaves, and advances the timer. Slaves copy that progress every 3 s, over
   another connection than the log. A slave that has the progress but not the message skips the timer when it becomes master. A stall of
   6 s is enough, which by default does not remove the slave from the SyncStateSet.
+analysis:
+  history:
+    - Replication from master A to slave B stalls.
+    - Timer messages become due. A writes them to their topics, and B copies the progress of the timer.
+    - A fails. B is elected, and continues after those messages.
+  patchLimits: >-
+    It needs `allAckInSyncStateSet=true`, and covers neither delay levels nor `timerRocksDBEnable`. By the source, each slot with messages
+    now takes a round trip to the slaves, and with `transientStorePoolEnable` also up to `commitIntervalCommitLog`.
 references: [https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/broker/src/main/java/org/apache/rocketmq/broker/slave/SlaveSynchronize.java]
 searched: 2026-12-30
 proof:

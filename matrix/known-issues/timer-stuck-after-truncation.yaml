@@ -18,6 +18,14 @@ cause: >-
   The timer keeps its entry for a truncated message. When the entry is due, another message is at that offset, and converting it throws a
   NumberFormatException. The timer logs "Unknown error", and retries that entry without end.
 upstream: 10668
+analysis:
+  history:
+    - Master A is cut off, and accepts a timer message.
+    - B is elected. A returns, truncates the message, and copies another one to its offset.
+    - A is elected again. When the old entry is due, its timer stops.
+  patchLimits: >-
+    The timer log is still not truncated. By the source, an old entry can deliver a due timer message of the same size a second time, and the
+    timer can skip new timer messages that took the queue offsets of truncated ones.
 references: [https://github.com/apache/rocketmq/issues/10668]
 proof:
   scenario: timer-of-truncated-message/default

@@ -24,6 +24,9 @@ analysis:
   fixLimits: >-
     With `writeWithoutMmap=true`, the rule makes every truncation throw `ReadOnlyBufferException`. A complete fix writes through the file
     channel, in chunks.
+  patchLimits: >-
+    It does not repair queues to which old entries have returned already. By the source, a queue file that is deleted whole can return
+    after a power loss, because its folder is not flushed.
 references: [https://github.com/apache/rocketmq/issues/495, https://github.com/apache/rocketmq/blob/rocketmq-all-5.5.0/store/src/main/java/org/apache/rocketmq/store/ConsumeQueue.java]
 proof:
   scenario: killed-before-queues-are-rewritten

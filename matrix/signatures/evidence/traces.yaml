@@ -104,3 +104,15 @@
     - { mark: became-slave, notAfter: { mark: store-opened, unless: became-master } }
     - { mark: truncated }
     - { mark: became-master, unless: [store-opened] }
+
+- issue: recopied-log-not-queued
+  text: Look for "The commitlog files are deleted" in the log of a replica that had data before, and compare its queues with the master's.
+
+- issue: slave-reports-log-it-lacks
+  text: Look for "no need to truncate files" in a slave's log, with a truncate offset above the max physical offset.
+
+- issue: timer-progress-overtakes-log
+  text: Check whether the timer messages that were due in the seconds before a failover have arrived.
+
+- issue: timer-stuck-after-truncation
+  text: Look for a repeated "Unknown error" with a NumberFormatException in the master's store log.

@@ -15,7 +15,7 @@ const data = [
   'package.json',
   'features/**/*.feature',
   'configs/**',
-  'matrix/**/*.{yaml,ndjson,btm,sed,sh}',
+  'matrix/**/*.{yaml,ndjson,btm,edit,awk,txt,sh}',
   'docs/report.schema.json',
   'tools/lab/stock-clients/{java,features,go,proxy/java}/**',
   'tools/suite/bench/java/**',

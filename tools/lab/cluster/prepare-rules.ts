@@ -2,14 +2,14 @@ import { SetupError } from '../../base/errors.ts';
 import { bytemanJar } from '../faults/install-failpoints.ts';
 import { assertRulesMatch, rolesOfRules, setRunRules } from '../faults/rule-files.ts';
 import { roles } from '../settings/role.ts';
+import { type Build, ruledOutIssues } from '../targets/build-issues.ts';
 import { fixFile, needsFix } from '../targets/fixes.ts';
 import { apacheDefectFile, canHaveDefect, isApacheDefect } from '../targets/lab-defects.ts';
 import type { Target } from '../targets/target.ts';
 import { prepareTargets } from './prepare-targets.ts';
 
 /** The changes that a run makes to the code of its targets. */
-export interface CodeChanges {
-  readonly fixes?: readonly string[];
+export interface CodeChanges extends Build {
   readonly labDefect: string | null;
 }
 
@@ -21,7 +21,8 @@ export async function prepareRules(targets: readonly Target[], changes: CodeChan
   // A JVM with an agent cannot write class-data archives, so the targets are prepared without rules.
   setRunRules(null);
   const changed = targets.filter((target) => ruleFilesOf(target, changes).length > 0);
-  if (changed.length === 0) return;
+  const fixes = [...(changes.fixes ?? []), ...ruledOutIssues(targets, changes)];
+  if (changed.length === 0) return setRunRules(fixes.length === 0 ? null : { agent: null, fixes, files: {} });
   await prepareTargets(changed);
   const agent = await bytemanJar();
   const entries = [];
@@ -34,7 +35,7 @@ export async function prepareRules(targets: readonly Target[], changes: CodeChan
     const byRole = roles.map((role) => [role, files.filter((file) => rolesOfRules(file).includes(role))] as const);
     entries.push([name, Object.fromEntries(byRole)] as const);
   }
-  setRunRules({ agent, fixes: changes.fixes ?? [], files: Object.fromEntries(entries) });
+  setRunRules({ agent, fixes, files: Object.fromEntries(entries) });
 }
 
 function ruleFilesOf(target: Target, { fixes = [], labDefect }: CodeChanges): string[] {

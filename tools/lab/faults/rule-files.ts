@@ -7,8 +7,9 @@ import { type Role, roles } from '../settings/role.ts';
 
 /** The absolute paths of Byteman's jar, and of the rule files by target name and role. */
 export interface RunRules {
-  readonly agent: string;
-  /** The known issues that the rules remove. */
+  /** Null if there are no files. */
+  readonly agent: string | null;
+  /** The known issues that the rules remove, or that the build does not have. */
   readonly fixes: readonly string[];
   readonly files: Readonly<Record<string, Partial<Record<Role, readonly string[]>>>>;
 }

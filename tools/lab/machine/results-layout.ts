@@ -22,7 +22,7 @@ const metadata = /(?:^|\/)(?:\.DS_Store|Thumbs\.db)$/;
 
 const fixedNames = anyOf(
   /lock|\.switchlab-results\.json/,
-  /report\.(?:json|html|sarif|new)|journal\.ndjson|junit\.xml|matrix\.(?:json|html)/,
+  /report\.(?:json|html|sarif|new)|journal\.ndjson|junit\.xml|known-failing\.txt|matrix\.(?:json|html)/,
   /settings(?:-\d+)?\.json|messages(?:-again)?(?:-\d+)?\.ndjson|(?:links|toxiproxy)\.log/,
   /(?:cluster|recovery|violations)\.json|timeline\.ndjson|checks\.ndjson\.gz|(?:attempts|deliveries|progress|delayed\d+|CrashDrill\w+)\.jsonl/,
   /failures\.(?:feature|json|md)|failure-plan\.json|topology-[\w-]+\.yaml/,

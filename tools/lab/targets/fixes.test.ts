@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { knownIssues } from '../../model/known-issues/known-issue.ts';
-import { fixIds, selectFixes } from './fixes.ts';
+import { fixIds, ruleIds, selectFixes } from './fixes.ts';
 import { parseTargets } from './targets.ts';
 
 const select = (asked: string | true, target: string) => selectFixes(asked, parseTargets(target).all);
@@ -13,7 +13,7 @@ test('every fix is named after a known issue', () => {
 });
 
 test('without ids, the fixes of the issues that the release has are selected', () => {
-  assert.deepEqual(select(true, 'apache:5.5.1'), fixIds());
+  assert.deepEqual(select(true, 'apache:5.5.1'), ruleIds());
   assert.ok(!select(true, 'apache:5.3.3').includes(since54));
   assert.deepEqual(select(`${since54}, ${since54}`, 'apache:5.5.1'), [since54]);
 });

@@ -5,20 +5,26 @@ import { SetupError } from '../../base/errors.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { didYouMean } from '../../base/text/nearest.ts';
 import { knownIssues, releaseMayHaveIssue } from '../../model/known-issues/known-issue.ts';
+import { sourcePatches } from '../../model/known-issues/patches.ts';
 import { inheritedRelease, type Target } from './target.ts';
 
 const folder = path.join(projectRoot, 'matrix/fixes');
 
 export const fixFile = (id: string): string => path.join(folder, `${id}.btm`);
 
-/** The ids of the known issues that have a fix. */
+/** The ids of the known issues that have rules or a source patch. */
 export function fixIds(): string[] {
+  return [...new Set([...ruleIds(), ...sourcePatches().flatMap(({ fixes }) => fixes)])].sort();
+}
+
+export function ruleIds(): string[] {
   return globSync('*.btm', { cwd: folder })
     .map((file) => path.parse(file).name)
     .sort();
 }
 
 export function needsFix(target: Target, id: string): boolean {
+  if (target.patches?.includes(id)) return false;
   const release = inheritedRelease(target);
   return release !== null && knownIssues().some((issue) => issue.id === id && releaseMayHaveIssue(release, issue));
 }
@@ -28,7 +34,7 @@ export function needsFix(target: Target, id: string): boolean {
  * @param asked ids separated by commas, or true for all fixes that a target needs
  */
 export function selectFixes(asked: string | true, targets: readonly Target[]): string[] {
-  const all = fixIds();
+  const all = ruleIds();
   const needed = all.filter((id) => targets.some((target) => needsFix(target, id)));
   const names = [...new Set(targets.map(({ name }) => name))].join(', ');
   if (asked === true) {

@@ -26,6 +26,8 @@ const failover = z.strictObject({
   release: z.string(),
   /** The known issues whose fixes were applied. Absent for a stock release. */
   fixes: z.array(z.string()).optional(),
+  /** The known issues that source patches removed. Absent if all fixes were Byteman rules. */
+  patches: z.array(z.string()).optional(),
   layout: z.enum(Object.keys(layouts) as Layout[]),
   failure: z.enum(Object.keys(measuredFailures)),
   /** The number of acknowledged messages that were lost. `some` if they could not be counted, `unknown` if not checked. */

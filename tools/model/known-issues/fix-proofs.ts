@@ -1,6 +1,6 @@
 // A cause is proven if its scenario always fails without its fix, and always passes with it.
 import type { KnownIssue } from './known-issue.ts';
-import { allRecordedRuns } from './recorded-results.ts';
+import { allRecordedRuns, type RecordedRun } from './recorded-results.ts';
 import { type ProofOutcome, proofsOf } from './track-record.ts';
 
 /** The release on which fixes are tested. */
@@ -25,11 +25,21 @@ export function fixTrials(issue: KnownIssue, runs = allRecordedRuns()): [without
         run.release === fixedRelease &&
         new Set(run.fixes).symmetricDifference(new Set(fixes)).size === 0,
     );
-    const outcomes = proofsOf(issue, own).map(({ outcome }) => outcome);
-    return { fixes, outcomes, decided: outcomes.filter((outcome) => outcome !== 'undecided') };
+    return trialOf(issue, fixes, own);
   };
   const others = issue.proof?.hiddenBy ?? [];
   return [trial(others), trial([...others, issue.id])];
+}
+
+/** The runs of the issue's scenario on any build that had its source patch. */
+export function patchTrial(issue: KnownIssue, runs = allRecordedRuns()): FixTrial {
+  const own = runs.filter(({ purpose, patches }) => purpose === 'proof' && patches?.includes(issue.id));
+  return trialOf(issue, [...(issue.proof?.hiddenBy ?? []), issue.id], own);
+}
+
+function trialOf(issue: KnownIssue, fixes: readonly string[], runs: readonly RecordedRun[]): FixTrial {
+  const outcomes = proofsOf(issue, runs).map(({ outcome }) => outcome);
+  return { fixes, outcomes, decided: outcomes.filter((outcome) => outcome !== 'undecided') };
 }
 
 export function isProven([without, withFix]: ReturnType<typeof fixTrials>): boolean {

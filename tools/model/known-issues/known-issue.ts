@@ -64,7 +64,7 @@ const shown = z
     settings: z.record(z.string(), scalar).optional(),
     /** True if the symptom depends on a race, so that a passing scenario does not disprove it. */
     sometimes: z.boolean().optional(),
-    /** True if Switchlab's fix of the issue does not remove this symptom. */
+    /** True if the issue's Byteman rules do not remove this symptom. A source patch must remove every symptom. */
     despiteFix: z.boolean().optional(),
   })
   .refine(({ log, loses, scenarios, steps }) => (log ?? loses ?? (scenarios && steps)) !== undefined, {
@@ -147,8 +147,10 @@ const issueFile = z.strictObject({
       history: z.array(text).min(2),
       /** More about reproducing the issue, such as a way that does not need Switchlab. */
       reproduction: text.optional(),
-      /** What the fix leaves open or breaks. */
+      /** What the Byteman rules leave open or break. */
       fixLimits: text.optional(),
+      /** The same for the source patch. */
+      patchLimits: text.optional(),
     })
     .optional(),
   references: z.array(z.url()).min(1),
@@ -216,9 +218,13 @@ export function releaseMayHaveIssue(
   return satisfies(release, affected) || (fixed === null && gtr(release, affected));
 }
 
-/** The issues of a release to which these fixes are applied. An incompletely fixed issue keeps only its remaining symptoms. */
-export function issuesDespite(fixes: readonly string[]): KnownIssue[] {
+/**
+ * The issues of a release to which these fixes are applied. An incompletely fixed issue keeps only its remaining symptoms.
+ * @param absent the issues that the build does not have at all
+ */
+export function issuesDespite(fixes: readonly string[], absent: readonly string[] = []): KnownIssue[] {
   return knownIssues().flatMap((issue) => {
+    if (absent.includes(issue.id)) return [];
     if (!fixes.includes(issue.id)) return [issue];
     const shows = issue.shows?.filter(({ despiteFix }) => despiteFix === true) ?? [];
     return shows.length === 0 ? [] : [{ ...issue, shows }];

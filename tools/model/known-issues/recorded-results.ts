@@ -24,6 +24,8 @@ const runLine = z.strictObject({
   role: z.string().optional(),
   /** The known issues whose fixes were applied. Absent for a stock release. */
   fixes: z.array(z.string()).optional(),
+  /** The known issues that source patches removed. Absent if all fixes were Byteman rules. */
+  patches: z.array(z.string()).optional(),
   profile: z.string().optional(),
   seed: z.int().optional(),
   hardware: z.string().optional(),

@@ -29,7 +29,7 @@ const failed = {
   ],
 };
 
-test('a known issue applies to a release with a planted defect, and explains nothing once its fix is applied', async () => {
+test('a known issue applies to a release with a planted defect, and explains nothing once it is fixed or unlisted', async () => {
   await using folder = await temporaryFolder();
   const evidence = path.join(folder.path, evidenceFolder(failed));
   mkdirSync(evidence, { recursive: true });
@@ -38,6 +38,12 @@ test('a known issue applies to a release with a planted defect, and explains not
   const verdictWith = (fixes: readonly string[]) =>
     assessorOf(parseTargets('apache:5.5.1'), { fixes, labDefect: 'early-join' })(results, folder.path)[0]!.verdict;
   assert.deepEqual([verdictWith([]), verdictWith(['idle-failover-mixes-epochs'])], ['deviates', 'fail']);
+  const verdictListing = (lines: Record<string, number>) =>
+    assessorOf(parseTargets('apache:5.5.1'), { knownFailing: { file: '', lines }, labDefect: null })(
+      results,
+      folder.path,
+    )[0]!.verdict;
+  assert.deepEqual([verdictListing({ 'idle-failover-mixes-epochs': 1 }), verdictListing({})], ['deviates', 'fail']);
 });
 
 test("a guest's known issues apply only to the scenarios that it takes part in", async () => {

@@ -2,13 +2,19 @@ import path from 'node:path';
 import { gte } from 'semver';
 import { issuesDespite } from '../../model/known-issues/known-issue.ts';
 import type { CodeChanges } from '../../lab/cluster/prepare-rules.ts';
+import { ruledOutIssues } from '../../lab/targets/build-issues.ts';
 import type { Targets } from '../../lab/targets/targets.ts';
 import { inheritedRelease } from '../../lab/targets/target.ts';
 import { releases } from '../../../reference-impl/base/release.ts';
 import { roles } from '../../lab/settings/role.ts';
 import { readProcesses } from '../../lab/audit/issue-evidence.ts';
 import { withEvidence } from '../report/evidence.ts';
-import { applyKnownIssues, applicableIssues, type TargetRelease } from '../report/known-issues.ts';
+import {
+  type ApplicableIssue,
+  applyKnownIssues,
+  applicableIssues,
+  type TargetRelease,
+} from '../report/known-issues.ts';
 import type { ScenarioResult } from '../report/types.ts';
 
 /** Controllers were introduced in 5.0.0, so an older release only runs alongside the one under test. */
@@ -42,14 +48,22 @@ function guestReleases({ guest }: Targets): TargetRelease[] {
 /** Adds the evidence from the run's folder to the results, and applies the known issues of its releases. */
 export type Assessor = (results: readonly ScenarioResult[], runFolder: string, isRerun?: boolean) => ScenarioResult[];
 
-/** The known issues are read now, before any scenario runs. */
-export function assessorOf(targets: Targets, { fixes = [], labDefect }: CodeChanges = { labDefect: null }): Assessor {
-  const unfixed = issuesDespite(fixes);
-  // A release with changed code is a custom build, in which a known issue may fail to show.
-  const isStock = fixes.length === 0 && labDefect === null;
+/** The issues that can explain a failure of the build: in ordinary scenarios, and in those with the guest. */
+function issuesOfBuild(targets: Targets, changes: CodeChanges): Record<'issues' | 'withGuest', ApplicableIssue[]> {
+  const { fixes = [], labDefect, knownFailing } = changes;
+  const unfixed = issuesDespite(fixes, ruledOutIssues(targets.all, changes));
+  // A release with changed code or its own list of issues is a custom build, in which a known issue may fail to show.
+  const isStock = fixes.length === 0 && labDefect === null && knownFailing === undefined;
   const tested = targetReleases(targets).map((one) => Object.assign(one, { original: one.original && isStock }));
-  const issues = applicableIssues(unfixed, tested);
-  const withGuest = applicableIssues(unfixed, [...tested, ...guestReleases(targets)]);
+  return {
+    issues: applicableIssues(unfixed, tested),
+    withGuest: applicableIssues(unfixed, [...tested, ...guestReleases(targets)]),
+  };
+}
+
+/** The known issues are read now, before any scenario runs. */
+export function assessorOf(targets: Targets, changes: CodeChanges = { labDefect: null }): Assessor {
+  const { issues, withGuest } = issuesOfBuild(targets, changes);
   return (results, runFolder, isRerun = false) => {
     const found = results.map((result) => withEvidence(result, runFolder, isRerun));
     const processesOf = ({ evidence }: ScenarioResult) =>

@@ -1,4 +1,4 @@
-import { existsSync, globSync, statSync } from 'node:fs';
+import { existsSync, globSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { SetupError } from '../../base/errors.ts';
 import { type HeldFolder, holdResults } from '../../lab/machine/held-folder.ts';
@@ -7,6 +7,7 @@ import { renderRun } from '../report/outputs/console.ts';
 import type { RunReport } from '../report/types.ts';
 import { readOtherReports, reportToGitHub, writeReports } from '../report/outputs/write.ts';
 import { exitCodeOf, gateText } from './exit-code.ts';
+import { knownFailingFile, knownFailingText, outdatedLines } from './expected-failures.ts';
 import { switchlabCommand } from '../../base/text/own-command.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { didYouMean } from '../../base/text/nearest.ts';
@@ -81,8 +82,10 @@ export function finishRun(
 ): number {
   const others = readOtherReports(resultsFolder(), report);
   writeReports(report, others, runFolder);
+  if (report.buildIssues !== undefined) writeFileSync(path.join(runFolder, knownFailingFile), knownFailingText(report));
   reportToGitHub(report, process.env, print);
   if (hasSummary) print(`\n${renderRun(report, others, table)}`);
+  for (const line of outdatedLines(report)) print(line);
   const gate = gateText(report);
   if (gate !== null) print(gate);
   print(`report: ${path.relative(userFolder(), path.join(runFolder, 'report.html'))}`);

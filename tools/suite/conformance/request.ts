@@ -3,6 +3,7 @@ import { SetupError } from '../../base/errors.ts';
 import { canHaveDefect, isApacheDefect } from '../../lab/targets/lab-defects.ts';
 import type { Targets } from '../../lab/targets/targets.ts';
 import { userProgramOf } from '../../lab/stock-clients/program/user-program.ts';
+import type { KnownFailing } from '../../model/known-issues/known-failing.ts';
 import { withRegressionTags } from '../report/known-issues.ts';
 import type { Shard } from '../report/types.ts';
 import type { GateCondition } from '../report/verdicts.ts';
@@ -28,6 +29,7 @@ export interface ConformanceRequest {
   readonly labDefect: string | null;
   /** The known issues whose fixes are applied. */
   readonly fixes?: readonly string[];
+  readonly knownFailing?: KnownFailing;
   /** Run each failed scenario again, alone. */
   readonly confirm: boolean;
   readonly skipsEndings?: boolean;

@@ -37,6 +37,8 @@ import { earlierSelection } from './resume/selection.ts';
 import { Runner } from './runner.ts';
 import type { Screen } from './screen.ts';
 import { planEndings } from './ending-plan.ts';
+import { buildIssuesOf } from './expected-failures.ts';
+import { patchedIssues } from '../../lab/targets/build-issues.ts';
 import { expectedPace } from './expected-pace.ts';
 import { pathsOf } from '../report/scenarios/scenario-ids.ts';
 import { planScenarios, selectScenarios } from './select-scenarios.ts';
@@ -81,6 +83,7 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
   await assertValidRequest({ ...request, features: paths }, targets, tags);
   const selected = await selectScenarios(paths, tags);
   const assess = assessorOf(targets, request);
+  const [patches, buildIssues] = [patchedIssues(targets.all, request), buildIssuesOf(targets, request)];
   const baseline = baselineOf(request, targets);
   const targetHash = hashOfTargets(request, targets);
   const inputs = inputsOf(request);
@@ -156,6 +159,9 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
       ...(Object.keys(targets.titles).length === 0 ? {} : { titles: targets.titles }),
       ...(labDefect === null ? {} : { labDefect }),
       ...(fixes === undefined ? {} : { fixes }),
+      ...(patches.length === 0 ? {} : { patches }),
+      ...(request.knownFailing && { knownFailing: request.knownFailing }),
+      ...(buildIssues && { buildIssues }),
       ...(request.failOn && { failOn: request.failOn }),
       profile,
       seed,
@@ -174,6 +180,7 @@ export async function runConformance(request: ConformanceRequest, surroundings: 
   async function runUnfinished(): Promise<void> {
     if (!surroundings.hasRules) await untilAborted(prepareRules(targets.all, request), stop);
     if (fixes !== undefined) screen.say(`Applied fixes: ${fixes.join(', ')}.`);
+    if (patches.length > 0) screen.say(`Patched in the source: ${patches.join(', ')}.`);
     const { wrong, asked } = await runner.check({ paths: pathsOf(scenarios), tags });
     if (wrong.length > 0) throw new SetupError(wrong.map(renderUnmatchedStep).join('\n'));
     const lacking = await unmetPrerequisitesText(asked, targets);
@@ -270,6 +277,7 @@ export function inputsOf(request: ConformanceRequest): string[] {
     ...features.map((one) => path.resolve(projectRoot, one.replace(/(:\d+)+$/, ''))),
     ...targetListsOf(request).flatMap(pathsOfTargets),
     ...(request.baseline === undefined ? [] : [request.baseline]),
+    ...(request.knownFailing === undefined ? [] : [request.knownFailing.file]),
   ];
 }
 

@@ -1,14 +1,23 @@
 // One page for each known issue that has a fix, written so that it can be pasted into an upstream report.
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { assert } from '../../../reference-impl/base/assert.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { markdownTable } from '../../base/text/table.ts';
-import { fixFile, fixIds } from '../../lab/targets/fixes.ts';
+import { fixFile, fixIds, ruleIds } from '../../lab/targets/fixes.ts';
 import { evidenceOf, evidenceText } from '../../model/known-issues/evidence.ts';
-import { fixedRelease, type FixTrial, fixTrials, isProven, proofRuns } from '../../model/known-issues/fix-proofs.ts';
+import {
+  fixedRelease,
+  type FixTrial,
+  fixTrials,
+  isProven,
+  patchTrial,
+  proofRuns,
+} from '../../model/known-issues/fix-proofs.ts';
 import { type KnownIssue, knownIssues, rangeText, workaroundText } from '../../model/known-issues/known-issue.ts';
 import { issueLink } from '../../model/known-issues/page.ts';
+import { patchOf, type SourcePatch } from '../../model/known-issues/patches.ts';
+import { allRecordedRuns } from '../../model/known-issues/recorded-results.ts';
 import { lossTraces } from '../../model/known-issues/traces.ts';
 import { pageUrl, upstreamStatus } from '../../model/known-issues/upstream.ts';
 import { readRequirements } from '../report/scenarios/requirements.ts';
@@ -24,7 +33,17 @@ export function causePages(): [string, string][] {
 function causePage(issue: KnownIssue): string {
   const { id, title, cause, analysis, proof } = issue;
   assert(analysis !== undefined && proof !== undefined, `${id} has a fix, so it needs "analysis" and "proof"`);
-  const trials = fixTrials(issue);
+  const [patch, hasRules] = [patchOf(id), ruleIds().includes(id)];
+  const trials = fixTrials(
+    issue,
+    allRecordedRuns().filter(({ patches }) => !patches?.includes(id)),
+  );
+  const [without, withRules] = trials;
+  const fixed: Record<string, FixTrial> = {
+    ...(hasRules && { 'with the rules': withRules }),
+    ...(patch && { 'with the patch, alone or in the series': patchTrial(issue) }),
+  };
+  const isComplete = Object.values(fixed).every((trial) => isProven([without, trial]));
   const command = ({ fixes }: FixTrial) =>
     `npm run conformance -- ${proof.scenario} --target ${fixedRelease} --no-endings${fixes.length === 0 ? '' : ` --fixes ${fixes.join()}`}`;
   const hiding = (proof.hiddenBy ?? []).map((other) => ` Both fix [${other}](${other}.md), which would fail it first.`);
@@ -40,11 +59,10 @@ function causePage(issue: KnownIssue): string {
     analysis.reproduction ?? [],
     `In a checkout of [Switchlab](../../README.md), the test lab that found this, these commands run its scenario without and with the fix.${hiding.join('')}`,
     shell(trials.map(command)),
-    resultsOf(trials),
-    isProven(trials) ? [] : `**The proof is incomplete:** it takes ${proofRuns} of ${proofRuns} runs in both rows.`,
-    '## The fix',
-    fixOf(id),
-    analysis.fixLimits === undefined ? [] : ['### Limits of the fix', analysis.fixLimits],
+    resultsOf({ 'without a fix': without, ...fixed }),
+    isComplete ? [] : `**The proof is incomplete:** it takes ${proofRuns} of ${proofRuns} runs in each row.`,
+    patch === undefined ? [] : patchSection(issue, patch),
+    hasRules ? rulesSection(issue) : [],
     '## Has it happened to you?',
     traceOf(id),
     '## What an operator can do',
@@ -79,13 +97,13 @@ function traceOf(id: string): string {
   const trace = lossTraces().find(({ issue }) => issue === id);
   assert(trace !== undefined, `${id} has a fix, so it needs an entry in matrix/signatures/evidence/traces.yaml`);
   return trace.steps.length === 0
-    ? `It leaves no trace of its own in the logs. ${trace.text}`
+    ? `\`explain\` has no trace for it. ${trace.text}`
     : `Run [\`explain\`](../explain.md) on all logs of the brokers. It looks for this trace:\n\n> ${trace.text}`;
 }
 
-function resultsOf(trials: readonly FixTrial[]): string {
-  const rows = trials.map(({ outcomes }, i) =>
-    [i === 0 ? 'without the fix' : 'with the fix'].concat(
+function resultsOf(trials: Readonly<Record<string, FixTrial>>): string {
+  const rows = Object.entries(trials).map(([name, { outcomes }]) =>
+    [name].concat(
       ['reproduced', 'passed', 'failed', 'undecided'].map((kind) =>
         String(outcomes.filter((one) => one === kind).length),
       ),
@@ -97,17 +115,23 @@ function resultsOf(trials: readonly FixTrial[]): string {
   ).join('\n');
 }
 
-/** The comments of the rule file describe the fix. */
-function fixOf(id: string): string[] {
-  const comments = readFileSync(fixFile(id), 'utf8').match(/(?:^#.*\n)+/gm) ?? [];
-  const link = (text: string, extension: string) => `[${text}](../../matrix/fixes/${id}.${extension})`;
-  const patch = [
-    `This turns ${link('the same change to the source', 'sed')} into a patch for \`git apply\` on the tag \`rocketmq-all-${fixedRelease}\`:`,
-    shell([`sh matrix/fixes/patch.sh ${id} > fix.patch`]),
-  ];
+function patchSection({ id, analysis }: KnownIssue, { file, invariant, explanation }: SourcePatch): string[] {
   return [
-    `${link('Byteman rules', 'btm')} change the running release. They confirm the cause in this scenario, and are not for production. With all such fixes, ${fixedRelease} [still loses messages](../reference/apache-results.md#what-the-fixes-leave).`,
+    '## The patch',
+    `**${invariant}** ${explanation}`,
+    `[The patch](../../${file}) is part of a [series for ${fixedRelease}](../patches.md), which Apache has not reviewed. This prints it for \`git am\`:`,
+    shell([`sh matrix/fixes/patch.sh --series ${id} > fix.mbox`]),
+    ...(analysis?.patchLimits === undefined ? [] : ['### Limits of the patch', analysis.patchLimits]),
+  ];
+}
+
+/** The comments of the rule file describe the rules. */
+function rulesSection({ id, analysis }: KnownIssue): string[] {
+  const comments = readFileSync(fixFile(id), 'utf8').match(/(?:^#.*\n)+/gm) ?? [];
+  return [
+    '## The rules',
+    `[Byteman rules](../../matrix/fixes/${id}.btm) change a running release${patchOf(id) ? ' to which the patch does not apply' : ''}. They only demonstrate the cause in this scenario, and are not for production. With all such rules, ${fixedRelease} [still loses messages](../reference/apache-results.md#what-the-fixes-leave).`,
     comments.map((lines) => `- ${lines.replaceAll(/\s*^# /gm, ' ').trim()}`).join('\n'),
-    ...(existsSync(fixFile(id).replace(/btm$/, 'sed')) ? patch : []),
+    ...(analysis?.fixLimits === undefined ? [] : ['### Limits of the rules', analysis.fixLimits]),
   ];
 }

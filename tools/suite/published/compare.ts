@@ -90,8 +90,11 @@ function lossChanges(earlier: readonly RecordedResult[], now: RecordedResult): P
   const losing = earlier.filter(({ loss, losses }) => loss === 'yes' || (now.loss !== 'yes' && losses !== undefined));
   if (now.losses === undefined) return now.loss === 'yes' && losing.length === 0 ? ['new-failure'] : [];
   const parts = losing.flatMap(({ losses = [] }) => losses) as LossPart[];
+  // Known issues account for every lost message of such a result, and the size of their losses depends on timing.
+  const isKnown =
+    now.verdict === 'deviates' && now.issues?.every((id) => losing.some(({ issues }) => issues?.includes(id)));
   return (now.losses as LossPart[]).map((part) => {
-    if (isLossAmong(part, parts)) return 'unchanged';
+    if (isLossAmong(isKnown ? { ...part, count: 0 } : part, parts)) return 'unchanged';
     // Old results do not say where a loss was, or how large.
     const isUndescribed = losing.every(({ losses }) => losses === undefined) && losing.length > 0;
     const isUntried = part.ending !== undefined && earlier.every(({ ending }) => ending !== part.ending);

@@ -39,7 +39,7 @@ ${markdownTable(['Release, layout', ...Object.values(measuredFailures)], rows).j
 
 "Pair" has ${layouts.pair}, and "three" has ${layouts.three}. Both have three sites, one controller that does not fail,
 \`allAckInSyncStateSet=true\`, and RocketMQ's default timeouts. Known issues that these runs showed: ${Array.from(causes, (id) => causeLink(id, id)).join(', ')}.
-[The fixes](../targets.md#fixes-and-planted-regressions) are not for production.
+[The fixes](../targets.md#fixes-and-planted-regressions) are Byteman rules, not the [source patches](../patches.md), and are not for production.
 
 Three replicas refuse writes until the remaining slave ${causeLink('slave-stays-with-former-master', 'has found the new master')}.
 That also happens without the lab, but after a network fault its proxies prolong the stall beyond a minute.

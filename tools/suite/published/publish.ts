@@ -11,7 +11,7 @@ import { readReport } from '../report/outputs/write.ts';
 import type { RunReport } from '../report/types.ts';
 import { writePages } from './pages.ts';
 import { type MeasuredTable, publishableFailovers, publishableRun } from './publishable.ts';
-import { publishedReleases, publishedWithFixes } from './standing.ts';
+import { buildName, publishedReleases, publishedWithFixes } from './standing.ts';
 import { scenariosFor } from './summary.ts';
 
 try {
@@ -41,7 +41,7 @@ function publishScenarios(report: RunReport, folder: string): void {
   const run = publishableRun(report, skippedEndings);
   recordRun(run);
   const published = run.fixes === undefined ? publishedReleases() : publishedWithFixes();
-  const { standings } = published.find(({ release }) => release === run.release)!;
+  const { standings } = published.find(({ runs }) => buildName(runs[0]!) === buildName(run))!;
   const open = scenariosFor(run.release).filter(
     ({ id }) => (standings.get(id!)?.verdict ?? 'inconclusive') === 'inconclusive',
   );

@@ -36,7 +36,7 @@ export interface MeasuredTable {
 
 /** The rows of a `--cluster` run that belong to the published table, except those in which nothing was measured. */
 export function publishableFailovers(report: RunReport, table: MeasuredTable): Failover[] {
-  const { fixes, startedMs, seed, hardware } = report;
+  const { fixes, patches, startedMs, seed, hardware } = report;
   const release = testedRelease(report, 'documented');
   const names = Object.keys(layouts) as Layout[];
   const layout = names.find((name) => layoutFile(name) === path.normalize(table.cluster ?? ''));
@@ -48,6 +48,7 @@ export function publishableFailovers(report: RunReport, table: MeasuredTable): F
     return {
       release,
       fixes: fixes && [...fixes],
+      patches: patches && [...patches],
       layout,
       failure: name,
       lost: row.loss === 'no' ? 0 : row.loss === 'yes' ? (row.lostMessages ?? 'some') : 'unknown',
@@ -69,6 +70,7 @@ function testedRelease(report: RunReport, profile?: string): string {
   if (!/^apache:[\d.]+(,apache:[\d.]+)?$/.test(target) || guest !== null || Object.keys(roles).length > 0)
     throw refusal(report, 'it must test only Apache releases from Maven, named with --target');
   if (labDefect !== undefined) throw refusal(report, 'it ran with --lab-defect');
+  if (report.knownFailing !== undefined) throw refusal(report, 'it ran with --known-failing');
   const targets = parseTargets(target);
   if (fixes !== undefined && selectFixes(true, targets.all).some((id) => !fixes.includes(id)))
     throw refusal(report, 'it must run with all --fixes, or with none');

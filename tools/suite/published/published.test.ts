@@ -137,6 +137,16 @@ test('a run with fixes is published apart from the stock release', () => {
   assert.ok(allRecordedRuns().some(hasFixes) && !recordedRuns().some(hasFixes));
 });
 
+test('results of source patches are published apart from those of rules, and replace none of them', () => {
+  const rules = { ...runOn('5.5.1', { verdict: 'fail' }), fixes: ['a'] };
+  const builds = publishedWithFixes([rules, { ...runOn('5.5.1', {}), fixes: ['a', 'b'], patches: ['b'] }]);
+  assert.deepEqual(
+    builds.map(({ standings }) => standings.get('x')!.verdict),
+    ['fail', 'pass'],
+  );
+  assert.match(summaryTable(builds).at(-1)!, /^\| 5\.5\.1 with patches /);
+});
+
 test('a result with fixes is replaced only by a decided result with more fixes', () => {
   const lost = { ...runOn('5.5.1', { verdict: 'fail', loss: 'yes' }), fixes: ['a'] };
   const verdictAfter = (verdict: string, ...fixes: string[]) =>
@@ -166,7 +176,7 @@ test('recorded results name existing scenarios and known issues', () => {
   }
 });
 
-test('a loss is unchanged only in the same phase, and at a similar size', () => {
+test('a loss is unchanged only in the same phase, and at a similar size unless the same issues explain it', () => {
   const lost = (loss: object, ending?: string) => ({
     verdict: 'deviates',
     issues: ['one'],
@@ -175,10 +185,14 @@ test('a loss is unchanged only in the same phase, and at a similar size', () => 
     loss: 'yes',
     losses: [{ kind: 'message', count: 20, ...loss }],
   });
+  const unexplained = { verdict: 'fail', findings: ['loss'] };
   const inEnding = lost({ ending: 'killed' }, 'killed');
   const cases: [before: object, now: object, change: string][] = [
     [lost({ step: 5 }), lost({ step: 5, count: 60 }), 'unchanged'],
-    [lost({ step: 5 }), lost({ step: 5, count: 182 }), 'new-failure'],
+    [lost({ step: 5, count: 33 }), lost({ step: 5, count: 1619 }), 'unchanged'],
+    [lost({ step: 5 }), { ...lost({ step: 5, count: 182 }), issues: ['two'], inAudit: ['two'] }, 'new-failure'],
+    [{ ...lost({ step: 5 }), ...unexplained }, { ...lost({ step: 5, count: 60 }), ...unexplained }, 'unchanged'],
+    [{ ...lost({ step: 5 }), ...unexplained }, { ...lost({ step: 5, count: 182 }), ...unexplained }, 'new-failure'],
     [lost({ step: 5 }), lost({ step: 9 }), 'new-failure'],
     [lost({ step: 5 }), lost({ step: 5, kind: 'timer' }), 'new-failure'],
     [inEnding, lost({ step: 5 }), 'new-failure'],

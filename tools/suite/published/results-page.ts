@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { markdownTable } from '../../base/text/table.ts';
-import { fixIds } from '../../lab/targets/fixes.ts';
+import { fixIds, ruleIds } from '../../lab/targets/fixes.ts';
 import { evidenceOf, titleWithEvidence } from '../../model/known-issues/evidence.ts';
 import { fixedRelease } from '../../model/known-issues/fix-proofs.ts';
 import {
@@ -15,6 +15,7 @@ import { isResultOf } from '../../model/known-issues/recorded-results.ts';
 import { upstreamStatus } from '../../model/known-issues/upstream.ts';
 import { refersTo } from '../report/scenarios/scenario-ids.ts';
 import { markdownText } from '../report/text/markdown.ts';
+import { patchOf } from '../../model/known-issues/patches.ts';
 import { buildName, hasFailed, type PublishedRelease, rankOf, type Standing } from './standing.ts';
 import { lossTable, summaryTable } from './summary.ts';
 
@@ -53,7 +54,8 @@ many of them, so the counts are neither failure rates nor numbers of bugs. [Resu
 
 ${summaryTable(published).join('\n')}
 
-Each scenario counts with its worst result. With fixes, a rerun with more of them replaces earlier results.
+Each scenario counts with its worst result. "With fixes" means Byteman rules, not the [source patches](../patches.md). A rerun with more of them
+replaces earlier results.
 
 The next table counts the scenarios that lost messages. **A zero does not mean that a build is safe:** see [what the fixes leave](#what-the-fixes-leave).
 
@@ -88,8 +90,10 @@ ${leftByFixes(published)}
 }
 
 function leftByFixes(published: readonly PublishedRelease[]): string {
-  const fixes = fixIds();
-  const complete = published.flatMap(({ runs }) => runs).filter((run) => fixes.every((id) => run.fixes?.includes(id)));
+  const fixes = ruleIds();
+  const complete = published
+    .flatMap(({ runs }) => runs)
+    .filter((run) => !run.patches && fixes.every((id) => run.fixes?.includes(id)));
   const scenarios = new Set(complete.flatMap(({ results }) => results.map(({ scenario }) => scenario)));
   const left = issuesDespite(fixes).filter(
     (issue) =>
@@ -98,10 +102,10 @@ function leftByFixes(published: readonly PublishedRelease[]): string {
   const observed = left.filter((issue) => evidenceOf(issue).level !== 'read');
   const items = observed.map(
     (issue) =>
-      `- ${markdownText(titleWithEvidence(issue))} ${causeLink(issue.id, fixes.includes(issue.id) ? 'The fix is incomplete' : 'No fix')}.`,
+      `- ${markdownText(titleWithEvidence(issue))} ${causeLink(issue.id, fixes.includes(issue.id) ? 'The rules are incomplete' : 'No rules')}${patchOf(issue.id) ? ', but a source patch exists' : ''}.`,
   );
-  return `Each of the ${fixes.length} [fixes](../targets.md#fixes-and-planted-regressions) confirms a cause in one scenario. Only ${scenarios.size} scenarios have a published
-run with all of them; the others ran with fewer. These causes of data loss remain in controller mode on ${fixedRelease}:
+  return `Each of the ${fixes.length} [fixes](../targets.md#fixes-and-planted-regressions) by Byteman rules confirms a cause in one scenario. Only ${scenarios.size} scenarios have a published
+run with all of them; the others ran with fewer. These causes of data loss remain with them in controller mode on ${fixedRelease}:
 
 ${items.join('\n')}
 

@@ -50,9 +50,14 @@ export function publishedReleases(runs = recordedRuns()): PublishedRelease[] {
   }));
 }
 
-/** The same for the runs with Switchlab's fixes. After a fix is added, the rerun of a scenario replaces its earlier results. */
+/** The same for the runs with Switchlab's fixes. Rules and source patches are different code, so each has its own results. */
 export function publishedWithFixes(runs = allRecordedRuns()): PublishedRelease[] {
   const fixed = runs.filter(({ fixes, purpose }) => fixes !== undefined && purpose === 'suite');
+  return [fixed.filter(({ patches }) => !patches), fixed.filter(({ patches }) => patches)].flatMap(withLatestFixes);
+}
+
+/** After a fix is added, the rerun of a scenario replaces its earlier results. */
+function withLatestFixes(fixed: readonly RecordedRun[]): PublishedRelease[] {
   const withoutReplaced = (run: RecordedRun): RecordedRun => {
     const own = new Set(run.fixes);
     const hasMore = (fixes: ReadonlySet<string>) => fixes.size > own.size && fixes.isSupersetOf(own);
@@ -70,9 +75,9 @@ function historyOf(release: string, runs: readonly RecordedRun[]): RecordedResul
   return own.sort((a, b) => a.started.localeCompare(b.started)).flatMap(({ results }) => results);
 }
 
-/** `5.5.1`, or `5.5.1 with fixes`. */
-export function buildName({ release, fixes }: Pick<RecordedRun, 'release' | 'fixes'>): string {
-  return fixes === undefined ? release : `${release} with fixes`;
+/** `5.5.1`, `5.5.1 with fixes` or `5.5.1 with patches`. */
+export function buildName({ release, fixes, patches }: Pick<RecordedRun, 'release' | 'fixes' | 'patches'>): string {
+  return fixes === undefined ? release : `${release} with ${patches === undefined ? 'fixes' : 'patches'}`;
 }
 
 export function standingsOf(runs: readonly RecordedRun[]): Map<string, Standing> {

@@ -17,6 +17,8 @@ const shared = [
   'roles',
   'labDefect',
   'fixes',
+  'patches',
+  'knownFailing',
   'failOn',
   'profile',
   'seed',

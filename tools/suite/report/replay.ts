@@ -22,7 +22,7 @@ export function replayRunCommand(report: RunReport): string {
   return switchlabCommand('conformance', `${options(report)}${tags}${part} ${features}`);
 }
 
-function options({ target, guest, roles, labDefect, fixes, profile, seed }: RunReport): string {
+function options({ target, guest, roles, labDefect, fixes, knownFailing, profile, seed }: RunReport): string {
   const beside = guest === null ? '' : ` --guest ${shellQuoted(guest)}`;
   const ofRoles = Object.entries(roles ?? {}).map(([role, list]) => {
     const program = role === 'client' ? userProgramOf(list) : null;
@@ -32,5 +32,6 @@ function options({ target, guest, roles, labDefect, fixes, profile, seed }: RunR
   });
   const defect = labDefect === undefined ? '' : ` --lab-defect ${labDefect}`;
   const fixed = fixes === undefined ? '' : ` --fixes ${fixes.join(',')}`;
-  return `--target ${shellQuoted(target)}${ofRoles.join('')}${beside}${defect}${fixed} --profile ${shellQuoted(profile)} --seed ${seed}`;
+  const expected = knownFailing === undefined ? '' : ` --known-failing ${shellQuoted(knownFailing.file)}`;
+  return `--target ${shellQuoted(target)}${ofRoles.join('')}${beside}${defect}${fixed}${expected} --profile ${shellQuoted(profile)} --seed ${seed}`;
 }

@@ -338,6 +338,18 @@ export const report = z
       .array(z.string())
       .optional()
       .describe('Known issues whose fixes were applied to the servers. Absent if there are none.'),
+    patches: z
+      .array(z.string())
+      .optional()
+      .describe('Known issues that source patches removed. Absent if there are none.'),
+    knownFailing: z
+      .strictObject({ file: z.string(), lines: z.record(z.string(), z.int()) })
+      .optional()
+      .describe('The file of --known-failing, and the line of each issue in it.'),
+    buildIssues: z
+      .array(z.string())
+      .optional()
+      .describe('Known issues that the servers were taken to have. Absent if none derives from an Apache release.'),
     failOn: z.array(z.enum(gateConditions)).optional().describe('The value of --fail-on.'),
     profile: z.string(),
     seed: z.int().min(1),

@@ -1,0 +1,21 @@
+// A build has the known issues of its release, except those that its jars or its file of expected failures rule out.
+import type { KnownFailing } from '../../model/known-issues/known-failing.ts';
+import { knownIssues } from '../../model/known-issues/known-issue.ts';
+import type { Target } from './target.ts';
+
+export interface Build {
+  readonly fixes?: readonly string[];
+  readonly knownFailing?: KnownFailing;
+}
+
+/** The issues that source patches remove from any of the targets. */
+export function patchedIssues(targets: readonly Target[], _build: Build): string[] {
+  return [...new Set(targets.flatMap(({ patches = [] }) => patches))].sort();
+}
+
+/** The issues that explain no failure of a run, and whose triggers its endings do not avoid. */
+export function ruledOutIssues(targets: readonly Target[], build: Build): string[] {
+  const { knownFailing } = build;
+  const unlisted = knownFailing === undefined ? [] : knownIssues().filter(({ id }) => !(id in knownFailing.lines));
+  return [...patchedIssues(targets, build), ...unlisted.map(({ id }) => id)];
+}

@@ -1,0 +1,36 @@
+// A file of expected failures has the id of one known issue on each line. `#` starts a comment.
+import { SetupError } from '../../base/errors.ts';
+import { decodeText } from '../../base/input/decoded.ts';
+import { readInput } from '../../base/input/input-file.ts';
+import { inputLimits } from '../../base/input/input-limits.ts';
+import { didYouMean } from '../../base/text/nearest.ts';
+import { knownIssues } from './known-issue.ts';
+
+/** The known issues that a build still has, according to its repository. */
+export interface KnownFailing {
+  readonly file: string;
+  /** The line number of each issue, by id. */
+  readonly lines: Readonly<Record<string, number>>;
+}
+
+/** Throws `SetupError`. */
+export function readKnownFailing(file: string): KnownFailing {
+  const bytes = readInput(file, inputLimits.settingsBytes);
+  if ('why' in bytes) throw new SetupError(`--known-failing: ${file} cannot be read, because ${bytes.why}.`);
+  const ids = knownIssues().map(({ id }) => id);
+  const lines: Record<string, number> = {};
+  for (const [index, line] of decodeText(bytes)
+    .split(/\r\n?|\n/)
+    .entries()) {
+    const [id, place] = [line.replace(/#.*/, '').trim(), `${file}:${index + 1}`];
+    if (id === '') continue;
+    // The line is not quoted, because a file that was named by mistake can hold secrets.
+    if (!ids.includes(id))
+      throw new SetupError(
+        `${place} is not the id of a known issue.${didYouMean(id, ids) || ' Start from known-failing.txt in the folder of a run.'}`,
+      );
+    if (id in lines) throw new SetupError(`${place} repeats ${id} from line ${lines[id]}: remove one of them.`);
+    lines[id] = index + 1;
+  }
+  return { file, lines };
+}

@@ -1,0 +1,73 @@
+// Writes a run's file of expected failures, and finds the lines of the user's file that are out of date.
+import { auditNotes } from '../../lab/audit/notes.ts';
+import type { CodeChanges } from '../../lab/cluster/prepare-rules.ts';
+import { ruledOutIssues } from '../../lab/targets/build-issues.ts';
+import { inheritedRelease } from '../../lab/targets/target.ts';
+import type { Targets } from '../../lab/targets/targets.ts';
+import {
+  issuesDespite,
+  type KnownIssue,
+  knownIssues,
+  releaseMayHaveIssue,
+} from '../../model/known-issues/known-issue.ts';
+import { namesScenario } from '../report/credit.ts';
+import type { RunReport } from '../report/types.ts';
+
+export const knownFailingFile = 'known-failing.txt';
+
+type Results = Pick<RunReport, 'scenarios' | 'buildIssues' | 'knownFailing'>;
+
+/** The ids of the issues that any server of a run is taken to have. Undefined if none derives from an Apache release. */
+export function buildIssuesOf({ all }: Targets, changes: CodeChanges): string[] | undefined {
+  const releases = all.flatMap((target) => inheritedRelease(target) ?? []);
+  if (releases.length === 0) return undefined;
+  return issuesDespite(changes.fixes ?? [], ruledOutIssues(all, changes))
+    .filter((issue) => releases.some((release) => releaseMayHaveIssue(release, issue)))
+    .map(({ id }) => id);
+}
+
+/** Also lists the issues that depend on timing or on an ending, so that the file holds for other seeds. */
+export function knownFailingText(report: Results): string {
+  const { scenarios, buildIssues = [] } = report;
+  const [shown, gone] = [shownIn(report), goneIn(report)];
+  const canShow = ({ audit, shows = [] }: KnownIssue) =>
+    audit !== undefined ||
+    shows.some((symptom) => symptom.scenarios === undefined || scenarios.some((one) => namesScenario(symptom, one)));
+  const possible = knownIssues()
+    .filter((issue) => buildIssues.includes(issue.id) && canShow(issue))
+    .map(({ id }) => id)
+    .filter((id) => !shown.has(id) && !gone.has(id));
+  const section = (title: string, ids: readonly string[]) => (ids.length === 0 ? [] : ['', title, ...ids.toSorted()]);
+  return [
+    '# The known issues that this build still has, for --known-failing. Remove a line when you fix its issue.',
+    ...section('# Seen in the run', [...shown]),
+    ...section('# Not seen, but possible in its scenarios', possible),
+    '',
+  ].join('\n');
+}
+
+/** One sentence for each line that the user should remove. */
+export function outdatedLines(report: Results): string[] {
+  if (report.knownFailing === undefined) return [];
+  const { file, lines } = report.knownFailing;
+  const gone = goneIn(report);
+  return Object.entries(lines).flatMap(([id, line]) => {
+    if (gone.has(id))
+      return `${file}:${line}: ${id} no longer shows. Remove this line, so that its return fails the run.`;
+    return report.buildIssues?.includes(id)
+      ? []
+      : `${file}:${line}: ${id} does not apply to this build. Remove this line.`;
+  });
+}
+
+function shownIn({ scenarios }: Results): Set<string> {
+  const notes = scenarios
+    .flatMap(({ observations }) => observations)
+    .filter(({ what }) => what === auditNotes.knownIssue);
+  return new Set([...scenarios.flatMap((one) => one.knownIssues ?? []), ...notes.map(({ value }) => String(value))]);
+}
+
+/** The issues that showed nowhere, although they always fail one of the scenarios that passed. */
+function goneIn(report: Results): Set<string> {
+  return new Set(report.scenarios.flatMap(({ absentIssues = [] }) => absentIssues)).difference(shownIn(report));
+}
