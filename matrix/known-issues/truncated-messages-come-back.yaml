@@ -22,9 +22,7 @@ analysis:
     - A returns, truncates its log, and records B's epoch. The truncated bytes stay in the file.
     - A is killed before it copies anything. Recovery finds the old messages, which now count as part of B's epoch.
     - A rejoins the SyncStateSet, and is elected later. It lacks what B acknowledged at those offsets.
-  fixLimits: >-
-    With `writeWithoutMmap=true`, the rule makes every truncation throw `ReadOnlyBufferException`. A complete fix writes through the file
-    channel, in chunks. The rule also allocates up to the size of a log file at once.
+  fixLimits: The recorded runs used earlier rules, which wrote the zeros through the mapping instead of the file channel.
 references: [https://github.com/apache/rocketmq/issues/10666, https://github.com/apache/rocketmq/pull/10816]
 proof:
   scenario: killed-between-truncation-and-copy

@@ -21,9 +21,7 @@ analysis:
     - A returns, truncates its log and its queues, and copies B's messages. The removed entries stay in the queue files.
     - A is killed before it dispatches the copied messages. Recovery finds the old entries, and skips the messages that they overlap.
     - A rejoins the SyncStateSet, and is elected later. Its log is complete, but its queues lack messages that B acknowledged.
-  fixLimits: >-
-    With `writeWithoutMmap=true`, the rule makes every truncation throw `ReadOnlyBufferException`. A complete fix writes through the file
-    channel, in chunks.
+  fixLimits: The recorded runs used earlier rules, which wrote the zeros through the mapping instead of the file channel.
   patchLimits: >-
     It does not repair queues to which old entries have returned already. By the source, a queue file that is deleted whole can return
     after a power loss, because its folder is not flushed.

@@ -3,8 +3,9 @@ import { bytemanJar } from '../faults/install-failpoints.ts';
 import { assertRulesMatch, rolesOfRules, setRunRules } from '../faults/rule-files.ts';
 import { roles } from '../settings/role.ts';
 import { type Build, ruledOutIssues } from '../targets/build-issues.ts';
-import { fixFile, needsFix } from '../targets/fixes.ts';
+import { fixFilesFor } from '../targets/fixes.ts';
 import { apacheDefectFile, canHaveDefect, isApacheDefect } from '../targets/lab-defects.ts';
+import { buildPatchedRelease, patchesFor, usePatchedRelease } from '../targets/patched-release.ts';
 import type { Target } from '../targets/target.ts';
 import { prepareTargets } from './prepare-targets.ts';
 
@@ -14,12 +15,13 @@ export interface CodeChanges extends Build {
 }
 
 /**
- * Checks a run's Byteman rules against the jars of its targets, and activates them for all servers that this process or
- * its children start later. Throws `SetupError`.
+ * Builds a run's source patches, checks its Byteman rules against the resulting jars, and activates both for all servers
+ * that this process or its children start later. Throws `SetupError`.
  */
 export async function prepareRules(targets: readonly Target[], changes: CodeChanges): Promise<void> {
   // A JVM with an agent cannot write class-data archives, so the targets are prepared without rules.
   setRunRules(null);
+  await preparePatches(targets, changes);
   const changed = targets.filter((target) => ruleFilesOf(target, changes).length > 0);
   const fixes = [...(changes.fixes ?? []), ...ruledOutIssues(targets, changes)];
   if (changed.length === 0) return setRunRules(fixes.length === 0 ? null : { agent: null, fixes, files: {} });
@@ -38,10 +40,15 @@ export async function prepareRules(targets: readonly Target[], changes: CodeChan
   setRunRules({ agent, fixes, files: Object.fromEntries(entries) });
 }
 
+async function preparePatches(targets: readonly Target[], { fixes = [] }: CodeChanges): Promise<void> {
+  usePatchedRelease(null);
+  const target = targets.find((one) => patchesFor(one, fixes).length > 0);
+  if (target === undefined) return;
+  await target.prepare();
+  usePatchedRelease(await buildPatchedRelease(target.jars!, patchesFor(target, fixes)));
+}
+
 function ruleFilesOf(target: Target, { fixes = [], labDefect }: CodeChanges): string[] {
   const hasDefect = labDefect !== null && isApacheDefect(labDefect) && canHaveDefect(target, labDefect);
-  return [
-    ...fixes.filter((id) => needsFix(target, id)).map(fixFile),
-    ...(hasDefect ? [apacheDefectFile(labDefect)] : []),
-  ];
+  return [...fixFilesFor(target, fixes), ...(hasDefect ? [apacheDefectFile(labDefect)] : [])];
 }

@@ -1,6 +1,7 @@
 // A build has the known issues of its release, except those that its jars or its file of expected failures rule out.
 import type { KnownFailing } from '../../model/known-issues/known-failing.ts';
 import { knownIssues } from '../../model/known-issues/known-issue.ts';
+import { patchesFor } from './patched-release.ts';
 import type { Target } from './target.ts';
 
 export interface Build {
@@ -9,8 +10,9 @@ export interface Build {
 }
 
 /** The issues that source patches remove from any of the targets. */
-export function patchedIssues(targets: readonly Target[], _build: Build): string[] {
-  return [...new Set(targets.flatMap(({ patches = [] }) => patches))].sort();
+export function patchedIssues(targets: readonly Target[], { fixes = [] }: Build): string[] {
+  const applied = targets.flatMap((target) => patchesFor(target, fixes)).flatMap((patch) => patch.fixes);
+  return [...new Set([...applied, ...targets.flatMap(({ patches = [] }) => patches)])].sort();
 }
 
 /** The issues that explain no failure of a run, and whose triggers its endings do not avoid. */

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { knownIssues } from '../../model/known-issues/known-issue.ts';
-import { fixIds, ruleIds, selectFixes } from './fixes.ts';
+import { fixFile, fixFilesFor, fixIds, selectFixes } from './fixes.ts';
 import { parseTargets } from './targets.ts';
 
 const select = (asked: string | true, target: string) => selectFixes(asked, parseTargets(target).all);
@@ -13,9 +13,16 @@ test('every fix is named after a known issue', () => {
 });
 
 test('without ids, the fixes of the issues that the release has are selected', () => {
-  assert.deepEqual(select(true, 'apache:5.5.1'), ruleIds());
+  assert.deepEqual(select(true, 'apache:5.5.1'), fixIds());
   assert.ok(!select(true, 'apache:5.3.3').includes(since54));
   assert.deepEqual(select(`${since54}, ${since54}`, 'apache:5.5.1'), [since54]);
+});
+
+test('rules are used only where no patch applies', () => {
+  const fixes = [since54, 'learner-becomes-master'];
+  assert.deepEqual(fixFilesFor(parseTargets('apache:5.5.1').new, fixes), [fixFile('learner-becomes-master')]);
+  assert.deepEqual(fixFilesFor(parseTargets('apache:5.5.0').new, fixes), fixes.map(fixFile));
+  assert.throws(() => select('recopied-log-not-queued', 'apache:5.3.3'), /is a source patch/);
 });
 
 test('a fix that does not exist, or that would change nothing, is rejected', () => {

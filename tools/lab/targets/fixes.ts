@@ -1,11 +1,14 @@
 // Each `matrix/fixes/<id>.btm` holds Byteman rules that remove the known issue with that id from a real release.
+// Where a source patch for the issue applies, it is used instead.
 import { globSync } from 'node:fs';
 import path from 'node:path';
 import { SetupError } from '../../base/errors.ts';
 import { projectRoot } from '../../base/paths/project-root.ts';
 import { didYouMean } from '../../base/text/nearest.ts';
+import { fixedRelease } from '../../model/known-issues/fix-proofs.ts';
 import { knownIssues, releaseMayHaveIssue } from '../../model/known-issues/known-issue.ts';
 import { sourcePatches } from '../../model/known-issues/patches.ts';
+import { patchesFor } from './patched-release.ts';
 import { inheritedRelease, type Target } from './target.ts';
 
 const folder = path.join(projectRoot, 'matrix/fixes');
@@ -23,7 +26,16 @@ export function ruleIds(): string[] {
     .sort();
 }
 
-export function needsFix(target: Target, id: string): boolean {
+/** The rule files by which a target gets these fixes. */
+export function fixFilesFor(target: Target, fixes: readonly string[]): string[] {
+  return fixes.filter((id) => needsFix(target, id) && patchesFor(target, [id]).length === 0).map(fixFile);
+}
+
+function needsFix(target: Target, id: string): boolean {
+  return hasIssue(target, id) && (ruleIds().includes(id) || patchesFor(target, [id]).length > 0);
+}
+
+function hasIssue(target: Target, id: string): boolean {
   if (target.patches?.includes(id)) return false;
   const release = inheritedRelease(target);
   return release !== null && knownIssues().some((issue) => issue.id === id && releaseMayHaveIssue(release, issue));
@@ -34,7 +46,7 @@ export function needsFix(target: Target, id: string): boolean {
  * @param asked ids separated by commas, or true for all fixes that a target needs
  */
 export function selectFixes(asked: string | true, targets: readonly Target[]): string[] {
-  const all = ruleIds();
+  const all = fixIds();
   const needed = all.filter((id) => targets.some((target) => needsFix(target, id)));
   const names = [...new Set(targets.map(({ name }) => name))].join(', ');
   if (asked === true) {
@@ -45,7 +57,12 @@ export function selectFixes(asked: string | true, targets: readonly Target[]): s
   for (const id of ids) {
     if (!all.includes(id))
       throw new SetupError(`There is no fix "${id}".${didYouMean(id, all)} Available fixes: ${all.join(', ')}.`);
-    if (!needed.includes(id)) throw new SetupError(`The known issue ${id} does not affect ${names}: remove its fix.`);
+    if (needed.includes(id)) continue;
+    if (targets.some((target) => hasIssue(target, id)))
+      throw new SetupError(
+        `The fix of ${id} is a source patch: use --target ${fixedRelease}, or patch a distribution (docs/patches.md).`,
+      );
+    throw new SetupError(`The known issue ${id} does not affect ${names}: remove its fix.`);
   }
   return needed.filter((id) => ids.includes(id));
 }

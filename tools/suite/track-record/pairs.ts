@@ -2,6 +2,7 @@ import { satisfies } from 'semver';
 import { SetupError } from '../../base/errors.ts';
 import { didYouMean } from '../../base/text/nearest.ts';
 import { listedReleases } from '../../model/known-issues/apache-releases.ts';
+import { patchOf } from '../../model/known-issues/patches.ts';
 import { fixedRelease, fixTrials, proofRuns } from '../../model/known-issues/fix-proofs.ts';
 import { type KnownIssue, knownIssues } from '../../model/known-issues/known-issue.ts';
 import { allRecordedRuns } from '../../model/known-issues/recorded-results.ts';
@@ -45,7 +46,7 @@ export async function plannedRuns(asked: string, isAvailable: IsAvailable): Prom
 }
 
 /** The runs that the proof of an issue's fix still lacks. Throws `SetupError`. */
-export function plannedFixRuns(id: string, runs = allRecordedRuns()): PlannedRun[] {
+export function plannedFixRuns(id: string, runs = runsOfCurrentFix(id)): PlannedRun[] {
   const issue = provableIssue(id);
   return fixTrials(issue, runs).flatMap(({ fixes, decided }) =>
     Array.from({ length: proofRuns - decided.length }, () => ({ issue, release: fixedRelease, fixes })),
@@ -77,4 +78,11 @@ async function pairOf(
   if (bad.length === 0) throw new SetupError(`Maven provides no complete release affected by ${id}.`);
   const isFixed = (one: string) => isFixedIn(one, { affected, fixed });
   return [...bad, ...(await firstAvailable(listedReleases().filter(isFixed).reverse()))];
+}
+
+/** If an issue has a source patch, the runs with its rules prove nothing about that. */
+function runsOfCurrentFix(id: string): ReturnType<typeof allRecordedRuns> {
+  return allRecordedRuns().filter(
+    ({ fixes, patches }) => !patchOf(id) || !fixes?.includes(id) || patches?.includes(id),
+  );
 }
