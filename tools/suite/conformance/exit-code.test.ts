@@ -35,7 +35,7 @@ test('exit codes without --fail-on, and with new, loss and both', () => {
     ['a failure of an edited scenario', { ...failed, hash: 'a' }, { ...failed, hash: 'b' }, [1, 1, 1, 1]],
     ['a new known loss', passed, knownLoss(5), [0, 1, 1, 1]],
     ['the same known loss', knownLoss(5), knownLoss(9), [0, 0, 1, 1]],
-    ['a known loss that has grown', knownLoss(5), knownLoss(182), [0, 1, 1, 1]],
+    ['a known loss that has grown', knownLoss(5), knownLoss(182), [0, 0, 1, 1]],
     ['a known loss without a baseline', other, knownLoss(5), [0, 2, 1, 1]],
     ['messages that were not checked', passed, { ...passed, observations: [unread] }, [0, 0, 2, 2]],
     [

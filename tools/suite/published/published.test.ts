@@ -239,8 +239,8 @@ test('losses are counted by the same rules with and without fixes', () => {
 
 test('the results page lists the losses that have no fix, or an incomplete one', () => {
   const left = resultsPage(publishedReleases()).split('\n## ').at(-1)!;
-  assert.match(left, /\[No fix\]\S*timer-progress-overtakes-log/);
-  assert.match(left, /\[The fix is incomplete\]\S*replaced-master-skips-its-slaves/);
+  assert.match(left, /\[No rules\]\S*timer-progress-overtakes-log/);
+  assert.match(left, /\[The rules are incomplete\]\S*replaced-master-skips-its-slaves/);
   assert.doesNotMatch(left, /lone-master-acknowledges/);
 });
 
