@@ -24,7 +24,8 @@ analysis:
   reproduction: |-
     The scenario shows the wrong epoch lists. The loss of messages was derived from the source.
   fixLimits: >-
-    By the source, slaves without the fix refuse the new epoch entries. Mixed groups were not tested.
+    By the source, slaves without the fix refuse the new epoch entries. Mixed groups were not tested. A complete fix lets a slave
+    announce in its handshake that it accepts empty epochs.
 references: [https://github.com/apache/rocketmq/pull/9942]
 proof:
   scenario: two-idle-failovers
