@@ -84,8 +84,9 @@ Feature: Network partitions
       And an operator elects the second replica
       And the third replica comes back
       And the third replica counts as alive
-      # The slave learns of the election meanwhile, and asks a NameServer for the address of its master.
-      And the SyncStateSet stays the same
+      # The slave learns of the election meanwhile, and asks a NameServer for the address of its master. One that asks the master
+      # itself can rejoin already.
+      And the scenario waits for 8 s
       And the network is restored
       Then every replica is in the SyncStateSet
       And at most one broker was master in each epoch
