@@ -99,6 +99,18 @@ onBothServers('links', (url) => {
     client.socket.destroy();
   });
 
+  test('a stall heals although its clients have gone with bytes still held for them', async () => {
+    const client = await openClient();
+    const server = [...accepted].at(-1)!;
+    await link.stall('metadata');
+    const write = () => server.write(Buffer.alloc(50_000));
+    await throughout('the server writes', write, () => true, { deadlineMs: 200, pollMs: 20 });
+    client.socket.destroy();
+    await until('the server is disconnected', () => server.closed, Boolean, { deadlineMs: 2000 });
+    await link.heal();
+    (await openClient()).socket.destroy();
+  });
+
   for (const end of ['from', 'to'] as const)
     test(`halfOpen() closes the "${end}" end, and heal() the other one but no newer connection`, async () => {
       const client = await openClient();

@@ -8,6 +8,8 @@ export interface ReplicaDifference {
   readonly id: 'behind' | 'gap' | 'differs' | 'extra';
   /** Completes "the replica is in sync, but". */
   readonly text: string;
+  /** The topics of all queues that differ. */
+  readonly topics?: string;
 }
 
 export interface StoredLog {
@@ -44,7 +46,7 @@ export function queueDifference(
   expiredBelow: number,
 ): ReplicaDifference | null {
   const check = 'replica-queues';
-  const differences = before.flatMap(({ name, messages, minOffset, maxOffset }): ReplicaDifference[] => {
+  const differencesOf = ({ name, messages, minOffset, maxOffset }: ServedQueue): ReplicaDifference[] => {
     const own = replica.find((queue) => queue.name === name);
     if (own === undefined) return [{ check: 'replica-topics', id: 'behind', text: `has no queue ${name}` }];
     const masterEnd = after.find((queue) => queue.name === name)?.maxOffset ?? maxOffset;
@@ -60,6 +62,13 @@ export function queueDifference(
     return places.has(at)
       ? [{ check, id: 'differs', text: `serves another message at offset ${at} of ${name}` }]
       : [{ check, id: 'gap', text: `does not serve offset ${at} of ${name}` }];
-  });
-  return differences.find(({ id }) => id !== 'behind') ?? differences[0] ?? null;
+  };
+  const found = before.flatMap((queue) =>
+    differencesOf(queue).map((difference) => ({ difference, topic: queue.name.split('/')[0] })),
+  );
+  const damaged = found.filter(({ difference }) => difference.id !== 'behind');
+  const worst = damaged.length > 0 ? damaged : found;
+  return worst.length === 0
+    ? null
+    : { ...worst[0]!.difference, topics: [...new Set(worst.map(({ topic }) => topic))].join() };
 }

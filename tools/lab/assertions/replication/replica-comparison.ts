@@ -46,10 +46,10 @@ export async function assertReplicasAgree(trial: Trial, fields: FailureFields): 
     if (comparison.differences === null) await second;
   }
   const violations = comparison.differences!.map(
-    ({ replica, check, id, text }): Violation => ({
+    ({ replica, check, id, text, topics = '' }): Violation => ({
       check,
       id,
-      fields: { ...fields, process: replica },
+      fields: { ...fields, process: replica, topics },
       text: `${replica} is in sync, but ${text}`,
       rows: [],
       dependsOnTiming: id === 'behind' || undefined,
