@@ -46,3 +46,8 @@ test('a queue may have what the master got meanwhile, and nothing else', () => {
   assert.equal(queueDifference(queue(10, null), queue(10), queue(10, null), 0)?.id, 'extra');
   assert.equal(queueDifference(queue(), [], queue(), 0)?.check, 'replica-topics');
 });
+
+test('expired queues may end at different offsets, until the master reuses one', () => {
+  const idOf = (...places: number[]) => queueDifference(queue(...places), queue(10, 20), queue(...places), 50)?.id;
+  assert.deepEqual([idOf(), idOf(60)], [undefined, 'restarted']);
+});

@@ -4,8 +4,11 @@ import type { ServedQueue } from './served-queues.ts';
 
 export interface ReplicaDifference {
   readonly check: 'replica-log' | 'replica-queues' | 'replica-topics';
-  /** `behind`: it lacks the end, which it may yet copy. `gap`: it lacks something before its end. `extra`: either has entries without a message. */
-  readonly id: 'behind' | 'gap' | 'differs' | 'extra';
+  /**
+   * `behind`: it lacks the end, which it may yet copy. `gap`: it lacks something before its end. `extra`: either has entries without a
+   * message. `restarted`: the master reuses the offsets of expired messages.
+   */
+  readonly id: 'behind' | 'gap' | 'differs' | 'extra' | 'restarted';
   /** Completes "the replica is in sync, but". */
   readonly text: string;
   /** The topics of all queues that differ. */
@@ -46,7 +49,8 @@ export function queueDifference(
   expiredBelow: number,
 ): ReplicaDifference | null {
   const check = 'replica-queues';
-  const differencesOf = ({ name, messages, minOffset, maxOffset }: ServedQueue): ReplicaDifference[] => {
+  const differencesOf = (wanted: ServedQueue): ReplicaDifference[] => {
+    const { name, messages, maxOffset } = wanted;
     const own = replica.find((queue) => queue.name === name);
     if (own === undefined) return [{ check: 'replica-topics', id: 'behind', text: `has no queue ${name}` }];
     const masterEnd = after.find((queue) => queue.name === name)?.maxOffset ?? maxOffset;
@@ -54,11 +58,15 @@ export function queueDifference(
     const kept = messages.filter(({ physicalOffset }) => physicalOffset >= expiredBelow);
     const at = kept.find(({ queueOffset, physicalOffset }) => places.get(queueOffset) !== physicalOffset)?.queueOffset;
     const ends = `its queue ${name} ends at ${own.maxOffset}, and the master's at ${masterEnd}`;
-    const servedEnd = (messages.at(-1)?.queueOffset ?? minOffset - 1) + 1;
-    const hasMasterExtra = Math.max(servedEnd, own.maxOffset) < maxOffset;
+    // A replica that rebuilds a queue cannot know where it ended if all its messages have expired.
+    const hasExpired =
+      servedEnd(own) >= own.maxOffset && own.messages.every(({ physicalOffset }) => physicalOffset < expiredBelow);
+    const hasMasterExtra = Math.max(servedEnd(wanted), own.maxOffset) < maxOffset;
     if (at === undefined)
-      return own.maxOffset > masterEnd || hasMasterExtra ? [{ check, id: 'extra', text: ends }] : [];
+      return (own.maxOffset > masterEnd && !hasExpired) || hasMasterExtra ? [{ check, id: 'extra', text: ends }] : [];
     if (at >= own.maxOffset) return [{ check, id: 'behind', text: ends }];
+    if (kept[0]!.queueOffset === 0 && hasExpired && expiredBelow > 0)
+      return [{ check, id: 'restarted', text: `ignores that ${name} has started again at offset 0` }];
     return places.has(at)
       ? [{ check, id: 'differs', text: `serves another message at offset ${at} of ${name}` }]
       : [{ check, id: 'gap', text: `does not serve offset ${at} of ${name}` }];
@@ -71,4 +79,8 @@ export function queueDifference(
   return worst.length === 0
     ? null
     : { ...worst[0]!.difference, topics: [...new Set(worst.map(({ topic }) => topic))].join() };
+}
+
+function servedEnd({ messages, minOffset }: ServedQueue): number {
+  return (messages.at(-1)?.queueOffset ?? minOffset - 1) + 1;
 }

@@ -46,7 +46,13 @@ export async function runCampaign({
       screen.status(`${counted(journal.entries.length, 'schedule')} run, ${journal.findings.length} found`, running);
     const quiet: Screen = { say: () => undefined, status, end: () => undefined };
     running.push(what);
-    const runs = await runSchedules(schedules, { ...stage, parallel, campaign: name, stop, screen: quiet });
+    const runs = await runSchedules(schedules, { ...stage, parallel, campaign: name, stop, screen: quiet }).catch(
+      (thrown: unknown) => {
+        // A run that is stopped before its first scenario ends with an error.
+        if (stop.aborted) return [];
+        throw thrown;
+      },
+    );
     running.splice(running.indexOf(what), 1);
     return journal.labelled(runs);
   };
