@@ -32,3 +32,6 @@ shows:
       acknowledged: { from: 'Begin to change to master.*new Epoch:1\b', to: '$' }
     failure:
       - { kind: violation, check: [no-acknowledged-loss] }
+  - log: 'boot success[^]*The commitlog files are deleted'
+    failure:
+      - { kind: violation, check: [replica-queues], id: [gap, behind], fields: { after: '.*\blog missing.*' } }

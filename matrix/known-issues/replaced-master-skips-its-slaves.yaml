@@ -66,6 +66,10 @@ shows:
       - { kind: violation, check: [no-acknowledged-loss, given-out-stays, one-value-per-place, order-within-queue] }
     sometimes: true
     despiteFix: true
+  - log: master pushed offset not equal
+    failure:
+      - { kind: violation, check: [replica-log], id: [differs], fields: { after: 'master held@(store-admitted|lock-[\w-]+|append-(message|batch))' } }
+    despiteFix: true
 note: >-
   Without a failpoint, the loss was observed three times, each time one message. On 5.3.3 it happened in 1 of 4 planned switches under
   traffic on a busy machine.

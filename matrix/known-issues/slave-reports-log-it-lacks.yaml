@@ -39,6 +39,9 @@ shows:
       acknowledged: { from: 'Begin to change to master', to: 'Begin to change to slave|$' }
     failure:
       - { kind: violation, check: [no-acknowledged-loss, one-master-per-epoch] }
+  - log: 'no need to truncate files, truncate offset is (\d+), max physical offset is (?!\1\b)'
+    failure:
+      - { kind: violation, check: [replica-log], fields: { after: '.*\blog (missing|older).*' } }
 note: >-
   There is a second way in, which has no scenario. The first epoch of an upgraded group starts at the end of its old log, so an empty replica
   that restarts during its first copy is in the same state. In one run on 5.3.3, that lost 339 of 792 messages.

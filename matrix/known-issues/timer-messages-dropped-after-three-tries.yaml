@@ -47,6 +47,11 @@ shows:
     failure:
       - { kind: violation, check: [timer-delivered] }
     despiteFix: true
+  - loses:
+      namedBy: 'Message processing failed after 3 retries.*'
+    failure:
+      - { kind: violation, check: [timer-delivered], fields: { after: '.*master full-disk.*' } }
+    despiteFix: true
 audit:
   avoids: [timers-during-restart]
 note: >-

@@ -35,4 +35,9 @@ shows:
       acknowledged: { from: 'Begin to change to master.*new Epoch:1\b', to: '$' }
     failure:
       - { kind: violation, check: [timer-delivered] }
+  # The lab saw the delivery in the log of a former master.
+  - loses:
+      key: 'workload-(timer|delayed)-\d+'
+    failure:
+      - { kind: violation, check: [timer-delivered], id: [delivery-truncated] }
 note: By the source, delay levels have the same design. That was not tested.

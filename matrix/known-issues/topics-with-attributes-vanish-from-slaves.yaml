@@ -37,6 +37,10 @@ shows:
     failure:
       - { kind: timeout, id: [tables-copied] }
     sometimes: true
+  - log: 'add/alter attribute format is wrong'
+    failure:
+      - { kind: violation, check: [replica-topics] }
+      - { kind: timeout, id: [workload-acknowledged] }
 note: >-
   The affected range was determined from the source. Public issues report it from 5.3.2 and 5.3.3. In one run on 5.3.3 the slave had all
   topics after 45 s and several failed copies. In two others, with six ordinary topics and one FIFO topic, sends to all seven failed after the
