@@ -7,6 +7,8 @@ import { until } from '../base/waiting/until.ts';
 import { bundleWithChanges } from '../lab/targets/bundle.ts';
 import { programsVariable, referenceCache } from '../lab/targets/reference-programs.ts';
 import { action, fault, recovery, upgrade } from '../suite/campaign/action.fixture.ts';
+import { parseTargets } from '../lab/targets/targets.ts';
+import { enumerateCases } from '../suite/campaign/enumerations.ts';
 import { CampaignJournal } from '../suite/campaign/journal.ts';
 import { runAndRecord } from '../suite/campaign/run-schedules.fixture.ts';
 import type { Schedule } from '../suite/campaign/schedule.ts';
@@ -48,6 +50,31 @@ test('an interrupted campaign keeps the schedules that it has finished', async (
   const { entries } = await campaignUntil(folder, options, hasFinishedOne);
   // The schedule is generated, so its findings are left to the scheduled workflow's campaign.
   assert.equal(entries[0]?.schedule.from, 'reference:new');
+});
+
+test('a shard runs only its own cases, and its summary gives their share and the command to resume it', async (t) => {
+  const folder = runFolderOf(`test-shard-${process.pid}`);
+  t.after(() => rmSync(folder, { recursive: true, force: true }));
+  const cases = enumerateCases(parseTargets('reference').new, null);
+  const id = 'operations: planned switch, busy';
+  const shard = `${cases.findIndex((one) => one.id === id) + 1}/${cases.length}`;
+  const { entries } = await campaignUntil(folder, ['--shard', shard, '--parallel', '1'], () =>
+    existsSync(path.join(folder, 'played.ndjson')),
+  );
+  assert.deepEqual(
+    entries[0]?.cases?.map((one) => one.id),
+    [id],
+  );
+  assert.match(
+    readFileSync(path.join(folder, 'outcome.txt'), 'utf8'),
+    new RegExp(`operations: 1 of 1[^]*--shard ${shard}`),
+  );
+});
+
+test('--fixes is refused for a target that has none', async () => {
+  const { exitCode, stderr } = await startCommand(['tools/cli/switchlab.ts', 'campaign', '--fixes']);
+  assert.equal(exitCode, 3);
+  assert.match(stderr, /No fix applies/);
 });
 
 test('an upgrade between faults has no findings', async (t) => {

@@ -48,7 +48,6 @@ export function queueDifference(
   after: readonly ServedQueue[],
   expiredBelow: number,
 ): ReplicaDifference | null {
-  const check = 'replica-queues';
   const differencesOf = (wanted: ServedQueue): ReplicaDifference[] => {
     const { name, messages, maxOffset } = wanted;
     const own = replica.find((queue) => queue.name === name);
@@ -63,13 +62,15 @@ export function queueDifference(
       servedEnd(own) >= own.maxOffset && own.messages.every(({ physicalOffset }) => physicalOffset < expiredBelow);
     const hasMasterExtra = Math.max(servedEnd(wanted), own.maxOffset) < maxOffset;
     if (at === undefined)
-      return (own.maxOffset > masterEnd && !hasExpired) || hasMasterExtra ? [{ check, id: 'extra', text: ends }] : [];
-    if (at >= own.maxOffset) return [{ check, id: 'behind', text: ends }];
+      return (own.maxOffset > masterEnd && !hasExpired) || hasMasterExtra
+        ? [{ check: 'replica-queues', id: 'extra', text: ends }]
+        : [];
+    if (at >= own.maxOffset) return [{ check: 'replica-queues', id: 'behind', text: ends }];
     if (kept[0]!.queueOffset === 0 && hasExpired && expiredBelow > 0)
-      return [{ check, id: 'restarted', text: `ignores that ${name} has started again at offset 0` }];
+      return [{ check: 'replica-queues', id: 'restarted', text: `ignores that ${name} has started again at offset 0` }];
     return places.has(at)
-      ? [{ check, id: 'differs', text: `serves another message at offset ${at} of ${name}` }]
-      : [{ check, id: 'gap', text: `does not serve offset ${at} of ${name}` }];
+      ? [{ check: 'replica-queues', id: 'differs', text: `serves another message at offset ${at} of ${name}` }]
+      : [{ check: 'replica-queues', id: 'gap', text: `does not serve offset ${at} of ${name}` }];
   };
   const found = before.flatMap((queue) =>
     differencesOf(queue).map((difference) => ({ difference, topic: queue.name.split('/')[0] })),

@@ -66,8 +66,8 @@ export class WorkloadAccount {
     const arrived = this.#due(reading).filter(({ key }) => !absent.has(key) && !this.#found.has(key));
     for (const send of arrived) this.#found.set(send.key, places.get(send.key) ?? physicalOffsetOf(send));
     const idOf = ({ send, kind, isPassed }: Absence) => {
-      if (!isHeld(send) && kind !== 'pop') return undefined;
-      return written?.has(send.key) && kind !== 'pop' ? 'delivery-truncated' : isPassed ? 'skipped' : 'stalled';
+      const id = written?.has(send.key) ? 'delivery-truncated' : isPassed ? 'skipped' : 'stalled';
+      return kind === 'message' ? undefined : id;
     };
     const losses = Array.from(
       Map.groupBy(absences, (one) => `${one.kind} ${idOf(one)}`).values(),

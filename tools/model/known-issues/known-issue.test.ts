@@ -83,6 +83,6 @@ test('a fix removes its issue, except for the symptoms that it does not cover', 
   const left = issuesDespite(fixes).filter(({ id }) => fixes.includes(id));
   assert.deepEqual(
     left.flatMap(({ shows = [] }) => shows.map(({ scenarios }) => scenarios)),
-    [['timers-due-on-full-disk/default']],
+    [['timers-due-on-full-disk/default'], undefined],
   );
 });

@@ -3,6 +3,8 @@ import type { TestContext } from 'node:test';
 import { runFolderOf } from '../conformance/finish.ts';
 import { logScreen } from '../conformance/screen.ts';
 import { watchedScratch } from '../../lab/machine/watcher.ts';
+import { parseTargets } from '../../lab/targets/targets.ts';
+import { enumerateCases } from './enumerations.ts';
 import { CampaignJournal } from './journal.ts';
 import { keepEvidence, type ScheduleRun, runSchedules } from './run-schedules.ts';
 import type { Schedule } from './schedule.ts';
@@ -31,4 +33,15 @@ export async function runAndRecord(
   journal.add(runs);
   keepEvidence(runs, journal.noteNew(runs));
   return { run: runs[0]!, journal };
+}
+
+/** A schedule with these enumerated cases, on a pair that protects every message. */
+export function scheduleOfCases(ids: readonly string[], target = 'reference'): Schedule {
+  const cases = enumerateCases(parseTargets(target).new, null);
+  return {
+    group: '2 replicas under an embedded controller',
+    settings: { allAckInSyncStateSet: 'true', mappedFileSizeCommitLog: '131072', haMaxTimeSlaveNotCatchup: '15000' },
+    workload: { without: [], isAlone: true },
+    actions: ids.flatMap((id) => cases.find((one) => one.id === id)!.actions),
+  };
 }

@@ -24,15 +24,15 @@ export class RecoveryCheck {
     if (!trial.isElected) throw new ScenarioError('This step needs a group in controller mode.');
     const messages = trial.with(WorkloadCheck);
     const { workload } = messages;
-    const fields = { after: this.#takeFaults().join(', ') };
+    const after = this.#takeFaults().join(', ');
     trial.with(WrittenDeliveries).scan();
     await healEverything(trial);
     const atMs = Date.now();
     // Compare before an idle period ends, because new messages can make a damaged slave leave the SyncStateSet.
-    const logEnd = await assertReplicasAgree(trial, fields);
+    const logEnd = await assertReplicasAgree(trial, after);
     workload.resume();
     await workload.awaitAcknowledged();
-    await messages.assertKeptSoFar(fields);
+    await messages.assertKeptSoFar({ after });
     trial.with(WrittenDeliveries).fromOffset = logEnd;
     trial.with(LogExpiry).noteChecked(atMs, logEnd);
   }

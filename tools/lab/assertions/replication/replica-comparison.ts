@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { NotYet } from '../../../base/errors.ts';
-import type { FailureFields } from '../../../base/failure.ts';
+
 import { until } from '../../../base/waiting/until.ts';
 import type { Violation } from '../../check/ledger.ts';
 import type { PlannedServer } from '../../cluster/plan-servers.ts';
@@ -25,10 +25,10 @@ const confirmations = 4;
 /**
  * Asserts that every slave in the SyncStateSet has the master's log, and the queues and topics of the workload. Consumers would
  * notice such damage only if that slave happened to be elected.
- * @param fields describe what preceded the comparison
+ * @param after the faults that preceded the comparison
  * @returns the offset up to which the logs are equal
  */
-export async function assertReplicasAgree(trial: Trial, fields: FailureFields): Promise<number> {
+export async function assertReplicasAgree(trial: Trial, after: string): Promise<number> {
   const comparison = new ReplicaComparison(trial);
   const wait = () =>
     until('the replicas that are in sync can be compared', () => comparison.isDecided(), Boolean, {
@@ -49,7 +49,7 @@ export async function assertReplicasAgree(trial: Trial, fields: FailureFields): 
     ({ replica, check, id, text, topics = '' }): Violation => ({
       check,
       id,
-      fields: { ...fields, process: replica, topics },
+      fields: { after, process: replica, topics },
       text: `${replica} is in sync, but ${text}`,
       rows: [],
       dependsOnTiming: id === 'behind' || undefined,
