@@ -39,6 +39,7 @@ export async function fetchMissingParts(
   const hoped = lacking.filter((part) => !refused.includes(part));
   if (hoped.length === 0) return lacking;
   await requireMaven();
+  console.error(`First use of Apache RocketMQ ${version}: downloading it with Maven, which can take a few minutes`);
   const scratch = path.join(folder, 'fetch');
   // A killed run may have left this behind. The caller holds the folder's lock, so no other process is fetching.
   await removeOwnedAsync(scratch, 'private');
@@ -125,6 +126,7 @@ export async function jarsOfArtifact(dependency: Dependency): Promise<string> {
     if (isOffline())
       throw new SetupError(`${artifact} ${version} is not in the cache, and --offline prevents downloading it.`);
     await requireMaven();
+    console.error(`First use of ${artifact} ${version}: downloading it with Maven`);
     const scratch = path.join(folder, 'fetch');
     await removeOwnedAsync(scratch, 'private');
     await mkdir(scratch, { recursive: true });

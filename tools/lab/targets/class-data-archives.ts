@@ -28,6 +28,7 @@ export async function createClassDataArchives(
   await withLock(`${installation.lib}-archives`, async () => {
     const missing = roles.filter((role) => !existsSync(installation.archiveOf(role)));
     if (missing.length === 0 || !(await canDump())) return;
+    console.error(`First use of ${target.name}: starting it once, to speed up later starts`);
     await using running = await start({ ...target, launch: record(target) });
     for (const role of missing) await dump(running.pidOf(role), installation.archiveOf(role));
   });

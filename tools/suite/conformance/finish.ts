@@ -3,7 +3,7 @@ import path from 'node:path';
 import { SetupError } from '../../base/errors.ts';
 import { type HeldFolder, holdResults } from '../../lab/machine/held-folder.ts';
 import { resolveUserPath, resultsFolder, userFolder } from '../../base/paths/user-folder.ts';
-import { renderRun } from '../report/outputs/console.ts';
+import { renderNarratives, renderRun } from '../report/outputs/console.ts';
 import type { RunReport } from '../report/types.ts';
 import { readOtherReports, reportToGitHub, writeReports } from '../report/outputs/write.ts';
 import { exitCodeOf, gateText } from './exit-code.ts';
@@ -84,6 +84,8 @@ export function finishRun(
   writeReports(report, others, runFolder);
   if (report.buildIssues !== undefined) writeFileSync(path.join(runFolder, knownFailingFile), knownFailingText(report));
   reportToGitHub(report, process.env, print);
+  const narratives = hasSummary ? renderNarratives(report, runFolder) : '';
+  if (narratives !== '') print(`\n${narratives}`);
   if (hasSummary) print(`\n${renderRun(report, others, table)}`);
   for (const line of outdatedLines(report)) print(line);
   const gate = gateText(report);

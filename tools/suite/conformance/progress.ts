@@ -114,15 +114,20 @@ export class RunProgress implements Disposable {
     const left = [...waiting, ...running.map((one) => one.left)];
     const expected = this.#options.pace ?? this.#options.places;
     const pace = (done + paceSeconds * expected) / ((nowMs - this.#startMs) / 1000 + paceSeconds);
-    // The run cannot finish before its longest remaining scenario.
-    return Math.max(sum(left) / pace, ...left);
+    // The run cannot finish before its longest remaining scenario, which is as slow as the finished ones were.
+    const recorded = sum(this.#through.map(({ seconds }) => seconds));
+    const slowdown = Math.max(
+      1,
+      sum(this.#through.map(({ result }) => result.durationMs / 1000)) / (recorded || Infinity),
+    );
+    return Math.max(sum(left) / pace, ...left.map((seconds) => seconds * slowdown));
   }
 }
 
 const sum = (numbers: readonly number[]) => numbers.reduce((total, one) => total + one, 0);
 
 function minutes(seconds: number): string {
-  return seconds < 60 ? 'less than a minute' : `about ${Math.round(seconds / 60)} min`;
+  return seconds < 30 ? 'less than a minute' : `about ${Math.round(seconds / 60)} min`;
 }
 
 function labelOf({ feature, rule, name }: ScenarioResult): string {

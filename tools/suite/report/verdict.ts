@@ -2,6 +2,7 @@ import { counted } from '../../base/text/units.ts';
 import { missingFrom } from './scenarios/scenario-names.ts';
 import { accountRemarks } from './text/message-account.ts';
 import { shortened } from './text/readable-json.ts';
+
 import { auditRemarks } from './text/audit-remarks.ts';
 import { isProvenFailure } from './decide.ts';
 import { lossOf, lossText, mayHaveLost } from './loss.ts';
@@ -82,7 +83,9 @@ export function runRemarks({ scenarios }: Results): string {
     ...auditRemarks(scenarios),
   ]
     .filter((text) => text !== '')
-    .join(' ');
+    .join(' ')
+    .replaceAll('\n ', '\n')
+    .trimEnd();
 }
 
 function counter(scenarios: readonly ScenarioResult[]): (verdict: string) => number {

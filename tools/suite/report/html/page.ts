@@ -8,6 +8,7 @@ import type { ExcerptBudget } from './failure.ts';
 import { renderAttention } from './attention.ts';
 import { renderFailureTable } from './failure-table.ts';
 import { renderMatrix } from './matrix.ts';
+import { renderNarratives } from './narratives.ts';
 import { renderRecoveries } from './recovery.ts';
 import { renderRequirements } from './requirement-list.ts';
 import { renderScenario } from './scenario.ts';
@@ -39,7 +40,7 @@ export function renderHtml(report: RunReport, others: readonly RunReport[], runF
 <html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1"><meta http-equiv="Content-Security-Policy" content="${policy}"><title>${escape(title)}</title><style>${reportStyle}</style></head><body>
 <a class="skip" href="#scenarios">Skip to the scenarios</a>
 <nav aria-label="Parts of the report"><a href="#verdict">Result</a>${matrix === '' ? '' : '<a href="#compatibility">Compatibility</a>'}${recoveries === '' ? '' : '<a href="#recovery">Recovery</a>'}${requirements === '' ? '' : '<a href="#requirements">Requirements</a>'}<a href="#scenarios">Scenarios</a><button type="button" id="theme" hidden>Theme</button></nav>
-<main id="verdict">${renderVerdict(report)}${report.table === undefined ? '' : renderFailureTable(report.table, report)}${attention}
+<main id="verdict">${renderVerdict(report)}${report.table === undefined ? '' : renderFailureTable(report.table, report)}${renderNarratives(report, runFolder)}${attention}
 ${matrix}${recoveries}${requirements === '' ? '' : `<section aria-labelledby="requirements"><h2 id="requirements">Requirements that were tested</h2>${requirements}</section>`}
 <section aria-labelledby="scenarios"><h2 id="scenarios">Scenarios</h2>${renderFind(report)}${timelineKey}${renderScenarios(report, runFolder)}</section></main>
 <script>${reportScript}</script></body></html>

@@ -19,7 +19,7 @@ button:hover{border-color:var(--soft)}
 .top{border:1px solid var(--line);border-left:6px solid var(--dim);border-radius:8px;background:var(--card);padding:1rem 1.2rem}
 .top.pass{border-left-color:var(--pass)}.top.fail{border-left-color:var(--fail)}.top.inconclusive,.top.deviates{border-left-color:var(--deviates)}
 .verdict{font-size:1.55rem;line-height:1.25;font-weight:650;margin:.25rem 0 .7rem}
-.rest{margin:-.4rem 0 .7rem}.chips{list-style:none;display:flex;flex-wrap:wrap;gap:.4rem 1rem;padding:0;margin:0 0 .8rem}
+.rest{margin:-.4rem 0 .7rem;white-space:pre-line}.chips{list-style:none;display:flex;flex-wrap:wrap;gap:.4rem 1rem;padding:0;margin:0 0 .8rem}
 .facts{display:grid;grid-template-columns:repeat(auto-fill,minmax(min(15rem,45%),1fr));gap:.35rem 1.2rem;margin:0}
 .facts dt{color:var(--soft);font-size:.8em}.facts dd{margin:0;overflow-wrap:anywhere}.again{margin:.9rem 0 0}
 .badge{display:inline-block;white-space:nowrap;border-radius:999px;padding:0 .55em;font-size:.8rem;font-weight:600;color:var(--dim);background:var(--dim-bg)}

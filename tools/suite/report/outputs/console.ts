@@ -1,3 +1,5 @@
+import { readEvidence } from '../evidence.ts';
+import { isNarrated, narrativeOf } from '../text/narrative.ts';
 import { replayCommand } from '../replay.ts';
 import { featureFileText } from '../text/feature-file.ts';
 import { publishedComparison } from '../text/published-changes.ts';
@@ -18,6 +20,18 @@ const wrapped = (text: string): string => wrapForTerminal(text, process.stdout);
 export function renderRun(report: RunReport, others: readonly RunReport[], table: string | null = null): string {
   const figures = table ?? renderCompatibilityTable([report, ...others]);
   return [renderSummary(report), ...(figures === '' ? [] : [figures]), renderFigures(report)].join('\n\n');
+}
+
+/** What happened in each scenario of a small run. Empty for a larger one. */
+export function renderNarratives(report: RunReport, runFolder: string): string {
+  const told = (isNarrated(report) ? report.scenarios : []).flatMap((scenario) => {
+    const evidence = readEvidence(runFolder, scenario);
+    const lines = evidence === null ? [] : narrativeOf(scenario, evidence);
+    return lines.length === 0
+      ? []
+      : `${verdictLabel(scenario).toUpperCase()}  ${scenario.name}\n  ${lines.join('\n  ')}`;
+  });
+  return told.join('\n\n');
 }
 
 export function renderSummary(report: RunReport): string {

@@ -1,5 +1,6 @@
 import { auditNotes } from '../../../lab/audit/notes.ts';
 import { allCapabilities, capabilities } from '../../../lab/targets/capabilities.ts';
+import { knownIssues } from '../../../model/known-issues/known-issue.ts';
 import { counted } from '../../../base/text/units.ts';
 import type { ScenarioResult } from '../types.ts';
 
@@ -18,7 +19,7 @@ export function auditRemarks(
     .map((capability) => `${capabilities[capability]} (${capability})`);
   const skippedEndings = valuesOf(auditNotes.skippedEnding).length;
   const unread = valuesOf(auditNotes.notChecked).filter((what) => what === auditNotes.unreadMessages).length;
-  const shown = [...scenarios.flatMap(({ knownIssues = [] }) => knownIssues), ...valuesOf(auditNotes.knownIssue)];
+  const shown = [...scenarios.flatMap((one) => one.knownIssues ?? []), ...valuesOf(auditNotes.knownIssue)];
   const absent = [...new Set(scenarios.flatMap(({ absentIssues = [] }) => absentIssues))].filter(
     (id) => !shown.includes(id),
   );
@@ -32,9 +33,17 @@ export function auditRemarks(
         ]),
     ...(issues.length === 0
       ? []
-      : [`The final audit found known issues, which do not fail any scenario: ${issues.join(', ')}.`]),
+      : [
+          `The final audit found known issues, which do not fail any scenario:${scenarios.length === 1 ? titlesOf(valuesOf(auditNotes.knownIssue)) : ` ${issues.join(', ')}.`}`,
+        ]),
     ...(skipped.length === 0
       ? []
       : [`Not checked, because the target does not declare the capability: ${skipped.join('; ')}.`]),
   ];
+}
+
+/** A run of one scenario has room for the titles, which mean more to a new user than ids. */
+function titlesOf(ids: readonly unknown[]): string {
+  const titles = Array.from(new Set(ids), (id) => knownIssues().find((issue) => issue.id === id)?.title ?? String(id));
+  return `\n- ${titles.join('\n- ')}\n`;
 }

@@ -1,5 +1,6 @@
 import { counted } from '../../../base/text/units.ts';
 import type { PublishedChange, RunReport, ScenarioResult } from '../types.ts';
+import { isNarrated } from './narrative.ts';
 
 /** How a run differs from its baseline. */
 export interface PublishedComparison {
@@ -15,10 +16,15 @@ const titles: Readonly<Partial<Record<PublishedChange, string>>> = {
   'passed-this-time': 'Passed this time, but the earlier failure depends on timing',
 };
 
-/** Null if no scenario of the run was compared. */
-export function publishedComparison({ scenarios }: Pick<RunReport, 'scenarios'>): PublishedComparison | null {
+/** Null if no scenario of the run was compared, or if a small run that asked for no comparison has no news. */
+export function publishedComparison(
+  report: Pick<RunReport, 'scenarios' | 'table' | 'failOn'>,
+): PublishedComparison | null {
+  const { scenarios, failOn } = report;
   const baseline = scenarios.find(({ published }) => published !== undefined)?.published;
   if (baseline === undefined) return null;
+  const hasNews = scenarios.some(({ published, verdict }) => verdict !== 'pass' || published?.change === 'fixed');
+  if (isNarrated(report) && failOn === undefined && baseline.run === undefined && !hasNews) return null;
   const name = baseline.run === undefined ? `the published results of ${baseline.release}` : `the run ${baseline.run}`;
   const withChange = (change: string) => scenarios.filter(({ published }) => published?.change === change);
   const ifAny = (change: PublishedChange, words: string) =>

@@ -1,0 +1,41 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { SendAttempt } from '../../../lab/check/ledger.ts';
+import type { Timed } from '../../../lab/run/timeline.ts';
+import type { StepResult } from '../types.ts';
+import { narrativeOf } from './narrative.ts';
+
+const scenario = { startedMs: 0, observations: [], steps: [{ kind: 'Outcome', endedMs: 30_000 }] as StepResult[] };
+const ok = (sentMs: number, answeredMs = sentMs) => ({ outcome: 'SEND_OK', sentMs, answeredMs }) as SendAttempt;
+const failed = (sentMs: number) => ({ outcome: 'refused', sentMs, answeredMs: sentMs }) as SendAttempt;
+const told = (attempts: SendAttempt[], timeline: object[] = []) =>
+  narrativeOf(scenario, { attempts, timeline: timeline as Timed[] }).map((line) => line.trim());
+
+test('a failover is told in order, without the faults of the final audit', () => {
+  const master = (atMs: number, name: string, masterEpoch: number) => ({
+    atMs,
+    kind: 'record',
+    group: 'a',
+    master: name,
+    masterEpoch,
+  });
+  const killed = (atMs: number) => ({ atMs, kind: 'fault', server: 'a-0', fault: 'killed', what: 'begins' });
+  assert.deepEqual(
+    told(
+      [ok(1_000), failed(1_200), ok(3_500)],
+      [master(500, 'a-0', 1), killed(1_100), master(2_500, 'a-1', 2), killed(40_000)],
+    ),
+    [
+      '0.5 s  a-0 is the master',
+      '1.1 s  a-0 is killed',
+      '2.5 s  a-1 takes over as master',
+      '3.5 s  writes resume after 2.5 s',
+    ],
+  );
+});
+
+test('waiting sends are an outage, and stopped producers are none', () => {
+  assert.deepEqual(told([ok(1_000), ok(1_100, 3_500)]), ['3.5 s  writes resume after 2.5 s']);
+  assert.deepEqual(told([ok(1_000), ok(3_500), ok(20_000)]), []);
+  assert.deepEqual(told([ok(1_000), failed(2_500), ok(20_000)]), ['2.5 s  writes still fail after 1.5 s']);
+});

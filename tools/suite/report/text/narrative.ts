@@ -1,0 +1,98 @@
+// Tells what happened in a scenario, for runs that are small enough to read one by one.
+import { auditNotes } from '../../../lab/audit/notes.ts';
+import type { SendAttempt } from '../../../lab/check/ledger.ts';
+import { masterTerms } from '../../../lab/cluster/master-terms.ts';
+import { type FaultName, faults } from '../../../lab/faults/faults.ts';
+import type { Timed } from '../../../lab/run/timeline.ts';
+import { type Ending, endings } from '../../../lab/settings/endings.ts';
+import { secondsText } from '../../../base/text/units.ts';
+import type { ScenarioEvidence } from '../evidence.ts';
+import type { RunReport, ScenarioResult } from '../types.ts';
+import { accountText } from './message-account.ts';
+
+const scenariosMost = 3;
+const eventsMost = 12;
+/** A running producer sends again at least this often, even if all its sends time out. */
+const sendsEveryMs = 4_000;
+/** Longer than the pause between two rounds of sends. */
+const outageLeastMs = 200;
+const slowSendMs = 1_000;
+
+interface NarratedEvent {
+  readonly atMs: number;
+  readonly text: string;
+}
+
+/** A table of failures has its own summary. */
+export function isNarrated({ scenarios, table }: Pick<RunReport, 'scenarios' | 'table'>): boolean {
+  return table === undefined && scenarios.length <= scenariosMost;
+}
+
+/** The faults, new masters and write outages of the steps, with their time in the scenario; then the ending and the messages. */
+export function narrativeOf(
+  {
+    steps,
+    startedMs,
+    observations,
+    messages,
+  }: Pick<ScenarioResult, 'steps' | 'startedMs' | 'observations' | 'messages'>,
+  { timeline, attempts }: Pick<ScenarioEvidence, 'timeline' | 'attempts'>,
+): string[] {
+  const endMs = steps.findLast(({ kind }) => kind !== 'Hook')?.endedMs ?? startedMs;
+  const events = [...serverEvents(timeline), ...writeOutages(attempts)]
+    .filter(({ atMs }) => atMs <= endMs)
+    .sort((a, b) => a.atMs - b.atMs);
+  const ended = observations.filter(({ what }) => what === auditNotes.ending);
+  return [
+    ...events.slice(0, eventsMost).map(({ atMs, text }) => `${secondsText(atMs - startedMs).padStart(7)}  ${text}`),
+    ...(events.length > eventsMost ? [`… and ${events.length - eventsMost} more, in the timeline of report.html`] : []),
+    ...ended.map(({ value }) => `Then, for the final audit, ${endings[value as Ending]}.`),
+    ...(messages === undefined ? [] : [`Messages: ${accountText(messages)}.`]),
+  ];
+}
+
+function serverEvents(timeline: readonly Timed[]): NarratedEvent[] {
+  const groups = new Set(timeline.flatMap((event) => (event.kind === 'record' ? event.group : [])));
+  const masters = [...groups].flatMap((group) =>
+    masterTerms(timeline, group).map(({ broker, seenMs }, i) => ({
+      atMs: seenMs,
+      text: `${broker} ${i === 0 ? 'is the master' : 'takes over as master'}`,
+    })),
+  );
+  const injected = timeline
+    .filter((event) => event.kind === 'fault')
+    .map(({ atMs, server, fault, what }) => ({
+      atMs,
+      text: `${server} ${what === 'mended' ? 'comes back' : faults[fault as FaultName].what}`,
+    }));
+  return [...masters, ...injected];
+}
+
+/** The gaps between acknowledgements in which sends failed or waited. A gap in which the producers had stopped is no outage. */
+function writeOutages(attempts: readonly SendAttempt[]): NarratedEvent[] {
+  const isAcknowledged = ({ outcome }: SendAttempt) => outcome === 'SEND_OK';
+  const timeOf = (attempt: SendAttempt) => (isAcknowledged(attempt) ? attempt.answeredMs : attempt.sentMs);
+  const outages: NarratedEvent[] = [];
+  let acknowledgedMs: number | null = null;
+  let failedMs: number | null = null;
+  const endUnresolved = () => {
+    if (acknowledgedMs !== null && failedMs !== null)
+      outages.push({ atMs: failedMs, text: `writes still fail after ${secondsText(failedMs - acknowledgedMs)}` });
+    [acknowledgedMs, failedMs] = [null, null];
+  };
+  for (const attempt of attempts.toSorted((a, b) => timeOf(a) - timeOf(b))) {
+    const atMs = timeOf(attempt);
+    if (attempt.sentMs - (failedMs ?? acknowledgedMs ?? 0) > sendsEveryMs) endUnresolved();
+    if (!isAcknowledged(attempt)) {
+      failedMs = atMs;
+      continue;
+    }
+    const gapMs = atMs - (acknowledgedMs ?? atMs);
+    const hasWaited = atMs - attempt.sentMs >= slowSendMs;
+    if (gapMs >= outageLeastMs && (failedMs !== null || hasWaited))
+      outages.push({ atMs, text: `writes resume after ${secondsText(gapMs)}` });
+    [acknowledgedMs, failedMs] = [atMs, null];
+  }
+  endUnresolved();
+  return outages;
+}
