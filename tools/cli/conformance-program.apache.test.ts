@@ -16,6 +16,10 @@ after(() => folder[Symbol.asyncDispose]());
 cpSync(path.join(projectRoot, 'examples/program'), folder.path, { recursive: true });
 const inExample = (language: string) => ({ cwd: path.join(folder.path, language) });
 const fixture = path.join(projectRoot, 'tools/lab/stock-clients/program/fixture');
+// With --test-name-pattern, an await between two tests would let the `after` hook delete the folder too early.
+const withCurl = { skip: await skipWithout('java', 'mvn', 'curl') };
+const withGo = { skip: await skipWithout('go') };
+const withProxy = { skip: await skipWithout('java', 'mvn', 'python3', 'unshare', 'ip') };
 const withJava = { skip: await skipWithout('java', 'javac', 'mvn') };
 const classPath = ['classes', 'dependency/*'].map((part) => path.join(folder.path, 'java/target', part)).join(':');
 
@@ -73,7 +77,7 @@ test('each way to send and to consume is followed without JSON lines', withJava,
   assert.deepEqual(await verdictOf(command, 'master killed'), [0, 'messages end in a dead-letter topic']);
 });
 
-test('the Spring Boot example loses nothing', { skip: await skipWithout('java', 'mvn', 'curl') }, async () => {
+test('the Spring Boot example loses nothing', withCurl, async () => {
   await execa('mvn', ['-B', '-q', 'package'], inExample('spring'));
   const java = ['java', `-Duser.home=${folder.path}`, '-jar', path.join(folder.path, 'spring/target/shop.jar')];
   const program = `${java.map(shellQuoted).join(' ')} --server.port=$SWITCHLAB_PORT`;
@@ -90,14 +94,12 @@ test('the Spring Boot example loses nothing', { skip: await skipWithout('java', 
   );
 });
 
-test('the Go example loses nothing', { skip: await skipWithout('go') }, async () => {
+test('the Go example loses nothing', withGo, async () => {
   await execa('go', ['build', '-buildvcs=false', '-o', 'orders', '.'], inExample('go'));
   assert.deepEqual(await verdictOf([path.join(folder.path, 'go/orders')], 'planned switch'), [0]);
 });
 
-test('the Python example loses nothing behind the Proxy', {
-  skip: await skipWithout('java', 'mvn', 'python3', 'unshare', 'ip'),
-}, async () => {
+test('the Python example loses nothing behind the Proxy', withProxy, async () => {
   await execa(
     'python3',
     ['-m', 'pip', 'install', '--quiet', '--target', '.', '-r', 'requirements.txt'],
