@@ -2027,6 +2027,14 @@
   "另有 {0}和 {1}得到确认，并在到期时做了检查。"
 "No delayed messages were sent, because {0}.":
   "没有发送延迟消息，原因：{0}。"
+"{0} messages of the production workload were acknowledged as well, and checked.":
+  "生产型负载另有 {0} 条消息得到确认，并已检查。"
+"The production workload had these kinds: {0}. --without leaves out those that you do not use.":
+  "生产型负载包含以下种类：{0}。可用 --without 排除你不使用的种类。"
+"Topics with a message type trigger the known issue {0} on this release. If yours have none, pass --without typed-topics.":
+  "在此版本上，带消息类型的 Topic 会触发已知问题 {0}。如果你的 Topic 都没有消息类型，请加上 --without typed-topics。"
+"No topic had a message type, because your files have no Proxy. If one of yours has, these results do not hold: see the known issue {0}.":
+  "你的文件中没有 Proxy，因此所有 Topic 都未设置消息类型。如果你有带消息类型的 Topic，这些结果不适用：请参阅已知问题 {0}。"
 "delivered: {0}{1}":
   "已投递：{0}{1}"
 ", of which {0} more than once":

@@ -64,11 +64,11 @@ export const mayImport: Readonly<Record<string, readonly string[]>> = {
   'tools/lab/local-cluster': [...base, ...clients, ...model('cluster'), ...belowCluster, ...lab('cluster')],
   'tools/lab/traffic': [...base, ...clients, ...lab('check machine')],
   'tools/lab/verdict': [...base, ...server('message'), ...lab('check run faults cluster traffic')],
-  'tools/lab/workload': [...base, ...clients, ...lab('check traffic verdict')],
+  'tools/lab/workload': [...base, ...clients, ...model('known-issues'), ...lab('check traffic verdict')],
   'tools/lab/trial': belowTrial,
   'tools/lab/assertions': [...belowTrial, ...lab('trial')],
   'tools/lab/audit': [...belowTrial, ...lab('trial assertions')],
-  'tools/lab/actions': [...belowTrial, ...lab('trial assertions')],
+  'tools/lab/actions': [...belowTrial, ...server('store'), ...lab('trial assertions')],
   'tools/lab/upgrade': [...belowTrial, ...lab('trial assertions audit')],
   'tools/lab/stock-clients': [...belowTrial, ...server('filter store'), ...lab('trial assertions audit')],
 

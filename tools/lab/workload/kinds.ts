@@ -2,6 +2,7 @@
 import type { Release } from '../../../reference-impl/base/release.ts';
 import { SetupError } from '../../base/errors.ts';
 import { didYouMean } from '../../base/text/nearest.ts';
+import { consumerGroupOf } from '../traffic/background-consumer.ts';
 
 interface KindOfMessage {
   readonly topic: string;
@@ -38,9 +39,15 @@ export function partsFor(release: Release, without: readonly WorkloadPart[] = []
   return workloadParts.filter((part) => !without.includes(part) && (release === 'new' || !since5.includes(part)));
 }
 
-/** Parses a list of parts to leave out, such as `timer, pop`. Throws `SetupError`. */
-export function parseLeftOut(list: string): WorkloadPart[] {
-  const optional = workloadParts.filter((part) => part !== 'ordinary');
+/**
+ * Parses a list of parts to leave out, such as `timer, pop`. Throws `SetupError`.
+ * @param others further names that the caller accepts
+ */
+export function parseLeftOut<Other extends string = never>(
+  list: string,
+  others: readonly Other[] = [],
+): (WorkloadPart | NoInfer<Other>)[] {
+  const optional = [...workloadParts.filter((part) => part !== 'ordinary'), ...others];
   return list.split(',').map((typed) => {
     const name = typed.trim();
     const part = optional.find((one) => one === name);
@@ -50,3 +57,6 @@ export function parseLeftOut(list: string): WorkloadPart[] {
     );
   });
 }
+
+export const consumerNameFor = (kind: MessageKind) => `workload_${kind}`;
+export const consumerGroupFor = (kind: MessageKind) => consumerGroupOf(consumerNameFor(kind));

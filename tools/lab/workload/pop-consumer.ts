@@ -3,10 +3,10 @@ import { brokerAddress } from '../../../reference-impl/client/queues.ts';
 import { deliveryOf } from '../traffic/deliveries.ts';
 import type { Ledger } from '../traffic/ledger-files.ts';
 import { type BackgroundLoop, startLoop } from '../traffic/loops.ts';
-import { messageKinds } from './kinds.ts';
+import { consumerGroupFor, messageKinds } from './kinds.ts';
 
 const { topic } = messageKinds.pop;
-const consumerGroup = 'CG_workload_pop';
+const consumerGroup = consumerGroupFor('pop');
 export const popRetryTopic = `%RETRY%${consumerGroup}_${topic}`;
 /** The consumer fails on one first delivery in this many, so that the broker has to deliver it again. */
 const failsEvery = 8;

@@ -28,6 +28,8 @@ export interface SenderOptions {
   /** Message keys are `<name>-<kind>-<n>`. */
   readonly name: string;
   readonly kinds: readonly MessageKind[];
+  /** Sends no long timers and leaves no transaction undecided, so that a check need not wait for them. */
+  readonly isBrief?: boolean;
   readonly record: (row: WorkloadSend) => void;
 }
 
@@ -122,7 +124,7 @@ export class Senders implements AsyncDisposable {
     if (kind === 'delayed') return { dueMs: Date.now() + levelsMs[0]!, properties: { [PropertyName.DELAY]: '1' } };
     if (kind !== 'timer') return {};
     const dueMs =
-      this.#random.int(3) === 0
+      !this.#options.isBrief && this.#random.int(3) === 0
         ? (Math.ceil(Date.now() / longTimerMs) + 1) * longTimerMs
         : Date.now() + shortTimerMs.least + this.#random.int(shortTimerMs.more);
     return { dueMs, properties: { TIMER_DELIVER_MS: String(dueMs) } };
@@ -130,7 +132,7 @@ export class Senders implements AsyncDisposable {
 
   async #transact(queue: MessageQueue, key: string): Promise<Sent> {
     const decision = this.#random.int(4) === 0 ? 'ROLLBACK_MESSAGE' : 'COMMIT_MESSAGE';
-    const awaitsCheck = this.#random.int(8) === 0;
+    const awaitsCheck = !this.#options.isBrief && this.#random.int(8) === 0;
     this.#decisions.set(key, decision);
     const half = await this.#transactions!.sendHalf(queue, contentsOf(key));
     // If the broker misses or rejects the decision, it checks the transaction later.

@@ -5,11 +5,12 @@ import { type BaseClientOptions, createOperator, type Operator } from '../../../
 import { AsyncDisposableStack } from '../../base/disposable-stack.ts';
 import { type Deadline, until } from '../../base/waiting/until.ts';
 import type { Delivery } from '../check/ledger.ts';
-import { startBackgroundConsumer } from '../traffic/background-consumer.ts';
+import { type BackgroundConsumerOptions, startBackgroundConsumer } from '../traffic/background-consumer.ts';
 import { describeSends } from '../traffic/descriptions.ts';
 import { createLedger, type Ledger } from '../traffic/ledger-files.ts';
 import { atFixedRate } from '../traffic/loops.ts';
-import { type MessageKind, messageKinds, type WorkloadPart } from './kinds.ts';
+import { provideTopic } from '../traffic/provide-topic.ts';
+import { consumerNameFor, type MessageKind, messageKinds, type WorkloadPart } from './kinds.ts';
 import { popRetryTopic, startPopConsumer } from './pop-consumer.ts';
 import { Senders, type WorkloadSend } from './senders.ts';
 
@@ -23,6 +24,10 @@ export interface WorkloadOptions {
   readonly name: string;
   readonly evidenceFolder: string;
   readonly deadline: Deadline;
+  /** See `SenderOptions`. */
+  readonly isBrief?: boolean;
+  /** How the pull consumers keep their offsets. By default, the last messages before an idle period can stay uncommitted. */
+  readonly offsets?: Pick<BackgroundConsumerOptions, 'followsBroker' | 'commitInterval'>;
 }
 
 const ticksPerSecond = 5;
@@ -112,20 +117,30 @@ export class Workload implements AsyncDisposable {
   }
 
   async #start(): Promise<void> {
-    const [{ client, seed, name }, ledger, resources, { kinds }] = [this.#options, this.#ledger, this.#resources, this];
+    const [{ client, seed, name, isBrief }, ledger, resources, { kinds }] = [
+      this.#options,
+      this.#ledger,
+      this.#resources,
+      this,
+    ];
     const operator = resources.use(createOperator(client));
     await this.#createTopics(operator);
     for (const kind of kinds) {
       const { topic, queues } = messageKinds[kind];
-      const pace = { pollNameServerInterval: 1_000, commitInterval: 2_000, pauseMs: 400 * queues };
+      const pace = {
+        pollNameServerInterval: 1_000,
+        commitInterval: 2_000,
+        ...this.#options.offsets,
+        pauseMs: 400 * queues,
+      };
       const consumer =
         kind === 'pop'
           ? startPopConsumer(operator, ledger)
-          : await startBackgroundConsumer({ client, ledger, topic, name: `workload_${kind}`, brokerId: 0, ...pace });
+          : await startBackgroundConsumer({ client, ledger, topic, name: consumerNameFor(kind), brokerId: 0, ...pace });
       resources.defer(() => consumer.stop());
     }
     this.#senders = resources.use(
-      await Senders.start({ client, seed, name, kinds, record: (row) => ledger.attempted(row) }),
+      await Senders.start({ client, seed, name, kinds, isBrief, record: (row) => ledger.attempted(row) }),
     );
     const ticking = atFixedRate(ticksPerSecond, async () =>
       this.#send(kinds.filter((kind) => this.#random.next() < messageKinds[kind].perSecond / ticksPerSecond)),
@@ -151,13 +166,7 @@ export class Workload implements AsyncDisposable {
     // In a cluster with a history, the retry topic is old, so every replica has it.
     if (parts.includes('pop')) configs.push(configOf(popRetryTopic, 1));
     for (const address of brokers)
-      for (const config of configs)
-        await until(
-          `${config.topicName} is created`,
-          () => operator.createTopic(address, config),
-          () => true,
-          deadline,
-        );
+      for (const config of configs) await provideTopic(operator, address, config, deadline);
     const routes = () => Promise.all(this.topics.map((topic) => operator.topicRoute(topic)));
     await until('the topics of the workload have routes', routes, () => true, deadline);
   }

@@ -19,7 +19,7 @@ export interface LoadCounts {
 export interface Load {
   readonly topics: readonly string[];
   readonly consumers: readonly LoadConsumer[];
-  /** The consumers of delayed messages and retries, if the load has any. */
+  /** The consumers of delayed messages, of retries and of the production workload, if the load has any. */
   readonly delayedConsumers: readonly LoadConsumer[];
   readonly attempts: readonly SendAttempt[];
   readonly figures: LoadCounts;

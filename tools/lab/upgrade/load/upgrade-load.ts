@@ -20,6 +20,7 @@ import { isRunning, roleModeOf, type Site, type SiteMember } from '../site.ts';
 import type { UpgradePlan } from '../plan-file.ts';
 import { DelayedLoad, whyNoDelayedMessages } from './delayed-load.ts';
 import { delayedConsumers, delayedTopic } from './load-topic.ts';
+import type { ProductionCheck, ProductionLoad } from './production-load.ts';
 import type { InSyncLogs } from './second-loss.ts';
 import { slaveLogs } from './slave-logs.ts';
 
@@ -33,6 +34,8 @@ export interface UpgradeLoadOptions {
   readonly rate: number;
   /** With a plan, the load includes delayed messages and retries. */
   readonly plan?: UpgradePlan;
+  /** It sends from `awaitFlow` to `off`, and so not during a trial failover. The caller disposes of it. */
+  readonly production?: ProductionLoad;
   readonly deadline: Deadline;
 }
 
@@ -46,7 +49,13 @@ export interface MessageCheck extends LedgerCheck {
   readonly delayed?: number | string;
   /** The number of retries that brokers accepted. Absent without delayed messages. */
   readonly retries?: number;
+  /** Its violations are among those of this check. */
+  readonly production?: ProductionCheck;
   readonly text: string;
+}
+
+export function lostCount(check: MessageCheck | null): number {
+  return (check?.lost.length ?? 0) + (check?.production?.lost ?? 0);
 }
 
 export interface MessageCounts extends LoadCounts {
@@ -87,7 +96,10 @@ export class UpgradeLoad implements Load, AsyncDisposable {
   }
 
   get delayedConsumers(): readonly LoadConsumer[] {
-    return this.#delayed instanceof DelayedLoad ? delayedConsumers : [];
+    return [
+      ...(this.#delayed instanceof DelayedLoad ? delayedConsumers : []),
+      ...(this.#options.production?.consumers ?? []),
+    ];
   }
 
   get attempts(): readonly SendAttempt[] {
@@ -116,7 +128,11 @@ export class UpgradeLoad implements Load, AsyncDisposable {
   }
 
   async off(): Promise<void> {
-    await Promise.all([this.#traffic.stopProducing(), this.#delayed instanceof DelayedLoad && this.#delayed.off()]);
+    await Promise.all([
+      this.#traffic.stopProducing(),
+      this.#delayed instanceof DelayedLoad && this.#delayed.off(),
+      this.#options.production?.workload.pause(),
+    ]);
   }
 
   giveUp(group: string): void {
@@ -131,6 +147,9 @@ export class UpgradeLoad implements Load, AsyncDisposable {
     const poll = () => acknowledged().map((now, i) => now - before[i]!);
     await until('messages are acknowledged', poll, (gained) => gained.every((n) => n >= count), this.#options.deadline);
     await this.#traffic.awaitDelivered();
+    const workload = this.#options.production?.workload;
+    workload?.resume();
+    await workload?.awaitAcknowledged(workload.kinds);
   }
 
   /**
@@ -184,11 +203,13 @@ export class UpgradeLoad implements Load, AsyncDisposable {
     const inSync = { confirmed: acknowledgedOf(this.#ledger.attempts, log), owed, replicas };
     const early = await this.#givenTooEarly(deliveries, whole, new Set(lost.map(({ key }) => key)));
     const { overdue, arrived = [], ...delayed } = await this.#checkDelayed();
+    const production = await this.#options.production?.check(this.#runningGroups);
     const found = keysOf(whole).union(new Set(arrived));
     return {
       lost,
       found,
-      violations: [...violations, ...early, ...skippers, ...overdue],
+      violations: [...violations, ...early, ...skippers, ...overdue, ...(production?.violations ?? [])],
+      production,
       skipped,
       repeated,
       figures,

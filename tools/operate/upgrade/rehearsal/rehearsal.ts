@@ -8,12 +8,14 @@ import type { Target } from '../../../lab/targets/target.ts';
 import { awaitCondition } from '../../../lab/upgrade/conditions/await-condition.ts';
 import { createLoadTopic, topic } from '../../../lab/upgrade/load/load-topic.ts';
 import { type PlanEvent, PlanRunner, type PlanResult } from '../../../lab/upgrade/plan-runner.ts';
-import type { UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
+import { ProductionLoad } from '../../../lab/upgrade/load/production-load.ts';
+import { demonstratesHarm, type UpgradePlan } from '../../../lab/upgrade/plan-file.ts';
+import type { WorkloadPart } from '../../../lab/workload/kinds.ts';
 import { type Masters, type ScriptStep, scriptOf } from '../../../lab/upgrade/script.ts';
 import { isRunning, processOf, type Site } from '../../../lab/upgrade/site.ts';
 import type { Violation } from '../../../lab/check/ledger.ts';
 import { UpgradeAudit } from '../../../lab/upgrade/upgrade-audit.ts';
-import { type MessageCheck, UpgradeLoad } from '../../../lab/upgrade/load/upgrade-load.ts';
+import { lostCount, type MessageCheck, UpgradeLoad } from '../../../lab/upgrade/load/upgrade-load.ts';
 import {
   type Disconnection,
   type DisconnectionCase,
@@ -54,6 +56,8 @@ export interface RehearsalOptions {
   /** Files other than server configurations, such as account files. */
   readonly auxiliaryFiles?: readonly AuxiliaryFile[];
   readonly proxies?: UserFiles['proxies'];
+  /** The parts of the production workload to leave out. */
+  readonly without?: readonly WorkloadPart[];
   readonly showTheLoss: boolean;
   /** Also rehearse the rollback of every step. Default: false. */
   readonly wayBack?: boolean;
@@ -170,6 +174,7 @@ export class Rehearsal implements AsyncDisposable {
       showTheLoss,
       wayBack = false,
       failover = false,
+      without = [],
     } = this.#options;
     const { site, withUserPaths } = this.#userSite;
     const { deadlines } = readProfile(profile);
@@ -178,9 +183,19 @@ export class Rehearsal implements AsyncDisposable {
     const own = await copyUserStores({ ...this.#options, userSite: this.#userSite, script }, signal);
     onProgress('starting the cluster in its pre-upgrade state');
     const groups = site.groups(false);
+    const deadline = { deadlineMs: deadlines.online };
+    await using traffic = new AsyncDisposableStack();
+    const shared = { site, seed, evidenceFolder, deadline };
+    let production: ProductionLoad | undefined;
     await this.#comesUp(async () => {
       await this.#startAll();
       await awaitCondition('online', site, groups, readProfile(profile));
+      const { from, to, proxies = [] } = this.#options;
+      // Its topics come first, so that a slave that has copied the load's topic has them too.
+      if (!demonstratesHarm(plan))
+        production = traffic.use(
+          await ProductionLoad.start({ ...shared, plan, without, targets: [from, to], hasProxy: proxies.length > 0 }),
+        );
       for (const group of groups) await createLoadTopic(site, group, readProfile(profile));
     });
     if (showTheLoss) {
@@ -189,10 +204,14 @@ export class Rehearsal implements AsyncDisposable {
       onProgress("waiting until the slaves have the rehearsal's topic");
       await awaitCondition('topics known', site, groups, readProfile(profile));
     }
-    const deadline = { deadlineMs: deadlines.online };
-    await using traffic = new AsyncDisposableStack();
     const load = traffic.use(
-      await UpgradeLoad.start({ site, plan, topic, seed, evidenceFolder, rate: messagesPerSecond, deadline }),
+      await UpgradeLoad.start({
+        ...shared,
+        plan: without.includes('delayed') ? undefined : plan,
+        production,
+        topic,
+        rate: messagesPerSecond,
+      }),
     );
     onProgress('sending and consuming');
     await this.#comesUp(() => load.awaitFlow(groups, seedMessages));
@@ -230,8 +249,7 @@ export class Rehearsal implements AsyncDisposable {
     const cases = triesFailover ? disconnectionCasesOf(site, synchronous) : [];
     if (triesFailover) onProgress('trial failover: freezing the slaves, then killing the masters');
     const killed = triesFailover ? await runFailoverTrial(site, load, synchronous, readProfile(profile)) : null;
-    const back =
-      goesBack && messageCheck?.lost.length === 0 ? await this.#rollBack(runner, load, killed?.restart) : null;
+    const back = goesBack && lostCount(messageCheck) === 0 ? await this.#rollBack(runner, load, killed?.restart) : null;
     await traffic.disposeAsync();
     return {
       script: runner.script,

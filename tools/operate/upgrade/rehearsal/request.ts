@@ -36,6 +36,7 @@ import { siteAccessOf } from '../site/access/site-access.ts';
 import { withNewImages } from '../platforms/images.ts';
 import { releaseQuestionsOf } from './release-questions.ts';
 import { writeControllers } from '../plan/new-controllers.ts';
+import { parseLeftOut } from '../../../lab/workload/kinds.ts';
 
 export interface RehearseArguments {
   readonly goal?: string;
@@ -53,6 +54,7 @@ export interface RehearseArguments {
   readonly image?: string[];
   readonly set?: string[];
   readonly configure?: string[];
+  readonly without?: string[];
   readonly profile: string;
   readonly seed: number;
   readonly folder?: string;
@@ -98,6 +100,7 @@ export async function resolveRequest(
   onEmptied: () => void,
 ): Promise<ResolvedRequest> {
   const base = userFolder();
+  const without = (options.without ?? []).flatMap((list) => parseLeftOut(list));
   // `tools.yml` is not a server configuration: it contains the account for `mqadmin`.
   const [tools, paths] = [given.filter(isToolsFile), given.filter((name) => !isToolsFile(name))];
   const namesrvs = namesrvOption(options.namesrv ?? [], (name) => existsSync(path.resolve(base, name)));
@@ -177,6 +180,7 @@ export async function resolveRequest(
     wayBack,
     failover,
     showTheLoss,
+    without,
     stores,
     overrides,
     auxiliaryFiles,

@@ -1,7 +1,8 @@
 import { t, translatedCount } from '../../../base/text/language.ts';
 import { secondsText } from '../../../base/text/units.ts';
 import type { PlanResult } from '../../../lab/upgrade/plan-runner.ts';
-import type { MessageCheck } from '../../../lab/upgrade/load/upgrade-load.ts';
+import { lostCount, type MessageCheck } from '../../../lab/upgrade/load/upgrade-load.ts';
+import { choiceNotes } from '../../../lab/workload/choose-parts.ts';
 import type { PendingOutcome } from '../stores/pending-outcome.ts';
 import { outagesOf } from '../runbook/outages.ts';
 import { durationRangeText } from '../runbook/manual-duration.ts';
@@ -31,17 +32,17 @@ export function rehearsalVerdictOf(result: RehearsalResult): RehearsalVerdict {
   const startsEmpty = new Set(ownLogs.flatMap(({ of, group }) => (emptied.has(of) ? [group] : [])));
   const missing = pending.filter(({ overdue, lost, group }) => overdue + lost > 0 && !startsEmpty.has(group));
   const losses = [
-    ...(messageCheck === null || messageCheck.lost.length === 0
+    ...(lostCount(messageCheck) === 0
       ? []
       : [
-          t`${translatedCount(messageCheck.lost.length, 'acknowledged message was', 'acknowledged messages were')} lost.`,
+          t`${translatedCount(lostCount(messageCheck), 'acknowledged message was', 'acknowledged messages were')} lost.`,
         ]),
     ...(messageCheck === null || messageCheck.skipped === 0
       ? []
       : [t`Consumers did not receive ${translatedCount(messageCheck.skipped, 'stored message')}.`]),
-    ...(afterRollback === null || afterRollback.lost.length === 0
+    ...(lostCount(afterRollback) === 0
       ? []
-      : [t`The rollback lost ${translatedCount(afterRollback.lost.length, 'acknowledged message')}.`]),
+      : [t`The rollback lost ${translatedCount(lostCount(afterRollback), 'acknowledged message')}.`]),
     ...(cut.length === 0 ? [] : [t`Messages from your stores were lost: ${cut.map(({ of }) => of).join(', ')}.`]),
     ...(missing.length === 0
       ? []
@@ -134,7 +135,7 @@ function byHand({ script, run: { downtimes, refusedOnPurpose }, masters }: Rehea
 
 function wayBackText({ ms, failure, messageCheck }: RollbackResult, steps: number): string {
   if (failure !== null) return t`The rollback failed: ${failure}`;
-  const lost = messageCheck!.lost.length;
+  const lost = lostCount(messageCheck);
   const kept =
     lost === 0
       ? t`no acknowledged message was lost`
@@ -142,7 +143,7 @@ function wayBackText({ ms, failure, messageCheck }: RollbackResult, steps: numbe
   return t`Rollback: all ${steps} steps were undone in ${secondsText(ms)}, and ${kept}.`;
 }
 
-function figuresOf({ figures, repeated, delayed, retries = 0 }: MessageCheck, onPurpose: number): string[] {
+function figuresOf({ figures, repeated, delayed, retries = 0, production }: MessageCheck, onPurpose: number): string[] {
   const { sent, acknowledged, refused, unknown, unknownStored, readable, delivered } = figures;
   const half = sent - acknowledged - refused - unknown;
   const others = [
@@ -170,6 +171,12 @@ function figuresOf({ figures, repeated, delayed, retries = 0 }: MessageCheck, on
         ]
       : []),
     ...(typeof delayed === 'string' ? [t`No delayed messages were sent, because ${delayed}.`] : []),
+    ...(production === undefined
+      ? []
+      : [
+          t`${production.acknowledged} messages of the production workload were acknowledged as well, and checked.`,
+          ...choiceNotes(production),
+        ]),
   ];
 }
 

@@ -1,0 +1,121 @@
+import { type Deadline, until } from '../../../base/waiting/until.ts';
+import { overloadOf } from '../../assertions/messages/workload-check.ts';
+import { subscriptionGroupDefaults } from '../../assertions/metadata/copied-tables.ts';
+import type { Violation } from '../../check/ledger.ts';
+import { inheritedRelease, type Target } from '../../targets/target.ts';
+import { judgePresence, keysOf } from '../../verdict/presence.ts';
+import { chooseParts, type WorkloadChoice } from '../../workload/choose-parts.ts';
+import { consumerGroupFor, messageKinds, type WorkloadPart } from '../../workload/kinds.ts';
+import { readQueues } from '../../workload/served-queues.ts';
+import { WorkloadAccount, type WorkloadReading, wronglyServed } from '../../workload/workload-account.ts';
+import { Workload } from '../../workload/workload.ts';
+import { drainsStores, type UpgradePlan } from '../plan-file.ts';
+import type { Site } from '../site.ts';
+import type { LoadConsumer } from './load.ts';
+
+export interface ProductionLoadOptions {
+  readonly site: Site;
+  readonly plan: UpgradePlan;
+  /** The releases before and after the upgrade. Only the kinds that both support are sent. */
+  readonly targets: readonly Target[];
+  readonly hasProxy: boolean;
+  readonly without: readonly WorkloadPart[];
+  readonly seed: number;
+  readonly evidenceFolder: string;
+  readonly deadline: Deadline;
+}
+
+export interface ProductionCheck extends WorkloadChoice {
+  readonly acknowledged: number;
+  readonly lost: number;
+  readonly violations: readonly Violation[];
+}
+
+/** A broker of 4.9 checks a transaction whose decision it missed once a minute. */
+const transactionCheckMs = 70_000;
+
+/** The production workload on every group of a site. No loss is allowed, because every step of a plan is deliberate. */
+export class ProductionLoad implements AsyncDisposable {
+  readonly workload: Workload;
+  readonly #options: ProductionLoadOptions;
+  readonly #choice: WorkloadChoice;
+
+  private constructor(options: ProductionLoadOptions, choice: WorkloadChoice, workload: Workload) {
+    [this.#options, this.#choice, this.workload] = [options, choice, workload];
+  }
+
+  /** Creates the topics and consumer groups on the masters, and starts with the senders paused. */
+  static async start(options: ProductionLoadOptions): Promise<ProductionLoad> {
+    const { site, plan, targets, hasProxy, without, seed, evidenceFolder, deadline } = options;
+    const release = targets.some((target) => target.release === 'old') ? 'old' : 'new';
+    const settings = site.brokers.map(({ prepared }) => prepared.config);
+    // A broker appends the retries of a POP consumer later than a rehearsal waits for a quiet log.
+    const awaitsQuiet = plan.stages.some(({ steps }) => steps.some((step) => step.do.of === 'not written'));
+    const choice = chooseParts(
+      { release, versions: targets.map(inheritedRelease), brokers: settings, hasProxy },
+      awaitsQuiet || drainsStores(plan) ? [...without, 'pop'] : without,
+    );
+    const { parts } = choice;
+    const createGroups = async (group: string) => {
+      const { address } = await site.servingMaster(group);
+      for (const kind of parts.filter((part) => part !== 'typed-topics'))
+        await site.operator.createSubscriptionGroup(address, {
+          ...subscriptionGroupDefaults,
+          groupName: consumerGroupFor(kind),
+        });
+      return address;
+    };
+    const brokers = await Promise.all(
+      site
+        .groups(false)
+        .map((group) => until(`${group} has the consumer groups`, () => createGroups(group), Boolean, deadline)),
+    );
+    // Plans wait until the consumers have no lag, and may then replace the store.
+    const offsets = { followsBroker: true, commitInterval: 0 };
+    const shared = { offsets, brokers, parts, seed, evidenceFolder, deadline };
+    const workload = await Workload.start({ ...shared, client: site.client(release), name: 'workload', isBrief: true });
+    await workload.pause();
+    return new ProductionLoad(options, choice, workload);
+  }
+
+  get consumers(): LoadConsumer[] {
+    return this.workload.kinds.map((kind) => ({
+      topic: messageKinds[kind].topic,
+      consumerGroup: consumerGroupFor(kind),
+    }));
+  }
+
+  /** Waits until the masters of these groups serve every acknowledged message. Call it while the senders are paused. */
+  async check(groups: readonly string[]): Promise<ProductionCheck> {
+    const { deadline } = this.#options;
+    const account = new WorkloadAccount();
+    const read = () => this.#read(groups);
+    const isComplete = async () => account.awaited(await read()).length === 0;
+    const limit = { deadlineMs: deadline.deadlineMs + transactionCheckMs, pollMs: 500 };
+    const overload = await overloadOf(until('the messages of the workload have arrived', isComplete, Boolean, limit));
+    const reading = await until('the masters serve their queues', read, () => true, deadline);
+    const losses = account.settle(reading, overload === undefined).flatMap((input) => judgePresence(input).violations);
+    if (overload !== undefined && losses.length > 0 && losses.every(({ dependsOnTiming }) => dependsOnTiming))
+      throw overload;
+    return {
+      ...this.#choice,
+      acknowledged: this.workload.sends.filter(({ outcome }) => outcome === 'SEND_OK').length,
+      lost: losses.flatMap(({ keys = [] }) => keys).length,
+      violations: [...losses, ...wronglyServed({ ...reading, sends: this.workload.sends })],
+    };
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.workload[Symbol.asyncDispose]();
+  }
+
+  async #read(groups: readonly string[]): Promise<WorkloadReading> {
+    const [{ site, plan }, { sends, deliveries, topics }, atMs] = [this.#options, this.workload, Date.now()];
+    const queuesOf = async (brokerName: string) =>
+      await readQueues(site.operator, { brokerName, address: (await site.servingMaster(brokerName)).address }, topics);
+    const served = (await Promise.all(groups.map(queuesOf))).flat().flatMap(({ messages }) => messages);
+    // A plan that drains stores discards what the consumers have processed.
+    const done = keysOf(drainsStores(plan) ? deliveries : []);
+    return { sends: sends.filter(({ key }) => !done.has(key)), deliveries, served, atMs, untilMs: Infinity };
+  }
+}

@@ -1,0 +1,59 @@
+// Chooses the parts of the workload for a user's cluster.
+import { satisfies } from 'semver';
+import type { Release } from '../../../reference-impl/base/release.ts';
+import { isOn, type Settings } from '../../base/input/settings-file.ts';
+import { t } from '../../base/text/language.ts';
+import { knownIssues } from '../../model/known-issues/known-issue.ts';
+import { partsFor, type WorkloadPart } from './kinds.ts';
+
+export interface WorkloadCluster {
+  readonly release: Release;
+  /** The Apache releases that its brokers run. */
+  readonly versions: readonly (string | null)[];
+  readonly brokers: readonly Settings[];
+  readonly hasProxy: boolean;
+}
+
+export interface WorkloadChoice {
+  readonly parts: readonly WorkloadPart[];
+  /** The id of a known issue that typed topics trigger on this release. Absent if there is none, or the user has left them out. */
+  readonly typedTopicsIssue?: string;
+}
+
+export function chooseParts(
+  { release, versions, brokers, hasProxy }: WorkloadCluster,
+  without: readonly string[],
+): WorkloadChoice {
+  const parts = partsFor(release, brokers.flatMap(unusableWith)).filter((part) => !without.includes(part));
+  const issue = knownIssues().find(
+    ({ usage, affected }) =>
+      usage?.id === 'typed-topics' && versions.some((version) => version !== null && satisfies(version, affected)),
+  );
+  if (issue === undefined || !parts.includes('typed-topics')) return { parts };
+  // The bug would hide every other result, and only a Proxy needs typed topics.
+  return { parts: parts.filter((part) => hasProxy || part !== 'typed-topics'), typedTopicsIssue: issue.id };
+}
+
+export function choiceNotes({ parts, typedTopicsIssue: issue }: WorkloadChoice): string[] {
+  const used = t`The production workload had these kinds: ${parts.join(', ')}. --without leaves out those that you do not use.`;
+  if (issue === undefined) return [used];
+  return [
+    used,
+    parts.includes('typed-topics')
+      ? t`Topics with a message type trigger the known issue ${issue} on this release. If yours have none, pass --without typed-topics.`
+      : t`No topic had a message type, because your files have no Proxy. If one of yours has, these results do not hold: see the known issue ${issue}.`,
+  ];
+}
+
+/** POP keeps its state in timer messages, and the workload's delayed messages need the first level to be 1 s. */
+function unusableWith({
+  timerWheelEnable = true,
+  rejectTransactionMessage,
+  messageDelayLevel = '1s',
+}: Settings): WorkloadPart[] {
+  return [
+    ...(isOn(timerWheelEnable) ? [] : (['timer', 'pop'] as const)),
+    ...(isOn(rejectTransactionMessage) ? (['transactional'] as const) : []),
+    ...(String(messageDelayLevel).startsWith('1s') ? [] : (['delayed'] as const)),
+  ];
+}
