@@ -1,6 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { Then, When } from '@cucumber/cucumber';
-import { DirectMessages } from '../tools/lab/actions/clients/direct-messages.ts';
+import { DirectMessages, type ExpectedOutcome } from '../tools/lab/actions/clients/direct-messages.ts';
+import type { DirectKind } from '../tools/lab/actions/clients/direct-sender.ts';
 import { UnreplicatedWrites } from '../tools/lab/actions/faults/unreplicated-writes.ts';
 import { serversOf } from '../tools/lab/trial/who.ts';
 import { after } from './support/after.ts';
@@ -11,17 +12,41 @@ const ways = { 'is sent': 'send', 'alone stores': 'storeAlone' } as const;
 for (const [verb, way] of Object.entries(ways)) {
   When(`{who} ${verb} {int} direct message(s)`, async function (this: SwitchlabWorld, who: string, count: number) {
     for (const server of await serversOf(this.trial, who))
-      await this.trial.with(DirectMessages)[way](server, { count, dueInMs: null });
+      await this.trial.with(DirectMessages)[way](server, { count, kind: 'ordinary' });
   });
 
   When(
     `{who} ${verb} {int} direct message(s) with a timer of {int} s`,
     async function (this: SwitchlabWorld, who: string, count: number, seconds: number) {
       for (const server of await serversOf(this.trial, who))
-        await this.trial.with(DirectMessages)[way](server, { count, dueInMs: seconds * 1000 });
+        await this.trial.with(DirectMessages)[way](server, { count, kind: 'timer', dueInMs: seconds * 1000 });
     },
   );
 }
+
+When(
+  '{who} is sent {int} direct {messageKind} message(s)',
+  async function (this: SwitchlabWorld, who: string, count: number, kind: DirectKind) {
+    for (const server of await serversOf(this.trial, who))
+      await this.trial.with(DirectMessages).send(server, { count, kind });
+  },
+);
+
+Then(
+  'a direct {messageKind} message to {who} {sendEnd}',
+  async function (this: SwitchlabWorld, kind: DirectKind, who: string, end: ExpectedOutcome['kind']) {
+    for (const server of await serversOf(this.trial, who))
+      await this.trial.with(DirectMessages).send(server, { count: 1, kind }, { kind: end });
+  },
+);
+
+Then(
+  'a direct {messageKind} message to {who} is refused with code {int}',
+  async function (this: SwitchlabWorld, kind: DirectKind, who: string, code: number) {
+    for (const server of await serversOf(this.trial, who))
+      await this.trial.with(DirectMessages).send(server, { count: 1, kind }, { kind: 'refused', code });
+  },
+);
 
 When('that timer expires', after('direct messages with a timer'), async function (this: SwitchlabWorld) {
   await this.trial.with(DirectMessages).awaitDue();
@@ -52,3 +77,18 @@ Then(
       await this.trial.with(DirectMessages).assertDeliveredBy(server);
   },
 );
+
+const watches = {
+  'delivers the direct messages within': 'awaitDeliveredBy',
+  'delivers none of the latest direct messages for': 'assertWithheldBy',
+} as const;
+
+for (const [text, watch] of Object.entries(watches))
+  Then(
+    `{who} ${text} {int} s`,
+    after('the master is sent direct messages'),
+    async function (this: SwitchlabWorld, who: string, seconds: number) {
+      const servers = await serversOf(this.trial, who);
+      await Promise.all(servers.map((server) => this.trial.with(DirectMessages)[watch](server, seconds * 1000)));
+    },
+  );

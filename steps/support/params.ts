@@ -3,6 +3,7 @@ import { idRequests, shrinkRequestSenders } from '../../tools/lab/actions/protoc
 import { awaitableEvents } from '../../tools/lab/actions/awaited-events.ts';
 import { operatorCommands } from '../../tools/lab/actions/operator-commands.ts';
 import { partitionShapes } from '../../tools/lab/actions/faults/partition.ts';
+import { directKinds } from '../../tools/lab/actions/clients/direct-sender.ts';
 import { pendingGivenSteps, pendingThenSteps } from '../../tools/lab/actions/clients/pending-messages.ts';
 import { registrationMoments } from '../../tools/lab/actions/faults/registration.ts';
 import { recoveryVariants } from '../../tools/lab/actions/faults/recovery.ts';
@@ -118,6 +119,15 @@ defineWords('stockClient', asWritten(stockClientNames));
 defineWords('recovery', {
   'goes on and loses no message': 'goes on',
   'finds the new master and loses no message': 'switches',
+});
+defineWords('messageKind', asWritten(Object.keys(directKinds)));
+defineWords('sendEnd', {
+  'is acknowledged': 'SEND_OK',
+  'is refused': 'refused',
+  'times out': 'unknown',
+  'ends with FLUSH_DISK_TIMEOUT': 'FLUSH_DISK_TIMEOUT',
+  'ends with FLUSH_SLAVE_TIMEOUT': 'FLUSH_SLAVE_TIMEOUT',
+  'ends with SLAVE_NOT_AVAILABLE': 'SLAVE_NOT_AVAILABLE',
 });
 defineWords('pending', asWritten(pendingGivenSteps));
 defineWords('pendingEnd', asWritten(pendingThenSteps));

@@ -1,43 +1,48 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { TOOLS_CONSUMER } from '../../../../reference-impl/client/pull.ts';
-import type { MessageInit } from '../../../../reference-impl/client/send-request.ts';
-import { ConditionFailure, Inconclusive, ScenarioError } from '../../../base/errors.ts';
-import { until } from '../../../base/waiting/until.ts';
+import { RefusedError } from '../../../../reference-impl/client/refused.ts';
+import type { SendOutcome } from '../../../../reference-impl/client/send-outcome.ts';
+import { parseDelayLevels } from '../../../../reference-impl/store/queues/delay-levels.ts';
+import { ConditionFailure, Inconclusive, ScenarioError, Unsupported } from '../../../base/errors.ts';
+import { throughout, until } from '../../../base/waiting/until.ts';
+import { brokerIntervalMs } from '../../assertions/intervals.ts';
 import { checkArrival } from '../../assertions/messages/arrival.ts';
 import { allowedLossWindows } from '../../assertions/messages/loss-windows.ts';
 import { groupEvidence } from '../../assertions/messages/message-evidence.ts';
 import { createSingleQueue, sendToSingleQueue, singleQueueTopic } from '../../assertions/replication/copied-queue.ts';
 import { logEnds } from '../../assertions/replication/log-files.ts';
-import { contentsOf, keyOf } from '../../check/contents.ts';
+import { keyOf } from '../../check/contents.ts';
 import type { SendAttempt, Violation } from '../../check/ledger.ts';
 import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
 import { assertNoViolations } from '../../run/violations.ts';
+import { defaultsOf } from '../../settings/overridden-settings.ts';
 import type { MessageSource } from '../../trial/message-source.ts';
 import type { Trial } from '../../trial/trial.ts';
 import type { Allowance } from '../../verdict/allowance.ts';
 import { noteAcknowledged } from '../../verdict/evidence-file.ts';
 import { judgePresence } from '../../verdict/presence.ts';
+import { type DirectKind, directKinds, type DirectMessage, DirectSender, initOf } from './direct-sender.ts';
 
 export interface MessageBatch {
   readonly count: number;
-  /** The delay of timer messages; null for ordinary ones. */
-  readonly dueInMs: number | null;
+  readonly kind: DirectKind;
+  /** The delay of timer messages. Default: 5 s. */
+  readonly dueInMs?: number;
 }
 
-interface DirectMessage {
-  readonly key: string;
-  readonly dueMs: number | null;
+export interface ExpectedOutcome {
+  readonly kind: SendOutcome['kind'];
+  readonly code?: number;
 }
 
 type Acknowledged = DirectMessage & SendAttempt;
-
-const bodyBytes = 100;
 
 /** Messages that a scenario sends to a broker of its choice, whatever the routes say. Their queue gets no other traffic. */
 export class DirectMessages implements MessageSource {
   hasUnchecked = false;
   readonly #trial: Trial;
   readonly #acknowledged: Acknowledged[] = [];
+  #latest: readonly DirectMessage[] = [];
   #sent = 0;
   #lastDueMs: number | null = null;
   /** The first message of the latest batch that only one broker stored. */
@@ -47,30 +52,28 @@ export class DirectMessages implements MessageSource {
     this.#trial = trial;
   }
 
-  /** Throws `ConditionFailure` unless every message is acknowledged. */
-  async send(server: PlannedServer, batch: MessageBatch): Promise<void> {
-    for (const message of await this.#prepare(batch)) {
-      const { operator, group, options } = this.#trial;
-      const [sentMs, queue] = [Date.now(), { topic: singleQueueTopic, brokerName: group, queueId: 0 }];
-      const {
-        kind: outcome,
-        code,
-        remark,
-        queueOffset,
-        offsetMsgId,
-      } = (await operator.send(addressOf(server), 'PG_direct', queue, initOf(message))).outcome;
-      if (outcome !== 'SEND_OK')
-        throw new ConditionFailure(`A send to ${server.name} ended with ${outcome}: ${remark}`);
-      const answer = { answeredMs: Date.now(), outcome, code, remark, queueOffset, offsetMsgId };
-      this.#acknowledged.push({ ...message, producer: 'direct', attemptNo: 1, ...queue, sentMs, ...answer });
-      noteAcknowledged(options.evidenceFolder, message.key);
-      this.hasUnchecked = true;
+  /** Throws `ConditionFailure` unless every send has the expected outcome. */
+  async send(
+    server: PlannedServer,
+    batch: MessageBatch,
+    expected: ExpectedOutcome = { kind: 'SEND_OK' },
+  ): Promise<void> {
+    const all = await this.#prepare(server, batch);
+    for (const messages of batch.kind === 'batch' ? [all] : all.map((one) => [one])) {
+      const sentMs = Date.now();
+      const outcome = await this.#trial.with(DirectSender).send(server, messages);
+      const { kind, code, remark } = outcome;
+      if (kind === 'SEND_OK') this.#record(messages, sentMs, outcome);
+      if (kind !== expected.kind || code !== (expected.code ?? code))
+        throw new ConditionFailure(
+          `A send to ${server.name} ended with ${kind}${code ? `, code ${code}` : ''}${remark ? `: ${remark}` : '.'}`,
+        );
     }
   }
 
   /** Has an idle broker store messages without waiting for its slaves. Such messages may be lost. */
   async storeAlone(server: PlannedServer, batch: MessageBatch): Promise<void> {
-    const messages = await this.#prepare(batch);
+    const messages = await this.#prepare(server, batch);
     const { maxOffset: offset } = await logEnds(this.#trial, server);
     for (const message of messages)
       await sendToSingleQueue(this.#trial, server, { ...initOf(message), waitStoreMsgOK: false });
@@ -102,40 +105,122 @@ export class DirectMessages implements MessageSource {
 
   /** Asserts that a consumer of this broker gets every acknowledged message. */
   async assertDeliveredBy(server: PlannedServer): Promise<void> {
-    if (this.#acknowledged.length === 0) throw new ScenarioError('This step requires an earlier step with "is sent".');
-    assertNoViolations(await this.#lossesAt(server, []), this.#trial.options.evidenceFolder);
+    this.#assertSent(this.#acknowledged);
+    assertNoViolations(await this.#lossesAt([server], []), this.#trial.options.evidenceFolder);
+    if (this.#acknowledged.some(({ kind }) => kind === 'ordered'))
+      this.#assertOrder(server, await this.#readableKeys(server));
+  }
+
+  /** Like `assertDeliveredBy`, but a missing message does not count as lost, because another broker may yet deliver it. */
+  async awaitDeliveredBy(server: PlannedServer, deadlineMs: number): Promise<void> {
+    this.#assertSent(this.#acknowledged);
+    const missing = (found: ReadonlySet<string>) => this.#acknowledged.filter(({ key }) => !found.has(key));
+    const found = await until(
+      `${server.name} delivers the direct messages`,
+      () => this.#readableKeys(server),
+      (keys) => missing(keys).length === 0,
+      { deadlineMs, pollMs: 500, id: 'direct-delivered' },
+      (keys) => `it did not deliver ${namesOf(missing(keys))}`,
+    );
+    this.#assertOrder(server, found);
+  }
+
+  /** Asserts that a consumer of this broker gets an error, or none of the messages that the latest step sent. */
+  async assertWithheldBy(server: PlannedServer, deadlineMs: number): Promise<void> {
+    this.#assertSent(this.#latest);
+    const delivered = async () => {
+      const found = await this.#readableKeys(server).catch((thrown: unknown) => {
+        if (thrown instanceof RefusedError) return new Set<string>();
+        throw thrown;
+      });
+      return this.#latest.filter(({ key }) => found.has(key));
+    };
+    await throughout(
+      `${server.name} delivers none of the latest direct messages`,
+      delivered,
+      ({ length }) => length === 0,
+      { deadlineMs, pollMs: 500, id: 'direct-withheld' },
+      (messages) => `it delivered ${namesOf(messages)}`,
+    );
   }
 
   async checkRemaining(isHealthy: boolean): Promise<readonly Violation[]> {
-    return isHealthy ? await this.#lossesAt(await this.#trial.master(), allowedLossWindows(this.#trial)) : [];
+    if (!isHealthy) return [];
+    const { cluster, group } = this.#trial;
+    // Other groups have the messages that were sent to them, and those that an acting master forwarded.
+    const others = cluster.running('broker').filter(({ member }) => member!.group.group !== group);
+    return await this.#lossesAt([await this.#trial.master(), ...others], allowedLossWindows(this.#trial));
   }
 
-  async #lossesAt(server: PlannedServer, allowances: readonly Allowance[]): Promise<readonly Violation[]> {
+  #record(messages: readonly DirectMessage[], sentMs: number, outcome: SendOutcome): void {
+    const { kind, code, remark, brokerName, queueId, queueOffset, offsetMsgId } = outcome;
+    const request = { producer: 'direct', attemptNo: 1, topic: singleQueueTopic, brokerName, queueId, sentMs };
+    const answer = { answeredMs: Date.now(), outcome: kind, code, remark };
+    for (const [i, message] of messages.entries()) {
+      const place = { queueOffset: queueOffset! + i, offsetMsgId: offsetMsgId?.split(',')[i] ?? null };
+      this.#acknowledged.push({ ...message, ...request, ...answer, ...place });
+      noteAcknowledged(this.#trial.options.evidenceFolder, message.key);
+    }
+    this.hasUnchecked = true;
+  }
+
+  #assertSent({ length }: readonly DirectMessage[]): void {
+    if (length === 0) throw new ScenarioError('This step requires an earlier step with "is sent".');
+  }
+
+  /** @param found in the order of the queue */
+  #assertOrder({ name }: PlannedServer, found: ReadonlySet<string>): void {
+    const sent = this.#acknowledged.filter(({ kind }) => kind === 'ordered').map(({ key }) => key);
+    const read = [...found].filter((key) => sent.includes(key));
+    if (read.join() !== sent.join())
+      throw new ConditionFailure(`${name} delivered the ordered messages as ${read.join(', ')}.`, {
+        id: 'direct-order',
+      });
+  }
+
+  async #lossesAt(servers: readonly PlannedServer[], allowances: readonly Allowance[]): Promise<readonly Violation[]> {
     this.hasUnchecked = false;
     await delay(Math.max(0, ...this.#acknowledged.map(({ dueMs }) => (dueMs ?? 0) - Date.now())));
     const group = groupEvidence(this.#trial, allowances);
-    const kinds = Map.groupBy(this.#acknowledged, ({ dueMs }): 'message' | 'timer' =>
-      dueMs === null ? 'message' : 'timer',
-    );
+    const kinds = Map.groupBy(this.#acknowledged, ({ kind }) => directKinds[kind].check);
     const expected = Array.from(kinds, ([kind, sent]) => ({ kind, sent, group }));
     let found: Set<string> | null = null;
     const poll = async () => {
-      found = await this.#readableKeys(server);
+      found = (await Promise.all(servers.map((one) => this.#readableKeys(one)))).reduce((all, keys) => all.union(keys));
       return expected.flatMap((one) => judgePresence({ ...one, found }).violations).length;
     };
-    const wait = until(`${server.name} delivers the direct messages`, poll, (count) => count === 0, {
-      ...this.#trial.within('switch'),
+    const deadline = this.#trial.within('switch');
+    const checkMs =
+      brokerIntervalMs(this.#trial, 'transactionCheckInterval') + brokerIntervalMs(this.#trial, 'transactionTimeOut');
+    const wait = until(`${servers[0]!.name} delivers the direct messages`, poll, (count) => count === 0, {
+      ...deadline,
+      deadlineMs: deadline.deadlineMs + (kinds.has('transaction') ? checkMs : 0),
       pollMs: 500,
     });
     return await checkArrival(this.#trial.options.evidenceFolder, expected, wait, () => found);
   }
 
-  async #prepare({ count, dueInMs }: MessageBatch): Promise<DirectMessage[]> {
+  async #prepare(
+    server: PlannedServer,
+    { count, kind, dueInMs = 5_000 }: MessageBatch,
+  ): Promise<readonly DirectMessage[]> {
+    if (server.role !== 'broker')
+      throw new ScenarioError(`Only a broker can be sent messages, but this step names ${server.name}.`);
+    if (kind === 'timer' && server.target.release === 'old')
+      throw new Unsupported(`${server.target.name} has no timer messages. Send a delayed one.`);
     if (count < 1) throw new ScenarioError('This step must send at least 1 message.');
     if (this.#sent === 0) await createSingleQueue(this.#trial);
-    const dueMs = dueInMs === null ? null : Date.now() + dueInMs;
+    const dueMs =
+      directKinds[kind].check === 'timer' ? Date.now() + (kind === 'timer' ? dueInMs : this.#delayMsAt(server)) : null;
     this.#lastDueMs = dueMs ?? this.#lastDueMs;
-    return Array.from({ length: count }, () => ({ key: `direct-${this.#sent++}`, dueMs }));
+    this.#latest = Array.from({ length: count }, () => ({ key: `direct-${this.#sent++}`, kind, dueMs }));
+    return this.#latest;
+  }
+
+  /** A broker that has too few levels uses its last. */
+  #delayMsAt(server: PlannedServer): number {
+    const levels = this.#trial.cluster.configOf(server).messageDelayLevel ?? defaultsOf('broker').messageDelayLevel;
+    return parseDelayLevels(String(levels)).slice(0, Number(directKinds.delayed.properties.DELAY)).at(-1)!;
   }
 
   async #keyAt(server: PlannedServer, offset: number): Promise<string> {
@@ -157,8 +242,6 @@ export class DirectMessages implements MessageSource {
   }
 }
 
-function initOf({ key, dueMs }: DirectMessage): MessageInit {
-  const contents = contentsOf(key, bodyBytes);
-  const timer = dueMs !== null && { TIMER_DELIVER_MS: String(dueMs) };
-  return { ...contents, properties: { ...contents.properties, ...timer } };
+function namesOf(messages: readonly DirectMessage[]): string {
+  return messages.map(({ key, kind }) => `${key} (${kind})`).join(', ');
 }

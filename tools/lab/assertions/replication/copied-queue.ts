@@ -2,6 +2,7 @@ import type { MessageInit } from '../../../../reference-impl/client/send-request
 import { ConditionFailure } from '../../../base/errors.ts';
 import { until } from '../../../base/waiting/until.ts';
 import { addressOf, type PlannedServer } from '../../cluster/plan-servers.ts';
+import { provideTopic } from '../../traffic/provide-topic.ts';
 import type { Trial } from '../../trial/trial.ts';
 import { logEnds } from './log-files.ts';
 
@@ -9,12 +10,11 @@ import { logEnds } from './log-files.ts';
 export const singleQueueTopic = 'SwitchlabSingleQueue';
 const copiedMessages = 3;
 
-export async function createSingleQueue(
-  { cluster, operator }: Trial,
-  brokers = cluster.running('broker'),
-): Promise<void> {
+export async function createSingleQueue(trial: Trial, brokers = trial.cluster.running('broker')): Promise<void> {
   const config = { topicName: singleQueueTopic, readQueueNums: 1, writeQueueNums: 1, perm: 6 };
-  for (const broker of brokers) await operator.createTopic(addressOf(broker), config);
+  await Promise.all(
+    brokers.map((broker) => provideTopic(trial.operator, addressOf(broker), config, trial.within('switch'))),
+  );
 }
 
 /** Resolves with the queue offset. Throws `ConditionFailure` unless the message is acknowledged. */
